@@ -3,9 +3,18 @@
 #include "reports/logs/log_lines.h"
 
 #include "config/yaml/inert_text.h"
+#include "sim/hosts/lua/script.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
+
+static_assert((int)MUSTER_SCRIPT_PRINTED == (int)MUSTER_SERVICE_PRINTED, "both are log lines");
+
+bool muster_process_has_logs(const char *name)
+{
+    return strcmp(name, "command") == 0 || strcmp(name, "lua") == 0;
+}
 
 bool muster_log_is_traffic(const struct muster_trace *t, const struct muster_record *r)
 {

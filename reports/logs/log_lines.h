@@ -26,4 +26,7 @@ void muster_log_print(FILE *out, const struct muster_story *s, size_t index);
 /* Print and flush a record of a run in progress, if it is output or a fault. */
 void muster_log_stream(FILE *out, const struct muster_world *w, const struct muster_record *r);
 
+/* Whether the process of this name writes MUSTER_LOG_LINE: a program, or Lua with print(). */
+bool muster_process_has_logs(const char *name);
+
 #endif

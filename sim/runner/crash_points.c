@@ -277,11 +277,8 @@ static void run_once(struct muster_crash_search *x, const struct point *p,
     const muster_record_sink sink = p ? watch_crash : list_point;
     void *cookie = p ? (void *)after : x;
     struct muster_arena *a = start ? start->arena : &x->runner.first;
-    struct muster_world *w =
-        s ? muster_world_start(a, 0, s, x->options.seed, start, sink, cookie) : NULL;
-    if (w) {
-        muster_runner_finish(a, w, &verdict);
-        muster_run_result_set(result, &verdict);
+    const struct muster_run_order order = {s, x->options.seed, a, start, 0, sink, cookie};
+    if (s && muster_run_seed(&order, &verdict, result)) {
         muster_check_tally_add_variant(x->options.tally, a);
         for (uint32_t i = 0; i < x->scenario->property_count; i++) {
             const uint32_t own =
@@ -289,7 +286,7 @@ static void run_once(struct muster_crash_search *x, const struct point *p,
             after->exercised[i] =
                 own < s->property_count && muster_exercised_has(verdict.judged, own);
         }
-    } else {
+    } else if (!s) {
         muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "scenario", "it cannot be run");
     }
     muster_mistakes_merge(&result->mistakes, &earlier);
@@ -414,7 +411,8 @@ static void take_result(void *cookie, const struct muster_run_result *result)
 static bool has_time(void *cookie, const struct muster_jobs_range *range)
 {
     const struct muster_crash_search *x = cookie;
-    return range->first == 0 || muster_runner_now() < x->options.deadline;
+    return range->first == 0 || (muster_runner_now() < x->options.deadline &&
+                                 muster_jobs_cpu() < x->options.cpu_deadline);
 }
 
 static bool run_jobs(struct muster_crash_search *x, uint32_t first, uint32_t count)

@@ -34,6 +34,7 @@ struct muster_crash_options {
     struct muster_check_tally *tally; /* of the scenario, in shared memory */
     muster_dur downtime;
     muster_time deadline; /* by muster_runner_now; no point starts after it */
+    muster_dur cpu_deadline; /* likewise, by muster_jobs_cpu */
     uint32_t workers;
     muster_message_sink say;
     void (*progress)(void *cookie, const struct muster_crash_totals *totals); /* after each point */

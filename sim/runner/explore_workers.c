@@ -27,6 +27,7 @@ struct desk {
     struct muster_walk_counts counts;
     enum muster_walk_end end;
     struct muster_run_result result; /* if the run has failed */
+    muster_dur cpu;                  /* of the worker, when it last paused */
 };
 
 struct worker {
@@ -158,6 +159,7 @@ static _Noreturn void work(struct muster_walk_setup setup, struct worker *me)
         if (end == MUSTER_WALK_FAILED)
             confirm_failure(&setup, me, runner.w, &arena);
         me->desk->end = end;
+        me->desk->cpu = muster_jobs_cpu();
         muster_watchdog_end();
         if (!muster_subprocess_send(me->socket, "", 1))
             break;
@@ -166,6 +168,14 @@ static _Noreturn void work(struct muster_walk_setup setup, struct worker *me)
 }
 
 /* ---- starting and ending ---- */
+
+muster_dur muster_explore_pool_cpu(const struct muster_explore_pool *pool)
+{
+    muster_dur sum = 0;
+    for (const struct worker *w = pool->worker; w < pool->worker + pool->count; w++)
+        sum += w->pid ? w->desk->cpu : 0;
+    return sum;
+}
 
 static bool start_worker(struct muster_explore_pool *pool, struct worker *w)
 {

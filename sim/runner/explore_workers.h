@@ -56,4 +56,7 @@ enum muster_explore_end muster_explore_pool_run(struct muster_explore_pool *pool
 const struct muster_run_result *muster_explore_pool_finding(const struct muster_explore_pool *pool,
                                                             const struct muster_order_found **ret);
 
+/* The CPU time of the workers in ns, between two calls of muster_explore_pool_run. */
+muster_dur muster_explore_pool_cpu(const struct muster_explore_pool *pool);
+
 #endif

@@ -149,16 +149,12 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     if (early_end > 0)
         s->duration = early_end;
     muster_run_log_begin(&x->runner.log, 1);
-    struct muster_world *w = muster_world_start(arena, POISON, s, s->seed_first, start, on_record,
-                                                &watch);
-    if (!w) {
-        muster_run_result_fail(result, MUSTER_CAUSE_MEMORY, "memory",
-                               "the simulation does not fit into its arena");
+    const struct muster_run_order order = {s, s->seed_first, arena, start, POISON, on_record,
+                                           &watch};
+    const struct muster_world *w = muster_run_seed(&order, &v, result);
+    if (!w)
         return false;
-    }
-    muster_runner_finish(arena, w, &v);
     told->fresh_count = watch.coverage.fresh_count;
-    muster_run_result_set(result, &v);
     if (early_end > 0)
         told->needs_full_length = !is_conclusive(w, &v);
     if (x->learns || (early_end > 0 && told->needs_full_length))

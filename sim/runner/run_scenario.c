@@ -17,6 +17,7 @@
 #define CHECKED_EVERY 20 /* every 20th seed is run twice */
 #define POISON_FIRST  0  /* the cheapest, for most runs are carried out once */
 #define POISON_SECOND 0x5a
+#define SLICE         MUSTER_MILLISECOND /* of virtual time, between looks at the real clock */
 
 muster_time muster_runner_now(void)
 {
@@ -38,25 +39,28 @@ bool muster_runner_open(struct muster_runner *r)
     return false;
 }
 
+/* Computing takes no virtual time, so a run can last for hours. False if it was abandoned. */
+static bool run_to_end(const struct muster_arena *a, struct muster_world *w, muster_dur patience,
+                       struct muster_verdict *verdict)
+{
+    const muster_time deadline = patience ? muster_runner_now() + patience : 0;
+    bool is_in_time = true;
+    muster_watchdog_begin(a);
+    for (muster_time until = SLICE;
+         is_in_time && muster_world_run(w, patience ? until : MUSTER_NEVER); until += SLICE)
+        is_in_time = !patience || muster_runner_now() <= deadline;
+    muster_world_finish(w, verdict);
+    muster_watchdog_end();
+    return is_in_time;
+}
+
 bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
                         muster_record_sink sink, void *cookie, struct muster_verdict *verdict)
 {
     struct muster_world *w = muster_world_create(a, s, seed);
-    if (!w)
-        return false;
-    muster_world_sink(w, sink, cookie);
-    muster_runner_finish(a, w, verdict);
-    return true;
-}
-
-void muster_runner_finish(const struct muster_arena *a, struct muster_world *w,
-                          struct muster_verdict *verdict)
-{
-    muster_watchdog_begin(a);
-    while (muster_world_run(w, MUSTER_NEVER))
-        continue;
-    muster_world_finish(w, verdict);
-    muster_watchdog_end();
+    if (w)
+        muster_world_sink(w, sink, cookie);
+    return w && run_to_end(a, w, 0, verdict);
 }
 
 void muster_run_result_fail(struct muster_run_result *result, enum muster_failure_cause cause,
@@ -96,28 +100,37 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
     }
 }
 
-static bool run_once(struct muster_arena *a, uint8_t poison, const struct muster_scenario *s,
-                     uint64_t seed, muster_record_sink sink, void *cookie,
-                     struct muster_verdict *verdict, struct muster_run_result *result)
+const struct muster_world *muster_run_seed(const struct muster_run_order *order,
+                                           struct muster_verdict *verdict,
+                                           struct muster_run_result *result)
 {
-    muster_arena_reset(a, poison);
-    if (muster_runner_once(a, s, seed, sink, cookie, verdict))
-        return true;
-    char text[128];
-    snprintf(text, sizeof text, "this scenario needs more than %zu MiB of memory",
-             MUSTER_RUNNER_ARENA >> 20);
-    muster_run_result_fail(result, MUSTER_CAUSE_MEMORY, "memory", text);
-    return false;
+    struct muster_world *w =
+        muster_world_start(order->arena, order->poison, order->scenario, order->seed, order->start,
+                           order->sink, order->cookie);
+    if (!w) {
+        char text[128];
+        snprintf(text, sizeof text, "this scenario needs more than %zu MiB of memory",
+                 MUSTER_RUNNER_ARENA >> 20);
+        muster_run_result_fail(result, MUSTER_CAUSE_MEMORY, "memory", text);
+        return NULL;
+    }
+    const bool has_ended = run_to_end(order->arena, w, order->patience, verdict);
+    muster_run_result_set(result, verdict);
+    if (!has_ended)
+        muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "abandoned",
+                               "it outlasted the time of the whole search; it may hang, or its "
+                               "threads may compute while one is stalled");
+    return w;
 }
 
 /* ---- a second run ---- */
 
 static bool run_second(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
-                       struct muster_verdict *verdict, struct muster_run_result *result)
+                       struct muster_verdict *verdict)
 {
-    if (!run_once(&r->second, POISON_SECOND, s, seed, muster_run_log_compare, &r->log, verdict,
-                  result))
-        return false;
+    muster_arena_reset(&r->second, POISON_SECOND);
+    if (!muster_runner_once(&r->second, s, seed, muster_run_log_compare, &r->log, verdict))
+        return false; /* the first run did not fit either */
     muster_run_log_end(&r->log, s);
     return true;
 }
@@ -130,8 +143,9 @@ static void find_difference(struct muster_runner *r, const struct muster_scenari
     struct muster_verdict v;
     while (!log->difference[0] && log->full && log->count > 0) {
         muster_run_log_begin(log, log->first + log->count);
-        if (!run_once(&r->first, POISON_FIRST, s, seed, muster_run_log_keep, log, &v, result) ||
-            !run_second(r, s, seed, &v, result))
+        muster_arena_reset(&r->first, POISON_FIRST);
+        if (!muster_runner_once(&r->first, s, seed, muster_run_log_keep, log, &v) ||
+            !run_second(r, s, seed, &v))
             return;
     }
     snprintf(result->difference, sizeof result->difference, "%s",
@@ -147,7 +161,7 @@ void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario 
     char text[256];
     if (result->hung)
         return;
-    if (!run_second(r, s, seed, &again, result) || again.hash == result->hash)
+    if (!run_second(r, s, seed, &again) || again.hash == result->hash)
         return;
     if (again.cause == MUSTER_CAUSE_MACHINE) {
         muster_run_result_set(result, &again);
@@ -232,13 +246,12 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
         return;
     }
     muster_time before = muster_runner_now();
-    bool heard = trace || r->coverage || audience.log;
-    bool ran =
-        run_once(&r->first, POISON_FIRST, s, seed, heard ? on_record : NULL, &audience, &v, result);
-    if (ran) {
-        muster_run_result_set(result, &v);
+    bool heard = trace || r->is_watched || r->coverage || audience.log;
+    const struct muster_run_order order = {s, seed, &r->first, .poison = POISON_FIRST,
+                                           .sink = heard ? on_record : NULL, .cookie = &audience};
+    const bool ran = muster_run_seed(&order, &v, result);
+    if (ran)
         result->unreached = muster_unreached(&r->first, s, &v);
-    }
     if (ran && r->coverage) /* other workers share it */
         muster_coverage_add_tried(r->coverage, muster_coverage_tried(&r->first, s));
     if (ran && r->tally)

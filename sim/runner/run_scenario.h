@@ -7,6 +7,7 @@
 #include "sim/runner/divergence.h"
 #include "sim/runner/outcome.h"
 #include "sim/trace/trace.h"
+#include "sim/world/shared_start.h"
 
 /* The result of a run. Without pointers, because workers send it through a pipe. */
 struct muster_run_result {
@@ -53,6 +54,7 @@ struct muster_runner {
     /* Sees the records of a first run, unless nothing else needs them, as in most seeds of a model.
      * May be null. */
     muster_record_sink watch;
+    bool is_watched; /* it sees them in any case */
     void *watch_cookie;
     /* Gets watch_cookie and a failure, before any second run. May be null. */
     void (*on_failure)(void *cookie, const struct muster_run_result *result);
@@ -68,9 +70,23 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
 /* Run a seed once in an empty arena, without comparison. False if the arena is too small. */
 bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
                         muster_record_sink sink, void *cookie, struct muster_verdict *verdict);
-/* Its second half: run the arena's world to the end. */
-void muster_runner_finish(const struct muster_arena *a, struct muster_world *w,
-                          struct muster_verdict *verdict);
+
+/* One run of a search. */
+struct muster_run_order {
+    const struct muster_scenario *scenario;
+    uint64_t seed;
+    struct muster_arena *arena;        /* is reset with `poison`, unless there is a `start` */
+    struct muster_shared_start *start; /* a snapshot in that arena to go on from; may be null */
+    uint8_t poison;
+    muster_record_sink sink; /* may be null */
+    void *cookie;
+    muster_dur patience; /* real time after which the run is abandoned; 0: never */
+};
+/* Run it, and put its verdict into *result as well. Returns the finished world; null, with a
+ * failure in *result, if the arena is too small. */
+const struct muster_world *muster_run_seed(const struct muster_run_order *order,
+                                           struct muster_verdict *verdict,
+                                           struct muster_run_result *result);
 
 /* Run a seed a second time, in other memory. r->log has the records of the first run, *result its
  * verdict. If the two differ, the result becomes a failure that shows where. */

@@ -107,8 +107,8 @@ class Findings(Exploring):
         self.assertIn("schedule:", self.read("race-counterexample-2.yaml"))
 
     def test_counterexample_that_cannot_be_written_is_printed(self):
-        done = self.explore("race.yaml", "-o", "no/where.yaml", code=74)
-        self.assertIn("cannot write 'no/where.yaml'", done.stderr)
+        done = self.explore("race.yaml", "-o", "/dev/full", code=74)
+        self.assertIn("cannot write '/dev/full'", done.stderr)
         self.assertIn("schedule:", done.stdout)
 
     @pytest.mark.ci

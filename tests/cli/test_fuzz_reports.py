@@ -59,7 +59,7 @@ class Campaigns(Case):
 
     def test_bad_options_end_before_the_campaign(self):
         for code, *words in ((64, "--json", "x.yaml"), (64, "--json", "-", "--html", "-"),
-                             (74, "--junit", "no/r.xml"), (65, "--known", "x.yaml"),
+                             (74, "--junit", "x.yaml/r.xml"), (65, "--known", "x.yaml"),
                              (74, "--known", "missing"), (64, "--cpu-time", "0")):
             self.assertEqual(self.fuzz(code, *words).stdout, "")
 
@@ -82,6 +82,7 @@ class Campaigns(Case):
             self.assertIn("now passes", self.fuzz(1, "--known", path, bug=CRASH).stderr)
             self.assertNotIn("not used",
                              self.fuzz(1, "--known", path, message="something else").stdout)
+            self.write("x.yaml", SCENARIO % (PAUSE, LONG))
             self.assertIn("with another `name`",
                           self.fuzz(1, "--known", path, name="x-ray.yaml").stdout)
 

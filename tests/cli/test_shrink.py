@@ -39,7 +39,7 @@ class Shrink(Case):
         self.assertIn("# Fails: silence. Rule: Nobody speaks.\n", text)
         self.assertIn("# From noisy.yaml, seed 1: nodes 2 -> 1, entries 4 -> 0.\n", text)
         self.assertIn("# Again: trouble run noisy-shrunk.yaml --seed 1\n", text)
-        self.assertIn("always: [silence]\n", text)
+        self.assertIn("\ninclude: noisy.yaml\n", text)
         self.assertIn("\nseeds: 1\n", text)
         self.verdict("noisy-shrunk.yaml", 1, "silence")
         self.assertEqual(self.run_("lint", "noisy-shrunk.yaml").stderr, "")
@@ -137,9 +137,9 @@ cluster:
     if me == "n2" then nothing.more = 1 end
 """)
         done = self.run_("shrink", "script.yaml", program="muster")
-        line = int(re.search(r"script-shrunk\.yaml:(\d+): attempt", done.stdout)[1])
-        self.assertIn("nothing.more", self.read("script-shrunk.yaml").split("\n")[line - 1])
-        self.assertIn(f"# Why: script-shrunk.yaml:{line}: ", self.read("script-shrunk.yaml"))
+        line = int(re.search(r"script\.yaml:(\d+): attempt", done.stdout)[1])
+        self.assertIn("nothing.more", self.read("script.yaml").split("\n")[line - 1])
+        self.assertIn(f"# Why: script.yaml:{line}: ", self.read("script-shrunk.yaml"))
 
     def test_a_fault_at_a_random_time_keeps_its_node(self):
         self.write("disk.yaml", """version: 2
@@ -296,8 +296,8 @@ class NotShrunk(Case):
         self.assertTrue(re.match("# Fails: silence", self.read("speak-shrunk.yaml")))
 
     def test_what_cannot_be_written(self):
-        self.wrong(74, "cannot write 'no/where.yaml': No such file", "speak.yaml", "-o",
-                   "no/where.yaml")
+        self.wrong(74, "cannot write 'calm.yaml/x.yaml': Not a directory", "speak.yaml", "-o",
+                   "calm.yaml/x.yaml")
 
     def test_a_full_disk_leaves_no_half_a_scenario(self):
         def full():

@@ -97,7 +97,7 @@ class Logs(Case):
                 (64, "is after", OLD, "--from", "2s", "--until", "1s"),
                 (0, "has no output", OLD, "--from", "1h"),
                 (0, "no network or file records", OLD, "--files"),
-                (64, "has no logs", ROOT / "examples/lock/lock.yaml"),
+                (64, "has no logs", ROOT / "examples/lock/muster.yaml"),
                 (74, "missing.yaml", "missing.yaml")]:
             self.assertIn(text, self.muster(code, "logs", *words))
 

@@ -260,7 +260,7 @@ class CrashPoints(DiskCase):
         self.explore(2, "--strict", "-o", "found.yaml", *reports)
         self.assertIn("<failure", (self.folder / "r.xml").read_text())
         self.assertIn("SIGSEGV", self.muster(2, "run", "found.yaml"))
-        self.assertIn("would replace", self.explore(64, "--json", "x.yaml"))
+        self.assertIn("is a scenario", self.explore(64, "--json", "x.yaml"))
 
     @pytest.mark.ci
     def test_a_failure_outranks_an_interruption(self):

@@ -81,7 +81,8 @@ class Shrinking(Campaign):
     def test_settings_and_nodes_stay(self):
         self.scenario("echo job 1; nap 99", JOBS, nodes=3, store={"persistence": "always"},
                       network={"latency": "123us"}, assumptions={"drift": False})
-        self.assertRegex(self.shrink(), "(?s)nodes: 3.*123us.*always.*drift: false")
+        self.assertRegex(self.muster(0, "shrink", "x.yaml", "-j1", "-o", "-"),
+                         "(?s)nodes: 3.*123us.*always.*drift: false")
 
     def test_one_failure_does_not_become_another(self):
         self.scenario("nap 2; ((SECONDS > 3)) && echo late || echo other; exit 1",
@@ -120,13 +121,12 @@ class Edits(Campaign):
         self.assertIn("never exercised", self.play(2))
 
     def test_a_fix_may_remove_the_file_operation_of_a_shrunk_scenario(self):
-        for keys, strict_code in ({}, 2), ({"optional": True}, 0):
+        for keys in {}, {"optional": True}:
             crash = {"when": "file.created", "crash": "n1", "for": "1s", "disk": "cached", **keys}
             self.scenario("[ -e /tmp/f ] && exit 1; : >/tmp/f; nap 99", timeline=[crash])
             self.shrink()
             self.edit("nap 99")
-            self.muster(0, "run", "small.yaml", "-j1")
-            self.rerun(strict_code)
+            self.assertIn("similar faults", self.rerun(0))
 
     def test_a_deeper_bug_with_the_same_symptom_is_a_warning(self):
         finding = {"scenario": "x", "property": "service_runs", "search_runs": 16,

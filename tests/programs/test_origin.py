@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A finding follows fixes in the scenario that it came from, or says that it does not."""
+"""A shard's finding is a copy, which follows fixes in its scenario, or says that it does not."""
 
 import shutil
 
@@ -49,12 +49,16 @@ class Origin(RealCase):
     def rerun(self, code, finding="f.yaml"):
         return self.muster(code, "run", finding, *(["--seed", 1] if code == 0 else []), "-j1")
 
-    def explore(self):
-        self.muster(1, "explore", "x.yaml", "-j1", "--node", "n1", "-o", "f.yaml")
+    def find(self):
+        self.muster(1, "fuzz", "x.yaml", "-j1", "--first", "--runs", 9, "--shard", "1/1",
+                    "--shrink-time", 0)
+        next(self.folder.glob("findings/*.yaml")).rename(self.folder / "f.yaml")
+        text = (self.folder / "f.yaml").read_text().replace("'../x.yaml'", "x.yaml")
+        (self.folder / "f.yaml").write_text(text.replace("'..'", "."))
 
     @pytest.mark.ci
     def test_a_fix_in_any_file_reaches_the_finding(self):
-        self.muster(1, "fuzz", "x.yaml", "-j1", "--first", "--runs", 9)
+        self.muster(1, "fuzz", "x.yaml", "-j1", "--first", "--runs", 9, "--shard", "1/1")
         self.folder = self.folder.rename(self.folder.with_name("moved"))
         self.assertNotIn("has changed", self.rerun(1, "findings"))
         for name, words, key in FIXES:
@@ -66,22 +70,22 @@ class Origin(RealCase):
 
     @pytest.mark.ci
     def test_a_finding_of_a_finding_has_the_same_origin(self):
-        self.explore()
+        self.find()
         self.muster(0, "shrink", "f.yaml", "-j1", "-o", "small.yaml")
         (self.folder / "f.yaml").unlink()
         (self.folder / "app.conf").write_text("unsafe\nunrelated\n")
-        self.assertIn("has changed", self.rerun(1, "small.yaml"))
+        self.rerun(1, "small.yaml")
         self.fix("app.conf", "unsafe")
         self.rerun(0, "small.yaml")
         self.muster(0, "replay", "small.jsonl")  # a trace keeps what was recorded
 
     def test_edits_of_the_finding_count(self):
-        self.explore()
+        self.find()
         self.fix("f.yaml", "B: unsafe")
         self.rerun(0)
 
     def test_a_missing_or_broken_origin_is_reported(self):
-        self.explore()
+        self.find()
         (self.folder / "x.yaml").write_text("cluster: [")
         self.assertIn("cannot load 'x.yaml'", self.rerun(1))
         shutil.copy(self.folder / "f.yaml", self.folder / "x.yaml")  # its own origin
@@ -95,11 +99,11 @@ class Origin(RealCase):
             (self.folder / "f.yaml").write_text(f"origin: {link}\n{FILES['x.yaml']}")
             self.assertIn("f.yaml:1:", self.rerun(65))
 
-    def test_a_model_says_that_its_script_has_changed(self):
+    def test_an_older_model_says_that_its_script_has_changed(self):
         shutil.copytree(ROOT / "examples/lock", self.folder, dirs_exist_ok=True)
-        self.muster(0, "shrink", "lock.yaml", "-j1", "-o", "f.yaml")
-        self.muster(1, "explore", "lock.yaml", "-j1", "--from", "50s", "--memory", 16, "-o", "e")
-        self.assertNotIn("has changed", self.rerun(1))
+        self.muster(1, "fuzz", "lock.yaml", "-j1", "--first", "--shard", "1/1")
+        finding, = self.folder.glob("findings/*.yaml")
+        finding.write_text(finding.read_text().replace("  file: lock.yaml\n", ""))  # as in 0.5.0
+        self.assertNotIn("has changed", self.rerun(1, finding))
         (self.folder / "lock.lua").write_text("sleep(1)")
-        for finding in "f.yaml", "e":
-            self.assertIn("runs its own copy; test a fix with '--process", self.rerun(1, finding))
+        self.assertIn("runs its own copy; test a fix with '--process", self.rerun(1, finding))

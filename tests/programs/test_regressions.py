@@ -66,9 +66,10 @@ class Regression(FindingCase):
         fixed = WINDOW % (1, 2)
         self.edit(fixed)
         self.rerun(0)
-        for word, message in ("begin", "never fired"), ("job", "no_job_twice was never exercised"):
-            self.edit(fixed.replace(word, "reworded"))
-            self.assertIn(message, self.muster(2, "run", "small.yaml", "-j1"))
+        self.edit(fixed.replace("begin", "reworded"))
+        self.assertRegex(self.rerun(0), "(?s)similar faults.*never fired")
+        self.edit(fixed.replace("job", "reworded"))
+        self.assertIn("no_job_twice was never exercised", self.rerun(2))
 
     def test_a_narrow_window_is_tied_to_its_file_operation(self):
         worker = """cd; echo job $SRANDOM; [ -e f -a ! -s f ] && echo job 1 job 1
@@ -88,7 +89,7 @@ class Regression(FindingCase):
                            ("durable", {"timeline": [crash], "disk": {"model": "durable"}})):
             self.write("", JOBS, version=2, duration="3s", **keys)
             self.edit("echo job 1; nap 99")
-            self.assertIn(word, self.shrink())
+            self.assertIn(word, self.muster(0, "shrink", "x.yaml", "-j1", "-o", "-"))
 
     def test_other_seeds_get_the_whole_duration(self):
         self.write("", JOBS, duration="100s")

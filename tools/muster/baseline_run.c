@@ -2,6 +2,7 @@
 /* See baseline_run.h. */
 #include "tools/muster/baseline_run.h"
 
+#include "sim/hosts/lua/script.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/subprocess.h"
 #include "sim/runner/watchdog.h"
@@ -42,7 +43,11 @@ struct muster_wordings *muster_baseline_run(const struct muster_scenario *s,
                                             const struct muster_trace *t)
 {
     const struct muster_kinds fired = muster_kinds_of(MUSTER_EVENT_FIRED);
-    if (!muster_service_is_virtual(s) || muster_trace_find(t, &fired, 0) == MUSTER_NO_RECORD)
+    const struct muster_kinds lines = muster_kinds_of(MUSTER_LOG_LINE);
+    const bool prints = muster_service_is_virtual(s) ||
+                        (muster_process_is_script(s->process) &&
+                         muster_trace_find(t, &lines, 0) != MUSTER_NO_RECORD);
+    if (!prints || muster_trace_find(t, &fired, 0) == MUSTER_NO_RECORD)
         return NULL;
     struct muster_wordings *shared = muster_subprocess_share(sizeof *shared), *result = NULL;
     const pid_t pid = shared ? muster_subprocess_fork(true) : -1;

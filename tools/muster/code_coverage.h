@@ -5,10 +5,6 @@
 
 #include "sim/hosts/command/coverage_source.h"
 
-#define MUSTER_CODE_COVERAGE_OPTION                                                                \
-    {"--code-coverage", "DIR",                                                                     \
-     "write the lines that programs reach to lcov.info and index.html in this directory"}
-
 void muster_code_coverage_use(const struct muster_coverage_source *source);
 
 /* These three return 0, or an exit code after a message. */

@@ -16,7 +16,9 @@
 #include "tools/muster/explore_crashes.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
+#include "tools/muster/output_checks.h"
 #include "tools/muster/paths.h"
+#include "tools/muster/result_files.h"
 #include "tools/muster/run/run_real.h"
 #include "tools/muster/standard_input.h"
 
@@ -29,6 +31,7 @@
 #define SHOW_EVERY  MUSTER_SECOND         /* on a terminal */
 #define PRINT_EVERY (60 * MUSTER_SECOND)  /* elsewhere */
 #define SAVE_EVERY  (600 * MUSTER_SECOND) /* in case the machine goes down */
+#define CPU_STEP    (50 * MUSTER_MILLISECOND) /* at least, between checks of --cpu-time */
 #define TABLE_HEAD  4096                  /* bytes beside `--memory`, so that all of it is used */
 
 struct explorer {
@@ -103,14 +106,22 @@ static int fit_to_model(struct muster_explore_options *x, const struct muster_op
     return muster_explore_options_fit(o, s, x);
 }
 
+/* search: see search_keys.h; may be null. */
+static struct muster_scenario *load_input(struct explorer *x, const char *search,
+                                          struct muster_sources *sources)
+{
+    const struct muster_shared_options *o = &x->options.shared;
+    const struct muster_suite_item item = {x->options.input, o->process, o->changes[0]};
+    const struct muster_suite_request request = {x->registry, .time = o->clock, .search = search};
+    muster_input_add(sources, item.path);
+    return muster_suite_load_one(&item, sources, &request, x->d);
+}
+
 /* Only programs must recover: the runs of a model are cut short, and have permanent faults. */
 static int open_program(struct explorer *x)
 {
     struct muster_sources sources = {0};
-    const char *path = x->options.input;
-    muster_input_add(&sources, path);
-    if (muster_time_option_add(muster_search_option(x->options.is_strict), path, &sources, x->d))
-        x->scenario = muster_scenario_load(path, &sources, x->registry, x->d);
+    x->scenario = load_input(x, muster_search_option(x->options.shared.strict), &sources);
     if (!x->scenario)
         muster_diagnostics_print(x->d, stderr);
     muster_sources_free(&sources);
@@ -122,11 +133,10 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
 {
     struct muster_sources sources = {0};
     const char *path = x->options.input;
-    muster_input_add(&sources, path);
     muster_watchdog_load(path);
-    struct muster_scenario *s = muster_scenario_load(path, &sources, x->registry, x->d);
+    struct muster_scenario *s = load_input(x, NULL, &sources);
     muster_watchdog_end();
-    if (s && x->options.is_strict)
+    if (s && x->options.shared.strict)
         muster_scenario_lint(s, x->d);
     muster_warnings_add(&x->results.warnings, x->d);
     muster_diagnostics_print(x->d, stderr);
@@ -149,18 +159,6 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
     }
     x->model = s;
     return code ? code : x->scenario ? 0 : MUSTER_EXIT_INVALID;
-}
-
-/* Settle the name before the search, which may take hours. A name that was not given replaces no
- * file. */
-static int choose_output(struct explorer *x)
-{
-    if (x->options.output && muster_is_same_file(x->options.output, x->options.input)) {
-        muster_options_say("'%s' is the scenario itself; name another file with '-o'",
-                           x->options.output);
-        return MUSTER_EXIT_USAGE;
-    }
-    return 0;
 }
 
 static int prepare_search(struct explorer *x)
@@ -445,6 +443,12 @@ static uint64_t all_states(const struct muster_exploration *search)
     return search->totals.states_before + search->totals.counts.states;
 }
 
+static muster_dur cpu_left(const struct explorer *x)
+{
+    return muster_time_since(x->options.shared.cpu_time,
+                             muster_jobs_cpu() + muster_explore_pool_cpu(x->pool));
+}
+
 /* Work on the present round until it ends, or until the deadline or so many states in all. */
 static enum muster_explore_end run_round(struct explorer *x, muster_time deadline, uint64_t states)
 {
@@ -452,16 +456,22 @@ static enum muster_explore_end run_round(struct explorer *x, muster_time deadlin
     if (x->search.trail_count == 0)
         muster_exploration_add(&x->search,
                                &(struct muster_trail){.faults = (uint32_t)x->search.totals.faults});
-    for (;;) {
-        const muster_time show_at = muster_runner_now() + (x->terminal ? SHOW_EVERY : PRINT_EVERY);
-        const struct muster_explore_limits limits = {muster_time_min(deadline, show_at),
-                                                     muster_time_since(states,
-                                                                       all_states(&x->search))};
+    const muster_dur period = x->terminal ? SHOW_EVERY : PRINT_EVERY;
+    for (muster_time show_at = muster_runner_now() + period;;) {
+        /* The workers cannot use up the CPU time before this. */
+        const muster_time pause_at =
+            muster_time_add(muster_runner_now() + CPU_STEP, cpu_left(x) / x->options.shared.jobs);
+        const struct muster_explore_limits limits = {
+            muster_time_min(muster_time_min(deadline, show_at), pause_at),
+            muster_time_since(states, all_states(&x->search))};
         const enum muster_explore_end end = muster_explore_pool_run(x->pool, &x->search, &limits);
         const muster_time now = muster_runner_now();
         if (end != MUSTER_EXPLORE_PAUSED || muster_interrupted || now >= deadline ||
-            all_states(&x->search) >= states)
+            all_states(&x->search) >= states || cpu_left(x) == 0)
             return end;
+        if (now < show_at)
+            continue;
+        show_at = now + period;
         suggest_drawing(x);
         show_progress(x);
         if (now >= save_at) {
@@ -485,10 +495,10 @@ static void begin_next_round(struct muster_exploration_totals *t)
 /* A round for each number of faults, so that a counterexample has as few as possible. */
 static int run_rounds(struct explorer *x)
 {
-    const muster_time deadline = muster_time_add(muster_runner_now(), x->options.time);
+    const muster_time deadline = muster_time_add(muster_runner_now(), x->options.shared.time);
     const uint64_t states = muster_time_add(all_states(&x->search), x->options.states);
     enum muster_explore_end end = MUSTER_EXPLORE_DONE;
-    x->pool = muster_explore_pool_open(&x->setup, x->options.jobs, muster_options_say);
+    x->pool = muster_explore_pool_open(&x->setup, x->options.shared.jobs, muster_options_say);
     if (!x->pool)
         return MUSTER_EXIT_INTERNAL;
     muster_catch_interrupts();
@@ -524,9 +534,7 @@ static int run_rounds(struct explorer *x)
 
 static int explore_model(struct explorer *x)
 {
-    int code = choose_output(x);
-    if (code == 0)
-        code = prepare_search(x);
+    int code = prepare_search(x);
     if (code == 0)
         code = muster_explore_begin(&x->results, &x->options, x->model, x->registry);
     x->setup.tally = x->results.written.tally;
@@ -539,15 +547,20 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     struct explorer x = {.registry = registry,
                          .program = o->argv[0],
                          .terminal = isatty(STDERR_FILENO)};
-    x.d = muster_memory_take(&x.memory, sizeof *x.d);
     int code = muster_explore_options_read(o, &x.options);
+    if (code)
+        return code;
+    x.d = muster_memory_take(&x.memory, sizeof *x.d);
+    x.results.shared = &x.options.shared;
+    x.results.reserved_output = muster_results_reserve_output(&x.options.shared);
+    code = open_scenario(&x, o);
     if (code == 0)
-        code = open_scenario(&x, o);
+        code = muster_outputs_spare(o, x.model ? x.model : x.scenario);
     if (code == 0)
         code = muster_host_of(x.scenario)->alter_disk
                    ? muster_explore_crash_points(o, &x.options, registry, x.scenario, &x.results)
                    : explore_model(&x);
-    code = muster_explore_conclude(&x.results, &x.options, x.scenario, code);
+    code = muster_explore_conclude(&x.results, &x.options, registry, x.scenario, code);
     muster_explore_pool_close(x.pool);
     muster_subprocess_unshare(x.search.seen, x.options.memory + TABLE_HEAD);
     muster_exploration_free(&x.search);
@@ -563,6 +576,7 @@ const struct muster_command muster_command_explore = {
     .summary = "try all event orders of a model, or all crash points of a program",
     .options = muster_explore_option_list,
     .run = run,
+    .has_one_operand = true,
     MUSTER_COMMON_OPTIONS("--from", "--until", "--faults", "--node", "--time", "--output",
                           "--jobs"),
 };

@@ -7,7 +7,6 @@
 #include "sim/runner/crash_points.h"
 #include "sim/shrink/known_finding.h"
 #include "sim/world/overtime.h"
-#include "tools/muster/paths.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -182,8 +181,6 @@ static int fit_options(struct crash_explorer *x, const struct muster_options *o)
         return muster_options_usage(o, "a crash loses nothing here; add 'disk: {model: linux}'");
     if (x->options.has_lengths && b->length_count != 1)
         return muster_options_usage(o, "'--for' needs one time, for which a node stays down");
-    if (x->options.output && muster_is_same_file(x->options.output, x->options.input))
-        return muster_options_usage(o, "'-o' names the scenario itself");
     for (uint32_t p = 0; p < s->members; p++) {
         const uint32_t group = muster_group_of(s, p);
         x->is_selected[p] = !name || strcmp(name, s->names[p]) == 0 ||
@@ -229,8 +226,9 @@ int muster_explore_crash_points(const struct muster_options *o,
         .expect_until = x.expect_until,
         .tally = results->written.tally,
         .downtime = x.options.bound.length[0],
-        .deadline = muster_time_add(muster_runner_now(), options->time),
-        .workers = options->jobs,
+        .deadline = muster_time_add(muster_runner_now(), options->shared.time),
+        .cpu_deadline = options->shared.cpu_time,
+        .workers = options->shared.jobs,
         .say = muster_options_say,
         .progress = show_progress,
         .cookie = &x};

@@ -5,21 +5,21 @@
 
 #include "core/base/text.h"
 #include "sim/explore/walk.h"
-#include "tools/muster/options.h"
+#include "tools/muster/shared_options.h"
 
 struct muster_explore_options {
+    struct muster_shared_options shared; /* its times are MUSTER_NEVER if there is no limit */
     const char *input;
     const char *output, *progress; /* null: not given */
-    const char *json, *junit;      /* likewise */
     const char *node;              /* likewise */
     const char *for_models;        /* an option that programs have no use for, or null */
     struct muster_bound bound;     /* `until` is MUSTER_NEVER where it was not given */
-    uint32_t faults, jobs;
-    bool has_seed, has_faults, has_kinds, has_lengths, merges, is_strict;
+    uint32_t faults;
+    bool has_faults, has_kinds, has_lengths, merges;
     uint64_t seed;
-    muster_dur time; /* MUSTER_NEVER: no limit */
     uint64_t states; /* UINT64_MAX: no limit */
     uint64_t draws;  /* runs to draw instead of a search; 0: none */
+    uint64_t memory_mib;
     size_t memory;   /* bytes for the table of states */
 };
 

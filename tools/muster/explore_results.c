@@ -8,15 +8,15 @@
 #include "sim/world/merge_mistakes.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/paths.h"
+#include "tools/muster/result_files.h"
 
 #include <string.h>
 #include <sys/stat.h>
 
 static void add_finding(struct muster_explore_results *x, const struct muster_run_result *run,
-                        const struct muster_scenario *s, const char *path, const char *trace,
-                        const char *program)
+                        struct muster_failure_request request, const char *trace)
 {
-    const struct muster_failure_request request = {.scenario = s, .path = path, .program = program};
+    const struct muster_scenario *s = request.scenario;
     const struct muster_story_look look = {.width = muster_story_width(stdout)};
     struct muster_report_failure *f = s ? muster_failure_make(run, &request) : NULL;
     assert(x->finding_count < MUSTER_EXPLORE_FINDINGS_MAX);
@@ -26,6 +26,7 @@ static void add_finding(struct muster_explore_results *x, const struct muster_ru
     if (f->story[0])
         printf("\n%s\n", f->story);
     printf("  again:  %s\n", f->command);
+    snprintf(x->path[x->finding_count], sizeof *x->path, "%s", request.path);
     x->finding[x->finding_count++] = (struct muster_report_run){
         .seed = run->seed, .code = run->code, .done = true, .failure = f};
 }
@@ -35,7 +36,9 @@ void muster_explore_add_finding(struct muster_explore_results *x,
                                 const struct muster_scenario *s, const char *path,
                                 const char *program)
 {
-    add_finding(x, run, s, path, NULL, program);
+    const struct muster_failure_request request = {
+        s, path, program, x->shared->process, x->shared->changes[0], x->shared->clock};
+    add_finding(x, run, request, NULL);
 }
 
 /* Only the name given with -o replaces a file. */
@@ -73,9 +76,8 @@ int muster_explore_keep(struct muster_explore_results *x, struct muster_finding_
         muster_inert_printf(stdout, "  %s %s\n", file->path, remark);
     const bool is_file = lstat(file->path, &status) == 0 && S_ISREG(status.st_mode);
     struct muster_scenario *s = muster_finding_load(file);
-    add_finding(x, run, s, file->path,
-                is_file ? muster_finding_trace_path(file->path, file->memory) : NULL,
-                file->program);
+    add_finding(x, run, (struct muster_failure_request){s, file->path, file->program},
+                is_file ? muster_finding_trace_path(file->path, file->memory) : NULL);
     muster_scenario_free(s);
     return run->code;
 }
@@ -97,12 +99,13 @@ int muster_explore_begin(struct muster_explore_results *x,
                          const struct muster_explore_options *options,
                          const struct muster_scenario *s, const struct muster_registry *registry)
 {
-    const uint64_t *seed = options->has_seed ? &options->seed : NULL;
+    const uint64_t *seed = options->shared.seeded ? &options->seed : NULL;
+    const muster_dur time = muster_time_min(options->shared.time, options->shared.cpu_time);
     const struct muster_written_request request = {.scenario = s,
                                                    .registry = registry,
                                                    .seed = seed,
-                                                   .jobs = options->jobs,
-                                                   .time = options->time};
+                                                   .jobs = options->shared.jobs,
+                                                   .time = time};
     const enum muster_jobs_end end = muster_written_run(&x->written, &request);
     if (end != MUSTER_JOBS_DONE)
         return end == MUSTER_JOBS_FAILED ? MUSTER_EXIT_INTERNAL : MUSTER_EXIT_INTERRUPTED;
@@ -171,8 +174,8 @@ static void write_json(FILE *out, const struct muster_explore_results *x,
 }
 
 /* A test for each finding, or one for the whole search. */
-static void write_junit(FILE *out, struct muster_explore_results *x,
-                        const struct muster_explore_options *options, const char *name, int code)
+static int write_reports(struct muster_explore_results *x, const struct muster_registry *registry,
+                         const struct muster_explore_options *options, const char *name, int code)
 {
     struct muster_report_scenario rows[MUSTER_EXPLORE_FINDINGS_MAX] = {0};
     char names[MUSTER_EXPLORE_FINDINGS_MAX][256];
@@ -182,40 +185,41 @@ static void write_junit(FILE *out, struct muster_explore_results *x,
         snprintf(names[i], sizeof names[i], "%s: finding %u", name, i + 1);
         rows[i] = (struct muster_report_scenario){
             .name = x->finding_count ? names[i] : name,
-            .path = options->input,
+            .path = x->finding_count ? x->path[i] : options->input,
             .seed_first = options->seed,
             .seed_last = options->seed,
             .runs = x->finding_count ? &x->finding[i] : code == 0 ? &passed : NULL};
     }
     if (!rows[0].runs) {
         rows[0].broken = code == MUSTER_EXIT_IO ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID;
-        rows[0].problem = options->is_strict && x->warnings.count > 0
+        rows[0].problem = options->shared.strict && x->warnings.count > 0
                               ? x->warnings.at[0].text
                               : "the search was incomplete or had an error; see its output";
     }
     rows[0].warnings = x->warnings.at;
     rows[0].warning_count = x->warnings.count;
-    muster_report_junit(out, &(struct muster_report_suite){.scenarios = rows, .count = count});
+    return muster_results_report(x->shared,
+                                 &(struct muster_search_results){{rows, count}, registry});
 }
 
 int muster_explore_conclude(struct muster_explore_results *x,
                             const struct muster_explore_options *options,
-                            const struct muster_scenario *s, int code)
+                            const struct muster_registry *registry, const struct muster_scenario *s,
+                            int code)
 {
-    const char *const paths[] = {options->json, options->junit};
-    if (code == 0 && options->is_strict && x->warnings.count > 0) {
+    const char *json = code == MUSTER_EXIT_USAGE ? NULL : x->shared->json;
+    if (code == 0 && options->shared.strict && x->warnings.count > 0) {
         muster_inert_printf(stdout, "FAILED  strict: %s\n", x->warnings.at[0].text);
         code = MUSTER_REPORT_UNMET;
     }
-    for (size_t i = 0; i < sizeof paths / sizeof *paths && code != MUSTER_EXIT_USAGE; i++) {
-        FILE *out = paths[i] ? muster_output_open(paths[i]) : NULL;
-        if (out && paths[i] == options->json)
-            write_json(out, x, s, code);
-        else if (out)
-            write_junit(out, x, options, s ? s->name : options->input, code);
-        if (paths[i] && (!out || muster_output_close(out, paths[i]) != 0))
-            code = muster_report_graver(code, MUSTER_EXIT_IO);
-    }
+    muster_results_release_output(x->reserved_output);
+    FILE *out = json ? muster_output_open(json) : NULL;
+    if (out)
+        write_json(out, x, s, code);
+    if ((json && (!out || muster_output_close(out, json) != 0)) ||
+        (code != MUSTER_EXIT_USAGE &&
+         write_reports(x, registry, options, s ? s->name : options->input, code) != 0))
+        code = muster_report_graver(code, MUSTER_EXIT_IO);
     for (uint32_t i = 0; i < x->finding_count; i++)
         muster_failure_free(x->finding[i].failure);
     muster_warnings_free(&x->warnings);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What `muster explore` has found, in a model or a program, for --strict, --json and --junit. */
+/* What `muster explore` has found, in a model or a program, for --strict and the reports. */
 #ifndef MUSTER_TOOLS_EXPLORE_RESULTS_H
 #define MUSTER_TOOLS_EXPLORE_RESULTS_H
 
@@ -8,12 +8,17 @@
 #include "tools/muster/explore_options.h"
 #include "tools/muster/written_run.h"
 
+#include <limits.h>
+
 #define MUSTER_EXPLORE_FINDINGS_MAX 10
 
-/* Empty when zeroed. */
+/* The caller sets the first two fields, and zeroes the rest. */
 struct muster_explore_results {
+    const struct muster_shared_options *shared;
+    int reserved_output; /* see muster_results_reserve_output */
     struct muster_warnings warnings;
     struct muster_report_run finding[MUSTER_EXPLORE_FINDINGS_MAX]; /* own their failures */
+    char path[MUSTER_EXPLORE_FINDINGS_MAX][PATH_MAX];
     uint32_t finding_count;
     struct muster_crash_totals crashes; /* zero for a model */
     struct muster_written_run written;
@@ -49,6 +54,7 @@ void muster_explore_add_mistakes(struct muster_explore_results *x,
  * not load. Returns the command's exit code. */
 int muster_explore_conclude(struct muster_explore_results *x,
                             const struct muster_explore_options *options,
-                            const struct muster_scenario *s, int code);
+                            const struct muster_registry *registry, const struct muster_scenario *s,
+                            int code);
 
 #endif

@@ -3,6 +3,7 @@
 #include "reports/export/export.h"
 #include "reports/report.h"
 #include "tools/muster/options.h"
+#include "tools/muster/output_checks.h"
 #include "tools/muster/paths.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/trace_file.h"
@@ -32,7 +33,7 @@ static const struct muster_option options[] = {
     [OPT_EDN] = {"--edn", NULL, "write the client operations for Knossos and Elle"},
     [OPT_OUTPUT] = {"--output", "FILE",
                     "write here; - is standard output [-]. The extension .json, .mmd, .pcapng, "
-                    ".jsonl or .edn also selects the format", "-o"},
+                    ".jsonl or .edn also selects the format", "-o", .path = MUSTER_PATH_REPORT},
     [OPT_FROM] = {"--from", "TIME", "start at this virtual time, such as 52.3s"},
     [OPT_UNTIL] = {"--until", "TIME", "stop at this virtual time [the end]"},
     {NULL, NULL, NULL},
@@ -87,13 +88,11 @@ static int check_request(struct muster_options *o, struct request *r)
             "no format given: --perfetto, --mermaid or --pcapng; --jsonl is for your own programs");
     if (r->form == OPT_PCAPNG && standard && isatty(STDOUT_FILENO))
         return muster_options_usage(o, "a capture is binary: name a file with '-o'");
-    if (!standard && muster_is_same_file(r->input, r->output))
-        return muster_options_usage(o, "'%s' is the trace itself: name another file", r->output);
     if (r->form == OPT_EDN && r->x.from > 0)
         return muster_options_usage(o, "a history needs its beginning: leave out '--from'");
     if (r->x.from > r->x.until)
         return muster_options_usage(o, "'--from' is after '--until'");
-    return 0;
+    return muster_outputs_check(o);
 }
 
 /* False, after a message, if the chosen time is before or after the whole trace. */

@@ -5,15 +5,20 @@
 #include "config/node/time_advice.h"
 #include "config/yaml/inert_text.h"
 #include "reports/report.h"
-#include "tools/muster/options.h"
+#include "tools/muster/run/run_real.h"
 #include "tools/muster/suite.h"
 
-enum { OPT_VERBOSE, OPT_TIME };
+struct lint_request {
+    bool verbose;
+};
+
+#define OWN(kind, field) MUSTER_OPTION_INTO(kind, lint_request, field)
+
 static const struct muster_option options[] = {
-    [OPT_VERBOSE] = {"--verbose", NULL, "print the times that follow from lease_ttl, too", "-v"},
-    [OPT_TIME] = {"--clock", "CLOCK",
-                  "check program keys for 'virtual' or 'real' time [as in the file]",
-                  .former = "--time"},
+    {"--verbose", NULL, "print the times that follow from lease_ttl, too", "-v",
+     OWN(FLAG, verbose)},
+    MUSTER_CLOCK_OPTION("check program keys for 'virtual' or 'real' time [as in the file]",
+                        .former = "--time"),
     {NULL, NULL, NULL},
 };
 
@@ -50,37 +55,33 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct muster_suite suite = {.paths = {.configs = true}};
     struct muster_suite_request request = {.registry = registry, .lint = true, .only_reads = true};
-    const char *value;
-    int i, code = 0;
-    uint32_t named = 0;
-    bool verbose = false;
-    while ((i = muster_options_next(o, &value)) == MUSTER_OPTION_OPERAND || i >= 0) {
-        verbose = verbose || i == OPT_VERBOSE;
-        if (i == OPT_TIME && !(request.time = muster_time_option(value))) {
-            muster_suite_free(&suite);
-            return muster_options_invalid(o, i, value, "expected 'virtual' or 'real'");
-        }
-        if (i >= 0)
-            continue;
-        named++;
-        code = muster_report_graver(code, muster_paths_add(&suite.paths, value));
-    }
-    if (i == MUSTER_OPTION_WRONG)
-        code = MUSTER_EXIT_USAGE;
-    else if (named == 0)
-        code = muster_options_usage(o, "no file given: name a scenario, a config or a directory");
-    if (suite.paths.count > 0 && i != MUSTER_OPTION_WRONG) {
-        const struct muster_lint_count configs = muster_lint_configs(&suite.paths, verbose);
+    struct muster_options rest = muster_options_again(o);
+    struct muster_shared_options shared = {0};
+    struct lint_request own = {0};
+    int code = muster_options_read(o, &own, &shared);
+    if (code)
+        return code;
+    if (!o->operand)
+        return muster_options_usage(o, "no file given: name a scenario, a config or a directory");
+    for (const char *path; (path = muster_options_next_of(&rest, NULL));)
+        code = muster_report_graver(code, muster_paths_add(&suite.paths, path));
+    request.time = shared.clock;
+    if (suite.paths.count > 0) {
+        const struct muster_lint_count configs = muster_lint_configs(&suite.paths, own.verbose);
         muster_suite_load(&suite, &request);
         code = muster_report_graver(code, muster_report_graver(configs.code, suite.code));
-        uint32_t unread = configs.unreadable, invalid = configs.invalid;
+        uint32_t unread = configs.unreadable, invalid = configs.invalid, skipped = 0;
         for (uint32_t k = 0; k < suite.count; k++) {
             unread += suite.at[k].unreadable;
             invalid += !suite.at[k].scenario && !suite.at[k].unreadable;
-            if (verbose && suite.at[k].scenario)
+            if (suite.at[k].scenario)
+                skipped += !muster_clock_applies(suite.at[k].scenario, shared.clock);
+            if (own.verbose && suite.at[k].scenario)
                 tell_times_of(suite.at[k].scenario);
         }
-        say_counts(suite.count, configs.files, invalid, unread);
+        say_counts(suite.count - skipped, configs.files, invalid, unread);
+        if (skipped > 0 && skipped == suite.count)
+            code = muster_report_graver(code, MUSTER_EXIT_USAGE);
     }
     muster_suite_free(&suite);
     return code;

@@ -14,69 +14,36 @@
 
 #define UNSHOWN_PAYLOAD 64 /* bytes */
 
-enum {
-    OPT_NODE,
-    OPT_FROM,
-    OPT_UNTIL,
-    OPT_UNUSUAL,
-    OPT_NETWORK,
-    OPT_FILES,
-    OPT_SEED,
-    OPT_WITH,
-    OPT_TIME
-};
-
-static const struct muster_option options[] = {
-    [OPT_NODE] = {"--node", "NAME", "show only this node, or a pattern such as 'db*'; repeatable"},
-    [OPT_FROM] = {"--from", "TIME", "start at this virtual time, such as 52.3s"},
-    [OPT_UNTIL] = {"--until", "TIME", "stop at this virtual time [the end]"},
-    [OPT_UNUSUAL] = {"--unusual", NULL,
-                     "run the programs without faults, and hide the messages that they print then"},
-    [OPT_NETWORK] = {"--network", NULL, "add connections and messages"},
-    [OPT_FILES] = {"--files", NULL, "add file operations"},
-    [OPT_SEED] = {"--seed", "N", "run this seed of a scenario [its first]"},
-    [OPT_WITH] = {"--with", "KEY=VALUE", "override a config key of a scenario"},
-    [OPT_TIME] = {"--clock", "CLOCK",
-                  "run a scenario's programs in 'virtual' time", .former = "--time"},
-    {NULL, NULL, NULL},
-};
-
 struct request {
     struct muster_suite_item item;
-    const char *time;
-    const char *scenario_option; /* one that was given, and does not apply to a trace */
-    const char *pattern[MUSTER_MEMBERS_MAX];
-    uint32_t pattern_count;
+    struct muster_shared_options shared;
+    const char *pattern[MUSTER_MEMBERS_MAX + 1];
     struct muster_member_set nodes;
     muster_time from, until;
-    uint64_t seed;
-    bool has_seed, unusual, network, files;
+    bool unusual, network, files;
     size_t printed; /* records that have been dealt with */
     bool has_output, has_activity;
 };
 
-static int read_option(struct muster_options *o, struct request *q, int i, const char *value)
-{
-    if ((i == OPT_FROM || i == OPT_UNTIL) &&
-        !muster_options_time(value, i == OPT_FROM ? &q->from : &q->until))
-        return muster_options_invalid(o, i, value, "expected a time, such as 52.3s");
-    if (i == OPT_SEED && !muster_options_number(value, 0, MUSTER_INTEGER_MAX, &q->seed))
-        return muster_options_invalid(o, i, value, "expected a number, such as 7");
-    if ((i == OPT_NODE && q->pattern_count == MUSTER_MEMBERS_MAX) ||
-        (i == OPT_WITH && q->item.change) || (i == OPT_SEED && q->has_seed))
-        return muster_options_usage(o, "too many '%s'", options[i].name);
-    if (i == OPT_NODE)
-        q->pattern[q->pattern_count++] = value;
-    if (i == OPT_WITH)
-        q->item.change = value;
-    if (i >= OPT_SEED)
-        q->scenario_option = options[i].name;
-    q->has_seed |= i == OPT_SEED;
-    q->unusual |= i == OPT_UNUSUAL;
-    q->network |= i == OPT_NETWORK;
-    q->files |= i == OPT_FILES;
-    return i == OPT_TIME ? muster_require_virtual_time(o, value, &q->time) : 0;
-}
+#define OWN(kind, field) MUSTER_OPTION_INTO(kind, request, field)
+
+static const struct muster_option options[] = {
+    {"--node", "NAME", "show only this node, or a pattern such as 'db*'; repeatable",
+     OWN(TEXTS, pattern)},
+    {"--from", "TIME", "start at this virtual time, such as 52.3s", OWN(TIME, from),
+     .expected = "expected a time, such as 52.3s"},
+    {"--until", "TIME", "stop at this virtual time [the end]", OWN(TIME, until),
+     .expected = "expected a time, such as 52.3s"},
+    {"--unusual", NULL,
+     "run the programs without faults, and hide the messages that they print then",
+     OWN(FLAG, unusual)},
+    {"--network", NULL, "add connections and messages", OWN(FLAG, network)},
+    {"--files", NULL, "add file operations", OWN(FLAG, files)},
+    MUSTER_SEED_OPTION("run this seed of a scenario [its first]"),
+    MUSTER_CHANGE_OPTIONS(""),
+    MUSTER_CLOCK_OPTION(MUSTER_VIRTUAL_CLOCK_HELP, .former = "--time"),
+    {NULL, NULL, NULL},
+};
 
 /* Resolve the patterns. False after a message. */
 static bool select_nodes(struct request *q, const char *process, const char *const *names,
@@ -84,8 +51,8 @@ static bool select_nodes(struct request *q, const char *process, const char *con
 {
     char room[1024];
     struct muster_text list = muster_text_in(room, sizeof room);
-    if (strcmp(process, muster_process_command.name) != 0) {
-        muster_options_say("%s has no logs, because it does not use `process: command`; see its "
+    if (!muster_process_has_logs(process)) {
+        muster_options_say("%s has no logs, because it runs neither programs nor Lua; see its "
                            "events with 'muster run --html' or 'muster report'",
                            q->item.path);
         return false;
@@ -94,7 +61,7 @@ static bool select_nodes(struct request *q, const char *process, const char *con
         muster_text_add(&list, p > 0 ? ", " : "");
         muster_text_add(&list, names[p]);
     }
-    for (uint32_t i = 0; i < q->pattern_count; i++) {
+    for (uint32_t i = 0; q->pattern[i]; i++) {
         bool matches = false;
         for (uint32_t p = 0; p < count; p++) {
             if (fnmatch(q->pattern[i], names[p], 0) != 0)
@@ -112,7 +79,7 @@ static bool select_nodes(struct request *q, const char *process, const char *con
 
 static bool is_selected(const struct request *q, uint64_t node)
 {
-    return q->pattern_count == 0 ||
+    return !q->pattern[0] ||
            (node < MUSTER_MEMBERS_MAX && muster_member_set_has(q->nodes, (uint32_t)node));
 }
 
@@ -222,8 +189,8 @@ static int run_and_print(struct request *q, const struct muster_scenario *s)
     struct muster_scenario traced = *s;
     if (!q->network) /* under heavy traffic, payloads cost far more than the run */
         traced.trace_payloads = (uint32_t)muster_time_min(s->trace_payloads, UNSHOWN_PAYLOAD);
-    struct muster_trace *t = muster_growing_trace(&traced, q->has_seed ? q->seed : s->seed_first,
-                                                  q->until, print_so_far, q);
+    const uint64_t seed = q->shared.seeded ? q->shared.seed_first : s->seed_first;
+    struct muster_trace *t = muster_growing_trace(&traced, seed, q->until, print_so_far, q);
     int code = t ? print_log(q, t, s) : 0;
     if (!t || (!t->complete && muster_trace_until(t, q->until) == t->count)) {
         muster_options_say("the run did not complete; try 'muster run --logs'");
@@ -237,7 +204,7 @@ static int print_scenario(struct request *q, const struct muster_registry *regis
 {
     struct muster_suite suite = {0};
     const struct muster_suite_request load = {
-        .registry = registry, .time = q->time, .items = &q->item, .item_count = 1};
+        .registry = registry, .time = q->shared.clock, .items = &q->item, .item_count = 1};
     muster_suite_load(&suite, &load);
     const struct muster_scenario *s = suite.count > 0 ? suite.at[0].scenario : NULL;
     const int code =
@@ -257,30 +224,29 @@ static bool is_scenario(const char *path)
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct request q = {.until = MUSTER_NEVER};
-    const char *value;
-    for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END;) {
-        if (i == MUSTER_OPTION_OPERAND && q.item.path)
-            return muster_options_usage(o, "one operand too many: '%s'", value);
-        if (i == MUSTER_OPTION_OPERAND)
-            q.item.path = value;
-        else if (i == MUSTER_OPTION_WRONG || read_option(o, &q, i, value) != 0)
-            return MUSTER_EXIT_USAGE;
-    }
+    static const char *const of_scenarios[] = {"--seed", "--with", "--process", "--clock", NULL};
+    if (muster_search_options_read(o, &q, &q.shared) != 0)
+        return MUSTER_EXIT_USAGE;
+    q.item = (struct muster_suite_item){o->operand, q.shared.process, q.shared.changes[0]};
+    if (q.shared.seeded > 1)
+        return muster_options_usage(o, "too many '--seed'");
     if (!q.item.path)
         return muster_options_usage(o, "no scenario or trace given");
     if (q.from > q.until)
         return muster_options_usage(o, "'--from' is after '--until'");
     if (is_scenario(q.item.path))
         return print_scenario(&q, registry);
-    if (q.scenario_option)
-        return muster_options_usage(o, "'%s' needs a scenario, not a trace", q.scenario_option);
+    for (const char *const *name = of_scenarios; *name; name++)
+        if (muster_options_has(o, *name))
+            return muster_options_usage(o, "'%s' needs a scenario, not a trace", *name);
     return print_trace(&q, registry);
 }
 
 const struct muster_command muster_command_logs = {
     .name = "logs",
     .operands = "SCENARIO|TRACE",
-    .summary = "print the output of a run's programs, merged with its faults",
+    .summary = "print the output of a run's nodes, merged with its faults",
     .options = options,
     .run = run,
+    .has_one_operand = true,
 };

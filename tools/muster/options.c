@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define OPTIONS_MAX 32
+#define OPTIONS_MAX 64
 
 void muster_options_say(const char *format, ...)
 {
@@ -262,6 +262,104 @@ void muster_options_print_quoted(FILE *out, const char *word)
             fputc(*word, out);
     }
     fputc('\'', out);
+}
+
+/* ---- typed options ---- */
+
+static int store_number(const struct muster_options *o, int i, const char *value, void *field)
+{
+    const struct muster_option *x = &o->command->options[i];
+    const bool is_time = x->type == MUSTER_OPTION_TIME;
+    char range[64];
+    uint64_t n;
+    if (is_time ? muster_options_time(value, &n) && n >= x->least && (!x->most || n <= x->most)
+                : muster_options_number(value, x->least, x->most ? x->most : MUSTER_INTEGER_MAX,
+                                        &n)) {
+        assert(x->size == sizeof n || (x->size == sizeof(uint32_t) && n <= UINT32_MAX));
+        if (x->size == sizeof n)
+            *(uint64_t *)field = n;
+        else
+            *(uint32_t *)field = (uint32_t)n;
+        return 0;
+    }
+    if (x->most)
+        snprintf(range, sizeof range, "expected %" PRIu64 " to %" PRIu64, x->least, x->most);
+    else
+        snprintf(range, sizeof range, "expected a number from %" PRIu64, x->least);
+    const char *usual = is_time ? "expected a duration, such as 60s" : range;
+    return muster_options_invalid(o, i, value, x->expected ? x->expected : usual);
+}
+
+static int store(const struct muster_options *o, int i, const char *value, void *request)
+{
+    const struct muster_option *x = &o->command->options[i];
+    void *field = (char *)request + x->offset;
+    const char *expected = x->parse ? x->parse(request, value) : NULL;
+    size_t count = 0;
+    if (expected || (x->path && !value[0]))
+        return muster_options_invalid(o, i, value, expected ? expected : "expected a path");
+    switch (x->type) {
+    case MUSTER_OPTION_UNTYPED:
+        break;
+    case MUSTER_OPTION_FLAG:
+        *(bool *)field = true;
+        break;
+    case MUSTER_OPTION_TEXT:
+        *(const char **)field = value;
+        break;
+    case MUSTER_OPTION_TEXTS:
+        while (((const char **)field)[count])
+            count++;
+        if (count + 1 == x->size / sizeof value)
+            return muster_options_usage(o, "more than %zu '%s'", count, x->name);
+        ((const char **)field)[count] = value;
+        break;
+    case MUSTER_OPTION_NUMBER:
+    case MUSTER_OPTION_TIME:
+        return store_number(o, i, value, field);
+    }
+    return 0;
+}
+
+int muster_options_read(struct muster_options *o, void *request,
+                        struct muster_shared_options *shared)
+{
+    const char *value;
+    for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END;) {
+        if (i == MUSTER_OPTION_OPERAND) {
+            if (o->operand && o->command->has_one_operand)
+                return muster_options_usage(o, "one operand too many: '%s'", value);
+            o->operand = o->operand ? o->operand : value;
+            continue;
+        }
+        if (i == MUSTER_OPTION_WRONG ||
+            store(o, i, value, o->command->options[i].is_shared ? shared : request) != 0)
+            return MUSTER_EXIT_USAGE;
+        assert(i < OPTIONS_MAX);
+        o->given |= UINT64_C(1) << i;
+    }
+    return 0;
+}
+
+bool muster_options_has(const struct muster_options *o, const char *name)
+{
+    const int i = find_option(o->command, name);
+    return i >= 0 && (o->given >> i & 1);
+}
+
+struct muster_options muster_options_again(const struct muster_options *o)
+{
+    return (struct muster_options){o->command, o->argc, .at = 2, .argv = o->argv};
+}
+
+const char *muster_options_next_of(struct muster_options *o, const char *name)
+{
+    const int wanted = name ? find_option(o->command, name) : MUSTER_OPTION_OPERAND;
+    const char *value;
+    for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END;)
+        if (i == wanted)
+            return value;
+    return NULL;
 }
 
 /* ---- help ---- */

@@ -6,13 +6,44 @@
 #include "sim/process.h"
 #include "sim/runner/outcome.h"
 
+/* How muster_options_read stores a value. */
+enum muster_option_type {
+    MUSTER_OPTION_UNTYPED, /* the command reads it itself, or `parse` does */
+    MUSTER_OPTION_FLAG,    /* bool */
+    MUSTER_OPTION_TEXT,    /* const char * */
+    MUSTER_OPTION_TEXTS,   /* an array of them that ends with null; the option is repeatable */
+    MUSTER_OPTION_NUMBER,  /* uint32_t or uint64_t */
+    MUSTER_OPTION_TIME,    /* muster_dur */
+};
+
+/* What a command does with the path in a value: see output_checks.h. */
+enum muster_option_path {
+    MUSTER_PATH_NONE,
+    MUSTER_PATH_INPUT,
+    MUSTER_PATH_REPORT,    /* replaces a file; "-" is standard output */
+    MUSTER_PATH_FINDING,   /* likewise, and the trace beside it */
+    MUSTER_PATH_STATE,     /* reads a file, and replaces it if it is valid */
+    MUSTER_PATH_DIRECTORY, /* adds files */
+};
+
 struct muster_option {
     const char *name;  /* with its dashes */
     const char *value; /* name of its value in the help; null: it has none */
     const char *help;
     const char *letter; /* its short form, such as "-j"; null: it has none */
     const char *former; /* a name from an earlier release, which still works; may be null */
+    enum muster_option_type type;
+    enum muster_option_path path;
+    bool is_shared;       /* its request is the struct muster_shared_options */
+    size_t offset, size;  /* of its field in the request */
+    uint64_t least, most; /* most: 0 is no limit */
+    const char *expected; /* the message for an invalid value; null: one that suits the type */
+    const char *(*parse)(void *request, const char *value); /* returns null, or such a message */
 };
+
+#define MUSTER_OPTION_INTO(kind, request, field)                                                   \
+    .type = MUSTER_OPTION_##kind, .offset = offsetof(struct request, field),                       \
+    .size = sizeof((struct request *)0)->field
 
 struct muster_options;
 
@@ -25,6 +56,7 @@ struct muster_command {
     /* The names of the options that help shows first, ending with null. Null: there are too few
      * options to need two lists. */
     const char *const *common;
+    bool has_one_operand; /* at most */
 };
 
 #define MUSTER_COMMON_OPTIONS(...) .common = (const char *const[]){__VA_ARGS__, NULL}
@@ -37,6 +69,9 @@ struct muster_options {
     bool operands_only;  /* after -- */
     const char *letters; /* the unread rest of a word such as -qv; null: there is none */
     const char *spelling; /* the long name by which the last option was given; may be null */
+    /* Set by muster_options_read. */
+    uint64_t given;      /* a bit for each option */
+    const char *operand; /* the first; null: there is none */
 };
 
 enum { MUSTER_OPTION_END = -1, MUSTER_OPTION_OPERAND = -2, MUSTER_OPTION_WRONG = -3 };
@@ -45,6 +80,18 @@ enum { MUSTER_OPTION_END = -1, MUSTER_OPTION_OPERAND = -2, MUSTER_OPTION_WRONG =
  * OPERAND, with the word in *value; END; or WRONG, after a message. Values can be written as
  * "--jobs 2", "--jobs=2", "-j 2" and "-j2", and options without one together: "-qv". */
 int muster_options_next(struct muster_options *o, const char **value);
+
+/* Read all options into a command's request and into *shared, which have their defaults. Returns 0,
+ * or an exit code after a message. */
+struct muster_shared_options;
+int muster_options_read(struct muster_options *o, void *request,
+                        struct muster_shared_options *shared);
+/* After that: whether the command has this option, and it was given. */
+bool muster_options_has(const struct muster_options *o, const char *name);
+/* A reader at the start of the same command line. */
+struct muster_options muster_options_again(const struct muster_options *o);
+/* The next value of an option, or the next operand if `name` is null. Null after the last. */
+const char *muster_options_next_of(struct muster_options *o, const char *name);
 
 /* Print an error about the command line and where to find help. Returns the exit code. */
 int muster_options_usage(const struct muster_options *o, const char *format, ...)

@@ -9,6 +9,7 @@
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
+#include "tools/muster/output_checks.h"
 #include "tools/muster/paths.h"
 #include "tools/muster/trace_file.h"
 
@@ -19,7 +20,7 @@ enum { OPT_OUTPUT };
 
 static const struct muster_option options[] = {
     [OPT_OUTPUT] = {"--output", "FILE", "write the report here; - is standard output [report.html]",
-                    "-o"},
+                    "-o", .path = MUSTER_PATH_REPORT},
     {NULL, NULL, NULL, NULL},
 };
 
@@ -189,6 +190,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     for (i = 0; code == 0 && i < count; i++)
         if (muster_is_same_file(paths[i], x.path))
             code = muster_options_usage(o, "'%s' is the trace itself: name another file", x.path);
+    if (code == 0)
+        code = muster_outputs_check(o);
     if (code == 0)
         code = write_report(&x, paths, count);
     free(paths);

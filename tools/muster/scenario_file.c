@@ -3,11 +3,14 @@
 #include "tools/muster/scenario_file.h"
 #include "config/node/include.h"
 #include "config/yaml/memory.h"
+#include "config/yaml/path_beside.h"
 #include "sim/scenario/document_parts.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+
+#define DEPTH_MAX 8
 
 bool muster_ends_with(const char *text, const char *end)
 {
@@ -41,9 +44,36 @@ static bool misspells_include(const struct muster_doc *root)
     return has_section && has_typo;
 }
 
+static bool is_scenario(const char *path, bool configs, uint32_t depth);
+
+/* Other tools also have `version`, `duration` or `include`, but not along with this. */
+static bool has_more_of_a_scenario(const struct muster_doc *root, uint32_t depth)
+{
+    static const char *const keys[] = {"timeline", "expect",  "always",   "eventually",
+                                       "finally",  "finding", "workload", NULL};
+    const struct muster_doc *include = muster_doc_get(root, "include");
+    struct muster_memory m = {0};
+    bool found = muster_doc_get(muster_doc_get(root, "cluster"), "process");
+    for (const struct muster_doc *one = root->first; one; one = one->next)
+        found |= muster_word_is_one_of(one->key, keys);
+    for (const struct muster_doc *name = include && include->first ? include->first : include;
+         name && name->text && !found && depth < DEPTH_MAX; name = name->key ? NULL : name->next)
+        found = strstr(name->text, ".inc.") ||
+                is_scenario(muster_path_beside(&m, name->mark.source->path, name->text), false,
+                            depth + 1);
+    muster_memory_free(&m);
+    return found;
+}
+
 bool muster_is_scenario_file(const char *path, bool configs)
 {
-    const bool yaml = muster_ends_with(path, ".yaml");
+    return is_scenario(path, configs, 0);
+}
+
+/* depth: of includes. An included file must show what it is, whatever its name. */
+static bool is_scenario(const char *path, bool configs, uint32_t depth)
+{
+    const bool yaml = depth == 0 && muster_ends_with(path, ".yaml");
     struct muster_diagnostics *unheard = calloc(1, sizeof *unheard);
     struct muster_sources sources = {0};
     struct muster_document doc = {0};
@@ -55,10 +85,9 @@ bool muster_is_scenario_file(const char *path, bool configs)
              duration = muster_doc_get(doc.root, "duration");
         bool config = configs && muster_file_kind(doc.root) != MUSTER_FILE_SCENARIO;
         bool includes = muster_doc_get(doc.root, "include"); /* which may bring them */
-        bool fragments = includes && (strstr(source->text, ".inc.yaml") || /* not another tool's */
-                                      muster_doc_get(doc.root, "timeline"));
-        found =
-            config || fragments || (yaml ? version || duration || includes : version && duration);
+        found = config || (version && duration) ||
+                ((version || duration || includes) &&
+                 (yaml || has_more_of_a_scenario(doc.root, depth)));
         found |= misspells_include(doc.root);
         found &= duration || !muster_doc_get(doc.root, "services"); /* a Compose file */
     } else if (source) { /* a scenario with a syntax error must not be passed over */

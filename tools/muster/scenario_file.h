@@ -13,8 +13,8 @@ bool muster_may_be_scenario(const char *path);
 /* Whether a file in a folder is to be read: a scenario, or one that is meant to be one, so that its
  * errors are shown. configs: also the config of a member or of the daemon.
  *
- * Every scenario has `version` and `duration`. A *.yaml with one of them is read; a *.yml or *.json
- * needs both, because such files often belong to other programs. */
+ * Every scenario has `version` and `duration`. A *.yaml with one of them or `include` is read. A
+ * *.yml or *.json often belongs to another program, so it must also show more of a scenario. */
 bool muster_is_scenario_file(const char *path, bool configs);
 /* Whether a text of any name is meant as a scenario, and not as a trace. */
 bool muster_is_scenario_text(const char *text, size_t size);

@@ -15,6 +15,7 @@
 #include "sim/trace/trace.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
+#include "tools/muster/output_checks.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/run/run_real.h"
 #include "tools/muster/scenario_file.h"
@@ -34,33 +35,12 @@
 #define RESERVE      10 /* a tenth of the time is kept for the last runs and the trace */
 #define SAMPLING     3  /* with real programs, a third is kept for measuring the failure rate */
 
-enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT, OPT_CLOCK, OPT_REAL, OPT_STRICT };
-
-static const struct muster_option options[] = {
-    [OPT_SEED] = {"--seed", "N", "shrink this seed [the first that fails, or the trace's]"},
-    [OPT_PROPERTY] = {"--property", "NAME",
-                      "preserve a failure of this property [the first that fails]"},
-    [OPT_TIME] = {"--time", "T",
-                  "stop with the best so far this long after a seed fails [20s; programs: 5m]"},
-    [OPT_JOBS] = {"--jobs", "N",
-                  "use N workers, with the same result unless time runs out [CPUs, up to 16]",
-                  "-j"},
-    [OPT_OUTPUT] = {"--output", "FILE",
-                    "write the scenario here and a failure's trace beside it; - is standard output "
-                    "[NAME-shrunk.yaml]", "-o"},
-    [OPT_CLOCK] = {"--clock", "CLOCK", "run programs in 'virtual' time [as in the file]"},
-    [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
-    [OPT_STRICT] = {"--strict", NULL, "treat warnings about one run as failures"},
-    {NULL, NULL, NULL},
-};
-
 struct run_search {
     const struct muster_registry *registry;
     const char *program, *input, *property, *output;
-    const char *clock; /* see time_option.h; may be null */
+    struct muster_shared_options shared;
     muster_dur time;
-    uint32_t jobs;
-    bool seeded, strict;
+    bool seeded;
     uint64_t seed;
     struct muster_memory memory;
     struct muster_diagnostics *d;
@@ -73,6 +53,26 @@ struct run_search {
     struct muster_shrink_pool pool;
     struct muster_scenario *scenario;
     struct muster_finding_file file;
+};
+
+#define OWN(kind, field) MUSTER_OPTION_INTO(kind, run_search, field)
+
+static const struct muster_option options[] = {
+    MUSTER_SEED_OPTION("shrink this seed [the first that fails, or the trace's]"),
+    {"--property", "NAME", "preserve a failure of this property [the first that fails]",
+     OWN(TEXT, property)},
+    MUSTER_TIME_OPTIONS("stop with the best so far this long after a seed fails [20s; programs: "
+                        "5m]"),
+    MUSTER_JOBS_OPTION("use N workers, with the same result unless time runs out [CPUs, up to "
+                       "16]"),
+    {"--output", "FILE",
+     "write the scenario here and a failure's trace beside it; - is standard output "
+     "[NAME-shrunk.yaml]", "-o", OWN(TEXT, output), .path = MUSTER_PATH_FINDING},
+    MUSTER_CHANGE_OPTIONS(""),
+    MUSTER_CLOCK_OPTION(MUSTER_VIRTUAL_CLOCK_HELP),
+    MUSTER_REAL_OPTION("run the real musterd and redis-server, in virtual time"),
+    MUSTER_STRICT_OPTION("treat warnings about one run as failures"),
+    {NULL, NULL, NULL},
 };
 
 /* ---- input ---- */
@@ -131,17 +131,19 @@ static int open_scenario(const struct muster_options *o, struct run_search *x)
 {
     bool trace =
         muster_input_is(x->input) ? muster_input_has_trace() : muster_ends_with(x->input, ".jsonl");
+    if (trace && x->shared.process)
+        return muster_options_usage(o, "'--process' needs a scenario, not a trace");
     int code = trace ? open_trace(x) : 0;
     if (code)
         return code;
     if (!trace)
         muster_input_add(&x->sources, x->input);
     x->path = x->path ? x->path : x->input;
-    const bool is_open =
-        muster_time_option_add(x->clock, x->path, &x->sources, x->d) &&
-        muster_time_option_add(muster_search_option(x->strict), x->path, &x->sources, x->d);
-    struct muster_scenario *s =
-        is_open ? muster_scenario_load(x->path, &x->sources, x->registry, x->d) : NULL;
+    const struct muster_suite_item item = {x->path, x->shared.process, x->shared.changes[0]};
+    const struct muster_suite_request request = {
+        x->registry, .time = x->shared.clock, .search = muster_search_option(x->shared.strict)};
+    struct muster_scenario *s = x->scenario =
+        muster_suite_load_one(&item, &x->sources, &request, x->d);
     if (!s)
         return x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
     if (x->time == 0)
@@ -150,15 +152,13 @@ static int open_scenario(const struct muster_options *o, struct run_search *x)
     if (!(muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS))
         x->pool.sample_time = x->time / SAMPLING;
     if (muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME) ||
-        (x->property && check_property(o, x, s) != 0)) {
-        muster_scenario_free(s);
+        !muster_clock_applies(s, x->shared.clock) || muster_outputs_spare(o, s) != 0 ||
+        (x->property && check_property(o, x, s) != 0))
         return MUSTER_EXIT_USAGE;
-    }
-    if (x->strict)
+    if (x->shared.strict)
         muster_scenario_lint(s, x->d);
     x->seed_first = x->seeded ? x->seed : s->seed_first;
     x->seed_last = x->seeded ? x->seed : s->seed_last;
-    x->scenario = s;
     const struct muster_doc *loaded = s->root;
     if (muster_host_prepare(s, x->d))
         x->root = muster_scenario_resolve(x->path, &s->sources, &x->memory, x->d);
@@ -280,14 +280,11 @@ static const char *default_output(struct run_search *x)
 
 static int choose_output(struct run_search *x)
 {
-    if (x->output && strcmp(x->output, "-") != 0 && strcmp(x->output, x->input) == 0) {
-        muster_options_say("'%s' is the scenario itself; name another file with '-o'", x->output);
-        return MUSTER_EXIT_USAGE;
-    }
     if (x->output)
         return 0;
     x->output = default_output(x);
-    if (access(x->output, F_OK) != 0)
+    if (access(x->output, F_OK) != 0 &&
+        !muster_is_same_file(muster_finding_trace_path(x->output, &x->memory), x->input))
         return 0;
     muster_options_say(
         "'%s' exists already; name another file with '-o', or this one to replace it", x->output);
@@ -348,12 +345,17 @@ static int print_result(struct run_search *x, muster_dur wall)
 
 /* ---- the command ---- */
 
+static muster_dur search_time(const struct run_search *x, muster_dur budget)
+{
+    return budget - budget / RESERVE - (x->pool.sample_time ? budget / SAMPLING : 0);
+}
+
 static int run_search(struct run_search *x)
 {
     const muster_time before = muster_runner_now();
     x->pool.registry = x->registry;
     x->pool.say = muster_options_say;
-    x->pool.jobs = x->jobs;
+    x->pool.jobs = x->shared.jobs;
     x->pool.deadline = MUSTER_NEVER;
     muster_catch_interrupts();
     x->pool.on_run = muster_search_progress_shrink;
@@ -370,7 +372,10 @@ static int run_search(struct run_search *x)
     muster_shrink_pool_close(&x->pool);
     if (code)
         return code;
-    x->pool.deadline = muster_runner_now() + x->time - x->time / RESERVE - x->pool.sample_time;
+    if (x->shared.cpu_time)
+        x->pool.cpu_deadline = muster_jobs_cpu() + search_time(x, x->shared.cpu_time);
+    if (x->shared.time || !x->shared.cpu_time)
+        x->pool.deadline = muster_runner_now() + search_time(x, x->time);
     const enum muster_shrinking end = muster_finding_shrink(&x->file, &x->pool, x->path, NULL);
     muster_search_progress_clear();
     if (end == MUSTER_SHRINKING_FAILED)
@@ -412,60 +417,16 @@ static int shrink_incident(struct run_search *x)
     return code;
 }
 
-static int read_value(const struct muster_options *o, int i, const char *value,
-                      struct run_search *x)
-{
-    uint64_t number;
-    switch (i) {
-    case OPT_SEED:
-        x->seeded = muster_options_number(value, 0, MUSTER_INTEGER_MAX, &x->seed);
-        return x->seeded ? 0 : muster_options_invalid(o, i, value, "expected a number, such as 7");
-    case OPT_PROPERTY:
-        x->property = value;
-        return 0;
-    case OPT_CLOCK:
-        return muster_require_virtual_time(o, value, &x->clock);
-    case OPT_TIME:
-        if (muster_time_option(value)) /* an older spelling of --clock */
-            return muster_require_virtual_time(o, value, &x->clock);
-        if (muster_options_time(value, &x->time) && x->time > 0 &&
-            x->time <= 365 * 86400 * MUSTER_SECOND)
-            return 0;
-        return muster_options_invalid(o, i, value, "expected a duration, such as 20s");
-    case OPT_REAL:
-        x->clock = MUSTER_TIME_DAEMONS;
-        return 0;
-    case OPT_STRICT:
-        x->strict = true;
-        return 0;
-    case OPT_JOBS:
-        if (!muster_options_number(value, 1, MUSTER_JOBS_MAX, &number))
-            return muster_options_invalid(o, i, value, "expected 1 to 256");
-        x->jobs = (uint32_t)number;
-        return 0;
-    default:
-        x->output = value;
-        return 0;
-    }
-}
-
 static int read_arguments(struct muster_options *o, struct run_search *x)
 {
-    const char *value;
-    int i, code = 0;
-    while (code == 0 && (i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        if (i == MUSTER_OPTION_WRONG)
-            code = MUSTER_EXIT_USAGE;
-        else if (i != MUSTER_OPTION_OPERAND)
-            code = read_value(o, i, value, x);
-        else if (x->input)
-            code = muster_options_usage(o, "one operand too many: '%s'", value);
-        else
-            x->input = value;
-    }
-    if (code == 0 && !x->input)
-        code = muster_options_usage(o, "no scenario or trace given");
-    return code;
+    if (muster_search_options_read(o, x, &x->shared) != 0)
+        return MUSTER_EXIT_USAGE;
+    x->input = o->operand;
+    x->seeded = x->shared.seeded;
+    x->seed = x->shared.seed_first;
+    x->time = x->shared.time ? x->shared.time : x->shared.cpu_time;
+    return x->input ? muster_shared_options_start(o, &x->shared)
+                    : muster_options_usage(o, "no scenario or trace given");
 }
 
 static int run(struct muster_options *o, const struct muster_registry *registry)
@@ -474,7 +435,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     struct run_search *x = muster_memory_take(&own, sizeof *x);
     x->registry = registry;
     x->program = o->argv[0];
-    x->jobs = muster_jobs_default();
+    x->shared.jobs = muster_jobs_default();
     x->d = muster_memory_take(&own, sizeof *x->d);
     int code = read_arguments(o, x);
     if (code == 0)
@@ -482,7 +443,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (code == 0)
         code = choose_output(x);
     muster_diagnostics_print(x->d, stderr);
-    if (code == 0 && x->strict && x->d->warnings > 0) {
+    if (code == 0 && x->shared.strict && x->d->warnings > 0) {
         muster_options_say("'--strict' does not shrink a scenario with warnings; fix them first");
         code = MUSTER_REPORT_UNMET;
     }
@@ -502,4 +463,5 @@ const struct muster_command muster_command_shrink = {
     .summary = "shrink a failure to a minimal scenario",
     .options = options,
     .run = run,
+    .has_one_operand = true,
 };

@@ -155,11 +155,10 @@ static void reject(struct muster_scenario *s, struct muster_sources *sources)
     muster_scenario_free(s);
 }
 
-/* Load a scenario with another script or config as its item says. */
-static struct muster_scenario *load_changed(const struct muster_suite_item *item,
-                                            struct muster_sources *sources,
-                                            const struct muster_suite_request *request,
-                                            struct muster_diagnostics *d)
+struct muster_scenario *muster_suite_load_one(const struct muster_suite_item *item,
+                                              struct muster_sources *sources,
+                                              const struct muster_suite_request *request,
+                                              struct muster_diagnostics *d)
 {
     const char *path = item->path;
     if (item->process && !muster_scenario_replace_process(path, item->process, sources, d))
@@ -221,7 +220,7 @@ static void load_one(struct muster_suite *s, const struct muster_suite_item *ite
     }
     muster_input_add(&sources, path);
     muster_watchdog_load(path);
-    struct muster_scenario *scenario = load_changed(item, &sources, request, d);
+    struct muster_scenario *scenario = muster_suite_load_one(item, &sources, request, d);
     muster_watchdog_end();
     if (scenario && request->lint)
         muster_scenario_lint(scenario, d);

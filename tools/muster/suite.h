@@ -65,6 +65,12 @@ struct muster_suite_request {
     size_t item_count;
 };
 
+/* Load one scenario with the options of its item and of the request, as muster_scenario_load does.
+ * Prints nothing. */
+struct muster_scenario *muster_suite_load_one(const struct muster_suite_item *item,
+                                              struct muster_sources *sources,
+                                              const struct muster_suite_request *request,
+                                              struct muster_diagnostics *d);
 /* Load the files in s->paths, in place of what was loaded before. Errors and warnings are printed
  * on standard error, each once: a file may be included by several scenarios. */
 void muster_suite_load(struct muster_suite *s, const struct muster_suite_request *request);

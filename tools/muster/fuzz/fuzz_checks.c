@@ -115,7 +115,7 @@ static void judge_written(struct muster_fuzz_command *c, uint32_t i)
                                                    .program = x->program,
                                                    .process = e->process,
                                                    .change = e->change,
-                                                   .time = c->time};
+                                                   .time = c->shared.clock};
     char *command = muster_failure_command(&request, r->seed, r->cause == MUSTER_CAUSE_DIVERGED);
     fail(c, "%s fails as it is written: %s%s: %s", e->scenario->name, r->property,
          muster_cause_traits(r->cause).note, r->text);
@@ -186,14 +186,14 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
     struct muster_fuzz *x = &c->campaign;
     const bool would_pass = x->runs > 0 && x->failed == 0 && is_complete;
     /* Under --strict the campaign's have failed their runs, and may be known findings. */
-    struct muster_mistakes mistakes = c->strict ? (struct muster_mistakes){0} : x->mistakes;
+    struct muster_mistakes mistakes = c->shared.strict ? (struct muster_mistakes){0} : x->mistakes;
     char text[400];
     for (uint32_t i = 0; i < c->suite.count; i++) {
         add_lint_warnings(c, &c->suite.at[i].warnings);
         judge_written(c, i);
         if (is_complete && c->written[i].scenario && c->written[i].scenario->expect_failure)
             judge_unfuzzed(c, &c->written[i]);
-        if (!c->strict || x->mistakes.count == 0)
+        if (!c->shared.strict || x->mistakes.count == 0)
             muster_mistakes_merge(&mistakes, &c->written[i].mistakes);
     }
     for (uint32_t i = 0; i < mistakes.count; i++)
@@ -205,7 +205,7 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
                             "a workload");
     if (would_pass && x->invalid >= x->runs)
         x->code = muster_report_graver(x->code, MUSTER_EXIT_INVALID);
-    if (c->strict && c->warnings.count > 0 && x->code == 0)
+    if (c->shared.strict && c->warnings.count > 0 && x->code == 0)
         fail(c, "strict: %s", c->warnings.at[0].text);
 }
 

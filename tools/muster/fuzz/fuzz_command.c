@@ -9,6 +9,7 @@
 #include "sim/scenario/search_keys.h"
 #include "sim/shrink/failure_rate.h"
 #include "tools/muster/failure.h"
+#include "tools/muster/output_checks.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/search_progress.h"
 
@@ -191,47 +192,27 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
 
 /* ---- before and after ---- */
 
-/* Create a folder and its parents where they are missing, and check that it is writable. */
-static int make_folder(const char *path)
+/* Reports are emptied, so that a killed campaign leaves none of an earlier one. */
+static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_command *c)
 {
-    struct stat st;
-    char part[PATH_MAX];
-    for (const char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
-        snprintf(part, sizeof part, "%.*s", (int)(slash - path), path);
-        (void)mkdir(part, 0777);
-    }
-    errno = 0;
-    if (mkdir(path, 0777) != 0 && (stat(path, &st) != 0 || !S_ISDIR(st.st_mode))) {
-        muster_options_say("cannot create directory '%s': %s", path, strerror(errno));
-        return MUSTER_EXIT_IO;
-    }
-    if (access(path, W_OK | X_OK) == 0)
-        return 0;
-    muster_options_say("cannot write into directory '%s': %s", path, strerror(errno));
-    return MUSTER_EXIT_IO;
-}
-
-/* Check before hours of work that all outputs can be written. */
-static int prepare_outputs(struct muster_fuzz_command *c)
-{
-    struct muster_fuzz *x = &c->campaign;
-    int code = 0;
-    if (x->request.corpus)
-        code = make_folder(x->request.corpus);
-    if (x->request.out)
-        code = muster_report_graver(code, make_folder(x->request.out));
+    const char *const reports[] = {c->shared.json, c->shared.junit, c->shared.html};
+    int code = muster_shared_options_start(o, &c->shared);
+    for (uint32_t i = 0; i < c->suite.count && code == 0; i++)
+        code = muster_outputs_spare(o, c->suite.at[i].scenario);
+    if (code || (code = muster_output_directory(c->campaign.request.out)))
+        return code;
     if (c->coverage) {
         struct muster_coverage *none = calloc(1, sizeof *none);
         code = muster_report_graver(code, none ? muster_coverage_save(c->coverage, none)
                                                : MUSTER_EXIT_INTERNAL);
         free(none);
     }
-    for (uint32_t i = 0; i < MUSTER_FUZZ_REPORTS; i++) {
-        if (!c->report[i] || strcmp(c->report[i], "-") == 0)
+    for (size_t i = 0; i < sizeof reports / sizeof *reports; i++) {
+        if (!reports[i] || strcmp(reports[i], "-") == 0)
             continue;
-        FILE *out = muster_output_open(c->report[i]);
+        FILE *out = muster_output_open(reports[i]);
         code = muster_report_graver(code,
-                                    out ? muster_output_close(out, c->report[i]) : MUSTER_EXIT_IO);
+                                    out ? muster_output_close(out, reports[i]) : MUSTER_EXIT_IO);
     }
     return code;
 }
@@ -242,7 +223,8 @@ static int load_known(struct muster_fuzz_command *c)
     if (c->known.paths.count == 0)
         return 0;
     muster_suite_load(&c->known,
-                      &(struct muster_suite_request){.registry = x->registry, .time = c->time});
+                      &(struct muster_suite_request){.registry = x->registry,
+                                                     .time = c->shared.clock});
     x->known = muster_memory_need((c->known.count + 1) * sizeof *x->known);
     for (uint32_t i = 0; c->known.code == 0 && i < c->known.count; i++) {
         const struct muster_scenario *s = c->known.at[i].scenario;
@@ -272,20 +254,23 @@ static void look_for_outside_state(struct muster_fuzz_command *c)
         muster_fuzz_warn(c, "%s", found.heap);
 }
 
-static int prepare(struct muster_fuzz_command *c)
+static int prepare(const struct muster_options *o, struct muster_fuzz_command *c)
 {
     struct muster_fuzz *x = &c->campaign;
+    const char *const *changes = c->shared.changes;
     const struct muster_suite_request request = {.registry = x->registry,
                                                  .lint = true,
-                                                 .hushed = c->quiet && !c->strict,
-                                                 .time = c->time,
-                                                 .search = muster_search_option(c->strict)};
+                                                 .changes = *changes ? changes : NULL,
+                                                 .process = c->shared.process,
+                                                 .hushed = c->quiet && !c->shared.strict,
+                                                 .time = c->shared.clock,
+                                                 .search = muster_search_option(c->shared.strict)};
     if (c->suite.paths.count > 0)
         muster_suite_load(&c->suite, &request);
     int code = c->suite.code ? c->suite.code : muster_fuzz_make_frames(c);
     if (code == 0)
         code = load_known(c);
-    return code ? code : prepare_outputs(c);
+    return code ? code : prepare_outputs(o, c);
 }
 
 static int run_campaign(struct muster_fuzz_command *c)
@@ -316,21 +301,14 @@ static int run_campaign(struct muster_fuzz_command *c)
     return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
 }
 
-/* If a report takes standard output, the text for people goes to standard error. */
-static int run_and_report(struct muster_fuzz_command *c)
+static int run_and_report(const struct muster_options *o, struct muster_fuzz_command *c)
 {
-    const int saved = c->reports_to_stdout ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : -1;
-    if (saved >= 0)
-        dup2(STDERR_FILENO, STDOUT_FILENO);
-    const int problem = prepare(c);
+    const int reserved = muster_results_reserve_output(&c->shared);
+    const int problem = prepare(o, c);
     if (problem)
         muster_fuzz_save_refusal(&c->campaign, problem);
     const int code = problem ? problem : run_campaign(c);
-    if (saved >= 0) {
-        fflush(stdout);
-        dup2(saved, STDOUT_FILENO);
-        close(saved);
-    }
+    muster_results_release_output(reserved);
     const int error = problem ? 0 : muster_fuzz_write_reports(c, code);
     return error ? muster_report_graver(code, error) : code;
 }
@@ -346,7 +324,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     c->campaign.found = write_trace;
     int code = muster_fuzz_read(o, c);
     if (code == 0)
-        code = run_and_report(c);
+        code = run_and_report(o, c);
     muster_fuzz_close_checks(c);
     muster_warnings_free(&c->warnings);
     muster_fuzz_free_frames(c);

@@ -4,26 +4,22 @@
 #define MUSTER_TOOLS_FUZZ_COMMAND_H
 
 #include "sim/runner/fuzz.h"
-#include "tools/muster/options.h"
+#include "tools/muster/result_files.h"
 #include "tools/muster/suite.h"
 #include "tools/muster/written_run.h"
-
-enum { MUSTER_FUZZ_JSON, MUSTER_FUZZ_JUNIT, MUSTER_FUZZ_HTML, MUSTER_FUZZ_REPORTS };
 
 struct muster_fuzz_command {
     struct muster_fuzz campaign;
     struct muster_suite suite, known;
-    const char *report[MUSTER_FUZZ_REPORTS]; /* paths; null: not written */
-    bool reports_to_stdout;                  /* one of them is "-" */
+    struct muster_shared_options shared;
     struct muster_paths merge; /* inputs of earlier campaigns */
     struct muster_paths shard_files; /* the states of the shards among those */
     struct muster_shard_state *shards; /* the same, read and sorted */
     size_t shard_count;
     const char *coverage;      /* null: not written */
     const char *stock;         /* names of stock configs, with commas; null: all */
-    const char *time;          /* see time_option.h; may be null */
     uint32_t nodes;
-    bool quiet, lists_left_out, strict;
+    bool quiet, lists_left_out;
     struct muster_warnings warnings;
     struct muster_left_out excluded[MUSTER_PLAN_EXCLUDED_MAX]; /* from any frame */
     struct muster_written_run *written; /* of each entry of `suite`; null: none has run */
@@ -50,8 +46,6 @@ void muster_fuzz_write_shards(FILE *out, const struct muster_fuzz_command *c);
 /* fuzz_reports.c: write the requested reports of a campaign that ended with `code`. Returns 0, or
  * an exit code after a message. */
 int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code);
-/* The path of the trace beside a finding, which must have a file. */
-void muster_fuzz_trace_path(const struct muster_fuzz_finding *f, char *path, size_t size);
 
 /* fuzz_checks.c: print a warning, and keep it for the reports. */
 void muster_fuzz_warn(struct muster_fuzz_command *c, const char *format, ...)

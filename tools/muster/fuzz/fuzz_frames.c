@@ -167,6 +167,7 @@ int muster_fuzz_make_frames(struct muster_fuzz_command *c)
 {
     const uint32_t most = c->suite.count > 0 ? c->suite.count : 1 + stock_count();
     const struct muster_process *own = own_process(c->campaign.registry);
+    uint32_t skipped = 0;
     int code = 0;
     if (own && c->suite.count == 0) {
         muster_options_say("give a scenario with 'cluster: {process: %s, nodes: 3}': without "
@@ -184,7 +185,10 @@ int muster_fuzz_make_frames(struct muster_fuzz_command *c)
     if (!c->campaign.frames || !c->bases || !c->loaded || !c->campaign.turns)
         return MUSTER_EXIT_INTERNAL;
     for (uint32_t i = 0; i < c->suite.count; i++)
-        add_frame(c, c->suite.at[i].path, c->suite.at[i].scenario, 1);
+        if (muster_clock_applies(c->suite.at[i].scenario, c->shared.clock))
+            add_frame(c, c->suite.at[i].path, c->suite.at[i].scenario, 1);
+        else
+            skipped++;
     if (c->suite.count == 0 && (!c->stock || is_listed(c->stock, "none"))) {
         muster_plan_frame_empty(&c->campaign.frames[c->campaign.frame_count], c->nodes);
         c->campaign.turns[c->campaign.frame_count++].weight = DRAWN_WEIGHT;
@@ -194,7 +198,7 @@ int muster_fuzz_make_frames(struct muster_fuzz_command *c)
     if (code || c->campaign.frame_count > 0)
         return code;
     muster_options_say("no scenario is left to fuzz");
-    return MUSTER_EXIT_INVALID;
+    return skipped > 0 && skipped == c->suite.count ? MUSTER_EXIT_USAGE : MUSTER_EXIT_INVALID;
 }
 
 void muster_fuzz_free_frames(struct muster_fuzz_command *c)

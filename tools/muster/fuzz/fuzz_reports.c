@@ -4,21 +4,13 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "reports/json_text.h"
-#include "reports/report_file.h"
 #include "tools/muster/failure.h"
-#include "tools/muster/trace_file.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-#define HTML_SIZE (24U << 20) /* no more traces are added to a report of this size */
 #define NAME_SIZE 256
-
-void muster_fuzz_trace_path(const struct muster_fuzz_finding *f, char *path, size_t size)
-{
-    snprintf(path, size, "%.*s.jsonl", (int)(strlen(f->path) - strlen(".yaml")), f->path);
-}
 
 static bool is_distinct(const struct muster_fuzz_finding *f)
 {
@@ -41,8 +33,10 @@ static struct muster_report_failure *failure_of(const struct muster_fuzz *x,
     struct muster_run_result result = {.seed = f->seed};
     muster_run_result_fail(&result, f->cause, f->property, f->message);
     memcpy(result.difference, f->difference, sizeof result.difference);
+    struct muster_memory m = {0};
     if (f->path[0])
-        muster_fuzz_trace_path(f, result.trace, sizeof result.trace);
+        snprintf(result.trace, sizeof result.trace, "%s", muster_finding_trace_path(f->path, &m));
+    muster_memory_free(&m);
     if (access(result.trace, R_OK) != 0)
         result.trace[0] = 0;
     return make_failure(x, f->path[0] ? f->path : f->aside, &result);
@@ -244,60 +238,22 @@ static void make_rows(const struct muster_fuzz *x, int code, struct rows *rows)
         add_error(rows, code, x->problem);
 }
 
-static int write_junit(const struct muster_report_suite *suite, const char *path)
-{
-    FILE *out = muster_output_open(path);
-    if (!out)
-        return MUSTER_EXIT_IO;
-    muster_report_junit(out, suite);
-    return muster_output_close(out, path);
-}
-
-static int write_html(const struct muster_fuzz *x, const struct muster_report_suite *suite,
-                      const char *path, struct muster_memory *m)
-{
-    struct muster_report_file *file = muster_report_file_create(path, x->registry, x->say);
-    const size_t room = ((size_t)suite->count + 1) * NAME_SIZE;
-    char *causes = muster_memory_take(m, room);
-    size_t used = 0;
-    if (!file)
-        return MUSTER_EXIT_IO;
-    muster_report_file_set_campaign(file, x->runs, x->simulated, muster_fuzz_search_json(x, m));
-    causes[used++] = '[';
-    for (uint32_t i = 0; i < suite->count && muster_report_file_size(file) < HTML_SIZE; i++) {
-        const struct muster_report_run *r = suite->scenarios[i].runs;
-        if (!r || !r->failure || !r->failure->trace[0])
-            continue;
-        struct muster_trace *t = muster_trace_file_verified(
-            r->failure->trace, muster_memory_take(m, sizeof(struct muster_diagnostics)));
-        if (t && t->count > 0) {
-            const uint32_t run = muster_report_file_add(file, t, r->failure->command, suite, i);
-            used += (size_t)snprintf(causes + used, room - used,
-                                     "%s{\"scenario\":%u,\"run\":%u,\"seeds\":[%" PRIu64 "]}",
-                                     used > 1 ? "," : "", (unsigned)i, (unsigned)run, r->seed);
-        }
-        muster_trace_free(t);
-    }
-    causes[used] = ']';
-    return muster_report_file_close(file, suite, causes);
-}
-
 int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
 {
     const struct muster_fuzz *x = &c->campaign;
-    const char *json = c->report[MUSTER_FUZZ_JSON], *junit = c->report[MUSTER_FUZZ_JUNIT],
-               *html = c->report[MUSTER_FUZZ_HTML];
+    const char *json = c->shared.json;
     struct rows rows = {0};
     int error = json ? write_json(c, json, code) : 0;
     make_rows(x, code, &rows);
     rows.at[0].warnings = c->warnings.at;
     rows.at[0].warning_count = c->warnings.count;
-    const struct muster_report_suite suite = {
-        .scenarios = rows.at, .count = rows.count, .wall = muster_runner_now() - x->started};
-    if (junit)
-        error = muster_report_graver(error, write_junit(&suite, junit));
-    if (html)
-        error = muster_report_graver(error, write_html(x, &suite, html, &rows.memory));
+    const struct muster_search_results results = {
+        .suite = {rows.at, rows.count, .wall = muster_runner_now() - x->started},
+        .registry = x->registry,
+        .runs = x->runs,
+        .simulated = x->simulated,
+        .search = muster_fuzz_search_json(x, &rows.memory)};
+    error = muster_report_graver(error, muster_results_report(&c->shared, &results));
     for (uint32_t i = 0; i < rows.count; i++)
         muster_failure_free(rows.at[i].runs ? rows.at[i].runs->failure : NULL);
     muster_memory_free(&rows.memory);

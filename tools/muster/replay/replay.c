@@ -9,6 +9,7 @@
 #include "tools/muster/replay/replay_options.h"
 #include "tools/muster/replay/replay_rerun.h"
 #include "tools/muster/replay/replay_source.h"
+#include "tools/muster/shared_options.h"
 #include "tools/muster/standard_input.h"
 #include "tools/muster/trace_file.h"
 

@@ -9,7 +9,9 @@
 #include "tools/muster/found_warnings.h"
 #include "tools/muster/last_failed.h"
 #include "tools/muster/lost_reader.h"
+#include "tools/muster/output_checks.h"
 #include "tools/muster/repeat_run.h"
+#include "tools/muster/result_files.h"
 #include "tools/muster/run/run_collect.h"
 #include "tools/muster/run/run_finding.h"
 #include "tools/muster/run/run_html.h"
@@ -31,6 +33,7 @@ static bool open_worker(void *cookie)
     x->runner.check_all = x->request.check_all;
     x->runner.compact = x->request.trace_compact;
     x->runner.coverage = x->coverage;
+    x->runner.is_watched = x->request.logs;
     x->runner.on_failure = muster_progress_fail;
     x->real.watch = muster_progress_record;
     x->runner.watch_cookie = x->real.watch_cookie = &x->progress;
@@ -99,8 +102,8 @@ static struct muster_failure_request failure_request(const struct run *x, uint32
         .max_events = x->request.max_events,
         .process = x->suite.at[scenario].process,
         .change = x->suite.at[scenario].change,
-        .time = x->request.time,
-        .real = x->request.real,
+        .time = x->request.shared.clock,
+        .real = x->request.shared.real,
         .found = x->searches[scenario].found,
     };
 }
@@ -127,7 +130,7 @@ static void repeat_failures(struct run *x, uint32_t i)
 {
     struct muster_report_scenario *s = &x->scenarios[i];
     const struct muster_story_look look = {.width = muster_story_width(x->out),
-                                           .color = x->color && !x->request.junit};
+                                           .color = x->color && !x->request.shared.junit};
     uint32_t watched = 0;
     for (uint64_t k = 0; s->runs && k < seeds_of(s) && watched < WATCHED_MAX; k++) {
         struct muster_report_failure *f = s->runs[k].failure;
@@ -194,9 +197,10 @@ static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list 
     if (e->scenario)
         muster_finding_warn_of_variables(e);
     muster_all_seeds_check(&x->scenarios[i], runs, checks, &e->warnings, request);
-    const bool measures = !x->request.strict && (x->request.stats || x->request.change_count > 1);
+    const bool measures = !x->request.shared.strict && (x->request.stats ||
+                                                        x->request.shared.changes[1]);
     muster_warnings_report(e, &x->scenarios[i], measures);
-    if (x->request.strict)
+    if (x->request.shared.strict)
         muster_all_seeds_check_strict(&x->scenarios[i], &e->warnings, request);
 }
 
@@ -225,14 +229,14 @@ static void print_scenario(struct run *x, uint32_t i)
         muster_report_failures(x->out, s, x->color);
         if (x->request.verbose && total.code == MUSTER_REPORT_PASSED)
             print_story(x, i);
-        if (x->request.github)
+        if (x->request.shared.github)
             muster_report_github(x->out, s);
         fflush(x->out);
     }
     muster_checks_free(&checks);
     x->unread = !muster_run_writes_files(&x->request) && muster_reader_has_gone();
     x->code = muster_report_graver(x->code, total.code);
-    if (x->request.change_count > 1)
+    if (x->request.shared.changes[1])
         muster_report_compare(x->out, x->scenarios, x->suite.count, i);
 }
 
@@ -258,7 +262,8 @@ static enum muster_jobs_end search_findings(struct run *x)
         if (!needs_search(x, i))
             continue;
         *n = (struct muster_nearby_search){
-            .finding = x->suite.at[i].scenario, .registry = x->registry, .jobs = x->request.jobs};
+            .finding = x->suite.at[i].scenario, .registry = x->registry,
+            .jobs = x->request.shared.jobs};
         const enum muster_jobs_end end = muster_finding_search(n);
         if (end == MUSTER_JOBS_INTERRUPTED && !n->found)
             return end;
@@ -332,15 +337,24 @@ static int write_html(const struct run *x, const struct muster_report_suite *rep
         muster_memory_need((x->suite.count + 1) * sizeof *requests);
     for (uint32_t i = 0; i < x->suite.count; i++)
         requests[i] = failure_request(x, i);
-    int code = muster_run_html(x->request.html, report, &x->suite, requests, x->registry);
+    int code = muster_run_html(x->request.shared.html, report, &x->suite, requests, x->registry);
     free(requests);
     return code;
+}
+
+static int write_reports(const struct run *x, const struct muster_report_suite *report)
+{
+    const struct muster_shared_options *files = &x->request.shared;
+    int code = muster_results_write(files->junit, report, muster_report_junit);
+    code = muster_report_graver(code,
+                                muster_results_write(files->json, report, muster_report_json));
+    return muster_report_graver(code, files->html ? write_html(x, report) : 0);
 }
 
 static int run_suite(struct run *x)
 {
     const struct muster_jobs jobs = {
-        .workers = x->request.jobs,
+        .workers = x->request.shared.jobs,
         .ranges = x->ranges,
         .count = x->range_count,
         .say = muster_options_say,
@@ -375,7 +389,7 @@ static int run_suite(struct run *x)
                                                x->request.junit_files};
     if (end == MUSTER_JOBS_FAILED)
         x->code = MUSTER_EXIT_INTERNAL;
-    else if (x->request.change_count <= 1 && !x->request.real && !x->request.time)
+    else if (!x->request.shared.changes[1] && !x->request.shared.real && !x->request.shared.clock)
         muster_failed_update(&report); /* a comparison, or another clock, may well fail */
     if (end == MUSTER_JOBS_INTERRUPTED) {
         muster_progress_print_unfinished(&x->progress, x->out);
@@ -386,9 +400,7 @@ static int run_suite(struct run *x)
         muster_report_summary(x->out, &report, x->color);
     if (x->coverage && !x->request.quiet)
         muster_run_print_coverage(x->out, x->coverage, &x->suite);
-    x->code = muster_report_graver(x->code, muster_run_write(&x->request, &report));
-    if (x->request.html)
-        x->code = muster_report_graver(x->code, write_html(x, &report));
+    x->code = muster_report_graver(x->code, write_reports(x, &report));
     if (x->coverage)
         x->code =
             muster_report_graver(x->code, muster_coverage_save(x->request.coverage, x->coverage));
@@ -397,15 +409,16 @@ static int run_suite(struct run *x)
     return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
 }
 
-static int load_and_run(struct run *x, const struct muster_registry *registry)
+static int load_and_run(struct run *x, const struct muster_options *o)
 {
-    struct muster_suite_request request = {.registry = registry,
+    const struct muster_shared_options *shared = &x->request.shared;
+    struct muster_suite_request request = {.registry = x->registry,
                                            .lint = true,
-                                           .runs_own_seeds = !x->request.seeded && !x->request.real,
-                                           .hushed = x->request.quiet && !x->request.strict,
-                                           .time = x->request.time,
-                                           .process = x->request.process};
-    request.changes = x->request.change_count > 0 ? x->request.changes : NULL;
+                                           .runs_own_seeds = !shared->seeded && !shared->real,
+                                           .hushed = x->request.quiet && !shared->strict,
+                                           .time = shared->clock,
+                                           .process = shared->process};
+    request.changes = shared->changes[0] ? shared->changes : NULL;
     memcpy(request.tags, x->request.tags, sizeof request.tags);
     memcpy(request.names, x->request.names, sizeof request.names);
     int code = 0;
@@ -413,23 +426,23 @@ static int load_and_run(struct run *x, const struct muster_registry *registry)
         code = muster_failed_load(&x->failed, &x->suite, &request, &x->items);
     else
         muster_suite_load(&x->suite, &request);
+    for (uint32_t i = 0; i < x->suite.count && code == 0; i++)
+        code = muster_outputs_spare(o, x->suite.at[i].scenario);
     if (code)
         return code;
     if (x->suite.count == 0) {
-        if (x->suite.code == 0 && x->request.name_count > 0)
+        if (x->suite.code == 0 && x->request.names[0])
             muster_options_say("no scenario has '%s' in its name or path%s", x->request.names[0],
-                               x->request.tag_count > 0 ? ", and the tag" : "");
+                               x->request.tags[0] ? ", and the tag" : "");
         else if (x->suite.code == 0)
             muster_options_say("no scenario has the tag '%s'", x->request.tags[0]);
         return muster_report_graver(x->suite.code, x->suite.code ? 0 : MUSTER_EXIT_USAGE);
     }
     if (!x->request.last_failed && !muster_suite_check_filters(&x->suite, &request) &&
-        x->request.strict)
+        x->request.shared.strict)
         x->code = MUSTER_REPORT_UNMET;
     if (x->request.collect && (code = muster_collect_prepare(x->request.collect, &x->suite)))
         return code;
-    if (!muster_run_make_trace_dir(x->request.trace_dir))
-        return MUSTER_EXIT_IO;
     if (!muster_run_prepare(x)) {
         muster_options_say("out of memory");
         return MUSTER_EXIT_INTERNAL;
@@ -448,7 +461,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     x->registry = registry;
     int code = muster_run_read(o, &x->request, &x->suite);
     if (code == 0)
-        code = load_and_run(x, registry);
+        code = load_and_run(x, o);
     const int unplayed = muster_real_runs_close(&x->real, x->suite.count);
     muster_run_free(x);
     return code ? code : unplayed;

@@ -26,7 +26,7 @@ bool muster_finding_needs_search(const struct muster_run_request *request,
         !(muster_nearby_search_applies(e->scenario) || needs_fresh_seeds(e->scenario)))
         return false;
     muster_report_sum(s, &total);
-    return !request->seeded && total.failed == 0 && total.not_run == 0 &&
+    return !request->shared.seeded && total.failed == 0 && total.not_run == 0 &&
            s->seed_first == e->scenario->seed_first && s->seed_last == e->scenario->seed_last;
 }
 

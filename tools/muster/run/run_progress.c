@@ -72,8 +72,7 @@ void muster_progress_record(void *progress, const struct muster_world *w,
                             const struct muster_record *r)
 {
     const struct muster_progress *p = progress;
-    const bool streams =
-        p->log && strcmp(muster_world_scenario(w)->process->name, muster_process_command.name) == 0;
+    const bool streams = p->log && muster_process_has_logs(muster_world_scenario(w)->process->name);
     if (streams && p->own->reached == MUSTER_NEVER)
         muster_inert_printf(p->log, "%s, seed %" PRIu64 ":\n", p->scenarios[p->own->scenario].name,
                             muster_world_seed(w));

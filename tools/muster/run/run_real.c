@@ -5,6 +5,8 @@
 #include "reports/logs/excerpt.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/jobs.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/system.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -46,15 +48,18 @@ bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capabil
     return lacks;
 }
 
-int muster_require_virtual_time(const struct muster_options *o, const char *value,
-                                const char **option)
+bool muster_clock_applies(const struct muster_scenario *s, const char *clock)
 {
-    *option = *option ? *option : MUSTER_TIME_VIRTUAL;
-    if (strcmp(value, "virtual") == 0)
-        return 0;
-    if (!muster_time_option(value))
-        return muster_options_usage(o, "unknown clock '%s'; use '--clock virtual'", value);
-    return muster_options_usage(o, "runs in real time do not repeat; use '--clock virtual'");
+    const bool has_daemons = s->process == muster_default_system->process;
+    if (!clock || strcmp(clock, MUSTER_TIME_VIRTUAL) == 0 || has_daemons)
+        return true;
+    if (strcmp(clock, MUSTER_TIME_DAEMONS) == 0)
+        muster_options_say("%s is skipped: '--real' runs musterd, which it does not use", s->path);
+    else if (!muster_doc_runs_programs(s->root))
+        muster_options_say("%s is skipped: its members exist only in the simulator", s->path);
+    else
+        return true;
+    return false;
 }
 
 /* ---- before the runs ---- */
@@ -83,13 +88,14 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
 {
     char why[WHY_ROOM] = NO_PROGRAMS, traces[PATH_MAX + 64];
     const bool is_service = !(muster_host_of(e->scenario)->capabilities & MUSTER_HOST_VIRTUAL_TIME);
-    const bool wants_real = request->time && strcmp(request->time, MUSTER_TIME_REAL) == 0;
+    const bool wants_real = request->shared.clock && strcmp(request->shared.clock,
+                                                            MUSTER_TIME_REAL) == 0;
     const bool has_daemons = muster_runs_daemons(e->scenario);
     const bool is_virtual =
-        has_daemons || (request->time && !wants_real && muster_host_of(e->scenario)->open);
+        has_daemons || (request->shared.clock && !wants_real && muster_host_of(e->scenario)->open);
     if (is_virtual && (!has_daemons || runner->can_play(e->scenario, why, sizeof why)))
         return;
-    if (!is_service && !has_daemons && !request->real && !wants_real)
+    if (!is_service && !has_daemons && !request->shared.real && !wants_real)
         return;
     x->request = request;
     const bool can_play = runner && runner->can_play(e->scenario, why, sizeof why);
@@ -102,7 +108,7 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
         if (x->played++ == 0 && (request->check_all || request->coverage || request->trace_compact))
             muster_options_say("'--check-determinism', '--coverage' and '--trace-compact' have no "
                                "effect on real-time scenarios, such as %s", e->path);
-    } else if (can_play || (is_service && !e->change) || (has_daemons && !request->real)) {
+    } else if (can_play || (is_service && !e->change) || (has_daemons && !request->shared.real)) {
         /* It was written for real processes. */
         s->broken = can_play ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID;
         muster_options_say("%s cannot be run: %s", e->path, why);
@@ -117,7 +123,7 @@ uint32_t muster_real_runs_jobs(const struct muster_real_runs *x)
 {
     if (x->played == 0)
         return muster_jobs_default();
-    const uint32_t jobs = muster_jobs_default() * (x->request->real ? DAEMONS : SERVICES);
+    const uint32_t jobs = muster_jobs_default() * (x->request->shared.real ? DAEMONS : SERVICES);
     return jobs < MUSTER_JOBS_MAX ? jobs : MUSTER_JOBS_MAX;
 }
 
@@ -133,7 +139,7 @@ static bool is_trace_wanted(const struct muster_run_request *r, bool is_first)
 {
     if (r->trace_dir)
         return !r->trace_failures;
-    return r->html || (r->verbose && is_first);
+    return r->shared.html || (r->verbose && is_first);
 }
 
 /* Add to the reason of a failure what else may have caused it. */

@@ -16,10 +16,9 @@ void muster_real_runs_use(const struct muster_real_runner *runner);
 /* True, after a message, if the scenario's host cannot do what a command needs. */
 bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capability needed);
 
-/* `--clock virtual|real` for a command that needs runs to repeat. Sets *option (time_option.h) and
- * returns 0, or an exit code after a message. */
-int muster_require_virtual_time(const struct muster_options *o, const char *value,
-                                const char **option);
+/* Whether a scenario has the real processes that a clock (time_option.h; may be null) asks for.
+ * False after a message. As in `muster run`, it is a usage error if no scenario has them. */
+bool muster_clock_applies(const struct muster_scenario *s, const char *clock);
 
 /* The real runs of one command. None when zeroed. */
 struct muster_real_runs {

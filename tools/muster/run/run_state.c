@@ -2,6 +2,7 @@
 /* Sets up and frees the state of `muster run`. */
 #include "tools/muster/run/run_state.h"
 
+#include "reports/logs/log_lines.h"
 #include "tools/muster/failure.h"
 
 #include <stdlib.h>
@@ -14,11 +15,12 @@
 /* Whether only chosen seeds of a scenario run: those that failed last time. */
 static bool is_chosen(const struct run *x, uint32_t scenario)
 {
-    return x->suite.at[scenario].seed_count > 0 && !x->request.seeded;
+    return x->suite.at[scenario].seed_count > 0 && !x->request.shared.seeded;
 }
 
 static bool prepare_scenario(struct run *x, uint32_t i)
 {
+    const struct muster_shared_options *shared = &x->request.shared;
     struct muster_suite_entry *e = &x->suite.at[i];
     struct muster_report_scenario *s = &x->scenarios[i];
     s->path = s->name = e->path;
@@ -33,8 +35,8 @@ static bool prepare_scenario(struct run *x, uint32_t i)
     muster_real_runs_add(&x->real, &x->request, e, s);
     if (s->problem)
         return true;
-    if (x->request.logs && strcmp(e->scenario->process->name, "command") != 0)
-        muster_options_say("%s has no logs: it does not use `process: command`", e->path);
+    if (x->request.logs && !muster_process_has_logs(e->scenario->process->name))
+        muster_options_say("%s has no logs: it runs neither programs nor Lua", e->path);
     x->tallies[i] = muster_check_tally_open(e->scenario);
     s->name = e->name;
     s->change = e->change;
@@ -42,9 +44,9 @@ static bool prepare_scenario(struct run *x, uint32_t i)
     s->defends = e->scenario->defends;
     s->nodes = e->scenario->members;
     s->expected = e->scenario->expect_failure ? e->scenario->expect_failure->name : NULL;
-    s->seed_first = x->request.seeded ? x->request.seed_first : e->scenario->seed_first;
-    s->seed_last = x->request.seeded ? x->request.seed_last : e->scenario->seed_last;
-    if (x->request.real && !x->request.seeded)
+    s->seed_first = shared->seeded ? shared->seed_first : e->scenario->seed_first;
+    s->seed_last = shared->seeded ? shared->seed_last : e->scenario->seed_last;
+    if (shared->real && !shared->seeded)
         s->seed_last = s->seed_first;
     if (is_chosen(x, i)) {
         s->seed_first = e->seeds[0];
@@ -53,8 +55,7 @@ static bool prepare_scenario(struct run *x, uint32_t i)
     s->duration = e->scenario->duration;
     s->counters = e->scenario->process->counter_names;
     s->runs = calloc(seeds_of(s), sizeof *s->runs);
-    const bool measured =
-        x->request.stats || x->request.json || x->request.html || x->request.change_count > 1;
+    const bool measured = x->request.stats || shared->json || shared->html || shared->changes[1];
     if (measured)
         s->numbers = calloc(seeds_of(s), sizeof *s->numbers);
     for (uint64_t k = 0; s->runs && k < seeds_of(s); k++)
@@ -71,7 +72,7 @@ static uint64_t range_step(const struct run *x, uint32_t i)
 {
     const struct muster_scenario *s = x->suite.at[i].scenario;
     const bool is_slow = x->scenarios[i].real_traces || (s && muster_runner_confirms(s));
-    uint64_t step = is_chosen(x, i) || is_slow ? 1 : x->left[i] / (4 * x->request.jobs);
+    uint64_t step = is_chosen(x, i) || is_slow ? 1 : x->left[i] / (4 * x->request.shared.jobs);
     return step < 1 ? 1 : step > RANGE_MAX ? RANGE_MAX : step;
 }
 
@@ -111,14 +112,15 @@ bool muster_run_prepare(struct run *x)
         int width = (int)strlen(x->scenarios[i].name);
         x->name_width = width > x->name_width && width <= 48 ? width : x->name_width;
     }
-    x->request.jobs = x->request.jobs ? x->request.jobs : muster_real_runs_jobs(&x->real);
+    if (x->request.shared.jobs == 0)
+        x->request.shared.jobs = muster_real_runs_jobs(&x->real);
     x->trace_all = x->progress.total <= TRACES_MAX;
     if (x->request.trace_dir && !x->trace_all && !x->request.trace_failures)
         muster_options_say("more than %d runs: only failures and the first seed of each "
                            "scenario write traces",
                            TRACES_MAX);
     x->limit.scenario = UINT32_MAX;
-    x->out = muster_run_takes_output(&x->request) ? stderr : stdout;
+    x->out = muster_reports_take_output(&x->request.shared) ? stderr : stdout;
     x->color = !x->request.no_color && !getenv("NO_COLOR") && isatty(fileno(x->out));
     x->progress.scenarios = x->scenarios;
     x->progress.is_quiet = x->request.quiet;

@@ -4,10 +4,12 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "sim/runner/atomic_file.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/finding_file.h"
 #include "sim/shrink/failure_rate.h"
 #include "tools/muster/failure.h"
+#include "tools/muster/repeat_run.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/search_progress.h"
 
@@ -114,6 +116,14 @@ int test_report_failure(struct test_search *x, const struct test_case *c,
     return has_verdict(result) ? TEST_EXIT_FAILED : TEST_EXIT_NO_VERDICT;
 }
 
+int test_report_strict(struct test_search *x, const struct muster_run_result *result,
+                       struct muster_report_run *run)
+{
+    muster_inert_printf(stderr, "FAILED  %s  strict: %s\n", x->cases->name, result->text);
+    (void)keep_failure(x, x->cases, result, NULL, run);
+    return result->code;
+}
+
 static void print_stalls(const struct muster_scenario *s, const struct muster_shrink_result *r,
                          struct muster_memory *m)
 {
@@ -153,7 +163,7 @@ static bool shrink(struct test_search *x, const struct test_case *c,
                    struct muster_finding_file *file)
 {
     const char *name = file_name_of(c, &x->memory);
-    struct muster_shrink_pool pool = {.jobs = x->request.jobs,
+    struct muster_shrink_pool pool = {.jobs = x->request.shared.jobs,
                                       .deadline = MUSTER_NEVER,
                                       .cpu_deadline = muster_jobs_cpu() + SHRINK_TIME,
                                       .sample_time = SAMPLE_TIME,
@@ -186,6 +196,12 @@ static void show(struct test_search *x, const struct test_case *c, struct muster
         (void)test_run(x, s->root, f->failure.seed, stdout, stderr, &again);
     print_verdict("FLAKY", c, c->failure->seed, f->failure.text);
     print_stalls(s, &f->shrunk, &x->memory);
+    if (x->request.shared.html && !muster_interrupted) {
+        snprintf(c->failure->trace, sizeof c->failure->trace, "%s",
+                 muster_finding_trace_path(f->path, f->memory));
+        muster_make_parents(f->path);
+        free(muster_repeat_run(s, f->failure.seed, c->failure->trace, false, NULL));
+    }
     f->variables = test_needed_variables(x, s, &f->failure);
     for (const struct muster_doc *name = f->variables->first; name; name = name->next)
         muster_inert_printf(stderr, "  needs the variable %s\n", name->text);

@@ -2,11 +2,11 @@
 /* Turns the command of `muster test` into scenarios, and runs them. */
 #include "tools/muster/test/test_command.h"
 
-#include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
 #include "reports/logs/wording.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/nearby_stalls.h"
+#include "sim/scenario/stored_finding.h"
 #include "tools/muster/search_progress.h"
 
 #include <fcntl.h>
@@ -14,7 +14,6 @@
 #include <string.h>
 
 #define SCENARIO_PATH "muster-test"
-#define SLICE         MUSTER_MILLISECOND
 #define ROUNDS        256 /* seeds of each case that the workers get at a time */
 #define WHOLE_EVERY   4   /* rounds; the whole command costs as much as all its tests */
 
@@ -73,15 +72,11 @@ struct muster_doc *test_scenario(const struct test_search *x, const struct test_
 struct muster_scenario *test_load(const struct test_search *x, const struct muster_doc *root)
 {
     struct muster_memory m = {0};
-    struct muster_sources sources = {.sealed = true};
     struct muster_diagnostics *d = muster_memory_take(&m, sizeof *d);
-    size_t size;
-    const char *text = muster_document_write(root, &(struct muster_document_style){0}, &m, &size);
-    muster_source_add(&sources, SCENARIO_PATH, text, size);
-    struct muster_scenario *s = muster_scenario_load(SCENARIO_PATH, &sources, x->registry, d);
+    struct muster_scenario *s =
+        muster_scenario_of_text(SCENARIO_PATH, muster_doc_yaml(root, &m), x->registry, d);
     if (!s)
         muster_options_say("cannot run this command: %s", d->at[0].text);
-    muster_sources_free(&sources);
     muster_memory_free(&m);
     return s;
 }
@@ -94,22 +89,26 @@ struct batch {
     /* Of a single run: */
     const struct muster_doc *root;
     FILE *out, *err;
+    struct test_files files;
     struct muster_run_result *result;
     /* Of seeds: */
     struct test_search *progress;
     muster_dur cpu_before;
+    muster_time deadline;
     bool is_over;
 };
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
-    const struct batch *b = cookie;
+    struct batch *b = cookie;
     const bool is_error = r->arg[0] & (SERVICE_LINE_IS_STDERR | SERVICE_LINE_IS_STACK);
     FILE *out = r->kind == MUSTER_LOG_LINE && !is_error ? b->out : b->err;
     if (r->kind == MUSTER_EVENT_THREAD_STALLED)
         ++*b->search->stalls;
     if (!out)
         return;
+    if (b->err && b->search->runs == 0)
+        test_files_see(&b->files, b->search, r);
     /* The command's own bytes are passed on, because `go test -json` and others parse them. */
     if (r->kind == MUSTER_LOG_LINE && r->data.size > 0)
         (void)fwrite(r->data.at, 1, r->data.size, out);
@@ -128,19 +127,6 @@ static bool open_worker(void *cookie)
     return muster_arena_map(&((struct batch *)cookie)->arena, MUSTER_RUNNER_ARENA, NULL) == 0;
 }
 
-/* Computing takes no virtual time, so threads that work until a stalled one stops them can make a
- * run last for hours. Returns false if it was abandoned. */
-static bool run_world(const struct batch *b, struct muster_world *w)
-{
-    const muster_time before = muster_runner_now();
-    const muster_dur patience = b->root ? 0 : b->search->patience;
-    for (muster_time until = SLICE; muster_world_run(w, patience ? until : MUSTER_NEVER);
-         until += SLICE)
-        if (patience && muster_runner_now() - before > patience)
-            return false;
-    return true;
-}
-
 static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
 {
     struct batch *b = cookie;
@@ -151,20 +137,14 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
     struct muster_scenario *s =
         test_load(x, b->root ? b->root : test_scenario(x, &x->cases[result->scenario], seed, &m));
     *result = (struct muster_run_result){.scenario = result->scenario, .seed = seed};
-    muster_arena_reset(&b->arena, 0);
-    struct muster_world *w = s ? muster_world_create(&b->arena, s, seed) : NULL;
-    if (w) {
-        muster_world_sink(w, on_record, b);
-        const bool has_ended = run_world(b, w);
-        muster_world_finish(w, &verdict);
-        muster_run_result_set(result, &verdict);
-        if (!has_ended)
-            muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "abandoned",
-                                   "it outlasted the time of the whole search; it may hang, or its "
-                                   "threads may compute while one is stalled");
-    } else {
+    const struct muster_run_order order = {s, seed, &b->arena, .sink = on_record, .cookie = b,
+                                           .patience = b->root ? 0 : x->patience};
+    if (s)
+        (void)muster_run_seed(&order, &verdict, result);
+    else
         muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "scenario", "it could not start");
-    }
+    if (b->err)
+        test_files_report(&b->files, b->err);
     result->wall = muster_runner_now() - before;
     muster_scenario_free(s);
     muster_memory_free(&m);
@@ -214,7 +194,8 @@ static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
 {
     struct batch *b = cookie;
     (void)range;
-    b->is_over |= muster_jobs_cpu() - b->cpu_before >= b->search->cpu_left;
+    b->is_over |= muster_jobs_cpu() - b->cpu_before >= b->search->cpu_left ||
+                  muster_runner_now() >= b->deadline;
     return !b->is_over;
 }
 
@@ -265,8 +246,9 @@ static size_t plan_rounds(const struct test_search *x, uint64_t first,
 enum muster_jobs_end test_run_seeds(struct test_search *x)
 {
     struct batch b = {.search = x, .progress = x, .cpu_before = muster_jobs_cpu(), .is_over = true};
+    b.deadline = muster_time_add(muster_runner_now(), x->time_left);
     struct muster_jobs_range *ranges = muster_memory_need(sizeof *ranges * ROUNDS * x->case_count);
-    struct muster_jobs jobs = {.workers = x->request.jobs,
+    struct muster_jobs jobs = {.workers = x->request.shared.jobs,
                                .ranges = ranges,
                                .say = muster_options_say,
                                .cookie = &b,
@@ -284,6 +266,7 @@ enum muster_jobs_end test_run_seeds(struct test_search *x)
         end = muster_jobs_run(&jobs);
     }
     x->cpu_left = muster_time_since(x->cpu_left, muster_jobs_cpu() - b.cpu_before);
+    x->time_left = muster_time_since(b.deadline, muster_runner_now());
     muster_search_progress_clear();
     free(ranges);
     return end;

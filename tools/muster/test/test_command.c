@@ -4,8 +4,10 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "sim/world/merge_mistakes.h"
 #include "tools/muster/failure.h"
-#include "tools/muster/run/run_options.h"
+#include "tools/muster/output_checks.h"
+#include "tools/muster/result_files.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -76,6 +78,23 @@ static void print_pass(const struct test_search *x, muster_dur simulated)
               stderr);
 }
 
+/* If the search deserves a warning, turn the result of the first run into a failure. */
+static bool fails_strictly(const struct test_search *x, struct muster_run_result *first)
+{
+    char text[sizeof first->text];
+    const char *why = NULL;
+    for (uint32_t i = 1; i < x->case_count; i++)
+        if (!x->cases[i].failure && x->cases[i].run_count == 0)
+            why = "some tests never ran with stalls; raise --cpu-time";
+    if (*x->stalls == 0 && x->request.max_stall > 0 && !x->request.is_one_seed)
+        why = "no thread was stalled, so a pass says little about races";
+    if (first->mistakes.count > 0)
+        why = muster_mistake_describe(&first->mistakes.at[0], text, sizeof text);
+    if (why)
+        muster_run_result_fail(first, MUSTER_CAUSE_UNMET, "strict", why);
+    return why != NULL;
+}
+
 static struct muster_report_scenario report_of(const char *name, struct muster_report_run *runs,
                                                uint64_t count)
 {
@@ -97,8 +116,10 @@ static int write_results(struct test_search *x, struct muster_report_run *first,
     for (const struct test_case *c = x->cases; c < x->cases + x->case_count; c++)
         if (c->run_count > 0)
             all[suite.count++] = report_of(c->name, c->runs, c->run_count);
-    const struct muster_run_request files = {.junit = x->request.junit, .json = x->request.json};
-    const int code = muster_run_write(&files, &suite);
+    const struct muster_search_results results = {suite, x->registry, .leaves_output = true};
+    const int error = muster_results_write(x->request.shared.json, &suite, muster_report_json);
+    const int code = muster_report_graver(error,
+                                          muster_results_report(&x->request.shared, &results));
     for (uint32_t i = 0; i < suite.count; i++)
         for (uint64_t k = 0; k <= all[i].seed_last - all[i].seed_first; k++)
             muster_failure_free(all[i].runs[k].failure);
@@ -107,7 +128,7 @@ static int write_results(struct test_search *x, struct muster_report_run *first,
     return code;
 }
 
-static int run_command(struct test_search *x)
+static int run_command(const struct muster_options *o, struct test_search *x)
 {
     const struct test_request *q = &x->request;
     const muster_time before = muster_runner_now();
@@ -115,10 +136,10 @@ static int run_command(struct test_search *x)
     const struct muster_doc *root = test_scenario(x, x->cases, seed, &x->memory);
     struct muster_scenario *valid = test_load(x, root);
     struct muster_run_result result;
-    int code = 0;
-    if (!valid)
-        return MUSTER_EXIT_USAGE;
+    int code = valid ? muster_outputs_spare(o, valid) : MUSTER_EXIT_USAGE;
     muster_scenario_free(valid);
+    if (code)
+        return code;
     if (!test_run(x, root, seed, stdout, stderr, &result))
         return muster_interrupted ? MUSTER_EXIT_INTERRUPTED : TEST_EXIT_NO_VERDICT;
     struct muster_report_run first = test_report_of(&result);
@@ -128,10 +149,13 @@ static int run_command(struct test_search *x)
         if (!q->timeout)
             x->duration =
                 TIMEOUT_FACTOR * result.simulated / MUSTER_SECOND * MUSTER_SECOND + TIMEOUT_MARGIN;
-        if (q->cpu_time != MUSTER_NEVER)
-            x->patience = q->cpu_time + PATIENCE_MIN + SLOWDOWN_MAX * result.wall;
+        const muster_dur budget = muster_time_min(q->shared.time, q->shared.cpu_time);
+        if (budget != MUSTER_NEVER)
+            x->patience = budget + PATIENCE_MIN + SLOWDOWN_MAX * result.wall;
         code = search(x);
     }
+    if (code == 0 && q->shared.strict && !muster_interrupted && fails_strictly(x, &result))
+        code = test_report_strict(x, &result, &first);
     if (code == 0)
         print_pass(x, result.simulated);
     code = muster_report_graver(code, write_results(x, &first, muster_runner_now() - before));
@@ -154,12 +178,13 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     }
     whole.name = muster_path_name(x.request.command[0]);
     x.duration = x.request.timeout ? x.request.timeout : FIRST_TIMEOUT;
-    x.cpu_left = x.request.cpu_time;
+    x.cpu_left = x.request.shared.cpu_time;
+    x.time_left = x.request.shared.time;
     x.stalls = muster_subprocess_share(sizeof *x.stalls);
     if (!x.stalls)
         muster_memory_short();
     muster_catch_interrupts();
-    code = run_command(&x);
+    code = run_command(o, &x);
     muster_subprocess_unshare((void *)x.stalls, sizeof *x.stalls);
     muster_memory_free(&x.memory);
     return code;

@@ -7,7 +7,7 @@
 #include "reports/report.h"
 #include "sim/runner/jobs.h"
 #include "sim/scenario/document_parts.h"
-#include "tools/muster/options.h"
+#include "tools/muster/shared_options.h"
 
 #define TEST_PLAIN_SEED      1 /* it has no stalls */
 #define TEST_EXIT_FAILED     1
@@ -15,13 +15,12 @@
 
 struct test_request {
     char *const *command; /* ends with null */
-    uint64_t seed_first, seed_last;
+    struct muster_shared_options shared; /* times of the search; MUSTER_NEVER: no limit */
+    uint64_t seed_first, seed_last;      /* of the search */
     bool is_one_seed, keeps_going;
-    muster_dur cpu_time; /* of the search; MUSTER_NEVER: no limit */
     muster_dur timeout;  /* 0: not given */
     muster_dur max_stall;
-    uint32_t jobs;
-    const char *findings, *junit, *json;
+    const char *findings;
 };
 
 /* The whole command, or one of its tests. */
@@ -44,7 +43,7 @@ struct test_search {
     uint32_t case_count;
     _Atomic uint64_t *stalls; /* in all runs; shared with the workers */
     uint64_t runs;
-    muster_dur cpu_left;
+    muster_dur cpu_left, time_left;
     muster_dur patience; /* real time after which the search abandons a run; 0: it never does */
 };
 
@@ -74,6 +73,18 @@ struct muster_report_run test_report_of(const struct muster_run_result *result);
 /* Add a case for each test, if the command is a test binary of Go or Rust. */
 void test_add_cases(struct test_search *x);
 
+/* ---- discarded_files.c ---- */
+
+/* The files that a run has written, and that its user may look for. Empty when zeroed. */
+struct test_files {
+    struct test_file *first;
+    struct muster_memory memory;
+};
+void test_files_see(struct test_files *files, const struct test_search *x,
+                    const struct muster_record *r);
+/* Print a note about them, if there are any, and empty *files. */
+void test_files_report(struct test_files *files, FILE *out);
+
 /* ---- needed_variables.c ---- */
 
 /* The names of our environment variables without which a finding does not fail like this, as a
@@ -87,6 +98,9 @@ const struct muster_doc *test_needed_variables(struct test_search *x,
 /* Print the verdict of a run that did not pass, and put it into *run. Returns the exit code. */
 int test_report_failure(struct test_search *x, const struct test_case *c,
                         const struct muster_run_result *result, struct muster_report_run *run);
+/* The same for a warning under --strict. */
+int test_report_strict(struct test_search *x, const struct muster_run_result *result,
+                       struct muster_report_run *run);
 /* Shrink, show and save the failure of a case. Returns the exit code; 0: it does not count. */
 int test_explain(struct test_search *x, struct test_case *c);
 
