@@ -234,7 +234,7 @@ class Continuing(Exploring):
         done = self.explore(*BOUND, "--progress", "race.yaml", code=65)
         self.assertIn("was not written by 'muster explore'", done.stderr)
         self.assertEqual(self.read("race.yaml"), RACE)
-        done = self.explore(*BOUND, "--progress", "no/where", code=74)
+        done = self.explore(*BOUND, "--progress", "calm.yaml/x", code=74)
         self.assertEqual(done.stdout, "")
 
 

@@ -213,8 +213,8 @@ class Export(Case):
                 (["lock-1.jsonl", "--mermaid", "--from", "9s", "--until", "8s"],
                  "'--from' is after '--until'")):
             self.assertIn(says, self.export(*words, code=64).stderr)
-        self.assertIn("cannot write 'no/x.json'",
-                      self.export("lock-1.jsonl", "-o", "no/x.json", code=74).stderr)
+        self.assertIn("cannot write 'calm.yaml/x.json'",
+                      self.export("lock-1.jsonl", "-o", "calm.yaml/x.json", code=74).stderr)
         self.export("lock.yaml", "--mermaid", code=65)
         self.export("none.jsonl", "--mermaid", code=74)
         for form in ("--perfetto", "--mermaid", "--pcapng"):

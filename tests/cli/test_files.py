@@ -66,14 +66,14 @@ class Files(Case):
                          r".*--seed 1$")
 
     def test_what_cannot_be_written_is_74(self):
-        self.assertIn("cannot write 'no/j.xml': No such file or directory",
-                      self.run_("run", "calm.yaml", "--junit", "no/j.xml", code=74).stderr)
-        self.run_("run", "calm.yaml", "--json", "no/r.json", code=74)
+        self.assertIn("cannot write 'calm.yaml/j.xml': Not a directory",
+                      self.run_("run", "calm.yaml", "--junit", "calm.yaml/j.xml", code=74).stderr)
+        self.run_("run", "calm.yaml", "--json", ".", code=74)
         self.write("file", "")
         self.run_("run", "calm.yaml", "--trace-dir", "file/t", code=74)
         done = self.run_("run", "calm.yaml", "--trace-dir", "file", code=74)
         self.assertEqual((done.stdout, done.stderr),
-                         ("", "muster: cannot write traces to 'file': not a directory\n"))
+                         ("", "muster: cannot create directory 'file': File exists\n"))
         os.makedirs(self.path("t/calm-1.jsonl"))
         self.assertIn("cannot create trace 't/calm-1.jsonl': Is a directory",
                       self.run_("run", "calm.yaml", "--trace-dir", "t", code=74).stdout)

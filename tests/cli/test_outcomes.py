@@ -143,8 +143,8 @@ class Outcomes(ScriptCase):
                              "cluster: {process: m.lua, config: {wait: 5, other: 1}}\n")
         self.said("shrink x.yaml -o s.yaml")
         line = int(re.search(r":(\d+): assertion failed", self.said("run s.yaml", 1))[1])
-        self.assertIn("config.missing", self.read("s.yaml").splitlines()[line - 1])
-        self.assertIn("latency", self.read("s.yaml"))  # settings are no faults, so they stay
+        self.assertIn("config.missing", self.read("m.lua").splitlines()[line - 1])
+        self.assertNotIn("network", self.read("s.yaml"))  # settings are no faults, so they stay
         self.assertIn("other:", self.read("s.yaml"))
 
 

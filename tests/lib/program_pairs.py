@@ -70,4 +70,4 @@ class Pair(Project):
             self.fails('run', finding, '--fail-fast')
         self.fix()
         for finding in findings:
-            self.passes('run', finding)
+            self.passes('run', finding, *['--strict'] * ('\nfinding:' in finding.read_text()))

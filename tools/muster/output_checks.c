@@ -37,12 +37,13 @@ static const struct named_path *list_paths(const struct muster_options *o, struc
         if (!kind || strcmp(value, "-") == 0 || (i < 0 && o->command->operands[0] == '-'))
             continue;
         struct named_path *added = muster_memory_take(m, 2 * sizeof *added);
-        added[0] = (struct named_path){all, value, kind, i};
-        added[1] = (struct named_path){added, muster_finding_trace_path(value, m),
-                                       MUSTER_PATH_STATE, i};
         struct stat status;
-        const bool is_special = stat(value, &status) == 0 && !S_ISREG(status.st_mode);
-        all = added + (kind == MUSTER_PATH_FINDING && !is_special);
+        const bool has_trace =
+            kind == MUSTER_PATH_FINDING && (stat(value, &status) != 0 || S_ISREG(status.st_mode));
+        added[0] = (struct named_path){has_trace ? &added[1] : all, value, kind, i};
+        added[1] =
+            (struct named_path){all, muster_finding_trace_path(value, m), MUSTER_PATH_STATE, i};
+        all = added;
     }
     return all;
 }
