@@ -84,9 +84,9 @@ static void load_recovery(struct loader *l, const struct muster_doc *root)
         return;
     l->s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
     if (node && is_required && !muster_recovery_applies(root) &&
-        !muster_host_of(l->s)->script_suffix)
+        !muster_host_of(l->s)->script_suffix && !l->s->rules)
         COMPLAIN(l, node->key_mark,
-                 "'recovery' needs 'process: command', a Lua model, or a 'workload' with "
+                 "'recovery' needs 'process: command', a Lua script, or a 'workload' with "
                  "'clients'; otherwise name a property under 'eventually'");
 }
 

@@ -39,7 +39,7 @@ bool overtime_create(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
     const bool is_demanded = s->recovery == MUSTER_RECOVERY_REQUIRED || s->final_count > 0;
-    bool can_wait = is_demanded || w->host->check_recovery || w->host->script_suffix;
+    bool can_wait = is_demanded || w->host->check_recovery || w->host->script_suffix || s->rules;
     for (uint32_t p = 0; s->workload && p < s->members; p++)
         can_wait |= s->workload->is_client[p];
     if (!can_wait)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The wait for recovery, in runs of programs, Lua models and models with clients. No entry fires
+/* The wait for recovery, in runs with programs, Lua or a workload's clients. No entry fires
  * after `duration`, but the run goes on while one of these is open, in this order:
  *
  *   1. the nodes, `recovers_when` and the final operations of a history;

@@ -89,7 +89,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         done = self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "found", code=1)
         self.assertRegex(done.stdout, r"silence +\d+ times? +.+ run found/silence-\d+\.yaml\n")
         self.assertRegex(done.stdout, r"\n40 runs, .*: 40 failed \(\d+ distinct failures?\)\n")
-        self.assertEqual(done.stderr, "")
+        self.assertRegex(done.stderr, r"\Amuster: base fails without added faults.*\n\Z")
         name = self.listed("found")[0]
         text = self.read("found/" + name)
         self.assertTrue(text.startswith("# Fails: silence."), text)
@@ -228,6 +228,8 @@ fuzz: {faults: [pause]}
 always: [blast_radius_kept, voter_waits]
 """
         self.write("idle.yaml", text)
+        self.run_("fuzz", "idle.yaml", "--runs", "9", "-o", "found", program="muster", code=2)
+        self.write("idle.yaml", text + "lenient: true\n")
         done = self.run_("fuzz", "idle.yaml", "--runs", "9", "-o", "found", program="muster")
         self.assertIn("warning: base: blast_radius_kept was never exercised", done.stderr)
         self.assertRegex(done.stdout, r"exercised each check:.* blast_radius_kept 0")

@@ -100,7 +100,7 @@ class Commands(VirtualCase):
     def test_a_failure_at_the_end_is_not_blamed_on_bookkeeping(self):
         self.write("idle", cluster={"script": 'eventually("p", function() return false end)'})
         output = self.play(2)
-        self.assertIn("20.000 s  the run ends", output)
+        self.assertIn("140.000 s  the run ends", output)
         self.assertNotIn("system_calls", output)
 
     @pytest.mark.ci
@@ -244,7 +244,7 @@ class Nodes(VirtualCase):
         self.assertIn("n1 never became ready", self.play(1))
         self.write("sleep 2; echo up; idle", {"ready": {"output": "up"}},
                    timeline=[{"at": "1s", "crash": "n1", "for": "18s"}])
-        self.assertIn("if faults delayed it", self.play(1))
+        self.assertIn("first ready after `duration`", self.play(2, "--strict"))
 
     def test_restart_after(self):
         self.assertEqual(self.lines("echo up; exit", config={"restart_after": "15s"}),
@@ -381,7 +381,7 @@ class Events(VirtualCase):
 
     def test_an_event_that_never_matches_is_reported(self):
         self.write("echo paid; idle", {"events": {"good": "paid", "typo": "payd"}}, duration="1s",
-                   expect=[{"event": "typo", "count": 0}])
+                   expect=[{"event": "typo", "at_most": 1}])
         self.assertIn("`events.typo`", self.play(2, "--strict", "--time", "real"))
         self.assertEqual(set(re.findall(r"`events.(\w+)`", self.play(2, "--strict"))), {"typo"})
 

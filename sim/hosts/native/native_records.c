@@ -72,7 +72,7 @@ void native_set_ready(struct native_node *n)
     if (n->now.is_ready)
         return;
     if (!n->was_ready)
-        n->first_startup = muster_time_since(native_now(), n->incarnations.started);
+        native_judge_first_readiness(n);
     if (native_is_initializing(n))
         muster_supervisor_log_disk((int)n->index, !n->config->is_idle);
     n->now.is_ready = n->was_ready = n->is_initialized = true;

@@ -18,6 +18,12 @@
 #define BACKOFF_DIVISOR 8 /* each attempt costs real time, so pauses grow with the time waited */
 #define CONTROL_BROKEN  255 /* an exit status */
 
+/* Those of a test template follow other rules. */
+static uint32_t count_commands(const struct native_run *run)
+{
+    return run->scenario->workload ? run->scenario->workload->command_count : 0;
+}
+
 /* Failed attempts may have used up stock too, so the control run must have some to spare. */
 static uint32_t control_margin(const struct command_record *c)
 {
@@ -65,7 +71,7 @@ void native_retries_note(struct native_run *run, const struct native_worker *x, 
 void native_retries_tick(struct native_run *run)
 {
     bool is_any_owed = false;
-    for (uint32_t i = 0; i < run->workload->commands; i++)
+    for (uint32_t i = 0; i < count_commands(run); i++)
         is_any_owed |= is_owed(run, i);
     run->world->overtime->awaits_commands = is_any_owed;
 }
@@ -128,7 +134,7 @@ static int run_control(struct native_run *run)
     control->workload->is_control = true;
     while (muster_world_run(w, MUSTER_NEVER))
         continue;
-    for (uint32_t i = run->workload->commands; i-- > 0;)
+    for (uint32_t i = count_commands(run); i-- > 0;)
         found = is_owed(run, i) && !is_owed(control, i) ? (int)i + 1 : found;
     w->failed = true; /* nothing else about this run needs judging */
     muster_world_finish(w, &verdict);
@@ -156,7 +162,7 @@ void native_retries_judge(struct native_run *run)
     if (w->failed || w->now < w->end || !has_begun(w) || !w->overtime->awaits_commands)
         return;
     const int found = ask_control(run);
-    if (found > (int)run->workload->commands) {
+    if (found > (int)count_commands(run)) {
         muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine",
                             "a workload command still fails, and the run without faults that "
                             "would show why could not be completed");

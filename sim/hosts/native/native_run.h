@@ -330,6 +330,8 @@ bool native_is_hung(const struct native_node *n);
 bool native_skips_readiness(const struct native_run *run);
 /* A node is about to fail the run: note in the verdict if it has not even started. */
 void native_judge_start(struct native_node *n);
+/* A node has become ready for the first time. */
+void native_judge_first_readiness(struct native_node *n);
 /* A node is about to go down. Only warns, and adds no records. */
 void native_judge_incarnation(struct native_node *n);
 /* The run has reached its end. */

@@ -71,6 +71,15 @@ void native_judge_start(struct native_node *n)
         n->run->world->verdict.cannot_start = true;
 }
 
+void native_judge_first_readiness(struct native_node *n)
+{
+    struct muster_world *w = n->run->world;
+    n->first_startup = muster_time_since(native_now(), n->incarnations.started);
+    if (overtime_has_begun(w) && !w->overtime->is_demanded && !w->scenario->lenient)
+        service_warn(w, "%s was first ready after `duration`, so little was tested; raise that",
+                     n->name);
+}
+
 void native_judge_incarnation(struct native_node *n)
 {
     if (n->now.phase == NATIVE_DOWN)
