@@ -51,6 +51,8 @@ PAIRS = [
     ("cluster: {nodes: 1}\n",
      "state: {lease: leading, epoch: 1}", "state: {lease: leading, epoch: 0}"),
     (TRIGGER, "result: success, action: safe_mode", "result: success, action: cache_purge"),
+    (TRIGGER, "result: success, action: safe_mode, subject: leader",
+     "result: success, action: safe_mode, subject: followers"),
     (SICK, "recovery: {longest: 4s}", "recovery: {longest: 3s}"),
 ]
 PROGRAM = """cluster: {process: command, nodes: 1, config: {time: virtual,
