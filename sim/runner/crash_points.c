@@ -13,6 +13,7 @@
 #include "sim/world/exercised.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/must_reach.h"
+#include "sim/world/outside.h"
 #include "sim/world/redaction.h"
 
 #include <string.h>
@@ -61,8 +62,6 @@ struct points {
 };
 
 struct node_watch {
-    bool is_setting_up;
-    uint64_t first_pid;
     uint32_t seen[FILE_KINDS], skipped[FILE_KINDS];
     struct point *last;
 };
@@ -231,18 +230,12 @@ static void list_point(void *cookie, const struct muster_world *w, const struct 
     if (r->process >= x->scenario->members)
         return;
     struct node_watch *n = &x->node[r->process];
-    if (r->kind == MUSTER_EVENT_PROCESS_STARTED && !n->first_pid) {
-        n->first_pid = r->process_started.pid;
-        n->is_setting_up = x->options.has_setup(w, r->process);
-    }
-    if (r->kind == MUSTER_EVENT_CRASH ||
-        (r->kind == MUSTER_EVENT_PROCESS_EXITED && r->process_exited.pid == n->first_pid))
-        n->is_setting_up = false;
     if (!muster_event_is_file(r->kind) || r->time < x->options.from)
         return;
     advance_snapshot(x, r->time);
     const uint32_t nth = ++n->seen[r->kind - MUSTER_EVENT_FILE_CREATED];
-    if (!x->options.is_selected[r->process] || n->is_setting_up || r->time > x->options.until ||
+    if (!x->options.is_selected[r->process] || muster_outside_is_setting_up(w, r->process) ||
+        r->time > x->options.until ||
         x->points->count++ >= MUSTER_CRASH_POINTS_MAX)
         return;
     n->last = &x->points->at[x->points->count - 1];

@@ -26,8 +26,6 @@ struct muster_crash_options {
     const char *path;                 /* of its file */
     const struct muster_registry *registry;
     const bool *is_selected; /* by node: whether to crash it */
-    /* Whether a node's first process is its `setup`, which has no crash points. */
-    bool (*has_setup)(const struct muster_world *w, uint32_t node);
     uint64_t seed;
     muster_time from, until; /* of the operations, inclusive */
     muster_time expect_until; /* a later crash leaves no time to meet `expect`, and drops it */

@@ -140,6 +140,11 @@ void muster_outside_fail(struct muster_world *w, enum muster_failure_cause cause
     world_fail(w, cause, property, text, (struct muster_mark){0});
 }
 
+bool muster_outside_is_setting_up(const struct muster_world *w, uint32_t node)
+{
+    return w->outside && w->host->is_setting_up && w->host->is_setting_up(w->outside, node);
+}
+
 bool muster_outside_has_failed(const struct muster_world *w)
 {
     return w->failed;

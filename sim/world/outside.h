@@ -47,6 +47,8 @@ void muster_outside_heal(struct muster_world *w, uint32_t member);
 void muster_outside_fail(struct muster_world *w, enum muster_failure_cause cause,
                          const char *property, const char *text);
 bool muster_outside_has_failed(const struct muster_world *w);
+/* As `is_setting_up` in struct muster_host. A crash at such a time leaves an empty disk. */
+bool muster_outside_is_setting_up(const struct muster_world *w, uint32_t node);
 
 /* ---- which faults are effective; these add no records, so a sink may call them ---- */
 

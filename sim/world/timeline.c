@@ -3,6 +3,7 @@
 #include "sim/verb.h"
 #include "sim/world/calm.h"
 #include "sim/world/event_filter.h"
+#include "sim/world/outside.h"
 #include "sim/world/overtime.h"
 #include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
@@ -53,9 +54,8 @@ void timeline_schedule(struct muster_world *w, muster_time from, muster_time unt
 /* An event without a node does until every node is set up. */
 static bool belongs_to_setup(const struct muster_world *w, const struct muster_record *r)
 {
-    for (uint32_t p = 0; w->outside && p < w->scenario->members; p++)
-        if ((r->process == p || r->process == MUSTER_NOBODY) &&
-            w->host->is_setting_up(w->outside, p))
+    for (uint32_t p = 0; p < w->scenario->members; p++)
+        if ((r->process == p || r->process == MUSTER_NOBODY) && muster_outside_is_setting_up(w, p))
             return true;
     return false;
 }

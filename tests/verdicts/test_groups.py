@@ -2,6 +2,8 @@
 """Settings, elections and events of groups."""
 import pytest
 
+from program_pairs import build_image
+
 IDLE = 'exec sleep 999'
 NEEDS_MODE = f'[ "$MODE" = good ] && {IDLE}'
 
@@ -102,6 +104,13 @@ def test_a_trigger_skips_setup(project):
     project.fails('run', 's.yaml')
     project.passes('shrink', 's.yaml', '-o', 'small.yaml')
     project.fails('run', 'small.yaml')
+
+
+def test_the_first_start_of_an_image_has_no_crash_points(project):
+    project.write('entrypoint.sh', f': >/early; echo up; : >/late; {IDLE}')
+    build_image(project)
+    write(project, {'a': {'image': './app.tar', 'ready': {'output': 'up'}}})
+    project.passes('explore', 's.yaml', '--strict')
 
 
 @pytest.mark.ci

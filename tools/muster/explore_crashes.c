@@ -28,11 +28,6 @@ struct crash_explorer {
     muster_time shown_at, expect_until;
 };
 
-static bool has_setup(const struct muster_world *w, uint32_t node)
-{
-    return muster_service_config_of(w, node)->setup.word[0] != NULL;
-}
-
 static void show_progress(void *cookie, const struct muster_crash_totals *t)
 {
     struct crash_explorer *x = cookie;
@@ -219,7 +214,6 @@ int muster_explore_crash_points(const struct muster_options *o,
         .path = options->input,
         .registry = registry,
         .is_selected = x.is_selected,
-        .has_setup = has_setup,
         .seed = x.options.seed,
         .from = x.options.bound.from,
         .until = x.options.bound.until,
