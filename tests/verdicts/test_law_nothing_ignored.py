@@ -21,7 +21,7 @@ from user_project import Project
 pytestmark = pytest.mark.ci
 
 PROBES = [line for line in (PAIRS / 'keys/probes.txt').read_text().splitlines() if line[0] != '#']
-SAMPLE = 25  # of each kind in CI, besides ALWAYS; the slow tier has the others
+SAMPLE = 15  # of each kind in CI, besides ALWAYS; the slow tier has the others
 ALWAYS = 'lag|voters|electorate|<health|trace_payloads|grace|expect:|<command|links|datagram'
 PROGRAM = ('leads: {output: leading, until: stepping}, '
            'env: {REDIS_HOST: $(REDIS_HOST), REDIS_PORT: $(REDIS_PORT)}')
