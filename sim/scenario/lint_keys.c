@@ -17,6 +17,7 @@ enum circumstance {
     NO_STALE_HOLDER = 1 << 6,
     NO_CHECK = 1 << 7,
     UNTIMED_LUA = 1 << 8, /* no expectation limits the time that a node is unhealthy */
+    WRITTEN_CORE = 1 << 9, /* not `lenient`, as the fuzzer's inputs are, which set any network */
     MODELS = CORE | LUA | C_MODEL,
     PROGRAMS = VIRTUAL | REAL,
 };
@@ -33,7 +34,7 @@ static const struct unused_key {
     {"cluster.next", LUA | PROGRAMS, "on scripts and programs"},
     {"health", UNTIMED_LUA, "on a Lua model"},
     {"trace_payloads", MODELS, "on a model: its trace keeps all data, and masks no secret"},
-    {"network.datagram", CORE, ONLY_REDIS},
+    {"network.datagram", WRITTEN_CORE, ONLY_REDIS},
     {"timeline.*.command", CORE, "on musterd; use a verb such as 'trigger'"},
     {"store.lag", NO_REPLICAS, "without 'replicas'"},
     {"program.leads.grace", NO_STALE_HOLDER, "without 'always: [no_stale_holder]'"},
@@ -65,7 +66,7 @@ static uint32_t circumstances_of(const struct muster_scenario *s, const struct m
                (checks(s, "no_stale_holder") ? 0 : NO_STALE_HOLDER) |
                (muster_field_value(config, "check") ? 0 : NO_CHECK);
     if (muster_system_of(s) == muster_default_system)
-        return common | CORE;
+        return common | CORE | (s->lenient ? 0 : WRITTEN_CORE);
     if (!host->script_suffix)
         return common | C_MODEL;
     for (uint32_t i = 0; i < s->expect_count; i++)
