@@ -17,7 +17,7 @@ enum circumstance {
     NO_STALE_HOLDER = 1 << 6,
     NO_CHECK = 1 << 7,
     UNTIMED_LUA = 1 << 8, /* no expectation limits the time that a node is unhealthy */
-    WRITTEN_CORE = 1 << 9, /* not `lenient`, as the fuzzer's inputs are, which set any network */
+    WRITTEN_CORE = 1 << 9, /* unlike the fuzzer's `lenient` inputs, with any network and store */
     MODELS = CORE | LUA | C_MODEL,
     PROGRAMS = VIRTUAL | REAL,
 };
@@ -66,7 +66,7 @@ static uint32_t circumstances_of(const struct muster_scenario *s, const struct m
                (checks(s, "no_stale_holder") ? 0 : NO_STALE_HOLDER) |
                (muster_field_value(config, "check") ? 0 : NO_CHECK);
     if (muster_system_of(s) == muster_default_system)
-        return common | CORE | (s->lenient ? 0 : WRITTEN_CORE);
+        return CORE | (s->lenient ? 0 : WRITTEN_CORE | common);
     if (!host->script_suffix)
         return common | C_MODEL;
     for (uint32_t i = 0; i < s->expect_count; i++)
