@@ -181,6 +181,8 @@ static void print_failure(FILE *out, const struct muster_report_run *r, bool col
     }
     fputc('\n', out);
     print_indented(out, f->text, "    ");
+    if (f->identity && f->identity[0])
+        muster_inert_printf(out, "    identity: %s\n", f->identity);
     if (f->difference[0]) {
         fputs("    the two runs differ here:\n", out);
         print_indented(out, f->difference, "    ");

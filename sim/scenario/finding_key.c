@@ -36,7 +36,8 @@ const struct muster_field muster_finding_fields[] = {
     FIELD("variables", TEXT, "environment variables without which its test did not fail",
           .form = MUSTER_FIELD_LIST),
     FIELD("file", TEXT, "the scenario's path in its project, in case the finding is moved"),
-    FIELD("without", TEXT, "keys that it does not take from the included scenario",
+    FIELD("without", TEXT,
+          "keys not taken from the included scenario; `KEY=VALUE`: while it has that value",
           .form = MUSTER_FIELD_LIST, .example = "[fuzz.config]"),
     {0},
 };

@@ -130,7 +130,11 @@ static const struct muster_doc *updated(struct update *u, const char *path,
         if (own && u->link && own->mark.source && own->mark.source != u->link->mark.source)
             return own; /* of a scenario that includes the finding */
         muster_doc_append_text(u->paths, NULL, path, m);
-        return theirs;
+        if (!theirs || !theirs->text || theirs->mark.source || !u->link)
+            return theirs;
+        struct muster_doc *script = muster_doc_scalar(theirs->text, theirs->quoted, m);
+        script->mark = script->key_mark = own ? own->mark : u->link->mark; /* it had none */
+        return script;
     }
     struct muster_doc *both = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     both->mark = own->mark;

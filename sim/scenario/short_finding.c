@@ -97,6 +97,25 @@ static const struct muster_doc *find_path(const struct muster_doc *node, const c
     return found;
 }
 
+/* Apply an item of `finding.without`: PATH or PATH=VALUE. A mapping goes with its last key. */
+static const struct muster_doc *leave_out(const struct muster_doc *base, const char *item,
+                                          struct muster_memory *m)
+{
+    const size_t size = strcspn(item, "=");
+    char *path = muster_memory_copy(m, item, size);
+    const struct muster_doc *node = find_path(base, path);
+    if (!node || (item[size] && (!node->text || strcmp(node->text, item + size + 1) != 0)))
+        return base;
+    while (strlen(path) > strlen(node->key)) {
+        path[strlen(path) - strlen(node->key) - 1] = 0;
+        const struct muster_doc *parent = find_path(base, path);
+        if (!parent || parent->children > 1)
+            break;
+        node = parent;
+    }
+    return muster_doc_copy(base, &(struct muster_doc_edit){node, NULL}, 1, m);
+}
+
 /* A finding may drop a key that comes from a config file. */
 static const struct muster_doc *with_config_files(const struct muster_doc *base,
                                                   const struct muster_reading *r)
@@ -140,7 +159,7 @@ static const struct muster_doc *merge(const struct muster_doc *base, const struc
     root = secrets_restore(root, base, m);
     for (const struct muster_doc *path = muster_doc_child(find_path(root, "finding.without"), 0);
          path && path->text; path = path->next)
-        base = muster_doc_copy(base, &(struct muster_doc_edit){find_path(base, path->text)}, 1, m);
+        base = leave_out(base, path->text, m);
     return in_order_of(base, muster_doc_merge(base, root, r->appended, m, r->d), m);
 }
 

@@ -71,9 +71,27 @@ static const char *rewrite(const struct muster_doc *root, const char *earlier,
 
 struct difference {
     struct muster_doc *without; /* paths of the scenario's keys that the finding does not take */
+    bool has_settings;          /* rather than programs, whose config may be secret */
     bool has_directory;         /* which is absolute */
     struct muster_memory *memory;
 };
+
+/* Shrinking resets the settings that a failure does not need. One of them may still be its fix, so
+ * each is left out only as long as it has this value. */
+static void leave_out(struct difference *x, const char *path, const struct muster_doc *node)
+{
+    struct muster_memory *m = x->memory;
+    const bool is_setting = x->has_settings && strstr(path, "cluster.config") == path;
+    const bool has_keys = node->kind == MUSTER_NODE_MAPPING && node->first;
+    if (has_keys && (is_setting || strcmp(path, "cluster") == 0)) {
+        for (const struct muster_doc *one = node->first; one; one = one->next)
+            leave_out(x, muster_doc_path(path, one->key, m), one);
+        return;
+    }
+    if (is_setting && node->text)
+        path = muster_text_joined(muster_text_joined(path, "=", m), node->text, m);
+    muster_doc_append_text(x->without, NULL, path, m);
+}
 
 /* What to merge over `base`, which may be null, to get `own`; null: nothing. */
 static const struct muster_doc *subtract(struct difference *x, const char *path,
@@ -92,14 +110,14 @@ static const struct muster_doc *subtract(struct difference *x, const char *path,
     struct muster_doc *rest = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     for (const struct muster_doc *one = base->first; one; one = one->next)
         if (!muster_doc_get(own, one->key))
-            muster_doc_append_text(x->without, NULL, muster_doc_path(path, one->key, m), m);
+            leave_out(x, muster_doc_path(path, one->key, m), one);
     for (const struct muster_doc *one = own->first; one; one = one->next) {
         const struct muster_doc *value =
             subtract(x, muster_doc_path(path, one->key, m), one, muster_doc_get(base, one->key));
         if (value)
             muster_doc_append(rest, one->key, value, m);
     }
-    return rest->first ? rest : NULL;
+    return rest->first || !own->first ? rest : NULL;
 }
 
 static const struct muster_doc *with_in(const struct muster_doc *root, const char *section,
@@ -132,7 +150,8 @@ static const struct muster_doc *short_form(const struct muster_doc *root,
                                            const struct muster_doc *base, const char *included,
                                            struct muster_memory *m)
 {
-    struct difference x = {muster_doc_collection(MUSTER_NODE_SEQUENCE, m), .memory = m};
+    struct difference x = {muster_doc_collection(MUSTER_NODE_SEQUENCE, m),
+                           !muster_doc_runs_programs(root), .memory = m};
     /* The date may be `now`, so the finding keeps its own. */
     if (muster_date_of(root))
         base = muster_doc_copy(base, &(struct muster_doc_edit){muster_date_of(base)}, 1, m);

@@ -50,11 +50,15 @@ const struct muster_doc *shrink_strip(struct search *s, struct muster_memory *m)
     const struct muster_doc *expect = muster_doc_get(s->best.root, "expect");
     struct muster_doc *root = muster_doc_without(s->best.root, not_run, m);
     const struct muster_doc *failed = muster_doc_child(expect, s->outcome.expectation);
+    const struct muster_doc *name = muster_doc_scalar(s->goal.property, false, m);
     if (is_model)
         root = muster_doc_without(root, of_model, m);
     if (is_model && p && !p->by_default)
         muster_doc_append(root, p->class == MUSTER_SAFETY ? "always" : "eventually",
-                          list_of_one(muster_doc_scalar(p->name, false, m), m), m);
+                          list_of_one(name, m), m);
+    for (const char *const *key = of_model + 1; is_model && !p && *key; key++) /* a script's own */
+        if (muster_entry_is_among(name, muster_doc_get(s->best.root, *key)))
+            muster_doc_append(root, *key, list_of_one(name, m), m);
     if (s->goal.expectation && failed)
         muster_doc_append(root, "expect", list_of_one(failed, m), m);
     return root;

@@ -10,6 +10,8 @@
 #include "tools/muster/scenario_file.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -85,11 +87,13 @@ static bool is_earlier_finding(const struct named_path *p, const char *head)
 static bool replaces_scenario(const struct named_path *p, struct muster_memory *m)
 {
     const char *head = head_of(p->path, m);
-    if (!head[0] || p->kind == MUSTER_PATH_STATE || is_earlier_finding(p, head))
+    char target[PATH_MAX];
+    if (!head[0] || p->kind == MUSTER_PATH_STATE || is_earlier_finding(p, head) ||
+        !realpath(p->path, target))
         return false;
-    return muster_may_be_scenario(p->path)
-               ? muster_is_scenario_file(p->path, false)
-               : strstr(muster_path_name(p->path), ".inc.") || strstr(head, "\nduration:");
+    return muster_may_be_scenario(target)
+               ? muster_is_scenario_file(target, false)
+               : strstr(muster_path_name(target), ".inc.") || strstr(head, "\nduration:");
 }
 
 static int check_conflicts(const struct muster_options *o, const struct named_path *p,

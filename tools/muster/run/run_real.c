@@ -37,8 +37,9 @@ bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capabil
     }
     if (lacks && needed == MUSTER_HOST_SNAPSHOTS)
         muster_options_say("%s runs real programs, whose state cannot be copied; use `muster fuzz` "
-                           "with `time: virtual`",
-                           s->path);
+                           "with `time: virtual`%s",
+                           s->path,
+                           muster_runs_daemons(s) ? "" : ", or `--clock virtual` for crash points");
     else if (lacks && muster_service_is_virtual(s))
         muster_options_say("%s: %s", s->path, NO_PROGRAMS);
     else if (lacks)

@@ -4,6 +4,7 @@
 #include "tools/muster/test/test_command.h"
 
 #include "config/yaml/inert_text.h"
+#include "sim/supervisor/supervisor.h"
 
 #include <limits.h>
 #include <string.h>
@@ -25,8 +26,8 @@ static bool is_in_cache(const char *path)
 /* Null unless the file is in the project, outside a cache, or the command names it. */
 static const char *name_of(const struct test_search *x, const char *path)
 {
-    const size_t size = strlen(x->directory);
-    if (strncmp(path, x->directory, size) == 0 && path[size] == '/')
+    const size_t size = strlen(MUSTER_SUPERVISOR_PROJECT);
+    if (strncmp(path, MUSTER_SUPERVISOR_PROJECT, size) == 0 && path[size] == '/')
         return is_in_cache(path + size) ? NULL : path + size + 1;
     for (char *const *word = x->request.command + 1; *word; word++)
         if (strstr(*word, path))
