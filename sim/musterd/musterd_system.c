@@ -26,6 +26,7 @@ static void lint(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
     musterd_lint_custom_build(s, d);
     if (s->voters == 2 && !muster_config_trusts_store(s->config, s->voters) &&
+        !muster_doc_get(s->root, "finding") && /* shrinking has chosen its size */
         !muster_doc_get(muster_doc_get(s->root, "cluster"), "voters"))
         muster_complain(d, MUSTER_SEVERITY_WARNING, (struct muster_mark){s->sources.first, 0, 0},
                         "two voters tolerate no loss; one or three do better, and 'voters: 2' "

@@ -29,7 +29,7 @@ static const struct muster_field cluster_fields[] = {
     FIELD("process", TEXT, "`muster`, one of your own, a script such as `lock.lua`, or `command`",
           .otherwise = "`muster`"),
     FIELD("script", TEXT, "with `process: lua`: the script itself; otherwise Lua properties"),
-    FIELD("modules", TEXT, "Lua source for `require`, in place of files; findings embed it here",
+    FIELD("modules", TEXT, "Lua source for `require`, in place of files; corpora embed it here",
           .form = MUSTER_FIELD_BY_NAME),
     FIELD("nodes", NUMBER,
           "number of "
@@ -85,7 +85,7 @@ const struct muster_field muster_scenario_fields[] = {
           .required = true, .least = 1, .most = TIME_MAX, .example = "60s"),
     FIELD("include", TEXT, "a fragment (`*.inc.yaml`) or scenario that is merged beneath this one"),
     FIELD("include", TEXT, "several of them", .form = MUSTER_FIELD_LIST),
-    FIELD("origin", MAPPING, "in a finding: its scenario, whose changes and secrets programs use",
+    FIELD("origin", MAPPING, "in a copy of a scenario: the original, for its changes and secrets",
           .fields = muster_origin_fields),
     FIELD("env", SCALAR, "what `${NAME}` stands for", .form = MUSTER_FIELD_BY_NAME),
     FIELD("parameters", SCALAR, "the same; these win", .form = MUSTER_FIELD_BY_NAME),

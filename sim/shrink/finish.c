@@ -119,7 +119,7 @@ static const char *rule_of(const struct search *s, struct muster_memory *m)
         {"events_max", "a run takes no more events than events_max"},
     };
     const struct muster_property *p = find_property(s);
-    for (size_t i = 0; !p && i < sizeof own / sizeof *own; i++) {
+    for (size_t i = 0; !s->outcome.is_property && i < sizeof own / sizeof *own; i++) {
         if (strcmp(own[i][0], s->goal.property) == 0)
             return own[i][1];
     }

@@ -71,7 +71,7 @@ def test_a_yml_file_that_includes_a_scenario_runs(project):
 
 @pytest.mark.needs('muster-native')
 def test_a_suite_takes_a_time_and_strict_and_names_the_files_that_it_loses(project):
-    suite = ('--', 'sh', '-c', 'echo >junit.xml; echo >a; mv a lcov.info; echo >scratch; rm scratch')
+    suite = ('--', 'sh', '-c', 'echo >junit.xml; echo >a; mv a lcov.info; echo >b; rm b')
     said = project.passes('test', '--time', '100ms', *suite)
     assert said.count('note: discarded junit.xml, lcov.info, which') == 1
     said = project.exits([2], 'test', '--seeds', '1..2', '--strict', '--github', '--html', 'r.html',

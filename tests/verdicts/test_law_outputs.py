@@ -51,7 +51,8 @@ def test_a_command_that_takes_a_scenario(project, kind, command):
     project.write('other.yml', {'include': 's.yaml'})
     budget = {search[0]: search[1:] for search in searches(kind)}.get(command, ())
     code = {'program': ['entrypoint.sh'], 'image': ['app.tar']}.get(kind, [])
-    check(project, rng, command, ['s.yaml', *budget], ['s.yaml', 'base.inc.yaml', 'other.yml', *code])
+    check(project, rng, command, ['s.yaml', *budget],
+          ['s.yaml', 'base.inc.yaml', 'other.yml', *code])
 
 
 def test_a_test_suite(project):
@@ -61,7 +62,8 @@ def test_a_test_suite(project):
           ['s.yaml', 'suite.sh'])
 
 
-@pytest.mark.parametrize('command, words', [('report', []), ('export', ['--jsonl']), ('shrink', [])])
+@pytest.mark.parametrize('command, words',
+                         [('report', []), ('export', ['--jsonl']), ('shrink', [])])
 def test_a_command_that_takes_a_trace(project, command, words):
     project.write('s.yaml', {'version': 2, 'duration': '1s',
                              'expect': [{'at': '1s', 'leader': 'any'}]})

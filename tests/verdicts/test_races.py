@@ -58,6 +58,6 @@ def test_race(name, build, command, failure, tmp_path, monkeypatch):
     assert re.search(failure, output, re.S)
 
     rebuild(source.replace('FIXED = 0', 'FIXED = 1'))
-    assert 'did not show the failure either' in run(0, muster, 'run', finding, '-j1')
+    assert 'did not show the failure either' in run(0, muster, 'run', finding, '-j1', '--strict')
     assert re.search(r'passed .* [1-9]\d+ stalls',
                      run(0, muster, 'test', '-j1', '--seeds', '1..20', '--', *command.split()))
