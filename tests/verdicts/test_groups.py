@@ -95,8 +95,8 @@ def test_node_ready_without_ready(project, of, slow, window):
 
 
 def test_a_trigger_skips_setup(project):
-    groups = {'a': group(f'[ -e /f ] && exit 1; echo >/f; {IDLE}',
-                         setup=['sh', '-c', 'echo >/g; sleep 1'])}
+    groups = {'a': group(f'[ -e ~/f ] && exit 1; echo >~/f; {IDLE}',
+                         setup=['sh', '-c', 'echo >~/g; sleep 1'])}
     crash = {'when': 'file.written', 'crash': 'a', 'disk': 'cached', 'for': '100ms'}
     write(project, groups, timeline=[crash])
     assert 'after: setup' in project.passes('run', 's.yaml')
