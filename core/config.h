@@ -163,6 +163,8 @@ struct muster_config {
     muster_dur health_start_period, health_recovery_time; /* 0: set by muster_config_finish */
     const struct muster_policy *policy;                   /* recovery/policy.h; may be null */
     uint64_t policy_settings[MUSTER_POLICY_SETTINGS_MAX / sizeof(uint64_t)];
+    bool witness;        /* votes, but never campaigns */
+    bool restore_record; /* a leader that the voters back writes its lost record again (R20) */
 };
 
 static inline bool muster_config_fails_over(const struct muster_config *c)
@@ -197,6 +199,16 @@ void muster_config_finish(struct muster_config *c);
 
 /* True if the store alone decides who leads, with this number of configured voters. */
 bool muster_config_trusts_store(const struct muster_config *c, uint32_t voters);
+
+/* Whether to warn with MUSTER_TWO_VOTERS_WARNING. */
+static inline bool muster_config_risks_two_leaders(const struct muster_config *c, uint32_t voters)
+{
+    return voters == 2 && c->authority == MUSTER_AUTHORITY_DEFAULT && !c->local &&
+           c->wire != MUSTER_WIRE_ASTRA;
+}
+#define MUSTER_TWO_VOTERS_WARNING                                                                  \
+    "two voters can both lead if Redis splits or loses writes; add a third with 'witness: true', " \
+    "or accept that with 'authority: store'"
 
 /* The smallest safe margin (R6): ceil(2 rho ttl / (1 + rho)) + 2 ms + stop_time. */
 muster_dur muster_config_margin_min(muster_dur lease_ttl, uint32_t drift_ppm, muster_dur stop_time);

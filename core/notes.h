@@ -196,7 +196,9 @@ extern "C" {
     X(POLICY_FAULT, policy_fault, (NONE),                                                          \
       "an invalid or nondeterministic decision of the policy was dropped (text: why)")             \
     X(ANOMALY_FORWARDED, anomaly_forwarded, (decision, severity, confidence, subject),             \
-      "the leader has decided on another member's anomaly (text: its type, and why)")
+      "the leader has decided on another member's anomaly (text: its type, and why)")              \
+    X(RECORD_RESTORED, record_restored, (epoch, HEX(attempt)),                                     \
+      "Redis lost the leader record, and the leader has written it again")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */
@@ -238,7 +240,8 @@ enum muster_note {
     X(GAVE_UP, "gave up")                                                                          \
     X(STUCK, "could not act, and another member can")                                              \
     X(PROGRAM, "its program kept failing")                                                         \
-    X(UNHEALTHY, "was unhealthy")
+    X(UNHEALTHY, "was unhealthy")                                                                  \
+    X(REELECTION, "takes a new epoch, which all voters can back")
 
 enum muster_lost {
 #define X(name, text) MUSTER_LOST_##name,
@@ -265,7 +268,8 @@ enum muster_stop_reason {
     X(NOT_LIVE, "it is not live")                                                                  \
     X(NOT_READY, "it has not promised this leadership, and could not follow at once")              \
     X(ENDED, "leadership ended before")                                                            \
-    X(NO_WIRE, "the legacy wire has no place for it")
+    X(NO_WIRE, "the legacy wire has no place for it")                                              \
+    X(WITNESS, "it is a witness, and never leads")
 
 enum muster_refusal {
 #define X(name, text) MUSTER_REFUSAL_##name,

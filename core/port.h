@@ -119,6 +119,8 @@ enum muster_verb {
 #define MUSTER_START_0_3 UINT64_C(8)
 /* Likewise, without this flag it decides as versions 0.3.0 and 0.4.0 did. */
 #define MUSTER_START_0_5 UINT64_C(16)
+/* And without this one, as version 0.5.0 did. */
+#define MUSTER_START_0_6 UINT64_C(32)
 /* For replays: the bits from this one on are the number of the scenario's config, from 0. */
 #define MUSTER_START_CONFIG_SHIFT 8
 

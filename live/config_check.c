@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks that everything the daemon's config names can be used (`musterd --check`). */
 #include "core/flat.h"
+#include "core/lease/electorate.h"
 #include "live/actions/action.h"
 #include "live/admin/token_file.h"
 #include "live/daemon.h"
@@ -252,6 +253,18 @@ static void check_api(struct check *c, const struct muster_admin_config *api)
                      api->token_file, text);
 }
 
+static void suggest_restore(const struct check *c, const struct muster_live_config *config)
+{
+    const struct muster_config *core = &config->core;
+    bool is_stated = false;
+    for (const struct muster_live_key *k = config->keys; k; k = k->next)
+        is_stated |= strcmp(k->name, "restore_record") == 0;
+    if (!is_stated && !core->local && core->wire == MUSTER_WIRE_NATIVE && !core->release_0_1 &&
+        !muster_electorate_trusts_store(&config->place, core))
+        print_line(c, "hint", "lease", "restore_record",
+                   "set it to true, and the leader stays when Redis restarts without its data");
+}
+
 int muster_daemon_check(const struct muster_live_config *config, FILE *out)
 {
     struct check c = {.out = out, .good = true};
@@ -265,6 +278,7 @@ int muster_daemon_check(const struct muster_live_config *config, FILE *out)
     if (is_for_actions || config->actions.count > 0)
         check_actions(&c, config);
     check_duty(&c, &config->duty);
+    suggest_restore(&c, config);
     check_api(&c, &config->api);
     check_output(&c, "log", config->log_file, OUTPUT_APPENDED);
     check_output(&c, "record", config->recording,

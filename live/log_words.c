@@ -21,7 +21,7 @@ static uint16_t note_of(const struct muster_record *r)
 static bool is_planned(uint64_t reason)
 {
     return reason == MUSTER_LOST_SHUTDOWN || reason == MUSTER_LOST_STEP_DOWN ||
-           reason == MUSTER_LOST_SWITCHOVER;
+           reason == MUSTER_LOST_SWITCHOVER || reason == MUSTER_LOST_REELECTION;
 }
 
 enum muster_live_level muster_log_level_of(const struct muster_record *r)
@@ -41,6 +41,8 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_FOREIGN_CLUSTER:
     case MUSTER_NOTE_POLICY_FAULT:
         return MUSTER_LIVE_ERROR;
+    case MUSTER_NOTE_TWO_VOTERS:
+        return r->data.size > 0 ? MUSTER_LIVE_WARNING : MUSTER_LIVE_INFO;
     case MUSTER_NOTE_POLICY_STATE:
         return r->policy_state.lost ? MUSTER_LIVE_WARNING : MUSTER_LIVE_INFO;
     case MUSTER_NOTE_PROMISE_FAILED:
@@ -49,6 +51,7 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_PROGRAM_FAILED:
     case MUSTER_NOTE_ON_CHANGE_FAILED:
     case MUSTER_NOTE_STUCK:
+    case MUSTER_NOTE_RECORD_RESTORED:
     case MUSTER_NOTE_UNHEALTHY:
     case MUSTER_NOTE_STORE_LOST:
     case MUSTER_NOTE_WORK_REFUSED:

@@ -13,6 +13,7 @@
 #include "config/node/policy_registry.h"
 #include "config/process.h"
 #include "config/yaml/memory.h"
+#include "core/lease/electorate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -111,7 +112,7 @@ static void load_health(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *health = muster_field_part(muster_daemon_fields, root, "health", l->d);
     if (!health && !muster_config_fails_over(&l->c->core) &&
         (muster_field_value(root, "while_leading") || muster_doc_get(root, "on_change") ||
-         l->c->core.work_items > 0))
+         l->c->core.work_items > 0 || l->c->core.witness))
         return;
     if (!health) {
         muster_complain(
@@ -343,6 +344,24 @@ static void keep_keys(struct muster_live_config *c, const struct muster_doc *roo
     }
 }
 
+static void check_cluster(struct loader *l, const struct muster_doc *root)
+{
+    const struct muster_live_config *c = l->c;
+    const uint32_t voters = muster_electorate_size(&c->place, MUSTER_ELECTORATE_NOW);
+    const struct muster_doc *members = muster_doc_get(root, "members");
+    const struct muster_doc *witness = muster_doc_get(root, "witness");
+    muster_node_config_fits(&c->core, c->names, c->place.count, root, l->d);
+    muster_node_config_check_voters(&c->core, voters, root, l->d);
+    if (members && muster_config_risks_two_leaders(&c->core, voters))
+        muster_complain(l->d, MUSTER_SEVERITY_WARNING, members->key_mark,
+                        MUSTER_TWO_VOTERS_WARNING);
+    if (witness && c->core.witness && c->place.index >= c->place.voters)
+        muster_refuse(l->d, witness->key_mark, "a witness must be one of the 'voters'");
+    else if (witness && c->core.witness && c->core.duty.has_program)
+        muster_complain(l->d, MUSTER_SEVERITY_WARNING, witness->key_mark,
+                        "a witness never leads, so it does not run 'while_leading'");
+}
+
 static void load_all(struct loader *l, const struct muster_doc *root, bool local)
 {
     struct muster_live_config *c = l->c;
@@ -353,7 +372,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     load_members(l, root);
     load_voters(l, root);
     if (c->place.count > 0)
-        muster_node_config_fits(&c->core, c->names, c->place.count, root, l->d);
+        check_cluster(l, root);
     load_store(l, root);
     load_health(l, root);
     load_actions(l, root);

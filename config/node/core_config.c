@@ -119,6 +119,14 @@ static void warn_of_wire(const struct muster_config *c, const struct muster_doc 
                         "lock in the store leads");
 }
 
+static void check_native_key(const struct muster_config *c, const struct muster_doc *key, bool on,
+                             struct muster_diagnostics *d)
+{
+    if (key && on && (c->local || c->wire != MUSTER_WIRE_NATIVE || c->release_0_1))
+        muster_refuse(d, key->key_mark, "'%s' needs %s", key->key,
+                      c->release_0_1 ? "'release: this'" : "Redis and 'wire: native'");
+}
+
 static void check_failover(const struct muster_config *c, const struct muster_doc *mapping,
                            struct muster_diagnostics *d)
 {
@@ -217,6 +225,8 @@ int muster_core_config_load(struct muster_config *c, const struct muster_doc *ma
         muster_duty_config_load(c, mapping, d);
         warn_of_wire(c, mapping, d);
         check_failover(c, mapping, d);
+        check_native_key(c, muster_doc_get(mapping, "witness"), c->witness, d);
+        check_native_key(c, muster_doc_get(mapping, "restore_record"), c->restore_record, d);
     }
     const struct muster_config said = *c;
     muster_times_derive(c, mapping);

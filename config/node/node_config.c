@@ -49,6 +49,18 @@ static void load_blast(struct enhanced_load *e, const struct muster_doc *root)
     load_zones(e, node);
 }
 
+void muster_node_config_check_voters(const struct muster_config *c, uint32_t voters,
+                                     const struct muster_doc *mapping, struct muster_diagnostics *d)
+{
+    const struct muster_doc *witness = muster_doc_get(mapping, "witness");
+    const struct muster_doc *restore = muster_doc_get(mapping, "restore_record");
+    if (witness && c->witness && (voters == 1 || c->local))
+        muster_refuse(d, witness->key_mark, "a witness needs another voter that can lead");
+    if (restore && c->restore_record && muster_config_trusts_store(c, voters))
+        muster_complain(d, MUSTER_SEVERITY_WARNING, restore->key_mark,
+                        "'restore_record' has no effect without 'authority: voters'");
+}
+
 int muster_node_config_fits(const struct muster_config *core, const char *const *names,
                             uint32_t members, const struct muster_doc *mapping,
                             struct muster_diagnostics *d)

@@ -35,5 +35,9 @@ bool muster_node_config_is_near(const char *key);
 int muster_node_config_fits(const struct muster_config *core, const char *const *names,
                             uint32_t members, const struct muster_doc *mapping,
                             struct muster_diagnostics *d);
+/* Report the keys that do not suit this number of voters. */
+void muster_node_config_check_voters(const struct muster_config *c, uint32_t voters,
+                                     const struct muster_doc *mapping,
+                                     struct muster_diagnostics *d);
 
 #endif

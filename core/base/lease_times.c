@@ -66,9 +66,12 @@ void muster_lease_times_follow(struct muster_config *c, uint32_t given)
     if (!(given & MUSTER_TIME_RENEW_DEADLINE)) {
         muster_dur tries = tries_of(c);
         c->renew_deadline = share_of(ttl, 2, 3);
-        muster_dur half = muster_time_since(usable, tries) / 2;
+        muster_dur slack = muster_time_since(usable, tries) / 2;
+        /* stop_timeout already leaves time to stop, so use most of the rest for outages. */
+        if (c->duty.has_program && c->renew_deadline >= usable)
+            slack += slack / 8 * 7;
         if (c->renew_deadline <= tries || c->renew_deadline >= usable)
-            c->renew_deadline = half > MUSTER_MILLISECOND ? rounded(tries + half) : tries + half;
+            c->renew_deadline = slack > MUSTER_MILLISECOND ? rounded(tries + slack) : tries + slack;
     }
     if (!(given & MUSTER_TIME_POLL_EVERY)) {
         muster_dur most = muster_time_max(USUAL_POLL_EVERY, c->heartbeat_every);

@@ -50,7 +50,8 @@ static uint32_t votes_needed(const struct muster_redis_coordinator *c)
     return voters > 2 ? voters / 2 + 1 : voters - 1;
 }
 
-void newcomer_check(struct muster_redis_coordinator *c, muster_time now, struct muster_effects *out)
+void newcomer_check(struct muster_redis_coordinator *c, muster_time now,
+                    const struct muster_lease_view *v, struct muster_effects *out)
 {
     struct muster_settings_exchange *x = &c->settings;
     bool waits = x->is_blank && !muster_lease_is_fit(&c->lease) &&
@@ -72,6 +73,7 @@ void newcomer_check(struct muster_redis_coordinator *c, muster_time now, struct 
     bool founds = c->cfg->bootstrap == MUSTER_BOOTSTRAP_ALL || c->lease.known > 0;
     if (l.with_this_disk >= votes_needed(c) && founds) {
         muster_lease_form_first(&c->lease, c->settings.memory.known.leases);
+        muster_lease_join_leader(&c->lease, now, v);
         c->new_state = MUSTER_NEW_STATE_ADMITTED;
         return;
     }

@@ -6,7 +6,7 @@
  * (cluster_memory.h). The new member writes an identity to its disk and publishes it in its
  * settings. The others remember it. Once a majority of the voters does, the new member has a vote.
  * Its own disk does not count, since it may be the one that was lost. The new member promises only
- * epochs above the highest one it knows.
+ * epochs above the highest one it knows, and that of a leader whom the others have already elected.
  *
  * If the others remember a voter with another disk, that voter has lost its disk, and an operator
  * must run voter-init.
@@ -22,6 +22,7 @@
 
 /* The members' records and settings were read: form a voter state, or log what it waits for. */
 void newcomer_check(struct muster_redis_coordinator *c, muster_time now,
+                    const struct muster_lease_view *v,
                     struct muster_effects *out);
 
 /* This voter has a valid state: remember it with this disk. */

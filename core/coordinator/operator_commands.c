@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Operators' commands about the leadership: see operator_commands.h. */
 #include "core/coordinator/operator_commands.h"
+#include "core/coordinator/reelection.h"
 
 #include <assert.h>
 
@@ -24,6 +25,8 @@ bool operator_can_follow(const struct muster_redis_coordinator *c, muster_time n
         *ret_refusal = MUSTER_REFUSAL_NO_VOTER;
     else if (index == c->place->index)
         *ret_refusal = MUSTER_REFUSAL_LEADS_ALREADY;
+    else if (muster_redis_is_witness(c, index))
+        *ret_refusal = MUSTER_REFUSAL_WITNESS;
     else if (!muster_members_fresh(&c->members, now, index) || r->state != MUSTER_MEMBER_ACTIVE)
         *ret_refusal = MUSTER_REFUSAL_NOT_LIVE;
     else if (r->electorate != c->lease.electorate.digest ||
@@ -52,6 +55,12 @@ void operator_fail_over(struct muster_redis_coordinator *c, uint32_t successor,
 void operator_hand_over(struct muster_redis_coordinator *c, uint32_t successor)
 {
     begin_handover(c, successor, MUSTER_LOST_STUCK);
+}
+
+void operator_reelect(struct muster_redis_coordinator *c, struct muster_effects *out)
+{
+    begin_handover(c, c->place->index, MUSTER_LOST_REELECTION);
+    accept(c, true, c->place->names[c->place->index], out);
 }
 
 void operator_give_up(void *self, muster_time now, struct muster_effects *out)
@@ -140,7 +149,8 @@ void operator_yield(void *self, muster_time now, struct muster_effects *out)
     if (!c->yielding)
         return;
     c->yielding = false;
-    if (operator_can_follow(c, now, c->successor, &refusal))
+    if (operator_can_follow(c, now, c->successor, &refusal) ||
+        (c->yields_for == MUSTER_LOST_REELECTION && reelection_would_succeed(c, now)))
         muster_lease_hand_over(&c->lease, now, c->yields_for, c->place->names[c->successor], 0,
                                out);
     else

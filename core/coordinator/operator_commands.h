@@ -38,5 +38,7 @@ void operator_fail_over(struct muster_redis_coordinator *c, uint32_t successor,
 
 /* Refuse a switchover whose leadership has ended. */
 void operator_advance(struct muster_redis_coordinator *c, struct muster_effects *out);
+/* Begin a planned handover to this member itself (reelection.h). */
+void operator_reelect(struct muster_redis_coordinator *c, struct muster_effects *out);
 
 #endif

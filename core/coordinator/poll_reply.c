@@ -107,6 +107,16 @@ static bool parse_leader(struct muster_redis_coordinator *c, struct muster_bytes
     return true;
 }
 
+static uint32_t recent_voters(const struct muster_redis_coordinator *c, muster_time now)
+{
+    uint32_t recent = 0;
+    for (uint32_t i = 0; c->lease.since_0_6 && i < c->place->voters; i++) {
+        const muster_time after = c->members.at[i].advanced_after;
+        recent |= (uint32_t)(after > 0 && now - after < c->cfg->renew_deadline) << i;
+    }
+    return recent;
+}
+
 void poll_reply_done(struct muster_redis_coordinator *c, muster_time now, struct muster_bytes reply,
                      struct muster_effects *out)
 {
@@ -129,6 +139,7 @@ void poll_reply_done(struct muster_redis_coordinator *c, muster_time now, struct
     twin_check(c, now, out);
     muster_members_polled(&c->members, now, c->poll_sent, MEMBER_NOTES_MAX, out);
     settings_polled(c, now, v.has_leader, out);
+    c->lease.others.recent = recent_voters(c, now);
     muster_lease_polled(&c->lease, now, &v, out);
     if (!muster_lease_record_may_be_stale(&c->lease))
         learn_decision(c, &v, decision);
@@ -136,7 +147,7 @@ void poll_reply_done(struct muster_redis_coordinator *c, muster_time now, struct
         muster_replication_polled(&c->replication, now, &c->lease, &v, out);
     try_bootstrap(c, &v, out);
     try_adopt(c);
-    newcomer_check(c, now, out);
+    newcomer_check(c, now, &v, out);
     if (muster_voter_init_polled(&c->init, &c->lease, now, &v, out))
         c->new_state = MUSTER_NEW_STATE_AFTER_LOSS;
 }

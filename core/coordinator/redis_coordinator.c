@@ -7,6 +7,7 @@
 #include "core/coordinator/known_leader.h"
 #include "core/coordinator/neighbours.h"
 #include "core/coordinator/operator_commands.h"
+#include "core/coordinator/poll_pace.h"
 #include "core/coordinator/poll_reply.h"
 #include "core/coordinator/redis_disk.h"
 #include "core/coordinator/redis_ledger.h"
@@ -19,10 +20,6 @@
 #include "core/flat.h"
 
 #include <assert.h>
-
-#define LEADERLESS_POLLS 4  /* polls in a renew_every while nobody leads */
-#define BACKING_POLLS    5  /* polls in the length of a shorter lease that this voter backs */
-#define CONFIRMING_POLLS 12 /* polls in a renew_every while an attempt waits for its majority */
 
 static size_t size(const struct muster_place *place)
 {
@@ -57,6 +54,7 @@ static void start(struct muster_redis_coordinator *c, const struct muster_input 
     bool is_old = (in->start.flags & MUSTER_START_SETTINGS) == 0 || c->cfg->release_0_1;
     c->lease.since_0_3 = !is_old && (in->start.flags & MUSTER_START_0_3);
     c->lease.since_0_5 = !is_old && (in->start.flags & MUSTER_START_0_5);
+    c->lease.since_0_6 = !is_old && (in->start.flags & MUSTER_START_0_6);
     settings_start(c, in->now, !is_old);
     c->replication.boot = is_old ? 0 : muster_durable_boot(in->data);
     c->members.since_0_3 = !is_old && (in->start.flags & MUSTER_START_0_3);
@@ -67,7 +65,9 @@ static void start(struct muster_redis_coordinator *c, const struct muster_input 
                    (c->cfg->bootstrap != MUSTER_BOOTSTRAP_ALL || voters == 1);
     if (c->lease.trusts_store)
         muster_put_note(out, MUSTER_NOTE_AUTHORITY_STORE, voters);
-    if (voters == 2) /* two voters tolerate no failure (R8) */
+    if (c->lease.since_0_6 && muster_config_risks_two_leaders(c->cfg, voters))
+        muster_put_note_text(out, MUSTER_NOTE_TWO_VOTERS, MUSTER_TWO_VOTERS_WARNING, 0);
+    else if (voters == 2) /* two voters tolerate no failure (R8) */
         muster_put_note(out, MUSTER_NOTE_TWO_VOTERS, 0);
     redis_disk_advance(c, in->now, out);
     send_subscribe(c, out);
@@ -119,22 +119,8 @@ static void script_answered(struct muster_redis_coordinator *c, const struct mus
     if (v->type == MUSTER_FLAT_BULK)
         record = v->bytes;
     muster_lease_script_done(&c->lease, in->now, record, out);
-}
-
-/* The time from one poll to the next. A leader with a shorter lease than this voter's needs its
- * echoes sooner than the voter's own times would bring them. */
-static muster_dur poll_pause(const struct muster_redis_coordinator *c)
-{
-    const muster_dur shortest = c->cfg->renew_every / CONFIRMING_POLLS;
-    const muster_dur backed = muster_lease_backed_length(&c->lease);
-    muster_dur pause = c->cfg->poll_every;
-    if (c->lease.state == MUSTER_LEASE_CONFIRMING)
-        pause = shortest;
-    else if (muster_lease_sees_no_leader(&c->lease))
-        pause = c->cfg->renew_every / LEADERLESS_POLLS;
-    else if (c->lease.shares_settings && backed > 0 && backed < c->cfg->lease_ttl)
-        pause = muster_time_max(shortest, backed / BACKING_POLLS);
-    return muster_time_min(pause, c->cfg->poll_every);
+    if (c->lease.prompt)
+        c->poll_at = muster_time_min(c->poll_at, muster_time_add(in->now, poll_pause(c)));
 }
 
 static void poll_answered(struct muster_redis_coordinator *c, const struct muster_input *in,
@@ -213,11 +199,15 @@ static bool push(struct muster_redis_coordinator *c, const struct muster_input *
     const uint8_t kind = v.bytes.size < 2 ? 0 : v.bytes.at[0];
     if (kind == 'S' && c->lease.shares_settings)
         return neighbours_on_state(c, v.bytes, out);
+    const bool echoes = c->lease.since_0_6 && c->lease.active &&
+                        c->lease.state < MUSTER_LEASE_CONFIRMING &&
+                        muster_lease_backed_length(&c->lease) > 0;
+    const bool wakes = kind == 'W' || (kind == 'E' && echoes);
     if (kind == 'Q' || kind == 'A')
         twin_on_message(c, in->now, v.bytes, out);
-    else if (kind == 'W' && send_busy(c, MUSTER_ASK_POLL))
+    else if (wakes && send_busy(c, MUSTER_ASK_POLL))
         c->poll_again = true;
-    else if (kind == 'W' && c->poll_at != MUSTER_NEVER)
+    else if (wakes && c->poll_at != MUSTER_NEVER)
         c->poll_at = in->now;
     else
         return false;
@@ -285,7 +275,7 @@ static void advance(void *self, muster_time now, struct muster_effects *out)
         send_record(c, now, out);
     if (muster_lease_wants_script(l))
         send_script(c, now, out);
-    if (l->wake && !send_busy(c, MUSTER_ASK_WAKE))
+    if ((l->wake || l->prompt) && !send_busy(c, MUSTER_ASK_WAKE))
         send_wake(c, out);
     if ((c->twin.ask || c->twin.answer) && !send_busy(c, MUSTER_ASK_TWIN))
         send_twin(c, out);
@@ -564,7 +554,12 @@ static void votes(const void *self, muster_time now, struct muster_vote *ret_vot
     (void)decision_collect_votes(self, now, ret_votes);
 }
 
-const struct muster_coordinator_view muster_view_of_redis = {member_records, votes};
+static bool is_witness(const void *self, uint32_t member)
+{
+    return muster_redis_is_witness(self, member);
+}
+
+const struct muster_coordinator_view muster_view_of_redis = {member_records, votes, is_witness};
 
 const struct muster_coordinator_kind muster_coordinator_redis = {
     .name = "redis",

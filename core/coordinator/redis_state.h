@@ -87,6 +87,7 @@ struct muster_settings_exchange {
     /* The sending of the last read of the keys, and of the last one that was answered. */
     muster_time asking, asked;
     uint64_t told;    /* differences that were reported, a bit for each voter and setting */
+    uint8_t told_uses[MUSTER_VOTERS_MAX]; /* the same for enum muster_use */
     muster_time at;   /* the next read of the keys */
     bool publish;     /* write the own key */
     bool was_present; /* the last poll showed the own member record */
@@ -229,6 +230,13 @@ static inline bool muster_redis_is_sure(const struct muster_redis_coordinator *c
     return muster_durable_is_sure(&c->voter_file) &&
            (!c->replicates_ledger || muster_durable_is_sure(&c->replication.file)) &&
            (!c->lease.shares_settings || muster_durable_is_sure(&c->settings.memory.file));
+}
+
+static inline bool muster_redis_is_witness(const struct muster_redis_coordinator *c, uint32_t i)
+{
+    return i == c->place->index ? c->cfg->witness
+                                : i < c->place->voters && c->settings.known[i] &&
+                                      (c->settings.of[i].uses & MUSTER_USES_WITNESS);
 }
 
 #endif

@@ -3,13 +3,12 @@
 #include "core/coordinator/settings_exchange.h"
 
 #include "core/base/crc32c.h"
+#include "core/coordinator/settings_differences.h"
 #include "core/coordinator/store_commands.h"
 #include "core/coordinator/stuck_leader.h"
 #include "core/flat.h"
 
 #include <assert.h>
-
-#define SENTENCE_MAX 256 /* bytes of a message to the log */
 
 static bool takes_part(const struct muster_redis_coordinator *c)
 {
@@ -40,6 +39,7 @@ static struct muster_member_settings own_settings(const struct muster_redis_coor
         .answers = c->stuck.answers,
         .unreached = c->stuck.unreached,
         .memory = c->settings.memory.disk,
+        .uses = settings_own_uses(c),
     };
 }
 
@@ -62,6 +62,7 @@ void settings_restore(struct muster_redis_coordinator *c, uint64_t upgraded_disk
         m->disk = upgraded_disk != 0 ? upgraded_disk : c->incarnation.low | 1;
     c->settings.is_blank = is_new && m->voter[c->place->index] != m->disk;
     c->lease.others.old_lease = m->old_lease;
+    m->under_voters |= c->lease.since_0_6 && !c->lease.trusts_store;
 }
 
 /* ---- the others' settings ---- */
@@ -97,96 +98,23 @@ static bool may_trust_another(const struct muster_redis_coordinator *c, muster_t
            s->trusts_store != c->lease.trusts_store && muster_time_since(now, heard) <= bound;
 }
 
-enum difference { AUTHORITY, HISTORY, OLD_LEASE, DIFFERENCES };
-
-/* Begin a message about a voter. False: the log has it already. */
-static bool begin_report(struct muster_redis_coordinator *c, uint32_t voter, enum difference which,
-                         struct muster_text *t, char room[], size_t size)
+/* R21: silence does not show that the others have left `authority: voters`, because the store may
+ * have lost their settings. Wait until those that are not known to have are no majority. */
+static void await_change_of_authority(struct muster_redis_coordinator *c, muster_time now,
+                                      struct muster_effects *out)
 {
-    uint64_t bit = UINT64_C(1) << (voter * DIFFERENCES + which);
-    if (c->settings.told & bit)
-        return false;
-    c->settings.told |= bit;
-    *t = muster_text_in(room, size);
-    return true;
-}
-
-static void report(uint32_t voter, const char *text, struct muster_effects *out)
-{
-    muster_put_note_text(out, MUSTER_NOTE_SETTING_DIFFERS, text, voter);
-}
-
-static void report_authority(struct muster_redis_coordinator *c, uint32_t i,
-                             struct muster_effects *out)
-{
-    char room[SENTENCE_MAX];
-    struct muster_text t;
-    if (!begin_report(c, i, AUTHORITY, &t, room, sizeof room))
+    struct muster_settings_exchange *x = &c->settings;
+    uint32_t changed = 0;
+    if (!c->lease.trusts_store || !x->memory.known.under_voters)
         return;
-    muster_text_add(&t, c->lease.trusts_store ? "authority is store here and voters at "
-                                              : "authority is voters here and store at ");
-    muster_text_add(&t, c->place->names[i]);
-    muster_text_add(&t, ": nobody new can lead until all members have the same");
-    report(i, room, out);
-}
-
-static void report_history(struct muster_redis_coordinator *c, uint32_t i,
-                           struct muster_effects *out)
-{
-    char room[SENTENCE_MAX];
-    struct muster_text t;
-    if (!begin_report(c, i, HISTORY, &t, room, sizeof room))
-        return;
-    muster_text_add(&t, c->cfg->hold_history ? "hold_history is on here and off at "
-                                             : "hold_history is off here and on at ");
-    muster_text_add(&t, c->place->names[i]);
-    muster_text_add(&t, ": cluster actions start only while a majority of the voters has it on");
-    report(i, room, out);
-}
-
-/* A member of version 0.1.0 does not wait for the end of a lease of this length. */
-static void report_old_lease(struct muster_redis_coordinator *c, uint32_t i,
-                             struct muster_effects *out)
-{
-    char room[SENTENCE_MAX];
-    struct muster_text t;
-    if (!begin_report(c, i, OLD_LEASE, &t, room, sizeof room))
-        return;
-    muster_text_add(&t, "lease_ttl is ");
-    muster_text_add_duration(&t, c->cfg->lease_ttl);
-    muster_text_add(&t, " here, but ");
-    muster_text_add(&t, c->place->names[i]);
-    muster_text_add(&t, " runs version 0.1.0 with a shorter one, so its vote does not count here:"
-                        " upgrade all members first, then raise lease_ttl");
-    report(i, room, out);
-}
-
-/* Report that the settings of a voter agree again, if the log has a difference. */
-static void report_agreement(struct muster_redis_coordinator *c, uint32_t i,
-                             struct muster_effects *out)
-{
-    const uint64_t reports = ((UINT64_C(1) << DIFFERENCES) - 1) << (i * DIFFERENCES);
-    if ((c->settings.told & reports) == 0)
-        return;
-    c->settings.told &= ~reports;
-    muster_put_note(out, MUSTER_NOTE_SETTING_AGREES, i);
-}
-
-static void compare_settings(struct muster_redis_coordinator *c, uint32_t i,
-                             struct muster_effects *out)
-{
-    const struct muster_member_settings *s = &c->settings.of[i];
-    muster_dur old_most = c->lease.others.old_lease.most;
-    if (runs_old_version(c, i) && old_most > 0 && c->cfg->lease_ttl > old_most)
-        report_old_lease(c, i, out);
-    if (!c->settings.known[i])
-        return;
-    if (s->trusts_store != c->lease.trusts_store)
-        report_authority(c, i, out);
-    if (s->hold_history != c->cfg->hold_history)
-        report_history(c, i, out);
-    if (s->trusts_store == c->lease.trusts_store && s->hold_history == c->cfg->hold_history)
-        report_agreement(c, i, out);
+    for (uint32_t i = 0; i < c->place->voters; i++)
+        changed += muster_electorate_has(c->place, MUSTER_ELECTORATE_NOW, i) &&
+                   (i == c->place->index || (x->known[i] && x->of[i].trusts_store));
+    const bool waits = 2 * changed < muster_electorate_size(c->place, MUSTER_ELECTORATE_NOW);
+    if (!waits || (!c->lease.others.authority_differs && now - x->started > c->cfg->vote_ttl))
+        settings_report_waiting(c, waits, out);
+    x->memory.known.under_voters = waits;
+    c->lease.others.authority_differs |= waits;
 }
 
 /* True if a voter has hold_history off, and the voters that are left are no majority. */
@@ -351,9 +279,10 @@ void settings_polled(struct muster_redis_coordinator *c, muster_time now, bool h
         if (c->members.present[i]) {
             remember_lease(c, i);
             remember_disk(c, i);
-            compare_settings(c, i, out);
+            settings_compare(c, i, runs_old_version(c, i), out);
         }
     }
+    await_change_of_authority(c, now, out);
     x->lacks_holders = lacks_holders(c);
 }
 

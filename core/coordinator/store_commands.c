@@ -175,16 +175,21 @@ void send_script(struct muster_redis_coordinator *c, muster_time now, struct mus
         muster_lease_script_sent(l, now, out);
     bool acquire = l->script.wanted == MUSTER_LEASE_ACQUIRE;
     const uint32_t optional = l->shares_settings + (muster_lease_guards_record(l) ? 2 : 0);
-    struct muster_flat_writer w = begin_command(out, acquire ? 10 + optional : 7);
+    const bool restores = l->script.restores;
+    struct muster_flat_writer w = begin_command(out, acquire ? 10 + optional : restores ? 9 : 7);
     if (acquire) {
         put_acquire(c, &w);
     } else {
-        put_script(c, &w, MUSTER_SCRIPT_REPLACE);
-        put_text(&w, "1");
+        put_script(c, &w, restores ? MUSTER_SCRIPT_RESTORE : MUSTER_SCRIPT_REPLACE);
+        put_text(&w, restores ? "2" : "1");
         put_key(c, &w, "leader", NULL);
+        if (restores)
+            put_key(c, &w, "epoch", NULL);
         put_text(&w, l->script.expected);
         put_text(&w, l->script.written);
         put_milliseconds(&w, muster_lease_record_ttl(l));
+        if (restores)
+            put_number(&w, l->known);
     }
     send_command(c, MUSTER_ASK_SCRIPT, &w, out);
 }
@@ -276,16 +281,16 @@ static void publish(struct muster_redis_coordinator *c, enum muster_request_kind
     send_command(c, kind, &w, out);
 }
 
-/* The first letter of a message says what it is: W asks to poll now, S tells a member's state, Q
- * and A are about twins (twin.h). */
+/* The first letter of a message says what it is: W asks to poll now, E asks only the voters to, S
+ * tells a member's state, Q and A are about twins (twin.h). */
 void send_wake(struct muster_redis_coordinator *c, struct muster_effects *out)
 {
     char room[MUSTER_NODE_NAME_MAX + 4];
     struct muster_text t = muster_text_in(room, sizeof room);
-    muster_text_add(&t, "W ");
+    muster_text_add(&t, c->lease.wake ? "W " : "E ");
     muster_text_add(&t, c->place->names[c->place->index]);
     publish(c, MUSTER_ASK_WAKE, room, out);
-    c->lease.wake = false;
+    c->lease.wake = c->lease.prompt = false;
 }
 
 void send_state(struct muster_redis_coordinator *c, struct muster_effects *out)

@@ -4,6 +4,7 @@
 
 #include "core/coordinator/health_failover.h"
 #include "core/coordinator/operator_commands.h"
+#include "core/coordinator/reelection.h"
 
 #define ASK_AGAIN    2 /* in lease_ttl: between two questions of a stuck leader */
 #define SENTENCE_MAX 160
@@ -158,7 +159,7 @@ static void ask_voters(struct muster_redis_coordinator *c, muster_time now,
                        struct muster_effects *out)
 {
     struct muster_stuck_leader *s = &c->stuck;
-    if (s->asks.epoch > 0 && !s->told) { /* the last question has brought no successor */
+    if (s->asks.epoch > 0 && !s->told && is_stuck(c, now)) { /* no successor has answered */
         s->told = true;
         report(c, now, c->place->voters, out);
     }
@@ -212,18 +213,20 @@ void stuck_leader_advance(struct muster_redis_coordinator *c, muster_time now,
         return;
     }
     check_targets(c, now);
-    if (!is_stuck(c, now)) {
+    if (!is_stuck(c, now) && !reelection_is_needed(c, now)) {
         stop_asking(c);
         return;
     }
     if (c->yielding || !muster_lease_leads(&c->lease, now))
         return;
-    uint32_t successor = find_successor(c, now);
+    uint32_t successor = is_stuck(c, now) ? find_successor(c, now) : c->place->voters;
     if (successor < c->place->voters) {
         if (!has_dead_disk(c, now) && !has_asked_again(c))
             return;
         report(c, now, successor, out);
         operator_hand_over(c, successor);
+    } else if (reelection_would_succeed(c, now)) {
+        operator_reelect(c, out);
     } else if (s->asks.epoch == 0 ||
                now >= muster_time_add(s->asked_at, ASK_AGAIN * c->cfg->lease_ttl)) {
         ask_voters(c, now, out);

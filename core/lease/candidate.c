@@ -124,17 +124,20 @@ void lease_plan_campaign(struct muster_lease *l, muster_time now, const struct m
 }
 
 /* All members lose a store that is away, and the leader its lease. It is healthy, so it should lead
- * again: the others wait for as long as it may take to notice that the store is back. */
+ * again: the others wait for as long as it may take to notice that the store is back, and to
+ * restore its record. */
 void muster_lease_store_back(struct muster_lease *l, muster_time now)
 {
-    l->candidate.yields_until = muster_time_add(now, l->cfg->poll_every);
+    l->candidate.yields_until =
+        muster_time_add(now, l->cfg->restore_record ? l->cfg->renew_every : l->cfg->poll_every);
 }
 
-/* A candidate promises its pair to itself first, so it must be free to promise, and its disk must
+/* A candidate promises its pair itself, too, so it must be free to promise, and its disk must
  * have taken a state since it last refused a promise. */
 bool lease_may_campaign(const struct muster_lease *l, muster_time now)
 {
-    return muster_electorate_has(l->place, MUSTER_ELECTORATE_NOW, l->place->index) &&
+    return !l->cfg->witness &&
+           muster_electorate_has(l->place, MUSTER_ELECTORATE_NOW, l->place->index) &&
            (l->trusts_store ? lease_is_voter(l) : lease_may_promise(l, now) && !l->voter.unsure);
 }
 
@@ -160,6 +163,7 @@ void lease_acquired(struct muster_lease *l, muster_time now, const struct muster
         l->known = r->pair.epoch;
     if (l->trusts_store)
         lease_confirm(l, now, r->counter, out);
-    else if (r->pair.epoch > l->voter.durable.epoch && lease_may_promise(l, now))
+    else if (r->pair.epoch > l->voter.durable.epoch && lease_may_promise(l, now) &&
+             lease_reaches_majority(l, NULL))
         lease_promise(l, now, l->pair, r->counter, out);
 }

@@ -60,13 +60,29 @@ static void update_own_record(struct muster_lease *l, const struct muster_lease_
         l->leader.acknowledged = v->leader.counter;
 }
 
+/* The lease rests on the voters' echoes, so the record only carries renewals to them (R20). Any
+ * other record ends the leadership (R1). */
+void lease_record_gone(struct muster_lease *l, muster_time now, struct muster_bytes found,
+                       struct muster_effects *out)
+{
+    if (!l->cfg->restore_record || l->trusts_store || l->state != MUSTER_LEASE_LEADING ||
+        found.size > 0 || !l->record.text[0]) {
+        muster_lease_step_down(l, now, MUSTER_LOST_RECORD_GONE, l->cfg->stop_time, out);
+        return;
+    }
+    if (l->script.running)
+        return; /* its reply is newer */
+    const muster_time soon = muster_time_add(l->script.sent_at, l->cfg->poll_every / 2); /* R11 */
+    l->record.is_known = l->record.is_lost = true;
+    l->leader.renew_at = muster_time_min(l->leader.renew_at, muster_time_max(now, soon));
+}
+
 void lease_check_record(struct muster_lease *l, muster_time now, const struct muster_lease_view *v,
                         struct muster_effects *out)
 {
     if (!v->has_leader || !lease_is_current(l, &v->leader) ||
         !muster_pair_equal(v->leader.pair, l->pair)) {
-        /* The record is missing or another's: never write it again (R1). */
-        muster_lease_step_down(l, now, MUSTER_LOST_RECORD_GONE, l->cfg->stop_time, out);
+        lease_record_gone(l, now, v->leader_text, out);
         return;
     }
     if (!l->script.running)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The leader lease of one member: voter, candidate and leader in one pure state machine (rules R1
- * to R7 and R11 to R15, docs/internals/lease-protocol.md).
+ * to R7, R11 to R15, R18 and R20, docs/internals/lease-protocol.md).
  *
  * Members meet in Redis but do not trust it. A voter durably promises one (epoch, attempt) at a
  * time and echoes the renewals of that pair. A candidate leads once a majority of the configured
@@ -45,6 +45,10 @@ void muster_lease_form(struct muster_lease *l, uint64_t floor);
 /* The same for a voter that has never had a vote, with the known epoch as the floor. stated: the
  * longest lease_ttl that another voter has published; may be 0. */
 void muster_lease_form_first(struct muster_lease *l, muster_dur stated);
+/* After that, make the floor a promise to the leader of that epoch, if the others alone are a
+ * majority for it. No other attempt can win the epoch any more (R19). */
+void muster_lease_join_leader(struct muster_lease *l, muster_time now,
+                              const struct muster_lease_view *v);
 /* Have the state of the electorate before (MUSTER_VOTER_STATE_BEFORE) written as one of this
  * electorate, with the promise in it. It counts once it is durable and restored. */
 void muster_lease_adopt(struct muster_lease *l, const struct muster_voter_state *before);
@@ -200,6 +204,13 @@ static inline muster_time muster_lease_until(const struct muster_lease *l)
 static inline muster_dur muster_lease_backed_length(const struct muster_lease *l)
 {
     return muster_attempt_length(l->voter.durable.attempt);
+}
+/* Whether this member expects other voters' records to change at any moment. */
+static inline bool muster_lease_awaits_voters(const struct muster_lease *l)
+{
+    return l->state == MUSTER_LEASE_CONFIRMING || l->voter.awaits_others ||
+           (l->since_0_6 && l->state == MUSTER_LEASE_LEADING && !l->trusts_store &&
+            l->leader.echoed < l->script.sent_at);
 }
 /* The last poll has shown no leader, or a dead one. */
 static inline bool muster_lease_sees_no_leader(const struct muster_lease *l)

@@ -14,7 +14,7 @@ static const struct muster_layout muster_lease_electorate_layout =
 
 #define LEASE_OTHERS __typeof__(((struct muster_lease *)0)->others)
 static const struct muster_layout muster_lease_others_layout =
-    MUSTER_LAYOUT(LEASE_OTHERS, KEPT(LEASE_OTHERS, longest, unread, authority_differs),
+    MUSTER_LAYOUT(LEASE_OTHERS, KEPT(LEASE_OTHERS, longest, unread, recent, authority_differs),
                   PART(LEASE_OTHERS, old_lease, muster_old_lease_layout));
 
 #define LEASE_LOCK __typeof__(((struct muster_lease *)0)->lock)
@@ -23,7 +23,7 @@ static const struct muster_layout muster_lease_lock_layout =
 
 static const struct muster_layout muster_lease_script_layout =
     MUSTER_LAYOUT(struct lease_script, KEPT(struct lease_script, wanted, running, expected, written,
-                                            sent_at, expects_record, expected_counter));
+                                            sent_at, expects_record, expected_counter, restores));
 
 const struct muster_layout muster_voter_state_layout =
     MUSTER_LAYOUT(struct muster_voter_state,
@@ -34,7 +34,7 @@ const struct muster_layout muster_voter_state_layout =
 static const struct muster_layout muster_lease_voter_layout =
     MUSTER_LAYOUT(struct lease_voter,
                   KEPT(struct lease_voter, fit, writes, next_echo, unsure, again, has_echo, echo,
-                       wait_from, released, promise_from, write_from),
+                       wait_from, released, promise_from, write_from, announced, awaits_others),
                   PART(struct lease_voter, durable, muster_voter_state_layout),
                   PART(struct lease_voter, next, muster_voter_state_layout));
 
@@ -61,12 +61,13 @@ static const struct muster_layout muster_lease_leader_layout =
 
 static const struct muster_layout muster_lease_record_layout =
     MUSTER_LAYOUT(struct lease_record,
-                  KEPT(struct lease_record, is_known, text, release_at, release_from));
+                  KEPT(struct lease_record, is_known, is_lost, text, release_at, release_from));
 
 const struct muster_layout muster_lease_layout =
     MUSTER_LAYOUT(struct muster_lease, LEFT_OUT(struct muster_lease, cfg, place),
                   KEPT(struct muster_lease, trusts_store, shares_settings, state, known, active,
-                       draining, is_stuck, is_kept, publish, wake, since_0_3, since_0_5),
+                       draining, is_stuck, is_kept, publish, wake, since_0_3, since_0_5, since_0_6,
+                       prompt),
                   PART(struct muster_lease, incarnation, muster_incarnation_layout),
                   PART(struct muster_lease, pair, muster_pair_layout),
                   PART(struct muster_lease, pause, muster_pause_layout),

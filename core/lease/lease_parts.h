@@ -56,6 +56,9 @@ muster_time lease_lost_record_end(const struct muster_lease *l);
  * renewal with this counter: begin to lead, or make the lease longer. */
 void lease_confirm(struct muster_lease *l, muster_time now, uint64_t counter,
                    struct muster_effects *out);
+/* The store shows this text, or nothing, in place of our record: step down, or restore it. */
+void lease_record_gone(struct muster_lease *l, muster_time now, struct muster_bytes found,
+                       struct muster_effects *out);
 /* A poll has shown the leader record to a candidate or leader. */
 void lease_check_record(struct muster_lease *l, muster_time now, const struct muster_lease_view *v,
                         struct muster_effects *out);
@@ -103,6 +106,9 @@ bool lease_is_awaited(const struct muster_lease *l, const struct muster_lease_vi
  * counts. counter: the newest renewal that all of it has echoed. */
 bool lease_has_majority(const struct muster_lease *l, const struct muster_lease_view *v,
                         uint64_t *ret_counter);
+/* The pre-vote (R18): whether a majority has recently written to this store, or has heard of the
+ * attempt in its leader record. v: null for the own attempt before any poll. */
+bool lease_reaches_majority(const struct muster_lease *l, const struct muster_lease_view *v);
 /* Whether a majority that backs our pair has the newest pause on disk, in both electorates
  * likewise; where the store is the authority, whether all voters have. */
 bool lease_pause_is_stored(const struct muster_lease *l, const struct muster_lease_view *v);

@@ -30,6 +30,8 @@ void muster_lease_script_sent(struct muster_lease *l, muster_time now, struct mu
     struct muster_leader_record r;
     l->script.running = true;
     l->script.sent_at = now;
+    l->script.restores = l->script.wanted == MUSTER_LEASE_RENEW && l->record.is_lost;
+    l->known += l->script.restores && l->known < MUSTER_FLOOR_MAX; /* the new epoch counter */
     if (l->script.wanted == MUSTER_LEASE_ACQUIRE) {
         uint64_t random = muster_random_next(&l->random) >> 16 | 1;
         l->leader.length = lease_own_length(l);
@@ -72,6 +74,11 @@ static void renewed(struct muster_lease *l, muster_time now, const struct muster
         return;
     }
     lease_remember_record(l, text);
+    if (l->script.restores) {
+        l->wake = true;
+        muster_put_note(out, MUSTER_NOTE_RECORD_RESTORED, l->pair.epoch, l->pair.attempt);
+    }
+    l->prompt = l->since_0_6 && !l->trusts_store && l->place->voters > 1;
     if (r->counter > l->leader.acknowledged)
         l->leader.acknowledged = r->counter;
     if (r->counter < l->leader.counter) /* the store has lost a renewal */
@@ -117,7 +124,7 @@ void muster_lease_script_done(struct muster_lease *l, muster_time now, struct mu
         else if (valid)
             renewed(l, now, &r, record, out);
         else
-            muster_lease_step_down(l, now, MUSTER_LOST_RECORD_GONE, l->cfg->stop_time, out);
+            lease_record_gone(l, now, record, out);
         break;
     case MUSTER_LEASE_NOTHING: /* none has run: see above */
     case MUSTER_LEASE_RELEASE:

@@ -54,6 +54,8 @@ struct lease_voter {
     muster_time wait_from;    /* start, last promise or last new echo: R5's wait begins there */
     bool released;            /* the promised lease is known to have ended */
     muster_time promise_from; /* no promise before: the disk refused the last one */
+    uint64_t announced;       /* the last epoch of an attempt that it has told others of (R18) */
+    bool awaits_others;       /* only the pre-vote has kept it from promising, at the last poll */
     muster_time write_from;   /* nothing else is written before, for the same reason */
 };
 
@@ -112,6 +114,7 @@ struct lease_leader {
 /* This member's own leader record in the store. */
 struct lease_record {
     bool is_known; /* `text` stands in the store, as far as this member knows */
+    bool is_lost;  /* … or the store has none, and the next renewal restores it (R20) */
     char text[MUSTER_RECORD_MAX];
     muster_time release_at;   /* a tombstone takes its place; MUSTER_NEVER: not planned */
     muster_time release_from; /* a record that was found again is not released before */
@@ -126,6 +129,7 @@ struct lease_script {
     muster_time sent_at;
     bool expects_record;       /* ACQUIRE: what the poll before the campaign showed, … */
     uint64_t expected_counter; /* … for MUSTER_SCRIPT_ACQUIRE_GUARDED */
+    bool restores;             /* RENEW: by MUSTER_SCRIPT_RESTORE */
 };
 
 struct muster_lease {
@@ -137,6 +141,7 @@ struct muster_lease {
     bool shares_settings; /* leases carry their length; false: the rules of version 0.1.0 */
     bool since_0_3;       /* false: the rules of version 0.2.0, to replay its recordings */
     bool since_0_5;       /* false: those of 0.4.0 or earlier */
+    bool since_0_6;       /* false: those of 0.5.0 or earlier */
     enum muster_lease_state state;
     struct muster_pair pair;   /* of the attempt to lead, or of the leadership */
     uint64_t known;            /* highest epoch heard of */
@@ -153,10 +158,12 @@ struct muster_lease {
     bool is_kept;  /* the program of `while_leading` may still run: no record is released (R17) */
     bool publish;  /* wish: write the own member record */
     bool wake;     /* wish: tell the others to read the store */
+    bool prompt;   /* wish: tell only the voters, so that they echo a renewal at once */
     struct {       /* what the other members' settings say (coordinator/settings_exchange.h) */
         struct muster_old_lease old_lease; /* of members of version 0.1.0 */
         muster_dur longest;                /* the longest lease that any of them knows of */
         uint32_t unread; /* a bit for each that is there and whose settings are not read yet */
+        uint32_t recent; /* a bit for each whose record has changed within renew_deadline (R18) */
         bool authority_differs; /* no campaign: they disagree about the authority */
     } others;
     struct {               /* a second lock that a leader needs (legacy_wire/bridge_state.h) */

@@ -69,6 +69,43 @@ bool lease_has_majority(const struct muster_lease *l, const struct muster_lease_
     return true;
 }
 
+static bool reaches(const struct muster_lease *l, enum muster_electorate which,
+                    const struct muster_lease_view *v)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < l->place->voters; i++)
+        n += muster_electorate_has(l->place, which, i) &&
+             (i == l->place->index || (l->others.recent >> i & 1) ||
+              (v && (strcmp(l->place->names[i], v->leader.id) == 0 ||
+                     (v->present[i] && v->voter[i].known >= v->leader.pair.epoch))));
+    return n >= needed(l, which);
+}
+
+/* Either electorate will do, because a leader of the former one counts our echoes, too. */
+bool lease_reaches_majority(const struct muster_lease *l, const struct muster_lease_view *v)
+{
+    return !l->since_0_6 || reaches(l, MUSTER_ELECTORATE_NOW, v) ||
+           (!l->electorate.settled && reaches(l, MUSTER_ELECTORATE_BEFORE, v));
+}
+
+void muster_lease_join_leader(struct muster_lease *l, muster_time now,
+                              const struct muster_lease_view *v)
+{
+    const struct muster_pair pair = v->leader.pair;
+    uint32_t n = 0;
+    assert(!l->voter.fit && l->voter.writes);
+    if (!l->since_0_6 || !v->has_leader || pair.epoch != l->voter.next.epoch ||
+        muster_attempt_length(pair.attempt) == 0)
+        return;
+    for (uint32_t i = 0; i < l->place->voters; i++)
+        n += muster_electorate_has(l->place, MUSTER_ELECTORATE_NOW, i) && i != l->place->index &&
+             v->present[i] && muster_pair_equal(v->voter[i].promise, pair);
+    if (n < needed(l, MUSTER_ELECTORATE_NOW) || v->leader.released)
+        return;
+    l->voter.next.attempt = pair.attempt;
+    l->voter.wait_from = now;
+}
+
 /* ---- what a majority has on disk ---- */
 
 /* Where the store is the authority any voter may lead next, so all of them need the pause. */

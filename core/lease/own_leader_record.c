@@ -21,11 +21,12 @@ void lease_remember_record(struct muster_lease *l, struct muster_bytes text)
     memcpy(l->record.text, text.at, text.size);
     l->record.text[text.size] = 0;
     l->record.is_known = true;
+    l->record.is_lost = false;
 }
 
 void lease_forget_record(struct muster_lease *l)
 {
-    l->record.is_known = false;
+    l->record.is_known = l->record.is_lost = false;
     l->record.text[0] = 0;
 }
 

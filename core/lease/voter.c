@@ -97,9 +97,19 @@ void lease_echo(struct muster_lease *l, muster_time seen, uint64_t counter)
     l->publish = true;
 }
 
+/* Publish at once that this voter has heard of another member's attempt (R18). */
+static void announce(struct muster_lease *l, const struct muster_leader_record *r)
+{
+    if (lease_wrote(l, r) || l->voter.announced == r->pair.epoch)
+        return;
+    l->voter.announced = r->pair.epoch;
+    l->publish = l->wake = true;
+}
+
 void lease_vote(struct muster_lease *l, muster_time now, const struct muster_lease_view *v,
                 struct muster_effects *out)
 {
+    l->voter.awaits_others = false;
     if (!v->has_leader || !lease_is_voter(l) || l->trusts_store)
         return;
     const struct muster_leader_record *r = &v->leader;
@@ -119,7 +129,13 @@ void lease_vote(struct muster_lease *l, muster_time now, const struct muster_lea
     /* A leader of version 0.1.0 does not say its lease_ttl: wait until the record's TTL has. */
     bool known = !l->shares_settings || muster_attempt_length(r->pair.attempt) > 0 ||
                  l->others.old_lease.most > 0;
-    if (r->pair.epoch > promise.epoch && alive && known && lease_may_promise(l, now))
+    if (r->pair.epoch <= promise.epoch || !alive)
+        return;
+    const bool is_free = known && lease_may_promise(l, now);
+    l->voter.awaits_others = is_free && !lease_reaches_majority(l, v);
+    if (l->voter.awaits_others)
+        announce(l, r);
+    else if (is_free)
         lease_promise(l, now, r->pair, r->counter, out);
 }
 

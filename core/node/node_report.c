@@ -99,20 +99,26 @@ static bool store_refuses(const struct muster_node *n, const struct muster_node_
 }
 
 /* A voter that was away during an election must wait before it promises (R5). One whose floor or
- * promise is above the epoch can back only the next leader. */
+ * promise is not below the epoch can back only the next leader. */
 static bool owes_promise(const struct muster_node *n, const struct muster_node_report *r,
                          uint32_t index)
 {
     if (!view_of(n) || r->epoch == 0 || strcmp(r->leader, n->place.names[index]) == 0 ||
         muster_electorate_trusts_store(&n->place, &n->cfg))
         return false;
-    return view_of(n)->members(n->coordinator)->at[index].record.promise.epoch != r->epoch;
+    const struct muster_member *all = view_of(n)->members(n->coordinator)->at;
+    const struct muster_pair promise = all[index].record.promise;
+    for (uint32_t i = 0; i < n->place.voters; i++)
+        if (all[i].record.promise.epoch == r->epoch && strcmp(r->leader, n->place.names[i]) == 0)
+            return !muster_pair_equal(promise, all[i].record.promise);
+    return promise.epoch != r->epoch;
 }
 
 static void report_members(const struct muster_node *n, struct muster_node_report *r)
 {
     r->index = n->place.index;
     r->member_count = n->place.count;
+    r->trusts_store = muster_electorate_trusts_store(&n->place, &n->cfg);
     for (uint32_t i = 0; i < n->place.count; i++) {
         struct muster_member_report *m = &r->members[i];
         copy_name(m->name, sizeof m->name, n->place.names[i]);
@@ -121,7 +127,9 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
         m->owes_promise = m->is_voter && owes_promise(n, r, i);
         m->needs_election =
             m->owes_promise &&
-            view_of(n)->members(n->coordinator)->at[i].record.promise.epoch > r->epoch;
+            view_of(n)->members(n->coordinator)->at[i].record.promise.epoch >= r->epoch;
+        m->is_witness =
+            view_of(n) && view_of(n)->is_witness && view_of(n)->is_witness(n->coordinator, i);
         if (i == n->place.index)
             report_self(n, r, m);
         else

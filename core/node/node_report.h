@@ -15,9 +15,9 @@
 
 struct muster_member_report {
     char name[MUSTER_NODE_NAME_MAX + 1];
-    bool is_voter;
+    bool is_voter, is_witness;
     bool owes_promise; /* it is a voter, and has not promised the leadership that lasts */
-    bool needs_election;            /* … and never can, because it is bound to a higher epoch */
+    bool needs_election;            /* … and never can, because it is bound to another attempt */
     enum muster_liveness liveness;  /* UNSEEN: also while the store is lost */
     muster_time heard_at;           /* when its record last advanced; 0: never */
     enum muster_member_state state; /* as it was last published; 0: unknown */
@@ -73,6 +73,7 @@ struct muster_node_report {
     struct muster_vote_report votes;
     struct muster_recovery_report recovery;
     struct muster_policy_report policy;
+    bool trusts_store;
     uint32_t index, member_count, voter_count; /* index: of this member */
     struct muster_member_report members[MUSTER_MEMBERS_MAX];
 };

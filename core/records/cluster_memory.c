@@ -16,6 +16,7 @@ void muster_cluster_memory_write(const struct muster_cluster_memory *m,
         muster_text_add_u64(t, m->old_lease.least / MUSTER_MILLISECOND);
         muster_text_add_milliseconds(t, " old_most=", m->old_lease.most);
     }
+    muster_text_add(t, m->under_voters ? " under_voters=1" : "");
     for (uint32_t i = 0; i < place->voters; i++) {
         if (m->voter[i] == 0)
             continue;
@@ -53,6 +54,8 @@ bool muster_cluster_memory_parse(struct muster_cluster_memory *m, const struct m
         return muster_text_parse_milliseconds(value, &m->old_lease.least);
     if (muster_text_equal(key, "old_most"))
         return muster_text_parse_milliseconds(value, &m->old_lease.most);
+    if (muster_text_equal(key, "under_voters"))
+        m->under_voters = muster_text_equal(value, "1");
     if (muster_text_equal(key, "voter"))
         return parse_voter(m, place, value);
     return true;

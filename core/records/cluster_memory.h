@@ -9,7 +9,7 @@
  * The memory is a text, in a file (core/coordinator/memory_file.h) and in the store
  * (member_settings.h):
  *   disk=<16 hexadecimal digits> [leases=<ms>] [old_least=<ms> old_most=<ms>]
- *     [voter=<name>:<its disk>]… */
+ *     [under_voters=1] [voter=<name>:<its disk>]… */
 #ifndef MUSTER_CORE_RECORDS_CLUSTER_MEMORY_H
 #define MUSTER_CORE_RECORDS_CLUSTER_MEMORY_H
 
@@ -37,6 +37,7 @@ struct muster_cluster_memory {
     struct muster_old_lease old_lease;
     /* The first disk of each voter; 0: it has never had a vote. */
     uint64_t voter[MUSTER_VOTERS_MAX];
+    uint64_t under_voters; /* 1: a majority may have `authority: voters`, as this member had */
 };
 
 /* Append the words of the memory, each after a blank. */

@@ -55,6 +55,10 @@ void muster_member_settings_write(const struct muster_member_settings *s,
         muster_text_add(t, " health=");
         muster_text_add(t, muster_eligibility_text(s->eligibility));
     }
+    if (s->uses != 0) {
+        muster_text_add(t, " uses=");
+        muster_text_add_hex(t, s->uses, 1);
+    }
     muster_cluster_memory_write(&s->memory, place, t);
 }
 
@@ -72,6 +76,8 @@ static bool parse_setting(struct muster_member_settings *s, const struct muster_
         return parse_question(&s->answers, value);
     if (muster_text_equal(key, "unreached"))
         return muster_text_parse_hex(value, &s->unreached) == 0;
+    if (muster_text_equal(key, "uses"))
+        return muster_text_parse_hex(value, &s->uses) == 0;
     if (muster_text_equal(key, "authority"))
         s->trusts_store = muster_text_equal(value, "store");
     else if (muster_text_equal(key, "hold_history"))
@@ -117,6 +123,6 @@ bool muster_member_settings_equal(const struct muster_member_settings *a,
            a->trusts_store == b->trusts_store && a->hold_history == b->hold_history &&
            a->is_blank == b->is_blank && memcmp(&a->asks, &b->asks, sizeof a->asks) == 0 &&
            memcmp(&a->answers, &b->answers, sizeof a->answers) == 0 &&
-           a->eligibility == b->eligibility && a->unreached == b->unreached &&
+           a->eligibility == b->eligibility && a->unreached == b->unreached && a->uses == b->uses &&
            memcmp(&a->memory, &b->memory, sizeof a->memory) == 0;
 }

@@ -8,7 +8,7 @@
  *
  *   M <incarnation> lease_ttl=<ms> longest=<ms> authority=<voters|store> hold_history=<on|off>
  *     [blank=yes] [asks=<epoch>.<number>] [answers=<epoch>.<number> unreached=<digits>]
- *     [health=<eligibility>] and what its disk remembers (cluster_memory.h)
+ *     [health=<eligibility>] [uses=<digits>] and what its disk remembers (cluster_memory.h)
  *
  * A reader ignores unknown words, so later versions can add some. */
 #ifndef MUSTER_CORE_RECORDS_MEMBER_SETTINGS_H
@@ -44,6 +44,16 @@ enum muster_eligibility {
 
 const char *muster_eligibility_text(enum muster_eligibility eligibility);
 
+/* Which keys a member's config turns on. */
+enum muster_use {
+    MUSTER_USES_STATED = 1, /* the other bits are valid; versions before 0.6.0 publish none */
+    MUSTER_USES_WITNESS = 2,
+    MUSTER_USES_WHILE_LEADING = 4,
+    MUSTER_USES_HEALTH_FAILOVER = 8,
+    MUSTER_USES_WORK_ITEMS = 16,
+    MUSTER_USES_WORK_REMEMBERED = 32,
+};
+
 struct muster_member_settings {
     struct muster_incarnation incarnation; /* 0, 0: the settings are unknown */
     muster_dur lease_ttl;
@@ -57,6 +67,7 @@ struct muster_member_settings {
     uint64_t
         unreached; /* with `answers`: the targets that it does not reach, a bit for each action */
     struct muster_cluster_memory memory; /* what its disk remembers */
+    uint64_t uses;                       /* enum muster_use */
 };
 
 void muster_member_settings_write(const struct muster_member_settings *s,

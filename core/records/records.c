@@ -359,6 +359,17 @@ static const char replace[] = "local cur = redis.call('GET', KEYS[1])\n"
                               "redis.call('SET', KEYS[1], ARGV[2], 'PX', ARGV[3])\n"
                               "return ARGV[2]\n";
 
+/* A member that trusts the store relies on a record never appearing without a change of the epoch
+ * counter (lease/lost_record.c). */
+static const char restore[] =
+    "local cur = redis.call('GET', KEYS[1])\n"
+    "if cur and cur ~= '' and cur ~= ARGV[1] then return cur end\n"
+    "local epoch = tonumber(redis.call('GET', KEYS[2]) or '0') or 0\n"
+    "if not (epoch >= 0 and epoch < 4503599627370495) then epoch = 0 end\n"
+    "redis.call('SET', KEYS[2], string.format('%.0f', math.max(epoch + 1, tonumber(ARGV[4]))))\n"
+    "redis.call('SET', KEYS[1], ARGV[2], 'PX', ARGV[3])\n"
+    "return ARGV[2]\n";
+
 static const char work[] = "local n = #ARGV\n"
                            "for i = 2, n - 2, 3 do\n"
                            " local id, old, new = ARGV[i], ARGV[i + 1], ARGV[i + 2]\n"
@@ -419,6 +430,7 @@ static const struct {
     [MUSTER_SCRIPT_WORK_ONCE] = {work_once, "d3811e58749197a710c974da002d772ef2483008"},
     [MUSTER_SCRIPT_ACQUIRE_0_1] = {acquire_0_1, "4876bd56bc7337e42c5d47c9be35c0d5929b005b"},
     [MUSTER_SCRIPT_ACQUIRE_GUARDED] = {acquire_guarded, "c5692da84513241e9a661b0387d3f52e36a71fa8"},
+    [MUSTER_SCRIPT_RESTORE] = {restore, "85d699692325578c894d2b386b37e18fb4ac8bf4"},
 };
 
 const char *muster_script_text(enum muster_script script)

@@ -152,6 +152,9 @@ enum muster_script {
     /* ACQUIRE with two more arguments, from the last poll: 1 if there was a leader record, and the
      * epoch counter. It writes nothing if the record has vanished or the counter has changed. */
     MUSTER_SCRIPT_ACQUIRE_GUARDED,
+    /* REPLACE, which also writes if there is no record. It raises the epoch counter, its second
+     * key, to at least its fourth argument. */
+    MUSTER_SCRIPT_RESTORE,
     MUSTER_SCRIPT_COUNT
 };
 const char *muster_script_text(enum muster_script script);

@@ -34,7 +34,7 @@ const struct muster_layout muster_member_record_layout =
 
 const struct muster_layout muster_cluster_memory_layout =
     MUSTER_LAYOUT(struct muster_cluster_memory,
-                  KEPT(struct muster_cluster_memory, disk, leases, voter),
+                  KEPT(struct muster_cluster_memory, disk, leases, voter, under_voters),
                   PART(struct muster_cluster_memory, old_lease, muster_old_lease_layout));
 
 const struct muster_layout muster_question_layout =
@@ -43,7 +43,7 @@ const struct muster_layout muster_question_layout =
 const struct muster_layout muster_member_settings_layout =
     MUSTER_LAYOUT(struct muster_member_settings,
                   KEPT(struct muster_member_settings, lease_ttl, longest, trusts_store,
-                       hold_history, is_blank, unreached, eligibility),
+                       hold_history, is_blank, unreached, eligibility, uses),
                   PART(struct muster_member_settings, incarnation, muster_incarnation_layout),
                   PART(struct muster_member_settings, asks, muster_question_layout),
                   PART(struct muster_member_settings, answers, muster_question_layout),

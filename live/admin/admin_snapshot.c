@@ -31,7 +31,8 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
     if (s->unfit)
         return "this voter has no valid state on its disk; fix the disk, or use voter-init";
     if (r->members[r->index].needs_election)
-        return "this voter can back only a leader with a higher epoch; run musterctl switchover";
+        return "this voter can back only a leader with a higher epoch; unless the leader takes "
+               "one soon, run musterctl switchover";
     if (r->members[r->index].owes_promise)
         return "this voter does not back the leader yet; it waits until older leases are over";
     return NULL;
@@ -47,6 +48,8 @@ const char *admin_why_not_leading(const struct muster_node_report *r)
         return not_ready;
     if (r->standing.yielding)
         return "this member is handing over";
+    if (r->members[r->index].is_witness)
+        return "this member is a witness";
     if (r->leader[0])
         return "another member leads";
     if (!r->members[r->index].is_voter)
@@ -70,6 +73,19 @@ uint32_t admin_voters_live(const struct muster_node_report *r)
     for (uint32_t i = 0; i < r->member_count; i++)
         count += admin_member_can_vote(&r->members[i]);
     return count;
+}
+
+uint32_t admin_voters_spare(const struct muster_node_report *r)
+{
+    uint32_t backers = 0, candidates = 0;
+    for (const struct muster_member_report *m = r->members; m < r->members + r->member_count; m++) {
+        backers += admin_member_can_vote(m) && !m->owes_promise;
+        candidates += admin_member_can_vote(m) && !m->is_witness;
+    }
+    const uint32_t needed = r->trusts_store ? 1 : r->voter_count / 2 + 1;
+    if (backers < needed || candidates == 0)
+        return 0;
+    return backers - needed < candidates ? backers - needed : candidates - 1;
 }
 
 const char *admin_liveness_text(enum muster_liveness liveness)

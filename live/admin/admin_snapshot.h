@@ -29,6 +29,9 @@ const char *admin_why_not_leading(const struct muster_node_report *r);
 /* True if the member is a voter, is alive, and has a valid voter state. */
 bool admin_member_can_vote(const struct muster_member_report *m);
 uint32_t admin_voters_live(const struct muster_node_report *r);
+/* How many more voters can fail, whichever they are, and leave a majority and a candidate. A voter
+ * that does not back the leader counts as failed. */
+uint32_t admin_voters_spare(const struct muster_node_report *r);
 
 /* "live", "suspect", "gone" or "unknown". */
 const char *admin_liveness_text(enum muster_liveness liveness);

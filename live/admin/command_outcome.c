@@ -54,8 +54,10 @@ static const char *reason_of(const struct note *n, uint64_t reason)
 static void refuse_for_leadership(struct admin_command *c, const struct note *n, uint64_t reason)
 {
     const char *leader = c->report->leader;
-    const bool is_of_successor = reason >= MUSTER_REFUSAL_NO_MEMBER &&
-                                 reason <= MUSTER_REFUSAL_NOT_READY && c->request->subject[0];
+    const bool is_of_successor =
+        c->request->subject[0] &&
+        ((reason >= MUSTER_REFUSAL_NO_MEMBER && reason <= MUSTER_REFUSAL_NOT_READY) ||
+         reason == MUSTER_REFUSAL_WITNESS);
     if (reason == MUSTER_REFUSAL_NOT_LEADER && leader[0] && c->report->lease_until == 0)
         admin_command_end(c, ADMIN_REFUSED, "this member does not lead; ask %s", leader);
     else if (is_of_successor)
@@ -285,7 +287,7 @@ static void choose_successor(struct admin_command *c)
     const struct muster_member_report *best = NULL;
     for (uint32_t i = 1; i < r->member_count; i++) {
         const struct muster_member_report *m = &r->members[(r->index + i) % r->member_count];
-        if (admin_member_can_vote(m) && m->is_fresh && !m->owes_promise &&
+        if (admin_member_can_vote(m) && m->is_fresh && !m->owes_promise && !m->is_witness &&
             m->state == MUSTER_MEMBER_ACTIVE && (!best || m->score_ppm > best->score_ppm))
             best = m;
     }

@@ -58,6 +58,8 @@ static void write_members(struct exposition *e, const struct admin_snapshot *s)
     exposition_gauge(e, "muster_voters", "Configured voters.", r->voter_count);
     exposition_gauge(e, "muster_voters_live", "Voters that are live and have a vote.",
                      admin_voters_live(r));
+    exposition_gauge(e, "muster_voters_spare", "How many more voters can fail.",
+                     admin_voters_spare(r));
     exposition_family(e, "muster_member_live", "gauge", "1 if this member hears that one.");
     for (const struct muster_member_report *m = r->members; m < r->members + r->member_count; m++)
         exposition_sample(e, LABELS("member", m->name), m->liveness == MUSTER_MEMBER_LIVE);

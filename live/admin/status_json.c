@@ -208,6 +208,8 @@ static json_t *status(const struct admin_snapshot *s)
     put_text(answer, "not_ready", admin_why_not_ready(r));
     put(answer, "voters", json_integer(r->voter_count));
     put(answer, "voters_live", json_integer(admin_voters_live(r)));
+    put(answer, "voters_spare", json_integer(admin_voters_spare(r)));
+    put(answer, "witness", json_boolean(self->is_witness));
     put_text(answer, "store", !r->has_store ? "none" : r->is_stale ? "lost" : "up");
     put(answer, "health", member_health(s, self));
     put(answer, "program", program(r));

@@ -115,6 +115,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(HISTORY_DURABLE) = {MUSTER_TRAFFIC, "{p} has written its history"},
     NOTE(DRAINING) = {MUSTER_NOTABLE, "{p} is stopping: it takes no more work"},
     NOTE(STOPPED) = {MUSTER_NOTABLE, "{p} has stopped"},
+    NOTE(RECORD_RESTORED) = {MUSTER_HEADLINE, "{p} writes its lost leader record again"},
     NOTE(TWO_VOTERS) = {MUSTER_DETAIL, "{p} warns: with two voters no loss is survived"},
     NOTE(ANOMALY) = {MUSTER_HEADLINE, "{p} decides on an anomaly: {decision} ({data})"},
     NOTE(PHASE) = {MUSTER_NOTABLE, "{p} enters phase {data}"},
@@ -233,6 +234,7 @@ static const char *const reasons_lost[MUSTER_LOST_COUNT] = {
     [MUSTER_LOST_STUCK] = "it cannot act, and another member can",
     [MUSTER_LOST_PROGRAM] = "its program keeps failing",
     [MUSTER_LOST_UNHEALTHY] = "it is unhealthy",
+    [MUSTER_LOST_REELECTION] = "it takes a new epoch, which all voters can back",
 };
 
 enum muster_weight muster_story_weight(uint16_t kind)

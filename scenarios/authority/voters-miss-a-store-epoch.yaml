@@ -1,8 +1,8 @@
-# A limitation: see docs/musterd/guarantees.md. n3 already has `authority: store`, and gets an epoch from Redis while the others are
-# paused. It dies, and Redis loses everything. Nothing is left to tell the others of n3's setting, its epoch or its lease. Found by muster fuzz.
+# n3 already has `authority: store`, and hears nothing from the paused others. If it took an epoch now, died, and Redis lost
+# everything, nothing would be left to tell them of that epoch. Found by muster fuzz.
 version: 1
 name: voters-miss-a-store-epoch
-description: while the authority changes, voters can repeat an epoch that Redis has lost (a limitation)
+description: R21, a former voter takes no epoch from Redis while the others may still be a majority of voters
 seeds: 1..20
 duration: 20s
 cluster:
@@ -17,4 +17,5 @@ timeline:
   - {at: 6s, store: evict, key: leader}
   - {at: 11s, crash: n3}
   - {at: 11.1s, store: flushall}
-expect_failure: {one_leader_per_epoch: sometimes}
+expect: [{event: campaign, of: n3, count: 0}]
+always: [one_leader_per_epoch]

@@ -20,6 +20,7 @@ static void check_config(const struct muster_scenario *s, const struct muster_do
                          struct muster_diagnostics *d)
 {
     muster_node_config_fits(s->config, s->names, s->members, mapping, d);
+    muster_node_config_check_voters(s->config, s->voters, mapping, d);
 }
 
 static void lint(const struct muster_scenario *s, struct muster_diagnostics *d)

@@ -59,6 +59,8 @@ static void draw_cluster(struct muster_plan *p, const struct muster_plan_frame *
     }
     if (one_in(r, 8) && !(change && change->old))
         plan_append(o, ", bootstrap: all");
+    if (!change && p->voters >= 3 && one_in(r, 2))
+        plan_append(o, ", restore_record: true");
     if (change && change->first)
         plan_append(o, ", %s", change->first);
     plan_append(o, "}");

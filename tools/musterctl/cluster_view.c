@@ -146,6 +146,9 @@ void ctl_show_status(const struct ctl_survey *s, const json_t *answer)
         ctl_say("ready     no: %s", ctl_text(answer, "not_ready"));
     ctl_say("voters    %s of %s live", ctl_count(answer, "voters_live").text,
             ctl_count(answer, "voters").text);
+    if (has(answer, "voters_spare"))
+        ctl_say("          %s more can fail%s", ctl_count(answer, "voters_spare").text,
+                is_true(answer, "witness") ? "; this member is a witness" : "");
     ctl_say("Redis     %s", ctl_text(answer, "store"));
     if (has(answer, "health"))
         ctl_say("health    %s", ctl_text(json_object_get(answer, "health"), "class"));

@@ -178,6 +178,7 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(policy_state_kept) X(anomalies_forwarded)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
+    X(voters_back_leader) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \
     X(work_ends) X(campaign_repeated)
 /* clang-format on */

@@ -71,14 +71,15 @@ static muster_time majority_since(const struct muster_world *w, const struct mus
     return best;
 }
 
-/* Since when somebody can campaign: a member that shuts down votes, but does not. */
+/* Since when somebody can campaign: a witness, or a member that shuts down, only votes. */
 static muster_time candidate_since(const struct muster_world *w, const struct muster_config *c,
                                    const struct muster_place *place)
 {
     muster_time best = MUSTER_NEVER;
     for (uint32_t q = 0; q < place->voters; q++)
         if (muster_electorate_has(place, MUSTER_ELECTORATE_NOW, q) &&
-            !muster_world_observed(w, q)->drains && can_vote(w, place, q))
+            !muster_world_observed(w, q)->drains && !muster_check_config_of(w, q)->witness &&
+            can_vote(w, place, q))
             best = muster_time_min(best, fit_since(w, q, c));
     return best;
 }
@@ -268,7 +269,8 @@ const struct muster_property muster_check_leader_returns = {
         "later, when faults have ended and a majority can vote. A voter can vote once it has been "
         "up for a lease_ttl, has voter state (rule R7), and its round trips and syncs take at "
         "most renew_every / 12. A membership change needs a majority of both electorates, and "
-        "some candidate must not be shutting down. Not checked while members disagree about the "
+        "some candidate must be no witness and not shutting down. "
+        "Not checked while members disagree about the "
         "authority. A violation means that candidates obstruct each other, or a stale record in "
         "Redis blocks them.",
     .class = MUSTER_LIVENESS,

@@ -45,7 +45,8 @@ HANDLER(on_lost, struct process, p)
     JUDGE(w, r,
           reason == MUSTER_LOST_SHUTDOWN || reason == MUSTER_LOST_STEP_DOWN ||
               reason == MUSTER_LOST_SWITCHOVER || reason == MUSTER_LOST_PROGRAM ||
-              reason == MUSTER_LOST_UNHEALTHY,
+              reason == MUSTER_LOST_UNHEALTHY ||
+              reason == MUSTER_LOST_REELECTION, /* voters_back_leader checks its cause */
           "lost epoch " U64 " (%s) " SECONDS " after the last fault", r->leader_lost.epoch,
           reason < MUSTER_LOST_COUNT ? reasons[reason] : "?",
           SECONDS_OF(r->time - muster_world_calm_since(w)));
@@ -62,7 +63,8 @@ static const struct muster_on on[] = {{NOTE(STUCK), on_stuck}, {NOTE(LEADER_LOST
 const struct muster_property muster_check_leadership_stable = {
     .name = "leadership_stable",
     .rule = "once faults and what they left behind are over, a leader loses the leadership only "
-            "by a shutdown, on an operator command, or because its program or health fails",
+            "by a shutdown, on an operator command, because its program or health fails, or to "
+            "regain a voter",
     .explain =
         "At every change of the leader no cluster action runs for a while. In quiet times there "
         "is no reason for one: renewals are repeated several times within a lease (renew_every "

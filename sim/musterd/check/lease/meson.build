@@ -32,5 +32,6 @@ sim_sources += files(
   'unknown_read_first.c',
   'vote_kept.c',
   'voter_waits.c',
+  'voters_back_leader.c',
   'waits_for_deadline.c',
 )

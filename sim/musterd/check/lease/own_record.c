@@ -31,11 +31,12 @@ HANDLER(on_campaign, struct process, p)
 HANDLER(on_request, const struct process, p)
 {
     enum { EVALSHA, SCRIPT, KEYS, KEY, EXPECTED }; /* the words of a script that replaces */
-    if (r->out_request.endpoint != MUSTER_ENDPOINT_STORE || (r->tag & 0xff) != MUSTER_ASK_SCRIPT ||
-        !muster_text_equal(muster_check_word(r->data, KEYS), "1"))
+    if (r->out_request.endpoint != MUSTER_ENDPOINT_STORE || (r->tag & 0xff) != MUSTER_ASK_SCRIPT)
         return;
+    /* A restore has a second key. So has an acquire, but no record in that place. */
+    const uint32_t more = muster_text_equal(muster_check_word(r->data, KEYS), "2");
     const struct muster_leader_record *record =
-        muster_check_leader(w, muster_check_word(r->data, EXPECTED));
+        muster_check_leader(w, muster_check_word(r->data, EXPECTED + more));
     if (!record)
         return;
     JUDGE(w, r, muster_incarnation_equal(record->incarnation, p->incarnation),
@@ -77,7 +78,9 @@ HANDLER(on_extended, const struct process, p)
 {
     muster_dur length = muster_check_lease_used(config_of(w, r), r->lease_extended.attempt);
     muster_time sent = muster_time_since(r->lease_extended.until, length);
-    if (p->gone == 0)
+    const struct muster_config *c = config_of(w, r);
+    if (p->gone == 0 || (c->restore_record &&
+                         !muster_electorate_trusts_store(muster_world_place(w, r->process), c)))
         return;
     JUDGE(w, r, sent <= p->gone,
           "goes on with epoch " U64 " by a renewal that it sent " SECONDS
@@ -106,7 +109,7 @@ const struct muster_property muster_check_own_record = {
         "tombstone on another member's record would end a healthy leadership (rule R1; deleting "
         "without checking the owner is the classic Redis lock bug). Checked against the record "
         "that a command expects to replace and, unless Redis is split, against renewals that "
-        "succeed although sent after a FLUSHALL.",
+        "succeed although sent after a FLUSHALL, other than with `restore_record` (rule R20).",
     .by_default = true,
     .applies = muster_to_native_wire,
     .shared = sizeof(struct state),

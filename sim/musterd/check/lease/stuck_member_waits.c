@@ -81,7 +81,8 @@ HANDLER(on_lost, void, own)
 {
     const uint64_t reason = r->leader_lost.reason;
     if (reason == MUSTER_LOST_STUCK || reason == MUSTER_LOST_SWITCHOVER ||
-        reason == MUSTER_LOST_PROGRAM || reason == MUSTER_LOST_UNHEALTHY)
+        reason == MUSTER_LOST_PROGRAM || reason == MUSTER_LOST_UNHEALTHY ||
+        reason == MUSTER_LOST_REELECTION)
         on_handover(own, w, r);
 }
 
