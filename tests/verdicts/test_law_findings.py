@@ -93,7 +93,6 @@ class Bug:
 def test_a_finding_follows_its_bug(project, kind, command):
     bug = Bug(project, kind, command)
     finding, scenario = bug.find(command)
-    assert ('\ninclude: ' in finding.read_text()) == (command != 'shard')
     campaign = ('fuzz', scenario, '--runs', 3, '--shrink-time', 0, '-o', 'new', '--known', finding)
     project.fails('run', finding, '--fail-fast')
     project.passes(*campaign)
@@ -102,6 +101,7 @@ def test_a_finding_follows_its_bug(project, kind, command):
         project.fails(*campaign)
     bug.become('fixed')
     assert 'did not show the failure either' in project.passes('run', finding, '--strict')
+    assert ('\ninclude: ' in finding.read_text()) == (command != 'shard')
 
 
 RACE = '''#include <pthread.h>
