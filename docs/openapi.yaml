@@ -378,7 +378,7 @@ components:
       type: object
       required: [cluster, member, leader, epoch, role, leader_seconds, lease_seconds, ready,
                  not_ready, voters, voters_live, store, health, program, recovery, policy,
-                 log_level, version, uptime_seconds]
+                 voters_spare, witness, log_level, version, uptime_seconds]
       properties:
         cluster: {type: string}
         member: {type: string, description: "The responding member"}
@@ -391,6 +391,8 @@ components:
         not_ready: {type: [string, "null"], description: "Why the check failed"}
         voters: {type: integer}
         voters_live: {type: integer}
+        voters_spare: {type: integer, description: How many more voters can fail.}
+        witness: {type: boolean}
         store: {enum: [up, lost, none]}
         health: {$ref: "#/components/schemas/Health"}
         program:

@@ -72,9 +72,8 @@ void newcomer_check(struct muster_redis_coordinator *c, muster_time now,
     }
     bool founds = c->cfg->bootstrap == MUSTER_BOOTSTRAP_ALL || c->lease.known > 0;
     if (l.with_this_disk >= votes_needed(c) && founds) {
-        muster_lease_form_first(&c->lease, c->settings.memory.known.leases);
-        muster_lease_join_leader(&c->lease, now, v);
-        c->new_state = MUSTER_NEW_STATE_ADMITTED;
+        if (muster_lease_admit(&c->lease, now, v, c->settings.memory.known.leases))
+            c->new_state = MUSTER_NEW_STATE_ADMITTED;
         return;
     }
     if (x->waits_since == 0)

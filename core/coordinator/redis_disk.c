@@ -155,7 +155,7 @@ static void voter_state_written(struct muster_redis_coordinator *c, muster_time 
         muster_put_note(out, MUSTER_NOTE_ELECTORATE_HELD, c->lease.electorate.generation,
                         c->lease.electorate.digest);
     } else if (ok && forms == MUSTER_NEW_STATE_ADMITTED) {
-        muster_put_note(out, MUSTER_NOTE_VOTER_ADMITTED, muster_lease_promise(&c->lease).epoch);
+        muster_lease_admitted(&c->lease, now, out);
     } else if (ok) {
         muster_put_note(out, MUSTER_NOTE_BOOTSTRAPPED, 0);
     }

@@ -45,10 +45,13 @@ void muster_lease_form(struct muster_lease *l, uint64_t floor);
 /* The same for a voter that has never had a vote, with the known epoch as the floor. stated: the
  * longest lease_ttl that another voter has published; may be 0. */
 void muster_lease_form_first(struct muster_lease *l, muster_dur stated);
-/* After that, make the floor a promise to the leader of that epoch, if the others alone are a
- * majority for it. No other attempt can win the epoch any more (R19). */
-void muster_lease_join_leader(struct muster_lease *l, muster_time now,
-                              const struct muster_lease_view *v);
+/* The same for one that joins a running cluster. If the others have elected a leader in the known
+ * epoch, the state promises its attempt, since no other can win that epoch (R19). False: nothing is
+ * written yet, because that promise has to wait (R5). */
+bool muster_lease_admit(struct muster_lease *l, muster_time now, const struct muster_lease_view *v,
+                        muster_dur stated);
+/* That state has become durable. */
+void muster_lease_admitted(struct muster_lease *l, muster_time now, struct muster_effects *out);
 /* Have the state of the electorate before (MUSTER_VOTER_STATE_BEFORE) written as one of this
  * electorate, with the promise in it. It counts once it is durable and restored. */
 void muster_lease_adopt(struct muster_lease *l, const struct muster_voter_state *before);

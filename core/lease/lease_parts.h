@@ -109,6 +109,8 @@ bool lease_has_majority(const struct muster_lease *l, const struct muster_lease_
 /* The pre-vote (R18): whether a majority has recently written to this store, or has heard of the
  * attempt in its leader record. v: null for the own attempt before any poll. */
 bool lease_reaches_majority(const struct muster_lease *l, const struct muster_lease_view *v);
+/* Whether a majority without this voter has promised the attempt in the leader record. */
+bool lease_is_elected_by_others(const struct muster_lease *l, const struct muster_lease_view *v);
 /* Whether a majority that backs our pair has the newest pause on disk, in both electorates
  * likewise; where the store is the authority, whether all voters have. */
 bool lease_pause_is_stored(const struct muster_lease *l, const struct muster_lease_view *v);

@@ -88,22 +88,13 @@ bool lease_reaches_majority(const struct muster_lease *l, const struct muster_le
            (!l->electorate.settled && reaches(l, MUSTER_ELECTORATE_BEFORE, v));
 }
 
-void muster_lease_join_leader(struct muster_lease *l, muster_time now,
-                              const struct muster_lease_view *v)
+bool lease_is_elected_by_others(const struct muster_lease *l, const struct muster_lease_view *v)
 {
-    const struct muster_pair pair = v->leader.pair;
     uint32_t n = 0;
-    assert(!l->voter.fit && l->voter.writes);
-    if (!l->since_0_6 || !v->has_leader || pair.epoch != l->voter.next.epoch ||
-        muster_attempt_length(pair.attempt) == 0)
-        return;
-    for (uint32_t i = 0; i < l->place->voters; i++)
+    for (uint32_t i = 0; v->has_leader && !v->leader.released && i < l->place->voters; i++)
         n += muster_electorate_has(l->place, MUSTER_ELECTORATE_NOW, i) && i != l->place->index &&
-             v->present[i] && muster_pair_equal(v->voter[i].promise, pair);
-    if (n < needed(l, MUSTER_ELECTORATE_NOW) || v->leader.released)
-        return;
-    l->voter.next.attempt = pair.attempt;
-    l->voter.wait_from = now;
+             v->present[i] && muster_pair_equal(v->voter[i].promise, v->leader.pair);
+    return n >= needed(l, MUSTER_ELECTORATE_NOW);
 }
 
 /* ---- what a majority has on disk ---- */

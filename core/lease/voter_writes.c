@@ -86,6 +86,31 @@ void muster_lease_form_first(struct muster_lease *l, muster_dur stated)
         l->voter.next.length = muster_time_max(l->cfg->lease_ttl, stated);
 }
 
+bool muster_lease_admit(struct muster_lease *l, muster_time now, const struct muster_lease_view *v,
+                        muster_dur stated)
+{
+    const muster_dur wait = lease_stretched(l, muster_time_max(l->cfg->lease_ttl, stated));
+    const bool joins = l->since_0_6 && lease_is_elected_by_others(l, v) &&
+                       v->leader.pair.epoch == l->known &&
+                       muster_attempt_length(v->leader.pair.attempt) > 0;
+    if (joins && (!l->active || now - l->voter.wait_from < wait))
+        return false;
+    muster_lease_form_first(l, stated);
+    if (joins)
+        l->voter.next.attempt = v->leader.pair.attempt;
+    return true;
+}
+
+void muster_lease_admitted(struct muster_lease *l, muster_time now, struct muster_effects *out)
+{
+    const struct muster_pair promise = muster_lease_promise(l);
+    muster_put_note(out, MUSTER_NOTE_VOTER_ADMITTED, promise.epoch);
+    if (promise.attempt == 0)
+        return;
+    l->voter.wait_from = now;
+    muster_put_note(out, MUSTER_NOTE_PROMISED, promise.epoch, promise.attempt);
+}
+
 void muster_lease_adopt(struct muster_lease *l, const struct muster_voter_state *before)
 {
     assert(!l->voter.fit && !l->voter.writes);

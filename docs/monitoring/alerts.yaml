@@ -28,6 +28,7 @@ groups:
         expr: >-
           max by (job) (muster_voters_live) < max by (job) (muster_voters)
           and max by (job) (muster_voters_live) - 1 <= max by (job) (muster_voters) / 2
+          or max by (job) (muster_voters_spare) == 0 and max by (job) (muster_voters) > 2
         for: 5m
         labels: {severity: warning}
         annotations:

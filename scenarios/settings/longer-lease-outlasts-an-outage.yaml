@@ -8,7 +8,7 @@ seeds: 1..10
 duration: 5m
 cluster: {process: muster, nodes: 3, config: {lease_ttl: 30s}}
 timeline:
-  - {at: 100s, every: 60s, count: 3, for: 8s, partition: [[n1, n2, n3], [store]]}
+  - {at: 100s, every: 62s, count: 3, for: 10s, partition: [[n1, n2, n3], [store]]}
 expect:
   - {event: leader_elected, count: 1}
   - {event: leader_lost, count: 0}

@@ -1,7 +1,6 @@
 # The store fails over while n1 stays with the old master, which goes on taking its writes; on the
 # other side the leader record is lost. Both sides elect, and both masters hand out epoch 2. When
-# they meet again, n1 has promised it to its own attempt: it keeps to that, and does not promise
-# it to the other's.
+# they meet again, n1 has promised it to at most one of the two attempts.
 version: 1
 name: one-epoch-from-two-masters
 defends: R3, a voter repeats the pair it has promised, and gives no epoch to a second attempt

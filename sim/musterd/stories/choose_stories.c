@@ -97,6 +97,7 @@ static const struct story on_request[] = {
     {story_forgotten_leader, 2, ANY_PLAN, FAULT(PAUSE) | FAULT(STORE_EVICT)},
     {story_late_candidate, 1, ANY_PLAN, FAULT(PAUSE) | FAULT(STORE_EVICT)},
     {story_short_ttl, 1, ANY_PLAN, FAULT(RESTART) | FAULT(CLOCK_STORE)},
+    {story_two_evictions, 2, ANY_PLAN, FAULT(RESTART) | FAULT(STORE_EVICT)},
     {story_lost_leader, 4, ANY_PLAN, FAULT(CRASH) | FAULT(PARTITION)},
     /* operators */
     {story_hurried_switchover, 1, ALL_MEMBERS, FAULT(SWITCHOVER) | FAULT(TRIGGER)},

@@ -184,3 +184,33 @@ void story_short_ttl(struct muster_plan *p, const struct muster_plan_frame *f,
               FORMAT("step", "+%ums",
                      in_milliseconds(muster_time_max(muster_time_since(lease, left), p->pace))));
 }
+
+static void evict_expiring_keys(struct muster_plan *p, muster_time at)
+{
+    static const char *const keys[] = {"leader", "settings", "node"};
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        add_entry(p, MUSTER_FAULT_STORE_EVICT, at, 0, WORD("store", "evict"), WORD("key", keys[i]));
+}
+
+/* A member starts with other settings, and sees Redis only twice, each time just after an eviction.
+ * So it knows nothing of the others, whatever they have written in between. */
+void story_two_evictions(struct muster_plan *p, const struct muster_plan_frame *f,
+                         struct muster_random *r)
+{
+    const muster_fault_set needed = RESTARTS | FAULT(PAUSE) | FAULT(STORE_EVICT);
+    if (!is_everybody(f) || p->configs == 0 || f->members < 3 || !has_room(p, needed, 11))
+        return;
+    const char *who = draw_member(f, r), *config = draw_other_config(p, r);
+    const muster_dur stay = draw_stay(f, usual_lease(p), 5 * usual_lease(p) / 2, r);
+    muster_time at = draw_led_start(p, stay + 2 * p->pace, r);
+    const muster_time down = one_in(r, 2) ? 0 : at - p->pace; /* 0: it has never run */
+    add_entry(p, MUSTER_FAULT_CRASH, down, 0, WORD("crash", who))->early = down == 0;
+    evict_expiring_keys(p, at);
+    add_restart(p, at, who, config);
+    at += draw_length(r, p->pace / 16, p->pace / 4);
+    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, WORD("pause", who));
+    at += stay - MUSTER_MILLISECOND;
+    add_entry(p, MUSTER_FAULT_PAUSE, at, draw_stay(f, p->pace, p->deadline, r),
+              WORD("pause", "leader"));
+    evict_expiring_keys(p, at);
+}

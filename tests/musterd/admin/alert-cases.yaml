@@ -57,6 +57,21 @@ tests:
               runbook_url: docs/monitoring.md#musternovotertospare
   - interval: 1m
     input_series:
+      - series: 'muster_voters_spare{job="muster", instance="n1"}'
+        values: 1x9 0x30
+      - series: 'muster_voters{job="muster", instance="n1"}'
+        values: 3x40
+    alert_rule_test:
+      - {eval_time: 9m, alertname: MusterNoVoterToSpare, exp_alerts: []}
+      - eval_time: 20m
+        alertname: MusterNoVoterToSpare
+        exp_alerts:
+          - exp_labels: {job: muster, severity: warning}
+            exp_annotations:
+              summary: muster has lost voters, and one more loss leaves no majority
+              runbook_url: docs/monitoring.md#musternovotertospare
+  - interval: 1m
+    input_series:
       - series: 'muster_ready{job="muster", instance="n1"}'
         values: 1x9 0x30
     alert_rule_test:

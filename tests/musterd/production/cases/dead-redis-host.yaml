@@ -1,0 +1,32 @@
+version: 2
+defends: with the settings in the manual, the loss of the primary's host does not interrupt the service
+include: [../members.inc.yaml, ../replicated.inc.yaml]
+env: {shutdown: 70s, duration: 78s}
+cluster:
+  config:
+    files:
+      /etc/muster/musterd.yaml:
+        text: |
+          include: base.yaml
+          lease_ttl: 20s
+          stop_timeout: 5s
+          restore_record: true
+          store: {sentinel: {master: mymaster, addresses: [sentinel1, sentinel2, sentinel3]}}
+  groups:
+    sentinel:
+      nodes: 3
+      after: [redis]
+      run: [redis-server, $(MUSTER_STATE)/sentinel.conf, --sentinel]
+      ready: {output: '\+monitor'}
+      files:
+        $(MUSTER_STATE)/sentinel.conf:
+          text: |
+            sentinel resolve-hostnames yes
+            sentinel monitor mymaster redis2 6379 2
+            sentinel down-after-milliseconds mymaster 2000
+            sentinel failover-timeout mymaster 3000
+timeline:
+  - {at: 30s..34s, crash: [redis2, sentinel1]}
+expect:
+  - {event: serving, count: 1}
+  - {during: [30s, 69s], leader: any}
