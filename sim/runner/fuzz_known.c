@@ -6,6 +6,22 @@
 
 #define SEEDS_MAX 200 /* of a known finding; the shrinker lists no more */
 
+/* Findings of 0.5.0 call every final operation of a history a read. */
+static bool is_in_old_words(const struct muster_known_finding *known,
+                            const struct muster_scenario *s, const struct muster_run_result *result)
+{
+    struct muster_run_result old = *result;
+    struct muster_failure_key key;
+    const char *from = strstr(result->text, " the final ");
+    const char *to = from ? strstr(from, " of ") : NULL;
+    if (!to)
+        return false;
+    snprintf(old.text, sizeof old.text, "%.*s the final read%s", (int)(from - result->text),
+             result->text, to);
+    muster_failure_key_make(s, MUSTER_FAILURE_OF(&old), &key);
+    return muster_failure_is(&known->key, &key);
+}
+
 /* An edit may have moved its assertions, in which case the known finding follows them. */
 static bool shows_again(struct muster_known_finding *known, const struct muster_scenario *s,
                         const struct muster_run_result *result)
@@ -14,6 +30,8 @@ static bool shows_again(struct muster_known_finding *known, const struct muster_
     muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &now);
     if (known->key.outline && muster_failure_resembles(&known->key, &now) &&
         strcmp(known->key.message, now.message) == 0)
+        known->key = now;
+    if (is_in_old_words(known, s, result))
         known->key = now;
     return muster_failure_is(&known->key, &now);
 }

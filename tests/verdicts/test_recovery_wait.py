@@ -108,6 +108,10 @@ def test_followers_that_are_spared_and_the_operation_that_fails_are_named(projec
                 final = {{f = "read"}, {f = "promote"}}}'''}}
     project.write('s.yaml', keys)
     assert 'the final promote of n2 still fails' in project.fails('run', 's.yaml')
+    project.write('old.yaml', keys | {'finding': {
+        'scenario': 's', 'property': 'recovery',
+        'message': 'waited 122 s without any fault, and the final read of n2 still fails'}})
+    project.passes('fuzz', 's.yaml', '--runs', 1, '--known', 'old.yaml')
     project.write('s.yaml', merged(keys, lua('recovers_when("up", function() return true end)')))
     assert 'not checked: `final operations of followers`' in project.passes('run', 's.yaml')
 
