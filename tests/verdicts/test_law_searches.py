@@ -91,6 +91,7 @@ def test_every_seed_counts(project):
     project.write('s.yaml', keys)
     project.passes('run', 's.yaml', '--seed', 1)
     all_fail(project, 'lua', 'expect')
+    assert '\n1 run, ' in project.fails('fuzz', 's.yaml', '--fail-fast', '--runs', 50)
 
 
 @pytest.mark.parametrize('expected', ['fine', {'fine': 'sometimes'}], ids=['always', 'sometimes'])

@@ -57,6 +57,9 @@ enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c)
         if (c->written[i].failure.code != 0)
             muster_options_say("%s fails without added faults; see why with `muster run`",
                                request.scenario->name);
+        /* No input would repeat this failure, and so end the campaign. */
+        if (c->written[i].failure.cause == MUSTER_CAUSE_EXPECTATION && x->request.stops_at_first)
+            x->request.runs = 1;
         if (frame < x->frame_count && x->frames[frame].scenario == request.scenario)
             x->tallies[frame++] = c->written[i].tally;
     }
