@@ -122,3 +122,9 @@ def test_added_faults_may_exercise_it(project, kind):
 def test_pair(pair):
     pair.fails('fuzz', 'faults.yaml', '--runs', 1, '--shrink-time', 0)
     pair.fails('explore', 'faults.yaml')
+
+
+def test_no_search_passes_a_scenario_in_real_time(project):
+    project.write('s.yaml', merged(generate(project, 'program', chance()), config(time='real')))
+    for command in *searches('program'), ('shrink',):
+        project.exits([64], *command, 's.yaml')
