@@ -47,8 +47,8 @@ def test_a_changed_setting_turns_off_the_expected_failure(project):
 
 def test_a_dropped_assumption_names_its_properties(project):
     project.write('s.yaml', {'version': 2, 'duration': '60s', 'assumptions': {'drift': False}})
-    [line] = [one for one in project.passes('run', 's.yaml').splitlines() if 'not checked' in one]
-    assert '`one_valid_lease`' in line and line.endswith('`drift`')
+    listed = project.passes('run', 's.yaml').partition('not checked:')[2]
+    assert '`one_valid_lease`' in listed and '`drift`' in listed
 
 
 def test_must_reach_is_off_for_fewer_seeds(project):
@@ -111,11 +111,11 @@ def test_a_known_failure_without_faults_stays_known(project):
 
 @pytest.mark.ci
 def test_late_crash_points_are_tried(project):
-    script = '[ -e /f -a ! -s /f ] && exit 1; [ -e /f ] || { sleep 2.95; %s; echo saved; }'
+    script = 'cd; [ -e f -a ! -s f ] && exit 1; [ -e f ] || { sleep 2.95; %s; echo saved; }'
     keys = {'config': {'events': {'saved': 'saved'}}, 'expect': [{'event': 'saved'}]}
-    program(project, script % 'echo x >/f', **keys)
+    program(project, script % 'echo x >f', **keys)
     assert 'exited with status 1' in project.fails('explore', 's.yaml')
-    program(project, script % 'echo x >/t; sync /t; mv /t /f', **keys)
+    program(project, script % 'echo x >t; sync t; mv t f', **keys)
     assert 'not checked: `expect`, after a crash' in project.passes('explore', 's.yaml')
 
 

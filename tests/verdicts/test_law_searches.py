@@ -125,6 +125,7 @@ def test_pair(pair):
 
 
 def test_no_search_passes_a_scenario_in_real_time(project):
-    project.write('s.yaml', merged(generate(project, 'program', chance()), config(time='real')))
+    project.write('s.yaml', {'version': 2, 'duration': '1s', 'cluster': {
+        'process': 'command', 'config': {'run': ['false'], 'time': 'real'}}})
     for command in *searches('program'), ('shrink',):
         project.exits([64], *command, 's.yaml')

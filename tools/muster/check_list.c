@@ -10,6 +10,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#define WIDTH 80
+
 struct muster_check_tally *muster_check_tally_open(const struct muster_scenario *s)
 {
     struct muster_check_tally *t = muster_subprocess_share(muster_check_tally_size(s));
@@ -74,6 +76,37 @@ static bool is_off_for(const struct muster_check *c, const char *reason)
     return c->state == MUSTER_CHECK_OFF && !c->warns && strcmp(c->reason, reason) == 0;
 }
 
+/* Print the blank before a word, or begin a new line if the word would not fit. */
+static void make_room(FILE *out, size_t *column, size_t length)
+{
+    if (*column + 1 + length > WIDTH) {
+        fputs("\n   ", out);
+        *column = 3;
+    }
+    fputc(' ', out);
+    *column += 1 + length;
+}
+
+/* All checks that are off for the same reason as `first`. */
+static void print_off(FILE *out, const struct muster_check *first, const char *name)
+{
+    size_t column = (name ? strlen(name) : 0) + strlen(": not checked:");
+    muster_inert_printf(out, "%s%s not checked:", name ? name : "", name ? ":" : " ");
+    for (const struct muster_check *c = first; c; c = c->next) {
+        if (!is_off_for(c, first->reason))
+            continue;
+        make_room(out, &column, strlen(c->name) + strlen("``,"));
+        muster_inert_printf(out, "`%s`,", c->name);
+    }
+    for (const char *word = first->reason; *word; word += strspn(word, " ")) {
+        const size_t length = strcspn(word, " ");
+        make_room(out, &column, length);
+        muster_inert_printf(out, "%.*s", (int)length, word);
+        word += length;
+    }
+    fputc('\n', out);
+}
+
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name)
 {
     if (name)
@@ -84,13 +117,8 @@ void muster_checks_print(FILE *out, const struct muster_check_list *list, const 
             continue;
         while (!is_off_for(same, c->reason))
             same = same->next;
-        if (same != c)
-            continue;
-        muster_inert_printf(out, "%s%s not checked:", name ? name : " ", name ? ":" : "");
-        for (; same; same = same->next)
-            if (is_off_for(same, c->reason))
-                muster_inert_printf(out, " `%s`,", same->name);
-        muster_inert_printf(out, " %s\n", c->reason);
+        if (same == c)
+            print_off(out, c, name);
     }
 }
 
