@@ -8,6 +8,7 @@
 #include "config/node/time_advice.h"
 #include "config/yaml/fields.h"
 #include "core/base/config_fields.h"
+#include "core/base/lease_times.h"
 
 #include <string.h>
 
@@ -112,6 +113,11 @@ static void warn_of_wire(const struct muster_config *c, const struct muster_doc 
                             "'%s' has no effect with 'wire: astra': it is %us there", times[i].key,
                             (unsigned)(times[i].fixed / MUSTER_SECOND));
     }
+    const struct muster_doc *margin = muster_doc_get(mapping, "margin");
+    if (margin && !muster_astra_margin_fits(c))
+        muster_complain(d, MUSTER_SEVERITY_WARNING, margin->key_mark,
+                        "this 'margin' leaves no time to renew the lock of 'wire: astra', which "
+                        "keeps the default one: stay below 15s - request_timeout");
     const struct muster_doc *node = muster_doc_get(mapping, "authority");
     if (node && c->authority == MUSTER_AUTHORITY_VOTERS)
         muster_complain(d, MUSTER_SEVERITY_WARNING, node->key_mark,

@@ -186,7 +186,7 @@ const struct muster_field muster_enhanced_fields[] = {
           .form = MUSTER_FIELD_BY_NAME, .names = MUSTER_ACTION_NAME, .fields = muster_policy_fields,
           .example = "{power_fault: {escalation_chain: […]}}"),
     FIELD("forward_anomalies", BOOLEAN,
-          "the leader also runs cluster actions for other members' anomalies; set on all members",
+          "the leader also acts on other members' anomalies and accuracy; set on all members",
           INTO(muster_enhanced_config, forward_anomalies), .least = true, .otherwise = "false"),
     FIELD("phases", MAPPING, "the complete set of phases; they take precedence over policies",
           .form = MUSTER_FIELD_BY_NAME, .names = PHASE_NAME, .fields = muster_phase_fields,

@@ -52,7 +52,7 @@ static const struct muster_layout muster_enhanced_recovery_layout =
                   LEFT_OUT(struct muster_enhanced_recovery, cfg, node_cfg),
                   KEPT(struct muster_enhanced_recovery, phase_ordered, dry_run_ordered, changes,
                        heard_from, was_blind, vote_ttl, dry_run_by_config, orders_unsent,
-                       orders_version, asked_at, is_crowded),
+                       orders_version, asked_at, is_crowded, count_suspended),
                   PART(struct muster_enhanced_recovery, base, muster_basic_recovery_layout),
                   PART(struct muster_enhanced_recovery, phase, muster_phase_layout),
                   PART(struct muster_enhanced_recovery, orders, muster_orders_layout),

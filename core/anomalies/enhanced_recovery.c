@@ -104,6 +104,22 @@ static muster_time all_heard_at(const struct muster_enhanced_recovery *e,
     return muster_time_add(t->now, muster_time_max(e->vote_ttl, t->authority->as_0_2 ? 0 : twice));
 }
 
+/* Whether the count has fallen too low only by members that a store fault may have silenced. */
+static bool is_count_in_doubt(const struct muster_enhanced_recovery *e,
+                              const struct muster_sight *sight, uint32_t healthy)
+{
+    const struct muster_blast *b = &e->base.intents.blast;
+    const bool was_low = b->storm == MUSTER_STORM_ON || b->storm == MUSTER_STORM_ACKNOWLEDGED;
+    const uint32_t expected = was_low ? b->healthy : muster_blast_needed(b);
+    uint32_t possible = healthy;
+    for (uint32_t i = 0; i < sight->count; i++) {
+        const struct muster_member_view *m = &sight->member[i];
+        possible += i != e->base.place->index && m->in_doubt && m->failed_components == 0 &&
+                    (!m->fresh || m->maybe_old);
+    }
+    return healthy < expected && possible >= expected;
+}
+
 /* Count the healthy members for the blast radius, and note when a storm begins or ends. */
 static void count_healthy(struct muster_enhanced_recovery *e, struct muster_turn *t,
                           const struct muster_sight *sight)
@@ -125,6 +141,12 @@ static void count_healthy(struct muster_enhanced_recovery *e, struct muster_turn
         b->seen = b->seen && is_blind(t);
         return;
     }
+    if (is_count_in_doubt(e, sight, healthy)) {
+        e->count_suspended |= b->seen;
+        b->seen = false;
+        return;
+    }
+    e->count_suspended = false;
     muster_blast_see(b, t->now, healthy);
     e->was_blind = is_blind(t);
     if (b->storm == before)
@@ -139,6 +161,8 @@ static void watch_outage(struct muster_enhanced_recovery *e, const struct muster
     if (is_blind(t)) {
         e->heard_from = all_heard_at(e, t);
         e->was_blind = true;
+        e->base.intents.blast.seen |= e->count_suspended; /* for local actions */
+        e->count_suspended = false;
     } else if (e->was_blind) {
         e->base.intents.blast.seen = false;
     }
@@ -208,7 +232,8 @@ static enum muster_fallback_mode observe(void *self, struct muster_turn *t,
     verify(e, t, sight);
     /* Neither the end of a storm nor the count after an outage waits for the next cycle. */
     enum muster_storm storm = e->base.intents.blast.storm;
-    if (storm == MUSTER_STORM_ON || storm == MUSTER_STORM_OVER || (e->was_blind && !is_blind(t)))
+    if (storm == MUSTER_STORM_ON || storm == MUSTER_STORM_OVER || (e->was_blind && !is_blind(t)) ||
+        e->count_suspended)
         count_healthy(e, t, sight);
     return e->base.fallback.local;
 }

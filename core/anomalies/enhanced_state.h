@@ -128,6 +128,7 @@ struct muster_enhanced_recovery {
     uint64_t changes;       /* how often phase, forbidden actions or dry run have changed */
     muster_time heard_from; /* by then each live member has been heard; 0: no cycle yet */
     bool was_blind;         /* the store was away, and the members were not counted since */
+    bool count_suspended;   /* the last count was valid, but later ones are in doubt */
     muster_dur vote_ttl;
     const struct muster_config *node_cfg;
     bool dry_run_by_config;  /* and no operator has ended it in this life */

@@ -26,4 +26,11 @@ enum muster_lease_time {
  * margin are 0 if they are not given. The times of the legacy wire stay as they are. */
 void muster_lease_times_follow(struct muster_config *c, uint32_t given);
 
+/* Whether `margin` leaves time to renew the lock of the legacy wire. */
+static inline bool muster_astra_margin_fits(const struct muster_config *c)
+{
+    return muster_time_add(c->margin, c->request_timeout) <
+           MUSTER_ASTRA_LOCK_TTL - MUSTER_ASTRA_RENEW_EVERY;
+}
+
 #endif

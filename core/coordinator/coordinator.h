@@ -92,6 +92,8 @@ struct muster_member_view {
     uint64_t life;  /* lower half of its incarnation */
     bool maybe_old; /* its record may be from before an outage, and have come late */
     bool confirms;  /* the member confirms the work items that it takes (work/work.h) */
+    bool has_work, lacks_work; /* it has `work_items`, or has 0; neither: it has not said */
+    bool in_doubt; /* if it seems silent, a fault of the store may be the only reason */
 };
 
 /* A decision of the current leader that a quorum of the voters agrees with. */

@@ -102,6 +102,7 @@ static const struct muster_layout muster_redis_coordinator_layout =
                   KEPT(struct muster_redis_coordinator, life, bootstrap, found_is_ours, disk_is_new,
                        adopts, new_state, replicates_ledger, all_ledgers_epoch, sequence,
                        watch_until, published, next_tag, tag, poll_at, poll_sent, heartbeat_at),
+                  KEPT(struct muster_redis_coordinator, doubts_until, disk_fails),
                   KEPT(struct muster_redis_coordinator, answered, store_lost, unpublished,
                        poll_again, whole_script, yielding, decision_sequence, decision_epoch, apply,
                        leader_text, leader_renews),

@@ -14,6 +14,7 @@ struct muster_coordinator_view {
     /* Fills in a vote for each voter of the present electorate. */
     void (*votes)(const void *self, muster_time now, struct muster_vote *ret_votes);
     bool (*is_witness)(const void *self, uint32_t member); /* null: none is */
+    bool (*disk_fails)(const void *self, uint32_t voter);  /* null: unknown */
 };
 
 extern const struct muster_coordinator_view muster_view_of_redis, muster_view_of_astra,

@@ -15,9 +15,11 @@
 #include "core/coordinator/reply_errors.h"
 #include "core/coordinator/settings_exchange.h"
 #include "core/coordinator/store_commands.h"
+#include "core/coordinator/store_doubt.h"
 #include "core/coordinator/stuck_leader.h"
 #include "core/coordinator/twin.h"
 #include "core/flat.h"
+#include "core/records/work_mark.h"
 
 #include <assert.h>
 
@@ -47,8 +49,8 @@ static void init(void *self, const struct muster_config *cfg, const struct muste
 static void start(struct muster_redis_coordinator *c, const struct muster_input *in,
                   struct muster_effects *out)
 {
-    c->incarnation =
-        (struct muster_incarnation){in->start.incarnation_high, in->start.incarnation_low};
+    c->incarnation = muster_work_marked(in->start.incarnation_high, in->start.incarnation_low,
+                                        in->start.flags, c->cfg);
     muster_lease_init(&c->lease, c->cfg, c->place, c->incarnation, in->start.seed, in->now);
     muster_subscription_init(&c->subscription, in->start.seed + 1);
     bool is_old = (in->start.flags & MUSTER_START_SETTINGS) == 0 || c->cfg->release_0_1;
@@ -180,6 +182,9 @@ static bool reply(struct muster_redis_coordinator *c, const struct muster_input 
         settings_ttl_read(c, in->now, v.integer);
     if (kind == MUSTER_ASK_SETTINGS_GET && ok && v.type == MUSTER_FLAT_ARRAY)
         health_failover_decide(c, in->now, out);
+    if (c->lease.since_0_6 && c->cfg->enhanced &&
+        (kind == MUSTER_ASK_POLL || kind == MUSTER_ASK_RECORD))
+        doubt_watch(c, in->now, kind == MUSTER_ASK_POLL, !ok || v.type == MUSTER_FLAT_ERROR);
     return !ok || v.type == MUSTER_FLAT_ERROR || !is_routine(c, kind);
 }
 
@@ -478,6 +483,9 @@ static struct muster_member_view member(const void *self, muster_time now, uint3
         .life = r->incarnation.low,
         .maybe_old = m->advances < MUSTER_MEMBER_ADVANCES,
         .confirms = settings_is_current(c, index),
+        .has_work = c->lease.since_0_6 && muster_work_mark_is(r->incarnation, true),
+        .lacks_work = c->lease.since_0_6 && muster_work_mark_is(r->incarnation, false),
+        .in_doubt = doubt_covers(c, now, index),
     };
 }
 
@@ -559,7 +567,8 @@ static bool is_witness(const void *self, uint32_t member)
     return muster_redis_is_witness(self, member);
 }
 
-const struct muster_coordinator_view muster_view_of_redis = {member_records, votes, is_witness};
+const struct muster_coordinator_view muster_view_of_redis = {member_records, votes, is_witness,
+                                                             redis_disk_fails};
 
 const struct muster_coordinator_kind muster_coordinator_redis = {
     .name = "redis",

@@ -211,6 +211,8 @@ void redis_disk_ended(struct muster_redis_coordinator *c, const struct muster_in
                                                                  : ledger_ended(c, in, out);
     if (event == MUSTER_DURABLE_FOUND)
         recall_leases(c, in->now, out);
+    if (event == MUSTER_DURABLE_WRITTEN || event == MUSTER_DURABLE_FAILED)
+        c->disk_fails = c->lease.since_0_6 && event == MUSTER_DURABLE_FAILED;
     bool loading = c->life == MUSTER_LIFE_LOADING;
     if (event == MUSTER_DURABLE_SURE && muster_redis_is_sure(c))
         restore(c, in->now, out);
@@ -222,4 +224,12 @@ void redis_disk_ended(struct muster_redis_coordinator *c, const struct muster_in
         c->life = MUSTER_LIFE_WATCHING;
         c->poll_at = in->now;
     }
+}
+
+bool redis_disk_fails(const void *self, uint32_t voter)
+{
+    const struct muster_redis_coordinator *c = self;
+    if (voter == c->place->index)
+        return c->disk_fails;
+    return c->settings.known[voter] && (c->settings.of[voter].uses & MUSTER_USES_FAILING_DISK);
 }

@@ -19,5 +19,7 @@ muster_time redis_disk_deadline(const struct muster_redis_coordinator *c);
 bool redis_disk_owns(const struct muster_redis_coordinator *c, uint64_t tag);
 void redis_disk_ended(struct muster_redis_coordinator *c, const struct muster_input *in,
                       struct muster_effects *out);
+/* Whether a voter's last write failed, as far as it has said. self: the coordinator. */
+bool redis_disk_fails(const void *self, uint32_t voter);
 
 #endif

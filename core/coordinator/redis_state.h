@@ -195,6 +195,8 @@ struct muster_redis_coordinator {
     uint64_t tag[MUSTER_ASK_COUNT]; /* of the request under way, by kind; 0: none */
     muster_time poll_at, poll_sent, heartbeat_at;
     muster_time answered; /* when the store last answered */
+    bool disk_fails;      /* the last write of a voter's file failed */
+    muster_time doubts_until; /* heartbeats may be missing because of a recent store fault */
     bool store_lost;
     struct muster_subscription subscription;
     struct muster_bulk bulk; /* for health and state */

@@ -130,7 +130,7 @@ static bool report_uses(struct muster_redis_coordinator *c, uint32_t i, struct m
          "the program runs nowhere while a member without it leads; make that one a witness"},
         {MUSTER_USES_HEALTH_FAILOVER, "health_failover",
          "a member without it neither hands over nor succeeds an unhealthy leader"},
-        {MUSTER_USES_WORK_ITEMS, "work_items", "a member without it runs no work"},
+        {MUSTER_USES_WORK_ITEMS, "work_items", "a member without it neither accepts nor runs work"},
         {MUSTER_USES_WORK_REMEMBERED, "work_remembered", "an item that has ended can run again"},
     };
     const uint64_t conflicts = conflicts_with(c, i);

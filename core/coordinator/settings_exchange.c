@@ -39,7 +39,7 @@ static struct muster_member_settings own_settings(const struct muster_redis_coor
         .answers = c->stuck.answers,
         .unreached = c->stuck.unreached,
         .memory = c->settings.memory.disk,
-        .uses = settings_own_uses(c),
+        .uses = settings_own_uses(c) | (c->disk_fails ? MUSTER_USES_FAILING_DISK : 0U),
     };
 }
 

@@ -2,6 +2,7 @@
 /* The leader lock of the legacy wire: see astra_lock.h. */
 #include "core/legacy_wire/astra_lock.h"
 
+#include "core/base/lease_times.h"
 #include "core/flat.h"
 
 #include <assert.h>
@@ -12,6 +13,8 @@ void muster_astra_lock_init(struct muster_astra_lock *l, const struct muster_con
         muster_config_margin_min(MUSTER_ASTRA_LOCK_TTL, cfg->max_clock_drift_ppm, cfg->stop_time);
     memset(l, 0, sizeof *l);
     l->usable = muster_time_since(MUSTER_ASTRA_LOCK_TTL, margin);
+    if (cfg->wire == MUSTER_WIRE_ASTRA && muster_astra_margin_fits(cfg))
+        l->stated_usable = MUSTER_ASTRA_LOCK_TTL - cfg->margin;
     l->retry_every = cfg->poll_every;
     l->renew_at = l->release_at = MUSTER_NEVER;
     l->must_read = true;
@@ -101,8 +104,9 @@ void muster_astra_lock_sent(struct muster_astra_lock *l, muster_time now)
 
 static void extend_lock(struct muster_astra_lock *l)
 {
+    const bool is_stated = l->uses_stated && l->stated_usable > 0;
     l->since = l->sent;
-    l->until = muster_time_add(l->sent, l->usable);
+    l->until = muster_time_add(l->sent, is_stated ? l->stated_usable : l->usable);
     l->renew_at = muster_time_add(l->sent, MUSTER_ASTRA_RENEW_EVERY);
 }
 

@@ -25,7 +25,9 @@
 struct muster_astra_lock {
     char incarnation[MUSTER_ASTRA_ATTEMPT_MAX]; /* the first part of this member's attempts */
     uint64_t takes;                             /* attempts in this life */
-    muster_dur usable;                          /* LOCK_TTL - margin */
+    muster_dur usable;                          /* LOCK_TTL - the least margin */
+    muster_dur stated_usable;                   /* LOCK_TTL - `margin`; 0: that does not apply */
+    bool uses_stated;                           /* false: to replay version 0.5.0 */
     muster_dur retry_every;                     /* after a failure */
     bool held;
     muster_time since; /* sending of the newest acknowledged TAKE or RENEW */

@@ -373,7 +373,14 @@ static void votes(const void *self, muster_time now, struct muster_vote *ret_vot
     muster_view_of_redis.votes(b->native, now, ret_votes);
 }
 
-const struct muster_coordinator_view muster_view_of_bridge = {member_records, votes};
+static bool disk_fails(const void *self, uint32_t voter)
+{
+    const struct muster_bridge *b = self;
+    return muster_view_of_redis.disk_fails(b->native, voter);
+}
+
+const struct muster_coordinator_view muster_view_of_bridge = {member_records, votes,
+                                                              .disk_fails = disk_fails};
 
 const struct muster_coordinator_kind muster_coordinator_bridge = {
     .name = "redis",

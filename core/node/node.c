@@ -9,6 +9,7 @@
 #include "core/node/node_rest.h"
 #include "core/node/status_exchange.h"
 #include "core/notes.h"
+#include "core/work/work_message.h"
 
 #include <assert.h>
 
@@ -112,9 +113,13 @@ static void vote(struct muster_node *n, enum muster_fallback_mode mode)
 static void observe(struct muster_node *n, struct muster_effects *out)
 {
     struct muster_member_view member[MUSTER_MEMBERS_MAX];
-    for (uint32_t i = 0; i < n->place.count; i++)
+    for (uint32_t i = 0; i < n->place.count; i++) {
         member[i] = n->kind->member(n->coordinator, n->now, i);
+        if (!n->work && member[i].has_work && member[i].fresh)
+            node_begin_assigning(n);
+    }
     struct muster_sight sight = {&n->health, member, n->place.count};
+    sight.forwards_accuracy = n->cfg.enhanced && n->cfg.enhanced->forward_anomalies;
     if (n->status)
         sight.status = muster_status_sampled(n->status, n->now, standing(n), &sight, out);
     struct muster_authority a = authority(n);
@@ -192,6 +197,7 @@ static void start(struct muster_node *n, const struct muster_input *in, struct m
     n->stops_program_last = (in->start.flags & MUSTER_START_0_3) != 0;
     n->since_0_3 = (in->start.flags & MUSTER_START_0_3) && !n->cfg.release_0_1;
     n->since_0_5 = (in->start.flags & MUSTER_START_0_5) && !n->cfg.release_0_1;
+    n->may_assign = (in->start.flags & MUSTER_START_0_6) && !n->cfg.release_0_1;
     n->as_0_1 = !(in->start.flags & MUSTER_START_SETTINGS);
     n->sample_at = in->now;
     muster_put_note(out, MUSTER_NOTE_STARTED, 0);
@@ -228,7 +234,7 @@ static void command(struct muster_node *n, const struct muster_input *in,
 {
     if (in->command.verb == MUSTER_VERB_SHUTDOWN && !n->draining) {
         shut_down(n, out);
-    } else if (in->command.verb == MUSTER_VERB_WORK && n->work) {
+    } else if (in->command.verb == MUSTER_VERB_WORK && n->cfg.work_items > 0) {
         work(n, in, out);
     } else if (in->command.verb == MUSTER_VERB_WORK) {
         muster_work_refuse(out, MUSTER_WORK_REFUSED_OFF, "");
@@ -332,6 +338,8 @@ static void take_input(struct muster_node *n, const struct muster_input *in,
         break;
     case MUSTER_IN_PUSH:
         tell_coordinator(n, in, out);
+        if (!n->work && work_message_wakes(in->data, n->place.index, true))
+            node_begin_assigning(n); /* the only sign of work that version 0.5.0 gives */
         if (n->work)
             muster_work_push(n->work, n->now, in->data);
         break;

@@ -43,6 +43,13 @@ static size_t status_size(const struct muster_config *cfg, const struct muster_p
     return muster_config_shares_status(cfg) ? aligned(muster_status_size(place)) : 0;
 }
 
+/* A member that can lead must be able to assign the others' items. */
+static size_t work_size(const struct muster_config *cfg, const struct muster_place *place)
+{
+    const bool may_assign = !cfg->local && cfg->wire != MUSTER_WIRE_ASTRA && place->count > 1;
+    return cfg->work_items > 0 || may_assign ? muster_work_size(cfg) : 0;
+}
+
 static const struct muster_parts *parts_of(const struct muster_config *cfg,
                                            const struct muster_parts *given)
 {
@@ -55,7 +62,7 @@ size_t muster_node_size(const struct muster_config *cfg, const struct muster_pla
     parts = parts_of(cfg, parts);
     return sizeof(struct muster_node) + aligned(orchestrator_of(cfg, parts)->size(cfg, place)) +
            aligned(coordinator_of(cfg, parts)->size(place)) + status_size(cfg, place) +
-           (cfg->work_items > 0 ? muster_work_size(cfg) : 0);
+           work_size(cfg, place);
 }
 
 void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
@@ -83,10 +90,11 @@ void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
         n->status = (void *)rest;
         muster_status_init(n->status, &n->cfg, &n->place);
     }
-    if (cfg->work_items == 0)
+    if (work_size(cfg, place) == 0)
         return;
-    n->work = (void *)(rest + status_size(cfg, place));
-    muster_work_init(n->work, &n->cfg, &n->place,
+    n->work_room = (void *)(rest + status_size(cfg, place));
+    n->work = cfg->work_items > 0 ? n->work_room : NULL;
+    muster_work_init(n->work_room, &n->cfg, &n->place,
                      parts && parts->work_strategy ? parts->work_strategy
                                                    : &muster_work_rendezvous);
 }

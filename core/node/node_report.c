@@ -114,6 +114,16 @@ static bool owes_promise(const struct muster_node *n, const struct muster_node_r
     return promise.epoch != r->epoch;
 }
 
+/* A witness needs no health source, and a program is probed only where it runs. */
+static bool is_unchecked(const struct muster_node *n, const struct muster_node_report *r,
+                         const struct muster_member_report *m)
+{
+    const bool is_standby =
+        n->cfg.health_failover == MUSTER_FAILOVER_PROGRAM && strcmp(r->leader, m->name) != 0;
+    return (m->is_witness || is_standby) && m->failed_components == MUSTER_COUNT_UNKNOWN &&
+           m->score_ppm == MUSTER_PPM / 2;
+}
+
 static void report_members(const struct muster_node *n, struct muster_node_report *r)
 {
     r->index = n->place.index;
@@ -134,6 +144,9 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
             report_self(n, r, m);
         else
             report_other(n, r, i, m);
+        m->cannot_promise = m->is_voter && !r->trusts_store && view_of(n) &&
+                            view_of(n)->disk_fails && view_of(n)->disk_fails(n->coordinator, i);
+        m->is_unchecked = is_unchecked(n, r, m);
     }
 }
 
@@ -175,7 +188,8 @@ static void report_recovery(const struct muster_node *n, struct muster_node_repo
     const struct muster_basic_recovery *basic = n->orchestrator; /* the enhanced one begins so */
     const struct muster_authority authority = muster_node_authority(n, &report->standing);
     const struct muster_turn turn = {.now = report->now, .authority = &authority};
-    r->dry_run = basic->intents.restrictions.dry_run;
+    r->dry_run = basic->intents.restrictions.dry_run ||
+                 (basic->intents.restrictions.none_given && authority.unfit && !authority.forming);
     r->hands_orders_on = authority.leads && authority.holds;
     r->mode = basic->fallback.mode;
     r->storm = basic->intents.blast.storm;

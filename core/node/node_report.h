@@ -25,6 +25,8 @@ struct muster_member_report {
     uint32_t score_ppm;
     uint64_t failed_components; /* may be MUSTER_COUNT_UNKNOWN */
     bool policy_differs;
+    bool cannot_promise; /* a voter whose disk rejects writes, under `authority: voters` */
+    bool is_unchecked;   /* it has no health sample, and its role needs none */
 };
 
 struct muster_action_report {

@@ -46,11 +46,11 @@ static const struct muster_layout muster_node_layout =
     MUSTER_LAYOUT(struct muster_node,
                   LEFT_OUT(struct muster_node, cfg, place, kind, plan, standing, standing_known,
                            orchestrator_rests, coordinator_rest, inside, coordinator, orchestrator,
-                           work, duty, status),
+                           work, work_room, duty, status),
                   KEPT(struct muster_node, now, promised_deadline, sample_at, sample_tag, samples,
                        sampled, inherited, drain_by, started, led, draining, stopped, cycle_due,
                        stops_program_last, passed_run, since_0_3),
-                  KEPT(struct muster_node, as_0_1, since_0_5),
+                  KEPT(struct muster_node, as_0_1, since_0_5, may_assign, assigns),
                   PART(struct muster_node, inherited_version, muster_ledger_version_layout),
                   PART(struct muster_node, health, muster_health_layout),
                   PART(struct muster_node, self, muster_self_layout),
@@ -90,7 +90,11 @@ const char *muster_node_read_state(struct muster_node *n, struct muster_bytes te
     struct muster_state s = {0};
     assert(!n->started);
     n->plan->init(n->orchestrator, &n->cfg, &n->place, 0);
-    return muster_node_list_parts(n, &s) ? muster_state_read(&s, text, room, size) : "";
+    n->work = n->work_room; /* only the text says whether it is in use */
+    const char *word = muster_node_list_parts(n, &s) ? muster_state_read(&s, text, room, size) : "";
+    if (n->cfg.work_items == 0 && !n->assigns)
+        n->work = NULL;
+    return word;
 }
 
 int muster_node_describe(const struct muster_node *n, char *text, size_t size)

@@ -47,6 +47,8 @@ struct muster_node {
     bool cycle_due;                   /* an evaluation waits for the health sample under way */
     void *coordinator, *orchestrator; /* in `block` */
     struct muster_work *work;         /* in `block`; null: this member takes no part in work */
+    struct muster_work *work_room;    /* becomes `work` when that is needed; null: it never is */
+    bool may_assign, assigns;         /* with `work_items: 0`: since 0.6.0; others have work */
     struct muster_status_exchange *status; /* in `block`; null: the config needs none */
     _Alignas(16) unsigned char block[];
 };
@@ -62,6 +64,17 @@ static inline bool node_orchestrator_is(const struct muster_node *n,
 static inline bool node_is_drained(const struct muster_node *n)
 {
     return n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work));
+}
+
+/* Another member has work, and this one has `work_items: 0`. Until now it has left the board alone,
+ * so that a cluster without work needs neither the traffic nor the Redis permissions. */
+static inline void node_begin_assigning(struct muster_node *n)
+{
+    if (!n->may_assign || !n->work_room)
+        return;
+    n->assigns = true;
+    n->work = n->work_room;
+    muster_work_start_assigning(n->work, n->now);
 }
 
 /* The coordinator and the orchestrator that a config has unless they are replaced. */

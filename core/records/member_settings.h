@@ -52,6 +52,7 @@ enum muster_use {
     MUSTER_USES_HEALTH_FAILOVER = 8,
     MUSTER_USES_WORK_ITEMS = 16,
     MUSTER_USES_WORK_REMEMBERED = 32,
+    MUSTER_USES_FAILING_DISK = 64, /* no key: its last write as a voter failed; only reported */
 };
 
 struct muster_member_settings {

@@ -392,34 +392,36 @@ static const char work[] = "local n = #ARGV\n"
 /* The same with a second key: the ids of ended items, by the time of Redis at which each may run
  * again, at most 1024. ARGV[2]: for how long, in ms. Returns the ids that were not put on the board
  * because they are remembered. */
-static const char work_once[] =
-    "if redis.replicate_commands then redis.replicate_commands() end\n" /* before Redis 5 */
-    "local n, t, known = #ARGV, redis.call('TIME'), {}\n"
-    "local now = t[1] * 1000 + math.floor(t[2] / 1000)\n"
-    "redis.call('ZREMRANGEBYSCORE', KEYS[2], '-inf', string.format('%.0f', now))\n"
-    "for i = 3, n - 2, 3 do\n"
-    " local id, old, new = ARGV[i], ARGV[i + 1], ARGV[i + 2]\n"
-    " local cur = redis.call('HGET', KEYS[1], id)\n"
-    " if old == '' then\n"
-    "  if string.sub(new, 1, 4) == 'O 0 ' and redis.call('ZSCORE', KEYS[2], id) then\n"
-    "   known[#known + 1] = id\n"
-    "  elseif not cur and redis.call('HLEN', KEYS[1]) < tonumber(ARGV[1]) then\n"
-    "   redis.call('HSET', KEYS[1], id, new)\n"
-    "  end\n"
-    " elseif cur and string.sub(cur, 1, #old) == old then\n"
-    "  if new == '' then\n"
-    "   if string.sub(cur, 1, 1) == 'D' then\n"
-    "    redis.call('ZADD', KEYS[2], string.format('%.0f', now + ARGV[2]), id)\n"
-    "   end\n"
-    "   redis.call('HDEL', KEYS[1], id)\n"
-    "  else\n"
-    "   redis.call('HSET', KEYS[1], id, new .. string.sub(cur, #old + 1))\n"
-    "  end\n"
-    " end\n"
-    "end\n"
-    "redis.call('ZREMRANGEBYRANK', KEYS[2], 0, -1025)\n"
-    "if ARGV[n] ~= '' then redis.call('PUBLISH', ARGV[n - 1], ARGV[n]) end\n"
-    "return known\n";
+#define WORK_ONCE(call)                                                                            \
+    "if redis.replicate_commands then redis.replicate_commands() end\n" /* before Redis 5 */       \
+    "local n, t, known = #ARGV, redis.call('TIME'), {}\n"                                          \
+    "local now = t[1] * 1000 + math.floor(t[2] / 1000)\n"                                          \
+    "redis.call('ZREMRANGEBYSCORE', KEYS[2], '-inf', string.format('%.0f', now))\n"                \
+    "for i = 3, n - 2, 3 do\n"                                                                     \
+    " local id, old, new = ARGV[i], ARGV[i + 1], ARGV[i + 2]\n"                                    \
+    " local cur = redis.call('HGET', KEYS[1], id)\n"                                               \
+    " if old == '' then\n"                                                                         \
+    "  if string.sub(new, 1, 4) == 'O 0 ' and redis.call('ZSCORE', KEYS[2], id) then\n"            \
+    "   known[#known + 1] = id\n"                                                                  \
+    "  elseif not cur and redis.call('HLEN', KEYS[1]) < tonumber(ARGV[1]) then\n"                  \
+    "   redis.call('HSET', KEYS[1], id, new)\n"                                                    \
+    "  end\n"                                                                                      \
+    " elseif cur and string.sub(cur, 1, #old) == old then\n"                                       \
+    "  if new == '' then\n"                                                                        \
+    "   if string.sub(cur, 1, 1) == 'D' then\n"                                                    \
+    "    redis.call('ZADD', KEYS[2], string.format('%.0f', now + ARGV[2]), id)\n"                  \
+    "   end\n"                                                                                     \
+    "   redis.call('HDEL', KEYS[1], id)\n"                                                         \
+    "  else\n"                                                                                     \
+    "   redis.call('HSET', KEYS[1], id, new .. string.sub(cur, #old + 1))\n"                       \
+    "  end\n"                                                                                      \
+    " end\n"                                                                                       \
+    "end\n"                                                                                        \
+    "redis.call('ZREMRANGEBYRANK', KEYS[2], 0, -1025)\n"                                           \
+    "if ARGV[n] ~= '' then redis." call "('PUBLISH', ARGV[n - 1], ARGV[n]) end\n"                  \
+    "return known\n"
+static const char work_once[] = WORK_ONCE("call");
+static const char work_once_pcall[] = WORK_ONCE("pcall");
 
 static const struct {
     const char *text, *sha1;
@@ -431,6 +433,7 @@ static const struct {
     [MUSTER_SCRIPT_ACQUIRE_0_1] = {acquire_0_1, "4876bd56bc7337e42c5d47c9be35c0d5929b005b"},
     [MUSTER_SCRIPT_ACQUIRE_GUARDED] = {acquire_guarded, "c5692da84513241e9a661b0387d3f52e36a71fa8"},
     [MUSTER_SCRIPT_RESTORE] = {restore, "85d699692325578c894d2b386b37e18fb4ac8bf4"},
+    [MUSTER_SCRIPT_WORK_ONCE_PCALL] = {work_once_pcall, "3cd5bb8d026b3ee65113b8a4afa724b8d702b603"},
 };
 
 const char *muster_script_text(enum muster_script script)

@@ -155,6 +155,7 @@ enum muster_script {
     /* REPLACE, which also writes if there is no record. It raises the epoch counter, its second
      * key, to at least its fourth argument. */
     MUSTER_SCRIPT_RESTORE,
+    MUSTER_SCRIPT_WORK_ONCE_PCALL, /* WORK_ONCE, which also answers if an ACL denies the channel */
     MUSTER_SCRIPT_COUNT
 };
 const char *muster_script_text(enum muster_script script);

@@ -75,7 +75,7 @@ static struct muster_trigger components_trigger(const struct muster_recovery_con
     return trigger;
 }
 
-/* safe_mode for this member: the same, or an accuracy that is too low. */
+/* safe_mode for a member whose sample is known: the same, or an accuracy that is too low. */
 static struct muster_trigger safe_mode_trigger(const struct muster_recovery_config *cfg,
                                                uint32_t subject, const struct muster_health *own)
 {
@@ -126,6 +126,9 @@ static void consider_safe_mode(struct muster_basic_recovery *r, struct muster_tu
                                              MUSTER_CAUSE_SYSTEM_FAILED});
         else if (member == r->place->index)
             consider(r, t, safe_mode_trigger(r->cfg, member, sight->own));
+        else if (for_all && sight->forwards_accuracy &&
+                 sight->status[member].health.accuracy_ppm < r->cfg->min_anomaly_accuracy_ppm)
+            consider(r, t, safe_mode_trigger(r->cfg, member, &sight->status[member].health));
         else if (for_all && sight->member[member].fresh)
             consider(r, t,
                      components_trigger(r->cfg, member, sight->member[member].failed_components));

@@ -59,6 +59,7 @@ struct muster_sight {
     /* By index, including this member. Null unless the config has `policy`, `forward_anomalies` or
      * `thresholds.system_failed`. */
     const struct muster_member_status *status;
+    bool forwards_accuracy; /* `forward_anomalies`: the leader acts on the accuracy in `status` */
 };
 
 struct muster_orchestrator_kind {

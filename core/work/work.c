@@ -16,7 +16,7 @@ size_t muster_work_size(const struct muster_config *cfg)
 void muster_work_init(struct muster_work *w, const struct muster_config *cfg,
                       const struct muster_place *place, const struct muster_work_strategy *strategy)
 {
-    assert(cfg->work_items > 0 && cfg->work_items <= MUSTER_WORK_ITEMS_MAX);
+    assert(cfg->work_items <= MUSTER_WORK_ITEMS_MAX);
     assert(place->index < place->count);
     w->cfg = cfg;
     w->place = place;
@@ -36,7 +36,16 @@ void muster_work_start(struct muster_work *w, const struct muster_input *in,
     w->started = w->read_at = in->now;
     w->checks_assignee = (in->start.flags & MUSTER_START_0_3) && !w->cfg->release_0_1;
     w->tells_grants = (in->start.flags & MUSTER_START_SETTINGS) && !w->cfg->release_0_1;
+    w->may_lack_channel = (in->start.flags & MUSTER_START_0_6) && !w->cfg->release_0_1;
     work_journal(w, out);
+}
+
+void muster_work_start_assigning(struct muster_work *w, muster_time now)
+{
+    assert(w->cfg->work_items == 0);
+    w->started = w->read_at = now;
+    w->may_lack_channel = true;
+    w->loaded = MUSTER_WORK_ITEMS_MAX; /* there is no journal */
 }
 
 void muster_work_push(struct muster_work *w, muster_time now, struct muster_bytes data)
@@ -83,7 +92,7 @@ void muster_work_ended(struct muster_work *w, struct muster_work_turn *t,
 static bool may_look(const struct muster_work *w, const struct muster_standing *s)
 {
     return w->read_tag == 0 && !w->cfg->local && work_is_loaded(w) && s->joined && !s->leaving &&
-           !s->refused;
+           !s->refused && (w->cfg->work_items > 0 || w->leads);
 }
 
 static bool is_waiting_for_disk(const struct muster_work *w)
@@ -138,7 +147,7 @@ muster_time muster_work_deadline(const struct muster_work *w,
 void muster_work_drain(struct muster_work *w, muster_time now)
 {
     w->draining = true;
-    if (w->read_sent != 0) /* else it was never given anything */
+    if (w->read_sent != 0 && w->cfg->work_items > 0) /* else it was never given anything */
         w->given_until = muster_time_add(now, 2 * w->cfg->poll_every);
     work_look_soon(w, now); /* to hand back what has not begun */
 }

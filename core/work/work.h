@@ -39,8 +39,8 @@
  * the journal is the board (work_alone.h).
  *
  * Work stands beside the coordinator, not behind its interface: it needs to know who leads and who
- * is there, which every coordinator tells. Where `work_items` is 0 a node has no struct
- * muster_work.
+ * is there, which every coordinator tells. A member whose `work_items` is 0 gets no items, and has
+ * only the leader's role, from when it learns that others have work.
  */
 #ifndef MUSTER_CORE_WORK_WORK_H
 #define MUSTER_CORE_WORK_WORK_H
@@ -50,7 +50,7 @@
 #include "core/work/work_submitter.h"
 
 size_t muster_work_size(const struct muster_config *cfg);
-/* Memory comes zeroed; cfg, place and strategy outlive it. cfg->work_items is above 0. */
+/* Memory comes zeroed; cfg, place and strategy outlive it. */
 void muster_work_init(struct muster_work *w, const struct muster_config *cfg,
                       const struct muster_place *place,
                       const struct muster_work_strategy *strategy);
@@ -58,6 +58,8 @@ void muster_work_init(struct muster_work *w, const struct muster_config *cfg,
 /* START: begins to read the journal. */
 void muster_work_start(struct muster_work *w, const struct muster_input *in,
                        struct muster_effects *out);
+/* In place of that, at any time, where cfg->work_items is 0: assign items while leading. */
+void muster_work_start_assigning(struct muster_work *w, muster_time now);
 /* Whether a REPLY or DISK with this tag is for work. */
 static inline bool muster_work_owns(const struct muster_work *w, uint64_t tag)
 {

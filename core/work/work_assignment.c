@@ -160,7 +160,7 @@ bool work_run(struct muster_work *w, struct muster_work_turn *t, const struct mu
         }
         return false;
     }
-    bool is_mine = r->life == w->life && work_is_me(w, r->assignee);
+    bool is_mine = w->cfg->work_items > 0 && r->life == w->life && work_is_me(w, r->assignee);
     if (is_mine && work_awaits_assignee(w, t, r))
         return confirm(w, r, starts, ret_next);
     if (!is_mine || r->state != MUSTER_WORK_RUNNING)
@@ -191,7 +191,9 @@ static inline struct muster_member_view leader_view(const struct muster_work *w,
     if (i == w->place->index) {
         m.life = w->life;
         m.draining |= w->draining;
+        m.lacks_work = w->cfg->work_items == 0;
     }
+    m.live &= !m.lacks_work; /* it would never read an assignment */
     return m;
 }
 
@@ -203,7 +205,7 @@ static bool is_eligible(struct muster_member_view m)
 bool work_has_taker(const struct muster_work *w, const struct muster_work_turn *t)
 {
     for (uint32_t i = 0; i < w->place->count; i++)
-        if (i != w->place->index && is_eligible(work_view(t, i)))
+        if (i != w->place->index && is_eligible(leader_view(w, t, i)))
             return true;
     return false;
 }
@@ -243,6 +245,8 @@ static bool is_gone(const struct muster_work *w, const struct muster_work_turn *
     if (i == w->place->index)
         return life != w->life;
     const struct muster_member_view m = work_view(t, i);
+    if (m.lacks_work && m.life == life)
+        return true; /* a leader of version 0.5.0 has chosen it */
     return m.gone || is_never_seen(w, t, m) || (m.fresh && m.life != life);
 }
 
@@ -308,7 +312,9 @@ bool work_is_abandoned(const struct muster_work *w, const struct muster_work_tur
         return false;
     uint32_t i = work_member(w, r->submitter);
     if (i == w->place->count || i == w->place->index)
-        return i == w->place->count;
+        return i == w->place->count || w->cfg->work_items == 0;
     const struct muster_member_view m = work_view(t, i);
+    if (m.lacks_work && m.fresh)
+        return true; /* it was restarted without `work_items`, and will grant nothing */
     return m.gone || (work_is_claim(r) && is_never_seen(w, t, m)); /* rivals wait for a claim */
 }

@@ -107,7 +107,9 @@ static void begin_changes(const struct muster_work *w, muster_time now, struct c
 /* The arguments before the first change. Half of all polls change nothing, and need none. */
 static void put_call(const struct muster_work *w, struct changes *c)
 {
-    enum muster_script script = remembers(w) ? MUSTER_SCRIPT_WORK_ONCE : MUSTER_SCRIPT_WORK;
+    const enum muster_script once =
+        w->may_lack_channel ? MUSTER_SCRIPT_WORK_ONCE_PCALL : MUSTER_SCRIPT_WORK_ONCE;
+    enum muster_script script = remembers(w) ? once : MUSTER_SCRIPT_WORK;
     muster_flat_array(&c->f, 0); /* how many is known at the end */
     put_text(&c->f, w->whole_script ? "EVAL" : "EVALSHA");
     put_text(&c->f, w->whole_script ? muster_script_text(script) : muster_script_sha1(script));
@@ -203,7 +205,7 @@ static void read_row(struct muster_work *w, struct muster_work_turn *t, struct c
         change = work_compare(w, t, e, shown);
         if (change == WORK_PUT)
             muster_work_record_copy(&next, &e->record);
-    } else if (row->own && shown->state != MUSTER_WORK_RUNNING) {
+    } else if (row->own && w->cfg->work_items > 0 && shown->state != MUSTER_WORK_RUNNING) {
         change = WORK_REMOVE; /* an old board came back: the item has ended long ago */
     }
     if (change == WORK_KEEP && work_may_concern_assignee(w, shown) &&

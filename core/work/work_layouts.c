@@ -23,7 +23,7 @@ static const struct muster_layout muster_work_layout = MUSTER_LAYOUT(
     KEPT(struct muster_work, life, started, now, draining, leads, said, given_until, synced,
          load_tag, dirty, version, batch_tag, batch_left, batch_failed, write_at, tags),
     KEPT(struct muster_work, read_tag, change_tag, read_at, read_sent, change_from, read_again,
-         whole_script, ran_next, forgotten, tells_grants, checks_assignee),
+         whole_script, ran_next, forgotten, tells_grants, checks_assignee, may_lack_channel),
     PART(struct muster_work, random, muster_random_layout),
     INDEX(struct muster_work, loaded, MUSTER_WORK_ITEMS_MAX),
     PART(struct muster_work, run, muster_work_run_layout),

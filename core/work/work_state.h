@@ -119,6 +119,7 @@ struct muster_work {
     uint64_t forgotten[MUSTER_MEMBERS_MAX];
     bool checks_assignee;             /* before a grant; version 0.2.0 does not */
     bool tells_grants;                /* with the end of a forgotten run; version 0.1.0 does not */
+    bool may_lack_channel;            /* false: the script of version 0.5.0, which needs it */
     uint32_t entries_used;            /* all entries from this one on are free */
     struct muster_work_entry entry[]; /* cfg->work_items of them */
 };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a process leads with the attempt of its own last campaign, and with no other. */
 #include "core/coordinator/redis_state.h"
+#include "core/records/work_mark.h"
 #include "sim/musterd/check/store_traffic.h"
 
 #define POLLS_MOST 5 /* while a command of its own is under way there are one or two */
@@ -19,7 +20,9 @@ struct process {
 
 HANDLER(on_start, struct process, p)
 {
-    *p = (struct process){.incarnation = {r->in_start.high, r->in_start.low}};
+    const struct muster_incarnation life =
+        muster_work_marked(r->in_start.high, r->in_start.low, r->in_start.flags, config_of(w, r));
+    *p = (struct process){.incarnation = life};
 }
 
 HANDLER(on_campaign, struct process, p)

@@ -2,6 +2,7 @@
 /* Property: a process replaces no leader record but its own, and renews none that is gone. */
 #include "core/base/text.h"
 #include "core/coordinator/redis_state.h"
+#include "core/records/work_mark.h"
 #include "sim/musterd/check/store_traffic.h"
 #include "sim/scenario.h"
 
@@ -18,7 +19,9 @@ struct state {
 
 HANDLER(on_start, struct process, p)
 {
-    *p = (struct process){.incarnation = {r->in_start.high, r->in_start.low}};
+    const struct muster_incarnation life =
+        muster_work_marked(r->in_start.high, r->in_start.low, r->in_start.flags, config_of(w, r));
+    *p = (struct process){.incarnation = life};
 }
 
 /* A campaign takes a new record. */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: of two processes with one id the newcomer refuses. */
+#include "core/records/work_mark.h"
 #include "sim/musterd/check/store_traffic.h"
 #include "sim/world/digest_words.h"
 
@@ -27,7 +28,9 @@ HANDLER(on_start, struct process, p)
     struct state *s = muster_shared(w);
     if (p->number != 0)
         *RING_ADD(&s->past) = (struct past){p->life, r->number};
-    *p = (struct process){{r->in_start.high, r->in_start.low}, false, r->clock, r->number};
+    const struct muster_incarnation life =
+        muster_work_marked(r->in_start.high, r->in_start.low, r->in_start.flags, config_of(w, r));
+    *p = (struct process){life, false, r->clock, r->number};
 }
 
 HANDLER(on_joined, struct process, p)

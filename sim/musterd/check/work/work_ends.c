@@ -87,7 +87,7 @@ static muster_time assignable_since(const struct muster_world *w, const struct m
         if (!muster_is_up(w, i))
             continue;
         up += i < voters && !p->unfit && !p->is_new;
-        if (!o->drains && !p->ails && !o->refuses)
+        if (!o->drains && !p->ails && !o->refuses && muster_check_config_of(w, i)->work_items > 0)
             fit = muster_time_min(fit, muster_time_max(o->up_since, p->fit_since));
         from = muster_time_max(from, p->yields ? MUSTER_NEVER : p->free_since);
     }
@@ -112,7 +112,8 @@ static void end(void *self, struct muster_world *w)
         const struct muster_check_item *item = &items->at[items->index[i] - 1];
         uint32_t p = item->submitter;
         if (item->accepted == 0 || item->ended || p >= muster_world_members(w) ||
-            !muster_is_up(w, p) || muster_world_observed(w, p)->refuses)
+            !muster_is_up(w, p) || muster_world_observed(w, p)->refuses ||
+            muster_check_config_of(w, p)->work_items == 0)
             continue;
         muster_time from = muster_time_max(item->accepted, muster_world_observed(w, p)->up_since);
         from = muster_time_max(from, muster_time_max(calm, assignable[item->is_claim]));
