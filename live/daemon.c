@@ -3,6 +3,8 @@
 #include "live/daemon.h"
 
 #include "core/anomalies/enhanced_state.h"
+#include "core/base/effect_ids.h"
+#include "core/flat.h"
 #include "core/node/status_exchange.h"
 #include "live/admin/admin_api.h"
 #include "live/duty_port.h"
@@ -15,6 +17,7 @@
 #include "live/operator_fifo.h"
 #include "live/recorder.h"
 #include "live/reload.h"
+#include "live/work_warning.h"
 
 #include <assert.h>
 #include <signal.h>
@@ -46,11 +49,33 @@ static void say(void *cookie, enum muster_live_level level, const char *event, c
     muster_live_log_say(&d->log, level, event, text);
 }
 
+/* r: the effect that runs a work item. Its data begin with the action and the item's id. */
+static void warn_of_work(struct daemon *d, const struct muster_record *r)
+{
+    char text[TEXT_MAX];
+    struct muster_node_report report;
+    struct muster_flat_value array, action, id;
+    struct muster_flat_reader data = muster_flat_reader_of(r->data);
+    if (muster_flat_next(&data, &array) != 0 || muster_flat_next(&data, &action) != 0 ||
+        muster_flat_next(&data, &id) != 0)
+        return;
+    muster_node_report(muster_live_host_self(d->host), muster_live_clock(), &report);
+    const char *warning =
+        muster_work_warning(&muster_live_reload_config(d->reload)->core, &report, action.bytes);
+    if (!warning)
+        return;
+    (void)snprintf(text, sizeof text, "item %.*s runs %.*s: %s", (int)id.bytes.size, id.bytes.at,
+                   (int)action.bytes.size, action.bytes.at, warning);
+    say(d, MUSTER_LIVE_WARNING, "work_unrestricted", text);
+}
+
 static void record(void *cookie, const struct muster_record *r)
 {
     struct daemon *d = cookie;
     struct muster_live_history_line line;
     muster_live_log_record(&d->log, r);
+    if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION && muster_work_is_intent(r->tag))
+        warn_of_work(d, r);
     muster_live_notify_record(d->notify, r);
     muster_lead_result_see(&d->lead_result, r);
     muster_admin_record(d->admin, r);

@@ -4,7 +4,9 @@
 
 #include "live/daemon.h"
 #include "live/inherited.h"
+#include "live/reload_report.h"
 
+#include <limits.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,11 +17,13 @@
 #define EXIT_INVALID 65
 
 static const char usage[] =
-    "usage: musterd --config FILE [--check] [--local]\n\n"
+    "usage: musterd --config FILE [--check] [--local]\n"
+    "       musterd --reload PID\n\n"
     "run a member of a muster cluster: leader election and recovery\n\n"
     "  --config FILE  read the name, Redis, health and actions (muster docs deployment)\n"
     "  --check        check the file and what it names, except arguments, then exit\n"
     "  --local        run as a cluster of one member, without Redis\n"
+    "  --reload PID   send SIGHUP, and wait for the result in the file $MUSTER_RELOAD_RESULT\n"
     "  --version      print the version\n\n"
     "SIGTERM drains, releases the lease and stops; a second one stops at once. SIGHUP reloads the\n"
     "file. The log is JSON, one line for each event. It goes to standard output, or to the file\n"
@@ -55,6 +59,28 @@ static int read_arguments(int argc, char **argv, struct arguments *a)
     return a->config ? 0 : EXIT_USAGE;
 }
 
+/* The journal needs a priority before each line. */
+static void print_diagnostics(const struct muster_diagnostics *d)
+{
+    char *text = NULL, *rest;
+    size_t size;
+    FILE *lines = muster_live_is_journal(STDERR_FILENO) ? open_memstream(&text, &size) : NULL;
+    muster_diagnostics_print(d, lines ? lines : stderr);
+    if (lines && fclose(lines) == 0)
+        for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+            fprintf(stderr, "%s%s\n", d->errors > 0 ? "<3>" : "<4>", line);
+    free(text);
+}
+
+static int reload(const char *word)
+{
+    uint64_t pid;
+    if (muster_text_parse_u64(muster_text_bytes(word), &pid) == 0 && pid > 0 && pid <= INT_MAX)
+        return muster_reload_request((pid_t)pid);
+    fprintf(stderr, "musterd: expected only a process id after '--reload'\n");
+    return EXIT_USAGE;
+}
+
 static int run(const struct arguments *a)
 {
     struct muster_live_config config;
@@ -65,7 +91,7 @@ static int run(const struct arguments *a)
     int code = 0;
     if (muster_live_config_load(&config, a->config, a->local, &sources, d) != 0)
         code = d->io ? MUSTER_DAEMON_IO : EXIT_INVALID;
-    muster_diagnostics_print(d, stderr);
+    print_diagnostics(d);
     if (code == 0)
         code = a->check ? muster_daemon_check(&config, stdout)
                         : muster_daemon_run(&config, STDOUT_FILENO);
@@ -98,6 +124,8 @@ int muster_daemon_main(int argc, char **argv)
         puts("musterd " MUSTER_VERSION);
         return 0;
     }
+    if (argc >= 2 && strcmp(argv[1], "--reload") == 0)
+        return reload(argc == 3 ? argv[2] : "");
     int code = read_arguments(argc, argv, &a);
     return code ? code : run(&a);
 }

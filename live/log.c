@@ -14,6 +14,7 @@
 #include <limits.h>
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -91,6 +92,29 @@ static int without_blocking(int fd)
     return own >= 0 ? own : fd;
 }
 
+bool muster_live_is_journal(int fd)
+{
+    char own[48];
+    struct stat st;
+    const char *stream = getenv("JOURNAL_STREAM");
+    if (!stream || fstat(fd, &st) != 0)
+        return false;
+    snprintf(own, sizeof own, "%ju:%ju", (uintmax_t)st.st_dev, (uintmax_t)st.st_ino);
+    return strcmp(own, stream) == 0;
+}
+
+/* A line that was held is only a string, so read the level back from it. */
+static const char *priority_of(const char *fields)
+{
+    static const char *const priorities[] = {"<7>", "<6>", "<4>", "<3>"};
+    static const char key[] = "\"level\":\"";
+    const char *level = strstr(fields, key);
+    for (size_t i = 0; level && i < sizeof levels / sizeof *levels; i++)
+        if (strncmp(level + strlen(key), levels[i], strlen(levels[i])) == 0)
+            return priorities[i];
+    return "";
+}
+
 void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_level level,
                           const struct muster_place *place)
 {
@@ -100,6 +124,7 @@ void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_
                                               .member_count = place->count,
                                               .actions = log->actions}};
     log->fd = log->standard = without_blocking(fd);
+    log->is_journal = muster_live_is_journal(fd);
 }
 
 void muster_live_log_name_things(struct muster_live_log *log, const struct muster_config *config)
@@ -143,7 +168,8 @@ static void write_line(void *cookie, const char *fields, uint64_t repeated)
 {
     struct muster_live_log *log = cookie;
     char line[LINE_MAX_ + 64];
-    char *at = muster_line_put(line, fields);
+    const char *priority = log->is_journal && log->fd == log->standard ? priority_of(fields) : "";
+    char *at = muster_line_put(muster_line_put(line, priority), fields);
     if (repeated > 0)
         at = muster_line_number(put_key(at, "repeated"), repeated);
     *at++ = '}';

@@ -21,6 +21,7 @@
 struct muster_live_log {
     int fd;                       /* the log file, else `standard` */
     int standard;                 /* for the log without a file */
+    bool is_journal;              /* `standard` goes to the systemd journal */
     bool cut;                     /* only the beginning of the last line could be written */
     enum muster_live_level level; /* events below this level are not written */
     const char *node;
@@ -31,6 +32,10 @@ struct muster_live_log {
     struct muster_log_repeats repeats;
     uv_timer_t timer;
 };
+
+/* Whether systemd has connected a descriptor to the journal, which takes a line's priority from a
+ * prefix such as "<3>". */
+bool muster_live_is_journal(int fd);
 
 /* Begin a log on a descriptor, which stays open. A write to a pipe or a terminal never blocks.
  * place outlives the log. */

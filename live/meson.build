@@ -71,6 +71,8 @@ live_sources = files(
   'redis/store_session.c',
   'redis/store_tls.c',
   'reload.c',
+  'reload_report.c',
+  'work_warning.c',
   'saved_json.c',
   'segments.c',
   'tap.c',

@@ -14,6 +14,8 @@
 #include "live/program_path.h"
 #include "live/redis/login_probe.h"
 
+#include <errno.h>
+#include <limits.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -32,6 +34,8 @@ struct muster_live_reload {
     char login_error[512];            /* of the new settings */
 
     struct muster_reload_result result; /* of the last one */
+    muster_time began;                  /* likewise */
+    char report_path[PATH_MAX];         /* reload_report.h; may be empty */
 };
 
 static const struct muster_mark nowhere;
@@ -306,6 +310,16 @@ static void discard_attempt(struct muster_live_reload *r)
     r->diagnostics = NULL;
 }
 
+static void report_result(const struct muster_live_reload *r)
+{
+    char text[MUSTER_RELOAD_TEXT_MAX];
+    if (!r->report_path[0] || muster_reload_report_write(r->report_path, r->began, &r->result))
+        return;
+    (void)snprintf(text, sizeof text, "cannot write the result of reloads to '%.1000s': %s",
+                   r->report_path, strerror(errno));
+    muster_live_log_say(r->parts.log, MUSTER_LIVE_WARNING, "config_warning", text);
+}
+
 static void finish(struct muster_live_reload *r)
 {
     struct muster_diagnostics *d = r->diagnostics;
@@ -326,6 +340,7 @@ static void finish(struct muster_live_reload *r)
             close(log_fd);
     }
     muster_live_notify_reloaded(r->parts.notify, r->result.is_taken);
+    report_result(r);
     discard_attempt(r);
 }
 
@@ -386,6 +401,7 @@ void muster_live_reload_start(struct muster_live_reload *r)
 {
     const struct muster_live_config *first = r->parts.config;
     discard_attempt(r);
+    r->began = muster_live_clock();
     r->next = live_alloc(sizeof *r->next);
     r->diagnostics = live_alloc(sizeof *r->diagnostics);
     muster_live_notify_reloading(r->parts.notify);
@@ -414,6 +430,10 @@ struct muster_live_reload *muster_live_reload_new(uv_loop_t *loop,
     r->running = parts->config->core;
     uv_check_init(loop, &r->lease_watch);
     r->lease_watch.data = r;
+    const char *path = getenv(MUSTER_RELOAD_VARIABLE);
+    (void)snprintf(r->report_path, sizeof r->report_path, "%s", path ? path : "");
+    unsetenv(MUSTER_RELOAD_VARIABLE); /* a command may start a daemon of its own */
+    report_result(r);
     return r;
 }
 

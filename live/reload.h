@@ -19,8 +19,7 @@
 #include "live/log.h"
 #include "live/notify.h"
 #include "live/recorder.h"
-
-#define MUSTER_RELOAD_TEXT_MAX 2048 /* bytes of a result, with the final 0 */
+#include "live/reload_report.h"
 
 struct muster_live_reload;
 
@@ -36,11 +35,6 @@ struct muster_live_reload_parts {
 /* Never null. */
 struct muster_live_reload *muster_live_reload_new(uv_loop_t *loop,
                                                   const struct muster_live_reload_parts *parts);
-
-struct muster_reload_result {
-    bool is_taken;
-    char text[MUSTER_RELOAD_TEXT_MAX]; /* what has changed, or why nothing has */
-};
 
 /* Reload, and log the result. It replaces a reload that is still waiting for Redis. Call it from
  * the loop, after the host's start, and not while the member handles an input. */

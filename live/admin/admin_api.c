@@ -3,6 +3,7 @@
 #include "live/admin/admin_api.h"
 
 #include "config/node/daemon_fields.h"
+#include "core/work/work_record.h"
 #include "live/admin/admin_snapshot.h"
 #include "live/admin/admin_sockets.h"
 #include "live/admin/command_outcome.h"
@@ -11,6 +12,7 @@
 #include "live/admin/socket_path.h"
 #include "live/admin/token_file.h"
 #include "live/memory_or_exit.h"
+#include "live/work_warning.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -175,6 +177,14 @@ static void log_command(const struct muster_admin *a, const struct admin_request
     muster_live_log_say(a->parts.log, MUSTER_LIVE_INFO, "api_command", text);
 }
 
+static void warn_of_work(const struct muster_admin *a, struct admin_command *c)
+{
+    struct muster_work_record item = {0};
+    if (muster_work_record_submit(&item, muster_text_bytes(c->request->text)) == 0)
+        c->warning = muster_work_warning(&muster_live_reload_config(a->parts.reload)->core,
+                                         c->report, muster_text_bytes(item.action));
+}
+
 static void run_command(struct muster_admin *a, struct admin_request *r)
 {
     const bool is_claim = r->route == ADMIN_CLAIM;
@@ -198,6 +208,8 @@ static void run_command(struct muster_admin *a, struct admin_request *r)
         set_log_level(a, c);
     } else if (!is_claim || check_claim(&a->parts.config->core, c)) {
         const uint64_t verb = admin_command_begin(c, r, &a->now.report);
+        if (r->route == ADMIN_WORK)
+            warn_of_work(a, c);
         if (verb != 0)
             muster_live_host_command(a->parts.host, verb, r->text);
     }

@@ -64,7 +64,7 @@ const char *admin_why_not_leading(const struct muster_node_report *r)
 bool admin_member_can_vote(const struct muster_member_report *m)
 {
     return m->is_voter && m->liveness == MUSTER_MEMBER_LIVE && m->state != MUSTER_MEMBER_UNFIT &&
-           m->state != MUSTER_MEMBER_JOINING;
+           m->state != MUSTER_MEMBER_JOINING && !m->cannot_promise;
 }
 
 uint32_t admin_voters_live(const struct muster_node_report *r)

@@ -26,7 +26,7 @@ const char *admin_why_not_ready(const struct muster_node_report *r);
 /* Why traffic for the leader must not go to this member, as a sentence; null: it may. */
 const char *admin_why_not_leading(const struct muster_node_report *r);
 
-/* True if the member is a voter, is alive, and has a valid voter state. */
+/* True if the member is a voter, is alive, and has a valid voter state that it can write. */
 bool admin_member_can_vote(const struct muster_member_report *m);
 uint32_t admin_voters_live(const struct muster_node_report *r);
 /* How many more voters can fail, whichever they are, and leave a majority and a candidate. A voter

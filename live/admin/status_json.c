@@ -72,7 +72,7 @@ static const char *state_text(const struct muster_member_report *m)
 static json_t *member_health(const struct admin_snapshot *s, const struct muster_member_report *m)
 {
     static const char *const classes[] = {"failed", "degraded", "healthy"};
-    if (!s->has_health || !m->is_fresh)
+    if (!s->has_health || !m->is_fresh || m->is_unchecked)
         return json_null();
     json_t *health = json_object();
     put_text(health, "class", classes[muster_health_classify(m->score_ppm)]);

@@ -242,7 +242,16 @@ static void add_status(struct translation *t, json_t *root)
     if (find(root, "system") || find(root, "circuit_breaker") || find(root, "retry"))
         return;
     add_field(t, &status, root);
-    const char *word = read_word(find(root, "status"), system_words);
+}
+
+/* A healthy service that mentions neither a breaker nor retries has none that could fail. */
+static void add_implied_parts(struct translation *t, json_t *root)
+{
+    json_t *system = find(root, "system") ? find(root, "system") : root;
+    const char *word =
+        read_word(json_is_object(system) ? find(system, "status") : system, system_words);
+    if (find(root, "circuit_breaker") || find(root, "retry"))
+        return;
     if (word && strcmp(word, "HEALTHY") == 0)
         muster_text_add(t->out, MUSTER_HEALTH_REST_GOOD);
 }
@@ -473,6 +482,7 @@ static int translate(struct translation *t, json_t *root)
     add_status(t, root);
     for (size_t i = 0; i < FIELDS; i++)
         add_field(t, &fields[i], root);
+    add_implied_parts(t, root);
     check_keys(t, root);
     read_anomalies(t, find(root, "anomalies"));
     if (t->is_anomaly_unclear)

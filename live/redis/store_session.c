@@ -207,14 +207,17 @@ static void handle_refused_login(struct store_connection *c, struct muster_bytes
  * text: the reason for the log. */
 static bool is_farewell(struct muster_bytes flat, char text[TEXT_MAX])
 {
-    static const char full[] = "ERR max number of clients reached", denied[] = "DENIED ";
+    /* A node of a Redis Cluster goes on with " + cluster connections reached". */
+    static const char full[] = "ERR max number of clients", denied[] = "DENIED ";
     if (flat.at[0] != MUSTER_FLAT_ERROR)
         return false;
     (void)snprintf(text, TEXT_MAX, "%.*s", (int)(flat.size - MUSTER_FLAT_HEAD),
                    (const char *)flat.at + MUSTER_FLAT_HEAD);
     if (strncmp(text, full, strlen(full)) != 0)
         return strncmp(text, denied, strlen(denied)) == 0; /* this text explains itself */
-    (void)snprintf(text, TEXT_MAX, "%s; raise maxclients, or close what nobody uses", full);
+    const size_t length = strlen(text);
+    (void)snprintf(text + length, TEXT_MAX - length,
+                   "; raise maxclients, or close what nobody uses");
     return true;
 }
 

@@ -8,16 +8,19 @@ x-member: &member
   build: {context: ../.., dockerfile: packaging/container/Containerfile}
   command: [--config, /etc/muster/compose-member.yaml]
   depends_on: [redis]
-  restart: on-failure
+  # A member exits with 0 when the engine stops, so `on-failure` would leave it down.
+  restart: unless-stopped
   # Longer than the timeout of any action: after SIGTERM the member lets these end.
   stop_grace_period: 150s
   read_only: true
+  tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
 
 services:
   redis:
     image: redis:7
+    restart: unless-stopped
   n1:
     <<: *member
     environment: {MUSTER_NAME: n1}

@@ -10,6 +10,7 @@ data:
   musterd.yaml: |
     node: ${POD_NAME}
     members: [muster-0, muster-1, muster-2]
+    restore_record: true
     bootstrap: all
     state: /var/lib/muster/state
     store: {host: redis}
@@ -32,6 +33,8 @@ metadata: {name: muster}
 spec:
   # A leader needs two of the three voters.
   maxUnavailable: 1
+  # No pod is ready during a Redis outage, which would otherwise block every node drain.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app.kubernetes.io/name: muster}
 ---
@@ -94,7 +97,10 @@ spec:
             - {name: state, mountPath: /var/lib/muster}
             - {name: config, mountPath: /etc/muster, readOnly: true}
             - {name: secrets, mountPath: /etc/muster-secrets, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
       volumes:
+        - name: tmp
+          emptyDir: {}
         - name: config
           configMap: {name: muster}
         - name: secrets

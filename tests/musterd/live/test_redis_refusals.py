@@ -14,7 +14,7 @@ import time
 
 import pytest
 
-from cluster import Redis
+from cluster import Redis, free_port
 from one_daemon import HEALTHY, Daemon, config, write_health
 from live_checks import TOOLS, check, wait
 
@@ -142,6 +142,21 @@ def exact_rule(musterd, folder, redis):
         code, said = run_check(musterd, folder, text)
         check(code == 74 and 'max number of clients reached' in said,
               f'too many clients: --check shows what Redis says: exit {code}')
+
+
+def test_a_full_cluster_node_is_named(folder):
+    write_health(folder, HEALTHY)
+    path = f'{folder}/r.sock'
+    command = ['redis-server', '--bind', '127.0.0.1', '--port', str(free_port()), '--cluster-port',
+               str(free_port()), '--unixsocket', path, '--cluster-enabled', 'yes',
+               '--maxclients', '1']
+    with subprocess.Popen(command, cwd=folder) as server, socket.socket(socket.AF_UNIX) as other:
+        try:
+            assert wait(lambda: other.connect_ex(path) == 0, 60)
+            code, said = run_check(TOOLS['musterd'], folder, config(folder, '', '{path: r.sock}'))
+        finally:
+            server.kill()
+    assert code == 74 and 'cluster connections reached; raise maxclients' in said
 
 
 @pytest.mark.parametrize('case', [refused_writes, replica, channels_forbidden, exact_rule])

@@ -6,6 +6,7 @@ must verify, and be rated at most 3 by `systemd-analyze security`. The daemon ge
 test as its service manager, and must use no system call that the unit forbids.
 """
 import os
+import pathlib
 import re
 import shlex
 import shutil
@@ -16,6 +17,7 @@ import threading
 import time
 
 import pytest
+import yaml
 
 from cluster import Redis
 from one_daemon import HEALTHY, OPEN, Daemon, config, write_health
@@ -140,6 +142,86 @@ def notifications(folder):
           'without its state folder it is never ready')
 
 
+def setting(key):
+    return re.search(f'^{key}=(.*)', read(PACKAGING, 'musterd.service'), re.M).group(1)
+
+
+def exec_reload(folder, daemon):
+    line = setting('ExecReload').replace('/usr/bin/musterd', shlex.quote(MUSTERD))
+    return run('env', 'PATH=', setting('Environment').replace('/run/muster', folder),
+               *shlex.split(line.replace('${MAINPID}', str(daemon.process.pid))))
+
+
+def test_a_refused_reload_fails_even_without_the_api(folder):
+    write_health(folder, HEALTHY)
+    name, value = setting('Environment').replace('/run/muster', folder).split('=', 1)
+    text = config(folder, 'api: {enabled: false}')
+    daemon = Daemon(MUSTERD, folder, text, env={**os.environ, name: value})
+    assert daemon.wait_for('started', within=60)
+    for more, code, words in (('', 0, 'no key has changed'), ('lease_tll: 5s', 65, 'lease_tll'),
+                              ('log: {level: info}', 0, 'changed: log'),
+                              ('work_items: 1', 65, 'restart')):
+        daemon.write(text + more)
+        done = exec_reload(folder, daemon)
+        assert done.returncode == code and words in done.stdout, done
+    assert daemon.stop() == 0
+    for words in ((), ('',), ('x',)):
+        assert run(MUSTERD, '--reload', *words).returncode == 64
+
+
+@pytest.mark.parametrize('is_journal', [True, False])
+def test_only_the_journal_gets_priorities(folder, is_journal):
+    write_health(folder, HEALTHY)
+    path = write(f'{folder}/n1.yaml', config(folder, 'while_leading: [/bin/false]\n'
+                                                     'stop_timeout: 200ms'))
+    with open(f'{folder}/out', 'ab') as out:
+        stream = os.stat(out.name if is_journal else folder)
+        how = {'args': [MUSTERD, '--config', path], 'stdout': out, 'stderr': out,
+               'env': {**os.environ, 'JOURNAL_STREAM': f'{stream.st_dev}:{stream.st_ino}'}}
+        with subprocess.Popen(**how) as daemon:
+            wait(lambda: 'program_ended' in read(out.name), 60)
+            write(path, 'nonsense: 1\n')
+            daemon.send_signal(signal.SIGHUP)
+            wait(lambda: 'reload_refused' in read(out.name), 60)
+            daemon.terminate()
+        log = read(out.name)
+        assert subprocess.run(**how, check=False).returncode == 65
+    expected = {('<6>', 'info'), ('<4>', 'warning'), ('<3>', 'error')}
+    assert set(re.findall(r'^(.*){"time":"[^"]*","level":"(\w+)', log, re.M)) == {
+        (priority * is_journal, level) for priority, level in expected}
+    errors = read(out.name)[len(log):].splitlines()
+    assert {line.startswith('<3>') for line in errors} == {is_journal}
+
+
+@pytest.mark.parametrize('step, calls', [('remove', 'stop musterd.service\n'), ('upgrade', '')])
+def test_only_removing_the_package_stops_the_daemon(folder, step, calls):
+    write(f'{folder}/calls', '')
+    os.chmod(write(f'{folder}/deb-systemd-invoke', f'#!/bin/sh\necho "$@" >{folder}/calls'), 0o700)
+    script = read(PACKAGING, 'debian/musterd.prerm').replace('/run/systemd/system', folder)
+    assert run('env', f'PATH={folder}', '/bin/sh', '-c', script, 'prerm', step).returncode == 0
+    assert read(folder, 'calls') == calls
+
+
+@pytest.mark.skipif(not shutil.which('strace'), reason='needs strace')
+def test_the_sandbox_allows_listing_addresses():
+    calls = run('strace', '-e', 'trace=socket', 'hostname', '-I').stdout
+    used = set(re.findall(r'socket\((AF_\w+)', calls))
+    assert used and used <= set(setting('RestrictAddressFamilies').split())
+
+
+def test_containers_return_after_a_graceful_stop_of_the_engine():
+    services = yaml.safe_load(read(PACKAGING, 'container/compose.yaml'))['services']
+    assert {service.get('restart') for service in services.values()} == {'unless-stopped'}
+
+
+def test_every_shipped_config_for_three_voters_restores_the_record():
+    root = pathlib.Path(PACKAGING).parent
+    blocks = [block for top in ('docs', 'examples', 'packaging') for kind in ('*.md', '*.yaml')
+              for path in (root / top).rglob(kind) for block in read(path).split('```')
+              if re.search(r'^ *members: \[(.*,.*,|\$)', block, re.M) and 'store:' in block]
+    assert blocks and not [block for block in blocks if 'restore_record: true' not in block]
+
+
 def reload_and_long_stop(folder):
     write_health(folder, OPEN)
     manager = Manager(f'{folder}/notify')
@@ -147,9 +229,9 @@ def reload_and_long_stop(folder):
     daemon = Daemon(MUSTERD, folder, text.replace('/bin/true', 'sleep, 60'),
                     env=manager.environment)
     daemon.wait_for('action_started', within=30)
-    line = re.search('^ExecReload=(.*)', read(PACKAGING, 'musterd.service'), re.M).group(1)
-    run('env', 'PATH=', *shlex.split(line.replace('${MAINPID}', str(daemon.process.pid))))
-    check(line.startswith('/bin/sh ') and daemon.wait_for('reloaded'), 'a reload needs only sh')
+    done = exec_reload(folder, daemon)
+    check(done.returncode == 0 and 'only the log' in done.stdout and daemon.wait_for('reloaded'),
+          'a daemon that reports no results, as before an upgrade, is still reloaded')
     daemon.process.terminate()
     asked = wait(lambda: re.search(r'EXTEND_TIMEOUT_USEC=(\d+)', ' '.join(manager.lines)))
     check(asked and 600e6 < int(asked[1]) <= 660e6, 'the stop timeout covers a running action')

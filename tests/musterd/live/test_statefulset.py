@@ -107,6 +107,13 @@ def play(folder, redis, stack):
     redis.kill()
     eventually(lambda: all((p.probe('liveness'), p.probe('readiness')) == (200, 503) for p in pods),
                'without Redis the pods are live but not ready')
+    check(budget.get('unhealthyPodEvictionPolicy') == 'AlwaysAllow', 'and they can be evicted')
+
+
+def test_pods_can_write_to_tmp():
+    mount, = (m for m in CONTAINER['volumeMounts'] if m['mountPath'] == '/tmp')
+    volume, = (v for v in SET['template']['spec']['volumes'] if v['name'] == mount['name'])
+    assert 'emptyDir' in volume and not mount.get('readOnly')
 
 
 def test_statefulset(folder):
