@@ -167,7 +167,8 @@ class Compare(Case):
                       "    unchanged                     2.0 s    2.0 s  1.0 s better in 20 of 20"
                       "\n", text)
         self.assertEqual(text.count("against the first"), 1)
-        self.assertLessEqual(max(len(line) for line in text.splitlines()[3:]), 80)
+        self.assertLessEqual(max(len(line) for line in text.splitlines()
+                                 if not line.startswith("passed")), 80)
 
     def test_a_file_changes_keys_too(self):
         self.write("slow.yaml", "pause: 7s\n")
