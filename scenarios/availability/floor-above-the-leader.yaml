@@ -14,4 +14,4 @@ expect:
   - {after: 30s, by: 170s, event: leader_lost, count: 1}
   - {during: [30s, 170s], leaderless: {longest: 1s}}
   - {at: 170s, leader: n1}
-eventually: [voters_back_leader]
+always: [voters_back_leader]

@@ -9,4 +9,4 @@ timeline:
   - {at: 25s, switchover: n1, optional: true}
   - {at: 100s, crash: n2}
 expect: [{after: 30s, by: 130s, event: leader_lost, count: 0}]
-eventually: [voters_back_leader]
+always: [voters_back_leader]

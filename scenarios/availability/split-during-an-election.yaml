@@ -13,4 +13,4 @@ timeline:
 expect:
   - {after: 80s, by: 140s, event: leader_lost, at_most: 1}
   - {during: [80s, 139s], leaderless: {longest: 3s}}
-eventually: [voters_back_leader]
+always: [voters_back_leader]

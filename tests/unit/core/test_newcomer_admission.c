@@ -50,14 +50,14 @@ static void remember(uint32_t first, uint32_t last, uint64_t disk)
 static bool is_admitted(void)
 {
     exchange();
-    newcomer_check(c, now, &out);
+    newcomer_check(c, now, &(struct muster_lease_view){0}, &out);
     return muster_lease_writes(&c->lease);
 }
 
 static void check_after(muster_dur pause)
 {
     now += pause;
-    newcomer_check(c, now, &out);
+    newcomer_check(c, now, &(struct muster_lease_view){0}, &out);
 }
 
 static bool is_forming(void)

@@ -116,7 +116,6 @@ const struct muster_property muster_check_voters_back_leader = {
         "cluster action that delays its handover has ended. Checked at each renewal, from the "
         "records that voters publish. A violation means that the loss of a minority could depose "
         "the leader.",
-    .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_native_wire,

@@ -1,8 +1,9 @@
 version: 2
 defends: with the settings in the manual, the loss of the primary's host does not interrupt the service
-include: [../members.inc.yaml, ../replicated.inc.yaml]
-env: {shutdown: 70s, duration: 78s}
+include: [members.inc.yaml, replicated.inc.yaml, witness.inc.yaml]
+env: {shutdown: 70s, duration: 80s, until: 40s}
 cluster:
+  script: require "promises" {lease = 20000, stop = 9500, witness = true}
   config:
     files:
       /etc/muster/musterd.yaml:
@@ -13,10 +14,12 @@ cluster:
           restore_record: true
           store: {sentinel: {master: mymaster, addresses: [sentinel1, sentinel2, sentinel3]}}
   groups:
+    witness: {env: {SERVERS: sentinel1 sentinel2 sentinel3}}
     sentinel:
       nodes: 3
       after: [redis]
       run: [redis-server, $(MUSTER_STATE)/sentinel.conf, --sentinel]
+      restart_after: 1s
       ready: {output: '\+monitor'}
       files:
         $(MUSTER_STATE)/sentinel.conf:
