@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Replaces the functions of the world that properties call: see check_world.h. */
+#include "sim/system.h"
 #include "tests/lib/check_world.h"
 
 const struct muster_property *muster_world_judging(const struct muster_world *w)
@@ -151,4 +152,12 @@ void muster_violated(struct muster_world *w, const char *format, ...)
     va_end(ap);
     assert_true(length > 0 && (size_t)length < sizeof w->text);
     w->violated++;
+}
+
+/* No process of this world has hooks. */
+const struct muster_system *muster_system_named(const char *process)
+{
+    static const struct muster_system none;
+    (void)process;
+    return &none;
 }

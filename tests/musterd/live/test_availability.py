@@ -83,10 +83,10 @@ def test_service_stays_up(cluster):
 
     followers = [name for name in cluster.daemons if name != leader]
     away, others = followers[:cluster.minority], followers[cluster.minority:]
-    attempts = cluster.count('acquired')
+    attempts = cluster.count('attempt_released')
     for name in away:
         cluster.relays[name].lead_to(cluster.replica.port)
-    assert wait(lambda: cluster.count('acquired') > attempts + 1, 60)
+    assert wait(lambda: cluster.count('attempt_released') > attempts, 60)
     for name in away:
         cluster.relays[name].lead_to(cluster.master.port)
     cluster.await_spare(cluster.minority)
