@@ -8,8 +8,9 @@ tags: [lease, shutdown, campaign]
 seeds: 1..20
 duration: 90s
 cluster: {process: muster, nodes: 5}
-network: {latency: 1ms..5ms, links: {n1-store: {latency: 400ms}}}
+network: {latency: 1ms..5ms, links: {n1-store: {latency: 60ms}}}
 timeline:
+  - {at: 22s, switchover: n2, optional: true}
   - {at: 30s, crash: leader}
   - {after: 31s, when: campaign, of: n1, then: 10ms, stop: n1, optional: true}
 expect:
