@@ -147,7 +147,8 @@ def exact_rule(musterd, folder, redis):
 def test_a_full_cluster_node_is_named(folder):
     write_health(folder, HEALTHY)
     path = f'{folder}/r.sock'
-    command = ['redis-server', '--bind', '127.0.0.1', '--port', str(free_port()), '--cluster-port',
+    redis = Redis(folder, 'redis')
+    command = [redis.binary, '--bind', '127.0.0.1', '--port', str(redis.port), '--cluster-port',
                str(free_port()), '--unixsocket', path, '--cluster-enabled', 'yes',
                '--maxclients', '1']
     with subprocess.Popen(command, cwd=folder) as server, socket.socket(socket.AF_UNIX) as other:
