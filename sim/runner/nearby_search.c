@@ -136,7 +136,7 @@ static enum muster_jobs_end run_campaign(struct muster_nearby_search *n, struct 
         snprintf(n->problem, sizeof n->problem, "%s",
                  end == MUSTER_JOBS_INTERRUPTED ? "it was interrupted" : "its inputs did not run");
     else if (!n->found && is_unexercised(c, stored.property))
-        snprintf(n->problem, sizeof n->problem, "none of its runs exercised %s", stored.property);
+        n->is_unexercised = true;
     free(c->target.text);
     return end;
 }

@@ -21,6 +21,7 @@ struct muster_nearby_search {
      * need. A store has many ways to lose data, and these probably show another one. */
     uint64_t deeper;
     uint64_t fresh_seeds; /* of `runs`, those that had the saved faults */
+    bool is_unexercised;  /* no run exercised the property, although the scenario names it */
 };
 
 struct muster_finding;

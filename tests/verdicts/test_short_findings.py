@@ -69,7 +69,7 @@ def test_a_moved_bug_and_a_check_that_has_gone_idle_are_no_fix(project):
     project.write('model.lua', (MODEL % 'once').replace('"again",', '"again" or e.at % 100 < 9,'))
     assert 'similar ones fail' in project.fails('run', 'f.yaml')
     project.write('model.lua', (MODEL % 'once').replace('return e.event', 'local _ = e.event'))
-    assert 'none of its runs exercised once' in project.fails('run', 'f.yaml')
+    assert 'no run around this finding exercised' in project.fails('run', 'f.yaml', '--strict')
 
 
 def test_a_merge_notices_each_lost_finding_and_upholds_variants(project):

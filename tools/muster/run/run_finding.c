@@ -80,8 +80,12 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
         snprintf(text, sizeof text, "cannot search around this finding: %s", n->problem);
         muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "finding", text);
     } else {
+        const struct muster_mark mark = muster_doc_get(e->scenario->root, "finding")->mark;
+        if (n->is_unexercised) /* no failure, because some properties only hear of violations */
+            muster_warnings_put(&e->warnings, mark, "no run around this finding exercised",
+                                muster_finding_of(e->scenario->root).property);
         if (n->deeper > 0)
-            muster_warnings_put(&e->warnings, muster_doc_get(e->scenario->root, "finding")->mark,
+            muster_warnings_put(&e->warnings, mark,
                                 "faults aimed at file operations still cause this failure, "
                                 "probably through another bug; fuzz the scenario again",
                                 NULL);
