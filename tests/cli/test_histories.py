@@ -199,10 +199,10 @@ class Workloads(Case):
 
     def test_a_shrunk_failure_keeps_its_workload_and_model(self):
         self.play("counter.lua", "caches", code=1)
-        self.run_("shrink", "s.yaml", "-o", "small.yaml")
+        self.write("small.yaml", self.run_("shrink", "s.yaml", "-o", "-").stdout)
         os.remove(self.path("counter.lua"))
         self.assertIn("linearizable violated", self.run_("run", "small.yaml", code=1).stdout)
-        self.run_("run", "small.yaml", "--with", "bug=none")
+        self.run_("run", "small.yaml", "--with", "bug=none", "--seed", "1")
 
     def test_explore_checks_the_history_up_to_its_bound(self):
         self.play("register", "caches", code=1)

@@ -73,7 +73,7 @@ class Modules(ScriptCase):
             self.write("a.lua", text)
             self.check('require "a"', code, said)
 
-    def test_findings_and_traces_embed_modules(self):
+    def test_portable_findings_and_traces_embed_modules(self):
         self.write("src/s.lua", 'require "lib.a"')
         self.write("src/lib/a.lua", 'if disk.read() then require "b"() end\n'
                    'disk.write("x") disk.sync()')
@@ -82,8 +82,8 @@ class Modules(ScriptCase):
                    "cluster: {process: src/s.lua}\ntimeline: [{at: 3s, for: 1s, crash: n1}]\n"
                    + RUNS)
         self.run_("run", "s.yaml", "--trace-dir", "t", code=1)
-        self.run_("shrink", "s.yaml", "-o", "small.yaml")
-        self.run_("fuzz", "s.yaml", "--runs", "10", "-o", "found", code=1)
+        self.write("small.yaml", self.run_("shrink", "s.yaml", "-o", "-").stdout)
+        self.run_("fuzz", "s.yaml", "--shard", "1/1", "--runs", "10", "-o", "found", code=1)
         shutil.move(self.path("src"), self.path("fixed"))
         self.write("fixed/b.lua", "return function() end")
         self.run_("replay", "t/s-1.jsonl")

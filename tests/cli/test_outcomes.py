@@ -144,8 +144,9 @@ class Outcomes(ScriptCase):
         self.said("shrink x.yaml -o s.yaml")
         line = int(re.search(r":(\d+): assertion failed", self.said("run s.yaml", 1))[1])
         self.assertIn("config.missing", self.read("m.lua").splitlines()[line - 1])
-        self.assertNotIn("network", self.read("s.yaml"))  # settings are no faults, so they stay
-        self.assertIn("other:", self.read("s.yaml"))
+        copy = self.said("shrink x.yaml -o -")
+        self.assertNotIn("3ms", copy)
+        self.assertIn("other:", copy)  # settings are no faults, so they stay
 
 
 class NothingLeftOut(ScriptCase):

@@ -91,7 +91,7 @@ class Scripts(Case):
         self.write("in.yaml", head.replace("lua", "none.lua"))
         self.assertIn("cannot read 'none.lua'", self.run_("lint", "in.yaml", code=74).stderr)
         self.write("in.yaml", head.replace("lua", "muster") + inside)
-        self.assertIn("'script' needs 'process: lua'",
+        self.assertIn("write 'process: lua'",
                       self.run_("lint", "in.yaml", code=65).stderr)
 
     def test_a_trace_has_the_script_in_it(self):
@@ -102,10 +102,10 @@ class Scripts(Case):
         self.assertRegex(self.run_("replay", "t/s-1.jsonl", "--at", "1s").stdout,
                          r"role=(leader|follower) line=3 ")
 
-    def test_what_the_fuzzer_finds_has_the_script_in_it(self):
+    def test_what_a_shard_finds_has_the_script_in_it(self):
         self.script(LOCK, more="always: [one_leader]\nfuzz: {faults: [pause]}\n")
         self.write("s.yaml", self.read("s.yaml").replace("duration: 10s", "duration: 30s"))
-        self.run_("fuzz", "s.yaml", "--runs", "60", "-o", "found", code=1)
+        self.run_("fuzz", "s.yaml", "--runs", "60", "-o", "found", "--shard", "1/1", code=1)
         found = glob.glob(self.path("found/one_leader-*.yaml"))[0]
         with open(found, encoding="utf-8") as file:
             text = file.read()
@@ -162,7 +162,9 @@ for i = 1, 9 do took(i) sleep(100) end
             self.assertIn("identical", self.run_("replay", "t/s-1.jsonl").stdout)
         self.run_("run", "s.yaml", "--process", "same.lua", "--trace-dir", "t", code=1)
         self.run_("shrink", "t/s-1.jsonl", "-o", "small.yaml", "--jobs", "1")
-        self.assertEqual(self.read("small.yaml").count("script:"), 1)
+        self.run_("run", "small.yaml", code=1)
+        self.run_("run", "small.yaml", "--process", "mended.lua")
+        self.assertEqual(self.run_("shrink", "t/s-1.jsonl", "-o", "-").stdout.count("script:"), 1)
 
     def test_a_story_ends_with_the_leader_that_wakes_up(self):
         for pause in ("timeline: [{at: 5s, for: 30s, pause: leader}]\n",

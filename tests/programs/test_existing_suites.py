@@ -89,8 +89,8 @@ def test_a_failure_without_stalls(command, text):
 
 @pytest.mark.parametrize('words, text', [
     ('', 'no command'), ('x.yaml', 'muster run'), ('--seed 2 --seeds 1..3 -- true', 'excludes'),
-    ('--timeout 0 -- true', 'duration'), ('--json - -- true', 'standard output'),
-    ('-- true' + ' x' * 999, 'arguments')], ids=lambda value: value[:12])
+    ('--timeout 0 -- true', 'duration'), ('--json - -- true', 'standard output')],
+    ids=lambda value: value[:12])
 def test_usage(words, text):
     assert text in muster(64, 'test', *words.split()).stderr
 

@@ -190,7 +190,7 @@ class Mounts(MachineCase):
         self.muster(0, "shrink", "x.yaml", "-o", "found/small.yaml", "--jobs", 1)
         self.muster(1, "run", "found/small.yaml", "--trace-dir", "found")
         moved = self.elsewhere("/var/tmp")
-        for name in ("found", "in"):
+        for name in ("found", "in", "x.yaml"):
             shutil.move(self.folder / name, moved)
         self.assertIn("status 7", self.muster(1, "run", moved / "found/small.yaml"))
         self.assertIn("identical", self.muster(0, "replay", *moved.glob("found/*.jsonl")))

@@ -68,7 +68,7 @@ class Commands(VirtualCase):
         self.muster(1, "run", finding, "--trace-dir", "found", "--fail-fast", "--jobs", 1)
         moved = self.folder / "another" / "checkout"
         moved.mkdir(parents=True)
-        for name in ("found", "member.sh"):
+        for name in ("found", "member.sh", "x.yaml"):
             (self.folder / name).rename(moved / name)
         for name in (finding.name, "small.yaml"):
             self.assertIn("one_leader violated",

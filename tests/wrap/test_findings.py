@@ -51,8 +51,7 @@ class TheCommandFails(Stranger):
 class TheProcessStays(Stranger):
     def test_although_the_default_process_would_fail_alike(self):
         self.scenario("sulks", "events_max: 10\n")
-        self.call("shrink", "s.yaml")
-        self.assertIn("process: stranger", self.read("s-shrunk.yaml"))
+        self.assertIn("process: stranger", self.call("shrink", "s.yaml", "-o", "-"))
 
 
 class TheMendedCodePasses(Stranger):
@@ -77,7 +76,7 @@ class TheMendedCodePasses(Stranger):
     def test_although_only_the_mended_code_needs_a_larger_file(self):
         self.scenario("hoards", "always: [sane]\ndisk: {sync: 2ms, file_kib: 128}\n")
         self.call("shrink", "s.yaml")
-        self.assertIn("file_kib: 128}", self.read("s-shrunk.yaml"))
+        self.assertNotIn("file_kib", self.read("s-shrunk.yaml"))
         self.check("s-shrunk.yaml", 1)
 
 

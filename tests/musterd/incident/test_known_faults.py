@@ -327,8 +327,8 @@ class Afterwards(Incident):
                     '{at: 60s, for: 3s, store: crash}', '{at: 70s, for: 5s, crash: follower}')
         self.infer()
         self.assertIn('entries 4 -> 1', self.muster('shrink', 'incident.yaml'))
-        (self.folder / 'incident-shrunk.yaml').replace(self.folder / 'incident.yaml')
-        self.text = (self.folder / 'incident.yaml').read_text()
+        self.muster('run', '--strict', 'incident-shrunk.yaml')
+        self.text = (self.folder / 'incident-shrunk.yaml').read_text()
         self.finds((30, 25, 'pause: leader'))
         self.says('takes no input')
 
