@@ -145,7 +145,7 @@ class Outcomes(ScriptCase):
         line = int(re.search(r":(\d+): assertion failed", self.said("run s.yaml", 1))[1])
         self.assertIn("config.missing", self.read("m.lua").splitlines()[line - 1])
         copy = self.said("shrink x.yaml -o -")
-        self.assertNotIn("3ms", copy)
+        self.assertIn("latency", copy)
         self.assertIn("other:", copy)  # settings are no faults, so they stay
 
 

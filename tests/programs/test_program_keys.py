@@ -190,7 +190,7 @@ class Exec(KeysCase):
         self.assertRegex(self.failure({}, entry),
                          r"(?s)commands_succeed violated.*status 3; its last line: no quorum")
         self.muster(0, "shrink", "x.yaml", "-o", "small.yaml", "--jobs", 1)
-        self.assertRegex((self.folder / "small.yaml").read_text(), "(?s)version: 2.*-c.*exit 3")
+        self.assertRegex((self.folder / "small.yaml").read_text(), "(?s)timeline:.*-c.*exit 3")
         self.lines({}, {**entry, "may_fail": True})
         self.assertEqual(self.seconds("exec.failed"), [1])
 
