@@ -169,8 +169,9 @@ TEST_IN(started_with_played_parts, a_leader_that_finds_a_twin_cancels_its_action
 
 /* ---- work ---- */
 
-TEST_IN(set_up, a_member_without_work_needs_no_memory_for_it)
+TEST_IN(set_up, a_lone_member_without_work_needs_no_memory_for_it)
 {
+    n->place.count = n->place.voters = 1;
     const size_t without = muster_node_size(&n->config, &n->place, NULL);
     n->config.work_items = 1;
     assert_int_equal(muster_node_size(&n->config, &n->place, NULL) - without,

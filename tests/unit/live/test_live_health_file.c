@@ -115,7 +115,7 @@ static void assert_said(uint32_t i, const char *event, const char *text)
 TEST_IN(fresh, the_file_is_read_anew_at_every_request)
 {
     write_text("{\"system\": {\"status\": \"HEALTHY\"}}");
-    assert_answer(MUSTER_STATUS_OK, "system=HEALTHY");
+    assert_answer(MUSTER_STATUS_OK, "system=HEALTHY circuit=CLOSED retry=STABLE");
     write_text("{\"system\": {\"status\": \"FAILED\"}}");
     assert_answer(MUSTER_STATUS_OK, "system=FAILED");
     write_text("{}");

@@ -100,9 +100,8 @@ TEST(states_are_read_in_either_case)
             (void)snprintf(json, sizeof json, "{\"%s\": {\"%s\": \"%s\"}}", rows[i].part,
                            rows[i].name, word);
             struct muster_health h = parsed(json);
-            unsigned found =
-                (unsigned)h.system + (unsigned)h.circuit + (unsigned)h.retry + (unsigned)h.fallback;
-            assert_int_equal(found, (w / 2 + 1) % 4);
+            const unsigned found[] = {h.system, h.circuit, h.retry, h.fallback};
+            assert_int_equal(found[i], (w / 2 + 1) % 4);
             assert_string_equal(why, "");
         }
     }
@@ -112,8 +111,8 @@ TEST(states_are_read_in_either_case)
 TEST(what_is_clear_is_read)
 {
     static const char *const rows[][2] = {
-        {"{\"system\": {\"status\": \"OK\"}}", "system=HEALTHY"},
-        {"{\"system\": {\"status\": \"pass\"}}", "system=HEALTHY"},
+        {"{\"system\": {\"status\": \"OK\"}}", "system=HEALTHY circuit=CLOSED retry=STABLE"},
+        {"{\"system\": {\"status\": \"pass\"}}", "system=HEALTHY circuit=CLOSED retry=STABLE"},
         {"{\"system\": {\"status\": \" Warn \"}}", "system=DEGRADED"},
         {"{\"system\": {\"status\": \"DOWN\"}}", "system=FAILED"},
         {"{\"system\": {\"status\": \"FAILED\\u0000\\u0000\"}}", "system=FAILED"},
@@ -439,7 +438,8 @@ TEST(a_key_that_resembles_a_missing_one_is_named)
     assert_becomes("{\"sytem\": {\"status\": \"FAILED\"}}", "",
                    "sytem is ignored: did you mean 'system'?");
     assert_becomes("{\"stauts\": \"UP\"}", "", "stauts is ignored: did you mean 'status'?");
-    assert_becomes("{\"system\": {\"status\": \"OK\", \"failed_component\": 3}}", "system=HEALTHY",
+    assert_becomes("{\"system\": {\"status\": \"OK\", \"failed_component\": 3}}",
+                   "system=HEALTHY circuit=CLOSED retry=STABLE",
                    "system.failed_component is ignored: did you mean 'failed_components'?");
     assert_becomes("{\"circuit_breaker\": {\"status\": \"OPEN\"}}", "",
                    "circuit_breaker.status is ignored: did you mean 'state'?");
