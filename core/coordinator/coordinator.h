@@ -94,6 +94,7 @@ struct muster_member_view {
     bool confirms;  /* the member confirms the work items that it takes (work/work.h) */
     bool has_work, lacks_work; /* it has `work_items`, or has 0; neither: it has not said */
     bool in_doubt; /* if it seems silent, a fault of the store may be the only reason */
+    bool is_witness;
 };
 
 /* A decision of the current leader that a quorum of the voters agrees with. */

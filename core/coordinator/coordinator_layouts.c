@@ -85,7 +85,7 @@ const struct muster_layout muster_decision_layout =
 static const struct muster_layout muster_stuck_leader_layout =
     MUSTER_LAYOUT(struct muster_stuck_leader,
                   KEPT(struct muster_stuck_leader, writes, unreached, asked_at, unanswered,
-                       unreached_since, told),
+                       unreached_since, told, writes_since, is_slow),
                   PART(struct muster_stuck_leader, question, muster_question_layout),
                   PART(struct muster_stuck_leader, asks, muster_question_layout),
                   PART(struct muster_stuck_leader, answers, muster_question_layout));

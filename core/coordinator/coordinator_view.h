@@ -13,7 +13,6 @@ struct muster_coordinator_view {
     const struct muster_members *(*members)(const void *self);
     /* Fills in a vote for each voter of the present electorate. */
     void (*votes)(const void *self, muster_time now, struct muster_vote *ret_votes);
-    bool (*is_witness)(const void *self, uint32_t member); /* null: none is */
     bool (*disk_fails)(const void *self, uint32_t voter);  /* null: unknown */
 };
 

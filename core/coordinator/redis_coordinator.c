@@ -485,6 +485,7 @@ static struct muster_member_view member(const void *self, muster_time now, uint3
         .confirms = settings_is_current(c, index),
         .has_work = c->lease.since_0_6 && muster_work_mark_is(r->incarnation, true),
         .lacks_work = c->lease.since_0_6 && muster_work_mark_is(r->incarnation, false),
+        .is_witness = muster_redis_is_witness(c, index),
         .in_doubt = doubt_covers(c, now, index),
     };
 }
@@ -562,12 +563,7 @@ static void votes(const void *self, muster_time now, struct muster_vote *ret_vot
     (void)decision_collect_votes(self, now, ret_votes);
 }
 
-static bool is_witness(const void *self, uint32_t member)
-{
-    return muster_redis_is_witness(self, member);
-}
-
-const struct muster_coordinator_view muster_view_of_redis = {member_records, votes, is_witness,
+const struct muster_coordinator_view muster_view_of_redis = {member_records, votes,
                                                              redis_disk_fails};
 
 const struct muster_coordinator_kind muster_coordinator_redis = {

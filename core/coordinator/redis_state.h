@@ -137,6 +137,8 @@ struct muster_stuck_leader {
     /* The newest question: of this leader, or read from the settings of another one. */
     struct muster_question question;
     bool writes;                    /* its answer waits for a write to the own disk */
+    muster_time writes_since;       /* of that write; 0: it has ended, or is about to begin */
+    bool is_slow;                   /* it took too long for an election (reelection.h) */
     struct muster_question asks;    /* published by this leader; epoch 0: it is not stuck */
     struct muster_question answers; /* published by this voter; epoch 0: none yet … */
     uint64_t unreached;             /* … and the targets that it did not reach, a bit for each */

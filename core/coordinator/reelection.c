@@ -30,18 +30,26 @@ bool reelection_is_needed(const struct muster_redis_coordinator *c, muster_time 
     return false;
 }
 
+/* Versions before 0.6.0 do not say how long their write took. */
+static bool writes_in_time(const struct muster_redis_coordinator *c, uint32_t i)
+{
+    const uint64_t bits = MUSTER_USES_STATED | MUSTER_USES_SLOW_DISK;
+    return (c->settings.of[i].uses & bits) == MUSTER_USES_STATED;
+}
+
 /* Only backers count, because the tombstone frees them to promise at once (R5). */
 bool reelection_would_succeed(const struct muster_redis_coordinator *c, muster_time now)
 {
     const struct muster_question asked = c->stuck.asks;
     uint32_t backers = 1, stranded = 0;
-    if (asked.epoch == 0 || !muster_question_equal(c->stuck.answers, asked) ||
+    if (asked.epoch == 0 || !muster_question_equal(c->stuck.answers, asked) || c->stuck.is_slow ||
         !reelection_is_needed(c, now))
         return false;
     for (uint32_t i = 0; i < c->place->voters; i++) {
         if (!can_vote(c, now, i) || !muster_question_equal(c->settings.of[i].answers, asked))
             continue;
-        backers += muster_pair_equal(c->members.at[i].record.promise, c->lease.pair);
+        backers += writes_in_time(c, i) &&
+                   muster_pair_equal(c->members.at[i].record.promise, c->lease.pair);
         stranded += is_stranded(c, now, i);
     }
     return stranded > 0 && backers > muster_electorate_size(c->place, MUSTER_ELECTORATE_NOW) / 2;

@@ -89,6 +89,7 @@ uint64_t settings_own_uses(const struct muster_redis_coordinator *c)
     return MUSTER_USES_STATED | (cfg->witness ? MUSTER_USES_WITNESS : 0U) |
            (cfg->duty.has_program ? MUSTER_USES_WHILE_LEADING : 0U) |
            (muster_config_fails_over(cfg) ? MUSTER_USES_HEALTH_FAILOVER : 0U) |
+           (c->stuck.is_slow ? MUSTER_USES_SLOW_DISK : 0U) |
            (cfg->work_items > 0 ? MUSTER_USES_WORK_ITEMS : 0U) |
            (cfg->work_remembered > 0 ? MUSTER_USES_WORK_REMEMBERED : 0U);
 }
@@ -178,7 +179,7 @@ void settings_report_waiting(struct muster_redis_coordinator *c, bool waits,
     if (!waits)
         report_agreement(c, own, out);
     else if (!c->settings.told_uses[own])
-        report(own, "authority was voters here: this member cannot lead until half of the voters "
-                    "run with authority: store", out);
+        report(own, "a majority may still have authority: voters, so this member cannot lead "
+                    "until half of the voters run with authority: store", out);
     c->settings.told_uses[own] = waits;
 }

@@ -98,19 +98,32 @@ static bool may_trust_another(const struct muster_redis_coordinator *c, muster_t
            s->trusts_store != c->lease.trusts_store && muster_time_since(now, heard) <= bound;
 }
 
+/* Whether the other voters with `authority: voters` are a majority of an electorate that counts.
+ * unknown: count those whose settings are not known. */
+static bool have_majority(const struct muster_redis_coordinator *c, bool unknown)
+{
+    const struct muster_settings_exchange *x = &c->settings;
+    uint32_t now = 0, before = 0;
+    for (uint32_t i = 0; i < c->place->voters; i++) {
+        if (i == c->place->index || !(x->known[i] ? !x->of[i].trusts_store : unknown))
+            continue;
+        now += muster_electorate_has(c->place, MUSTER_ELECTORATE_NOW, i);
+        before += muster_electorate_has(c->place, MUSTER_ELECTORATE_BEFORE, i);
+    }
+    return 2 * now > muster_electorate_size(c->place, MUSTER_ELECTORATE_NOW) ||
+           (!c->lease.electorate.settled &&
+            2 * before > muster_electorate_size(c->place, MUSTER_ELECTORATE_BEFORE));
+}
+
 /* R21: silence does not show that the others have left `authority: voters`, because the store may
- * have lost their settings. Wait until those that are not known to have are no majority. */
+ * have lost their settings. */
 static void await_change_of_authority(struct muster_redis_coordinator *c, muster_time now,
                                       struct muster_effects *out)
 {
     struct muster_settings_exchange *x = &c->settings;
-    uint32_t changed = 0;
-    if (!c->lease.trusts_store || !x->memory.known.under_voters)
+    if (!c->lease.trusts_store || !c->lease.since_0_6)
         return;
-    for (uint32_t i = 0; i < c->place->voters; i++)
-        changed += muster_electorate_has(c->place, MUSTER_ELECTORATE_NOW, i) &&
-                   (i == c->place->index || (x->known[i] && x->of[i].trusts_store));
-    const bool waits = 2 * changed < muster_electorate_size(c->place, MUSTER_ELECTORATE_NOW);
+    const bool waits = have_majority(c, x->memory.known.under_voters);
     if (!waits || (!c->lease.others.authority_differs && now - x->started > c->cfg->vote_ttl))
         settings_report_waiting(c, waits, out);
     x->memory.known.under_voters = waits;

@@ -30,6 +30,18 @@ void stuck_leader_asked(struct muster_redis_coordinator *c, struct muster_questi
         take_question(c, question);
 }
 
+/* An election needs a write of the candidate, one of the voters, and several requests. */
+static void time_write(struct muster_redis_coordinator *c, muster_time now)
+{
+    struct muster_stuck_leader *s = &c->stuck;
+    if (s->writes_since > 0)
+        s->is_slow = now - s->writes_since > c->cfg->confirm_timeout / 4;
+    if (!c->lease.since_0_6 || muster_lease_has_written_again(&c->lease))
+        s->writes_since = 0;
+    else if (s->writes_since == 0)
+        s->writes_since = now;
+}
+
 static void answer(struct muster_redis_coordinator *c)
 {
     struct muster_stuck_leader *s = &c->stuck;
@@ -166,6 +178,7 @@ static void ask_voters(struct muster_redis_coordinator *c, muster_time now,
     s->asks = next_question(c);
     s->asked_at = now;
     take_question(c, s->asks);
+    time_write(c, now);
     c->settings.publish = true;
 }
 
@@ -205,6 +218,7 @@ void stuck_leader_advance(struct muster_redis_coordinator *c, muster_time now,
     c->lease.is_stuck = disk_refuses_for(c, now) >= c->cfg->renew_every;
     if (!c->lease.shares_settings || c->life != MUSTER_LIFE_ACTIVE)
         return;
+    time_write(c, now);
     answer(c);
     if (c->lease.state != MUSTER_LEASE_LEADING || c->lease.draining) {
         stop_asking(c);
@@ -228,7 +242,7 @@ void stuck_leader_advance(struct muster_redis_coordinator *c, muster_time now,
     } else if (reelection_would_succeed(c, now)) {
         operator_reelect(c, out);
     } else if (s->asks.epoch == 0 ||
-               now >= muster_time_add(s->asked_at, ASK_AGAIN * c->cfg->lease_ttl)) {
+               now - s->asked_at >= (is_stuck(c, now) ? ASK_AGAIN : 1) * c->cfg->lease_ttl) {
         ask_voters(c, now, out);
     }
 }

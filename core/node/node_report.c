@@ -138,8 +138,7 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
         m->needs_election =
             m->owes_promise &&
             view_of(n)->members(n->coordinator)->at[i].record.promise.epoch >= r->epoch;
-        m->is_witness =
-            view_of(n) && view_of(n)->is_witness && view_of(n)->is_witness(n->coordinator, i);
+        m->is_witness = n->kind->member(n->coordinator, r->now, i).is_witness;
         if (i == n->place.index)
             report_self(n, r, m);
         else

@@ -324,7 +324,7 @@ static void describe_difference(const struct muster_status_head *own,
 }
 
 static void compare_policies(struct muster_status_exchange *x, muster_time now,
-                             struct muster_effects *out)
+                             const struct muster_sight *sight, struct muster_effects *out)
 {
     const struct muster_status_head own = own_head(x);
     for (uint32_t i = 0, reports = 0; i < x->place->count && reports < REPORTS_MAX; i++) {
@@ -334,7 +334,8 @@ static void compare_policies(struct muster_status_exchange *x, muster_time now,
         const bool has_none = p->bare_since > 0 && now - p->bare_since > fresh_for(x, i);
         if (i == x->place->index || (!has_none && !is_fresh(x, now, i)))
             continue;
-        describe_difference(&own, has_none ? NULL : &p->head, x->place->names[i], &t);
+        if (!x->cfg->witness && !sight->member[i].is_witness) /* a witness never decides */
+            describe_difference(&own, has_none ? NULL : &p->head, x->place->names[i], &t);
         if (p->differs == (t.length > 0))
             continue;
         p->differs = !p->differs;
@@ -362,7 +363,7 @@ const struct muster_member_status *muster_status_sampled(struct muster_status_ex
     x->hears_since = !is_fresh(x, now, own) ? 0 : x->hears_since > 0 ? x->hears_since : now;
     for (uint32_t i = 0; i < x->place->count; i++)
         update_member(x, now, sight, i);
-    compare_policies(x, now, out);
+    compare_policies(x, now, sight, out);
     if (x->cfg->local || standing->refused || standing->leaving)
         return x->status;
     if (x->write_tag == 0 && standing->joined) /* before that, the key may be a duplicate's */

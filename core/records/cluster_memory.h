@@ -37,7 +37,7 @@ struct muster_cluster_memory {
     struct muster_old_lease old_lease;
     /* The first disk of each voter; 0: it has never had a vote. */
     uint64_t voter[MUSTER_VOTERS_MAX];
-    uint64_t under_voters; /* 1: a majority may have `authority: voters`, as this member had */
+    uint64_t under_voters; /* 1: a majority may have `authority: voters` (R21) */
 };
 
 /* Append the words of the memory, each after a blank. */

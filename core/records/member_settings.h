@@ -53,6 +53,7 @@ enum muster_use {
     MUSTER_USES_WORK_ITEMS = 16,
     MUSTER_USES_WORK_REMEMBERED = 32,
     MUSTER_USES_FAILING_DISK = 64, /* no key: its last write as a voter failed; only reported */
+    MUSTER_USES_SLOW_DISK = 128,   /* with `answers`: its write was too slow for an election */
 };
 
 struct muster_member_settings {

@@ -89,9 +89,9 @@ struct muster_policy {
     /* Its config keys: BOOLEAN, NUMBER, TIME, SECONDS, DAYS, SHARE, WORD, or TEXT in a char array.
      * The struct has at most MUSTER_POLICY_SETTINGS_MAX bytes. */
     const struct muster_field *settings;
-    /* Its durable state, for the cluster and for each member: BOOLEAN, unsigned NUMBER, WORD, or
-     * TIME for a reading of `now`. Fields start at 0 and are stored by key, so a later version can
-     * add or reorder them. */
+    /* Its durable state, for the cluster and for each member: BOOLEAN, NUMBER in a uint32_t or
+     * uint64_t, WORD, or TIME for a reading of `now`. Fields start at 0 and are stored by key, so
+     * a later version can add or reorder them. */
     const struct muster_field *state, *member_state;
     /* The leader calls it twice every `poll_interval`, with equal situations. If the two decisions
      * differ or are invalid, nothing of them counts, and `policy_fault` is logged. It runs on the
