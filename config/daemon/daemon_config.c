@@ -194,6 +194,8 @@ static void fit_policy(struct loader *l, const struct muster_doc *root)
     struct muster_config *c = &l->c->core;
     const struct muster_doc *actions = muster_doc_get(root, "actions");
     const struct muster_doc *key = muster_field_value(root, "policy");
+    if (c->witness)
+        return;
     if (!key && muster_registered_policies()[0])
         muster_complain(l->d, MUSTER_SEVERITY_WARNING, root->mark,
                         "this program's policy is not used; add 'policy: {name: %s}'",

@@ -162,6 +162,15 @@ static void check_deciding(const struct muster_config *c, struct muster_mark mar
     if (longest_ledger(c) > MUSTER_LEDGER_MAX)
         muster_refuse(d, mark,
                       "the ledger has no room for a policy; configure fewer actions or phases");
+    for (uint32_t i = MUSTER_ACTION_SAFE_MODE + 1; i < c->recovery.action_count; i++) {
+        const char *name = c->recovery.action[i].name, *const *own = c->policy->actions;
+        while (*own && strcmp(*own, name) != 0)
+            own++;
+        if (!*own && !c->enhanced && c->work_items == 0 && muster_suggest(name, c->policy->actions))
+            muster_complain(d, MUSTER_SEVERITY_WARNING, mark,
+                            "the policy never requests '%s', did you mean '%s'?", name,
+                            muster_suggest(name, c->policy->actions));
+    }
     for (const char *const *name = c->policy->actions; *name; name++) {
         const uint32_t i = muster_action_find(&c->recovery, muster_text_bytes(*name));
         if (c->recovery.action[i].scope != MUSTER_SCOPE_CLUSTER)

@@ -21,3 +21,4 @@ timeline:
   - {at: 40s, health: {n2: {system: FAILED}, n3: {system: FAILED}}}
 expect:
   - {result: success, action: undrain, count: 2}
+always: [never_two_drained]

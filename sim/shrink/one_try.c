@@ -222,6 +222,9 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
     snprintf(o->text, sizeof o->text, "%s", v.text);
     o->symptom = symptom_of(s, o);
     o->is_property = muster_scenario_property_index(s, o->property) < s->property_count;
+    /* The user's own rule may hold only with the config and the targets as they are written. */
+    for (const struct muster_property *const *p = s->rules; p && *p; p++)
+        o->knows_its_limits &= strcmp((*p)->name, o->property) != 0;
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
                 v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));

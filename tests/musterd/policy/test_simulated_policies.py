@@ -74,6 +74,34 @@ def test_what_has_no_effect_gets_a_warning(custom):
         custom, {'policy': {'name': 'budget'}, 'thresholds': {'failed_components': 4}}))
 
 
+def test_misspelled_action_gets_a_warning(custom):
+    config = {'policy': {'name': 'budget'}, 'recovery_actions': {'rebot': {'timeout': '9s'}}}
+    script = 'always("rule", function(e) return e.action ~= "pgae" or e.action == "page" end)'
+    output = custom.fails('run', write(custom, config, {'script': script}), '--strict')
+    assert "did you mean 'reboot'" in output and "action 'pgae'" in output
+    assert "action 'page'" not in output
+
+
+def test_witness_needs_no_policy(custom):
+    configs = {'custom': {'policy': {'name': 'budget'}}, 'witness': {'witness': True}}
+    custom.passes('run', write(custom, {}, {'configs': configs}, duration='2m', timeline=[
+        {'at': '0s', 'crash': 'all'}, {'at': '0s', 'restart': 'n3', 'config': 'witness'},
+        {'at': '0s', 'restart': ['n1', 'n2'], 'config': 'custom'}],
+        expect=[{'event': 'setting_differs', 'count': 0}]))
+
+
+def test_shrinking_keeps_the_settings_that_a_rule_relies_on(project):
+    """The rule also fails without any fault, if the cooldown has its default."""
+    script = ('local n = 0; always("once", function(e) if e.event == "target_started" then '
+              'n = n + 1; return n < 2, "twice" end end)')
+    config = {'cooldowns': {'safe_mode': '1h'}, 'hold_history': False}
+    write(project, config, {'script': script}, duration='7m', seeds=1,
+          timeline=[*SICK, {'at': '6m', 'step_down': 'leader'}])
+    project.passes('shrink', 's.yaml', '-o', 'finding.yaml')
+    project.fails('run', 'finding.yaml')
+    project.passes('run', 'finding.yaml', '--with', 'hold_history=true', '--seed', 1)
+
+
 def test_request_with_a_lost_state_is_a_fault(custom):
     path = write(custom, {}, {'configs': {'new': {'policy': {'name': 'faulty'}}}}, duration='2m',
                  timeline=[*SICK, {'at': '50s', 'crash': 'all'},
