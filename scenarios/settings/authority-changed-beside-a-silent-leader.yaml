@@ -1,6 +1,6 @@
-# An operator changes the authority from the voters to the store. The leader stands still, and the only
-# other member that is up restarts with the new setting, so it has never seen the leader move; then Redis
-# forgets the leader. What its settings in Redis say keeps the other one from leading beside it.
+# An operator changes the authority from the voters to the store. The leader stands still, and the
+# others restart with the new setting, so they have never seen the leader move; then Redis
+# forgets the leader. What its settings in Redis say keeps them from leading beside it.
 version: 1
 name: authority-changed-beside-a-silent-leader
 defends: R1, who trusts the store does not lead beside a leader of the voters that has been silent since before it came
@@ -12,9 +12,8 @@ timeline:
   - {at: 40s, switchover: n1, optional: true}
   - {at: 60s, crash: [n2, n3]}
   - {at: 60100ms, pause: n1, for: 24s}
-  - {at: 61s, restart: n3, config: store}
+  - {at: 61s, restart: [n2, n3], config: store}
   - {at: 62s, store: evict, key: leader}
-  - {at: 100s, restart: n2, config: store}
   - {at: 110s, stop: n1}
   - {at: 111s, restart: n1, config: store}
 expect:

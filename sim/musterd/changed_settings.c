@@ -46,6 +46,7 @@ static const struct settings_change changes[] = {
      .voters = 3},
     {.name = "witness", .other = "witness: true", .voters = 2},
     {.name = "witness", .first = "restore_record: true", .other = "witness: true", .voters = 3},
+    {.name = "without_work", .other = "work_items: 0"},
     {.name = "without_history", .other = "hold_history: false"},
     {.name = "with_history", .first = "hold_history: false", .other = "hold_history: true"},
     {.name = "careful", .other = "seal_targets: true, quorum_threshold: 0.7, stop_time: 200ms"},
