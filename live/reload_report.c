@@ -30,17 +30,10 @@ bool muster_reload_report_write(const char *path, muster_time began,
     return fclose(file) == 0 && rename(next, path) == 0;
 }
 
-/* False: the file has no result of this process for a reload that began at or after `since`. */
-static bool read_report(const char *path, pid_t pid, muster_time since,
-                        struct muster_reload_result *ret_result)
+bool muster_reload_report_parse(struct muster_bytes rest, pid_t pid, muster_time since,
+                                struct muster_reload_result *ret_result)
 {
-    uint8_t room[MUSTER_RELOAD_TEXT_MAX + 64];
     uint64_t writer, began;
-    FILE *file = path ? fopen(path, "re") : NULL;
-    if (!file)
-        return false;
-    struct muster_bytes rest = {room, fread(room, 1, sizeof room, file)};
-    (void)fclose(file);
     if (muster_text_parse_u64(muster_text_token(&rest), &writer) != 0 ||
         muster_text_parse_u64(muster_text_token(&rest), &began) != 0)
         return false;
@@ -48,6 +41,18 @@ static bool read_report(const char *path, pid_t pid, muster_time since,
     struct muster_text text = muster_text_in(ret_result->text, sizeof ret_result->text);
     muster_text_add_bytes(&text, rest);
     return writer == (uint64_t)pid && began >= since;
+}
+
+static bool read_report(const char *path, pid_t pid, muster_time since,
+                        struct muster_reload_result *ret_result)
+{
+    uint8_t room[MUSTER_RELOAD_TEXT_MAX + 64];
+    FILE *file = path ? fopen(path, "re") : NULL;
+    if (!file)
+        return false;
+    struct muster_bytes rest = {room, fread(room, 1, sizeof room, file)};
+    (void)fclose(file);
+    return muster_reload_report_parse(rest, pid, since, ret_result);
 }
 
 static int finish(int code, const char *what, const char *detail)

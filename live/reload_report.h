@@ -21,6 +21,11 @@ struct muster_reload_result {
 bool muster_reload_report_write(const char *path, muster_time began,
                                 const struct muster_reload_result *result);
 
+/* Accepts any bytes. False: they are no result of this process for a reload that began at or after
+ * `since`. */
+bool muster_reload_report_parse(struct muster_bytes rest, pid_t pid, muster_time since,
+                                struct muster_reload_result *ret_result);
+
 /* Send SIGHUP to a daemon, wait for the result and print it. Returns the exit code: 0 if the config
  * was taken or the daemon reports no results, 65 if it was refused, 74 without an answer. */
 int muster_reload_request(pid_t pid);

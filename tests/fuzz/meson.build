@@ -33,6 +33,7 @@ fuzz_targets = {
 }
 if live_dep.found()
   fuzz_targets += {'health_json': live_dep, 'daemon_config': live_dep, 'store_reply': live_dep}
+  fuzz_targets += {'reload_report': live_dep}
 endif
 if has_supervisor
   fuzz_targets += {'elf_summary': supervisor_dep}
