@@ -8,6 +8,7 @@
 #include "sim/history/lua_values.h"
 
 #include <lauxlib.h>
+#include <sys/mman.h>
 
 #define SLICE      10000
 #define SLICES_MAX 1000
@@ -258,13 +259,15 @@ void history_check_lua(struct key_check *c)
 {
     struct lua_check x = {.c = c};
     const size_t size = c->model->memory_mib << 20;
-    void *span = malloc(size);
-    if (muster_lua_model_open(&x.lua, c->model, span, size))
+    /* Little of the budget is usually touched, but a debugging allocator would fill all of it. */
+    void *span = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (muster_lua_model_open(&x.lua, c->model, span == MAP_FAILED ? NULL : span, size))
         history_linearize(c, &(struct specification){.self = &x,
                                                      .initial = 1,
                                                      .step = step,
                                                      .extra_cost = STEP_COST - 1});
     else
         report_error(&x);
-    free(span);
+    if (span != MAP_FAILED)
+        (void)munmap(span, size);
 }

@@ -202,7 +202,7 @@ class Workloads(Case):
         self.write("small.yaml", self.run_("shrink", "s.yaml", "-o", "-").stdout)
         os.remove(self.path("counter.lua"))
         self.assertIn("linearizable violated", self.run_("run", "small.yaml", code=1).stdout)
-        self.run_("run", "small.yaml", "--with", "bug=none", "--seed", "1")
+        self.run_("run", "small.yaml", "--with", "bug=none")
 
     def test_explore_checks_the_history_up_to_its_bound(self):
         self.play("register", "caches", code=1)
