@@ -81,3 +81,15 @@ def test_an_output_replaces_its_earlier_version(project):
         project.fails('run', 's.yaml', '--json', 'new/r.json', '--junit', '/dev/null',
                       '--html', '/dev/null')
         project.passes('shrink', 's.yaml', '-o', 'new/too/f.yaml')
+
+
+@pytest.mark.parametrize('name, cluster, change', [
+    ('a.lua', {'process': 'a.lua'}, ['--process', 'b.lua']),
+    ('a.sh', {'process': 'command', 'config': {'run': ['sh', 'a.sh']}},
+     ['--with', 'run=[sleep, 9]'])])
+def test_a_file_that_an_option_has_replaced(project, name, cluster, change):
+    for script in name, 'b.lua':
+        project.write(script, 'sleep "9"\n')
+    project.write('s.yaml', {'version': 2, 'duration': '1s', 'cluster': cluster})
+    assert 'would replace' in project.exits([64], 'run', 's.yaml', *change, '--html', name)
+    assert project.read(name) == 'sleep "9"\n'

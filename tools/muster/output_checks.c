@@ -167,6 +167,14 @@ int muster_outputs_check(const struct muster_options *o)
 
 /* ---- the files of a scenario ---- */
 
+static bool has_source(const struct muster_sources *sources, const char *path)
+{
+    for (const struct muster_source *one = sources->first; one; one = one->next)
+        if (muster_is_same_file(muster_source_file(one), path))
+            return true;
+    return false;
+}
+
 static bool names_file(const struct muster_doc *node, const char *path, struct muster_memory *m)
 {
     bool found =
@@ -177,16 +185,30 @@ static bool names_file(const struct muster_doc *node, const char *path, struct m
     return found;
 }
 
+/* `--process` and `--with` take names out of the loaded scenario, but its file still needs them. */
+static bool names_file_as_written(const struct muster_scenario *s, const char *path,
+                                  struct muster_memory *m)
+{
+    struct muster_sources sources = {0};
+    struct muster_diagnostics *ignored = muster_memory_take(m, sizeof *ignored);
+    struct stat status;
+    if (stat(s->path, &status) != 0 || !S_ISREG(status.st_mode))
+        return false; /* a pipe cannot be read again */
+    const struct muster_doc *root = muster_scenario_resolve(s->path, &sources, m, ignored);
+    const bool found = root && (has_source(&sources, path) || names_file(root, path, m));
+    muster_sources_free(&sources);
+    return found;
+}
+
 static bool is_used(const struct muster_scenario *s, const struct named_path *p,
                     struct muster_memory *m)
 {
-    for (const struct muster_source *one = s->sources.first; one; one = one->next)
-        if (muster_is_same_file(muster_source_file(one), p->path))
-            return true;
+    if (has_source(&s->sources, p->path))
+        return true;
     /* Any word may name a program's file, but also a report that the program writes itself. */
     const char *head = head_of(p->path, m);
-    return !strchr("<{", head[0]) && !is_earlier_finding(p, head) && names_file(s->root, p->path,
-                                                                                m);
+    return !strchr("<{", head[0]) && !is_earlier_finding(p, head) &&
+           (names_file(s->root, p->path, m) || names_file_as_written(s, p->path, m));
 }
 
 int muster_outputs_spare(const struct muster_options *o, const struct muster_scenario *s)
