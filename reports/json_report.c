@@ -178,6 +178,17 @@ static void put_warnings(struct place *p, const struct muster_report_scenario *s
     close_piece(p, ']');
 }
 
+static void put_dropped(struct place *p, const struct muster_report_scenario *s)
+{
+    if (!s->dropped || !s->dropped[0])
+        return;
+    begin_piece(p, "dropped");
+    open_piece(p, '[');
+    for (const char *const *name = s->dropped; *name; name++)
+        put_text(p, NULL, *name);
+    close_piece(p, ']');
+}
+
 static void put_scenario(struct place *p, const struct muster_report_scenario *s)
 {
     struct muster_report_total total;
@@ -208,6 +219,7 @@ static void put_scenario(struct place *p, const struct muster_report_scenario *s
     if (total.runs > 0)
         put_numbers(p, s, NO_RUN);
     put_warnings(p, s);
+    put_dropped(p, s);
     begin_piece(p, "runs");
     open_piece(p, '[');
     for (uint64_t i = 0; s->runs && i <= s->seed_last - s->seed_first; i++)

@@ -80,6 +80,7 @@ struct muster_report_scenario {
     const struct muster_report_warning *warnings;
     uint32_t warning_count;
     const char *case_name; /* of its only run in JUnit XML; null: runs are named by their seeds */
+    const char *const *dropped; /* the checks that are off, ending with null; may be null */
 };
 
 struct muster_report_suite {

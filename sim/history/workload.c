@@ -222,7 +222,8 @@ void muster_workload_check_recovery(struct muster_world *w, struct recovery_stat
     const bool all_serve = do_all_serve(w, readers);
     const bool has_roles = has_condition && w->counting.has_led;
     const bool must_succeed = workload_lacks_final_reads(w) || (all_serve && !has_roles);
-    w->overtime->spares_followers = all_serve && has_roles && readers > load->concurrency;
+    if (all_serve && has_roles && readers > load->concurrency)
+        w->overtime->waivers |= OVERTIME_SPARED_FOLLOWERS;
     const bool must_answer = muster_models[load->model.kind].has_items;
     for (uint32_t i = 0; i < readers; i += load->concurrency) {
         const struct history_client *c = &w->recorder->client[i];

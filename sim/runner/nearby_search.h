@@ -22,6 +22,7 @@ struct muster_nearby_search {
     uint64_t deeper;
     uint64_t fresh_seeds; /* of `runs`, those that had the saved faults */
     bool is_unexercised;  /* no run exercised the property, although the scenario names it */
+    bool is_out_of_reach; /* … but the original scenario does; the caller finds that out */
 };
 
 struct muster_finding;

@@ -51,8 +51,8 @@ static void add_checks(struct muster_check_tally *t, const struct muster_world *
     for (uint32_t p = 0; p < w->process_count && !t->has_token; p++)
         if (w->process[p].claim.epoch != 0)
             t->has_token = true;
-    if (w->overtime && w->overtime->spares_followers)
-        t->spared_followers = true;
+    if (w->overtime && w->overtime->waivers)
+        t->waivers |= w->overtime->waivers;
 }
 
 void muster_check_tally_add(struct muster_check_tally *t, const struct muster_arena *a)

@@ -17,7 +17,7 @@ struct muster_check_tally {
     uint64_t missed[MUSTER_EXERCISED_WORDS];    /* a run has warned that it was not exercised */
     uint64_t explained[MUSTER_EXERCISED_WORDS]; /* it has a `reason` */
     _Atomic bool has_leader, has_token;         /* a node has reported one */
-    _Atomic bool spared_followers;              /* from the final operations of a history */
+    _Atomic uint8_t waivers;                    /* enum overtime_waiver */
     _Atomic bool failed_as_expected, passed;
     struct muster_goals goals;
     char reason[MUSTER_JUDGED_MAX][400]; /* why some run did not exercise a property */

@@ -63,6 +63,15 @@ struct recovery_condition {
     struct recovery_condition *next;
 };
 
+/* What a run was not held to, as bits. Commands list these among the checks that are off. */
+enum overtime_waiver {
+    OVERTIME_SPARED_FOLLOWERS = 1, /* from the final operations of a history */
+    OVERTIME_SPENT_COMMAND = 2,    /* a workload command has stopped succeeding by itself */
+    OVERTIME_EXCUSED_COMMAND = 4,  /* or after a fault that excuses the system */
+    OVERTIME_LATE_START = 8,       /* a node was first ready after `duration` */
+    OVERTIME_LATE_EXEC = 16,       /* an `exec` command ended after it */
+};
+
 /* In the world's arena. */
 struct overtime {
     enum overtime_stage stage;
@@ -79,7 +88,7 @@ struct overtime {
     struct recovery_condition *conditions;
     bool is_demanded;                 /* by `recovery`, `finally` or a workload of commands */
     bool awaits_commands;             /* in step 3; the host keeps this current */
-    bool spares_followers;            /* from the final operations */
+    uint8_t waivers;                  /* enum overtime_waiver */
     muster_time last_step;            /* when step 3 began; 0: it has not */
     struct muster_member_set damaged; /* nodes that lost synced data, or were duplicated */
     struct {

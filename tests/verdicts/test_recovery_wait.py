@@ -140,9 +140,64 @@ def test_a_command_must_succeed_again(project, again, order, keys, failure):
 def test_stock_may_run_out_before_at_or_after_a_fault(project, stock):
     sell = orders(f'read n </sold; [ "$n" != {stock} ] && echo $((n + 1)) >/sold')
     write(project, after_restart(':'), sell)
-    project.passes('run', 's.yaml', '--strict', '--json', 'r.json')
+    output = project.passes('run', 's.yaml', '--strict', '--json', 'r.json')
+    assert ('not checked: `recovery of a workload command`' in output) == (stock < 3)
     [run] = json.loads(project.read('r.json'))[0]['runs']
     assert (run['simulated_ns'] > 100e9) == (stock == 2), 'only a coincidence needs the wait'
     if stock == 2:
         write(project, sell, {'fuzz': {'from': '1s'}})
         assert 'slower' not in project.passes('fuzz', 's.yaml', *FAST)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('again', ['sleep 1; : >/ill', 'sleep 0.7; : >/ill; sleep 1'])
+def test_a_success_before_the_node_is_ready_is_no_recovery(project, again):
+    write(project, after_restart(again), orders('[ ! -e /ill ]'))
+    assert 'no longer' in project.fails('run', 's.yaml')
+    write(project, after_restart(again + '; rm /ill'), orders('[ ! -e /ill ]'))
+    project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.ci
+def test_a_healthy_node_does_not_cover_for_another(project):
+    two = {'cluster': {'nodes': 2}}
+    write(project, two, after_restart(': >/ill'), orders('[ ! -e /ill ]', on='all'))
+    assert 'on n1 exited' in project.fails('run', 's.yaml')
+    write(project, two, after_restart(': >/ill; (sleep 9; rm /ill) &'),
+          orders('[ ! -e /ill ]', on='all'))
+    project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.ci
+def test_a_command_may_follow_a_role_to_another_node(project):
+    write(project, {'cluster': {'nodes': 2}}, after_restart(': >/moved'),
+          {'timeline': [{'at': '1s', 'stop': 'n2', 'for': '200ms'}]},
+          orders('[ -e /moved ] && n=n2 || n=n1; [ "$(uname -n)" = $n ]', on='all'))
+    project.passes('run', 's.yaml', '--strict')
+
+
+def test_a_command_that_a_lost_node_excuses_is_named(project):
+    write(project, after_restart(': >/ill'), orders('[ ! -e /ill ]'),
+          {'cluster': {'nodes': 2}, 'timeline': [{'at': '1s', 'crash': 'n2'}]})
+    assert 'not checked: `recovery of workload commands`' in project.passes('run', 's.yaml')
+
+
+@pytest.mark.parametrize('late, name', [
+    (config(setup=['sleep', '5']), 'first start'),
+    ({'timeline': [{'at': '1s', 'exec': 'n1', 'run': ['sleep', '5']}]}, 'end of exec')])
+def test_a_deadline_that_the_wait_lifts_is_named(project, late, name):
+    write(project, late)
+    project.fails('run', 's.yaml')
+    for check in {'recovery': True}, {'finally': [{'run': ['true']}]}:
+        write(project, late, check)
+        assert f'not checked: `{name} within duration`' in project.passes('run', 's.yaml')
+        write(project, late, check, {'duration': '9s'})
+        assert 'not checked' not in project.passes('run', 's.yaml')
+
+
+def test_json_names_the_checks_that_are_off(project):
+    write(project, {'recovery': False})
+    project.passes('run', 's.yaml', '--json', 'r.json')
+    assert json.loads(project.read('r.json'))[0]['dropped'] == ['recovery']
+    project.passes('explore', 's.yaml', '--json', 'r.json')
+    assert json.loads(project.read('r.json'))['dropped'] == ['recovery']

@@ -117,3 +117,15 @@ def test_an_override_keeps_the_order_of_groups(project):
     [finding] = project.glob('findings/*.yaml')
     assert 'sleep' not in finding.read_text()
     assert 'there are a, b' in project.exits([64], 'logs', finding, '--node', 'c')
+
+
+def test_a_fix_may_leave_the_property_to_a_fault_that_shrinking_has_removed(project):
+    project.write('model.lua', '''local work = event "work"
+        always("owner", function(e) if e.event == "work" then return e[1], "stolen" end end)
+        if disk.read() == config.mark then work(false) end
+        disk.write("x") disk.sync() while receive() do work(true) end''')
+    project.write('s.yaml', SCENARIO | {'always': ['owner'], 'timeline': [
+        *CRASH['timeline'], {'at': '5s', 'command': 'work', 'to': 'n1'}]})
+    project.passes('shrink', 's.yaml', '-o', 'f.yaml')
+    project.fails('run', 'f.yaml')
+    assert 'not checked: `owner`' in project.passes('run', 'f.yaml', '--strict', '--with', 'mark=y')

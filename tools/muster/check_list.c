@@ -124,7 +124,7 @@ void muster_checks_print(FILE *out, const struct muster_check_list *list, const 
 
 void muster_checks_write(FILE *out, const struct muster_check_list *list)
 {
-    uint32_t counted = 0, off = 0;
+    uint32_t counted = 0;
     fputs("\"exercised\": {", out);
     for (const struct muster_check *c = list->first; c; c = c->next) {
         if (!c->is_counted)
@@ -133,7 +133,26 @@ void muster_checks_write(FILE *out, const struct muster_check_list *list)
         muster_json_text(out, c->name);
         fprintf(out, ": %" PRIu64, c->runs);
     }
-    fputs("}, \"dropped\": [", out);
+    fputs("}, ", out);
+    muster_checks_write_off(out, list);
+}
+
+const char *const *muster_checks_off(const struct muster_check_list *list, struct muster_memory *m)
+{
+    size_t count = 0;
+    for (const struct muster_check *c = list->first; c; c = c->next)
+        count += c->state == MUSTER_CHECK_OFF;
+    const char **names = muster_memory_take(m, (count + 1) * sizeof *names), **next = names;
+    for (const struct muster_check *c = list->first; c; c = c->next)
+        if (c->state == MUSTER_CHECK_OFF)
+            *next++ = muster_memory_copy(m, c->name, strlen(c->name));
+    return names;
+}
+
+void muster_checks_write_off(FILE *out, const struct muster_check_list *list)
+{
+    uint32_t off = 0;
+    fputs("\"dropped\": [", out);
     for (const struct muster_check *c = list->first; c; c = c->next) {
         if (c->state != MUSTER_CHECK_OFF)
             continue;

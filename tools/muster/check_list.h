@@ -27,6 +27,7 @@ struct muster_check_runs {
     bool has_fewer_seeds;
     uint32_t unreached; /* the lowest muster_unreached of all seeds */
     bool was_searched;  /* it is a finding, and similar faults have passed too */
+    const char *out_of_reach; /* its property, if only its scenario exercises that; else null */
     /* Of a search: */
     uint64_t exercised[MUSTER_JUDGED_MAX]; /* its runs, by property of the tally's scenario */
     bool is_idle;                          /* none of its runs could have failed */
@@ -71,6 +72,10 @@ const struct muster_check *muster_checks_judge(struct muster_check_list *list,
                                                struct muster_warnings *warnings);
 /* Print the counts of a search, and what is off. name: of the scenario; null indents instead. */
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name);
+/* The names of those that are off, ending with null. They are copies in *m. */
+const char *const *muster_checks_off(const struct muster_check_list *list, struct muster_memory *m);
+/* Write them as the key "dropped" of a JSON object. */
+void muster_checks_write_off(FILE *out, const struct muster_check_list *list);
 /* Write the keys "exercised" and "dropped" of a JSON object. */
 void muster_checks_write(FILE *out, const struct muster_check_list *list);
 void muster_checks_free(struct muster_check_list *list);

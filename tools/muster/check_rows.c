@@ -155,9 +155,26 @@ static void add_absent_properties(const struct rows *x)
         add(x, MUSTER_CHECK_OFF, host->token_property->name, "%s", other_failure);
     if (s->recovery == MUSTER_RECOVERY_WAIVED)
         add(x, MUSTER_CHECK_OFF, "recovery", "which is false");
-    if (x->tally->spared_followers)
-        add(x, MUSTER_CHECK_OFF, "final operations of followers",
-            "because `recovers_when` says what they owe");
+}
+
+static void add_waivers(const struct rows *x)
+{
+    static const struct {
+        enum overtime_waiver waiver;
+        const char *name, *reason;
+    } all[] = {
+        {OVERTIME_SPARED_FOLLOWERS, "final operations of followers",
+         "because `recovers_when` says what they owe"},
+        {OVERTIME_SPENT_COMMAND, "recovery of a workload command",
+         "because it also stops succeeding without a fault"},
+        {OVERTIME_EXCUSED_COMMAND, "recovery of workload commands",
+         "where the timeline leaves a node down or damaged; list the others under `recovery`"},
+        {OVERTIME_LATE_START, "first start within duration", "because the run waits for recovery"},
+        {OVERTIME_LATE_EXEC, "end of exec within duration", "because the run waits for recovery"},
+    };
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+        if (x->tally->waivers & all[i].waiver)
+            add(x, MUSTER_CHECK_OFF, all[i].name, "%s", all[i].reason);
 }
 
 /* ---- keys ---- */
@@ -356,6 +373,10 @@ void muster_checks_collect(struct muster_check_list *list, const struct muster_c
     for (uint32_t i = 0; i < s->property_count; i++)
         add_property(&x, i);
     add_absent_properties(&x);
+    add_waivers(&x);
+    if (runs->out_of_reach)
+        add(&x, MUSTER_CHECK_OFF, runs->out_of_reach,
+            "which this finding no longer exercises, although its scenario does");
     for (uint32_t i = 0; i < s->entry_count && !runs->has_failed; i++)
         if (!s->timeline[i].optional)
             add_entry(&x, i);

@@ -160,7 +160,8 @@ static void write_json(FILE *out, const struct muster_explore_results *x,
         put_text(out, ", \"file\": ", x->warnings.at[i].file);
         fprintf(out, ", \"line\": %u}", x->warnings.at[i].line);
     }
-    fputc(']', out);
+    fputs("],\n ", out);
+    muster_checks_write_off(out, &x->checks);
     if (s && t->points > 0) {
         fprintf(out, ",\n \"points\": %u, \"tried\": %u, \"failed\": %u, \"runs\": %u,\n"
                      " \"exercised\": {", t->points, t->done, t->failed, t->runs.all);

@@ -85,12 +85,14 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     } else {
         record(n, MUSTER_EVENT_EXEC_SUCCEEDED, e, describe(n, e, command));
     }
-    if (final_check_is(n->run->world, e))
-        final_check_ended(n->run->world, n->index, problem ? text : NULL);
     struct native_worker *worker = native_worker_of(n->run, e);
-    if (worker) {
+    if (final_check_is(n->run->world, e)) {
+        final_check_ended(n->run->world, n->index, problem ? text : NULL);
+    } else if (worker) {
         native_retries_note(n->run, worker, c->started, problem ? text : NULL);
         native_worker_ended(n->run, worker, !problem);
+    } else if (overtime_has_begun(n->run->world) && !e->exec.may_fail && !e->optional) {
+        n->run->world->overtime->waivers |= OVERTIME_LATE_EXEC;
     }
     *c = (struct native_command){0};
 }

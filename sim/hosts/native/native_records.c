@@ -5,6 +5,7 @@
 #include "config/yaml/path_beside.h"
 #include "sim/hosts/native/native_coverage.h"
 #include "sim/hosts/native/native_failpoints.h"
+#include "sim/hosts/native/native_workload.h"
 #include "sim/world/mistakes.h"
 
 #include <inttypes.h>
@@ -76,6 +77,8 @@ void native_set_ready(struct native_node *n)
     if (native_is_initializing(n))
         muster_supervisor_log_disk((int)n->index, !n->config->is_idle);
     n->now.is_ready = n->was_ready = n->is_initialized = true;
+    if (n->run->workload)
+        native_retries_note_ready(n);
     native_wake_at(n->run, 0);
     if (n->config->ready.is_given || service_awaits_ready(n->run->world, n->index, native_now()))
         native_note(n, MUSTER_SERVICE_READY, "");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A workload command that works without faults must work again after them. If it has not succeeded
- * since the last fault, it is retried after the final checks.
+ * since the last fault, it is retried after the final checks. One that works on all its nodes must
+ * do so on each again; any other may depend on a role, such as the leader's, so one node suffices.
  *
  * A command may also stop succeeding by design, as when stock runs out, and that can coincide with
  * a fault. So before a run fails, a control run without the faults must show that it would not. */
@@ -30,25 +31,71 @@ static uint32_t control_margin(const struct command_record *c)
     return 2 + c->successes / 2;
 }
 
-static bool can_run(const struct native_run *run, uint32_t command)
+/* node: the number of nodes stands for all of them. */
+static struct command_record *record_of(const struct native_run *run, uint32_t command,
+                                        uint32_t node)
+{
+    return &run->workload->records[command * (run->scenario->members + 1) + node];
+}
+
+static struct command_record *total_of(const struct native_run *run, uint32_t command)
+{
+    return record_of(run, command, run->scenario->members);
+}
+
+static bool has_recovered(const struct native_run *run, const struct command_record *c)
+{
+    const muster_time since =
+        muster_time_max(world_undisturbed_since(run->world), run->workload->last_ready);
+    return c->retry_successes > 0 || (c->successes > 0 && c->succeeded >= since);
+}
+
+static bool is_open(const struct native_run *run, const struct command_record *c)
+{
+    if (run->workload->is_control)
+        return c->retry_successes < control_margin(c);
+    return run->saw_fault && !c->is_spent && !has_recovered(run, c);
+}
+
+static bool has_worked_everywhere(const struct native_run *run, uint32_t command)
 {
     for (uint32_t p = 0; p < run->scenario->members; p++)
         if (run->scenario->workload->commands[command].runs_on[p] &&
-            !overtime_spares(run->world, p))
-            return true;
-    return false;
+            record_of(run, command, p)->successes == 0)
+            return false;
+    return true;
 }
 
-static bool is_owed(const struct native_run *run, uint32_t command)
+static bool is_owed_on(const struct native_run *run, uint32_t command, uint32_t node)
 {
-    const struct command_record *c = &run->workload->record[command];
-    if (run->scenario->workload->commands[command].may_fail)
+    const struct muster_workload_command *c = &run->scenario->workload->commands[command];
+    if (c->may_fail || !c->runs_on[node] || overtime_spares(run->world, node))
         return false;
-    if (run->workload->is_control)
-        return c->retry_successes < control_margin(c);
-    return run->saw_fault && !c->is_spent && c->retry_successes == 0 &&
-           (c->successes == 0 || c->succeeded < world_undisturbed_since(run->world)) &&
-           can_run(run, command);
+    return is_open(run, total_of(run, command)) ||
+           (is_open(run, record_of(run, command, node)) && has_worked_everywhere(run, command));
+}
+
+/* The record that lacks a success, preferably that of all nodes; null if none is owed. */
+static const struct command_record *find_owed(const struct native_run *run, uint32_t command)
+{
+    const struct command_record *total = total_of(run, command);
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        if (is_owed_on(run, command, p))
+            return is_open(run, total) ? total : record_of(run, command, p);
+    return NULL;
+}
+
+static void add_result(const struct native_run *run, struct command_record *c, muster_time started,
+                       const char *problem)
+{
+    (void)snprintf(c->failure, sizeof c->failure, "%s", problem ? problem : "");
+    if (problem) {
+        c->is_spent |= has_recovered(run, c);
+    } else {
+        c->is_spent = false;
+        c->succeeded = muster_time_max(c->succeeded, started);
+        ++*(run->world->overtime->last_step > 0 ? &c->retry_successes : &c->successes);
+    }
 }
 
 void native_retries_note(struct native_run *run, const struct native_worker *x, muster_time started,
@@ -56,23 +103,27 @@ void native_retries_note(struct native_run *run, const struct native_worker *x, 
 {
     if (x->role != WORKER_LOAD)
         return;
-    struct command_record *c = &run->workload->record[x->command];
-    (void)snprintf(c->failure, sizeof c->failure, "%s", problem ? problem : "");
-    if (problem) {
-        c->is_spent |= c->successes > 0 && c->succeeded >= world_undisturbed_since(run->world);
-    } else {
-        c->is_spent = false;
-        c->succeeded = muster_time_max(c->succeeded, started);
-        ++*(run->world->overtime->last_step > 0 ? &c->retry_successes : &c->successes);
-    }
+    add_result(run, record_of(run, x->command, x->node), started, problem);
+    add_result(run, total_of(run, x->command), started, problem);
     native_retries_tick(run);
+}
+
+void native_retries_note_ready(const struct native_node *n)
+{
+    struct native_run *run = n->run;
+    if (!run->saw_fault || !n->config->ready.is_given || n->config->ready.exits)
+        return;
+    for (uint32_t i = 0; i < count_commands(run); i++)
+        for (struct command_record *c = record_of(run, i, 0); c <= total_of(run, i); c++)
+            c->is_spent &= !has_recovered(run, c);
+    run->workload->last_ready = native_now();
 }
 
 void native_retries_tick(struct native_run *run)
 {
     bool is_any_owed = false;
-    for (uint32_t i = 0; i < count_commands(run); i++)
-        is_any_owed |= is_owed(run, i);
+    for (uint32_t i = 0; i < count_commands(run) && !is_any_owed; i++)
+        is_any_owed = find_owed(run, i) != NULL;
     run->world->overtime->awaits_commands = is_any_owed;
 }
 
@@ -84,10 +135,10 @@ static bool has_begun(const struct muster_world *w)
 
 bool native_retries_allow(const struct native_run *run, const struct native_worker *x)
 {
-    if (x->role != WORKER_LOAD || !has_begun(run->world) || !is_owed(run, x->command))
+    if (x->role != WORKER_LOAD || !has_begun(run->world) || !is_owed_on(run, x->command, x->node))
         return false;
     const muster_time since = muster_time_max(run->world->overtime->last_step,
-                                              run->workload->record[x->command].succeeded);
+                                              total_of(run, x->command)->succeeded);
     return native_now() >= x->due + muster_time_since(x->due, since) / BACKOFF_DIVISOR;
 }
 
@@ -110,6 +161,16 @@ static struct muster_scenario without_faults(struct native_run *run)
     s.expect_count = s.property_count = 0;
     s.expect_failure = NULL;
     return s;
+}
+
+/* Whether the control run has achieved what `run` still owes. */
+static bool is_due_to_faults(const struct native_run *run, const struct native_run *control,
+                             uint32_t command)
+{
+    const struct command_record *owed = find_owed(run, command);
+    if (owed == total_of(run, command))
+        return !is_open(control, total_of(control, command));
+    return owed && has_worked_everywhere(control, command) && !find_owed(control, command);
 }
 
 /* In a child process. Returns 1 + the first owed command that keeps succeeding there, or 0. */
@@ -135,7 +196,7 @@ static int run_control(struct native_run *run)
     while (muster_world_run(w, MUSTER_NEVER))
         continue;
     for (uint32_t i = count_commands(run); i-- > 0;)
-        found = is_owed(run, i) && !is_owed(control, i) ? (int)i + 1 : found;
+        found = is_due_to_faults(run, control, i) ? (int)i + 1 : found;
     w->failed = true; /* nothing else about this run needs judging */
     muster_world_finish(w, &verdict);
     return verdict.code == MUSTER_RUN_INTERNAL ? CONTROL_BROKEN : found;
@@ -155,19 +216,35 @@ static int ask_control(struct native_run *run)
     return child > 0 && WIFEXITED(status) ? WEXITSTATUS(status) : CONTROL_BROKEN;
 }
 
+static void note_waivers(const struct native_run *run)
+{
+    struct overtime *x = run->world->overtime;
+    if (x->awaits_commands && overtime_excuse(run->world))
+        x->waivers |= OVERTIME_EXCUSED_COMMAND;
+    for (uint32_t i = 0; i < count_commands(run); i++)
+        if (total_of(run, i)->is_spent && !has_recovered(run, total_of(run, i)))
+            x->waivers |= OVERTIME_SPENT_COMMAND;
+}
+
 void native_retries_judge(struct native_run *run)
 {
     struct muster_world *w = run->world;
     char text[OVERTIME_TEXT_SIZE];
-    if (w->failed || w->now < w->end || !has_begun(w) || !w->overtime->awaits_commands)
+    if (w->failed || w->now < w->end || w->scenario->recovery == MUSTER_RECOVERY_WAIVED)
+        return;
+    native_retries_tick(run);
+    note_waivers(run);
+    if (!has_begun(w) || !w->overtime->awaits_commands)
         return;
     const int found = ask_control(run);
     if (found > (int)count_commands(run)) {
         muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine",
                             "a workload command still fails, and the run without faults that "
                             "would show why could not be completed");
-    } else if (found > 0) {
-        const char *failure = run->workload->record[found - 1].failure;
+    } else if (found == 0) {
+        w->overtime->waivers |= OVERTIME_SPENT_COMMAND;
+    } else {
+        const char *failure = find_owed(run, (uint32_t)found - 1)->failure;
         (void)snprintf(text, sizeof text,
                        "a workload command that succeeds without faults no longer %s: %s",
                        failure[0] ? "does" : "ends",

@@ -75,7 +75,11 @@ void native_judge_first_readiness(struct native_node *n)
 {
     struct muster_world *w = n->run->world;
     n->first_startup = muster_time_since(native_now(), n->incarnations.started);
-    if (overtime_has_begun(w) && !w->overtime->is_demanded && !w->scenario->lenient)
+    if (!overtime_has_begun(w) || (w->scenario->lenient && n->run->saw_fault))
+        return;
+    if (w->overtime->is_demanded || w->scenario->lenient)
+        w->overtime->waivers |= OVERTIME_LATE_START;
+    else
         service_warn(w, "%s was first ready after `duration`, so little was tested; raise that",
                      n->name);
 }

@@ -38,6 +38,8 @@ void native_workload_open(struct native_run *run)
         return;
     run->world->overtime->is_demanded = true;
     run->workload = muster_memory_take(&run->memory, sizeof all);
+    all.records = muster_memory_take(
+        &run->memory, sizeof *all.records * all.commands * (run->scenario->members + 1));
     *run->workload = all;
     for (uint32_t i = 0; load && i < all.commands; i++) {
         const struct muster_workload_command *c = &load->commands[i];

@@ -43,7 +43,7 @@ enum workload_stage {
     WORKLOAD_CHECKING,
 };
 
-/* The results of one of `workload.commands`, over all its copies. */
+/* The results of one of `workload.commands`, on one node or on all of them. */
 struct command_record {
     muster_time succeeded;    /* the start of the latest run that did */
     uint32_t successes;       /* before the retries */
@@ -53,7 +53,8 @@ struct command_record {
 };
 
 struct native_workload {
-    struct command_record record[MUSTER_WORKLOAD_COMMANDS_MAX];
+    struct command_record *records; /* per command: one for each node, and then one for all */
+    muster_time last_ready;         /* when a service last met its `ready` condition */
     bool is_control; /* this is the run without faults of native_retries.c */
     enum workload_stage stage;
     struct native_worker *workers;
@@ -91,6 +92,8 @@ struct muster_random native_workload_random(struct native_run *run);
 /* A command that began at `started` has ended. problem: null if it has succeeded. */
 void native_retries_note(struct native_run *run, const struct native_worker *x, muster_time started,
                          const char *problem);
+/* A node has become ready. What succeeded before that does not show its recovery. */
+void native_retries_note_ready(const struct native_node *n);
 /* Tell the world whether a command has yet to succeed again. */
 void native_retries_tick(struct native_run *run);
 /* Whether a worker may start now, although the workload is over. */

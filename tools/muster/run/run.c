@@ -4,6 +4,7 @@
 #include "reports/coverage_report.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/jobs.h"
+#include "sim/scenario/finding_key.h"
 #include "tools/muster/all_seeds.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/found_warnings.h"
@@ -193,10 +194,13 @@ static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list 
     const struct muster_failure_request request = failure_request(x, i);
     const struct muster_nearby_search *n = &x->searches[i];
     const struct muster_check_runs runs = {
-        .tally = x->tallies[i], .was_searched = n->others < n->runs && n->runs > n->fresh_seeds};
+        .tally = x->tallies[i],
+        .was_searched = n->others < n->runs && n->runs > n->fresh_seeds,
+        .out_of_reach = n->is_out_of_reach ? muster_finding_of(n->finding->root).property : NULL};
     if (e->scenario)
         muster_finding_warn_of_variables(e);
     muster_all_seeds_check(&x->scenarios[i], runs, checks, &e->warnings, request);
+    x->scenarios[i].dropped = muster_checks_off(checks, &x->check_names);
     const bool measures = !x->request.shared.strict && (x->request.stats ||
                                                         x->request.shared.changes[1]);
     muster_warnings_report(e, &x->scenarios[i], measures);
@@ -264,7 +268,7 @@ static enum muster_jobs_end search_findings(struct run *x)
         *n = (struct muster_nearby_search){
             .finding = x->suite.at[i].scenario, .registry = x->registry,
             .jobs = x->request.shared.jobs};
-        const enum muster_jobs_end end = muster_finding_search(n);
+        const enum muster_jobs_end end = muster_finding_search(n, &x->suite.at[i]);
         if (end == MUSTER_JOBS_INTERRUPTED && !n->found)
             return end;
         muster_finding_report(n, &x->suite.at[i], &x->scenarios[i], failure_request(x, i));

@@ -5,7 +5,10 @@
 #include "sim/hosts.h"
 #include "sim/runner/nearby_stalls.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/scenario/origin.h"
 #include "sim/shrink/known_finding.h"
+#include "sim/world/must_reach.h"
+#include "tools/muster/written_run.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -30,7 +33,41 @@ bool muster_finding_needs_search(const struct muster_run_request *request,
            s->seed_first == e->scenario->seed_first && s->seed_last == e->scenario->seed_last;
 }
 
-enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n)
+/* Shrinking keeps only what the bug needed, so fixed code may have no occasion for the property.
+ * The original scenario tells that from a check that has stopped working. */
+static enum muster_jobs_end consult_origin(struct muster_nearby_search *n,
+                                           const struct muster_suite_entry *e)
+{
+    struct muster_memory m = {0};
+    struct muster_sources sources = {0};
+    struct muster_diagnostics *ignored = muster_memory_take(&m, sizeof *ignored);
+    const struct muster_doc *root, *variables;
+    const struct muster_suite_item item = {muster_origin_of(n->finding, &root, &variables, &m),
+                                           e->process, e->change};
+    const struct muster_suite_request load = {.registry = n->registry};
+    struct muster_scenario *s =
+        item.path ? muster_suite_load_one(&item, &sources, &load, ignored) : NULL;
+    enum muster_jobs_end end = MUSTER_JOBS_DONE;
+    if (s) {
+        const struct muster_finding key = muster_finding_of(n->finding->root);
+        const uint32_t i = muster_scenario_property_index(s, key.property);
+        struct muster_written_run run;
+        if (s->seed_last - s->seed_first > key.search_runs)
+            s->seed_last = s->seed_first + key.search_runs;
+        end = muster_written_run(&run,
+                                 &(struct muster_written_request){s, n->registry, .jobs = n->jobs});
+        n->is_out_of_reach = i < s->property_count && run.failure.code == 0 &&
+                             muster_exercised_has(run.tally->exercised, i);
+        muster_written_run_close(&run);
+    }
+    muster_scenario_free(s);
+    muster_sources_free(&sources);
+    muster_memory_free(&m);
+    return end;
+}
+
+enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n,
+                                           const struct muster_suite_entry *e)
 {
     struct muster_nearby_search fresh = *n;
     enum muster_jobs_end end =
@@ -46,7 +83,7 @@ enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n)
         n->others += fresh.others;
     }
     n->fresh_seeds = fresh.runs;
-    return end;
+    return end == MUSTER_JOBS_DONE && n->is_unexercised ? consult_origin(n, e) : end;
 }
 
 void muster_finding_warn_of_variables(struct muster_suite_entry *e)
@@ -81,7 +118,8 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
         muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "finding", text);
     } else {
         const struct muster_mark mark = muster_doc_get(e->scenario->root, "finding")->mark;
-        if (n->is_unexercised) /* no failure, because some properties only hear of violations */
+        /* No failure, because some properties only hear of violations. */
+        if (n->is_unexercised && !n->is_out_of_reach)
             muster_warnings_put(&e->warnings, mark, "no run around this finding exercised",
                                 muster_finding_of(e->scenario->root).property);
         if (n->deeper > 0)

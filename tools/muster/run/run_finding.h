@@ -13,7 +13,8 @@ bool muster_finding_needs_search(const struct muster_run_request *request,
                                  const struct muster_suite_entry *e,
                                  const struct muster_report_scenario *s);
 /* Make the searches that apply to the finding; otherwise as muster_nearby_search_run. */
-enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n);
+enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n,
+                                           const struct muster_suite_entry *e);
 /* Add the result of a search to *s: a failure goes to its last run, and warnings to e->warnings. */
 void muster_finding_report(const struct muster_nearby_search *n, struct muster_suite_entry *e,
                            struct muster_report_scenario *s, struct muster_failure_request request);

@@ -142,6 +142,7 @@ void muster_run_free(struct run *x)
     for (uint32_t i = 0; x->tallies && i < x->suite.count; i++)
         muster_check_tally_close(x->tallies[i]);
     free(x->tallies);
+    muster_memory_free(&x->check_names);
     for (uint32_t i = 0; x->scenarios && i < x->suite.count; i++) {
         struct muster_report_scenario *s = &x->scenarios[i];
         for (uint64_t k = 0; s->runs && k < seeds_of(s); k++) {

@@ -33,6 +33,7 @@ struct run {
     struct muster_real_runs real;
     struct muster_coverage *coverage; /* shared with the workers; null: not requested */
     struct muster_check_tally **tallies; /* for each scenario that has loaded; shared, too */
+    struct muster_memory check_names;    /* for `dropped` in the report */
     FILE *out;                        /* for the report that people read */
     int name_width;
     bool color;
