@@ -28,8 +28,9 @@ HANDLER(on_start, struct process, p)
     struct state *s = muster_shared(w);
     if (p->number != 0)
         *RING_ADD(&s->past) = (struct past){p->life, r->number};
-    const struct muster_incarnation life =
-        muster_work_marked(r->in_start.high, r->in_start.low, r->in_start.flags, config_of(w, r));
+    struct muster_incarnation life = {r->in_start.high, r->in_start.low};
+    if (config_of(w, r)) /* unknown for a process that wraps the core */
+        life = muster_work_marked(life.high, life.low, r->in_start.flags, config_of(w, r));
     *p = (struct process){life, false, r->clock, r->number};
 }
 
@@ -103,7 +104,7 @@ HANDLER(on_refused, struct process, own)
     struct muster_incarnation twin = {r->duplicate_id.high, r->duplicate_id.low};
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         const struct process *p = muster_state_of(w, i);
-        if (muster_incarnation_equal(p->life, twin)) {
+        if (p->life.low == twin.low) { /* `high` may have a work mark */
             judge_twins(w, r->process, i);
             own->withdrew = own->joined;
             return;
