@@ -8,8 +8,9 @@ duration: 55s
 cluster: {nodes: 3, config: {lease_ttl: 4s, heartbeat_every: 800ms}}
 health: {n3: [{at: 4s, failed_components: 2}]}
 timeline:
-  - {at: 10s, partition: [[follower], [store]]}
+  - {at: 7s, switchover: n1, optional: true}
+  - {at: 10s, partition: [[n2], [store]]}
   - {at: 20s, disk: read_only, on: leader}
 expect:
   - {event: stuck, at_least: 1}
-  - {counter: elections, count: 1}
+  - {during: [20s, 55s], leader: n1}
