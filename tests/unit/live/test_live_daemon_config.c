@@ -298,7 +298,8 @@ TEST(two_voters_are_warned_of)
                         "two voters tolerate no loss: either of them down, and nobody leads");
     drop();
     load("node: n1\nmembers: [n1, n2]\nstate: s\nstore: {host: r}\nhealth: {file: h}\n");
-    assert_int_equal(f.d.warnings, 0); /* by default the store says who leads */
+    assert_int_equal(f.d.warnings, 1); /* by default the store says who leads */
+    assert_non_null(strstr(f.d.at[0].text, "witness"));
     assert_int_equal(f.c.core.authority, MUSTER_AUTHORITY_DEFAULT);
     drop();
 }

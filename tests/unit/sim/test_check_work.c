@@ -20,6 +20,7 @@ static const struct muster_entry timeline[] = {
 static void open_with_items(const struct muster_property *property)
 {
     open_world(property);
+    world.config.work_items = 4;
     world.config.work_timeout = S(10);
     world.config.vote_ttl = S(30);
     world.scenario.timeline = timeline;
