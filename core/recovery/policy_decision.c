@@ -143,6 +143,7 @@ static const char *draft(const struct muster_intents *intents, const struct must
         d.action[d.action_count] = (uint8_t)muster_action_find(intents->cfg, name);
         assert(d.action[d.action_count] < intents->cfg->action_count);
     }
+    (void)muster_policy_decode(p, intents->place, intents->policy_state.text, &d.values);
     d.situation = (struct muster_situation){.settings = intents->policy_settings,
                                             .members = d.members,
                                             .member_count = sight->count,
@@ -150,7 +151,6 @@ static const char *draft(const struct muster_intents *intents, const struct must
                                             .history = d.history,
                                             .state = d.values.cluster,
                                             .state_lost = intents->policy_state.is_lost};
-    (void)muster_policy_decode(p, intents->place, intents->policy_state.text, &d.values);
     list_members(&d, sight);
     list_history(&d);
     p->decide(&d.situation);

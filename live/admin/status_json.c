@@ -147,10 +147,9 @@ static json_t *policy_fields(const struct muster_field *fields, const void *valu
     json_t *answer = json_object();
     for (const struct muster_field *f = fields; f && f->key; f++) {
         const uint64_t value = muster_field_get(f, values);
+        const int64_t age_ms = (int64_t)(now - value) / 1000000;
         if (f->type == MUSTER_FIELD_TIME)
-            put(answer, f->key,
-                value == 0 ? json_null()
-                           : json_real((double)((int64_t)(now - value) / 1000000) / 1000));
+            put(answer, f->key, value == 0 ? json_null() : json_real((double)age_ms / 1000));
         else if (f->type == MUSTER_FIELD_WORD)
             put_text(answer, f->key, f->words[value]);
         else if (f->type == MUSTER_FIELD_BOOLEAN)

@@ -104,7 +104,7 @@ static const struct muster_doc *with_bounds(const struct muster_doc *plan,
     static const char *const settled[] = {"until", "config", NULL};
     const struct muster_doc *old = muster_doc_get(plan, "fuzz");
     const struct muster_doc *given =
-        frame->adapts ? muster_doc_get(frame->scenario->root, "fuzz") : NULL;
+        frame->scenario && frame->adapts ? muster_doc_get(frame->scenario->root, "fuzz") : NULL;
     if (!given)
         return plan;
     struct muster_doc *bounds = muster_doc_without(given, settled, m);

@@ -219,7 +219,7 @@ static void add_expected_failure(const struct rows *x)
     const struct muster_property *p = x->s->expect_failure;
     if (key && !p)
         add(x, MUSTER_CHECK_OFF, key->key, "because '--with' or '--process' changes the scenario");
-    if (!p || !x->s->fails_sometimes || x->runs->has_failed)
+    if (!key || !p || !x->s->fails_sometimes || x->runs->has_failed)
         return;
     if (x->runs->lacks_own_seeds) {
         if (!x->tally->failed_as_expected)

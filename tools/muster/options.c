@@ -312,7 +312,7 @@ static int store(const struct muster_options *o, int i, const char *value, void 
             count++;
         if (count + 1 == x->size / sizeof value)
             return muster_options_usage(o, "more than %zu '%s'", count, x->name);
-        ((const char **)field)[count] = value;
+        *((const char **)field + count) = value;
         break;
     case MUSTER_OPTION_NUMBER:
     case MUSTER_OPTION_TIME:

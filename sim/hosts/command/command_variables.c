@@ -192,8 +192,10 @@ const char **service_join_words(const char *const *a, const char *const *b, stru
 {
     const size_t first = service_count_words(a), count = first + service_count_words(b);
     const char **words = muster_memory_take(m, (count + 1) * sizeof *words);
-    for (size_t i = 0; i < count; i++)
-        words[i] = i < first ? a[i] : b[i - first];
+    for (size_t i = 0; i < first; i++)
+        words[i] = a[i];
+    for (size_t i = first; b && i < count; i++)
+        words[i] = b[i - first];
     return words;
 }
 

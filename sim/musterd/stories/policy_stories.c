@@ -90,7 +90,7 @@ static struct muster_plan_entry *add_change(struct muster_plan *p,
                          WORD("on", who));
     }
     const bool fails = !may_recover || one_in(r, 2);
-    return p->allowed & FAULT(HEALTH) ? add_health(p, who, fails, r) : NULL;
+    return (p->allowed & FAULT(HEALTH)) ? add_health(p, who, fails, r) : NULL;
 }
 
 void story_interrupted_actions(struct muster_plan *p, const struct muster_plan_frame *f,

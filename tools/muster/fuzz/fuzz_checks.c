@@ -189,7 +189,9 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
     struct muster_fuzz *x = &c->campaign;
     const bool would_pass = x->runs > 0 && x->failed == 0 && is_complete;
     /* Under --strict the campaign's have failed their runs, and may be known findings. */
-    struct muster_mistakes mistakes = c->shared.strict ? (struct muster_mistakes){0} : x->mistakes;
+    struct muster_mistakes mistakes = {0};
+    if (!c->shared.strict)
+        mistakes = x->mistakes;
     char text[400];
     for (uint32_t i = 0; i < c->suite.count; i++) {
         add_lint_warnings(c, &c->suite.at[i].warnings);

@@ -6,10 +6,9 @@
 #include "sim/shrink/known_finding.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #define SEEDS 3 /* without a variable, a seed may mean another run */
-
-extern char **environ;
 
 struct bisection {
     const struct test_search *search;
