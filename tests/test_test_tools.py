@@ -20,6 +20,7 @@ class Tree:
     def __init__(self, root):
         self.root = root
         for name in ('pytest.ini tests/conftest.py tests/lib/build_directory.py tests/run-suites '
+                     'tests/lib/user_project.py '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
                      'tools/run tools/test tools/coverage tools/lib.sh .ci/run').split():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
