@@ -36,7 +36,8 @@ class Durability(Case):
             "cluster": {"process": "m.lua", "nodes": nodes}, **keys}))
 
     def probe(self, script, *timeline, **store):
-        self.model(f"{PRELUDE}{script} done()", {"replicas": 2, "lag": "200ms", **store}, timeline,
+        replicas = {} if store.get("replicas") == 0 else {"replicas": 2, "lag": "200ms"}
+        self.model(f"{PRELUDE}{script} done()", {**replicas, **store}, timeline,
                    expect=[{"event": "done", "count": 1}])
         self.run_("run", "m.yaml", "--strict", program="muster")
 

@@ -205,7 +205,9 @@ class CustomDaemon(unittest.TestCase):
         self.assertEqual(self.guard_of('bin/mydaemon'), self.folder / 'bin/muster-guard')
 
     def test_the_drop_in_replaces_the_program_of_the_unit(self):
-        shutil.copy(PREFIX / 'lib/systemd/system/musterd.service', '.')
+        unit = (PREFIX / 'lib/systemd/system/musterd.service').read_text()
+        pathlib.Path('musterd.service').write_text(
+            unit.replace(f'ExecReload={OPTIONS["prefix"]}', f'ExecReload={PREFIX}'))
         os.mkdir('musterd.service.d')
         pathlib.Path('musterd.service.d/program.conf').write_text(
             recipe('# /etc/systemd/system/musterd.service.d/program.conf').replace(

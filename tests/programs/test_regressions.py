@@ -67,7 +67,7 @@ class Regression(FindingCase):
         self.edit(fixed)
         self.rerun(0)
         self.edit(fixed.replace("begin", "reworded"))
-        self.assertRegex(self.rerun(0), "(?s)similar faults.*never fired")
+        self.assertRegex(self.rerun(0), r"(?s)similar faults.*never\s+fired")
         self.edit(fixed.replace("job", "reworded"))
         self.assertIn("no_job_twice was never exercised", self.rerun(2))
 

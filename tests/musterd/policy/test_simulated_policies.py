@@ -111,7 +111,8 @@ def test_request_with_a_lost_state_is_a_fault(custom):
 
 def test_replaced_coordinator_keeps_the_properties_that_apply(custom):
     output = custom.passes('run', SCENARIOS / 'replaced-coordinator.yaml', '--strict')
-    assert '`lease_has_majority`' in output and 'replaces the coordinator' in output
+    assert '`lease_has_majority`' in output
+    assert 'replaces the coordinator' in ' '.join(output.split())
     assert 'one_valid_lease' in custom.fails('run', SCENARIOS / 'replaced-coordinator.yaml',
                                              '--with', 'policy.leaders=2')
 
