@@ -207,7 +207,7 @@ class CustomDaemon(unittest.TestCase):
     def test_the_drop_in_replaces_the_program_of_the_unit(self):
         unit = (PREFIX / 'lib/systemd/system/musterd.service').read_text()
         pathlib.Path('musterd.service').write_text(
-            unit.replace(f'ExecReload={OPTIONS["prefix"]}', f'ExecReload={PREFIX}'))
+            unit.replace(f'ExecReload="{OPTIONS["prefix"]}', f'ExecReload="{PREFIX}'))
         os.mkdir('musterd.service.d')
         pathlib.Path('musterd.service.d/program.conf').write_text(
             recipe('# /etc/systemd/system/musterd.service.d/program.conf').replace(
