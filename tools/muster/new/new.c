@@ -17,30 +17,12 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { OPT_EXAMPLE, OPT_COMPOSE, OPT_FROM, OPT_SINCE, OPT_UNTIL };
-
-static const struct muster_option options[] = {
-    [OPT_EXAMPLE] = {"--example", "NAME",
-                     "write an example, such as 'tutorial', into the directory PATH [examples]"},
-    [OPT_COMPOSE] = {"--compose", "FILE",
-                     "convert this Compose file, or the output of `docker compose config --format "
-                     "json` (- reads that output)"},
-    [OPT_FROM] = {"--recording", "FILE",
-                  "reproduce the incident in this recording of musterd; one for each member. Its "
-                  "older files, FILE.1, FILE.2, …, are read, too",
-                  .former = "--from"},
-    [OPT_SINCE] = {"--since", "TIME",
-                   "start the incident at this UTC time (2026-03-01T14:05:00), or this "
-                   "long before the recordings end (10m) [their start]"},
-    [OPT_UNTIL] = {"--until", "TIME", "end the incident at this time [the recordings' end]"},
-    {NULL, NULL, NULL},
-};
+#define RECORDINGS_MAX 4096
 
 struct request {
     const char *path, *example, *compose;
     char *const *command; /* after "--"; null: none */
-    const char **from;
-    size_t recordings;
+    const char *recordings[RECORDINGS_MAX + 1];
     struct muster_incident_limit since, until;
 };
 
@@ -160,11 +142,11 @@ static int read_recordings(struct muster_incident *incident, const struct reques
 {
     struct muster_diagnostics *d = muster_memory_need(sizeof *d);
     int code = 0;
-    for (size_t i = 0; i < r->recordings && code == 0; i++) {
-        code = read_file(incident, r->from[i], d);
+    for (size_t i = 0; r->recordings[i] && code == 0; i++) {
+        code = read_file(incident, r->recordings[i], d);
         muster_diagnostics_print(d, stderr);
         if (code == 0)
-            read_older_files(incident, r->from[i], d);
+            read_older_files(incident, r->recordings[i], d);
     }
     free(d);
     return code;
@@ -224,6 +206,54 @@ static bool parse_limit(const char *word, struct muster_incident_limit *ret)
     return false;
 }
 
+static const char expected_limit[] =
+    "expected a time in UTC, such as 2026-03-01T14:05:00, or a duration";
+
+static const char *parse_since(void *r, const char *value)
+{
+    return parse_limit(value, &((struct request *)r)->since) ? NULL : expected_limit;
+}
+
+static const char *parse_until(void *r, const char *value)
+{
+    return parse_limit(value, &((struct request *)r)->until) ? NULL : expected_limit;
+}
+
+static const char *check_example(void *r, const char *value)
+{
+    (void)value;
+    return ((struct request *)r)->example ? "give one '--example' at a time" : NULL;
+}
+
+static const char *check_compose(void *r, const char *value)
+{
+    static const char remedy[] =
+        "to merge files, pipe `docker compose -f A -f B config --format json` into '--compose -'";
+    (void)value;
+    return ((struct request *)r)->compose ? remedy : NULL;
+}
+
+static const struct muster_option options[] = {
+    {"--example", "NAME",
+     "write an example, such as 'tutorial', into the directory PATH [examples]",
+     MUSTER_OPTION_INTO(TEXT, request, example), .parse = check_example},
+    {"--compose", "FILE",
+     "convert this Compose file, or the output of `docker compose config --format json` (- reads "
+     "that output)",
+     MUSTER_OPTION_INTO(TEXT, request, compose), .parse = check_compose},
+    {"--recording", "FILE",
+     "reproduce the incident in this recording of musterd; one for each member. Its older files, "
+     "FILE.1, FILE.2, …, are read, too",
+     .former = "--from", MUSTER_OPTION_INTO(TEXTS, request, recordings)},
+    {"--since", "TIME",
+     "start the incident at this UTC time (2026-03-01T14:05:00), or this long before the "
+     "recordings end (10m) [their start]",
+     .parse = parse_since},
+    {"--until", "TIME", "end the incident at this time [the recordings' end]",
+     .parse = parse_until},
+    {0},
+};
+
 /* Whether the operand just read begins a command. A lone scenario name after "--" is the path. */
 static bool begins_command(const struct muster_options *o, const struct request *r,
                            const char *word)
@@ -231,70 +261,55 @@ static bool begins_command(const struct muster_options *o, const struct request 
     const char *suffix = strrchr(word, '.');
     const bool is_path =
         word[0] == '-' || (suffix && (strcmp(suffix, ".yaml") == 0 || strcmp(suffix, ".yml") == 0));
-    return o->operands_only && r->recordings == 0 && (r->path || !is_path);
+    return o->operands_only && !r->recordings[0] && (r->path || !is_path);
 }
 
-static int read_arguments(struct muster_options *o, struct request *r)
+static int take_operands(struct muster_options o, struct request *r)
 {
-    const char *value;
-    for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END;) {
-        if (i == MUSTER_OPTION_WRONG)
-            return MUSTER_EXIT_USAGE;
-        if (i == MUSTER_OPTION_OPERAND && begins_command(o, r, value)) {
-            r->command = o->argv + o->at - 1;
-            break;
-        }
-        if (i == MUSTER_OPTION_OPERAND && r->recordings > 0 && strstr(value, ".jsonl"))
-            return muster_options_usage(o,
-                                        "'%s' looks like a recording; each needs '--recording'",
-                                        value);
-        if (i == MUSTER_OPTION_OPERAND && r->path)
-            return muster_options_usage(o, "one operand too many: '%s'", value);
-        if (i == MUSTER_OPTION_OPERAND)
-            r->path = value;
-        else if (i == OPT_EXAMPLE && r->example)
-            return muster_options_usage(o, "give one '--example' at a time");
-        else if (i == OPT_EXAMPLE)
-            r->example = value;
-        else if (i == OPT_COMPOSE && r->compose)
-            return muster_options_usage(o, "to merge files, pipe `docker compose -f A -f B config "
-                                           "--format json` into '--compose -'");
-        else if (i == OPT_COMPOSE)
-            r->compose = value;
-        else if (i == OPT_FROM)
-            r->from[r->recordings++] = value;
-        else if (!parse_limit(value, i == OPT_SINCE ? &r->since : &r->until))
-            return muster_options_invalid(
-                o, i, value, "expected a time in UTC, such as 2026-03-01T14:05:00, or a duration");
+    for (const char *word; !r->command && (word = muster_options_next_of(&o, NULL));) {
+        if (begins_command(&o, r, word))
+            r->command = o.argv + o.at - 1;
+        else if (r->recordings[0] && strstr(word, ".jsonl"))
+            return muster_options_usage(&o, "'%s' looks like a recording; each needs '--recording'",
+                                        word);
+        else if (r->path)
+            return muster_options_usage(&o, "one operand too many: '%s'", word);
+        else
+            r->path = word;
     }
-    if (r->example && (r->compose || r->command || r->recordings > 0))
+    return 0;
+}
+
+static int check_request(const struct muster_options *o, const struct request *r)
+{
+    if (r->example && (r->compose || r->command || r->recordings[0]))
         return muster_options_usage(o, "'--example' takes neither a program nor another input");
-    if (r->compose && (r->command || r->recordings > 0))
+    if (r->compose && (r->command || r->recordings[0]))
         return muster_options_usage(o, "'--compose' takes neither a program nor '--recording'");
-    if (r->recordings == 0 && (r->since.kind || r->until.kind))
+    if (!r->recordings[0] && (r->since.kind || r->until.kind))
         return muster_options_usage(o, "'--since' and '--until' go with '--recording'");
     return 0;
 }
 
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
-    struct request r = {.from = muster_memory_need((size_t)o->argc * sizeof *r.from)};
-    int code = read_arguments(o, &r);
-    if (r.example) {
-        free((void *)r.from);
-        return code ? code : muster_new_example(r.example, r.path ? r.path : "examples");
-    }
+    struct request r = {0};
+    if (muster_options_read(o, &r, NULL) || take_operands(muster_options_again(o), &r) ||
+        check_request(o, &r))
+        return MUSTER_EXIT_USAGE;
+    if (r.example)
+        return muster_new_example(r.example, r.path ? r.path : "examples");
     if (!r.path)
-        r.path = r.recordings > 0 ? "incident.yaml" : "scenario.yaml";
+        r.path = r.recordings[0] ? "incident.yaml" : "scenario.yaml";
+    if (r.recordings[0])
+        return reproduce_incident(&r, registry);
     char *text = r.command ? muster_new_program(r.path, r.command) : NULL;
-    if (code == 0 && r.compose)
-        code = muster_new_compose(r.compose, r.path, &text);
+    int code = r.compose ? muster_new_compose(r.compose, r.path, &text) : 0;
     if (code == 0)
-        code = r.recordings > 0 ? reproduce_incident(&r, registry) : write_file(r.path, text);
+        code = write_file(r.path, text);
     if (code == 0 && r.compose)
         code = muster_new_compose_check(r.path, text, registry);
     free(text);
-    free((void *)r.from);
     return code;
 }
 
