@@ -4,22 +4,17 @@
 #include "tools/muster/options.h"
 
 static const struct muster_option options[] = {
-    {"--clear", NULL, "remove all unpacked images"},
+    {"--clear", NULL, "remove all unpacked images", .type = MUSTER_OPTION_FLAG},
     {NULL, NULL, NULL},
 };
 
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct muster_memory m = {0};
-    const char *value;
     bool clears = false;
     (void)registry;
-    for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END; clears = true) {
-        if (i == MUSTER_OPTION_WRONG)
-            return MUSTER_EXIT_USAGE;
-        if (i == MUSTER_OPTION_OPERAND)
-            return muster_options_usage(o, "one operand too many: '%s'", value);
-    }
+    if (muster_options_read(o, &clears, NULL) != 0)
+        return MUSTER_EXIT_USAGE;
     const char *error = clears ? muster_image_cache_clear(&m) : muster_image_cache_list(stdout, &m);
     if (error)
         muster_options_say("%s", error);

@@ -21,16 +21,42 @@
 
 #define FILE_MAX ((size_t)1 << 30)
 
-enum { OPT_MODEL, OPT_ISOLATION, OPT_INITIAL, OPT_STEPS, OPT_MEMORY, OPTIONS };
+struct request {
+    const char *name, *initial;
+    struct muster_model model;
+};
+#define OWN(kind, field) MUSTER_OPTION_INTO(kind, request, field)
+
+static const char *parse_isolation(void *request, const char *value)
+{
+    struct muster_model *model = &((struct request *)request)->model;
+    for (model->isolation = 0; muster_isolation_names[model->isolation]; model->isolation++)
+        if (strcmp(value, muster_isolation_names[model->isolation]) == 0)
+            return NULL;
+    return "expected " MUSTER_ISOLATION_LEVELS;
+}
+
+static const char *parse_model(void *request, const char *value)
+{
+    struct muster_model *model = &((struct request *)request)->model;
+    for (model->kind = 0; model->kind < MUSTER_MODEL_LUA; model->kind++)
+        if (strcmp(value, muster_models[model->kind].name) == 0)
+            return NULL;
+    return muster_ends_with(value, ".lua")
+               ? NULL
+               : "expected register, kv, mutex, set, queue, transactions or FILE.lua";
+}
 
 static const struct muster_option options[] = {
-    [OPT_MODEL] = {"--model", "MODEL",
-                   "register, kv, mutex, set, queue, transactions, or a Lua file"},
-    [OPT_ISOLATION] = {"--isolation", "LEVEL", "the level for transactions [serializable]"},
-    [OPT_INITIAL] = {"--initial", "JSON", "initial value of the register or of each key [null]"},
-    [OPT_STEPS] = {"--steps", "N", "step budget of the search, per key [50000000]"},
-    [OPT_MEMORY] = {"--memory", "MIB",
-                    "memory budget of the search [512]", .former = "--memory-mib"},
+    {"--model", "MODEL", "register, kv, mutex, set, queue, transactions, or a Lua file",
+     OWN(TEXT, name), .parse = parse_model},
+    {"--isolation", "LEVEL", "the level for transactions [serializable]", .parse = parse_isolation},
+    {"--initial", "JSON", "initial value of the register or of each key [null]",
+     OWN(TEXT, initial)},
+    {"--steps", "N", "step budget of the search, per key [50000000]", OWN(NUMBER, model.steps),
+     .least = 1, .most = INT64_MAX, .expected = "expected a positive number"},
+    {"--memory", "MIB", "memory budget of the search [512]", .former = "--memory-mib",
+     OWN(NUMBER, model.memory_mib), .least = 1, .most = MUSTER_MODEL_MEMORY_MIB_MAX},
     {NULL, NULL, NULL},
 };
 
@@ -163,75 +189,46 @@ static int read_initial(struct muster_options *o, const char *value, struct must
         model->initial =
             muster_memory_copy(memory, n.field[MUSTER_OP_VALUE], strlen(n.field[MUSTER_OP_VALUE]));
     muster_notation_close(&n);
-    return model->initial ? 0 : muster_options_invalid(o, OPT_INITIAL, value, "expected JSON");
+    if (!model->initial)
+        return muster_options_usage(o, "invalid value '%s' for '--initial': expected JSON", value);
+    return 0;
 }
 
-static int read_isolation(struct muster_options *o, const char *value, struct muster_model *model)
+static int complete_model(struct muster_options *o, struct request *r, struct muster_memory *memory)
 {
-    if (!muster_model_has_rule(model->kind, MUSTER_RULE_ISOLATION))
+    struct muster_model *model = &r->model;
+    if (!r->name)
+        return muster_options_usage(o, "no '--model' given: %s", options[0].help);
+    if (muster_options_has(o, "--isolation") &&
+        !muster_model_has_rule(model->kind, MUSTER_RULE_ISOLATION))
         return muster_options_usage(o, "'--isolation' needs '--model transactions'");
-    for (model->isolation = 0; muster_isolation_names[model->isolation]; model->isolation++)
-        if (strcmp(value, muster_isolation_names[model->isolation]) == 0)
-            return 0;
-    return muster_options_invalid(o, OPT_ISOLATION, value, "expected " MUSTER_ISOLATION_LEVELS);
-}
-
-static int read_model(struct muster_options *o, const char *const value[OPTIONS],
-                      struct muster_model *model, struct muster_memory *memory)
-{
-    const char *name = value[OPT_MODEL];
-    if (!name)
-        return muster_options_usage(o, "no '--model' given: %s", options[OPT_MODEL].help);
-    if (value[OPT_STEPS] && !muster_options_number(value[OPT_STEPS], 1, INT64_MAX, &model->steps))
-        return muster_options_invalid(o, OPT_STEPS, value[OPT_STEPS], "expected a positive number");
-    if (value[OPT_MEMORY] &&
-        !muster_options_number(value[OPT_MEMORY], 1, MUSTER_MODEL_MEMORY_MIB_MAX,
-                               &model->memory_mib))
-        return muster_options_invalid(o, OPT_MEMORY, value[OPT_MEMORY], "expected 1 to 16384");
-    while (model->kind < MUSTER_MODEL_LUA && strcmp(name, muster_models[model->kind].name) != 0)
-        model->kind++;
     if (model->kind == MUSTER_MODEL_LUA) {
         size_t size;
-        if (!muster_ends_with(name, ".lua"))
-            return muster_options_invalid(o, OPT_MODEL, name,
-                                          "expected register, kv, mutex, set, queue, transactions "
-                                          "or FILE.lua");
-        char *text = read_file(name, &size);
+        char *text = read_file(r->name, &size);
         if (!text)
             return MUSTER_EXIT_IO;
         model->script = muster_memory_copy(memory, text, size);
-        model->script_name = muster_path_name(name);
+        model->script_name = muster_path_name(r->name);
         free(text);
     }
-    return value[OPT_INITIAL] ? read_initial(o, value[OPT_INITIAL], model, memory) : 0;
+    return r->initial ? read_initial(o, r->initial, model, memory) : 0;
 }
 
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
-    struct muster_model model = {.steps = MUSTER_MODEL_STEPS,
-                                 .memory_mib = MUSTER_MODEL_MEMORY_MIB,
-                                 .isolation = MUSTER_SERIALIZABLE};
+    struct request r = {.model = {.steps = MUSTER_MODEL_STEPS,
+                                  .memory_mib = MUSTER_MODEL_MEMORY_MIB,
+                                  .isolation = MUSTER_SERIALIZABLE}};
     struct muster_memory memory = {0};
-    const char **paths = muster_memory_take(&memory, (size_t)o->argc * sizeof *paths);
-    const char *values[OPTIONS] = {0}, *value;
-    int i, count = 0, code = 0;
     (void)registry;
-    while (code == 0 && (i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        if (i == MUSTER_OPTION_WRONG)
-            code = MUSTER_EXIT_USAGE;
-        else if (i == MUSTER_OPTION_OPERAND)
-            paths[count++] = value;
-        else
-            values[i] = value;
-    }
+    if (muster_options_read(o, &r, NULL) != 0)
+        return MUSTER_EXIT_USAGE;
+    if (!o->operand)
+        return muster_options_usage(o, "no history given");
+    int code = complete_model(o, &r, &memory);
     if (code == 0)
-        code = count > 0 ? read_model(o, values, &model, &memory)
-                         : muster_options_usage(o, "no history given");
-    if (code == 0 && values[OPT_ISOLATION])
-        code = read_isolation(o, values[OPT_ISOLATION], &model);
-    if (code == 0)
-        for (i = 0; i < count; i++)
-            code = muster_report_graver(code, check_file(paths[i], &model));
+        for (int i = 0; i < o->operand_count; i++)
+            code = muster_report_graver(code, check_file(muster_options_operand(o, i), &r.model));
     muster_memory_free(&memory);
     return code;
 }

@@ -12,17 +12,15 @@
 #include <string.h>
 #include <unistd.h>
 
-enum {
-    OPT_PERFETTO,
-    OPT_MERMAID,
-    OPT_PCAPNG,
-    OPT_JSONL,
-    OPT_EDN,
-    FORMS,
-    OPT_OUTPUT = FORMS,
-    OPT_FROM,
-    OPT_UNTIL
+enum { OPT_PERFETTO, OPT_MERMAID, OPT_PCAPNG, OPT_JSONL, OPT_EDN, FORMS };
+
+struct request {
+    int form; /* index of the form; -1: the output's ending tells */
+    const char *output;
+    struct muster_export x;
+    struct muster_packet_counts counts;
 };
+#define OWN(kind, field) MUSTER_OPTION_INTO(kind, request, field)
 
 static const struct muster_option options[] = {
     [OPT_PERFETTO] = {"--perfetto", NULL, "write a timeline for ui.perfetto.dev"},
@@ -31,11 +29,12 @@ static const struct muster_option options[] = {
     [OPT_PCAPNG] = {"--pcapng", NULL, "write TCP, UDP and Redis traffic for Wireshark"},
     [OPT_JSONL] = {"--jsonl", NULL, "write the trace in the full format, not compacted"},
     [OPT_EDN] = {"--edn", NULL, "write the client operations for Knossos and Elle"},
-    [OPT_OUTPUT] = {"--output", "FILE",
-                    "write here; - is standard output [-]. The extension .json, .mmd, .pcapng, "
-                    ".jsonl or .edn also selects the format", "-o", .path = MUSTER_PATH_REPORT},
-    [OPT_FROM] = {"--from", "TIME", "start at this virtual time, such as 52.3s"},
-    [OPT_UNTIL] = {"--until", "TIME", "stop at this virtual time [the end]"},
+    {"--output", "FILE",
+     "write here; - is standard output [-]. The extension .json, .mmd, .pcapng, .jsonl or .edn "
+     "also selects the format",
+     "-o", OWN(TEXT, output), .path = MUSTER_PATH_REPORT},
+    {"--from", "TIME", "start at this virtual time, such as 52.3s", OWN(TIME, x.from)},
+    {"--until", "TIME", "stop at this virtual time [the end]", OWN(TIME, x.until)},
     {NULL, NULL, NULL},
 };
 
@@ -50,34 +49,19 @@ static const struct {
     [OPT_EDN] = {".edn", muster_export_edn},
 };
 
-struct request {
-    int form; /* index of the form; -1: the output's ending tells */
-    const char *input, *output;
-    struct muster_export x;
-    struct muster_packet_counts counts;
-};
-
-static int read_option(struct muster_options *o, struct request *r, int i, const char *value)
-{
-    if (i < FORMS && r->form >= 0 && r->form != i)
-        return muster_options_usage(o, "'%s' and '%s' are two formats; choose one",
-                                    options[r->form].name, options[i].name);
-    if (i < FORMS)
-        r->form = i;
-    if (i == OPT_OUTPUT)
-        r->output = value;
-    if (i == OPT_FROM || i == OPT_UNTIL) {
-        r->x.bounded = true;
-        if (!muster_options_time(value, i == OPT_FROM ? &r->x.from : &r->x.until))
-            return muster_options_invalid(o, i, value, "expected a time, such as 52.3s");
-    }
-    return 0;
-}
-
 static int check_request(struct muster_options *o, struct request *r)
 {
     bool standard = strcmp(r->output, "-") == 0;
-    if (!r->input)
+    r->x.bounded = muster_options_has(o, "--from") || muster_options_has(o, "--until");
+    for (int i = 0; i < FORMS; i++) {
+        if (!muster_options_has(o, options[i].name))
+            continue;
+        if (r->form >= 0)
+            return muster_options_usage(o, "'%s' and '%s' are two formats; choose one",
+                                        options[r->form].name, options[i].name);
+        r->form = i;
+    }
+    if (!o->operand)
         return muster_options_usage(o, "no trace given; 'muster run --trace-dir DIR' writes some");
     for (int i = 0; r->form < 0 && i < FORMS; i++)
         if (muster_ends_with(r->output, forms[i].ending))
@@ -158,25 +142,14 @@ static void note_omissions(const struct request *r, struct muster_diagnostics *d
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct request r = {.form = -1, .output = "-", .x = {.until = MUSTER_NEVER}};
-    const char *value;
-    int i, code = 0;
+    int code = muster_options_read(o, &r, NULL);
     (void)registry;
-    while (code == 0 && (i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        if (i == MUSTER_OPTION_WRONG)
-            code = MUSTER_EXIT_USAGE;
-        else if (i != MUSTER_OPTION_OPERAND)
-            code = read_option(o, &r, i, value);
-        else if (r.input)
-            code = muster_options_usage(o, "one operand too many: '%s'", value);
-        else
-            r.input = value;
-    }
     if (code == 0)
         code = check_request(o, &r);
     struct muster_diagnostics *d = code == 0 ? calloc(1, sizeof *d) : NULL;
     if (!d)
         return code ? code : MUSTER_EXIT_INTERNAL;
-    struct muster_trace *t = muster_trace_file_verified(r.input, d);
+    struct muster_trace *t = muster_trace_file_verified(o->operand, d);
     r.x.trace = t;
     if (t)
         muster_trace_file_warn_of_cut(t, d);
@@ -197,4 +170,5 @@ const struct muster_command muster_command_export = {
     .summary = "write a trace for Perfetto, Mermaid, Wireshark or your own programs",
     .options = options,
     .run = run,
+    .has_one_operand = true,
 };

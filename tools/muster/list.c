@@ -10,16 +10,18 @@
 
 #include <string.h>
 
-enum { OPT_PROPERTIES, OPT_EVENTS, OPT_PROCESSES, OPT_NUMBERS, TABLES };
+struct tables {
+    bool properties, events, processes, numbers;
+};
+#define TABLE(field) MUSTER_OPTION_INTO(FLAG, tables, field)
 
 static const struct muster_option options[] = {
-    [OPT_PROPERTIES] = {"--properties", NULL,
-                        "list properties and their rules"},
-    [OPT_EVENTS] = {"--events", NULL,
-                    "list the simulator's and musterd's events, with their arguments"},
-    [OPT_PROCESSES] = {"--processes", NULL, "list process types"},
-    [OPT_NUMBERS] = {"--stats", NULL,
-                     "list statistics and their definitions", .former = "--numbers"},
+    {"--properties", NULL, "list properties and their rules", TABLE(properties)},
+    {"--events", NULL, "list the simulator's and musterd's events, with their arguments",
+     TABLE(events)},
+    {"--processes", NULL, "list process types", TABLE(processes)},
+    {"--stats", NULL, "list statistics and their definitions", .former = "--numbers",
+     TABLE(numbers)},
     {NULL, NULL, NULL},
 };
 
@@ -111,28 +113,22 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct muster_suite suite = {.count = 0};
     const struct muster_suite_request request = {.registry = registry, .only_reads = true};
-    const char *value;
-    bool table[TABLES] = {false}, any = false;
-    int i, code = 0, named = 0;
-    while ((i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        if (i == MUSTER_OPTION_WRONG)
-            return MUSTER_EXIT_USAGE;
-        if (i != MUSTER_OPTION_OPERAND) {
-            table[i] = any = true;
-            continue;
-        }
-        named++;
-        code = muster_report_graver(code, muster_paths_add(&suite.paths, value));
-    }
-    if (table[OPT_PROPERTIES])
+    struct tables wanted = {0};
+    int code = muster_options_read(o, &wanted, NULL);
+    if (code != 0)
+        return code;
+    for (int i = 0; i < o->operand_count; i++)
+        code = muster_report_graver(code,
+                                    muster_paths_add(&suite.paths, muster_options_operand(o, i)));
+    if (wanted.properties)
         list_properties(registry);
-    if (table[OPT_EVENTS])
+    if (wanted.events)
         list_events();
-    if (table[OPT_PROCESSES])
+    if (wanted.processes)
         list_processes(registry);
-    if (table[OPT_NUMBERS])
+    if (wanted.numbers)
         list_numbers();
-    if (named == 0 && !any)
+    if (!o->operand && !o->given)
         code = muster_paths_add(&suite.paths, "scenarios");
     if (suite.paths.count > 0) {
         muster_suite_load(&suite, &request);

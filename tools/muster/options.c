@@ -157,20 +157,15 @@ int muster_options_next(struct muster_options *o, const char **value)
 bool muster_options_operands(struct muster_options *o, int min, int max, char **operands,
                              int *count)
 {
-    const char *value;
-    *count = 0;
-    for (;;) {
-        int i = muster_options_next(o, &value);
-        if (i == MUSTER_OPTION_END)
-            break;
-        if (i != MUSTER_OPTION_OPERAND)
-            return false;
-        if (*count == max) {
-            muster_options_usage(o, "one operand too many: '%s'", value);
-            return false;
-        }
-        operands[(*count)++] = (char *)(uintptr_t)value;
+    assert(!o->command->options[0].name);
+    if (muster_options_read(o, NULL, NULL) != 0)
+        return false;
+    if (o->operand_count > max) {
+        muster_options_usage(o, "one operand too many: '%s'", muster_options_operand(o, max));
+        return false;
     }
+    for (*count = 0; *count < o->operand_count; ++*count)
+        operands[*count] = muster_options_operand(o, *count);
     if (*count < min) {
         muster_options_usage(o, "missing operand: %s", o->command->operands);
         return false;
@@ -275,18 +270,22 @@ static int store_number(const struct muster_options *o, int i, const char *value
     if (is_time ? muster_options_time(value, &n) && n >= x->least && (!x->most || n <= x->most)
                 : muster_options_number(value, x->least, x->most ? x->most : MUSTER_INTEGER_MAX,
                                         &n)) {
-        assert(x->size == sizeof n || (x->size == sizeof(uint32_t) && n <= UINT32_MAX));
+        assert(x->size == sizeof n || n >> 8 * x->size == 0);
         if (x->size == sizeof n)
             *(uint64_t *)field = n;
-        else
+        else if (x->size == sizeof(uint32_t))
             *(uint32_t *)field = (uint32_t)n;
+        else
+            *(uint16_t *)field = (uint16_t)n;
         return 0;
     }
     if (x->most)
         snprintf(range, sizeof range, "expected %" PRIu64 " to %" PRIu64, x->least, x->most);
     else
         snprintf(range, sizeof range, "expected a number from %" PRIu64, x->least);
-    const char *usual = is_time ? "expected a duration, such as 60s" : range;
+    const char *usual = !is_time   ? range
+                        : x->least ? "expected a duration, such as 60s"
+                                   : "expected a time, such as 52.3s";
     return muster_options_invalid(o, i, value, x->expected ? x->expected : usual);
 }
 
@@ -327,9 +326,10 @@ int muster_options_read(struct muster_options *o, void *request,
     const char *value;
     for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END;) {
         if (i == MUSTER_OPTION_OPERAND) {
-            if (o->operand && o->command->has_one_operand)
+            if (!o->command->operands[0] || (o->operand && o->command->has_one_operand))
                 return muster_options_usage(o, "one operand too many: '%s'", value);
             o->operand = o->operand ? o->operand : value;
+            o->operand_count++;
             continue;
         }
         if (i == MUSTER_OPTION_WRONG ||
@@ -360,6 +360,15 @@ const char *muster_options_next_of(struct muster_options *o, const char *name)
         if (i == wanted)
             return value;
     return NULL;
+}
+
+char *muster_options_operand(const struct muster_options *o, int index)
+{
+    struct muster_options rest = muster_options_again(o);
+    assert(index < o->operand_count);
+    for (int i = 0; i <= index; i++)
+        (void)muster_options_next_of(&rest, NULL);
+    return o->argv[rest.at - 1];
 }
 
 /* ---- help ---- */

@@ -8,11 +8,11 @@
 
 /* How muster_options_read stores a value. */
 enum muster_option_type {
-    MUSTER_OPTION_UNTYPED, /* the command reads it itself, or `parse` does */
+    MUSTER_OPTION_UNTYPED, /* `parse` reads it, or the command asks for it by name */
     MUSTER_OPTION_FLAG,    /* bool */
     MUSTER_OPTION_TEXT,    /* const char * */
     MUSTER_OPTION_TEXTS,   /* an array of them that ends with null; the option is repeatable */
-    MUSTER_OPTION_NUMBER,  /* uint32_t or uint64_t */
+    MUSTER_OPTION_NUMBER,  /* an integer of 16, 32 or 64 bits */
     MUSTER_OPTION_TIME,    /* muster_dur */
 };
 
@@ -72,6 +72,7 @@ struct muster_options {
     /* Set by muster_options_read. */
     uint64_t given;      /* a bit for each option */
     const char *operand; /* the first; null: there is none */
+    int operand_count;
 };
 
 enum { MUSTER_OPTION_END = -1, MUSTER_OPTION_OPERAND = -2, MUSTER_OPTION_WRONG = -3 };
@@ -88,6 +89,8 @@ int muster_options_read(struct muster_options *o, void *request,
                         struct muster_shared_options *shared);
 /* After that: whether the command has this option, and it was given. */
 bool muster_options_has(const struct muster_options *o, const char *name);
+/* The operand with this index, which is below o->operand_count. It belongs to argv. */
+char *muster_options_operand(const struct muster_options *o, int index);
 /* A reader at the start of the same command line. */
 struct muster_options muster_options_again(const struct muster_options *o);
 /* The next value of an option, or the next operand if `name` is null. Null after the last. */

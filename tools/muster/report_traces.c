@@ -16,14 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { OPT_OUTPUT };
-
-static const struct muster_option options[] = {
-    [OPT_OUTPUT] = {"--output", "FILE", "write the report here; - is standard output [report.html]",
-                    "-o", .path = MUSTER_PATH_REPORT},
-    {NULL, NULL, NULL, NULL},
-};
-
 /* The report begins with the first trace that can be read: without any there is none. */
 struct output {
     const char *path;
@@ -31,6 +23,12 @@ struct output {
     struct muster_report_file *file;
     struct muster_trace **recording; /* of members: they are joined at the end */
     size_t recordings;
+};
+
+static const struct muster_option options[] = {
+    {"--output", "FILE", "write the report here; - is standard output [report.html]", "-o",
+     MUSTER_OPTION_INTO(TEXT, output, path), .path = MUSTER_PATH_REPORT},
+    {NULL},
 };
 
 /* The texts behind a word, such as "--with ", in the names of a trace's sources, with commas
@@ -157,13 +155,14 @@ static int add_recordings(struct output *x)
     return code;
 }
 
-static int write_report(struct output *x, char **paths, int count)
+static int write_report(struct output *x, const struct muster_options *o)
 {
     int code = 0;
-    x->recording = muster_memory_need((size_t)count * sizeof(struct muster_trace *));
-    for (int i = 0; i < count; i++)
-        code = muster_report_graver(code, is_lcov(paths[i]) ? read_coverage(x, paths[i])
-                                                            : read_trace(x, paths[i]));
+    x->recording = muster_memory_need((size_t)o->operand_count * sizeof(struct muster_trace *));
+    for (int i = 0; i < o->operand_count; i++) {
+        const char *path = muster_options_operand(o, i);
+        code = muster_report_graver(code, (is_lcov(path) ? read_coverage : read_trace)(x, path));
+    }
     code = muster_report_graver(code, add_recordings(x));
     free(x->recording);
     if (x->file)
@@ -174,28 +173,15 @@ static int write_report(struct output *x, char **paths, int count)
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct output x = {.path = "report.html", .registry = registry};
-    const char *value;
-    char **paths = calloc((size_t)o->argc, sizeof *paths);
-    int i, count = 0, code = paths ? 0 : MUSTER_EXIT_INTERNAL;
-    while (code == 0 && (i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        if (i == MUSTER_OPTION_WRONG)
-            code = MUSTER_EXIT_USAGE;
-        else if (i == MUSTER_OPTION_OPERAND)
-            paths[count++] = (char *)(uintptr_t)value;
-        else
-            x.path = value;
-    }
-    if (code == 0 && count == 0)
-        code = muster_options_usage(o, "no trace given");
-    for (i = 0; code == 0 && i < count; i++)
-        if (muster_is_same_file(paths[i], x.path))
-            code = muster_options_usage(o, "'%s' is the trace itself: name another file", x.path);
-    if (code == 0)
-        code = muster_outputs_check(o);
-    if (code == 0)
-        code = write_report(&x, paths, count);
-    free(paths);
-    return code;
+    if (muster_options_read(o, &x, NULL) != 0)
+        return MUSTER_EXIT_USAGE;
+    if (!o->operand)
+        return muster_options_usage(o, "no trace given");
+    for (int i = 0; i < o->operand_count; i++) /* the default is not on the command line */
+        if (muster_is_same_file(muster_options_operand(o, i), x.path))
+            return muster_options_usage(o, "'%s' is the trace itself: name another file", x.path);
+    const int code = muster_outputs_check(o);
+    return code ? code : write_report(&x, o);
 }
 
 const struct muster_command muster_command_report = {

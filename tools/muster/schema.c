@@ -62,30 +62,22 @@ const char *muster_schema_default(const struct muster_field *f, const void *defa
 }
 
 static const struct muster_option options[] = {
-    {"--markdown", NULL, "print the reference page instead of the JSON Schema"},
+    {"--markdown", NULL, "print the reference page instead of the JSON Schema",
+     .type = MUSTER_OPTION_FLAG},
     {NULL, NULL, NULL},
 };
 
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     static const char *const kinds[] = {"scenario", "config", NULL};
-    const char *value, *kind = NULL;
     bool page = false;
-    int i, operands = 0;
     (void)registry;
-    while ((i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        if (i == MUSTER_OPTION_WRONG)
-            return MUSTER_EXIT_USAGE;
-        if (i == MUSTER_OPTION_OPERAND) {
-            kind = value;
-            operands++;
-        } else {
-            page = true;
-        }
-    }
-    if (operands != 1)
+    if (muster_options_read(o, &page, NULL) != 0)
+        return MUSTER_EXIT_USAGE;
+    if (o->operand_count != 1)
         return muster_options_usage(o, "expected 'scenario' or 'config'");
-    for (i = 0; kinds[i]; i++) {
+    const char *kind = o->operand;
+    for (int i = 0; kinds[i]; i++) {
         if (strcmp(kind, kinds[i]) == 0) {
             (page ? muster_schema_page : muster_schema_json)((enum muster_schema_kind)i, stdout);
             return 0;

@@ -21,30 +21,6 @@
 #include <termios.h>
 #include <unistd.h>
 
-enum { OPT_UNTIL, OPT_FROM, OPT_NODE, OPT_AT, OPT_STATE, OPT_STEP };
-enum { OPT_EXEC = OPT_STEP + 1, OPT_GDB, OPT_SIGNAL, OPT_COPY, OPT_PID, OPT_CODE_COVERAGE };
-
-static const struct muster_option options[] = {
-    [OPT_UNTIL] = {"--until", "TIME",
-                   "compare a model's records up to this virtual time, such as 52.3s"},
-    [OPT_FROM] = {"--from", "TIME", "compare a model's records from this virtual time on"},
-    [OPT_NODE] = {"--node", "NAME", "compare only this process of a model, or inspect this node"},
-    [OPT_AT] = {"--at", "INSTANT",
-                "stop at a time (12.5s), after a record (812) or at a real program's 'crash'; a "
-                "program also needs --exec or the like"},
-    [OPT_STATE] = {"--state", "NAMES",
-                   "print the states of these model nodes (n1,n2); 'all' is all [all]"},
-    [OPT_STEP] = {"--step", NULL, "step through a model's records, back and forth; 'h' shows help"},
-    [OPT_EXEC] = {"--exec", "COMMAND", "stop a real program, and run this with its $PID"},
-    [OPT_GDB] = {"--gdb", NULL, "stop it, and attach gdb"},
-    [OPT_SIGNAL] = {"--signal", "NAME", "send it a signal (QUIT), and print a second of output"},
-    [OPT_COPY] = {"--copy", "DIR", "copy the files that its node has written to a new directory"},
-    [OPT_PID] = {"--pid", "N",
-                 "inspect this process of the node [the failing one, or the largest]"},
-    [OPT_CODE_COVERAGE] = MUSTER_CODE_COVERAGE_OPTION,
-    {NULL, NULL, NULL},
-};
-
 /* The result of a trace that has no record within --from, --until and --node. The command fails
  * only if that is true of all its traces: the files of a recording each have a part of its time. */
 #define NOTHING_COMPARED 100
@@ -53,12 +29,48 @@ struct replay_trace {
     muster_time from, until;
     const char *node;
     const struct muster_registry *registry;
-    char **path; /* of the traces */
     int name_width;
     struct muster_replay_wish travel;
     struct muster_inspect_options inspect;
     bool inspects;
     bool travels, compares; /* travels: show states; compares: compare records */
+};
+
+#define OWN(kind, field) MUSTER_OPTION_INTO(kind, replay_trace, field)
+
+static const char *parse_signal(void *request, const char *value)
+{
+    struct replay_trace *x = request;
+    x->inspect.signal = muster_replay_signal(value);
+    return x->inspect.signal ? NULL : "expected a signal, such as QUIT or 3";
+}
+
+static const struct muster_option options[] = {
+    {"--until", "TIME", "compare a model's records up to this virtual time, such as 52.3s",
+     OWN(TIME, until)},
+    {"--from", "TIME", "compare a model's records from this virtual time on", OWN(TIME, from)},
+    {"--node", "NAME", "compare only this process of a model, or inspect this node",
+     OWN(TEXT, node)},
+    {"--at", "INSTANT",
+     "stop at a time (12.5s), after a record (812) or at a real program's 'crash'; a program also "
+     "needs --exec or the like",
+     OWN(TEXT, travel.at)},
+    {"--state", "NAMES", "print the states of these model nodes (n1,n2); 'all' is all [all]",
+     OWN(TEXT, travel.state)},
+    {"--step", NULL, "step through a model's records, back and forth; 'h' shows help",
+     OWN(FLAG, travel.step)},
+    {"--exec", "COMMAND", "stop a real program, and run this with its $PID",
+     OWN(TEXT, inspect.command)},
+    {"--gdb", NULL, "stop it, and attach gdb", OWN(FLAG, inspect.gdb)},
+    {"--signal", "NAME", "send it a signal (QUIT), and print a second of output",
+     .parse = parse_signal},
+    {"--copy", "DIR", "copy the files that its node has written to a new directory",
+     OWN(TEXT, inspect.copy)},
+    {"--pid", "N", "inspect this process of the node [the failing one, or the largest]",
+     OWN(NUMBER, inspect.pid), .least = 1, .most = INT32_MAX,
+     .expected = "expected a pid, such as 5000001"},
+    MUSTER_CODE_COVERAGE_OPTION,
+    {NULL},
 };
 
 static int find_node(const struct muster_trace *t, const char *name, uint16_t *node)
@@ -212,39 +224,18 @@ static int replay_in_child(const struct replay_trace *x, const char *path)
     return MUSTER_REPORT_DIVERGED;
 }
 
-static int replay_all(const struct replay_trace *x, int count)
+static int replay_all(const struct replay_trace *x, const struct muster_options *o)
 {
+    const int count = o->operand_count;
     int code = 0, empty = 0;
     for (int k = 0; code != MUSTER_EXIT_USAGE && k < count; k++) {
-        const int result = replay_in_child(x, x->path[k]);
+        const int result = replay_in_child(x, muster_options_operand(o, k));
         if (result == NOTHING_COMPARED)
             empty++;
         else
             code = muster_report_graver(code, result);
     }
     return empty == count ? MUSTER_EXIT_USAGE : code;
-}
-
-static int read_inspect_option(struct muster_options *o, struct muster_inspect_options *x, int i,
-                               const char *value)
-{
-    uint64_t pid;
-    if (i == OPT_EXEC) {
-        x->command = value;
-    } else if (i == OPT_GDB) {
-        x->gdb = true;
-    } else if (i == OPT_COPY) {
-        x->copy = value;
-    } else if (i == OPT_SIGNAL) {
-        x->signal = muster_replay_signal(value);
-        if (!x->signal)
-            return muster_options_invalid(o, i, value, "expected a signal, such as QUIT or 3");
-    } else if (muster_options_number(value, 1, INT32_MAX, &pid)) {
-        x->pid = (int)pid;
-    } else {
-        return muster_options_invalid(o, i, value, "expected a pid, such as 5000001");
-    }
-    return 0;
 }
 
 static int check_inspect_options(const struct muster_options *o, const struct replay_trace *x,
@@ -259,29 +250,6 @@ static int check_inspect_options(const struct muster_options *o, const struct re
         return muster_options_usage(o, "choose either '--gdb' or '--exec'");
     if (x->inspect.signal && (!x->inspect.at || strcmp(x->inspect.at, "crash") == 0))
         return muster_options_usage(o, "'--signal' needs '--at' with a time or a record");
-    return 0;
-}
-
-/* Read one option with its value. */
-static int read_option(struct muster_options *o, struct replay_trace *x, int i, const char *value)
-{
-    if (i == OPT_CODE_COVERAGE)
-        return muster_code_coverage_start(value);
-    x->travels = x->travels || i == OPT_AT || i == OPT_STATE || i == OPT_STEP;
-    x->compares = x->compares || i == OPT_FROM || i == OPT_UNTIL || i == OPT_NODE;
-    x->inspects = x->inspects || i >= OPT_EXEC;
-    if (i >= OPT_EXEC)
-        return read_inspect_option(o, &x->inspect, i, value);
-    if (i == OPT_NODE)
-        x->node = x->inspect.node = value;
-    else if (i == OPT_AT)
-        x->travel.at = x->inspect.at = value;
-    else if (i == OPT_STATE)
-        x->travel.state = value;
-    else if (i == OPT_STEP)
-        x->travel.step = true;
-    else if (!muster_options_time(value, i == OPT_FROM ? &x->from : &x->until))
-        return muster_options_invalid(o, i, value, "expected a time, such as 52.3s");
     return 0;
 }
 
@@ -300,7 +268,7 @@ static int check_options(const struct muster_options *o, const struct replay_tra
         return muster_options_usage(o, "'--from' is after '--until'");
     if (x->travel.step && count > 1)
         return muster_options_usage(o, "'--step' needs exactly one trace");
-    if (x->travel.step && muster_input_is(x->path[0]))
+    if (x->travel.step && muster_input_is(o->operand))
         return muster_options_usage(o, "'--step' reads keys from standard input: name a file");
     return 0;
 }
@@ -308,30 +276,23 @@ static int check_options(const struct muster_options *o, const struct replay_tra
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct replay_trace x = {.until = MUSTER_NEVER, .registry = registry};
-    const char *value;
-    int i, count = 0, code = 0;
-    x.path = calloc((size_t)o->argc, sizeof *x.path);
-    if (!x.path)
-        return MUSTER_EXIT_INTERNAL;
-    while (code == 0 && (i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        if (i == MUSTER_OPTION_WRONG)
-            code = MUSTER_EXIT_USAGE;
-        else if (i == MUSTER_OPTION_OPERAND)
-            x.path[count++] = (char *)(uintptr_t)value;
-        else
-            code = read_option(o, &x, i, value);
-    }
-    if (code == 0)
-        code = check_options(o, &x, count);
-    for (int k = 0; k < count; k++) {
-        int width = (int)strlen(x.path[k]);
+    if (muster_options_read(o, &x, NULL) != 0)
+        return MUSTER_EXIT_USAGE;
+    x.inspect.node = x.node;
+    x.inspect.at = x.travel.at;
+    x.travels = x.travel.at || x.travel.state || x.travel.step;
+    x.compares = x.node || muster_options_has(o, "--from") || muster_options_has(o, "--until");
+    x.inspects =
+        x.inspect.command || x.inspect.gdb || x.inspect.signal || x.inspect.copy || x.inspect.pid;
+    int code = check_options(o, &x, o->operand_count);
+    if (code || (code = muster_shared_options_start(o, &(struct muster_shared_options){0})))
+        return code;
+    for (int k = 0; k < o->operand_count; k++) {
+        int width = (int)strlen(muster_options_operand(o, k));
         x.name_width = width > x.name_width && width <= 80 ? width : x.name_width;
     }
-    if (code == 0)
-        code = x.inspects ? muster_replay_inspect_file(&x.inspect, x.path[0], registry)
-                          : replay_all(&x, count);
-    free(x.path);
-    return code;
+    return x.inspects ? muster_replay_inspect_file(&x.inspect, o->operand, registry)
+                      : replay_all(&x, o);
 }
 
 const struct muster_command muster_command_replay = {

@@ -90,7 +90,6 @@ void muster_collect_run(const char *directory, const struct muster_suite *suite,
     if (!name || asprintf(&path, "%s/%s-%" PRIu64, directory, name, result->seed) < 0)
         muster_memory_short();
     struct collector x = {{.directory = path, .warn = add_warning}, &result->mistakes};
-    muster_arena_reset(arena, 0);
     muster_host_of(s)->collect(&x.collection);
     (void)muster_runner_once(arena, s, result->seed, NULL, NULL, &unused);
     muster_host_of(s)->collect(NULL);
