@@ -3,6 +3,7 @@
 #include "sim/explore/counterexample.h"
 
 #include "sim/scenario/document_parts.h"
+#include "sim/world/run_order.h"
 #include "sim/world/steering.h"
 #include "sim/world/world_inside.h"
 
@@ -44,12 +45,10 @@ struct muster_world *muster_order_run(const struct muster_walk_setup *setup,
                                                         (order->count + 1) * sizeof *luck->mark),
                              .step_count = order->count};
     s->luck = luck;
-    muster_arena_reset(arena, 0);
-    struct muster_world *w = muster_world_create(arena, s, setup->seed);
-    if (!w)
-        return NULL;
-    muster_world_run(w, setup->bound.until);
-    steering_finish(w, setup->bound.until);
+    const struct muster_run_order run = {s, setup->seed, arena, .until = setup->bound.until};
+    struct muster_world *w = muster_run_execute(&run, NULL).world;
+    if (w)
+        steering_finish(w, setup->bound.until);
     return w;
 }
 

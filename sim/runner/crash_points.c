@@ -293,15 +293,28 @@ struct branch_job {
     struct muster_run_result result;
 };
 
-static void run_in_branch(void *data, const char *text, struct muster_shared_start *start)
+static void run_variant(void *data, const char *text, struct muster_shared_start *start)
 {
     struct branch_job *job = data;
     (void)text;
-    job->search->counts_from_snapshot = true;
+    job->search->counts_from_snapshot = start != NULL;
     run_once(job->search, job->point, start, &job->after, &job->result);
 }
 
 /* A failure counts only from scratch, with the entry that its finding will have. */
+static bool has_failed(const void *data)
+{
+    return ((const struct branch_job *)data)->result.code != 0;
+}
+
+/* The hashes differ, because the entries do. */
+static bool agrees(void *data, const void *from_snapshot)
+{
+    const struct branch_job *a = data, *b = from_snapshot;
+    return memcmp(&a->after, &b->after, sizeof a->after) == 0 && a->result.code == b->result.code &&
+           a->result.events == b->result.events && a->result.failed_at == b->result.failed_at;
+}
+
 static void run_point(struct muster_crash_search *x, const struct point *p, struct aftermath *after,
                       struct muster_run_result *result)
 {
@@ -313,22 +326,15 @@ static void run_point(struct muster_crash_search *x, const struct point *p, stru
                                             .text = scenario_text(x, p, &m),
                                             .seed = x->options.seed,
                                             .until = p->snapshot,
-                                            .run = run_in_branch,
+                                            .run = run_variant,
                                             .data = &branch,
-                                            .size = sizeof branch};
+                                            .size = sizeof branch,
+                                            .needs_repeat = has_failed,
+                                            .agrees = agrees};
     x->counts_from_snapshot = false;
-    const bool has_branched = s && muster_snapshots_run(&job);
-    if (has_branched && branch.result.code == 0 && !muster_snapshots_want_check()) {
-        *after = branch.after;
-        *result = branch.result;
-    } else {
-        run_once(x, p, NULL, after, result);
-        if (has_branched) /* the hashes differ, because the entries do */
-            muster_snapshots_compared(s, memcmp(after, &branch.after, sizeof *after) == 0 &&
-                                             result->code == branch.result.code &&
-                                             result->events == branch.result.events &&
-                                             result->failed_at == branch.result.failed_at);
-    }
+    (void)muster_snapshots_run(&job);
+    *after = branch.after;
+    *result = branch.result;
     muster_scenario_free(s);
     muster_memory_free(&m);
 }

@@ -4,6 +4,7 @@
 
 #include "sim/hosts.h"
 #include "sim/runner/changed_files.h"
+#include "sim/world/run_order.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -20,12 +21,9 @@ static FILE *log_run(struct muster_arena *a, const struct muster_scenario *s, ui
     if (!log)
         return NULL;
     set_log(log);
-    muster_arena_reset(a, 0);
-    struct muster_world *w = muster_world_create(a, s, seed);
-    if (w) {
-        (void)muster_world_run(w, MUSTER_NEVER);
+    struct muster_world *w = muster_run_execute(&(struct muster_run_order){s, seed, a}, NULL).world;
+    if (w)
         muster_world_finish(w, &verdict);
-    }
     set_log(NULL);
     (void)fseek(log, 0, SEEK_SET);
     return log;

@@ -169,52 +169,66 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     return watch.log && (x->orders[input].is_checked || v.code != MUSTER_RUN_PASSED);
 }
 
-struct branch_job {
+struct input_job {
     struct muster_fuzz *fuzz;
-    uint32_t input;
+    struct muster_scenario *scenario; /* valid in the worker */
+    uint32_t input, earlier_cells;
     muster_time early_end;
     struct muster_run_result result;
+    bool is_due; /* for a repeat */
 };
 
-static void run_in_branch(void *data, const char *text, struct muster_shared_start *start)
+static void run_input(void *data, const char *text, struct muster_shared_start *start)
 {
-    static struct muster_diagnostics d;
-    struct branch_job *job = data;
-    struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, job->fuzz->registry, &d);
+    struct input_job *job = data;
+    struct muster_fuzz *x = job->fuzz;
+    struct muster_scenario *s =
+        start ? muster_scenario_of_text("plan.yaml", text, x->registry, NULL) : job->scenario;
     assert(s);
-    (void)run_scenario(job->fuzz, s, job->input, job->early_end, start, &job->result);
+    if (!start)
+        clear_told(&x->told[job->input], job->earlier_cells);
+    job->is_due = run_scenario(x, s, job->input, job->early_end, start, &job->result);
+}
+
+static bool needs_repeat(const void *data)
+{
+    const struct input_job *job = data;
+    struct muster_fuzz *x = job->fuzz;
+    return x->orders[job->input].is_checked ||
+           !(job->result.code == MUSTER_REPORT_PASSED ||
+             (job->early_end > 0 && x->told[job->input].needs_full_length) ||
+             muster_fuzz_is_duplicate(x, job->input, job->scenario, &job->result));
 }
 
 /* A run from a snapshot counts as the first of the two that show determinism, but only if they
  * agree. Otherwise two runs from scratch decide whose fault that is. */
+static bool agrees(void *data, const void *from_snapshot)
+{
+    struct input_job *job = data;
+    const struct input_job *other = from_snapshot;
+    struct muster_run_result *r = &job->result;
+    if (other->result.hash == r->hash && other->result.code == r->code)
+        return true;
+    muster_runner_repeat(&job->fuzz->runner, job->scenario, job->scenario->seed_first, r);
+    return r->difference[0] || r->hung;
+}
+
 static void run_and_confirm(struct muster_fuzz *x, struct muster_scenario *s, const char *text,
                             uint32_t input, muster_time early_end, struct muster_run_result *result)
 {
-    struct muster_fuzz_told *told = &x->told[input];
-    const uint32_t earlier_cells = told->fresh_count;
-    struct branch_job branch = {x, input, early_end, *result};
-    struct muster_snapshot_job job = {.scenario = s,
-                                      .text = text,
+    struct input_job data = {x, s, input, x->told[input].fresh_count, early_end, *result};
+    struct muster_snapshot_job job = {.text = text,
                                       .seed = s->seed_first,
-                                      .run = run_in_branch,
-                                      .data = &branch,
-                                      .size = sizeof branch};
+                                      .run = run_input,
+                                      .data = &data,
+                                      .size = sizeof data,
+                                      .needs_repeat = needs_repeat,
+                                      .agrees = agrees};
     job.until = muster_fuzz_shared_until(x, input, &job.slack);
-    const bool has_branched = job.until > 0 && muster_snapshots_run(&job);
-    if (has_branched && !x->orders[input].is_checked && !muster_snapshots_want_check() &&
-        (branch.result.code == MUSTER_REPORT_PASSED || (early_end > 0 && told->needs_full_length) ||
-         muster_fuzz_is_duplicate(x, input, s, &branch.result))) {
-        *result = branch.result;
-        return;
-    }
-    clear_told(told, earlier_cells);
-    const bool is_due = run_scenario(x, s, input, early_end, NULL, result);
-    const bool agrees =
-        has_branched && branch.result.hash == result->hash && branch.result.code == result->code;
-    if (has_branched ? !agrees : is_due)
-        muster_runner_repeat(&x->runner, s, s->seed_first, result);
-    if (!result->difference[0] && has_branched && !result->hung)
-        muster_snapshots_compared(s, agrees);
+    job.scenario = job.until > 0 ? s : NULL;
+    if (!muster_snapshots_run(&job) && data.is_due)
+        muster_runner_repeat(&x->runner, s, s->seed_first, &data.result);
+    *result = data.result;
 }
 
 void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result)

@@ -194,9 +194,7 @@ static void look(const struct muster_scenario *s, struct muster_outside_state *f
         return;
     dl_iterate_phdr(add_object, &all);
     const size_t before = bytes_allocated();
-    struct muster_world *w = muster_world_create(&arena, s, s->seed_first);
-    while (w && muster_world_run(w, MUSTER_NEVER))
-        continue;
+    (void)muster_run_execute(&(struct muster_run_order){s, s->seed_first, &arena}, NULL);
     const size_t after = bytes_allocated();
     describe_statics(&all, s->process->name, found->statics);
     if (after > before)

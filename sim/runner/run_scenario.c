@@ -17,7 +17,6 @@
 #define CHECKED_EVERY 20 /* every 20th seed is run twice */
 #define POISON_FIRST  0  /* the cheapest, for most runs are carried out once */
 #define POISON_SECOND 0x5a
-#define SLICE         MUSTER_MILLISECOND /* of virtual time, between looks at the real clock */
 
 muster_time muster_runner_now(void)
 {
@@ -39,28 +38,22 @@ bool muster_runner_open(struct muster_runner *r)
     return false;
 }
 
-/* Computing takes no virtual time, so a run can last for hours. False if it was abandoned. */
-static bool run_to_end(const struct muster_arena *a, struct muster_world *w, muster_dur patience,
-                       struct muster_verdict *verdict)
+static struct muster_run_end run_to_end(const struct muster_run_order *order,
+                                        struct muster_verdict *verdict)
 {
-    const muster_time deadline = patience ? muster_runner_now() + patience : 0;
-    bool is_in_time = true;
-    muster_watchdog_begin(a);
-    for (muster_time until = SLICE;
-         is_in_time && muster_world_run(w, patience ? until : MUSTER_NEVER); until += SLICE)
-        is_in_time = !patience || muster_runner_now() <= deadline;
-    muster_world_finish(w, verdict);
+    muster_watchdog_begin(order->arena);
+    const struct muster_run_end end = muster_run_execute(order, muster_runner_now);
+    if (end.world)
+        muster_world_finish(end.world, verdict);
     muster_watchdog_end();
-    return is_in_time;
+    return end;
 }
 
 bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
                         muster_record_sink sink, void *cookie, struct muster_verdict *verdict)
 {
-    struct muster_world *w = muster_world_create(a, s, seed);
-    if (w)
-        muster_world_sink(w, sink, cookie);
-    return w && run_to_end(a, w, 0, verdict);
+    const struct muster_run_order order = {s, seed, a, NULL, POISON_FIRST, sink, cookie};
+    return run_to_end(&order, verdict).world;
 }
 
 void muster_run_result_fail(struct muster_run_result *result, enum muster_failure_cause cause,
@@ -104,23 +97,20 @@ const struct muster_world *muster_run_seed(const struct muster_run_order *order,
                                            struct muster_verdict *verdict,
                                            struct muster_run_result *result)
 {
-    struct muster_world *w =
-        muster_world_start(order->arena, order->poison, order->scenario, order->seed, order->start,
-                           order->sink, order->cookie);
-    if (!w) {
+    const struct muster_run_end end = run_to_end(order, verdict);
+    if (!end.world) {
         char text[128];
         snprintf(text, sizeof text, "this scenario needs more than %zu MiB of memory",
                  MUSTER_RUNNER_ARENA >> 20);
         muster_run_result_fail(result, MUSTER_CAUSE_MEMORY, "memory", text);
         return NULL;
     }
-    const bool has_ended = run_to_end(order->arena, w, order->patience, verdict);
     muster_run_result_set(result, verdict);
-    if (!has_ended)
+    if (end.is_cut_short)
         muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "abandoned",
                                "it outlasted the time of the whole search; it may hang, or its "
                                "threads may compute while one is stalled");
-    return w;
+    return end.world;
 }
 
 /* ---- a second run ---- */
@@ -128,8 +118,9 @@ const struct muster_world *muster_run_seed(const struct muster_run_order *order,
 static bool run_second(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
                        struct muster_verdict *verdict)
 {
-    muster_arena_reset(&r->second, POISON_SECOND);
-    if (!muster_runner_once(&r->second, s, seed, muster_run_log_compare, &r->log, verdict))
+    const struct muster_run_order order = {s, seed, &r->second, .poison = POISON_SECOND,
+                                           .sink = muster_run_log_compare, .cookie = &r->log};
+    if (!run_to_end(&order, verdict).world)
         return false; /* the first run did not fit either */
     muster_run_log_end(&r->log, s);
     return true;
@@ -143,7 +134,6 @@ static void find_difference(struct muster_runner *r, const struct muster_scenari
     struct muster_verdict v;
     while (!log->difference[0] && log->full && log->count > 0) {
         muster_run_log_begin(log, log->first + log->count);
-        muster_arena_reset(&r->first, POISON_FIRST);
         if (!muster_runner_once(&r->first, s, seed, muster_run_log_keep, log, &v) ||
             !run_second(r, s, seed, &v))
             return;

@@ -7,7 +7,7 @@
 #include "sim/runner/divergence.h"
 #include "sim/runner/outcome.h"
 #include "sim/trace/trace.h"
-#include "sim/world/shared_start.h"
+#include "sim/world/run_order.h"
 
 /* The result of a run. Without pointers, because workers send it through a pipe. */
 struct muster_run_result {
@@ -67,23 +67,12 @@ bool muster_runner_open(struct muster_runner *r);
 void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
                        const char *trace, struct muster_run_result *result);
 
-/* Run a seed once in an empty arena, without comparison. False if the arena is too small. */
+/* Run a seed once without comparison. This resets the arena; false if that is too small. */
 bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
                         muster_record_sink sink, void *cookie, struct muster_verdict *verdict);
 
-/* One run of a search. */
-struct muster_run_order {
-    const struct muster_scenario *scenario;
-    uint64_t seed;
-    struct muster_arena *arena;        /* is reset with `poison`, unless there is a `start` */
-    struct muster_shared_start *start; /* a snapshot in that arena to go on from; may be null */
-    uint8_t poison;
-    muster_record_sink sink; /* may be null */
-    void *cookie;
-    muster_dur patience; /* real time after which the run is abandoned; 0: never */
-};
-/* Run it, and put its verdict into *result as well. Returns the finished world; null, with a
- * failure in *result, if the arena is too small. */
+/* Execute an order under the watchdog, and put its verdict into *result as well. Returns the
+ * finished world; null, with a failure in *result, if the arena is too small. */
 const struct muster_world *muster_run_seed(const struct muster_run_order *order,
                                            struct muster_verdict *verdict,
                                            struct muster_run_result *result);

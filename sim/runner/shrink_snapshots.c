@@ -14,19 +14,32 @@ static bool uses_snapshots;
 
 /* ---- in a worker ---- */
 
-struct branch_job {
+struct try_job {
     const struct muster_registry *registry;
     struct muster_shrink_try try;
-    struct muster_shrink_outcome outcome;
+    struct muster_shrink_outcome outcome; /* from a snapshot */
+    /* From scratch. That outcome is in shared memory, to survive a crash of the worker. */
+    const struct muster_scenario *scenario;
+    struct muster_arena *arena;
+    struct muster_shrink_outcome *shared;
 };
 
-static void run_in_branch(void *data, const char *text, struct muster_shared_start *start)
+static void run_try(void *data, const char *text, struct muster_shared_start *start)
 {
-    struct branch_job *job = data;
+    struct try_job *job = data;
+    struct muster_shrink_outcome *o = start ? &job->outcome : job->shared;
     job->try.text = text;
-    const struct muster_scenario *s = muster_shrink_load(&job->try, job->registry, &job->outcome);
+    const struct muster_scenario *s =
+        start ? muster_shrink_load(&job->try, job->registry, o) : job->scenario;
     assert(s);
-    muster_shrink_run_loaded(s, &job->try, start->arena, start, &job->outcome);
+    muster_shrink_run_loaded(s, &job->try, start ? start->arena : job->arena, start, o);
+}
+
+static bool agrees(void *data, const void *from_snapshot)
+{
+    const struct try_job *job = data, *other = from_snapshot;
+    const struct muster_shrink_outcome *a = job->shared, *b = &other->outcome;
+    return a->failed_at == b->failed_at && a->events == b->events && strcmp(a->text, b->text) == 0;
 }
 
 /* Somewhat before the first fault, which later tries may round down. 0: there is none. */
@@ -44,31 +57,23 @@ static muster_time end_of_start(const struct muster_scenario *s)
 void muster_shrink_run_in_pool(struct muster_shrink_pool *p, const struct muster_shrink_try *t,
                                struct muster_shrink_outcome *o)
 {
-    static struct branch_job branch;
+    static struct try_job data;
     struct muster_scenario *s = muster_shrink_load(t, p->registry, o);
     if (!s)
         return;
-    branch.registry = p->registry;
-    branch.try = *t;
-    const struct muster_snapshot_job job = {.scenario = s,
+    data = (struct try_job){p->registry, *t, .scenario = s, .arena = &p->arena, .shared = o};
+    /* A failure rate must hold for fresh start-ups. */
+    const struct muster_snapshot_job job = {uses_snapshots && !p->is_sampling ? s : NULL,
                                             .text = t->text,
                                             .seed = t->seed,
                                             .until = end_of_start(s),
                                             .slack = end_of_start(s) / 2,
-                                            .run = run_in_branch,
-                                            .data = &branch,
-                                            .size = sizeof branch};
-    /* A failure rate must hold for fresh start-ups. */
-    const bool has_branched = uses_snapshots && !p->is_sampling && muster_snapshots_run(&job);
-    if (has_branched && !muster_snapshots_want_check()) {
-        *o = branch.outcome;
-    } else {
-        muster_shrink_run_loaded(s, t, &p->arena, NULL, o);
-        if (has_branched)
-            muster_snapshots_compared(s, o->failed_at == branch.outcome.failed_at &&
-                                             o->events == branch.outcome.events &&
-                                             strcmp(o->text, branch.outcome.text) == 0);
-    }
+                                            .run = run_try,
+                                            .data = &data,
+                                            .size = sizeof data,
+                                            .agrees = agrees};
+    if (muster_snapshots_run(&job) && data.outcome.loaded)
+        *o = data.outcome;
     muster_scenario_free(s);
 }
 

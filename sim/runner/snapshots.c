@@ -47,7 +47,6 @@ static struct keepers {
     struct keeper at[];
 } *keepers;
 
-static bool wants_check;
 
 static bool is_refused(uint64_t family, uint32_t among)
 {
@@ -201,7 +200,7 @@ static struct keeper *borrow(const struct muster_snapshot_job *job)
     }
 }
 
-bool muster_snapshots_run(const struct muster_snapshot_job *job)
+static bool run_in_keeper(const struct muster_snapshot_job *job, void *result)
 {
     assert(job->size <= MUSTER_SNAPSHOT_JOB_MAX);
     if (!keepers || is_refused(muster_shared_start_family(job->scenario), keepers->refusal_count))
@@ -220,20 +219,13 @@ bool muster_snapshots_run(const struct muster_snapshot_job *job)
         refuse(job->scenario, "the process that held it was killed, or ran out of memory");
         return false;
     }
-    if (has_run) {
-        memcpy(job->data, k->data, job->size);
-        wants_check = ++keepers->used == CHECKED_RUN || keepers->checks_all;
-    }
+    if (has_run)
+        memcpy(result, k->data, job->size);
     k->is_taken = false;
     return has_run;
 }
 
-bool muster_snapshots_want_check(void)
-{
-    return wants_check;
-}
-
-void muster_snapshots_compared(const struct muster_scenario *s, bool is_equal)
+static void note_comparison(const struct muster_scenario *s, bool is_equal)
 {
     char reason[sizeof keepers->refusals[0].reason];
     snprintf(reason, sizeof reason,
@@ -243,6 +235,21 @@ void muster_snapshots_compared(const struct muster_scenario *s, bool is_equal)
     keepers->equal += is_equal;
     if (!is_equal)
         refuse(s, reason);
+}
+
+bool muster_snapshots_run(const struct muster_snapshot_job *job)
+{
+    static _Alignas(max_align_t) char result[MUSTER_SNAPSHOT_JOB_MAX];
+    const bool has_branched = job->scenario && run_in_keeper(job, result);
+    if (has_branched && ++keepers->used != CHECKED_RUN && !keepers->checks_all &&
+        !(job->needs_repeat && job->needs_repeat(result))) {
+        memcpy(job->data, result, job->size);
+        return true;
+    }
+    job->run(job->data, job->text, NULL);
+    if (has_branched)
+        note_comparison(job->scenario, job->agrees(job->data, result));
+    return has_branched;
 }
 
 /* ---- in the parent ---- */

@@ -31,23 +31,24 @@ uint64_t muster_snapshots_used(void);
 /* ---- in a worker ---- */
 
 struct muster_snapshot_job {
-    const struct muster_scenario *scenario;
+    const struct muster_scenario *scenario; /* null: it runs from scratch */
     const char *text; /* of that scenario; needs no other file */
     uint64_t seed;
     muster_time until; /* where to take a snapshot if none fits; 0: nowhere */
     muster_dur slack;  /* an existing one may be so much earlier */
-    /* Loads the text, and calls muster_world_start. It runs in another process, whose
-     * private memory is the parent's as of muster_snapshots_open. */
+    /* Executes the run. With a `start` it loads the text, because it is in another process, whose
+     * private memory is the parent's as of muster_snapshots_open. Otherwise it is in this one. */
     void (*run)(void *data, const char *text, struct muster_shared_start *start);
-    void *data; /* is copied there and back */
+    void *data; /* input and result; is copied there and back */
     size_t size;
+    /* Whether a result from a snapshot must be confirmed from scratch. Null: none must. */
+    bool (*needs_repeat)(const void *data);
+    /* After such a repeat: false blames the snapshot, and these programs get no further ones. */
+    bool (*agrees)(void *data, const void *from_snapshot);
 };
 
-/* False: the caller must run it from scratch, and `data` is unchanged. */
+/* Run a job from a snapshot if it can have one, and from scratch otherwise, or to confirm it, or to
+ * test the snapshot. `data` has the last result. Returns whether a snapshot was used. */
 bool muster_snapshots_run(const struct muster_snapshot_job *job);
-/* Whether to repeat the last successful job from scratch in any case, to test its snapshot. */
-bool muster_snapshots_want_check(void);
-/* Give the result of such a comparison. After a difference these programs get no snapshots. */
-void muster_snapshots_compared(const struct muster_scenario *s, bool is_equal);
 
 #endif

@@ -8,6 +8,7 @@
 #include "sim/shrink/symptom.h"
 #include "sim/system.h"
 #include "sim/world/must_reach.h"
+#include "sim/world/run_order.h"
 #include "sim/world/stall_places.h"
 
 #include <inttypes.h>
@@ -269,17 +270,16 @@ void muster_shrink_run_loaded(const struct muster_scenario *s, const struct must
     for (uint32_t i = 0; i < MUSTER_SHRINK_ITEMS_MAX; i++)
         o->item[i].at = MUSTER_NEVER;
     o->loaded = true;
-    struct muster_world *w = muster_world_start(a, POISON, s, t->seed, start, on_record, &x);
-    if (!w) {
+    const struct muster_run_order order = {s, t->seed, a, start, POISON, on_record, &x,
+                                           .until = t->until};
+    const struct muster_run_end end = muster_run_execute(&order, NULL);
+    if (!end.world) {
         o->code = MUSTER_RUN_INTERNAL;
         o->cause = MUSTER_CAUSE_MEMORY;
         snprintf(o->text, sizeof o->text, "the simulation does not fit into its arena");
     } else {
-        const bool is_cut_short = t->until > 0 && muster_world_run(w, t->until);
-        while (!is_cut_short && muster_world_run(w, MUSTER_NEVER))
-            continue;
-        copy_verdict(&x, w);
-        if (is_cut_short) /* the checks at the end came too early */
+        copy_verdict(&x, end.world);
+        if (end.is_cut_short)
             o->code = MUSTER_RUN_PASSED;
         find_idle(&x, s, a, &memory);
     }

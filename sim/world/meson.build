@@ -40,6 +40,7 @@ sim_sources += files(
   'queue.c',
   'redaction.c',
   'run_limits.c',
+  'run_order.c',
   'selectors.c',
   'shared_start.c',
   'stall_places.c',

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See run_order.h. */
+#include "sim/world/run_order.h"
+
+#include <assert.h>
+
+#define SLICE MUSTER_MILLISECOND /* of virtual time, between looks at the real clock */
+
+struct muster_run_end muster_run_execute(const struct muster_run_order *order,
+                                         muster_time (*real_clock)(void))
+{
+    assert(real_clock || !order->patience);
+    struct muster_world *w =
+        muster_world_start(order->arena, order->poison, order->scenario, order->seed, order->start,
+                           order->sink, order->cookie);
+    const muster_time last = order->until ? order->until : MUSTER_NEVER;
+    /* Computing takes no virtual time, so a run can last for hours. */
+    const muster_time deadline = order->patience ? real_clock() + order->patience : 0;
+    for (muster_time slice = SLICE; w; slice += SLICE) {
+        const muster_time until = deadline ? muster_time_min(slice, last) : last;
+        if (!muster_world_run(w, until))
+            break;
+        if (until == order->until || (deadline && real_clock() > deadline))
+            return (struct muster_run_end){w, .is_cut_short = true};
+    }
+    return (struct muster_run_end){w};
+}
