@@ -3,6 +3,7 @@
 #include "reports/run_json.h"
 #include "reports/json_text.h"
 #include "reports/logs/wording.h"
+#include "reports/story/clues.h"
 #include "reports/viewer_data/view_tables.h"
 #include "trace/message_type.h"
 
@@ -367,6 +368,18 @@ static void put_settings(FILE *out, const struct muster_trace *t)
     fputc('}', out);
 }
 
+static void put_clues(FILE *out, const struct muster_trace *t)
+{
+    struct muster_memory m = {0};
+    const char *const *clues = muster_clues_find(t, &m);
+    for (size_t i = 0; clues[i]; i++) {
+        fputs(i == 0 ? ",\"clues\":[" : ",", out);
+        muster_json_text(out, clues[i]);
+    }
+    fputs(clues[0] ? "]" : "", out);
+    muster_memory_free(&m);
+}
+
 void muster_run_json_head(FILE *out, const struct muster_run_json *r)
 {
     const struct muster_story *s = r->story;
@@ -378,6 +391,7 @@ void muster_run_json_head(FILE *out, const struct muster_run_json *r)
     put_text(out, "title", s->title);
     put_text(out, "topic", s->topic);
     put_text(out, "why", s->why);
+    put_clues(out, s->trace);
 }
 
 void muster_run_json_all(FILE *out, const struct muster_run_json *r)

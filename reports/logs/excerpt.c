@@ -284,6 +284,25 @@ static bool print_stacks(FILE *out, const struct muster_trace *t)
     return lines > 0;
 }
 
+/* How many of the selected records after one of them say the same again. */
+static size_t count_repeats(const struct excerpt *x, size_t first)
+{
+    size_t next = first + 1;
+    for (; next < x->count; next++) {
+        const struct muster_record *a = muster_trace_at(x->trace, x->selected[first]);
+        const struct muster_record *b = muster_trace_at(x->trace, x->selected[next]);
+        const bool is_same =
+            a->kind == MUSTER_EVENT_NET_REFUSED
+                ? a->net_refused.peer == b->net_refused.peer &&
+                      a->net_refused.peer_port == b->net_refused.peer_port
+                : a->kind == MUSTER_LOG_LINE && a->data.size == b->data.size &&
+                      (a->data.size == 0 || memcmp(a->data.at, b->data.at, a->data.size) == 0);
+        if (!is_same || a->kind != b->kind || a->process != b->process)
+            break;
+    }
+    return next - first - 1;
+}
+
 void muster_excerpt_print(FILE *out, const struct muster_story *s)
 {
     struct excerpt x = {.story = s, .trace = s->trace};
@@ -319,6 +338,10 @@ void muster_excerpt_print(FILE *out, const struct muster_story *s)
         fputs("    ", out);
         muster_log_print(out, s, x.selected[i]);
         print_arrival(out, s, x.selected[i]);
+        const size_t repeats = count_repeats(&x, i);
+        if (repeats > 0)
+            fprintf(out, "  [%zu times]", repeats + 1);
+        i += repeats;
         fputc('\n', out);
     }
     if (x.unusual_left_out > 0)

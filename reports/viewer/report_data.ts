@@ -104,6 +104,7 @@ export interface RunHead {
     title: string;
     topic?: string; /* the title without the names of nodes, if it has any */
     why?: string;
+    clues?: string[]; /* likely causes, such as a damaged file */
     of?: number; /* in a suite: the index of its scenario */
 }
 

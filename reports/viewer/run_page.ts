@@ -121,6 +121,7 @@ export class RunPage {
             to > from ? `${name} (${durationText(to - from)})` : name);
         const facts = [runName(data), data.property ?? '', phases.join(' → ')];
         const header = element('header', data.mood, title, element('p', 'why', data.why ?? ''),
+                               ...(data.clues ?? []).map((clue) => element('p', 'clue', clue)),
                                element('p', 'faint', facts.filter(Boolean).join(' · ')));
         if (this.others.length)
             header.prepend(this.ways());

@@ -28,6 +28,10 @@ function openRun(index: number, className: string, ...content: (Node | string)[]
     return a;
 }
 
+function clues(run: RunHead): HTMLElement[] {
+    return (run.clues ?? []).map((clue) => element('span', 'clue', clue));
+}
+
 function causeCard(report: ReportData, cause: Cause): HTMLElement {
     const scenario = report.suite?.[cause.scenario];
     const run = report.runs[cause.run];
@@ -36,14 +40,14 @@ function causeCard(report: ReportData, cause: Cause): HTMLElement {
     return openRun(cause.run, 'card bad', element('span', 'share', share),
                    element('b', '', run.topic ?? run.title),
                    element('span', 'faint', run.scenario),
-                   element('span', '', run.why ?? ''),
+                   element('span', '', run.why ?? ''), ...clues(run),
                    element('span', 'open', `Open seed ${String(run.seed ?? 0)} ›`));
 }
 
 function runCard(run: RunHead, index: number): HTMLElement {
     return openRun(index, `card ${run.mood}`, element('b', '', run.title),
                    element('span', 'faint', runName(run)),
-                   element('span', '', run.why ?? ''));
+                   element('span', '', run.why ?? ''), ...clues(run));
 }
 
 /* The command that makes a report of a scenario, with the options that it had. */

@@ -132,8 +132,12 @@ static const char *assertion_in(const char *text)
  * Findings without an identity are compared in this way, and have only the name to go by. */
 static void drop_example(const char *property, char *message)
 {
-    if (strcmp(property, "no_job_twice") == 0)
+    if (strcmp(property, "no_job_twice") == 0) {
         message[strcspn(message, "'")] = 0;
+        char *verb = strstr(message, " repeated job ");
+        if (verb) /* the wording up to 0.5.0, which stored findings and their ids have */
+            memcpy(verb, " does job ", sizeof " does job ");
+    }
     for (uint32_t i = 0; i < MUSTER_HISTORY_RULES; i++)
         if (strcmp(property, muster_history_properties[i].name) == 0)
             message[name_at(message, MUSTER_LOST_WRITE)] = 0;

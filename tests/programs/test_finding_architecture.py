@@ -27,7 +27,7 @@ class Architectures(Campaign):
         self.assertNotIn("fresh", rerun(0, line) + rerun(0, ""))
         self.assertIn("x86-64 or arm64", rerun(65, line.replace(HERE, "sparc")))
         self.assertIn("a fresh one fails", rerun(1, line.replace(HERE, OTHER)))
-        text = text.replace("does job", "repeats task")  # as if a check had been reworded
+        text = text.replace("repeated job", "repeats task")  # as if a check had been reworded
         self.assertRegex(text, "message: .*repeats task")
         self.assertIn("a fresh one fails", rerun(1, line.replace(HERE, OTHER)))
         self.edit(RARE % "< 0")

@@ -140,7 +140,7 @@ class Signals(RealCase):
 
     def test_a_member_that_exits_is_started_again(self):
         self.write("echo job 1", {"restart_after": "100ms", "acts": {"output": r"job (\d+)"}})
-        self.assertIn("n1 does job '1', which n1 has done at", self.play(1))
+        self.assertIn("n1 repeated job '1', which it had already done at", self.play(1))
 
 
 class Clocks(RealCase):

@@ -2,6 +2,7 @@
 /* Repeats a run in a child process, to write its trace and to draw its story. */
 #include "tools/muster/program_obstacles.h"
 #include "reports/logs/excerpt.h"
+#include "reports/story/clues.h"
 #include "sim/hosts/command/command_process.h"
 #include "tools/muster/repeat_run.h"
 #include "sim/runner/jobs.h"
@@ -119,6 +120,7 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
         struct muster_story *story = muster_story_tell(trace);
         struct muster_wordings *baseline = trace->property ? muster_baseline_run(s, trace) : NULL;
         story->baseline = baseline;
+        muster_clues_print(out, trace);
         muster_story_print(out, story, look);
         muster_disk_damage_print(out, trace);
         muster_excerpt_print(out, story);

@@ -119,10 +119,11 @@ static void on_job(void *self, struct muster_world *w, const struct muster_recor
     const struct muster_evidence both = {MUSTER_REASON_JOB_REPEATED, {job->record, r->number}, ""};
     if (job->name == name)
         muster_violated_with(
-            w, &both, "%s does job '%.*s', which %s has done at %" PRIu64 ".%03" PRIu64 " s",
+            w, &both,
+            "%s repeated job '%.*s', which %s had already done at %" PRIu64 ".%03" PRIu64 " s",
             muster_world_name(w, r->process), (int)r->data.size, (const char *)r->data.at,
-            muster_world_name(w, job->member), job->at / MUSTER_SECOND,
-            job->at / MUSTER_MILLISECOND % 1000);
+            job->member == r->process ? "it" : muster_world_name(w, job->member),
+            job->at / MUSTER_SECOND, job->at / MUSTER_MILLISECOND % 1000);
     else if (jobs->count++ == JOBS_MAX)
         muster_limit_reached(w, "more than %" PRIu32 " jobs cannot be told apart; shorten the run",
                              JOBS_MAX);

@@ -38,6 +38,7 @@ TEST(data_does_not_count)
     };
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++)
         compare(true, "p", pairs[i][0], pairs[i][1]);
+    compare(true, "no_job_twice", "db1 does job 'a', which", "db2 repeated job 'b', which it");
     compare(true, "no_job_twice", "db1 does job 'alice', which", "db2 does job 'carol', which");
     compare(true, "linearizable", "explains a read", "explains a cas");
 }

@@ -12,6 +12,7 @@
 #include "tools/muster/output_checks.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/search_progress.h"
+#include "tools/muster/trace_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -70,6 +71,13 @@ static void print_count(const char *label, uint64_t count)
                         count == 1 ? "time" : "times");
 }
 
+static void print_clues(const struct muster_fuzz_finding *f)
+{
+    struct muster_memory m = {0};
+    muster_trace_file_print_clues(stdout, muster_finding_trace_path(f->path, &m));
+    muster_memory_free(&m);
+}
+
 static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     char label[sizeof f->property + 32], rate[MUSTER_RATE_TEXT_SIZE];
@@ -88,6 +96,7 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
     muster_rate_describe(&f->rate, rate);
     print_indented(f->message);
+    print_clues(f);
     if (f->cause == MUSTER_CAUSE_SUPERVISOR)
         print_indented("muster could not complete this run; that does not show a bug in your code");
     print_indented(f->difference);
