@@ -70,6 +70,7 @@ enum overtime_waiver {
     OVERTIME_EXCUSED_COMMAND = 4,  /* or after a fault that excuses the system */
     OVERTIME_LATE_START = 8,       /* a node was first ready after `duration` */
     OVERTIME_LATE_EXEC = 16,       /* an `exec` command ended after it */
+    OVERTIME_OPTIONAL_COMMAND = 32, /* one with `may_fail` has not succeeded again */
 };
 
 /* In the world's arena. */

@@ -136,6 +136,31 @@ def test_a_command_must_succeed_again(project, again, order, keys, failure):
 
 
 @pytest.mark.ci
+@pytest.mark.parametrize('check', ['rm -f /ill', 'false', ': >/ill'])
+def test_a_final_check_does_not_excuse_a_command(project, check):
+    final = {'finally': [{'run': ['sh', '-c', check]}]}
+    write(project, after_restart(': >/ill'), orders('[ ! -e /ill ]'), final)
+    project.fails('run', 's.yaml')
+    if check != 'false':
+        write(project, after_restart(': >/ill; (sleep 9; rm -f /ill) &'), orders('[ ! -e /ill ]'),
+              final)
+        project.passes('run', 's.yaml', '--strict')
+
+
+def test_a_command_that_may_fail_is_named_if_it_does(project):
+    for again in ': >/ill', ':':
+        write(project, after_restart(again), orders('[ ! -e /ill ]', may_fail=True))
+        assert ('`may_fail`' in project.passes('run', 's.yaml')) == (again != ':')
+
+
+@pytest.mark.ci
+def test_a_final_check_may_shut_the_system_down(project):
+    write(project, after_restart(': >/ill; (sleep 9; rm /ill) &'),
+          orders('[ ! -e /ill ] && [ ! -e /down ]'), {'finally': [{'run': ['touch', '/down']}]})
+    project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.ci
 @pytest.mark.parametrize('stock', [1, 2, 3])
 def test_stock_may_run_out_before_at_or_after_a_fault(project, stock):
     sell = orders(f'read n </sold; [ "$n" != {stock} ] && echo $((n + 1)) >/sold')

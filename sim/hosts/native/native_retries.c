@@ -4,7 +4,9 @@
  * do so on each again; any other may depend on a role, such as the leader's, so one node suffices.
  *
  * A command may also stop succeeding by design, as when stock runs out, and that can coincide with
- * a fault. So before a run fails, a control run without the faults must show that it would not. */
+ * a fault. So before a run fails, a control run without the faults must show that it would not.
+ * A final check may repair the system or shut it down, so the retries that count are those of a
+ * control run without the final checks. */
 #include "sim/hosts/native/native_workload.h"
 
 #include "sim/world/calm.h"
@@ -13,11 +15,11 @@
 
 #include <errno.h>
 #include <signal.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
 #define BACKOFF_DIVISOR 8 /* each attempt costs real time, so pauses grow with the time waited */
-#define CONTROL_BROKEN  255 /* an exit status */
 
 /* Those of a test template follow other rules. */
 static uint32_t count_commands(const struct native_run *run)
@@ -142,7 +144,7 @@ bool native_retries_allow(const struct native_run *run, const struct native_work
     return native_now() >= x->due + muster_time_since(x->due, since) / BACKOFF_DIVISOR;
 }
 
-/* ---- the control run ---- */
+/* ---- control runs ---- */
 
 /* `exec` entries stay, since they may prepare or end what the commands need. */
 static struct muster_scenario without_faults(struct native_run *run)
@@ -158,7 +160,7 @@ static struct muster_scenario without_faults(struct native_run *run)
     }
     s.timeline = kept;
     s.entry_count = count;
-    s.expect_count = s.property_count = 0;
+    s.expect_count = s.property_count = s.final_count = 0;
     s.expect_failure = NULL;
     return s;
 }
@@ -173,47 +175,66 @@ static bool is_due_to_faults(const struct native_run *run, const struct native_r
     return owed && has_worked_everywhere(control, command) && !find_owed(control, command);
 }
 
-/* In a child process. Returns 1 + the first owed command that keeps succeeding there, or 0. */
-static int run_control(struct native_run *run)
+static size_t records_size(const struct native_run *run)
 {
-    const struct muster_scenario s = without_faults(run);
+    return sizeof(struct command_record) * count_commands(run) * (run->scenario->members + 1);
+}
+
+static _Noreturn void run_in_child(const struct native_run *run, const struct muster_scenario *s,
+                                   bool is_control, struct command_record *ret)
+{
     const struct muster_host *host = run->world->host;
     struct muster_arena arena;
     struct muster_verdict verdict;
-    int found = 0;
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     host->log_calls(NULL);
     host->log_files(NULL);
     host->collect(NULL);
     struct muster_world *w = muster_arena_map(&arena, run->world->arena->size, NULL) == 0
-                                 ? muster_world_create(&arena, &s, run->world->first_seed)
+                                 ? muster_world_create(&arena, s, run->world->first_seed)
                                  : NULL;
     if (w)
         host->open(w);
     if (!w || !w->outside)
-        return CONTROL_BROKEN;
+        _exit(1);
     const struct native_run *control = w->outside;
-    control->workload->is_control = true;
+    control->workload->is_control = is_control;
     while (muster_world_run(w, MUSTER_NEVER))
         continue;
-    for (uint32_t i = count_commands(run); i-- > 0;)
-        found = is_due_to_faults(run, control, i) ? (int)i + 1 : found;
+    memcpy(ret, control->workload->records, records_size(run));
     w->failed = true; /* nothing else about this run needs judging */
     muster_world_finish(w, &verdict);
-    return verdict.code == MUSTER_RUN_INTERNAL ? CONTROL_BROKEN : found;
+    _exit(verdict.code == MUSTER_RUN_INTERNAL);
 }
 
-static int ask_control(struct native_run *run)
+/* Run a variant of the scenario, and replace into->records with its own. False after failing the
+ * run if that is impossible. */
+static bool run_variant(const struct native_run *run, const struct muster_scenario *s,
+                        const struct native_workload *into)
 {
-    int status = 0;
-    const pid_t child = fork();
-    if (child == 0) {
-        (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-        _exit(run_control(run));
-    }
-    while (child > 0 && waitpid(child, &status, 0) < 0)
-        if (errno != EINTR)
-            return CONTROL_BROKEN;
-    return child > 0 && WIFEXITED(status) ? WEXITSTATUS(status) : CONTROL_BROKEN;
+    int status = 1;
+    struct command_record *shared =
+        mmap(NULL, records_size(run), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    const pid_t child = shared == MAP_FAILED ? -1 : fork();
+    if (child == 0)
+        run_in_child(run, s, into->is_control, shared);
+    if (child > 0 && TEMP_FAILURE_RETRY(waitpid(child, &status, 0)) == child && status == 0)
+        memcpy(into->records, shared, records_size(run));
+    else
+        muster_outside_fail(run->world, MUSTER_CAUSE_MACHINE, "machine",
+                            "the control run that shows whether a workload command has recovered "
+                            "could not be completed");
+    if (shared != MAP_FAILED)
+        (void)munmap(shared, records_size(run));
+    return status == 0;
+}
+
+static bool has_retried_after_checks(const struct native_run *run)
+{
+    for (uint32_t i = 0; i < count_commands(run) && run->scenario->final_count > 0; i++)
+        if (total_of(run, i)->retry_successes > 0 || (has_begun(run->world) && find_owed(run, i)))
+            return true;
+    return false;
 }
 
 static void note_waivers(const struct native_run *run)
@@ -221,35 +242,53 @@ static void note_waivers(const struct native_run *run)
     struct overtime *x = run->world->overtime;
     if (x->awaits_commands && overtime_excuse(run->world))
         x->waivers |= OVERTIME_EXCUSED_COMMAND;
-    for (uint32_t i = 0; i < count_commands(run); i++)
-        if (total_of(run, i)->is_spent && !has_recovered(run, total_of(run, i)))
+    for (uint32_t i = 0; i < count_commands(run); i++) {
+        const struct command_record *c = total_of(run, i);
+        if (c->is_spent && !has_recovered(run, c))
             x->waivers |= OVERTIME_SPENT_COMMAND;
+        else if (run->scenario->workload->commands[i].may_fail && is_open(run, c))
+            x->waivers |= OVERTIME_OPTIONAL_COMMAND;
+    }
+}
+
+static void judge_owed(struct native_run *run)
+{
+    const struct muster_scenario calm = without_faults(run);
+    struct native_workload results = {muster_memory_take(&run->memory, records_size(run)),
+                                      .is_control = true};
+    struct native_run *control = muster_memory_take(&run->memory, sizeof *control);
+    char text[OVERTIME_TEXT_SIZE];
+    uint32_t i = 0;
+    control->scenario = run->scenario;
+    control->world = run->world;
+    control->workload = &results;
+    if (!run_variant(run, &calm, &results))
+        return;
+    while (i < count_commands(run) && !is_due_to_faults(run, control, i))
+        i++;
+    if (i == count_commands(run)) {
+        run->world->overtime->waivers |= OVERTIME_SPENT_COMMAND;
+        return;
+    }
+    const char *failure = find_owed(run, i)->failure;
+    (void)snprintf(text, sizeof text,
+                   "a workload command that succeeds without faults no longer %s: %s",
+                   failure[0] ? "does" : "ends",
+                   failure[0] ? failure : run->scenario->workload->commands[i].entry.text);
+    overtime_defer(run->world, &muster_recovery_property, text);
 }
 
 void native_retries_judge(struct native_run *run)
 {
     struct muster_world *w = run->world;
-    char text[OVERTIME_TEXT_SIZE];
+    struct muster_scenario unchecked = *run->scenario;
+    unchecked.final_count = 0;
     if (w->failed || w->now < w->end || w->scenario->recovery == MUSTER_RECOVERY_WAIVED)
+        return;
+    if (has_retried_after_checks(run) && !run_variant(run, &unchecked, run->workload))
         return;
     native_retries_tick(run);
     note_waivers(run);
-    if (!has_begun(w) || !w->overtime->awaits_commands)
-        return;
-    const int found = ask_control(run);
-    if (found > (int)count_commands(run)) {
-        muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine",
-                            "a workload command still fails, and the run without faults that "
-                            "would show why could not be completed");
-    } else if (found == 0) {
-        w->overtime->waivers |= OVERTIME_SPENT_COMMAND;
-    } else {
-        const char *failure = find_owed(run, (uint32_t)found - 1)->failure;
-        (void)snprintf(text, sizeof text,
-                       "a workload command that succeeds without faults no longer %s: %s",
-                       failure[0] ? "does" : "ends",
-                       failure[0] ? failure
-                                  : w->scenario->workload->commands[found - 1].entry.text);
-        overtime_defer(w, &muster_recovery_property, text);
-    }
+    if (has_begun(w) && w->overtime->awaits_commands)
+        judge_owed(run);
 }
