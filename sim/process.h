@@ -82,6 +82,14 @@ struct muster_property {
      * Null: members are not exchanged for each other once it remembers something. */
     void (*digest_renamed)(const void *self, const struct muster_world *w, const uint32_t *renamed,
                            struct muster_digest *d);
+    uint32_t traits; /* enum muster_property_trait */
+};
+
+/* What a search may change in a scenario without causing a false violation. */
+enum muster_property_trait {
+    MUSTER_HOLDS_IN_SHORTER_RUN = 1, /* implied if the property has no `end` */
+    MUSTER_HOLDS_IN_LONGER_RUN = 2,
+    MUSTER_HOLDS_WITH_FEWER_NODES = 4, /* as long as they keep their disks */
 };
 
 /* The state of the property being judged: what it shares, what it keeps for a process, and the

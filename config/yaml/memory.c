@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Chunks that are filled from the front and freed all at once. */
 #include "config/yaml/memory.h"
+#include "config/yaml/memory_shortage.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,8 +17,12 @@ struct muster_chunk {
     _Alignas(16) unsigned char room[];
 };
 
+volatile bool *muster_memory_shortage;
+
 void muster_memory_short(void)
 {
+    if (muster_memory_shortage)
+        *muster_memory_shortage = true;
     fputs("muster: out of memory\n", stderr);
     exit(EXIT_INTERNAL);
 }

@@ -2,6 +2,7 @@
 /* The title of a story, the reason, and the few events that led to it. */
 #include "reports/story/teller.h"
 #include "sim/hosts/command/command_process.h"
+#include "sim/trace/stored_failure.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -194,7 +195,8 @@ static bool explain_pair(struct teller *t, const struct leadership *a, const str
             add_faults_before(t, a->record);
         return true;
     }
-    return (old_wakes || new_wakes) && strcmp(t->trace->property, "one_leader") == 0;
+    return (old_wakes || new_wakes) &&
+           muster_stored_failure_of(t->trace->property).subject == MUSTER_ABOUT_LEADERS;
 }
 
 /* ---- expectations ---- */
@@ -375,7 +377,8 @@ static struct muster_evidence evidence_of(struct teller *t)
 {
     const uint16_t done = MUSTER_EVENT_NOTE + MUSTER_SERVICE_JOB_DONE;
     const uint64_t last = t->trace->failed_record;
-    if (t->trace->evidence.reason || last == 0 || strcmp(t->trace->property, "no_job_twice") != 0)
+    if (t->trace->evidence.reason || last == 0 ||
+        muster_stored_failure_of(t->trace->property).subject != MUSTER_ABOUT_JOB)
         return t->trace->evidence;
     for (size_t i = 0; i + 1 < last; i++) {
         const struct muster_record *r = muster_trace_at(t->trace, i);
@@ -390,25 +393,10 @@ static struct muster_evidence evidence_of(struct teller *t)
 /* "Failed: leader returns", from the name of a property, unless that would say the opposite. */
 static const char *property_title(struct teller *t)
 {
-    static const char *const titles[][2] = {
-        {"no_lost_items", "Acknowledged items were lost"},
-        {"no_duplicate_items", "An item was duplicated"},
-        {"no_unexpected_items", "An item appeared that was never added"},
-        {"linearizable", "The history is not linearizable"},
-        {"isolation", "Transactions violated their isolation level"},
-        {"service_runs", "A program failed"},
-        {"assertions_hold", "An assertion failed"},
-    };
+    const struct muster_stored_failure failure = muster_stored_failure_of(t->trace->property);
     const bool is_violated = strcmp(t->trace->verdict, "unmet") != 0;
-    if (strcmp(t->trace->property, "expect") == 0)
-        return "An expectation was not met";
-    if (strcmp(t->trace->property, "recovery") == 0 && !is_violated)
-        return "The system did not recover";
-    if (strcmp(t->trace->property, "finally") == 0 && !is_violated)
-        return "A final check did not pass";
-    for (size_t i = 0; is_violated && i < sizeof titles / sizeof *titles; i++)
-        if (strcmp(t->trace->property, titles[i][0]) == 0)
-            return titles[i][1];
+    if (failure.title && is_violated == (failure.cause == MUSTER_CAUSE_VIOLATION))
+        return failure.title;
     char *title = muster_memory_copy(t->memory, t->trace->property, strlen(t->trace->property));
     for (char *c = title; *c; c++)
         *c = *c == '_' ? ' ' : *c;
@@ -486,9 +474,9 @@ static bool explain_evidence(struct teller *t, const struct muster_evidence *e)
 /* Leaders of different terms may overlap, so that is no reason for a program's other failures. */
 static bool may_concern_two_leaders(const struct muster_trace *trace)
 {
-    if (muster_trace_has_programs(trace))
-        return strncmp(trace->property, "one_leader", strlen("one_leader")) == 0;
-    return strcmp(trace->property, "expect") != 0;
+    const struct muster_stored_failure failure = muster_stored_failure_of(trace->property);
+    return muster_trace_has_programs(trace) ? failure.subject == MUSTER_ABOUT_LEADERS
+                                            : failure.cause != MUSTER_CAUSE_EXPECTATION;
 }
 
 static void explain_failure(struct teller *t)

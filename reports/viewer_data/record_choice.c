@@ -4,6 +4,7 @@
 
 #include "reports/export/export.h"
 #include "sim/history/operations.h"
+#include "sim/trace/stored_failure.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -107,7 +108,7 @@ struct muster_record_choice muster_records_choose(const struct muster_story *s)
     struct muster_record_choice c = {.trace = t, .is_whole = t->count <= RECORDS_MAX};
     const size_t last = c.is_whole ? 0 : t->count - LAST;
     c.at = muster_memory_need(((c.is_whole ? t->count : RECORDS_MAX) + 1) * sizeof *c.at);
-    if (t->property && strcmp(t->property, "no_lost_items") == 0)
+    if (muster_stored_failure_of(t->property).subject == MUSTER_ABOUT_LOST_ITEMS)
         find_lost_items(&c);
     if (!c.is_whole)
         choose_earlier(&c, s, last);

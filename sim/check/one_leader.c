@@ -114,6 +114,8 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_one_leader = {
     .name = "one_leader",
+    .traits =
+        MUSTER_HOLDS_IN_SHORTER_RUN | MUSTER_HOLDS_IN_LONGER_RUN | MUSTER_HOLDS_WITH_FEWER_NODES,
     .rule = "no two unpaused members believe at one instant that they lead",
     .explain =
         "Any code that takes a lock relies on this. Only what members say of themselves "

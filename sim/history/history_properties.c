@@ -176,7 +176,9 @@ static void check_progress(void *self, struct muster_world *w)
 
 static const uint16_t no_events[] = {0};
 
-#define CHECKS_HISTORY .class = MUSTER_SAFETY, .kinds = no_events, .end = check_history
+#define CHECKS_HISTORY                                                                             \
+    .class = MUSTER_SAFETY, .kinds = no_events, .end = check_history,                              \
+    .traits = MUSTER_HOLDS_IN_LONGER_RUN
 
 const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES] = {
     {

@@ -15,20 +15,18 @@
 #define REPEATED_ONE_IN 8
 
 /* Whether a check judges the whole run at its end, and so may rely on its length. */
-static bool needs_whole_run(const struct muster_scenario *s, const struct muster_property *p)
+static bool needs_whole_run(const struct muster_property *p)
 {
-    static const char *const timeless[] = {"service_runs", "one_leader", "recovery", "finally",
-                                           NULL};
-    const struct muster_doc *config = muster_doc_get(muster_doc_get(s->root, "cluster"), "config");
-    if (strcmp(p->name, "check") == 0)
-        return muster_doc_get(config, "check") || muster_doc_get(config, "include");
-    return p->end && !muster_word_is_one_of(p->name, timeless);
+    return p->end && !(p->traits & MUSTER_HOLDS_IN_SHORTER_RUN);
 }
 
 static bool scenario_allows(const struct muster_scenario *s)
 {
+    const struct muster_doc *config = muster_doc_get(muster_doc_get(s->root, "cluster"), "config");
+    if (muster_doc_get(config, "check") || muster_doc_get(config, "include"))
+        return false; /* a program may judge the whole trace */
     for (uint32_t i = 0; i < s->property_count; i++)
-        if (needs_whole_run(s, s->properties[i].property))
+        if (needs_whole_run(s->properties[i].property))
             return false;
     return muster_host_of(s)->check_recovery && s->recovery == MUSTER_RECOVERY_REQUIRED &&
            !s->workload && s->fuzz.until == 0;

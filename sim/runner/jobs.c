@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A pool of forked workers. Each reads ranges of seeds from its socket and writes back results. */
+#include "config/yaml/memory_shortage.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/host_capacity.h"
 #include "sim/runner/snapshots.h"
@@ -233,7 +234,7 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
     else
         snprintf(result->text, sizeof result->text, "the code under test died of %s%s%s", death,
                  said[0] ? ": " : "", said);
-    if (strcmp(said, "muster: out of memory") == 0)
+    if (muster_memory_shortage && *muster_memory_shortage && WIFEXITED(status))
         muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine", "the host lacks memory");
     if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXFSZ)
         muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine",
@@ -403,6 +404,8 @@ static void stop_workers(struct pool *p)
 
 enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j)
 {
+    if (!muster_memory_shortage)
+        muster_memory_shortage = muster_subprocess_share(sizeof *muster_memory_shortage);
     assert(j->workers >= 1);
     assert(j->workers <= MUSTER_JOBS_MAX);
     struct pool p = {.jobs = j};

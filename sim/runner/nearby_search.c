@@ -3,7 +3,6 @@
 #include "sim/runner/nearby_search.h"
 
 #include "sim/check/handlers.h"
-#include "sim/history/history_properties.h"
 #include "sim/hosts.h"
 #include "sim/runner/finding_file.h"
 #include "sim/runner/fuzz.h"
@@ -181,12 +180,9 @@ enum muster_jobs_end muster_nearby_search_run(struct muster_nearby_search *n)
 static bool may_run_longer(const struct muster_scenario *s, const char *property)
 {
     const uint32_t index = muster_scenario_property_index(s, property);
-    const struct muster_property *p =
-        index < s->property_count ? s->properties[index].property : NULL;
-    bool is_timeless = p == &muster_check_one_leader || strcmp(property, "no_job_twice") == 0;
-    for (uint32_t i = 0; i < MUSTER_HISTORY_RULES; i++)
-        is_timeless |= p == &muster_history_properties[i];
-    return is_timeless && s->fuzz.until == 0 && s->entry_count == 0;
+    return index < s->property_count &&
+           s->properties[index].property->traits & MUSTER_HOLDS_IN_LONGER_RUN &&
+           s->fuzz.until == 0 && s->entry_count == 0;
 }
 
 static bool can_search(const struct muster_doc *root, const struct muster_finding *key,

@@ -275,7 +275,7 @@ bool shrink_may_remove_nodes(const struct search *s)
     if (s->goal.code != MUSTER_RUN_SAFETY || s->bounds.own_entries ||
         shrink_runs_programs(muster_doc_get(s->best.root, "cluster")))
         return false;
-    const bool holds_at_any_size = strcmp(s->goal.property, "one_leader") == 0;
+    const bool holds_at_any_size = s->outcome.traits & MUSTER_HOLDS_WITH_FEWER_NODES;
     for (const struct muster_doc *one = first_item(s); one; one = one->next)
         if (holds_at_any_size ? has_any(one, WORDS("disk"))
                               : !is_input(one) && !muster_doc_get(one, "store"))

@@ -8,6 +8,7 @@
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/shrink/failure_rate.h"
+#include "sim/trace/stored_failure.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -112,17 +113,10 @@ static void put_line(struct head *h, const char *format, ...)
 /* The rule that the run violates, without a full stop. */
 static const char *rule_of(const struct search *s, struct muster_memory *m)
 {
-    static const char *const own[][2] = {
-        {"expect", "the scenario's expectations are met"},
-        {"no_crash", "no process fails an assert or takes a signal"},
-        {"no_livelock", "virtual time goes on"},
-        {"events_max", "a run takes no more events than events_max"},
-    };
+    const char *own = muster_stored_failure_of(s->goal.property).rule;
     const struct muster_property *p = find_property(s);
-    for (size_t i = 0; !s->outcome.is_property && i < sizeof own / sizeof *own; i++) {
-        if (strcmp(own[i][0], s->goal.property) == 0)
-            return own[i][1];
-    }
+    if (own && !s->outcome.is_property)
+        return own;
     size_t size = p ? strlen(p->rule) : 0;
     return muster_memory_copy(m, p ? p->rule : "", size - (size > 0 && p->rule[size - 1] == '.'));
 }

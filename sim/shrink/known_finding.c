@@ -5,6 +5,7 @@
 #include "core/base/crc32c.h"
 #include "sim/luck.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/trace/stored_failure.h"
 #include "sim/world/must_reach.h"
 
 #include <stdio.h>
@@ -35,9 +36,7 @@ enum muster_failure_cause muster_stored_cause(const struct muster_scenario *s, c
 {
     if (muster_scenario_property_index(s, property) < s->property_count)
         return MUSTER_CAUSE_VIOLATION;
-    return strcmp(property, "determinism") == 0 ? MUSTER_CAUSE_DIVERGED
-           : strcmp(property, "no_crash") == 0  ? MUSTER_CAUSE_CRASH
-                                                : MUSTER_CAUSE_VIOLATION;
+    return muster_stored_failure_of(property).cause;
 }
 
 bool muster_failure_is(const struct muster_failure_key *saved, const struct muster_failure_key *now)

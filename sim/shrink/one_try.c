@@ -222,7 +222,9 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
     snprintf(o->property, sizeof o->property, "%s", v.property ? v.property : "");
     snprintf(o->text, sizeof o->text, "%s", v.text);
     o->symptom = symptom_of(s, o);
-    o->is_property = muster_scenario_property_index(s, o->property) < s->property_count;
+    const uint32_t index = muster_scenario_property_index(s, o->property);
+    o->is_property = index < s->property_count;
+    o->traits = o->is_property ? s->properties[index].property->traits : 0;
     /* The user's own rule may hold only with the config and the targets as they are written. */
     for (const struct muster_property *const *p = s->rules; p && *p; p++)
         o->knows_its_limits &= strcmp((*p)->name, o->property) != 0;

@@ -113,6 +113,7 @@ struct muster_shrink_outcome {
     char stalls[32768];
     enum muster_failure_cause cause;
     char identity[MUSTER_IDENTITY_SIZE];
+    uint32_t traits; /* of the property */
 };
 
 /* A scenario and a seed to run it with. */

@@ -6,6 +6,7 @@
 #include "sim/hosts.h"
 #include "sim/shrink/event_name.h"
 #include "sim/shrink/symptom.h"
+#include "sim/trace/stored_failure.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -98,8 +99,9 @@ void muster_signature_write(const struct muster_signature *s,
     char plain[MUSTER_SIGNATURE_SIZE / 2] = "";
     const char *name[MUSTER_SIGNATURE_KINDS];
     const bool is_program = !(muster_host_of(scenario)->capabilities & MUSTER_HOST_SNAPSHOTS);
+    const enum muster_failure_cause cause = muster_stored_failure_of(property).cause;
     bool told =
-        is_program || strcmp(property, "expect") == 0 || strcmp(property, "script_runs") == 0;
+        is_program || cause == MUSTER_CAUSE_EXPECTATION || cause == MUSTER_CAUSE_SCRIPT_ERROR;
     if (told)
         muster_signature_plain(text, scenario->names, plain, sizeof plain);
     size_t used = (size_t)snprintf(line, MUSTER_SIGNATURE_SIZE, "%.60s%s%s:", property,

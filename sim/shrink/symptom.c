@@ -6,7 +6,7 @@
 #include "core/base/crc32c.h"
 #include "sim/coverage/word_class.h"
 #include "sim/history/anomaly.h"
-#include "sim/history/history_properties.h"
+#include "sim/trace/stored_failure.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -132,15 +132,15 @@ static const char *assertion_in(const char *text)
  * Findings without an identity are compared in this way, and have only the name to go by. */
 static void drop_example(const char *property, char *message)
 {
-    if (strcmp(property, "no_job_twice") == 0) {
+    const enum muster_failure_subject subject = muster_stored_failure_of(property).subject;
+    if (subject == MUSTER_ABOUT_JOB) {
         message[strcspn(message, "'")] = 0;
         char *verb = strstr(message, " repeated job ");
         if (verb) /* the wording up to 0.5.0, which stored findings and their ids have */
             memcpy(verb, " does job ", sizeof " does job ");
     }
-    for (uint32_t i = 0; i < MUSTER_HISTORY_RULES; i++)
-        if (strcmp(property, muster_history_properties[i].name) == 0)
-            message[name_at(message, MUSTER_LOST_WRITE)] = 0;
+    if (subject == MUSTER_ABOUT_HISTORY || subject == MUSTER_ABOUT_LOST_ITEMS)
+        message[name_at(message, MUSTER_LOST_WRITE)] = 0;
 }
 
 bool muster_identity_is_whole(const char *identity)

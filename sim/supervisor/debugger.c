@@ -92,7 +92,8 @@ static void export_files(const struct sv_node *n)
             continue;
         sv_make_directories(sv_parent_of(to), 0755);
         if (rename(m->source, to) != 0)
-            sv_fail(NULL, sv_format("cannot collect '%s': %s", m->name, strerror(errno)));
+            sv_fail_with(NULL, errno,
+                         sv_format("cannot collect '%s': %s", m->name, strerror(errno)));
     }
 }
 
@@ -102,7 +103,7 @@ static void export_threads(const struct sv_node *n)
     const struct sv_thread *t;
     FILE *out = fopen(path, "we");
     if (!out)
-        sv_fail(NULL, sv_format("cannot create '%s': %s", path, strerror(errno)));
+        sv_fail_with(NULL, errno, sv_format("cannot create '%s': %s", path, strerror(errno)));
     TAILQ_FOREACH (t, &n->threads, in_node) {
         const char *call = t->in_call ? sv_syscall_of(t)->name : NULL;
         fprintf(out, "%d %d %d %s", t->process->real_pid, t->real_id, t->id,

@@ -11,24 +11,24 @@
 
 #define SPACE "free some space in $TMPDIR or /tmp, and in writable mounts"
 
-/* Errors come from many places, and from other processes, as text. */
+void sv_fail_with(const struct sv_thread *t, int error, const char *text)
+{
+    static const int shortages[] = {ENOSPC, EDQUOT, EFBIG, EMFILE, ENFILE, EAGAIN, ENOMEM};
+    for (size_t i = 0; i < COUNT(shortages) && !sv.error[0]; i++)
+        sv.host_lacks |= error == shortages[i];
+    sv_fail(t, text);
+}
+
 const char *muster_supervisor_host_error(void)
 {
-    static const int errors[] = {ENOSPC, EDQUOT, EFBIG, EMFILE, ENFILE, EAGAIN, ENOMEM};
-    static const char *const remedies[] = {"memory ran out", "out of memory", "'ulimit -Hn'"};
-    for (size_t i = 0; i < COUNT(errors); i++)
-        if (strstr(sv.error, strerror(errors[i])))
-            return sv.error;
-    for (size_t i = 0; i < COUNT(remedies); i++)
-        if (strstr(sv.error, remedies[i]))
-            return sv.error;
-    return NULL;
+    return sv.host_lacks && sv.error[0] ? sv.error : NULL;
 }
 
 static void refuse(const struct sv_thread *t, long error, const char *remedy)
 {
-    sv_fail(t, sv_format("the host refused %s: %s; %s", sv_syscall_of(t)->name,
-                         strerror((int)error), remedy));
+    sv_fail_with(t, (int)error,
+                 sv_format("the host refused %s: %s; %s", sv_syscall_of(t)->name,
+                           strerror((int)error), remedy));
 }
 
 static bool is_on_full_disk(const char *path)
@@ -98,7 +98,8 @@ static bool creates_thread(const struct sv_thread *t)
 void sv_check_host_limits(const struct sv_thread *t, long result)
 {
     if (has_full_table(t))
-        sv_fail(t, "a process uses all the descriptors that the host allows; raise 'ulimit -Hn'");
+        sv_fail_with(t, EMFILE,
+                     "a process uses all the descriptors that the host allows; raise 'ulimit -Hn'");
     if (result == -ENFILE || (result == -EMFILE && lacks_descriptors(t)))
         refuse(t, -result, "raise 'ulimit -n' and 'ulimit -Hn'");
     if (result == -EFBIG && own_limit(RLIMIT_FSIZE).rlim_cur != RLIM_INFINITY &&

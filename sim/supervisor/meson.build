@@ -85,6 +85,7 @@ if has_supervisor
     'net/sys_socket.c',
     'net/sys_socket_option.c',
     'notices.c',
+    'out_of_memory.c',
     'run_control.c',
     'run_memory.c',
     'scheduler.c',

@@ -26,7 +26,7 @@ void sv_fail(const struct sv_thread *t, const char *text)
 long sv_require(long result, const char *what)
 {
     if (result < 0)
-        sv_fail(NULL, sv_format("%s: %s", what, strerror(errno)));
+        sv_fail_with(NULL, errno, sv_format("%s: %s", what, strerror(errno)));
     return result;
 }
 

@@ -38,7 +38,8 @@ bool muster_supervisor_open(const struct muster_supervisor_options *options)
     if (setjmp(sv.on_error))
         return false;
     if (!realpath(options->directory, sv.directory))
-        sv_fail(NULL, sv_format("cannot use '%s': %s", options->directory, strerror(errno)));
+        sv_fail_with(NULL, errno,
+                     sv_format("cannot use '%s': %s", options->directory, strerror(errno)));
     sv.channel = sv_copy_text(sv_format("%s/.channel", sv.directory));
     mknod(sv.channel, S_IFREG | 0600, 0);
     sv_tracing_open();
@@ -143,15 +144,17 @@ int muster_supervisor_add_node(const char *name)
     if (!name[0] || name[0] == '.' || strpbrk(name, "/# \t\n"))
         sv_fail(NULL, sv_format("'%s' cannot be a host name; rename the node", name));
     if (!sv.error[0] && mkdir(n->directory, 0700) != 0)
-        sv_fail(NULL, sv_format("cannot create '%s': %s", n->directory, strerror(errno)));
+        sv_fail_with(NULL, errno,
+                     sv_format("cannot create '%s': %s", n->directory, strerror(errno)));
     return n->index;
 }
 
 static const char *real_directory(struct sv_node *n, const char *directory)
 {
     if (setjmp(sv.on_rejection))
-        sv_fail(NULL,
-                sv_format("cannot enter directory '%s': %s", directory, strerror(sv.rejection)));
+        sv_fail_with(
+            NULL, sv.rejection,
+            sv_format("cannot enter directory '%s': %s", directory, strerror(sv.rejection)));
     return sv_find(n, sv_join(directory, "."), true).real;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The memory of a run. Every block is listed, so that an error can jump out of any function
  * without a leak. Freeing is deferred, so that a handler can end the thread that it serves. */
+#include "sim/supervisor/out_of_memory.h"
 #include "sim/supervisor/supervisor_state.h"
 
 #include <stdarg.h>
@@ -14,10 +15,8 @@ static LIST_HEAD(blocks, block) in_use, unused;
 static void *allocate(struct blocks *list, size_t size)
 {
     struct block *b = malloc(sizeof *b + size);
-    if (!b) {
-        fputs("muster: out of memory\n", stderr);
-        abort();
-    }
+    if (!b)
+        sv_memory_short();
     LIST_INSERT_HEAD(list, b, link);
     return b + 1;
 }

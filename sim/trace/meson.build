@@ -14,6 +14,7 @@ sim_sources += files(
   'replay_trace.c',
   'run_trace.c',
   'scan_record.c',
+  'stored_failure.c',
   'trace_lines.c',
   'trace_scenario.c',
   'unflat.c',

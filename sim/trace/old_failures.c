@@ -3,6 +3,7 @@
 #include "core/banned.h"
 
 #include "sim/trace/old_failures.h"
+#include "sim/trace/stored_failure.h"
 
 /* The value of a key in the expectation that ends at `end`; null if it has none. */
 static const char *find_value(const char *text, const char *end, const char *key)
@@ -18,7 +19,7 @@ void muster_trace_migrate_failure(struct muster_trace *t)
     struct muster_evidence *e = &t->evidence;
     /* Release 0.3.0 calls itself 0.2.0. */
     const bool is_old = strcmp(t->version, "0.1.0") == 0 || strcmp(t->version, "0.2.0") == 0;
-    if (!is_old || !t->property || strcmp(t->property, "expect") != 0)
+    if (!is_old || muster_stored_failure_of(t->property).cause != MUSTER_CAUSE_EXPECTATION)
         return;
     const char *found = strstr(t->text, "}: "), *subject;
     if (!found)

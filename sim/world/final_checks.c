@@ -102,6 +102,7 @@ static void judge_checks(void *self, struct muster_world *w)
 
 const struct muster_property muster_finally_property = {
     .name = "finally",
+    .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
     .rule = "every command under `finally` exits with 0",
     .explain = "The commands run in order after `duration`, once the faults have healed and the "
                "nodes are ready. One with `within` is retried for that long. No fault occurs "

@@ -17,7 +17,7 @@ static void set_text(struct muster_goal *g, const char *text)
     memcpy(g->text + kept, "…", sizeof "…");
 }
 
-void muster_goal(struct muster_world *w, const char *text, bool reached)
+static void declare(struct muster_world *w, const char *text, bool reached, bool is_pattern)
 {
     struct muster_digest digest = {0};
     struct muster_goal **g = &w->goals;
@@ -31,9 +31,20 @@ void muster_goal(struct muster_world *w, const char *text, bool reached)
             return;
         }
         (*g)->hash = digest.hash | 1;
+        (*g)->is_pattern = is_pattern;
         set_text(*g, text);
     }
     (*g)->reached |= reached;
+}
+
+void muster_goal(struct muster_world *w, const char *text, bool reached)
+{
+    declare(w, text, reached, false);
+}
+
+void muster_pattern_goal(struct muster_world *w, const char *text, bool has_matched)
+{
+    declare(w, text, has_matched, true);
 }
 
 const struct muster_goal *muster_world_goals(const struct muster_world *w)
@@ -50,6 +61,8 @@ static void add_goal(struct muster_goals *all, const struct muster_goal *g)
             memcpy(slot->text, g->text, sizeof slot->text);
         else if (hash != g->hash)
             continue;
+        if (g->is_pattern)
+            __atomic_store_n(&slot->is_pattern, true, __ATOMIC_RELAXED);
         if (g->reached)
             __atomic_store_n(&slot->reached, true, __ATOMIC_RELAXED);
         return;

@@ -12,12 +12,14 @@ struct muster_goal {
     struct muster_goal *next;
     uint64_t hash; /* of the whole text; never 0 */
     bool reached;
+    bool is_pattern; /* that a pattern for a program's output matches */
     char text[175]; /* a longer one ends in "…" */
 };
 
 /* Declare a goal, and record whether it is reached now. The text is copied. More than
  * MUSTER_GOALS_MAX goals end the run with a resource limit. */
 void muster_goal(struct muster_world *w, const char *text, bool reached);
+void muster_pattern_goal(struct muster_world *w, const char *text, bool has_matched);
 /* The goals of a run so far, as a list in its arena. */
 const struct muster_goal *muster_world_goals(const struct muster_world *w);
 

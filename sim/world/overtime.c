@@ -341,6 +341,7 @@ static void judge_recovery(void *self, struct muster_world *w)
 
 const struct muster_property muster_recovery_property = {
     .name = "recovery",
+    .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
     .rule = "after the faults, nodes are ready, none is in a crash loop, and final reads and "
             "workload commands succeed",
     .explain = "Checked by searches, and by scenarios with `recovery: true` or `finally`; any "

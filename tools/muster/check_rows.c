@@ -169,6 +169,7 @@ static void add_waivers(const struct rows *x)
          "because it also stops succeeding without a fault"},
         {OVERTIME_EXCUSED_COMMAND, "recovery of workload commands",
          "where the timeline leaves a node down or damaged; list the others under `recovery`"},
+        {OVERTIME_OPTIONAL_COMMAND, "recovery of a workload command", "because of `may_fail`"},
         {OVERTIME_LATE_START, "first start within duration", "because the run waits for recovery"},
         {OVERTIME_LATE_EXEC, "end of exec within duration", "because the run waits for recovery"},
     };
@@ -265,7 +266,7 @@ static void add_goals(const struct rows *x)
 {
     const struct muster_goals *all = &x->tally->goals;
     for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
-        const bool is_pattern = strstr(g->text, SERVICE_UNMATCHED);
+        const bool is_pattern = g->is_pattern;
         if (!is_pattern && !x->is_search && (x->runs->has_failed || x->is_finding))
             continue;
         struct muster_check *c =
@@ -273,7 +274,8 @@ static void add_goals(const struct rows *x)
                 is_pattern ? "%s; `muster run -v` shows the output"
                            : "no run reached the goal '%s'",
                 g->text);
-        c->mark = service_matches_locate(x->s, g->text);
+        if (is_pattern)
+            c->mark = service_matches_locate(x->s, g->text);
         c->entry = "check the condition, or add seeds or faults";
     }
     if (all->overflowed)

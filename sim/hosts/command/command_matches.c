@@ -67,7 +67,7 @@ static void declare(struct muster_world *w, uint32_t config, const char *key, co
     char goal[GOAL_SIZE];
     describe(w->scenario, config, key, name, goal);
     if (has_matched || was_due(w, key, name))
-        muster_goal(w, goal, has_matched);
+        muster_pattern_goal(w, goal, has_matched);
 }
 
 static bool is_in_name(char c)
@@ -141,10 +141,8 @@ static const struct muster_doc *find_key(const struct muster_scenario *s, uint32
 
 static const struct muster_doc *find_pattern(const struct muster_scenario *s, const char *goal)
 {
-    const bool is_pattern =
-        strstr(goal, SERVICE_UNMATCHED) && strcmp(s->process->name, "command") == 0;
     const struct muster_service_config *c;
-    for (uint32_t i = 0; is_pattern && (c = muster_service_config_at(s, i)); i++) {
+    for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++) {
         const struct muster_doc *found = find_key(s, i, "", c->keys, goal);
         if (found || (found = find_key(s, i, "events.", c->events, goal)))
             return found;

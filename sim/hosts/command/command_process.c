@@ -77,6 +77,7 @@ static const uint16_t failures[] = {NOTE(MUSTER_SERVICE_FAILED), 0};
 
 const struct muster_property muster_service_runs = {
     .name = "service_runs",
+    .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
     .rule = "every member starts, runs until it is told to stop (unless it may exit), and then "
             "stops (if `slow_stop: fail`)",
     .explain = "A member could not be started, "
@@ -135,6 +136,7 @@ static const uint16_t done[] = {NOTE(MUSTER_SERVICE_JOB_DONE), 0};
 
 static const struct muster_property no_job_twice = {
     .name = "no_job_twice",
+    .traits = MUSTER_HOLDS_IN_LONGER_RUN,
     .rule = "no two lines that `acts` matches name the same job",
     .explain = "The name of a job is what the "
                "first group of the pattern in `acts` matches.",
@@ -208,6 +210,7 @@ static void judge_checked(void *self, struct muster_world *w)
 
 const struct muster_property muster_service_check = {
     .name = "check",
+    .traits = MUSTER_HOLDS_IN_SHORTER_RUN, /* without the key; a search looks for that itself */
     .rule = "the program in `check` exits with 0",
     .explain = "That program gets the path of the trace as its last argument when the run is over.",
     .class = MUSTER_SAFETY,

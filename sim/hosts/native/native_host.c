@@ -11,6 +11,7 @@
 #include "sim/hosts/native/native_workload.h"
 #include "sim/supervisor/code/places.h"
 #include "sim/supervisor/host_limits.h"
+#include "sim/supervisor/out_of_memory.h"
 #include "sim/supervisor/snapshot.h"
 #include "sim/trace/trace.h"
 #include "sim/world/world_inside.h"
@@ -380,6 +381,7 @@ void muster_native_register(void)
     host.record = native_on_record;
     host.run = run_until;
     host.close = close_run;
+    muster_supervisor_on_memory_short = muster_memory_short;
     muster_host_register(&host);
     (void)muster_system_register(&system);
 }

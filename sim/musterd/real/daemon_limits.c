@@ -17,7 +17,7 @@ static bool needs_instants(const struct muster_property *p)
     return p == &muster_check_leader_record_kept || p == &muster_check_decided_with_quorum ||
            p == &muster_check_decision_agreed || p == &muster_check_reconnects_paced ||
            p == &muster_check_no_late_effect || p == &muster_check_steps_down_in_time ||
-           strcmp(p->name, "lock_not_left") == 0;
+           p == &muster_check_lock_not_left;
 }
 
 /* These rest on a bound for round trips and syncs, which a busy machine does not keep. */

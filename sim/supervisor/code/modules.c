@@ -2,6 +2,7 @@
 /* See modules.h. */
 #include "sim/supervisor/code/modules.h"
 
+#include "sim/supervisor/out_of_memory.h"
 #include "sim/supervisor/symbols/code_names.h"
 #include "sim/supervisor/symbols/elf_file.h"
 #include "sim/supervisor/tracee/elf_summary.h"
@@ -15,10 +16,8 @@ static struct sv_binary *binaries;
 void *sv_keep(size_t size)
 {
     void *memory = calloc(1, size + 1);
-    if (!memory) {
-        fputs("muster: out of memory\n", stderr);
-        abort();
-    }
+    if (!memory)
+        sv_memory_short();
     return memory;
 }
 

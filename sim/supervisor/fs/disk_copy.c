@@ -31,8 +31,9 @@ struct walk {
 void sv_disk_require(bool has_worked, const char *real)
 {
     if (!has_worked)
-        sv_fail(NULL, sv_format("the simulated disk cannot use '%s': %s; check the space in "
-                                "$TMPDIR or /tmp, and `ulimit -n`", real, strerror(errno)));
+        sv_fail_with(NULL, errno,
+                     sv_format("the simulated disk cannot use '%s': %s; check the space in "
+                               "$TMPDIR or /tmp, and `ulimit -n`", real, strerror(errno)));
 }
 
 int sv_open_as_owner(const char *real, int flags)
@@ -278,7 +279,8 @@ bool muster_supervisor_alter_disk(int node, enum muster_supervisor_alteration ho
     if (setjmp(sv.on_error))
         return false;
     if (setjmp(sv.on_rejection))
-        sv_fail(NULL, sv_format("cannot restore a file of %s: %s; restore the whole disk",
-                                sv.nodes[node]->name, strerror(sv.rejection)));
+        sv_fail_with(NULL, sv.rejection,
+                     sv_format("cannot restore a file of %s: %s; restore the whole disk",
+                               sv.nodes[node]->name, strerror(sv.rejection)));
     return alter_disk(sv.nodes[node], how, files) > 0;
 }

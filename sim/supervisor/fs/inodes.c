@@ -111,7 +111,7 @@ static struct inode *inode_of(const struct stat *real)
     const struct inode key = {{real->st_dev, real->st_ino}};
     struct inode **found = tsearch(&key, &inodes, compare);
     if (!found)
-        sv_fail(NULL, "out of memory");
+        sv_fail_with(NULL, ENOMEM, "out of memory");
     if (*found == &key)
         *found = memcpy(sv_alloc(sizeof key), &key, sizeof key);
     if ((*found)->is_deleted && real->st_nlink) /* the real number has been used again */

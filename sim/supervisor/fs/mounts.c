@@ -164,7 +164,7 @@ void sv_make_directories(const char *real, mode_t mode)
         return;
     sv_make_directories(sv_parent_of(real), 0755);
     if (mkdir(real, mode) != 0 || chmod(real, mode) != 0)
-        sv_fail(NULL, sv_format("cannot create '%s': %s", real, strerror(errno)));
+        sv_fail_with(NULL, errno, sv_format("cannot create '%s': %s", real, strerror(errno)));
     sv_inode_copied(NULL, NULL, real);
 }
 

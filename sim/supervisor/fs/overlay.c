@@ -29,8 +29,9 @@ bool sv_is_stub(const char *target)
 static void require(bool is_done, const char *real)
 {
     if (!is_done)
-        sv_fail(NULL, sv_format("cannot create '%s': %s; check the space in $TMPDIR or /tmp", real,
-                                strerror(errno)));
+        sv_fail_with(NULL, errno,
+                     sv_format("cannot create '%s': %s; check the space in $TMPDIR or /tmp", real,
+                               strerror(errno)));
 }
 
 void sv_make_stub(const char *upper)

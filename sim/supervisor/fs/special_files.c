@@ -214,7 +214,8 @@ int sv_generate(const struct sv_place *p)
     const int fd = memfd_create("file", MFD_CLOEXEC);
     FILE *out = fd < 0 ? NULL : fdopen(fd, "w");
     if (!out)
-        sv_fail(sv.current, sv_format("cannot provide %s: %s", p->name, strerror(errno)));
+        sv_fail_with(sv.current, errno,
+                     sv_format("cannot provide %s: %s", p->name, strerror(errno)));
     if (p->generated->write)
         p->generated->write(out, sv.current);
     else if (p->generated->text)

@@ -34,7 +34,8 @@ static void copy_from_host(struct sv_node *n, const char *from, const char *to,
     if (S_ISREG(mode)) {
         const int fd = open(from, O_RDONLY | O_CLOEXEC);
         if (fd < 0)
-            sv_fail(NULL, sv_format("cannot copy '%s' to a volume: %s", from, strerror(errno)));
+            sv_fail_with(NULL, errno,
+                         sv_format("cannot copy '%s' to a volume: %s", from, strerror(errno)));
         close(sv_clone_file(fd, to));
         close(fd);
     } else {

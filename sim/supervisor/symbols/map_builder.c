@@ -2,6 +2,7 @@
 /* See map_builder.h. */
 #include "sim/supervisor/symbols/map_builder.h"
 
+#include "sim/supervisor/out_of_memory.h"
 #include "sim/supervisor/supervisor_state.h"
 
 #define FUNCTION_BYTES_MAX (16 << 20)
@@ -16,10 +17,8 @@ struct sv_map_slot {
 
 static void *need(void *memory)
 {
-    if (!memory) {
-        fputs("muster: out of memory while reading symbols\n", stderr);
-        abort();
-    }
+    if (!memory)
+        sv_memory_short();
     return memory;
 }
 

@@ -34,7 +34,7 @@ static FILE *open_proc(const struct sv_frozen_process *p, const char *name)
 {
     FILE *file = fopen(sv_format("/proc/%d/%s", p->agent, name), "re");
     if (!file)
-        sv_fail(NULL, sv_format("/proc/PID/%s: %s", name, strerror(errno)));
+        sv_fail_with(NULL, errno, sv_format("/proc/PID/%s: %s", name, strerror(errno)));
     return file;
 }
 

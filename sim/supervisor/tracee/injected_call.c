@@ -20,7 +20,8 @@ int sv_await_stop(pid_t real_id)
     int status = 0;
     if (TEMP_FAILURE_RETRY(waitpid(real_id, &status, __WALL)) < 0 || !WIFSTOPPED(status) ||
         STOP_EVENT(status) == PTRACE_EVENT_EXIT || WSTOPSIG(status) == SIGSEGV)
-        sv_fail(NULL, "a process of the snapshot has died; check whether memory ran out");
+        sv_fail_with(NULL, ENOMEM,
+                     "a process of the snapshot has died; check whether memory ran out");
     return status;
 }
 

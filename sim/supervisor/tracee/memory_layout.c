@@ -51,9 +51,11 @@ bool sv_layout_is_reserved(const struct sv_thread *t, uint64_t start, uint64_t s
 static void check(const struct sv_thread *t, long result)
 {
     if (result < 0)
-        sv_fail(t, sv_format("cannot give a program fixed addresses: %s; raise its 'ulimit -v', or "
-                             "use 'time: real'",
-                             strerror((int)-result)));
+        sv_fail_with(
+            t, (int)-result,
+            sv_format("cannot give a program fixed addresses: %s; raise its 'ulimit -v', or "
+                      "use 'time: real'",
+                      strerror((int)-result)));
 }
 
 static bool is_part(const struct sv_mapping *m)

@@ -28,7 +28,8 @@ struct sv_mapping *sv_mappings(const struct sv_thread *t)
     struct sv_mapping *first = NULL, **last = &first;
     FILE *maps = fopen(sv_real_proc(t, "maps"), "re");
     if (!maps)
-        sv_fail(t, sv_format("cannot read a program's memory map: %s", strerror(errno)));
+        sv_fail_with(t, errno,
+                     sv_format("cannot read a program's memory map: %s", strerror(errno)));
     /* "START-END rwxp OFFSET DEVICE INODE NAME" */
     for (char line[5 * PATH_MAX], *rest; fgets(line, sizeof line, maps); last = &(*last)->next) {
         const uint64_t start = strtoull(line, &rest, 16), end = strtoull(rest + 1, &rest, 16);

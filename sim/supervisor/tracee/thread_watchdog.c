@@ -102,7 +102,7 @@ void sv_watchdog_open(void)
     watch.suspect_after = SUSPECT_AFTER / rate;
     watch.may_interrupt = watch.has_interrupted = false;
     if (timer_create(CLOCK_MONOTONIC, &event, &watch.timer) != 0)
-        sv_fail(NULL, sv_format("cannot create a timer: %s", strerror(errno)));
+        sv_fail_with(NULL, errno, sv_format("cannot create a timer: %s", strerror(errno)));
     watch.is_open = true;
     sigaction(SIGRTMIN, &(struct sigaction){.sa_handler = on_tick, .sa_flags = SA_RESTART},
               &watch.before);

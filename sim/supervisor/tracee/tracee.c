@@ -56,7 +56,7 @@ int sv_resume_once(struct sv_thread *t, int request, long signal)
     int status;
     ptrace(request, t->real_id, 0, signal);
     if (TEMP_FAILURE_RETRY(waitpid(t->real_id, &status, __WALL)) < 0 || !WIFSTOPPED(status))
-        sv_fail(t, KILLED);
+        sv_fail_with(t, ENOMEM, KILLED);
     sv.totals.stops++;
     return status;
 }
@@ -68,7 +68,7 @@ int sv_resume(struct sv_thread *t, int request)
         status = sv_resume_once(t, request, 0);
     while (STOP_EVENT(status) == PTRACE_EVENT_STOP);
     if (STOP_EVENT(status) == PTRACE_EVENT_EXIT)
-        sv_fail(t, KILLED);
+        sv_fail_with(t, ENOMEM, KILLED);
     return status;
 }
 
@@ -151,7 +151,7 @@ static void on_fatal_fault(struct sv_thread *t)
     unsigned long status = 0;
     ptrace(PTRACE_GETEVENTMSG, t->real_id, 0, &status);
     if (status == SIGKILL)
-        sv_fail(t, KILLED);
+        sv_fail_with(t, ENOMEM, KILLED);
     sv_deferred_serve(t);
     sv_process_end(t->process, WTERMSIG(status));
 }

@@ -40,9 +40,10 @@ static void map_shared_memory(struct sv_thread *t)
         KERNEL(t, mmap, SHARED_ADDRESS, sizeof *sv.shared, PROT_READ | PROT_WRITE | PROT_EXEC,
                MAP_SHARED | MAP_FIXED_NOREPLACE, SHARED_FD);
     if (result != SHARED_ADDRESS)
-        sv_fail(t, sv_format("cannot map the virtual clock: %s; allow executable shared memory "
-                             "(vm.memfd_noexec, SELinux) or use 'time: real'",
-                             strerror((int)-result)));
+        sv_fail_with(t, (int)-result,
+                     sv_format("cannot map the virtual clock: %s; allow executable shared memory "
+                               "(vm.memfd_noexec, SELinux) or use 'time: real'",
+                               strerror((int)-result)));
     PC_OF(t->regs) = entry;
     ptrace(PTRACE_POKETEXT, t->real_id, entry, code);
 }
@@ -73,7 +74,7 @@ static bool run_execve(struct sv_thread *t)
     for (int status;;) {
         const pid_t id = TEMP_FAILURE_RETRY(waitpid(-t->process->real_group, &status, __WALL));
         if (id < 0 || (id == t->real_id && !WIFSTOPPED(status)))
-            sv_fail(t, "a process died in execve; check whether memory ran out");
+            sv_fail_with(t, ENOMEM, "a process died in execve; check whether memory ran out");
         if (!WIFSTOPPED(status))
             continue;
         if (STOP_EVENT(status) == PTRACE_EVENT_EXEC || WSTOPSIG(status) == CALL_STOP)
@@ -229,7 +230,7 @@ static void await_first_stop(pid_t pid, const char *directory)
     if (WEXITSTATUS(status) == NO_SECCOMP)
         sv_fail(NULL, "cannot install a seccomp filter; use Linux 4.17 or later without CPU "
                       "emulation, or 'time: real'");
-    sv_fail(NULL, "cannot set up a process; check that 'ulimit -Hn' is at least 1024");
+    sv_fail_with(NULL, EMFILE, "cannot set up a process; check that 'ulimit -Hn' is at least 1024");
 }
 
 pid_t sv_spawn(const struct sv_node *n, const struct muster_supervisor_program *program)
@@ -237,7 +238,7 @@ pid_t sv_spawn(const struct sv_node *n, const struct muster_supervisor_program *
     sv_check_kernel();
     int gate[2]; /* the child proceeds once it is traced, and exits if we die before that */
     if (pipe2(gate, O_CLOEXEC) != 0)
-        sv_fail(NULL, sv_format("cannot create a pipe: %s", strerror(errno)));
+        sv_fail_with(NULL, errno, sv_format("cannot create a pipe: %s", strerror(errno)));
     const pid_t pid = fork();
     if (pid == 0) {
         close(gate[1]);
@@ -251,7 +252,8 @@ pid_t sv_spawn(const struct sv_node *n, const struct muster_supervisor_program *
     close(gate[0]);
     close(gate[1]);
     if (pid < 0)
-        sv_fail(NULL, sv_format("cannot start a process: %s; check 'ulimit -u'", cause));
+        sv_fail_with(NULL, EAGAIN,
+                     sv_format("cannot start a process: %s; check 'ulimit -u'", cause));
     if (!is_traced) {
         sv_reap(pid);
         sv_fail(
@@ -276,7 +278,8 @@ static void create_shared_memory(void)
         socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, sv.courier) == 0)
         memory = mmap(NULL, sizeof *sv.shared, PROT_READ | PROT_WRITE, MAP_SHARED, sv.shared_fd, 0);
     if (memory == MAP_FAILED)
-        sv_fail(NULL, sv_format("cannot create the virtual clock: %s", strerror(errno)));
+        sv_fail_with(NULL, errno,
+                     sv_format("cannot create the virtual clock: %s", strerror(errno)));
     sv.shared = memory;
     memcpy(sv.shared->vdso, vdso_image, sizeof vdso_image);
     memcpy(sv.shared->gate, GATE_CODE, sizeof GATE_CODE);
