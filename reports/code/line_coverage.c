@@ -2,6 +2,8 @@
 /* See line_coverage.h. */
 #include "reports/code/line_coverage.h"
 
+#include "core/base/crc32c.h"
+
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,10 +11,18 @@
 #define DIGITS "0123456789"
 #define BOM    "\xef\xbb\xbf"
 
+/* The latest FN with a name in a file. */
+struct function_slot {
+    const char *path, *name; /* null: the slot is free. A file has one address for its path. */
+    size_t item;
+};
+
 struct lcov_reader {
     struct muster_line_coverage *coverage;
     struct muster_covered_file *file; /* null: no record is open */
     enum muster_line_reach reach;     /* of a hit */
+    struct function_slot *slots;      /* a hash table that is at most half full */
+    size_t slot_count, function_count;
 };
 
 static void *with_space(void *array, size_t count, size_t *capacity, size_t size)
@@ -63,20 +73,53 @@ static const char *read_number(const char *text, uint32_t *number)
     return text + digits + 1;
 }
 
-static bool read_function_hit(const struct lcov_reader *r, const char *name, bool is_hit)
+static struct function_slot *find_slot(const struct lcov_reader *r, const char *path,
+                                       const char *name)
 {
-    for (size_t i = r->file->count; i-- > 0;) {
-        struct muster_covered_item *item = &r->file->items[i];
-        if (!item->function || strcmp(item->function, name) != 0)
-            continue;
-        if (is_hit && r->reach > item->reach)
-            item->reach = r->reach;
-        return true;
+    size_t i = muster_crc32c(muster_crc32c(0, path, strlen(path)), name, strlen(name));
+    for (;; i++) {
+        struct function_slot *slot = &r->slots[i % r->slot_count];
+        if (!slot->name || (slot->path == path && strcmp(slot->name, name) == 0))
+            return slot;
     }
-    return false;
 }
 
-static bool read_item(const struct lcov_reader *r, const char *key, const char *value)
+static void grow_index(struct lcov_reader *r)
+{
+    struct function_slot *old = r->slots;
+    const size_t old_count = r->slot_count;
+    r->slot_count = 2 * old_count + 61;
+    r->slots = calloc(r->slot_count, sizeof *old);
+    if (!r->slots)
+        muster_memory_short();
+    for (size_t i = 0; i < old_count; i++)
+        if (old[i].name)
+            *find_slot(r, old[i].path, old[i].name) = old[i];
+    free(old);
+}
+
+/* The function becomes the next item of the open record. */
+static void index_function(struct lcov_reader *r, const char *name)
+{
+    if (2 * r->function_count >= r->slot_count)
+        grow_index(r);
+    struct function_slot *slot = find_slot(r, r->file->path, name);
+    r->function_count += !slot->name;
+    *slot = (struct function_slot){r->file->path, name, r->file->count};
+}
+
+static bool read_function_hit(const struct lcov_reader *r, const char *name, bool is_hit)
+{
+    const struct function_slot *slot = r->slots ? find_slot(r, r->file->path, name) : NULL;
+    if (!slot || !slot->name)
+        return false;
+    struct muster_covered_item *item = &r->file->items[slot->item];
+    if (is_hit && r->reach > item->reach)
+        item->reach = r->reach;
+    return true;
+}
+
+static bool read_item(struct lcov_reader *r, const char *key, const char *value)
 {
     uint32_t number = 0, last_line;
     const char *rest = read_number(value, &number);
@@ -91,6 +134,7 @@ static bool read_item(const struct lcov_reader *r, const char *key, const char *
         if (!name[0] || read_number(name, &last_line))
             return false;
         item.function = muster_memory_copy(&r->coverage->memory, name, strlen(name));
+        index_function(r, item.function);
     } else if (!strchr(DIGITS, rest[0])) {
         return false;
     } else if (strspn(rest, "0") < strspn(rest, DIGITS)) {
@@ -166,6 +210,7 @@ size_t muster_lcov_read(struct muster_line_coverage *c, FILE *in)
     for (; is_valid && getline(&line, &size, in) > 0; number++)
         is_valid = read_line(&r, line + (strncmp(line, BOM, strlen(BOM)) == 0 ? strlen(BOM) : 0));
     free(line);
+    free(r.slots);
     for (size_t i = 0; i < c->count; i++)
         merge_items(&c->files[i]);
     return !is_valid ? number : r.file || ferror(in) ? number + 1 : 0;

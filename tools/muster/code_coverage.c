@@ -64,6 +64,24 @@ static void write_results(FILE *out)
     request.has_hooks = host->write(out);
 }
 
+/* A hook reports a file without items if the code that ran does not match it. */
+static void drop_transformed(struct muster_line_coverage *c)
+{
+    const char *first = NULL;
+    size_t kept = 0;
+    for (size_t i = 0; i < c->count; i++) {
+        if (c->files[i].count > 0)
+            c->files[kept++] = c->files[i];
+        else if (!first)
+            first = c->files[i].path;
+    }
+    if (first)
+        muster_options_say("warning: no coverage of '%s'%s, which a loader has transformed; "
+                           "compile to JavaScript first",
+                           first, c->count - kept > 1 ? " and other files" : "");
+    c->count = kept;
+}
+
 /* Reading this again merges the files that turn out to be the same. */
 static void write_located(FILE *out)
 {
@@ -77,8 +95,10 @@ static void collect(void)
     if (request.is_collected)
         return;
     request.is_collected = true;
-    if (request.directory)
+    if (request.directory) {
         read_output_of(write_results);
+        drop_transformed(&request.lines);
+    }
     read_output_of(write_located);
 }
 

@@ -180,6 +180,8 @@ bool sv_is_runtime_binary(const char *name)
 {
     static const char *const globs[] = {
         "ld-*", "lib[cm][.-]*", "libpthread[.-]*", "libdl[.-]*", "librt[.-]*", "libresolv[.-]*",
+        "libutil.so.1", "libutil-2.*", "libanl[.-]*", "libnsl[.-]*", "libmvec[.-]*",
+        "libBrokenLocale[.-]*", "libthread_db[.-]*", "libc_malloc_debug.*",
         "libnss_*", "libgcc_s.*", "libstdc++.*", "libc++*", "libunwind.*", "libatomic.*",
         "libgomp.*", "lib[almt]san.*", "libubsan.*", "libclang_rt.*", "libstd-*",
         "python2*", "libpython*", "java", "libjvm.so", "libjava.so", "libjli.so",

@@ -51,12 +51,30 @@ function report(path, items) {
 }
 
 /**
+ * Node runs TypeScript by blanking its types, which keeps all positions.
+ * @param {string} scriptId
+ * @param {string} source
+ * @returns {string | null} the code that runs, or null if it differs from the source in other ways
+ */
+function withoutTypes(scriptId, source) {
+  let code = '';
+  session.post('Debugger.enable');
+  session.post('Debugger.getScriptSource', { scriptId }, (error, answer) => {
+    code = error ? '' : answer.scriptSource.replace(/\n\n\/\/# sourceURL=.*$/, '');
+  });
+  session.post('Debugger.disable');
+  const lines = source.split('\n');
+  const isAligned = code.split('\n').every((text, i) => text.length === (lines[i] || '').length);
+  return isAligned && code.length === source.length ? code : null;
+}
+
+/**
  * @param {ScriptCoverage} coverage
  * @returns {Script | null} null for Node's own code, and for code that a loader has transformed
  */
-function load({ url, functions }) {
-  const path = url.startsWith('file:///') ? fileURLToPath(url) : '';
-  if (!path || path === __filename || path.includes('\n'))
+function load({ scriptId, url, functions }) {
+  const path = url.startsWith('file:///') ? fileURLToPath(url) : url;
+  if (!path.startsWith('/') || path === __filename || path.includes('\n'))
     return null;
   let source;
   try {
@@ -67,7 +85,11 @@ function load({ url, functions }) {
   const size = functions[0].ranges[0].endOffset;
   source = source.length === size ? source : source.replace(/^\ufeff/, '');
   if (source.length !== size)
+    source = /\.[cm]?ts$/.test(path) ? withoutTypes(scriptId, source) : null;
+  if (source === null) {
+    report(path, ['#transformed']); // muster names each file without items
     return null;
+  }
   const lines = linesOf(source);
   report(path, lines.map(({ line }) => `DA:${line},0`));
   return { path, lines, called: new Set() };

@@ -51,17 +51,22 @@ def function_items(code: "CodeType", count: int) -> "list[str]":
     return [f"FN:{code.co_firstlineno},{name}\tFNDA:{count},{name}"]
 
 
+def is_annotation(code: "CodeType") -> bool:
+    """From 3.14 on, annotations are functions that run only if something inspects them."""
+    return code.co_name == "__annotate__" or code.co_varnames[:1] == (".format",)
+
+
 def all_items(code: "CodeType") -> "list[str]":
     items = function_items(code, 0) + [f"DA:{line},0" for line in lines_of(code)]
     for inner in code.co_consts:
-        if isinstance(inner, type(code)):
+        if isinstance(inner, type(code)) and not is_annotation(inner):
             items += all_items(inner)
     return items
 
 
 def start(code: "CodeType") -> "set[int]":
     """Returns the lines that remain to be reported."""
-    if not path_of(code.co_filename):
+    if not path_of(code.co_filename) or is_annotation(code):
         return set()
     if id(code) not in _started:
         lines = lines_of(code)
