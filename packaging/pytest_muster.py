@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ctypes
+import difflib
 import functools
 import importlib.metadata
 import json
@@ -21,6 +22,12 @@ import pytest
 DIRECTORIES = {"scenarios", "findings"}
 STEPS = {"timeline", "expect", "always", "eventually", "workload", "finally"}
 KEYS = {"version", "duration", "include", "cluster", "seeds", *STEPS}
+ALL_KEYS = {*KEYS, "name", "description", "defends", "tags", "origin", "env", "parameters",
+            "network", "clocks", "store", "disk", "health", "targets", "schedule", "luck",
+            "recovery", "strict", "assumptions", "expect_failure", "events_max", "trace_payloads",
+            "lenient", "must_reach", "fuzz", "finding", "secrets"}
+OUR_PROCESS = re.compile(r"""\bprocess["']? *: *["']?(command|lua|\S+\.lua)\b""")
+OUR_VALUES = {"version": r"[12](?![\w.])", "duration": r"[\d.]+(ns|us|ms|s|m|h)(?![a-z])|\$"}
 REPORT_OPTIONS = {"--json", "--junit", "--html", "--code-coverage"}
 INVALID = 65  # muster's exit code
 NOT_OURS = "If this file is not for muster, pass --ignore PATH, or -p no:muster (`muster docs ci`)."
@@ -75,26 +82,51 @@ def muster(config: pytest.Config, *words: str) -> subprocess.CompletedProcess[st
                           preexec_fn=end_with_pytest)
 
 
-def scenario_keys(path: Path) -> set[str]:
-    """Scans the top level instead of parsing it, so that a syntax error cannot hide a scenario."""
+def read_text(path: Path) -> str:
     try:
         data = path.read_bytes()
     except OSError:
-        return set()
-    text = data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig",
+        return ""
+    return data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig",
                        "replace")
+
+
+def top_level(text: str) -> dict[str, str]:
+    """The keys, each with the start of its value.
+
+    Scans instead of parsing, so that a syntax error cannot hide a scenario."""
     if not any(key in text for key in KEYS - {"version"}):
-        return set()
+        return {}
     text = re.sub(r"\A(?:[ \t\r]*(?:[#%].*)?\n|--- *)*", "", text)
     if not text.lstrip().startswith("{"):
         indent = len(text) - len(text.lstrip(" "))
-        return KEYS & set(re.findall(rf"""(?m)^ {{0,{indent}}}["']?(\w+)["']? *:""", text))
-    keys, depth = set(), 0
+        return dict(re.findall(rf"""(?m)^ {{0,{indent}}}["']?(\w[\w.-]*)["']? *:(.*)""", text))
+    keys, depth = {}, 0
     for token in TOKEN.finditer(text):
         depth += (token[0] in "{[") - (token[0] in "]}")
-        if depth == 1:
-            keys.add(token[2])
-    return KEYS & keys
+        if depth == 1 and token[2]:
+            keys[token[2]] = text[token.end():token.end() + 80]
+    return keys
+
+
+def is_scenario(path: Path, keys_needed: int) -> bool:
+    """Other tools use our keys too, but with other values or beside keys of their own."""
+    text = read_text(path)
+    found = top_level(text)
+    keys = KEYS & set(found)
+    if len(keys) < keys_needed and not ("include" in keys and (keys & STEPS or keys_needed < 3)):
+        return False
+    if "cluster" in keys and OUR_PROCESS.search(text):
+        return True
+    values = {}
+    for key, value in found.items():
+        meant = difflib.get_close_matches(key, ALL_KEYS, 1, 0.8)  # a typo must not hide it either
+        if not meant:
+            return False
+        values[meant[0]] = re.sub(r"""^\s*(&\S+\s+)?["']?""", "", value)
+    return all(re.match(pattern, values[key]) if key in values
+               else "include" in values or "origin" in values
+               for key, pattern in OUR_VALUES.items())
 
 
 class Finder:
@@ -106,8 +138,7 @@ class Finder:
         """Other tools have directories of these names too, so it must contain a scenario."""
         if directory.name in DIRECTORIES and directory not in self.suites:
             files = [path for path in directory.rglob("*") if FILE_NAME.fullmatch(path.name)]
-            self.suites[directory] = any(len(keys) >= 2 or "include" in keys
-                                         for keys in map(scenario_keys, files))
+            self.suites[directory] = any(is_scenario(path, 2) for path in files)
             for path in files:  # pytest would pass over it
                 if self.suites[directory] and not path.exists():
                     raise pytest.UsageError(f"the scenario {path} is a broken link")
@@ -126,11 +157,11 @@ class Finder:
     def pytest_collect_file(self, file_path: Path, parent: pytest.Collector) -> Any:
         if not FILE_NAME.fullmatch(file_path.name):
             return None
-        keys = scenario_keys(file_path)
         above = set(file_path.parents) - set(parent.config.rootpath.parents)
         is_expected = parent.session.isinitpath(file_path) or any(map(self.is_suite, above))
-        if (len(keys) >= 3 or ("include" in keys and keys & STEPS)
-                or (is_expected and (keys & STEPS or self.is_listed(parent.config, file_path)))):
+        if is_scenario(file_path, 3) or (is_expected and (
+                STEPS & set(top_level(read_text(file_path)))
+                or self.is_listed(parent.config, file_path))):
             return ScenarioFile.from_parent(parent, path=file_path)
         return None
 
