@@ -157,12 +157,13 @@ struct muster_host {
     /* Like log_calls, for each host path that programs use: 'r' or 'w', the path and a NUL. Such a
      * run may take another course than one without the log. */
     void (*log_files)(FILE *file);
+    const struct muster_test_support *tests; /* sim/hosts/command/test_support.h; may be null */
 
     /* ---- Start-up snapshots (sim/world/shared_start.h). A host sets all of these or none. ---- */
 
     /* Stands for all that `open` derives from the timeline. */
     uint64_t (*start_variant)(const struct muster_scenario *s);
-    /* Run a new world until just before a time, and freeze it. Afterwards it can only be branched,
+    /* Run a world until just before a time, and freeze it. Afterwards it can only be branched,
      * or failed and finished. If it returns false for a lasting reason, it sets *problem. */
     bool (*freeze)(struct muster_world *w, muster_time before, const char **problem);
     /* Call `run` in a process with a copy of the run, and wait. Returns null or the problem. Adds
@@ -171,7 +172,7 @@ struct muster_host {
     /* In that process: the world has got its scenario and its sink. */
     void (*resume)(void *self);
     /* `luck` has changed the world's seed. */
-    void (*reseed)(void *self);
+    void (*reseed)(void *self, const struct muster_luck_change *change);
 };
 
 /* All hosts but that of C state machines; null-terminated. */

@@ -68,6 +68,7 @@ struct muster_luck {
 struct muster_luck_change {
     muster_time at; /* later than 0 */
     uint64_t seed;
+    bool is_start_up; /* real programs that start later also get it as MUSTER_SEED */
 };
 
 #endif

@@ -39,6 +39,7 @@ const struct muster_field muster_luck_fields[] = {
           INTO(muster_luck, at), .required = true, .most = TIME_MAX, .example = "3s"),
     FIELD("seed", NUMBER, "mixed into the seed of the run; not with `until` or `order`",
           .most = UINT64_MAX, .otherwise = "none"),
+    FIELD("startup", BOOLEAN, "programs that start later get `seed` as `MUSTER_SEED`"),
     FIELD("until", TIME, "after this time the seed decides again", INTO(muster_luck, until),
           .most = TIME_MAX, .otherwise = "the end"),
     FIELD("order", MAPPING, "steps that differ from that, ordered by time",
@@ -143,8 +144,11 @@ static void load_change(struct loader *l, const struct muster_doc *node, muster_
                         struct muster_luck_change *changes)
 {
     struct muster_luck_change *change = &changes[l->s->change_count];
+    const struct muster_doc *startup = muster_field_value(node, "startup");
     *change = (struct muster_luck_change){.at = at};
     if (muster_doc_integer(muster_field_value(node, "seed"), 0, UINT64_MAX, &change->seed, l->d))
+        return;
+    if (startup && muster_doc_boolean(startup, &change->is_start_up, l->d) != 0)
         return;
     if (muster_field_value(node, "until") || muster_field_value(node, "order"))
         COMPLAIN(l, node->mark, "a new 'seed' is permanent: leave 'until' and 'order' out");
@@ -179,6 +183,7 @@ void load_luck(struct loader *l, const struct muster_doc *root)
             load_change(l, one, luck->at, changes);
             continue;
         }
+        refuse_key(l, one, "startup", "seed");
         if (luck->at > l->s->duration || luck->until > l->s->duration)
             COMPLAIN(l, one->mark, "this span goes beyond the end of the scenario");
         else if (luck->until < luck->at)

@@ -92,6 +92,7 @@ if has_supervisor
     'script_places.c',
     'seccomp_filter.c',
     'snapshot.c',
+    'test_machine.c',
     'node_files.c',
     'stalls.c',
     'symbols/code_map.c',

@@ -108,7 +108,8 @@ static struct sv_node *node_new(const char *name)
     n->index = sv.node_count;
     n->name = sv_copy_text(name);
     n->directory = sv_copy_text(sv_format("%s/%s", sv.directory, name));
-    n->clock = (struct sv_clock){.reading = UPTIME, .wall = sv.options.epoch - UPTIME};
+    n->clock = (struct sv_clock){
+        .reading = UPTIME, .wall = sv.options.epoch - UPTIME, .reading_cost = READING_COST};
     n->entropy.state = muster_random_next(&seeds);
     n->schedule.state = muster_random_next(&seeds);
     n->disk = sv_disk_new(n, muster_random_next(&seeds));
@@ -122,10 +123,13 @@ static struct sv_node *node_new(const char *name)
     return n;
 }
 
-void muster_supervisor_reseed(uint64_t seed)
+void muster_supervisor_reseed(uint64_t seed, bool is_start_up)
 {
     struct muster_random seeds = {seed};
+    if (is_start_up)
+        sv.options.seed = seed;
     for (int i = 0; i < sv.node_count; i++) {
+        sv.nodes[i]->test.is_reseeded = true;
         sv.nodes[i]->entropy.state = muster_random_next(&seeds);
         sv.nodes[i]->schedule.state = muster_random_next(&seeds);
         sv.nodes[i]->disk->random.state = muster_random_next(&seeds);
@@ -272,7 +276,7 @@ void muster_supervisor_drift(int node, int64_t ppm)
 {
     struct sv_node *n = sv.nodes[node];
     n->clock = (struct sv_clock){sv_now(), sv_read_clock(n, CLOCK_MONOTONIC), MAX(ppm, 1 - MILLION),
-                                 n->clock.wall};
+                                 n->clock.wall, n->clock.reading_cost};
     sv_events_follow_clock(n);
 }
 

@@ -3,18 +3,22 @@
 #include "sim/supervisor/script_places.h"
 
 #include "sim/supervisor/code/breakpoints.h"
+#include "sim/supervisor/test_machine.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #define PLACE_OPTION   0x6d757374
 #define ASSUMED_PLACES 1024 /* an interpreter loads its code bit by bit */
 
-enum { ANSWERED = 1, WANTED_AGAIN = 2 };
+enum { ANSWERED = 1, WANTED_AGAIN = 2, RESEEDED = 2 };
 
 long sv_serve_script_place(const struct sv_thread *t)
 {
     char text[2 * PATH_MAX], *at = text;
     if (t->call.number != SYS_prctl || (uint32_t)t->arg[0] != PLACE_OPTION)
         return 0;
+    if (t->arg[1] == 0)
+        return ANSWERED | (t->node->test.is_reseeded ? RESEEDED : 0) |
+               sv_tests_begin(t) / MICROSECOND << 2;
     const struct muster_supervisor_place_callbacks *callbacks =
         t->node->code ? t->node->code->places : NULL;
     if (!callbacks)

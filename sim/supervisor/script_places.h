@@ -5,7 +5,10 @@
  *
  * They go to the callback `reached` of places.h. The call takes no time and is not hashed. In its
  * result, bit 0 is set, bit 1 asks for the next pass too, and the rest is a delay in µs. The hook
- * sleeps for that long itself, because it must release the interpreter's lock meanwhile. */
+ * sleeps for that long itself, because it must release the interpreter's lock meanwhile.
+ *
+ * A null place says that tests begin (test_machine.h). Bit 1 then tells whether the seed of the run
+ * has changed. */
 #ifndef MUSTER_SIM_SUPERVISOR_SCRIPT_PLACES_H
 #define MUSTER_SIM_SUPERVISOR_SCRIPT_PLACES_H
 

@@ -224,8 +224,9 @@ bool muster_supervisor_open(const struct muster_supervisor_options *options);
  * false after an error. */
 bool muster_supervisor_step(int64_t until);
 int64_t muster_supervisor_now(void);
-/* Draw schedules, entropy and disk damage from another seed from now on. */
-void muster_supervisor_reseed(uint64_t seed);
+/* Draw schedules, entropy and disk damage from another seed from now on. is_start_up: also the
+ * segmentation of new connections and the length of boots. */
+void muster_supervisor_reseed(uint64_t seed, bool is_start_up);
 /* Replace the callbacks between two steps. `dns_fault` must stay null or stay set. */
 void muster_supervisor_set_callbacks(const struct muster_supervisor_callbacks *callbacks);
 /* Cause and remedy of the first error, or null. Valid until the next muster_supervisor_open. */

@@ -22,6 +22,6 @@ void luck_change(struct muster_world *w, uint32_t change)
     for (uint32_t p = 0; p < w->process_count; p++)
         process_seed(w, &w->process[p]);
     if (w->outside && w->host->reseed)
-        w->host->reseed(w->outside);
+        w->host->reseed(w->outside, &w->scenario->changes[change]);
     luck_plan_from(w, change + 1, w->now);
 }

@@ -2,6 +2,9 @@
 /* Checks of all runs of a scenario: see all_seeds.h. */
 #include "tools/muster/all_seeds.h"
 
+#include "sim/hosts.h"
+#include "sim/hosts/command/test_support.h"
+
 static void fail_all(struct muster_report_scenario *s, struct muster_run_result *result,
                      struct muster_failure_request request)
 {
@@ -41,6 +44,28 @@ void muster_all_seeds_check(struct muster_report_scenario *s, struct muster_chec
         return;
     muster_run_result_fail(&result, failed->fails, failed->name, failed->reason);
     fail_all(s, &result, request);
+}
+
+void muster_all_seeds_check_binary(struct muster_report_scenario *s,
+                                   const struct muster_scenario *scenario,
+                                   struct muster_warnings *warnings,
+                                   struct muster_failure_request request)
+{
+    const struct muster_doc *finding = s->runs ? muster_doc_get(scenario->root, "finding") : NULL;
+    const struct muster_test_support *tests = finding ? muster_host_of(scenario)->tests : NULL;
+    struct muster_run_result result = {0};
+    struct muster_report_total total;
+    struct muster_memory m = {0};
+    const char *problem = tests ? tests->find_stale_binary(scenario, &m) : NULL;
+    if (problem) {
+        muster_report_sum(s, &total);
+        muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "finding", problem);
+        if (total.failed > 0)
+            muster_warnings_put(warnings, finding->mark, problem, NULL);
+        else
+            fail_all(s, &result, request);
+    }
+    muster_memory_free(&m);
 }
 
 void muster_all_seeds_check_strict(struct muster_report_scenario *s,

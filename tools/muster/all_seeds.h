@@ -11,6 +11,11 @@
 void muster_all_seeds_check(struct muster_report_scenario *s, struct muster_check_runs runs,
                             struct muster_check_list *list, struct muster_warnings *warnings,
                             struct muster_failure_request request);
+/* Fail a finding that has passed with a stale test binary; warn if it has failed with one. */
+void muster_all_seeds_check_binary(struct muster_report_scenario *s,
+                                   const struct muster_scenario *scenario,
+                                   struct muster_warnings *warnings,
+                                   struct muster_failure_request request);
 /* Fail if there are warnings. */
 void muster_all_seeds_check_strict(struct muster_report_scenario *s,
                                    const struct muster_warnings *warnings,

@@ -116,6 +116,8 @@ static const struct muster_field fields[] = {
           "the program must exit, ending a run without `expect`, `finally` or `workload`; "
           "without `image`, it inherits your environment",
           INTO(muster_service_config, is_test)),
+    FIELD("ignored_tests", TEXT, "with `test`: tests that may fail, named as in a finding",
+          .form = MUSTER_FIELD_LIST),
     FIELD("protocol", WORD, "the protocol on standard input and output",
           INTO(muster_service_config, protocol), .words = protocols),
     FIELD("after", TEXT, "the groups that must be ready first", .form = MUSTER_FIELD_LIST,
@@ -399,6 +401,23 @@ static void load_ready(const struct muster_doc *ready, struct muster_service_con
         c->ready.timeout = (command ? 5 : 1) * MUSTER_SECOND;
 }
 
+static void load_test(const struct muster_doc *mapping, struct muster_service_config *c,
+                      struct muster_diagnostics *d)
+{
+    c->ignored_tests = muster_field_part(fields, mapping, "ignored_tests", d);
+    for (const struct muster_doc *name = c->ignored_tests ? c->ignored_tests->first : NULL; name;
+         name = name->next)
+        (void)muster_doc_expect(name, MUSTER_NODE_SCALAR, "the name of a test", d);
+    if (c->ignored_tests && !c->is_test)
+        muster_refuse(d, c->ignored_tests->key_mark, "'ignored_tests' needs 'test: true'");
+    if (!c->is_test)
+        return;
+    if (muster_field_value(mapping, "ready") || c->restart_after ||
+        muster_field_value(mapping, "restart"))
+        muster_refuse(d, mapping->mark, "a 'test' runs once; remove 'ready' and any restarts");
+    c->ready.is_given = c->ready.exits = true;
+}
+
 /* After `leads` and `ready`, whose paths ask for a port. */
 static void load_port(const struct muster_doc *mapping, struct muster_service_config *c,
                       struct muster_diagnostics *d)
@@ -464,10 +483,7 @@ static void load_program(struct muster_service_config *c, const struct muster_do
         muster_refuse(d, ready->key_mark,
                       "a Maelstrom node is ready after init_ok; remove 'ready'");
     load_ready(ready, c, d);
-    if (c->is_test && (ready || c->restart_after || muster_field_value(mapping, "restart")))
-        muster_refuse(d, mapping->mark, "a 'test' runs once; remove 'ready' and any restarts");
-    if (c->is_test)
-        c->ready.is_given = c->ready.exits = true;
+    load_test(mapping, c, d);
     load_port(mapping, c, d);
     c->files = muster_field_part(fields, mapping, "files", d);
     if (directory && muster_doc_expect(directory, MUSTER_NODE_SCALAR, "a path", d) == 0)

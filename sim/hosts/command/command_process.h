@@ -39,7 +39,7 @@ struct muster_service_config {
     struct muster_service_command run, setup, check;
     bool is_idle;                  /* the node only hosts commands */
     const struct muster_doc *keys; /* the whole config */
-    const struct muster_doc *directory, *events, *after;
+    const struct muster_doc *directory, *events, *after, *ignored_tests;
     struct {
         bool is_given;
         const char *output;

@@ -51,6 +51,10 @@ void test_identity_enter(struct test_identity *x, const char *name, bool has_fai
 {
     const uint32_t hash = add_hash(0, name);
     uint32_t i = 0;
+    if (has_failed && x->ignores && x->ignores(x->cookie, name)) {
+        x->has_ignored = true;
+        has_failed = false;
+    }
     while (i < x->count && x->at[i].name_hash != hash)
         i++;
     if (i == x->count) {

@@ -31,6 +31,10 @@ struct test_identity {
     uint32_t count;
     uint32_t current; /* 1 + the index of the test that frames belong to; 0: none */
     struct test_digest rest;
+    /* Is asked about each failed test; true leaves it out. May be null. */
+    bool (*ignores)(const void *cookie, const char *name);
+    const void *cookie;
+    bool has_ignored;
     /* Private to test_runners.c. */
     uint8_t section;
     bool has_details;                    /* so a final list of names would only repeat them */
@@ -48,5 +52,7 @@ bool test_identity_write(const struct test_identity *x, struct muster_text *t);
 /* test_runners.c: take a line of output without color codes. Returns whether it names a test or a
  * place. It knows pytest, unittest, Go, Cargo, JUnit, Jest, Vitest, Mocha and `node --test`. */
 bool test_identity_read(struct test_identity *x, const char *line);
+/* Whether the runner uses this exit code for failed tests, as opposed to a crash or an abort. */
+bool test_identity_explains_exit(const struct test_identity *x, int code);
 
 #endif

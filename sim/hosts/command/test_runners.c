@@ -9,6 +9,9 @@
 #define DIGITS    "0123456789"
 #define NAME_SIZE 1024
 
+#define RUST_FAILED_CODE  101
+#define SHELL_ERROR_CODES 126 /* and above */
+
 /* Where a line means something that it would not mean elsewhere. */
 enum section {
     ANYWHERE,
@@ -199,4 +202,11 @@ bool test_identity_read(struct test_identity *x, const char *line)
     if (x->current && ends_report(text))
         x->current = 0;
     return test_identity_add_frame(x, line);
+}
+
+/* Mocha exits with the number of failures. */
+bool test_identity_explains_exit(const struct test_identity *x, int code)
+{
+    return code == 1 || code == RUST_FAILED_CODE ||
+           (x->section == MOCHA_FAILURES && code < SHELL_ERROR_CODES);
 }

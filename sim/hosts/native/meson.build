@@ -48,6 +48,7 @@ native_lib = static_library('muster-native', python_hooks, node_hook, files(
     'native_redis.c',
     'native_restarts.c',
     'native_retries.c',
+    'native_stale_binaries.c',
     'native_stalls.c',
     'native_start_order.c',
     'native_test_nodes.c',

@@ -9,6 +9,7 @@
 #include "sim/hosts/native/native_place_stalls.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/hosts/native/native_workload.h"
+#include "sim/luck.h"
 #include "sim/supervisor/code/places.h"
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/out_of_memory.h"
@@ -211,10 +212,12 @@ static void run_until(void *self, muster_time until)
     }
 }
 
-static void reseed(void *self)
+static void reseed(void *self, const struct muster_luck_change *change)
 {
     struct native_run *run = self;
-    muster_supervisor_reseed(run->world->seed);
+    if (change->is_start_up)
+        run->seed = change->seed;
+    muster_supervisor_reseed(run->world->seed, change->is_start_up);
     for (uint32_t p = 0; p < run->scenario->members + run->scenario->store.masters; p++)
         run->random[p] = muster_random_named(run->world->seed, "packets", p);
 }
@@ -280,6 +283,7 @@ static void close_run(void *self)
     char hash[17];
     host_trouble_check(w, run->folder.path, muster_supervisor_host_error());
     (void)native_inspect_poll(run, true);
+    native_test_close();
     native_collect_stop(run);
     for (uint32_t p = 0; p < run->scenario->members; p++) {
         if (w->now == w->end)
@@ -367,6 +371,7 @@ void muster_native_register(void)
     host.collect = native_collect;
     host.inspect = native_inspect;
     host.log_files = log_files;
+    host.tests = &native_test_support;
     host.start = native_start;
     host.deliver = native_deliver;
     host.pause = native_pause;

@@ -191,6 +191,8 @@ int native_launch_as(struct native_node *n, const struct muster_service_command 
         const struct muster_supervisor_user *user = override(&e, n, overrides, fill(&e, n, &view));
         view.directory = workdir ? workdir->text : view.directory;
         native_place_stalls_prepare(n, &e);
+        if (n->config->is_test && command == &n->config->run)
+            native_test_prepare(n, &view, &e);
         const char *const *words = service_expand_command(&e, command);
         for (const char *const *word = words + 1; *words && *word && !n->image; word++)
             native_record_file(n, **word == '/' ? *word : TEXT(&e, "%s/%s", directory, *word));

@@ -288,6 +288,8 @@ void native_ended(void *self, int node, int program, int status)
         n->now.channel.is_pending = false;
     else
         native_test_reports_quote(n, program, &n->now.quote);
+    if (status != 0 && native_test_excuses(n, status))
+        status = 0;
     if (n->now.kill_at && service_is_fatal(status) && !native_disk_excuses(n, status)) {
         native_fail(n, "%s %s while it was stopping%s", n->name, child_end(status, how),
                     n->now.quote.text);

@@ -2,14 +2,62 @@
 /* See native_test_nodes.h. */
 #include "sim/hosts/native/native_test_nodes.h"
 
+#include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/command/command_variables.h"
+#include "sim/hosts/command/test_support.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/supervisor/node_files.h"
+#include "sim/supervisor/test_machine.h"
 #include "sim/supervisor/thread_states.h"
 #include "sim/world/world_inside.h"
 
+#include <pwd.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define DUMP_TIME MUSTER_SECOND /* for a runtime to print its stacks */
+
+static const struct muster_test_observer *observer;
+
+static void observe(const struct muster_test_observer *wanted)
+{
+    observer = wanted;
+}
+
+const struct muster_test_support native_test_support = {observe, native_find_stale_binary};
+
+/* ---- starting ---- */
+
+static void report_begin(int64_t at)
+{
+    observer->began(observer->cookie, (muster_time)at);
+}
+
+static bool is_ignored(const void *list, const char *test)
+{
+    if (observer)
+        observer->failed(observer->cookie, test);
+    for (const struct muster_doc *name = muster_doc_child(list, 0); name; name = name->next)
+        if (strcmp(name->text, test) == 0)
+            return true;
+    return false;
+}
+
+void native_test_prepare(struct native_node *n, const struct native_view *view,
+                         const struct service_environment *e)
+{
+    /* Java reads the user database, which need not agree with HOME. */
+    const struct passwd *user = n->image ? NULL : getpwuid(geteuid());
+    const char *home = n->image ? NULL : service_environment_get(e, "HOME");
+    muster_supervisor_prepare_tests((int)n->index, user ? user->pw_dir : home,
+                                    observer ? report_begin : NULL);
+    if (home)
+        muster_supervisor_expose((int)n->index, home);
+    n->now.quote.tests.identity.ignores = is_ignored;
+    n->now.quote.tests.identity.cookie = n->config->ignored_tests;
+    if (observer && view->project)
+        observer->launched(observer->cookie, view->project);
+}
 
 void native_test_inherit(struct service_environment *e)
 {
@@ -28,6 +76,35 @@ void native_test_inherit(struct service_environment *e)
     const char *options = service_environment_get(e, "ASAN_OPTIONS");
     options = muster_text_joined("detect_leaks=0:", options ? options : "", &e->memory);
     service_environment_set(e, "ASAN_OPTIONS", options);
+}
+
+/* ---- ending ---- */
+
+bool native_test_excuses(struct native_node *n, int status)
+{
+    struct service_exit_quote *q = &n->now.quote;
+    const struct test_identity *tests = &q->tests.identity;
+    char names[MUSTER_IDENTITY_SIZE];
+    struct muster_text others = muster_text_in(names, sizeof names);
+    (void)test_identity_write(tests, &others);
+    const bool is_explained = WIFEXITED(status) && !q->has_later_error &&
+                              test_identity_explains_exit(tests, WEXITSTATUS(status));
+    if (observer && is_explained && others.length > 0)
+        observer->explained(observer->cookie);
+    if (!tests->has_ignored || q->has_later_error)
+        return false;
+    q->text[0] = 0;
+    if (others.length == 0)
+        return is_explained;
+    service_text_append(q->text, sizeof q->text, "; failed test: ");
+    service_text_append(q->text, sizeof q->text, names);
+    return false;
+}
+
+void native_test_close(void)
+{
+    if (observer)
+        observer->ended(observer->cookie, muster_supervisor_open_file);
 }
 
 void native_test_passed(const struct native_node *n)

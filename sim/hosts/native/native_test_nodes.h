@@ -6,6 +6,19 @@
 
 #include "sim/hosts/native/native_run.h"
 
+extern const struct muster_test_support native_test_support;
+
+/* The node is about to start its suite, with the finished environment *e. */
+void native_test_prepare(struct native_node *n, const struct native_view *view,
+                         const struct service_environment *e);
+/* The node's program has ended with a wait status other than 0. Returns whether that is only due to
+ * `ignored_tests`; if not, they are left out of its quote. */
+bool native_test_excuses(struct native_node *n, int status);
+/* Call this before the supervisor closes. */
+void native_test_close(void);
+/* native_stale_binaries.c: as `find_stale_binary` in struct muster_test_support. */
+const char *native_find_stale_binary(const struct muster_scenario *s, struct muster_memory *m);
+
 /* Add the caller's variables, as a shell would pass them on. */
 void native_test_inherit(struct service_environment *e);
 /* The node's program has exited with 0. */

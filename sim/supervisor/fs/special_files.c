@@ -175,7 +175,8 @@ static void write_passwd(FILE *out, struct sv_thread *t)
     const struct sv_node *n = t->node;
     FILE *lower = fopen(sv_source_path(n->mounts, "/etc/passwd"), "re");
     /* First, so that the number of reads to find it does not depend on the host's other users. */
-    fprintf(out, "nobody:x:%u:%u:nobody:" MUSTER_SUPERVISOR_STATE ":/bin/sh\n", n->uid, n->gid);
+    fprintf(out, "nobody:x:%u:%u:nobody:%s:/bin/sh\n", n->uid, n->gid,
+            n->test.home ? n->test.home : MUSTER_SUPERVISOR_STATE);
     if (lower) {
         for (const struct passwd *user; (user = fgetpwent(lower));)
             if (user->pw_uid != n->uid && strcmp(user->pw_name, "nobody") != 0)

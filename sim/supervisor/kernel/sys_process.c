@@ -5,6 +5,7 @@
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/test_machine.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <sched.h>
@@ -244,6 +245,8 @@ static void adopt_child(struct sv_thread *t, uint64_t flags)
         child->clear_tid = t->arg[CLONE_CHILD_ID_ARG];
     if (flags & CLONE_VFORK)
         child->process->vforked_by = t;
+    if (flags & CLONE_THREAD)
+        sv_test_thread_created(t);
 }
 
 static long call_clone(struct sv_thread *t)

@@ -33,6 +33,7 @@ struct sv_clock {
     int64_t since, reading; /* at time `since` the monotonic clock showed `reading` */
     int64_t ppm;            /* its drift since then */
     int64_t wall;           /* the wall clock minus the monotonic clock */
+    int64_t reading_cost;   /* the time that a reading through the vDSO takes */
 };
 
 struct sv_shared {

@@ -17,7 +17,7 @@ static int64_t read_clock(int id)
     struct sv_shared *shared = (struct sv_shared *)SHARED_ADDRESS;
     if (--shared->free_readings < 0)
         sv_call_supervisor(SYS_sched_yield, 0, NULL);
-    shared->now += READING_COST;
+    shared->now += shared->clock.reading_cost;
     return sv_clock_at(&shared->clock, id, shared->now);
 }
 

@@ -197,8 +197,10 @@ static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list 
         .tally = x->tallies[i],
         .was_searched = n->others < n->runs && n->runs > n->fresh_seeds,
         .out_of_reach = n->is_out_of_reach ? muster_finding_of(n->finding->root).property : NULL};
-    if (e->scenario)
+    if (e->scenario) {
         muster_finding_warn_of_variables(e);
+        muster_all_seeds_check_binary(&x->scenarios[i], e->scenario, &e->warnings, request);
+    }
     muster_all_seeds_check(&x->scenarios[i], runs, checks, &e->warnings, request);
     x->scenarios[i].dropped = muster_checks_off(checks, &x->check_names);
     const bool measures = !x->request.shared.strict && (x->request.stats ||

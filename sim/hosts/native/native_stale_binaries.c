@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds test binaries that no longer match their project. Like make, it goes by modification
+ * times. */
+#include "sim/hosts/native/native_test_nodes.h"
+
+#include "config/yaml/path_beside.h"
+#include "sim/runner/external_tool.h"
+#include "sim/supervisor/symbols/code_map.h"
+
+#include <dirent.h>
+#include <fnmatch.h>
+#include <glob.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define CARGO_HASH "????????????????"
+
+struct binary {
+    const char *directory, *path; /* the working directory, and the file on the host */
+    struct timespec built;
+    struct muster_memory *memory;
+};
+
+static const char *in_directory(const char *directory, const char *path, struct muster_memory *m)
+{
+    return path[0] == '/' ? path : muster_tool_format(m, "%s/%s", directory, path);
+}
+
+static bool is_newer(const char *path, struct timespec than)
+{
+    struct stat st;
+    return stat(path, &st) == 0 && S_ISREG(st.st_mode) &&
+           (st.st_mtim.tv_sec != than.tv_sec ? st.st_mtim.tv_sec > than.tv_sec
+                                             : st.st_mtim.tv_nsec > than.tv_nsec);
+}
+
+/* Build tools do not watch dependencies and system headers, so a rebuild might not help there. */
+static const char *find_newer_source(const struct binary *b)
+{
+    const struct sv_code_map map = sv_code_map_of(b->path, false);
+    uint32_t previous = 0;
+    for (uint32_t i = 1; i < map.count->functions; i++) {
+        const struct sv_code_function *f = &map.functions[i];
+        const char *file = map.text + f->file;
+        if (!f->is_user || f->is_dependency || f->file == previous || strstr(file, "/usr/include/"))
+            continue;
+        previous = f->file;
+        if (is_newer(in_directory(b->directory, file, b->memory), b->built))
+            return file;
+    }
+    return NULL;
+}
+
+/* ---- Cargo, which names a binary deps/TARGET-HASH and keeps those with earlier hashes ---- */
+
+/* The sources in the rule that rustc writes beside a binary, the crate's root first; or "". */
+static char *cargo_sources(const char *binary, struct muster_memory *m)
+{
+    char *rule = muster_tool_read(fopen(muster_tool_format(m, "%s.d", binary), "re"), m);
+    const char *list = rule && strstr(rule, ": ") ? strstr(rule, ": ") + strlen(": ") : "";
+    return muster_memory_copy(m, list, strcspn(list, "\n"));
+}
+
+/* This needs no debug information. Paths are relative to the workspace, a parent directory. */
+static const char *find_newer_cargo_source(const struct binary *b)
+{
+    char *list = cargo_sources(b->path, b->memory);
+    char *root = muster_tool_format(b->memory, "%s", b->directory);
+    while (root[0] && access(in_directory(root, "Cargo.lock", b->memory), F_OK) != 0)
+        *strrchr(root, '/') = 0;
+    for (const char *file; (file = strsep(&list, " "));)
+        if (is_newer(in_directory(root, file, b->memory), b->built))
+            return file;
+    return NULL;
+}
+
+/* A program, its tests and its library's tests share one name. Their root files differ, and the
+ * fingerprints of tests have a prefix. */
+static bool has_same_tests(const struct binary *b, const char *other)
+{
+    struct muster_memory *m = b->memory;
+    const char *ours = cargo_sources(b->path, m), *theirs = cargo_sources(other, m);
+    const char *pattern = muster_tool_format(m, "../.fingerprint/*%s/bin-*", strrchr(other, '-'));
+    glob_t found = {0};
+    const bool is_program = glob(muster_path_beside(m, other, pattern), 0, NULL, &found) == 0;
+    globfree(&found);
+    return !is_program && strncmp(ours, theirs, strcspn(ours, " ")) == 0;
+}
+
+/* Returns the file name of the latest build of the same tests, if that is another. */
+static const char *find_cargo_successor(const struct binary *b)
+{
+    const char *name = muster_path_name(b->path), *found = NULL;
+    const char *pattern = muster_tool_format(b->memory, "%.*s" CARGO_HASH,
+                                             (int)(strlen(name) - strlen(CARGO_HASH)), name);
+    struct stat latest = {.st_mtim = b->built};
+    DIR *list = opendir(muster_path_beside(b->memory, b->path, "."));
+    if (!list)
+        return NULL;
+    for (const struct dirent *e; (e = readdir(list));) {
+        const char *other = muster_path_beside(b->memory, b->path, e->d_name);
+        if (fnmatch(pattern, e->d_name, 0) == 0 && is_newer(other, latest.st_mtim) &&
+            has_same_tests(b, other) && stat(other, &latest) == 0)
+            found = muster_path_name(other);
+    }
+    closedir(list);
+    return found;
+}
+
+/* ---- commands ---- */
+
+static const char *check_word(const char *directory, const char *word, struct muster_memory *m)
+{
+    struct binary b = {directory, in_directory(directory, word, m), .memory = m};
+    struct stat status;
+    if (stat(b.path, &status) != 0 || !S_ISREG(status.st_mode) || !(status.st_mode & S_IXUSR))
+        return NULL;
+    b.built = status.st_mtim;
+    const bool is_cargo = strstr(b.path, "/deps/") &&
+                          fnmatch("*-" CARGO_HASH, muster_path_name(b.path), 0) == 0;
+    const char *successor = is_cargo ? find_cargo_successor(&b) : NULL;
+    if (successor)
+        return muster_tool_format(m, "the test binary %s is stale: Cargo has since built %s; put "
+                                     "that name under `run`", muster_path_name(word), successor);
+    const char *source = is_cargo ? find_newer_cargo_source(&b) : NULL;
+    source = source ? source : find_newer_source(&b);
+    return source ? muster_tool_format(m, "the test binary %s is stale: %s is newer; rebuild it",
+                                       muster_path_name(word), source)
+                  : NULL;
+}
+
+const char *native_find_stale_binary(const struct muster_scenario *s, struct muster_memory *m)
+{
+    const struct muster_service_config *c;
+    const char *problem = NULL;
+    char directory[PATH_MAX];
+    for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++) {
+        if (!c->is_test || c->image.name ||
+            !realpath(muster_service_directory(c, &c->run, m), directory))
+            continue;
+        for (const char *const *word = c->run.word; *word && !problem; word++)
+            problem = check_word(directory, *word, m); /* it may follow `env` or `timeout` */
+    }
+    return problem;
+}
