@@ -27,12 +27,12 @@ struct stall_search {
     bool replays;         /* the saved faults, so any violation counts, as with the saved seeds */
 };
 
-void muster_append_random_stalls(struct muster_doc *root, muster_dur longest,
+void muster_append_random_stalls(struct muster_doc *root, muster_time from, muster_dur longest,
                                  struct muster_memory *m)
 {
     struct muster_doc *timeline = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     struct muster_doc *entry = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    muster_doc_append_text(entry, "at", "0s", m);
+    muster_doc_append(entry, "at", muster_doc_of_duration(from, m), m);
     muster_doc_append_text(entry, "stall", "all", m);
     muster_doc_append_text(entry, "places", "random", m);
     muster_doc_append(entry, "by", muster_doc_of_duration(longest, m), m);
@@ -63,7 +63,7 @@ static struct muster_scenario *load_variant(const struct muster_nearby_search *n
     for (uint32_t i = 0; i < s->entry_count; i++)
         longest = muster_time_max(longest, s->timeline[i].stall.by);
     if (samples)
-        muster_append_random_stalls(root, longest, m);
+        muster_append_random_stalls(root, 0, longest, m);
     muster_doc_append(root, "seeds", muster_doc_of_number(seed, m), m);
     return muster_scenario_of_text(s->path, muster_doc_yaml(root, m), n->registry, NULL);
 }

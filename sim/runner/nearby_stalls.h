@@ -9,8 +9,9 @@
 
 #define MUSTER_USUAL_STALL (10 * MUSTER_MILLISECOND)
 
-/* Append a `timeline` that stalls all nodes at random places, each time for up to `longest`. */
-void muster_append_random_stalls(struct muster_doc *root, muster_dur longest,
+/* Append a `timeline` that stalls all nodes at random places from a time on, each time for up to
+ * `longest`. */
+void muster_append_random_stalls(struct muster_doc *root, muster_time from, muster_dur longest,
                                  struct muster_memory *m);
 
 /* Whether a scenario runs a test, and has no other faults than stalls at places. */

@@ -70,6 +70,21 @@ static char *output_with(struct test_search *x, const char *argument)
     return has_passed ? text : NULL;
 }
 
+static bool is_ignored(const struct test_search *x, const char *test)
+{
+    const struct muster_doc *name = muster_doc_child(x->ignored, 0);
+    while (name && strcmp(name->text, test) != 0)
+        name = name->next;
+    return name != NULL;
+}
+
+bool test_has_cases(struct test_search *x)
+{
+    char *const *command = x->request.command;
+    return muster_ends_with(command[0], ".test") ? go_listing(command, &x->memory)
+                                                 : rust_listing(command);
+}
+
 void test_add_cases(struct test_search *x)
 {
     char *const *command = x->request.command;
@@ -84,8 +99,8 @@ void test_add_cases(struct test_search *x)
     x->cases = cases;
     for (const char *line; (line = strsep(&text, "\n"));) {
         cases[x->case_count] = (is_go ? go_case : rust_case)(line, &x->memory);
-        x->case_count += cases[x->case_count].name != NULL;
+        x->case_count += cases[x->case_count].name && !is_ignored(x, cases[x->case_count].name);
     }
-    if (x->case_count == 2) /* the whole command is that test */
+    if (x->case_count == 2 && !x->ignored) /* the whole command is that test */
         cases[0].name = cases[--x->case_count].name;
 }

@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "reports/story/clues.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/finding_file.h"
@@ -62,6 +63,9 @@ static void print_seed_command(FILE *out, struct test_search *x, const struct te
         fprintf(out, " --max-stall %s", muster_doc_of_duration(q->max_stall, &x->memory)->text);
     if (seed != TEST_PLAIN_SEED || q->timeout)
         fprintf(out, " --timeout %s", muster_doc_of_duration(x->duration, &x->memory)->text);
+    if (seed != TEST_PLAIN_SEED)
+        fprintf(out, "%s%s", x->ignored ? " --keep-going" : "",
+                q->starts_afresh ? " --fresh-starts" : "");
     print_words(out, (const char *[]){"--", lasting_program(q->command[0], &x->memory), NULL});
     print_words(out, (const char *const *)q->command + 1);
     print_words(out, c->arguments);
@@ -108,10 +112,25 @@ static void print_verdict(const char *word, const struct test_case *c, uint64_t 
                         advice ? (int)(advice - text) : (int)strlen(text), text);
 }
 
+static void print_clues(const struct test_search *x, const struct muster_doc *root, uint64_t seed)
+{
+    if (!x->news->may_have_clues || muster_interrupted)
+        return; /* spare the run for a trace */
+    struct muster_scenario *s = test_load(x, root);
+    struct muster_trace *t = s ? muster_repeat_trace(s, seed, MUSTER_NEVER) : NULL;
+    if (t)
+        muster_clues_print(stderr, t);
+    muster_trace_free(t);
+    muster_scenario_free(s);
+}
+
 int test_report_failure(struct test_search *x, const struct test_case *c,
                         const struct muster_run_result *result, struct muster_report_run *run)
 {
     print_verdict(has_verdict(result) ? "FAILED" : "NO VERDICT", c, result->seed, result->text);
+    if (has_verdict(result))
+        print_clues(x, test_scenario(x, c, result->seed, &x->memory),
+                    test_start_seed(x, c, result->seed));
     muster_inert_printf(stderr, "  reproduce: %s\n", keep_failure(x, c, result, NULL, run));
     return has_verdict(result) ? TEST_EXIT_FAILED : TEST_EXIT_NO_VERDICT;
 }
@@ -158,6 +177,27 @@ static const char *file_name_of(const struct test_case *c, struct muster_memory 
     return name;
 }
 
+/* Stalls that are set at the end of start-up would come too late once that gets shorter. */
+static void stall_from_the_beginning(struct muster_finding_file *f)
+{
+    struct muster_memory *m = f->memory;
+    struct muster_scenario *s = muster_scenario_of_text(f->path, f->text, f->registry, NULL);
+    struct muster_doc *timeline = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    struct muster_finding_file moved = *f;
+    assert(s); /* it has run */
+    const struct muster_doc *old = muster_doc_get(s->root, "timeline");
+    for (const struct muster_doc *entry = muster_doc_child(old, 0); entry; entry = entry->next)
+        muster_doc_append(timeline, NULL,
+                          muster_doc_with(entry, "at", muster_doc_of_duration(0, m), m), m);
+    if (old && !muster_doc_equals(old, timeline)) {
+        const char *body = muster_doc_yaml(muster_doc_with(s->root, "timeline", timeline, m), m);
+        moved.text = muster_text_joined(muster_text_heading(f->text, m), body, m);
+        if (muster_finding_confirm(&moved) && !muster_interrupted)
+            f->text = moved.text;
+    }
+    muster_scenario_free(s);
+}
+
 /* False if the failure does not repeat. */
 static bool shrink(struct test_search *x, const struct test_case *c,
                    struct muster_finding_file *file)
@@ -174,6 +214,8 @@ static bool shrink(struct test_search *x, const struct test_case *c,
                             NULL);
     const bool fails = muster_finding_shrink(file, &pool, name, NULL) == MUSTER_SHRUNK;
     muster_search_progress_clear();
+    if (fails)
+        stall_from_the_beginning(file);
     return fails;
 }
 
@@ -195,6 +237,7 @@ static void show(struct test_search *x, const struct test_case *c, struct muster
     if (!muster_interrupted)
         (void)test_run(x, s->root, f->failure.seed, stdout, stderr, &again);
     print_verdict("FLAKY", c, c->failure->seed, f->failure.text);
+    print_clues(x, s->root, f->failure.seed);
     print_stalls(s, &f->shrunk, &x->memory);
     if (x->request.shared.html && !muster_interrupted) {
         snprintf(c->failure->trace, sizeof c->failure->trace, "%s",
@@ -225,7 +268,9 @@ int test_explain(struct test_search *x, struct test_case *c)
     if (!has_verdict(c->failure))
         return test_report_failure(x, c, c->failure, run);
     if (needs_other_tests(x, c)) {
-        muster_options_say("note: %s fails alone, so it runs only with the other tests", c->name);
+        muster_options_say("note: %s fails alone%s", c->name,
+                           x->cases->failure ? " without stalls, so it is left out"
+                                             : ", so it runs only with the other tests");
         return 0;
     }
     struct muster_finding_file file = {.registry = x->registry,
@@ -234,10 +279,12 @@ int test_explain(struct test_search *x, struct test_case *c)
                                        .memory = &x->memory,
                                        .runs_needed = c->failure->seed - x->request.seed_first + 1,
                                        .failure = *c->failure};
+    file.failure.seed = test_start_seed(x, c, c->failure->seed);
     muster_options_say("%s fails with seed %" PRIu64 "; shrinking it", c->name, c->failure->seed);
     if (!shrink(x, c, &file)) {
         if (!muster_interrupted)
             muster_finding_reject(&file);
+        file.failure.seed = c->failure->seed;
         return test_report_failure(x, c, &file.failure, run);
     }
     show(x, c, &file);

@@ -6,6 +6,7 @@
 #include "reports/logs/wording.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/nearby_stalls.h"
+#include "sim/runner/snapshots.h"
 #include "sim/scenario/stored_finding.h"
 #include "tools/muster/search_progress.h"
 
@@ -34,7 +35,7 @@ static const struct muster_doc *literal(const char *word, struct muster_memory *
 }
 
 static const struct muster_doc *config_of(const struct test_search *x, const struct test_case *c,
-                                          struct muster_memory *m)
+                                          uint64_t seed, struct muster_memory *m)
 {
     struct muster_doc *config = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
@@ -49,8 +50,33 @@ static const struct muster_doc *config_of(const struct test_search *x, const str
         muster_doc_append(run, NULL, literal(*word, m), m);
     muster_doc_append(config, "run", run, m);
     muster_doc_append_text(config, "test", "true", m);
+    if (x->ignored && c == x->cases && seed != TEST_PLAIN_SEED)
+        muster_doc_append(config, "ignored_tests", x->ignored, m);
     muster_doc_append(config, "directory", muster_doc_scalar(x->directory, true, m), m);
     return config;
+}
+
+static muster_time shared_until(const struct test_search *x, const struct test_case *c,
+                                uint64_t seed)
+{
+    return c == x->cases && seed != TEST_PLAIN_SEED ? x->shared_until : 0;
+}
+
+uint64_t test_start_seed(const struct test_search *x, const struct test_case *c, uint64_t seed)
+{
+    const uint64_t position = (seed - TEST_PLAIN_SEED - 1) % TEST_SEEDS_PER_START;
+    return shared_until(x, c, seed) > 0 ? seed - position : seed;
+}
+
+static void append_reseeding(struct muster_doc *root, muster_time at, uint64_t seed,
+                             struct muster_memory *m)
+{
+    struct muster_doc *schedule = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    struct muster_doc *change = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    muster_doc_append(change, "at", muster_doc_of_duration(at, m), m);
+    muster_doc_append(change, "seed", muster_doc_of_number(seed, m), m);
+    muster_doc_append(schedule, NULL, change, m);
+    muster_doc_append(root, "schedule", schedule, m);
 }
 
 struct muster_doc *test_scenario(const struct test_search *x, const struct test_case *c,
@@ -60,12 +86,15 @@ struct muster_doc *test_scenario(const struct test_search *x, const struct test_
     struct muster_doc *cluster = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     muster_doc_append_text(cluster, "process", "command", m);
     muster_doc_append_text(cluster, "nodes", "1", m);
-    muster_doc_append(cluster, "config", config_of(x, c, m), m);
+    muster_doc_append(cluster, "config", config_of(x, c, seed, m), m);
     muster_doc_append_text(root, "version", "2", m);
     muster_doc_append(root, "duration", muster_doc_of_duration(x->duration, m), m);
     muster_doc_append(root, "cluster", cluster, m);
+    const muster_time from = shared_until(x, c, seed);
+    if (from > 0)
+        append_reseeding(root, from, seed, m);
     if (seed != TEST_PLAIN_SEED && x->request.max_stall > 0)
-        muster_append_random_stalls(root, x->request.max_stall, m);
+        muster_append_random_stalls(root, from, x->request.max_stall, m);
     return root;
 }
 
@@ -88,8 +117,7 @@ struct batch {
     struct muster_arena arena;
     /* Of a single run: */
     const struct muster_doc *root;
-    FILE *out, *err;
-    struct test_files files;
+    struct test_audience audience;
     struct muster_run_result *result;
     /* Of seeds: */
     struct test_search *progress;
@@ -98,17 +126,29 @@ struct batch {
     bool is_over;
 };
 
+/* It is copied to a snapshot's process, where only `registry` and `news` are valid addresses. */
+struct seed_job {
+    const struct muster_registry *registry;
+    struct test_news *news;
+    struct test_audience audience;
+    struct muster_run_order order;
+    uint64_t stalls;
+    struct muster_run_result result;
+};
+
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
-    struct batch *b = cookie;
+    struct seed_job *job = cookie;
+    const struct test_audience *a = &job->audience;
     const bool is_error = r->arg[0] & (SERVICE_LINE_IS_STDERR | SERVICE_LINE_IS_STACK);
-    FILE *out = r->kind == MUSTER_LOG_LINE && !is_error ? b->out : b->err;
-    if (r->kind == MUSTER_EVENT_THREAD_STALLED)
-        ++*b->search->stalls;
+    FILE *out = r->kind == MUSTER_LOG_LINE && !is_error ? a->out : a->err;
+    job->stalls += r->kind == MUSTER_EVENT_THREAD_STALLED;
+    if (a->sink)
+        a->sink(a->cookie, w, r);
     if (!out)
         return;
-    if (b->err && b->search->runs == 0)
-        test_files_see(&b->files, b->search, r);
+    if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_DNS_LOOKUP)
+        job->news->may_have_clues = true;
     /* The command's own bytes are passed on, because `go test -json` and others parse them. */
     if (r->kind == MUSTER_LOG_LINE && r->data.size > 0)
         (void)fwrite(r->data.at, 1, r->data.size, out);
@@ -127,25 +167,67 @@ static bool open_worker(void *cookie)
     return muster_arena_map(&((struct batch *)cookie)->arena, MUSTER_RUNNER_ARENA, NULL) == 0;
 }
 
+static void run_job(void *data, const char *text, struct muster_shared_start *start)
+{
+    struct seed_job *job = data;
+    struct muster_run_order order = job->order;
+    struct muster_verdict verdict;
+    if (start) { /* this process ends after the run */
+        order.scenario = muster_scenario_of_text(SCENARIO_PATH, text, job->registry, NULL);
+        order.arena = start->arena;
+        order.start = start;
+    }
+    order.cookie = job;
+    job->stalls = 0;
+    job->result = (struct muster_run_result){0};
+    (void)muster_run_seed(&order, &verdict, &job->result);
+}
+
+/* An abandoned run would only take as long again. */
+static bool needs_repeat(const void *data)
+{
+    const struct muster_run_result *result = &((const struct seed_job *)data)->result;
+    return result->code != MUSTER_REPORT_PASSED && result->cause != MUSTER_CAUSE_INTERNAL;
+}
+
+static bool agrees(void *data, const void *from_snapshot)
+{
+    const struct seed_job *job = data, *other = from_snapshot;
+    return job->result.hash == other->result.hash && job->result.code == other->result.code;
+}
+
 static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
 {
     struct batch *b = cookie;
     const struct test_search *x = b->search;
+    const struct test_case *c = &x->cases[result->scenario];
     const muster_time before = muster_runner_now();
     struct muster_memory m = {0};
-    struct muster_verdict verdict;
-    struct muster_scenario *s =
-        test_load(x, b->root ? b->root : test_scenario(x, &x->cases[result->scenario], seed, &m));
-    *result = (struct muster_run_result){.scenario = result->scenario, .seed = seed};
-    const struct muster_run_order order = {s, seed, &b->arena, .sink = on_record, .cookie = b,
-                                           .patience = b->root ? 0 : x->patience};
+    const struct muster_doc *root = b->root ? b->root : test_scenario(x, c, seed, &m);
+    struct muster_scenario *s = test_load(x, root);
+    struct seed_job job = {x->registry, x->news, b->audience,
+                           .order = {s, b->root ? seed : test_start_seed(x, c, seed), &b->arena,
+                                     .sink = on_record, .patience = b->root ? 0 : x->patience}};
+    const muster_time until = b->root ? 0 : shared_until(x, c, seed);
+    const struct muster_snapshot_job order = {.scenario = until > 0 ? s : NULL,
+                                              .text = muster_doc_yaml(root, &m),
+                                              .seed = job.order.seed,
+                                              .until = until,
+                                              .run = run_job,
+                                              .data = &job,
+                                              .size = sizeof job,
+                                              .needs_repeat = needs_repeat,
+                                              .agrees = agrees};
     if (s)
-        (void)muster_run_seed(&order, &verdict, result);
+        (void)muster_snapshots_run(&order);
     else
-        muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "scenario", "it could not start");
-    if (b->err)
-        test_files_report(&b->files, b->err);
-    result->wall = muster_runner_now() - before;
+        muster_run_result_fail(&job.result, MUSTER_CAUSE_INTERNAL, "scenario",
+                               "it could not start");
+    x->news->stalls += job.stalls;
+    job.result.scenario = result->scenario;
+    job.result.seed = seed;
+    job.result.wall = muster_runner_now() - before;
+    *result = job.result;
     muster_scenario_free(s);
     muster_memory_free(&m);
 }
@@ -160,7 +242,13 @@ static void keep_result(void *cookie, const struct muster_run_result *result)
 bool test_run(const struct test_search *x, const struct muster_doc *root, uint64_t seed, FILE *out,
               FILE *err, struct muster_run_result *result)
 {
-    struct batch b = {.search = x, .root = root, .out = out, .result = result};
+    return test_run_watched(x, root, seed, &(struct test_audience){out, err}, result);
+}
+
+bool test_run_watched(const struct test_search *x, const struct muster_doc *root, uint64_t seed,
+                      const struct test_audience *audience, struct muster_run_result *result)
+{
+    struct batch b = {.search = x, .root = root, .audience = *audience, .result = result};
     const struct muster_jobs jobs = {.workers = 1,
                                      .ranges = &(struct muster_jobs_range){0, seed, seed},
                                      .count = 1,
@@ -169,11 +257,11 @@ bool test_run(const struct test_search *x, const struct muster_doc *root, uint64
                                      .open = open_worker,
                                      .work = run_seed,
                                      .done = keep_result};
-    if (err) /* a copy, because the standard error of a worker is redirected */
-        b.err = fdopen(fcntl(fileno(err), F_DUPFD_CLOEXEC, 3), "w");
+    if (audience->err) /* a copy, because the standard error of a worker is redirected */
+        b.audience.err = fdopen(fcntl(fileno(audience->err), F_DUPFD_CLOEXEC, 3), "w");
     const bool has_run = muster_jobs_run(&jobs) == MUSTER_JOBS_DONE;
-    if (b.err)
-        (void)fclose(b.err);
+    if (b.audience.err)
+        (void)fclose(b.audience.err);
     return has_run;
 }
 
@@ -248,7 +336,7 @@ enum muster_jobs_end test_run_seeds(struct test_search *x)
     struct batch b = {.search = x, .progress = x, .cpu_before = muster_jobs_cpu(), .is_over = true};
     b.deadline = muster_time_add(muster_runner_now(), x->time_left);
     struct muster_jobs_range *ranges = muster_memory_need(sizeof *ranges * ROUNDS * x->case_count);
-    struct muster_jobs jobs = {.workers = x->request.shared.jobs,
+    struct muster_jobs jobs = {.workers = x->workers,
                                .ranges = ranges,
                                .say = muster_options_say,
                                .cookie = &b,
@@ -259,6 +347,8 @@ enum muster_jobs_end test_run_seeds(struct test_search *x)
     enum muster_jobs_end end = MUSTER_JOBS_DONE;
     for (uint32_t i = 0; i < x->case_count; i++)
         b.is_over &= x->cases[i].failure != NULL;
+    const bool has_snapshots = x->shared_until > 0 && !b.is_over &&
+                               muster_snapshots_open(x->workers, x->registry, muster_options_say);
     for (uint64_t round = 0; end == MUSTER_JOBS_DONE && !b.is_over &&
                              x->request.seed_first + round <= x->request.seed_last;
          round += ROUNDS) {
@@ -268,6 +358,8 @@ enum muster_jobs_end test_run_seeds(struct test_search *x)
     x->cpu_left = muster_time_since(x->cpu_left, muster_jobs_cpu() - b.cpu_before);
     x->time_left = muster_time_since(b.deadline, muster_runner_now());
     muster_search_progress_clear();
+    if (has_snapshots)
+        muster_snapshots_close();
     free(ranges);
     return end;
 }

@@ -32,9 +32,29 @@ static struct test_case *next_failure(const struct test_search *x)
     return first;
 }
 
-static int search(struct test_search *x)
+/* Each worker needs a snapshot of its own. Unless told otherwise, use so few that a budget of CPU
+ * time is not mostly spent on start-ups. */
+static uint32_t count_workers(const struct test_search *x, muster_dur first_wall)
 {
+    const struct test_request *q = &x->request;
+    const muster_dur start_up = x->news->start_up_wall;
+    if (x->shared_until == 0 || q->has_jobs || q->shared.cpu_time == MUSTER_NEVER)
+        return q->shared.jobs;
+    const muster_dur tests = TEST_SEEDS_PER_START * muster_time_since(first_wall, start_up);
+    return (uint32_t)muster_time_min(1 + tests / (2 * start_up + 1), q->shared.jobs);
+}
+
+static int search(struct test_search *x, const struct muster_run_result *first)
+{
+    const struct test_request *q = &x->request;
+    const muster_dur budget = muster_time_min(q->shared.time, q->shared.cpu_time);
     int code = 0;
+    if (!q->timeout)
+        x->duration =
+            TIMEOUT_FACTOR * first->simulated / MUSTER_SECOND * MUSTER_SECOND + TIMEOUT_MARGIN;
+    if (budget != MUSTER_NEVER)
+        x->patience = budget + PATIENCE_MIN + SLOWDOWN_MAX * first->wall;
+    x->workers = count_workers(x, first->wall);
     test_add_cases(x);
     while (!muster_interrupted && (code != TEST_EXIT_FAILED || x->request.keeps_going)) {
         if (!next_failure(x) && test_run_seeds(x) == MUSTER_JOBS_FAILED)
@@ -50,9 +70,31 @@ static int search(struct test_search *x)
     return code;
 }
 
+/* The first run has failed. */
+static void search_other_tests(struct test_search *x, struct muster_run_result *first)
+{
+    const bool can_go_on = x->news->is_explained || test_has_cases(x);
+    if (can_go_on && !x->request.keeps_going)
+        fputs("  to search the other tests for races, pass --keep-going\n", stderr);
+    if (!can_go_on && x->request.keeps_going)
+        fputs("  cannot keep going: the command did not end with a report of failed tests\n",
+              stderr);
+    if (!can_go_on || !x->request.keeps_going)
+        return;
+    for (const struct muster_doc *name = muster_doc_child(x->ignored, 0); name; name = name->next)
+        muster_inert_printf(stderr, "  the search ignores %s\n", name->text);
+    if (!x->ignored) { /* as after a panic or a hang, the others can only run alone */
+        x->cases->failure = first;
+        x->cases->is_reported = true;
+    }
+    if (search(x, first) == 0)
+        fprintf(stderr, "  no other test failed in %" PRIu64 " runs with %" PRIu64 " stalls\n",
+                x->runs, (uint64_t)x->news->stalls);
+}
+
 static void print_pass(const struct test_search *x, muster_dur simulated)
 {
-    const uint64_t stalls = *x->stalls;
+    const uint64_t stalls = x->news->stalls;
     uint64_t fewest = UINT64_MAX;
     unsigned alone = 0;
     char time[32];
@@ -86,7 +128,7 @@ static bool fails_strictly(const struct test_search *x, struct muster_run_result
     for (uint32_t i = 1; i < x->case_count; i++)
         if (!x->cases[i].failure && x->cases[i].run_count == 0)
             why = "some tests never ran with stalls; raise --cpu-time";
-    if (*x->stalls == 0 && x->request.max_stall > 0 && !x->request.is_one_seed)
+    if (x->news->stalls == 0 && x->request.max_stall > 0 && !x->request.is_one_seed)
         why = "no thread was stalled, so a pass says little about races";
     if (first->mistakes.count > 0)
         why = muster_mistake_describe(&first->mistakes.at[0], text, sizeof text);
@@ -140,24 +182,22 @@ static int run_command(const struct muster_options *o, struct test_search *x)
     muster_scenario_free(valid);
     if (code)
         return code;
-    if (!test_run(x, root, seed, stdout, stderr, &result))
+    /* What another seed means depends on the plain run. */
+    if ((seed != TEST_PLAIN_SEED && !test_run_first(x, TEST_PLAIN_SEED, false, &result)) ||
+        !test_run_first(x, seed, true, &result))
         return muster_interrupted ? MUSTER_EXIT_INTERRUPTED : TEST_EXIT_NO_VERDICT;
     struct muster_report_run first = test_report_of(&result);
-    if (result.code != MUSTER_REPORT_PASSED) {
+    if (result.code != MUSTER_REPORT_PASSED)
         code = test_report_failure(x, x->cases, &result, &first);
-    } else if (q->seed_first <= q->seed_last) {
-        if (!q->timeout)
-            x->duration =
-                TIMEOUT_FACTOR * result.simulated / MUSTER_SECOND * MUSTER_SECOND + TIMEOUT_MARGIN;
-        const muster_dur budget = muster_time_min(q->shared.time, q->shared.cpu_time);
-        if (budget != MUSTER_NEVER)
-            x->patience = budget + PATIENCE_MIN + SLOWDOWN_MAX * result.wall;
-        code = search(x);
-    }
+    if (q->seed_first <= q->seed_last && code == 0)
+        code = search(x, &result);
+    else if (q->seed_first <= q->seed_last && code == TEST_EXIT_FAILED)
+        search_other_tests(x, &result);
     if (code == 0 && q->shared.strict && !muster_interrupted && fails_strictly(x, &result))
         code = test_report_strict(x, &result, &first);
     if (code == 0)
         print_pass(x, result.simulated);
+    code = muster_report_graver(code, test_files_save(x));
     code = muster_report_graver(code, write_results(x, &first, muster_runner_now() - before));
     return code == 0 && muster_interrupted ? MUSTER_EXIT_INTERRUPTED : code;
 }
@@ -180,12 +220,14 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     x.duration = x.request.timeout ? x.request.timeout : FIRST_TIMEOUT;
     x.cpu_left = x.request.shared.cpu_time;
     x.time_left = x.request.shared.time;
-    x.stalls = muster_subprocess_share(sizeof *x.stalls);
-    if (!x.stalls)
+    x.news = muster_subprocess_share(sizeof *x.news);
+    if (!x.news)
         muster_memory_short();
     muster_catch_interrupts();
     code = run_command(o, &x);
-    muster_subprocess_unshare((void *)x.stalls, sizeof *x.stalls);
+    if (x.collected)
+        (void)fclose(x.collected);
+    muster_subprocess_unshare(x.news, sizeof *x.news);
     muster_memory_free(&x.memory);
     return code;
 }

@@ -23,8 +23,13 @@ const struct muster_option test_options[] = {
      "fail a run after this much virtual time [1h; in the search, 2m plus four times as long as "
      "the first run]", OWN(TIME, timeout), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
      .expected = A_DURATION},
-    {"--keep-going", NULL, "go on with other Go or Rust tests after a finding",
+    {"--keep-going", NULL,
+     "search the other tests if some fail without stalls; in Go and Rust, also after a finding",
      OWN(FLAG, keeps_going)},
+    {"--fresh-starts", NULL, "repeat Python's start-up for every seed, not for every 16th",
+     OWN(FLAG, starts_afresh)},
+    {"--collect", "DIR", "save the files that the first run writes; '.': where it wrote them",
+     OWN(TEXT, collect), .path = MUSTER_PATH_DIRECTORY},
     MUSTER_JOBS_OPTION("use N worker processes [CPUs, up to 16]"),
     {"--output", "DIR", "write findings here [findings]", "-o", OWN(TEXT, findings),
      .path = MUSTER_PATH_DIRECTORY},
@@ -66,11 +71,13 @@ int test_request_read(struct muster_options *o, struct test_request *r)
     const bool has_time = r->shared.time || r->shared.cpu_time;
     r->command = o->argv + words.at - 1;
     r->is_one_seed = muster_options_has(o, "--seed");
+    r->has_jobs = muster_options_has(o, "--jobs");
     if (r->shared.seeded && r->shared.seed_first == 0)
         return muster_options_usage(o, "expected seeds from 1 on");
     if (r->is_one_seed && has_time)
         return muster_options_usage(o, "'--seed' excludes '--time' and '--cpu-time'");
-    if (muster_reports_take_output(&r->shared) || strcmp(r->findings, "-") == 0)
+    if (muster_reports_take_output(&r->shared) || strcmp(r->findings, "-") == 0 ||
+        (r->collect && strcmp(r->collect, "-") == 0))
         return muster_options_usage(o, "expected a path; standard output belongs to the command");
     r->seed_first = r->shared.seed_first;
     if (!r->is_one_seed)

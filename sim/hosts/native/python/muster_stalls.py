@@ -123,6 +123,8 @@ def visible_tracer() -> Any:
 
 def load_helpers() -> bool:
     global prctl, line_starts
+    tracer = gettrace()
+    sys.settrace(None)  # the program's import hooks would count as covered
     try:
         import ctypes
         import dis
@@ -130,6 +132,8 @@ def load_helpers() -> bool:
         prctl = ctypes.PyDLL(None).prctl  # PyDLL keeps the GIL
     except (ImportError, OSError):
         return False
+    finally:
+        sys.settrace(tracer)
     return True
 
 
