@@ -67,6 +67,8 @@ void workload_generate_mix(struct muster_world *w, uint32_t client, bool final)
                  draw_expected(&w->recorder->values[c->key], id, &r), id);
     else if (f == MUSTER_F_APPEND || (f == MUSTER_F_WRITE && load->weight[MUSTER_F_APPEND] > 0))
         snprintf(value, sizeof value, "\"%" PRIu32 ";\"", id);
+    else if (f == MUSTER_F_ADD && load->write)
+        snprintf(value, sizeof value, "\"" MUSTER_ITEM_FORMAT "\"", (unsigned)id);
     else if (f == MUSTER_F_WRITE || f == MUSTER_F_ADD || f == MUSTER_F_ENQUEUE)
         snprintf(value, sizeof value, "%" PRIu32, id);
     const struct muster_op op = {.f = muster_function_names[f],

@@ -325,6 +325,11 @@ bool muster_history_is_report(const struct muster_world *w, uint32_t process, co
     return is_exact || (is_suspect && mentions_type(line));
 }
 
+const struct muster_op_history *muster_history_of(const struct muster_world *w)
+{
+    return &w->recorder->history;
+}
+
 /* ---- the world ---- */
 
 bool muster_history_create(struct muster_world *w)

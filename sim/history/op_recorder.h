@@ -29,6 +29,9 @@ bool muster_history_is_report(const struct muster_world *w, uint32_t process, co
 void muster_history_report(struct muster_world *w, uint32_t process, struct muster_bytes line,
                            uint64_t cause);
 
+/* The operations so far, valid until the next one is invoked. The workload must have a model. */
+const struct muster_op_history *muster_history_of(const struct muster_world *w);
+
 /* ---- for the world, if its scenario has a workload ---- */
 
 /* False if the arena is full. */

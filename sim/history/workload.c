@@ -84,7 +84,10 @@ void muster_workload_wake(struct muster_world *w, uint32_t client)
         muster_models[load->model.kind].generate(w, client, final);
         if (c->open > 0)
             recorder_deliver(w, client);
-        wake_at(w, client, w->now + load->timeout);
+        if (load->write) /* a read may be many commands, and the host limits each */
+            w->recorder->client[client].due = MUSTER_NEVER;
+        else
+            wake_at(w, client, w->now + load->timeout);
     }
 }
 

@@ -13,6 +13,11 @@
 #define MUSTER_COMMAND_PAUSE_MAX     MUSTER_SECOND
 #define MUSTER_COMMAND_COPIES        2
 
+/* The $ID of `workload.write` is an operation's number between these, so none contains another. */
+#define MUSTER_ITEM_PREFIX "item"
+#define MUSTER_ITEM_SUFFIX "x"
+#define MUSTER_ITEM_FORMAT MUSTER_ITEM_PREFIX "%u" MUSTER_ITEM_SUFFIX
+
 /* One of `workload.commands`. */
 struct muster_workload_command {
     struct muster_entry entry; /* as for `exec` */
@@ -38,6 +43,8 @@ struct muster_workload {
     const struct muster_workload_command *commands;
     uint32_t command_count;
     const char *test_template; /* the name of one, or "none"; null: any */
+    /* Shell command lines that serve the set model in place of the clients' programs, or null. */
+    const struct muster_doc *write, *read;
 };
 
 /* command_property.c: it is exercised once each of `commands` has succeeded. */

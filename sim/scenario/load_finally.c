@@ -75,8 +75,9 @@ static void check_survivors(struct loader *l, const struct muster_doc *list)
 static void load_recovery(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *node = muster_field_value(root, "recovery");
+    const struct muster_workload *load = l->s->workload;
     const bool is_implied =
-        l->s->final_count > 0 || (l->s->workload && l->s->workload->command_count > 0);
+        l->s->final_count > 0 || (load && (load->command_count > 0 || load->write));
     bool is_required = true;
     if (node && node->kind == MUSTER_NODE_SEQUENCE)
         check_survivors(l, node);

@@ -48,7 +48,8 @@ static bool fits_workload(const struct loader *l, const struct muster_property *
     const struct muster_workload *load = l->s->workload;
     for (enum muster_history_rule rule = 0; rule < MUSTER_HISTORY_RULES; rule++)
         if (p == &muster_history_properties[rule])
-            return load && muster_model_has_rule(load->model.kind, rule);
+            return load && muster_model_has_rule(load->model.kind, rule) &&
+                   !(load->write && rule == MUSTER_RULE_NO_DUPLICATE);
     return load || p != &muster_clients_progress;
 }
 

@@ -33,6 +33,9 @@ static const struct muster_field command_fields[] = {
 const struct muster_field muster_workload_fields[] = {
     FIELD("commands", MAPPING, "programs that run repeatedly during the faults, and may fail",
           .form = MUSTER_FIELD_LIST, .fields = command_fields),
+    FIELD("write", TEXT,
+          "a shell command that stores `$ID`, and exits with 0 if that was acknowledged"),
+    FIELD("read", TEXT, "a shell command that prints all stored ids; if it uses `$ID`, that one"),
     FIELD("template", TEXT, "the Antithesis test template to run, or `none`",
           .otherwise = "the seed chooses among those on the nodes"),
     FIELD("model", TEXT,
@@ -52,7 +55,8 @@ const struct muster_field muster_workload_fields[] = {
           .otherwise = "depends on the model", .example = "{read: 2, write: 1}"),
     FIELD("keys", NUMBER, "number of keys in use at a time", INTO(muster_workload, keys),
           .least = 1, .most = 10000, .otherwise = "3 for kv, 5 for transactions"),
-    FIELD("every", RANGE, "a client's pause between operations", .otherwise = "10ms..100ms"),
+    FIELD("every", RANGE, "a client's pause between operations",
+          .otherwise = "10ms..100ms; with `write`, 200ms..600ms"),
     FIELD("when", TEXT,
           "`leader_elected` or one of your own events; it ends this pause for the node's clients, "
           "at most once per shortest pause"),
@@ -98,17 +102,25 @@ static const struct muster_doc *value_if(struct loader *l, const struct muster_d
     return applies ? node : NULL;
 }
 
+static bool has_item_commands(const struct muster_doc *section)
+{
+    return muster_field_value(section, "write") || muster_field_value(section, "read");
+}
+
 static bool load_model(struct loader *l, const struct muster_doc *section,
                        struct muster_model *model)
 {
     const struct muster_doc *name = muster_field_value(section, "model");
     const char *names[MUSTER_MODEL_NONE + 2] = {0};
-    uint32_t kind = name ? MUSTER_MODEL_LUA : MUSTER_MODEL_NONE;
+    uint32_t kind = name                         ? MUSTER_MODEL_LUA
+                    : has_item_commands(section) ? MUSTER_MODEL_SET
+                                                 : MUSTER_MODEL_NONE;
     for (size_t i = 0; i <= MUSTER_MODEL_NONE; i++)
         names[i] = muster_models[i].name;
-    if (!name && !muster_field_value(section, "commands") &&
+    if (!name && !has_item_commands(section) && !muster_field_value(section, "commands") &&
         !muster_field_value(section, "template")) {
-        COMPLAIN(l, section->key_mark, "'workload' needs 'model' or 'commands'");
+        COMPLAIN(l, section->key_mark,
+                 "'workload' needs 'model' or 'commands', or 'write' and 'read'");
         return false;
     }
     if (name && !names_file(name) && muster_doc_word(name, names, &kind, l->d) != 0)
@@ -268,6 +280,28 @@ static void load_commands(struct loader *l, const struct muster_doc *section,
     }
 }
 
+static const struct muster_doc *load_command_line(struct loader *l, const struct muster_doc *node)
+{
+    if (!node || muster_doc_expect(node, MUSTER_NODE_SCALAR, "a shell command as text", l->d) != 0)
+        return NULL;
+    if (!node->text[strspn(node->text, " \t\n")])
+        COMPLAIN(l, node->mark, "'%s' needs a command", node->key);
+    return node;
+}
+
+static void load_item_commands(struct loader *l, const struct muster_doc *section,
+                               struct muster_workload *load)
+{
+    const struct muster_doc *read = muster_field_value(section, "read");
+    (void)value_if(l, section, "read", muster_field_value(section, "write"), "'write'");
+    (void)value_if(l, section, "write", load->model.kind == MUSTER_MODEL_SET, "'model: set'");
+    (void)value_if(l, section, "write", muster_field_value(section, "clients"),
+                   "'clients': the nodes that run it, such as an idle group");
+    (void)value_if(l, section, "operations", false, "a client program instead of 'write'");
+    load->write = load_command_line(l, value_if(l, section, "write", read, "'read'"));
+    load->read = load_command_line(l, read);
+}
+
 static void load_programs(struct loader *l, const struct muster_doc *section,
                           struct muster_workload *load)
 {
@@ -276,6 +310,9 @@ static void load_programs(struct loader *l, const struct muster_doc *section,
     const struct muster_doc *name = value_if(l, section, "template", can_run, needs);
     if (name && muster_doc_expect(name, MUSTER_NODE_SCALAR, "a name such as main", l->d) == 0)
         load->test_template = name->text;
+    if (value_if(l, section, "write", can_run, needs) ||
+        value_if(l, section, "read", can_run, needs))
+        load_item_commands(l, section, load);
     if (value_if(l, section, "commands", can_run, needs))
         load_commands(l, section, load);
     if (load->command_count == 0 || muster_field_value(section, "clients"))
@@ -290,8 +327,8 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
                           struct muster_workload *load)
 {
     const muster_dur duration = l->s->duration;
-    load->pause_min = 10 * MUSTER_MILLISECOND;
-    load->pause_max = 100 * MUSTER_MILLISECOND;
+    load->pause_min = (load->write ? 200 : 10) * MUSTER_MILLISECOND; /* a process costs more */
+    load->pause_max = (load->write ? 600 : 100) * MUSTER_MILLISECOND;
     load_pause(l, section, &load->pause_min, &load->pause_max);
     const struct muster_doc *when = muster_field_value(section, "when");
     load->when = when ? load_event(l, when) : 0;
@@ -331,7 +368,7 @@ void load_workload(struct loader *l, const struct muster_doc *root)
     const enum muster_model_kind kind = load->model.kind;
     const struct muster_model_row *row = &muster_models[kind];
     l->s->workload = load;
-    load->has_model = muster_field_value(section, "model");
+    load->has_model = muster_field_value(section, "model") || has_item_commands(section);
     load->mark = section->key_mark;
     if (load->keys == 0)
         load->keys = row->keys > 0 ? row->keys : 1;

@@ -143,8 +143,10 @@ static void add_absent_properties(const struct rows *x)
     for (uint32_t rule = 0; s->workload && rule < MUSTER_HISTORY_RULES; rule++)
         if (muster_model_has_rule(s->workload->model.kind, rule) &&
             !has_property(s, muster_history_properties[rule].name))
-            add(x, MUSTER_CHECK_OFF, muster_history_properties[rule].name,
-                "because `always` names other rules of the workload's model");
+            add(x, MUSTER_CHECK_OFF, muster_history_properties[rule].name, "because %s",
+                s->workload->write && rule == MUSTER_RULE_NO_DUPLICATE
+                    ? "`read` may print an id more than once"
+                    : "`always` names other rules of the workload's model");
     if (!has_property(s, "one_leader")) {
         if (host->implies_one_leader && host->implies_one_leader(s))
             add(x, MUSTER_CHECK_OFF, "one_leader", "%s", other_failure);
@@ -260,6 +262,14 @@ static void add_must_reach(const struct rows *x)
             ->fails = MUSTER_CAUSE_UNEXERCISED;
 }
 
+static void add_idle_servers(const struct rows *x)
+{
+    if (!x->runs->has_failed)
+        add(x, MUSTER_CHECK_UNEXERCISED, "workload",
+            "nothing was tested: no request reached a server, and the scenario has no checks; add "
+            "a `workload` (see `muster docs durability`)");
+}
+
 /* A failure may be why a goal was missed, but a pattern that never matched may be its cause.
  * A finding has the goals of a whole campaign, but only the faults of one bug. */
 static void add_goals(const struct rows *x)
@@ -269,6 +279,10 @@ static void add_goals(const struct rows *x)
         const bool is_pattern = g->is_pattern;
         if (!is_pattern && !x->is_search && (x->runs->has_failed || x->is_finding))
             continue;
+        if (strcmp(g->text, SERVICE_REQUEST_GOAL) == 0) {
+            add_idle_servers(x);
+            continue;
+        }
         struct muster_check *c =
             add(x, MUSTER_CHECK_UNEXERCISED, g->text,
                 is_pattern ? "%s; `muster run -v` shows the output"

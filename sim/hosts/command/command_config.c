@@ -60,6 +60,8 @@ static const struct muster_field ready_fields[] = {
     FIELD("output", TEXT, "ready after a line with this pattern"),
     FIELD("port", NUMBER, "ready when this port accepts a connection at the node's address",
           INTO(muster_service_config, ready.port), .least = 1, .most = UINT16_MAX, .otherwise = ""),
+    FIELD("loopback", BOOLEAN, "probe `port` at 127.0.0.1 instead",
+          INTO(muster_service_config, ready.is_loopback)),
     FIELD("url", TEXT, "ready when this local HTTP URL answers with status 200 to 399"),
     FIELD("command", SCALAR, "ready when this command exits with 0", .form = MUSTER_FIELD_LIST),
     FIELD("exits", BOOLEAN, "ready when the program has exited with 0",
@@ -395,6 +397,8 @@ static void load_ready(const struct muster_doc *ready, struct muster_service_con
                       "and 'at_once'");
     else if (probes == 0 && (c->ready.every || c->ready.timeout))
         muster_refuse(d, ready->mark, "'every' and 'timeout' belong to 'port', 'url' or 'command'");
+    if (muster_field_value(ready, "loopback") && !muster_field_value(ready, "port"))
+        muster_refuse(d, ready->mark, "'loopback' belongs to 'port'");
     if (!c->ready.every) /* starting a program costs much more CPU time than a request */
         c->ready.every = command ? MUSTER_SERVICE_COMMAND_EVERY : 50 * MUSTER_MILLISECOND;
     if (!c->ready.timeout)

@@ -4,6 +4,7 @@
 
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
+#include "sim/history/workload.h"
 
 #include <inttypes.h>
 #include <jansson.h>
@@ -37,6 +38,8 @@ static void deliver_operation(struct native_node *n, const struct muster_input *
                        "{\"id\":%" PRIu64 ",\"type\":\"fail\",\"error\":" MUSTER_OP_REFUSAL "}",
                        in->tag);
         native_report(n, refusal);
+    } else if (n->run->scenario->workload->write) {
+        native_items_begin(n, (uint32_t)in->tag);
     } else if (n->config->protocol == MUSTER_SERVICE_MAELSTROM) {
         native_maelstrom_request(n, in);
     } else {

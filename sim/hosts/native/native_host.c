@@ -297,6 +297,7 @@ static void close_run(void *self)
         native_exec_finish(&run->node[p]);
     if (w->now == w->end && run->workload)
         native_workload_finish(run);
+    native_requests_finish(run);
     service_matches_declare(&run->leaders.matches, w);
     /* This makes the run hash cover all system calls, even after a failure. */
     (void)snprintf(hash, sizeof hash, "%016" PRIx64, muster_supervisor_close().hash);
@@ -305,6 +306,7 @@ static void close_run(void *self)
         close_trace(x);
     native_redis_close(run);
     native_collect_save(run);
+    native_items_judge(run);
     if (run->workload)
         native_retries_judge(run);
     if (!x->is_branch)

@@ -120,7 +120,7 @@ static bool has_input(const struct native_node *n, const struct muster_service_c
     const struct muster_workload *load = n->run->scenario->workload;
     return command == &n->config->run &&
            (n->config->protocol == MUSTER_SERVICE_MAELSTROM || n->config->keeps_stdin_open ||
-            (load && load->is_client[n->index]));
+            (load && !load->write && load->is_client[n->index]));
 }
 
 /* Write the config's templates. Programs may edit their config files, so only another config

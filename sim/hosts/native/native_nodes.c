@@ -419,6 +419,7 @@ void native_node_tick(struct native_node *n)
         native_hooks_tick(n);
         native_ready_tick(n);
         native_exec_tick(n);
+        native_items_tick(n);
     }
     if (n->now.phase == NATIVE_RUNNING)
         native_probe_tick(n);

@@ -6,10 +6,12 @@
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_recovery.h"
 #include "sim/hosts/images/image.h"
+#include "sim/supervisor/listeners.h"
 #include "sim/world/calm.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -94,11 +96,23 @@ static void check_response(struct native_node *n)
     conclude(n, status >= 200 && status < 400 ? NULL : "got the answer", line);
 }
 
+static bool listens_on_loopback(const struct native_node *n)
+{
+    struct muster_listener l;
+    for (size_t i = 0; muster_supervisor_listener((int)n->index, i, &l); i++)
+        if (l.is_loopback && l.port == port_of(n))
+            return true;
+    return false;
+}
+
 static void on_closed(void *cookie, int error)
 {
     struct native_node *n = cookie;
     if (n->now.readiness.answer[0])
         check_response(n);
+    else if (error == ECONNREFUSED && !n->config->ready.is_loopback && listens_on_loopback(n))
+        conclude(n, "was refused", "the program listens only on localhost; make it listen on "
+                                   "0.0.0.0, or see `muster docs durability`");
     else
         conclude(n, "got no answer", error ? strerror(error) : "");
 }

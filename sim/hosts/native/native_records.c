@@ -139,6 +139,8 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
         native_failpoint_entered(run, e);
     else
         native_record_activity(run, e);
+    native_requests_see(run, e);
+    native_items_see(run, e);
     if (e->kind == MUSTER_SV_PRINTED)
         native_printed(run, e->node, e->output.program, e->output.stream, e->data, e->size);
     else if (e->kind == MUSTER_SV_UNFINISHED &&

@@ -13,12 +13,6 @@
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
-#include <errno.h>
-#include <signal.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
-#include <unistd.h>
-
 #define BACKOFF_DIVISOR 8 /* each attempt costs real time, so pauses grow with the time waited */
 
 /* Those of a test template follow other rules. */
@@ -146,25 +140,6 @@ bool native_retries_allow(const struct native_run *run, const struct native_work
 
 /* ---- control runs ---- */
 
-/* `exec` entries stay, since they may prepare or end what the commands need. */
-static struct muster_scenario without_faults(struct native_run *run)
-{
-    struct muster_scenario s = *run->scenario;
-    struct muster_entry *kept = muster_memory_take(&run->memory, s.entry_count * sizeof *kept);
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < s.entry_count; i++) {
-        if (s.timeline[i].verb != MUSTER_DO_EXEC && s.timeline[i].verb != MUSTER_DO_NAME)
-            continue;
-        kept[count] = s.timeline[i];
-        kept[count++].optional = true;
-    }
-    s.timeline = kept;
-    s.entry_count = count;
-    s.expect_count = s.property_count = s.final_count = 0;
-    s.expect_failure = NULL;
-    return s;
-}
-
 /* Whether the control run has achieved what `run` still owes. */
 static bool is_due_to_faults(const struct native_run *run, const struct native_run *control,
                              uint32_t command)
@@ -180,53 +155,17 @@ static size_t records_size(const struct native_run *run)
     return sizeof(struct command_record) * count_commands(run) * (run->scenario->members + 1);
 }
 
-static _Noreturn void run_in_child(const struct native_run *run, const struct muster_scenario *s,
-                                   bool is_control, struct command_record *ret)
+static const void *records_of(const struct native_run *run)
 {
-    const struct muster_host *host = run->world->host;
-    struct muster_arena arena;
-    struct muster_verdict verdict;
-    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    host->log_calls(NULL);
-    host->log_files(NULL);
-    host->collect(NULL);
-    struct muster_world *w = muster_arena_map(&arena, run->world->arena->size, NULL) == 0
-                                 ? muster_world_create(&arena, s, run->world->first_seed)
-                                 : NULL;
-    if (w)
-        host->open(w);
-    if (!w || !w->outside)
-        _exit(1);
-    const struct native_run *control = w->outside;
-    control->workload->is_control = is_control;
-    while (muster_world_run(w, MUSTER_NEVER))
-        continue;
-    memcpy(ret, control->workload->records, records_size(run));
-    w->failed = true; /* nothing else about this run needs judging */
-    muster_world_finish(w, &verdict);
-    _exit(verdict.code == MUSTER_RUN_INTERNAL);
+    return run->workload->records;
 }
 
-/* Run a variant of the scenario, and replace into->records with its own. False after failing the
- * run if that is impossible. */
+/* Replace into->records with those of a variant of the scenario. */
 static bool run_variant(const struct native_run *run, const struct muster_scenario *s,
                         const struct native_workload *into)
 {
-    int status = 1;
-    struct command_record *shared =
-        mmap(NULL, records_size(run), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    const pid_t child = shared == MAP_FAILED ? -1 : fork();
-    if (child == 0)
-        run_in_child(run, s, into->is_control, shared);
-    if (child > 0 && TEMP_FAILURE_RETRY(waitpid(child, &status, 0)) == child && status == 0)
-        memcpy(into->records, shared, records_size(run));
-    else
-        muster_outside_fail(run->world, MUSTER_CAUSE_MACHINE, "machine",
-                            "the control run that shows whether a workload command has recovered "
-                            "could not be completed");
-    if (shared != MAP_FAILED)
-        (void)munmap(shared, records_size(run));
-    return status == 0;
+    const struct native_variant variant = {s, records_of, records_size(run), into->is_control};
+    return native_run_variant(run, &variant, into->records);
 }
 
 static bool has_retried_after_checks(const struct native_run *run)
@@ -253,7 +192,7 @@ static void note_waivers(const struct native_run *run)
 
 static void judge_owed(struct native_run *run)
 {
-    const struct muster_scenario calm = without_faults(run);
+    const struct muster_scenario calm = native_without_faults(run);
     struct native_workload results = {muster_memory_take(&run->memory, records_size(run)),
                                       .is_control = true};
     struct native_run *control = muster_memory_take(&run->memory, sizeof *control);

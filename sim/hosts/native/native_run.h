@@ -82,6 +82,7 @@ struct native_incarnation {
         muster_time until;
     } stall; /* of one thread */
     struct native_command hook; /* of `post_start`; it has no entry */
+    struct native_item_client *item_clients; /* one for each of `concurrency`; may be null */
     struct native_probe probe;
     struct native_readiness readiness;
     struct native_command command[NATIVE_COMMANDS];
@@ -155,7 +156,11 @@ struct native_run {
     muster_time due;                  /* of the earliest timer */
     struct leader_tracker leaders;
     uint64_t trigger; /* the number of the record that has fired `entry`, or 0 */
-    bool saw_fault;
+    bool saw_fault, saw_request;
+    const char *write_error; /* the latest of `workload.write`, or null */
+    struct native_loss {
+        uint32_t acknowledged, missing; /* in the `workload.read` that lacked the most ids */
+    } items;
     bool is_collecting; /* the world has ended, but programs and Redis run on */
 };
 
@@ -279,6 +284,35 @@ void native_exec_check_recovery(const struct native_node *n, struct recovery_sta
 struct native_command *native_final_check(struct native_node *n); /* in progress, or null */
 /* The node's program has exited by itself: fail its final check, which ends with it. */
 void native_exec_interrupt(struct native_node *n);
+
+/* ---- native_items.c: the clients of `workload.write` and `read` ---- */
+
+void native_items_begin(struct native_node *n, uint32_t operation);
+void native_items_tick(struct native_node *n);
+/* Takes output and exits, and ignores those of other programs. */
+void native_items_see(struct native_run *run, const struct muster_supervisor_event *e);
+/* Fail the run if ids are missing even without faults. The supervisor must be closed. */
+void native_items_judge(struct native_run *run);
+
+/* ---- native_control.c ---- */
+
+struct native_variant {
+    const struct muster_scenario *scenario;
+    const void *(*result)(const struct native_run *ended); /* the part that is wanted */
+    size_t size;                                           /* of that */
+    bool is_control;                                       /* as in struct native_workload */
+};
+/* The run's scenario without faults and checks. It lives as long as the run. */
+struct muster_scenario native_without_faults(struct native_run *run);
+/* Run a variant with the same seed in a child process, and copy its result to *ret. The supervisor
+ * must be closed. Returns false after failing `run` if it could not be completed. */
+bool native_run_variant(const struct native_run *run, const struct native_variant *v, void *ret);
+
+/* ---- native_requests.c ---- */
+
+void native_requests_see(struct native_run *run, const struct muster_supervisor_event *e);
+/* Declare SERVICE_REQUEST_GOAL if it applies. The supervisor must be open. */
+void native_requests_finish(struct native_run *run);
 
 /* ---- native_recovery.c ---- */
 

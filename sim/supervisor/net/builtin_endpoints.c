@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* TCP servers and clients in the caller's process. They use the same sockets as programs. */
+#include "sim/supervisor/listeners.h"
 #include "sim/supervisor/net/socket_state.h"
 
 struct muster_supervisor_connection {
@@ -125,6 +126,21 @@ void muster_supervisor_send(struct muster_supervisor_connection *c, const void *
 {
     if (c->socket->state == CONNECTED)
         sv_tcp_write(c->socket, data, size);
+}
+
+bool muster_supervisor_listener(int node, size_t index, struct muster_listener *ret)
+{
+    const struct sv_socket *s;
+    TAILQ_FOREACH (s, &sv.nodes[node]->sockets, in_node) {
+        if (s->state != LISTENING || s->family == AF_UNIX || index-- > 0)
+            continue;
+        *ret = (struct muster_listener){
+            .port = s->local.port,
+            .is_loopback = sv_is_loopback(s->local.host),
+            .is_ipv6_only = s->local.is_v6 && (s->local.host || s->options.is_v6_only)};
+        return true;
+    }
+    return false;
 }
 
 bool muster_supervisor_is_listening(int node)

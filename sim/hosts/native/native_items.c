@@ -1,0 +1,352 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Serves the set model with the shell commands `workload.write` and `workload.read`.
+ *
+ * A read that uses $ID is run for each acknowledged id. Its exit code cannot tell a missing item
+ * from a server that is down, so a failure counts as "missing" only once it has lasted for a while,
+ * and has recurred after the server took a new write. */
+#include "sim/hosts/native/native_run.h"
+
+#include "config/yaml/document_edit.h"
+#include "config/yaml/inert_text.h"
+#include "sim/history/op_recorder.h"
+#include "sim/history/operations.h"
+#include "sim/history/workload.h"
+#include "sim/hosts/command/child.h"
+#include "sim/hosts/command/command_variables.h"
+#include "sim/runner/external_tool.h"
+#include "sim/world/calm.h"
+#include "sim/world/world_inside.h"
+
+#include <jansson.h>
+#include <stdlib.h>
+
+#define RETRIES       5 /* each waits twice as long, 15.5 s in all */
+#define FIRST_RETRY   (500 * MUSTER_MILLISECOND)
+#define NEVER_WRITTEN 0 /* operations count from 1 */
+#define DIGITS_MAX    9
+#define LINE_PART     (1 << 19) /* bytes; a line this long may continue in the next event */
+
+enum step {
+    WRITE,
+    READ_ALL,
+    READ_UNWRITTEN, /* a read that echoes its id could never fail */
+    READ_ONE,
+    WRITE_PROBE, /* stores the number of the read, which is no item */
+};
+
+struct native_item_client {
+    uint32_t operation; /* its number in the history; 0: the client is idle */
+    enum step step;
+    uint32_t item; /* that a read asks for */
+    uint32_t retries;
+    bool is_server_up; /* WRITE_PROBE has succeeded */
+    bool has_lost;     /* an item is missing, so others need no retries */
+    int program;       /* 0: the command has yet to start */
+    muster_time due;   /* its start, and then its timeout */
+    /* A read's ids, by number up to `known`: printed by the current command, and by any that has
+     * succeeded. An error message may quote the id that it has not found. */
+    uint8_t *seen;
+    uint32_t known;
+    uint32_t stray; /* a printed id above `known`, or 0 */
+    char tail[32];  /* of the previous part of a long line */
+    struct service_exit_quote quote;
+};
+
+enum { PRINTED = 1, FOUND = 2 };
+
+static const struct muster_op *operation_of(const struct native_run *run, uint32_t number)
+{
+    const struct muster_op_history *h = muster_history_of(run->world);
+    assert(number > 0 && number <= h->count);
+    return &h->op[number - 1];
+}
+
+/* Whether an item was acknowledged before a client's read began. */
+static bool is_owed(const struct native_run *run, const struct native_item_client *c, uint32_t item)
+{
+    const struct muster_op *op = operation_of(run, item);
+    return op->function == MUSTER_F_ADD && op->type == MUSTER_OP_OK &&
+           op->completed < operation_of(run, c->operation)->invoked;
+}
+
+static void reject(struct native_run *run, const struct muster_doc *command, const char *text)
+{
+    if (!run->world->failed) /* no search is of use until the user has changed the command */
+        run->world->verdict.cannot_start = true;
+    world_fail(run->world, MUSTER_CAUSE_UNMET, "workload", text, command->mark);
+}
+
+/* ---- results ---- */
+
+/* Complete the operation. Takes over the reference to `value`. */
+static void report(struct native_node *n, struct native_item_client *c, const char *type,
+                   const char *key, json_t *value)
+{
+    json_t *object = json_pack("{sIssso?}", "id", (json_int_t)c->operation, "type", type, key,
+                               value);
+    char *line = json_dumps(object, JSON_COMPACT);
+    if (!line)
+        muster_memory_short();
+    c->operation = 0;
+    native_report(n, line);
+    free(line);
+    json_decref(object);
+}
+
+/* A write that has failed may still take effect. */
+static void report_error(struct native_node *n, struct native_item_client *c, const char *problem)
+{
+    char *text = muster_tool_format(&n->run->memory, "`%s` %s%s",
+                                    c->step == WRITE || c->step == WRITE_PROBE ? "write" : "read",
+                                    problem, c->quote.text);
+    muster_inert_comment(text); /* JSON needs valid UTF-8 */
+    if (c->step == WRITE)
+        n->run->write_error = text;
+    report(n, c, "info", "error", json_string(text));
+}
+
+static void report_items(struct native_node *n, struct native_item_client *c)
+{
+    struct native_run *run = n->run;
+    json_t *list = json_array();
+    uint32_t owed = 0, missing = 0;
+    for (uint32_t i = 1; i <= c->known; i++) {
+        if (c->seen[i] && operation_of(run, i)->function == MUSTER_F_ADD)
+            json_array_append_new(list, json_sprintf(MUSTER_ITEM_FORMAT, i));
+        owed += is_owed(run, c, i);
+        missing += is_owed(run, c, i) && !c->seen[i];
+    }
+    if (c->stray > muster_history_of(run->world)->count)
+        json_array_append_new(list, json_sprintf(MUSTER_ITEM_FORMAT, c->stray));
+    if (missing > run->items.missing) {
+        run->items.missing = missing;
+        run->items.acknowledged = owed;
+    }
+    report(n, c, "ok", "value", list);
+}
+
+/* ---- steps ---- */
+
+static void schedule(struct native_node *n, struct native_item_client *c, enum step step,
+                     muster_dur delay)
+{
+    c->step = step;
+    c->due = native_now() + delay;
+    native_wake_at(n->run, 0);
+}
+
+static void read_next(struct native_node *n, struct native_item_client *c)
+{
+    c->retries = 0;
+    c->is_server_up = false;
+    do
+        c->item++;
+    while (c->item <= c->known && !is_owed(n->run, c, c->item));
+    if (c->item <= c->known)
+        schedule(n, c, READ_ONE, 0);
+    else
+        report_items(n, c);
+}
+
+static void on_failed_read(struct native_node *n, struct native_item_client *c, const char *problem)
+{
+    const struct muster_world *w = n->run->world;
+    if (muster_world_calm_since(w) > operation_of(n->run, c->operation)->began) {
+        report_error(n, c, problem); /* the workload repeats it after the fault */
+    } else if (c->has_lost || c->is_server_up) {
+        c->has_lost = true;
+        read_next(n, c);
+    } else if (c->retries < RETRIES) {
+        schedule(n, c, READ_ONE, FIRST_RETRY << c->retries++);
+    } else {
+        schedule(n, c, WRITE_PROBE, 0);
+    }
+}
+
+static void on_success(struct native_node *n, struct native_item_client *c)
+{
+    switch (c->step) {
+    case WRITE:
+        report(n, c, "ok", "value", NULL);
+        break;
+    case READ_ALL:
+        report_items(n, c);
+        break;
+    case READ_UNWRITTEN:
+        if (c->seen[NEVER_WRITTEN])
+            reject(n->run, n->run->scenario->workload->read,
+                   "`read` prints an id that was never written, so it cannot show a loss; make it "
+                   "fail for a missing item, as `curl -f` does, or print only what is stored");
+        read_next(n, c);
+        break;
+    case READ_ONE:
+        read_next(n, c);
+        break;
+    case WRITE_PROBE:
+        c->is_server_up = true;
+        schedule(n, c, READ_ONE, 0);
+        break;
+    }
+}
+
+static void on_exit_status(struct native_node *n, struct native_item_client *c, int status)
+{
+    char how[CHILD_END_ROOM];
+    c->program = 0;
+    c->stray = status == 0 ? c->stray : 0;
+    for (uint32_t i = 0; c->seen && i <= c->known; i++)
+        c->seen[i] = c->seen[i] & (status == 0 ? FOUND | PRINTED : FOUND) ? FOUND : 0;
+    if (status == 0)
+        on_success(n, c);
+    else if (c->step == READ_UNWRITTEN && status != SERVICE_NOT_EXECUTED)
+        read_next(n, c);
+    else if (c->step == READ_ONE)
+        on_failed_read(n, c, child_end(status, how));
+    else
+        report_error(n, c, child_end(status, how));
+}
+
+static void start_command(struct native_node *n, struct native_item_client *c)
+{
+    const struct muster_workload *load = n->run->scenario->workload;
+    const bool writes = c->step == WRITE || c->step == WRITE_PROBE;
+    const char *const words[] = {"sh", "-c", (writes ? load->write : load->read)->text, NULL};
+    struct muster_memory m = {0};
+    struct muster_doc *overrides = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
+    struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
+    const char *id = muster_tool_format(&m, MUSTER_ITEM_FORMAT, writes ? c->operation : c->item);
+    if (c->step != READ_ALL)
+        muster_doc_append(env, "ID", muster_doc_scalar(id, true, &m), &m);
+    muster_doc_append(overrides, "env", env, &m);
+    c->quote = (struct service_exit_quote){0};
+    c->tail[0] = 0;
+    c->due = native_now() + load->timeout;
+    c->program = native_launch_as(
+        n, &(struct muster_service_command){.word = words, .file = n->config->run.file}, overrides);
+    muster_memory_free(&m);
+}
+
+static bool has_written(const struct native_run *run)
+{
+    const struct muster_op_history *h = muster_history_of(run->world);
+    for (uint32_t i = 0; i < h->count; i++)
+        if (h->op[i].function == MUSTER_F_ADD && h->op[i].type == MUSTER_OP_OK)
+            return true;
+    return false;
+}
+
+void native_items_begin(struct native_node *n, uint32_t operation)
+{
+    struct native_run *run = n->run;
+    const struct muster_workload *load = run->scenario->workload;
+    const struct muster_op *op = operation_of(run, operation);
+    if (op->type != MUSTER_OP_INVOKE)
+        return; /* the node went down meanwhile */
+    if (!n->now.item_clients)
+        n->now.item_clients =
+            muster_memory_take(&run->memory, load->concurrency * sizeof *n->now.item_clients);
+    struct native_item_client *c = &n->now.item_clients[op->client % load->concurrency];
+    *c = (struct native_item_client){.operation = operation, .item = NEVER_WRITTEN};
+    if (op->function == MUSTER_F_ADD) {
+        schedule(n, c, WRITE, 0);
+        return;
+    }
+    if (run->write_error && run->scenario->entry_count == 0 && !has_written(run))
+        reject(run, load->write,
+               muster_tool_format(&run->memory, "no write succeeded: %s", run->write_error));
+    c->known = operation;
+    c->seen = muster_memory_take(&run->memory, (size_t)c->known + 1);
+    schedule(n, c, service_mentions_variable(load->read, "ID") ? READ_UNWRITTEN : READ_ALL, 0);
+}
+
+static uint32_t count_clients(const struct native_node *n)
+{
+    return n->now.item_clients ? n->run->scenario->workload->concurrency : 0;
+}
+
+void native_items_tick(struct native_node *n)
+{
+    for (uint32_t i = 0; i < count_clients(n); i++) {
+        struct native_item_client *c = &n->now.item_clients[i];
+        if (c->operation && c->due <= native_now() && c->program) {
+            muster_supervisor_kill_program((int)n->index, c->program);
+            report_error(n, c, "took longer than `workload.timeout`");
+        } else if (c->operation && c->due <= native_now()) {
+            start_command(n, c);
+        }
+        if (c->operation)
+            native_wake_at(n->run, c->due);
+    }
+}
+
+/* ---- output ---- */
+
+static void find_ids(struct native_item_client *c, const char *text)
+{
+    while ((text = strcasestr(text, MUSTER_ITEM_PREFIX))) {
+        text += strlen(MUSTER_ITEM_PREFIX);
+        const size_t digits = strspn(text, "0123456789");
+        if (digits == 0 || digits > DIGITS_MAX || (text[0] == '0' && digits > 1) ||
+            strncasecmp(text + digits, MUSTER_ITEM_SUFFIX, strlen(MUSTER_ITEM_SUFFIX)) != 0)
+            continue;
+        const uint32_t number = (uint32_t)strtoul(text, NULL, 10);
+        if (number <= c->known)
+            c->seen[number] |= PRINTED;
+        else if (number > c->stray)
+            c->stray = number;
+    }
+}
+
+static void on_line(struct native_item_client *c, const struct muster_supervisor_event *e)
+{
+    char seam[2 * sizeof c->tail];
+    service_exit_quote_add(&c->quote, e->data, native_now());
+    if (e->output.stream != MUSTER_STREAM_STDOUT || c->step == WRITE || c->step == WRITE_PROBE)
+        return;
+    (void)snprintf(seam, sizeof seam, "%s%.*s", c->tail, (int)sizeof c->tail, e->data);
+    find_ids(c, seam);
+    find_ids(c, e->data);
+    c->tail[0] = 0;
+    if (e->size >= LINE_PART)
+        memcpy(c->tail, e->data + e->size + 1 - sizeof c->tail, sizeof c->tail);
+}
+
+void native_items_see(struct native_run *run, const struct muster_supervisor_event *e)
+{
+    if (e->kind != MUSTER_SV_PRINTED && e->kind != MUSTER_SV_EXITED)
+        return;
+    struct native_node *n = &run->node[e->node];
+    for (uint32_t i = 0; i < count_clients(n); i++) {
+        struct native_item_client *c = &n->now.item_clients[i];
+        if (c->operation && e->kind == MUSTER_SV_PRINTED && e->output.program == c->program)
+            on_line(c, e);
+        else if (c->operation && e->kind == MUSTER_SV_EXITED && e->process.id == c->program)
+            on_exit_status(n, c, e->process.status);
+    }
+}
+
+/* ---- ids that are missing without faults ---- */
+
+static const void *loss_of(const struct native_run *run)
+{
+    return &run->items;
+}
+
+void native_items_judge(struct native_run *run)
+{
+    static const char some[] =
+        "`read` omits some acknowledged ids even without faults. If the server uses paging, raise "
+        "the page size, or read one item by `$ID`. If visibility is delayed, raise "
+        "`workload.settle`. Otherwise the server overwrites or drops writes by itself";
+    static const char all[] =
+        "`read` prints no acknowledged id even without faults. Check that `write` stores `$ID` and "
+        "fails on an error, and that `read` prints it as plain text, without paging. If visibility "
+        "is delayed, raise `workload.settle`";
+    struct native_loss loss = run->items;
+    if (loss.missing == 0 || run->world->failed)
+        return;
+    const struct muster_scenario calm = native_without_faults(run);
+    const struct native_variant control = {&calm, loss_of, sizeof loss};
+    if ((!run->saw_fault || native_run_variant(run, &control, &loss)) && loss.missing > 0)
+        reject(run, run->scenario->workload->read, loss.missing < loss.acknowledged ? some : all);
+}

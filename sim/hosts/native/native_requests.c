@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Notices a run that has only started its servers: no client used them, and nothing was checked. */
+#include "sim/hosts/native/native_run.h"
+
+#include "sim/hosts/command/command_matches.h"
+#include "sim/supervisor/listeners.h"
+#include "sim/world/goals.h"
+#include "sim/world/overtime.h"
+#include "sim/world/world_inside.h"
+
+void native_requests_see(struct native_run *run, const struct muster_supervisor_event *e)
+{
+    const bool is_accepted = e->kind == MUSTER_SV_OPENED && !e->net.is_client;
+    const bool is_datagram = e->kind == MUSTER_SV_RECEIVED && e->net.connection == 0;
+    if (!(is_accepted || is_datagram) || (uint32_t)e->node >= run->scenario->members ||
+        e->net.peer == MUSTER_SUPERVISOR_DNS)
+        return;
+    const bool is_probe = e->net.peer == e->node && run->node[e->node].now.readiness.program;
+    run->saw_request |= !is_probe;
+}
+
+/* These hold for any program that starts and then waits. */
+static bool is_basic(const struct muster_property *p)
+{
+    return p == &muster_service_runs || p == &muster_service_no_fatal_signal ||
+           p == &muster_services_recover || p == &muster_recovery_property;
+}
+
+static bool has_own_checks(const struct native_run *run)
+{
+    const struct muster_scenario *s = run->scenario;
+    const struct muster_world *w = run->world;
+    const struct muster_service_config *c;
+    if (s->workload || run->workload || s->expect_count > 0 || s->expect_failure ||
+        muster_doc_get(muster_doc_get(s->root, "cluster"), "script"))
+        return true;
+    for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++)
+        if (c->is_test || c->acts || c->check.word[0] || muster_service_can_lead(c))
+            return true;
+    for (uint32_t i = 0; i < w->use_count; i++)
+        if (!is_basic(w->use[i].property) && (w->use[i].named || w->use[i].judged > 0))
+            return true;
+    return false;
+}
+
+void native_requests_finish(struct native_run *run)
+{
+    struct muster_listener any;
+    bool has_server = false;
+    if (run->world->failed || has_own_checks(run))
+        return;
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        has_server |= run->node[p].config->ready.port > 0 ||
+                      muster_supervisor_listener((int)p, 0, &any);
+    if (has_server || run->saw_request)
+        muster_goal(run->world, SERVICE_REQUEST_GOAL, run->saw_request);
+}
