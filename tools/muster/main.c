@@ -5,6 +5,7 @@
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/embedded/embedded_files.h"
 #include "tools/muster/new/new_example.h"
+#include "tools/muster/new/trial_run.h"
 #include "tools/muster/options.h"
 #include "tools/muster/run/run_real.h"
 
@@ -33,6 +34,7 @@ int main(int argc, char **argv)
 #endif
 #ifdef MUSTER_HAS_SUPERVISOR
     muster_code_coverage_use(&muster_native_coverage);
+    muster_trial_runs_use(muster_supervisor_listener);
     muster_virtual_daemons_register();
     if (argc == 4 && strcmp(argv[1], MUSTER_INNER_RUN_OPTION) == 0)
         return muster_inner_run(argv[2], argv[3]);

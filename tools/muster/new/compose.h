@@ -6,6 +6,7 @@
 
 #include "config/yaml/document_edit.h"
 #include "sim/runner/external_tool.h"
+#include "tools/muster/new/new_client.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -16,6 +17,7 @@ struct compose {
     json_t *project;
     const char *file, *path; /* of the Compose file and of the scenario */
     const char *source;      /* the text of the Compose file; "" if only the JSON is known */
+    struct muster_new_client client;
     FILE *warnings;
     struct muster_memory memory;
     /* Zeroed by the caller: */
@@ -82,6 +84,11 @@ void compose_mounts_convert(struct compose_service *s);
 /* If the service runs tests or generates load, make its group idle, add it to c->checks or
  * c->loads, and return true. */
 bool compose_test_convert(struct compose_service *s);
+
+/* ---- compose_client.c ---- */
+
+/* Write the group that runs c->client, after all services. Returns its name. */
+const char *compose_client_write(struct compose *c);
 
 /* ---- compose_host_files.c ---- */
 

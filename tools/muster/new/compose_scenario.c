@@ -210,6 +210,7 @@ char *compose_convert(struct compose *c)
     fprintf(c->out, head, 2 * until);
     json_object_foreach (c->services, name, service)
         write_service(c, name, service);
+    const char *client = c->client.write ? compose_client_write(c) : NULL;
     fprintf(c->out, checks, until);
     compose_put_all(c, fuzz, "nodes", c->targets);
     if (c->has_one_shots && fuzz->first) {
@@ -218,7 +219,13 @@ char *compose_convert(struct compose *c)
     }
     const struct muster_doc *host = c->checks->first ? c->checks->first : c->loads->first;
     host = host ? host->first : c->targets->first;
-    muster_new_test_sections(c->out, c->loads, c->checks, host ? host->text : "NODE");
+    /* Load generators would inherit these keys. */
+    const char *pace =
+        c->loads->first ? "" : TEXT(c, "  every: 500ms..1500ms\n  until: %lds\n", until);
+    if (client)
+        muster_new_durability_sections(c->out, c->client, client, pace, c->loads, c->checks);
+    else
+        muster_new_test_sections(c->out, c->loads, c->checks, host ? host->text : "NODE");
     write_secrets(c);
     write_dropped(c);
     json_decref(c->host_names);

@@ -21,6 +21,7 @@
 
 struct request {
     const char *path, *example, *compose;
+    struct muster_new_client client;
     char *const *command; /* after "--"; null: none */
     const char *recordings[RECORDINGS_MAX + 1];
     struct muster_incident_limit since, until;
@@ -167,10 +168,6 @@ static int write_incident(const struct request *r, struct muster_incident *incid
 
 static int reproduce_incident(const struct request *r, const struct muster_registry *registry)
 {
-    if (strcmp(r->path, "-") != 0 && access(r->path, F_OK) == 0) { /* before the long search */
-        muster_options_say("cannot create '%s': %s", r->path, strerror(EEXIST));
-        return MUSTER_EXIT_IO;
-    }
     struct muster_incident *incident = muster_incident_new(registry);
     int code = read_recordings(incident, r);
     if (code == 0)
@@ -233,7 +230,29 @@ static const char *check_compose(void *r, const char *value)
     return ((struct request *)r)->compose ? remedy : NULL;
 }
 
+static const char *check_command(const char *earlier, const char *value)
+{
+    if (earlier)
+        return "give one command, or join several with &&";
+    return value[strspn(value, " \t\n")] ? NULL : "expected a shell command";
+}
+
+static const char *check_write(void *r, const char *value)
+{
+    return check_command(((struct request *)r)->client.write, value);
+}
+
+static const char *check_read(void *r, const char *value)
+{
+    return check_command(((struct request *)r)->client.read, value);
+}
+
 static const struct muster_option options[] = {
+    {"--write", "COMMAND",
+     "test durability: this shell command stores $ID, at the host 'app' or a Compose service",
+     MUSTER_OPTION_INTO(TEXT, request, client.write), .parse = check_write},
+    {"--read", "COMMAND", "this shell command prints all stored ids; if it uses $ID, that one",
+     MUSTER_OPTION_INTO(TEXT, request, client.read), .parse = check_read},
     {"--example", "NAME",
      "write an example, such as 'tutorial', into the directory PATH [examples]",
      MUSTER_OPTION_INTO(TEXT, request, example), .parse = check_example},
@@ -286,6 +305,10 @@ static int check_request(const struct muster_options *o, const struct request *r
         return muster_options_usage(o, "'--example' takes neither a program nor another input");
     if (r->compose && (r->command || r->recordings[0]))
         return muster_options_usage(o, "'--compose' takes neither a program nor '--recording'");
+    if (!r->client.write != !r->client.read)
+        return muster_options_usage(o, "'--write' and '--read' go together");
+    if (r->client.write && !r->command && !r->compose)
+        return muster_options_usage(o, "'--write' needs a program after '--', or '--compose'");
     if (!r->recordings[0] && (r->since.kind || r->until.kind))
         return muster_options_usage(o, "'--since' and '--until' go with '--recording'");
     return 0;
@@ -301,10 +324,15 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         return muster_new_example(r.example, r.path ? r.path : "examples");
     if (!r.path)
         r.path = r.recordings[0] ? "incident.yaml" : "scenario.yaml";
+    if (strcmp(r.path, "-") != 0 && access(r.path, F_OK) == 0) { /* before any long work */
+        muster_options_say("cannot create '%s': %s", r.path, strerror(EEXIST));
+        return MUSTER_EXIT_IO;
+    }
+    muster_new_client_lint(r.client);
     if (r.recordings[0])
         return reproduce_incident(&r, registry);
-    char *text = r.command ? muster_new_program(r.path, r.command) : NULL;
-    int code = r.compose ? muster_new_compose(r.compose, r.path, &text) : 0;
+    char *text = r.command ? muster_new_program(r.path, r.command, r.client, registry) : NULL;
+    int code = r.compose ? muster_new_compose(r.compose, r.path, r.client, &text) : 0;
     if (code == 0)
         code = write_file(r.path, text);
     if (code == 0 && r.compose)

@@ -130,9 +130,10 @@ static int read_project(struct compose *c)
     return MUSTER_EXIT_INVALID;
 }
 
-int muster_new_compose(const char *file, const char *path, char **text)
+int muster_new_compose(const char *file, const char *path, struct muster_new_client client,
+                       char **text)
 {
-    struct compose c = {.file = file, .path = path, .warnings = stderr};
+    struct compose c = {.file = file, .path = path, .client = client, .warnings = stderr};
     const int code = read_project(&c);
     if (code == 0) {
         find_secrets(&c);

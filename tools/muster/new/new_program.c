@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See new_program.h. */
-#include "tools/muster/new/new_program.h"
+/* Writes the text of a first scenario: see new_program.h and program_draft.h. */
+#include "tools/muster/new/program_draft.h"
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
@@ -14,37 +14,40 @@
 #include <string.h>
 #include <unistd.h>
 
-static const char head[] =
-    "# Runs three copies of a program in virtual time. Each finds Redis at $REDIS_URL.\n"
-    "#\n"
-    "#   muster run FILE -v    run it, and show what happened\n"
-    "#   muster fuzz FILE      search for faults that break it\n"
-    "version: 2\n"
-    "seeds: 1..3\n"
-    "duration: 60s\n"
-    "cluster:\n"
-    "  process: command\n"
-    "  nodes: [app1, app2, app3]\n"
-    "  config:\n";
+#define WORKER_SECONDS 60
+#define SERVER_SECONDS 10 /* after its start-up, of which … */
+#define FAULT_SECONDS  7  /* … these have faults */
 
-static const char hints[] =
-    "    # Decide: when is it ready? Load starts then, and it must be ready again after faults.\n"
-    "    %sready: {port: %ld}   # or by `output`, `url` or `command`\n"
-    "    # port: 8080                            # sets $PORT\n"
-    "    # env: {NAME: $(MUSTER_NODE)}           # variables also work in `run` and `files`\n"
-    "    # If it elects a leader or runs jobs, adapt these patterns to its output.\n"
-    "    # leads: {output: became leader, until: lost the lock}   # checks one_leader\n"
-    "    # acts: {output: 'job (\\d+) done'}                       # checks no_job_twice\n"
-    "  groups:\n"
-    "    # Decide: which servers does it need? Each is reached by its name.\n"
-    "    # db: {run: [memcached], ready: {port: 11211}}\n"
-    "    tests:  # runs the load and the final checks, which reach the program as app1 to app3\n";
+static const char head[] = "# %s\n"
+                           "#\n"
+                           "#   muster run FILE -v    run it, and show what happened\n"
+                           "#   muster fuzz FILE      search for faults that break it\n"
+                           "%s"
+                           "version: 2\n"
+                           "seeds: %s\n"
+                           "duration: %us\n"
+                           "cluster:\n"
+                           "  process: command\n"
+                           "  groups:\n"
+                           "    app:\n";
 
-static const char tail[] =
-    "fuzz: {nodes: [app1, app2, app3]}       # add the servers that should get faults\n"
+static const char worker_keys[] =
+    "      nodes: [app1, app2, app3]\n"
+    "      # Decide: when is it ready? Load starts then, and it must be ready again after faults.\n"
+    "      # ready: {output: started}              # or by `port`, `url` or `command`\n"
+    "      # env: {NAME: $(MUSTER_NODE)}           # variables also work in `run` and `files`\n"
+    "      # If it elects a leader or runs jobs, adapt these patterns to its output.\n"
+    "      # leads: {output: became leader, until: lost the lock}   # checks one_leader\n"
+    "      # acts: {output: 'job (\\d+) done'}                       # checks no_job_twice\n";
+
+static const char worker_faults[] =
+    "fuzz: {nodes: [app1, app2, app3%s]}\n"
     "timeline:\n"
     "  - {at: 10s, crash: app1, for: 5s}     # with `leads`, try `crash: leader`\n"
     "  - {at: 25s, pause: app2, for: 15s}\n";
+
+static const char *const load_scripts[] = {"load.sh", "load.py", "workload.sh", "workload.py", 0};
+static const char *const check_scripts[] = {"check.sh", "check.py", "test_*.py", NULL};
 
 static void write_indented(FILE *out, const char *indent, const struct muster_doc *node)
 {
@@ -66,6 +69,39 @@ static void write_list(FILE *out, const char *indent, const char *key,
     muster_memory_free(&m);
 }
 
+static void write_text(FILE *out, const char *indent, const char *key, const char *text)
+{
+    struct muster_memory m = {0};
+    struct muster_doc *value = muster_doc_scalar(text, false, &m);
+    value->quoted = muster_doc_is_null(value);
+    write_list(out, indent, key, value);
+    muster_memory_free(&m);
+}
+
+void muster_new_directory_key(FILE *out, const char *path)
+{
+    struct muster_memory m = {0};
+    char directory[PATH_MAX];
+    if (strchr(path, '/') && getcwd(directory, sizeof directory))
+        write_text(out, "      ", "directory", muster_path_from(path, directory, &m));
+    muster_memory_free(&m);
+}
+
+void muster_new_durability_sections(FILE *out, struct muster_new_client client, const char *node,
+                                    const char *keys, const struct muster_doc *loads,
+                                    const struct muster_doc *checks)
+{
+    fputs("workload:  # after the faults, `read` must print each $ID that `write` has stored\n",
+          out);
+    write_text(out, "  ", "write", client.write);
+    write_text(out, "  ", "read", client.read);
+    fprintf(out, "  clients: [%s]\n%s", node, keys);
+    if (loads && loads->first)
+        write_list(out, "  ", "commands", loads);
+    if (checks && checks->first)
+        write_list(out, "", "finally", checks);
+}
+
 void muster_new_test_sections(FILE *out, const struct muster_doc *loads,
                               const struct muster_doc *checks, const char *node)
 {
@@ -85,23 +121,6 @@ void muster_new_test_sections(FILE *out, const struct muster_doc *loads,
         write_list(out, "", "finally", checks);
     else
         fprintf(out, "# finally: [{on: %s, run: [sh, check.sh]}]\n", node);
-}
-
-/* The number in "--port 80", "--port=80" or "0.0.0.0:80"; 0: there is none. */
-static long find_port(char *const *command)
-{
-    static const char *const prefixes[] = {"--port=", "0.0.0.0:", "[::]:", NULL};
-    for (; *command; command++) {
-        const char *digits = strcmp(*command, "--port") == 0 ? command[1] : NULL;
-        for (const char *const *prefix = prefixes; *prefix && !digits; prefix++) {
-            digits = strstr(*command, *prefix);
-            digits = digits ? digits + strlen(*prefix) : NULL;
-        }
-        const long port = digits ? strtol(digits, NULL, 10) : 0;
-        if (port > 0 && port <= UINT16_MAX)
-            return port;
-    }
-    return 0;
 }
 
 /* The options of a #! line matter: without -e, a failed check may exit with 0. */
@@ -129,8 +148,8 @@ static bool names_file(const char *argument, const char *name)
 }
 
 /* A command for each matching script in the current directory, other than the program itself. */
-static const struct muster_doc *find_scripts(const char *const *patterns, char *const *command,
-                                             struct muster_memory *m)
+static struct muster_doc *find_scripts(const char *const *patterns, char *const *command,
+                                       const char *node, struct muster_memory *m)
 {
     struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     glob_t found = {0};
@@ -147,7 +166,7 @@ static const struct muster_doc *find_scripts(const char *const *patterns, char *
         struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
         add_interpreter(run, name, m);
         muster_doc_append_text(run, NULL, name, m);
-        muster_doc_append_text(item, "on", "tests", m);
+        muster_doc_append_text(item, "on", node, m);
         muster_doc_append(item, "run", run, m);
         muster_doc_append(list, NULL, item, m);
     }
@@ -155,38 +174,103 @@ static const struct muster_doc *find_scripts(const char *const *patterns, char *
     return list;
 }
 
-char *muster_new_program(const char *path, char *const *command)
+static void write_worker_tests(FILE *out, struct program_draft *d)
 {
-    struct muster_memory m = {0};
-    struct muster_doc *config = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
-    struct muster_doc *tests = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
-    struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, &m);
-    const long port = find_port(command);
-    char directory[PATH_MAX], *text = NULL;
-    size_t size;
-    for (char *const *word = command; *word; word++)
-        muster_doc_append(run, NULL, muster_doc_scalar(*word, true, &m), &m);
-    muster_doc_append(config, "run", run, &m);
-    muster_doc_append_text(tests, "idle", "true", &m);
-    if (strchr(path, '/') && getcwd(directory, sizeof directory)) {
-        const char *relative = muster_path_from(path, directory, &m);
-        muster_doc_append(config, "directory", muster_doc_scalar(relative, true, &m), &m);
-        muster_doc_append(tests, "directory", muster_doc_scalar(relative, true, &m), &m);
+    fputs("    tests:  # runs the load and the final checks\n      idle: true\n", out);
+    muster_new_directory_key(out, d->path);
+    muster_new_test_sections(out, find_scripts(load_scripts, d->command, "tests", &d->memory),
+                             find_scripts(check_scripts, d->command, "tests", &d->memory), "tests");
+    fprintf(out, worker_faults, draft_database_list(d));
+}
+
+/* The load of a server that is only known by its port. */
+static const struct muster_doc *default_request(struct program_draft *d)
+{
+    struct muster_memory *m = &d->memory;
+    struct muster_doc *item = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    const bool is_http = d->request != DRAFT_EMPTY_LINE;
+    muster_doc_append_text(run, NULL, is_http ? "curl" : "bash", m);
+    muster_doc_append_text(run, NULL,
+                           !is_http ? "-c" : d->request == DRAFT_HTTP_ANY ? "-sS" : "-fsS", m);
+    muster_doc_append_text(
+        run, NULL, TEXT(d, is_http ? "app:%u/" : "echo >/dev/tcp/app/%u", d->listener.port), m);
+    muster_doc_append_text(item, "on", "client", m);
+    muster_doc_append(item, "run", run, m);
+    muster_doc_append_text(item, "concurrency", "1", m);
+    muster_doc_append_text(item, "timeout", "2s", m);
+    return item;
+}
+
+/* Whole seconds, with a margin for other seeds. */
+static unsigned start_seconds(const struct program_draft *d)
+{
+    return (unsigned)((d->ready + d->ready / 4) / MUSTER_SECOND) + 1;
+}
+
+static void write_server_tests(FILE *out, struct program_draft *d)
+{
+    const unsigned start = start_seconds(d);
+    if (d->listener.port) {
+        fputs("    client:\n      idle: true\n      after: [app]\n", out);
+        muster_new_directory_key(out, d->path);
     }
+    if (d->listener.port && d->has_local_client)
+        fputs("      network: app  # shares its localhost, so network faults do not apply\n"
+              "      files: {/etc/hosts: {text: \"127.0.0.1 localhost app\\n\"}}\n", out);
+    if (d->client.write) {
+        muster_new_durability_sections(out, d->client, d->listener.port ? "client" : "app",
+                                       start > 1 ? TEXT(d, "  from: %us\n", start) : "", NULL,
+                                       NULL);
+    } else {
+        struct muster_doc *loads = find_scripts(load_scripts, d->command, "client", &d->memory);
+        if (!loads->first)
+            muster_doc_append(loads, NULL, default_request(d), &d->memory);
+        muster_new_test_sections(
+            out, loads, find_scripts(check_scripts, d->command, "client", &d->memory), "client");
+    }
+    fprintf(out, "fuzz: {nodes: [app%s], from: %us, until: %us}\n", draft_database_list(d), start,
+            start + FAULT_SECONDS);
+}
+
+static void write_groups(FILE *out, struct program_draft *d)
+{
+    struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, &d->memory);
+    for (char *const *word = d->command; *word; word++)
+        muster_doc_append(run, NULL, muster_doc_scalar(*word, true, &d->memory), &d->memory);
+    write_list(out, "      ", "run", run);
+    muster_new_directory_key(out, d->path);
+    if (d->shape == DRAFT_WORKER)
+        fputs(worker_keys, out);
+    if (d->listener.port)
+        fprintf(out, "      ready: {port: %u%s}\n", d->listener.port,
+                d->listener.is_loopback ? ", loopback: true" : "");
+    draft_write_databases(out, d);
+    for (uint32_t i = 0; d->has_stand_ins && i < d->unknowns; i++)
+        if (d->unknown[i].port == 0)
+            fprintf(out, "    " STAND_IN ": {idle: true, aliases: [%s]}\n", i, d->unknown[i].host);
+}
+
+char *draft_text(struct program_draft *d)
+{
+    char *text = NULL;
+    size_t size;
     FILE *out = open_memstream(&text, &size);
     if (!out)
         muster_memory_short();
-    fputs(head, out);
-    write_indented(out, "    ", config);
-    fprintf(out, hints, port > 0 ? "" : "# ", port > 0 ? port : 8080);
-    write_indented(out, "      ", tests);
-    static const char *const loads[] = {"load.sh", "load.py", "workload.sh", "workload.py", NULL};
-    static const char *const checks[] = {"check.sh", "check.py", "test_*.py", NULL};
-    muster_new_test_sections(out, find_scripts(loads, command, &m),
-                             find_scripts(checks, command, &m), "tests");
-    fputs(tail, out);
+    if (d->shape == DRAFT_SERVER)
+        fprintf(out, head, "Runs a server and a client in virtual time.", d->comments, "1",
+                start_seconds(d) + SERVER_SECONDS);
+    else
+        fprintf(out, head,
+                "Runs three copies of a program in virtual time. Each finds Redis at $REDIS_URL.",
+                d->comments, "1..3", WORKER_SECONDS);
+    write_groups(out, d);
+    if (d->shape == DRAFT_WORKER)
+        write_worker_tests(out, d);
+    else if (d->shape == DRAFT_SERVER)
+        write_server_tests(out, d);
     if (fclose(out) != 0)
         muster_memory_short();
-    muster_memory_free(&m);
     return text;
 }

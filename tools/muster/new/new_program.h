@@ -4,14 +4,25 @@
 #define MUSTER_TOOLS_MUSTER_NEW_NEW_PROGRAM_H
 
 #include "config/document.h"
+#include "sim/process.h"
+#include "tools/muster/new/new_client.h"
 
 #include <stdio.h>
 
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
 
 /* The text to store at `path` for a null-terminated command, which is to run in the current
- * directory. The caller frees it. */
-char *muster_new_program(const char *path, char *const *command);
+ * directory. This simulates the command a few times, and prints what it has learned on standard
+ * error. The caller frees the text. */
+char *muster_new_program(const char *path, char *const *command, struct muster_new_client client,
+                         const struct muster_registry *registry);
+/* Write the `directory` of a group that works in the current one, if a file at `path` needs it. */
+void muster_new_directory_key(FILE *out, const char *path);
+/* Write a `workload` that runs the client on `node`, with more lines in `keys`. The lists are as
+ * below, but may be null. */
+void muster_new_durability_sections(FILE *out, struct muster_new_client client, const char *node,
+                                    const char *keys, const struct muster_doc *loads,
+                                    const struct muster_doc *checks);
 /* Write `workload` and `finally` with the items of two lists. An empty list gives a comment
  * instead, with an example that runs on `node`. */
 void muster_new_test_sections(FILE *out, const struct muster_doc *loads,

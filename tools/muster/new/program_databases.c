@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Groups for the databases that a program tries to reach. They accept any password and sync every
+ * commit, so that a finding is the program's. */
+#include "tools/muster/new/program_draft.h"
+
+#include <glob.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+static const struct {
+    const char *group, *title, *server;
+    uint16_t port;
+} kinds[DRAFT_DATABASES] = {
+    [DRAFT_POSTGRES] = {"postgres", "PostgreSQL", "postgres", POSTGRES_PORT},
+    [DRAFT_MYSQL] = {"mysql", "MySQL", "mariadbd", MYSQL_PORT},
+    [DRAFT_REDIS] = {"redis", "Redis", "redis-server", REDIS_PORT},
+};
+
+const char *draft_find_program(struct program_draft *d, const char *name)
+{
+    const char *path = getenv("PATH"), *found = NULL;
+    char *rest = TEXT(d, "%s:/usr/sbin", path ? path : "/usr/bin");
+    for (const char *directory; (directory = strsep(&rest, ":"));)
+        if (access(TEXT(d, "%s/%s", directory, name), X_OK) == 0)
+            return rest ? name : TEXT(d, "%s/%s", directory, name);
+    glob_t versions = {0}; /* Debian keeps these off the PATH */
+    if (glob(TEXT(d, "/usr/lib/postgresql/[1-9][0-9]/bin/%s", name), 0, NULL, &versions) == 0)
+        found = TEXT(d, "%s", versions.gl_pathv[versions.gl_pathc - 1]);
+    globfree(&versions);
+    return found;
+}
+
+bool draft_add_database(struct program_draft *d, const char *host, uint16_t port)
+{
+    for (size_t i = 0; i < DRAFT_DATABASES; i++) {
+        if (kinds[i].port != port || d->database[i].host)
+            continue;
+        d->database[i].host = TEXT(d, "%s", host);
+        d->database[i].server = draft_find_program(d, kinds[i].server);
+        return d->database[i].server;
+    }
+    return false;
+}
+
+bool draft_has_database(const struct program_draft *d, const char *host, uint16_t port)
+{
+    for (size_t i = 0; i < DRAFT_DATABASES; i++)
+        if (kinds[i].port == port && d->database[i].host)
+            return strcmp(d->database[i].host, host) == 0;
+    return false;
+}
+
+bool draft_learn_logins(struct program_draft *d, const struct trial *t)
+{
+    struct draft_group *postgres = &d->database[DRAFT_POSTGRES], *mysql = &d->database[DRAFT_MYSQL];
+    if (postgres->server && !postgres->user && t->postgres_user[0] && t->postgres_database[0]) {
+        postgres->user = TEXT(d, "%s", t->postgres_user);
+        postgres->database = TEXT(d, "%s", t->postgres_database);
+        return true;
+    }
+    if (!mysql->server || mysql->database || !t->mysql_database[0])
+        return false;
+    mysql->database = TEXT(d, "%s", t->mysql_database);
+    return true;
+}
+
+const char *draft_database_list(struct program_draft *d)
+{
+    const char *list = "";
+    for (size_t i = 0; i < DRAFT_DATABASES; i++)
+        if (d->database[i].server)
+            list = TEXT(d, "%s, %s", list, kinds[i].group);
+    return list;
+}
+
+const char *draft_describe_database(struct program_draft *d, enum draft_database which)
+{
+    const struct draft_group *g = &d->database[which];
+    if (!g->host)
+        return NULL;
+    const char *need = TEXT(d, "app needs %s at %s:%u", kinds[which].title, g->host,
+                            kinds[which].port);
+    if (!g->server)
+        return TEXT(d, "%s. Install %s, uncomment the group '%s', and list it under app's `after`",
+                    need, kinds[which].server, kinds[which].group);
+    return TEXT(d, "%s, which the group '%s' provides%s", need, kinds[which].group,
+                which == DRAFT_REDIS ? "" : ". It starts empty; app's `setup` can create tables");
+}
+
+/* ---- writing ---- */
+
+static const char *postgres_keys(struct program_draft *d, const struct draft_group *g,
+                                 const char *server)
+{
+    const int directory = (int)(strlen(server) - strlen("postgres"));
+    const bool creates = g->database && strcmp(g->database, "postgres") != 0;
+    return TEXT(d,
+                "  env: {PGDATA: $(MUSTER_STATE)/data, TZ: UTC%s}\n"
+                "  setup:\n"
+                "    - sh\n"
+                "    - -ec\n"
+                "    - |\n"
+                "      initdb -U %s -A trust -E UTF8 --no-locale --no-sync\n"
+                "      echo 'host all all all trust' >$PGDATA/pg_hba.conf\n"
+                "%s"
+                "  # A power failure can leave an empty lock file, which would prevent a start.\n"
+                "  run: [sh, -c, 'rm -f $PGDATA/postmaster.pid; exec postgres -h \"*\" -k \"\"\n"
+                "        --shared_buffers=16MB --dynamic_shared_memory_type=mmap']\n"
+                "  stop_signal: SIGINT\n"
+                "  ready: {output: ready to accept connections}\n",
+                directory > 0 ? TEXT(d, ", PATH: '%.*s:$(PATH)'", directory - 1, server) : "",
+                g->user ? g->user : "postgres",
+                creates ? TEXT(d, "      echo 'create database \"%s\"' | postgres --single -F "
+                                  "postgres\n", g->database)
+                        : "");
+}
+
+static const char *group_keys(struct program_draft *d, enum draft_database which)
+{
+    const struct draft_group *g = &d->database[which];
+    const char *server = g->server ? g->server : kinds[which].server;
+    if (which == DRAFT_POSTGRES)
+        return postgres_keys(d, g, server);
+    if (which == DRAFT_REDIS)
+        return TEXT(d,
+                    "  run: [%s, --dir, $(MUSTER_STATE), --protected-mode, 'no',\n"
+                    "        --appendonly, 'yes', --appendfsync, always]\n"
+                    "  ready: {output: Ready to accept connections}\n",
+                    server);
+    return TEXT(d,
+                "  run: [%s, --no-defaults, --datadir=$(MUSTER_STATE), --skip-grant-tables,\n"
+                "        --socket=/tmp/mysql.sock, --init-file=/etc/init.sql,\n"
+                "        --innodb-log-file-size=8M, --innodb-buffer-pool-size=16M]\n"
+                "  files: {/etc/init.sql: {text: 'create database if not exists `%s`;'}}\n"
+                "  ready: {output: ready for connections}\n",
+                server, g->database ? g->database : "test");
+}
+
+static bool is_local(const struct draft_group *g)
+{
+    return g->host && strcmp(g->host, "localhost") == 0;
+}
+
+/* The group whose localhost is shared. That of several workers would be only the first one's. */
+static const char *network_owner(const struct program_draft *d)
+{
+    for (size_t i = 0; i < DRAFT_DATABASES && d->shape == DRAFT_WORKER; i++)
+        if (is_local(&d->database[i]) && d->database[i].server)
+            return kinds[i].group;
+    return "app";
+}
+
+/* The key that makes a database reachable by the name that the program uses. */
+static const char *address_key(struct program_draft *d, enum draft_database which)
+{
+    const struct draft_group *g = &d->database[which];
+    const char *owner = is_local(g) ? network_owner(d) : NULL;
+    for (size_t i = 0; i < which && !owner; i++)
+        if (d->database[i].server && strcmp(d->database[i].host, g->host) == 0)
+            owner = kinds[i].group;
+    if (strcmp(owner ? owner : g->host, kinds[which].group) == 0)
+        return "";
+    return owner ? TEXT(d, "  network: %s  # shares its address and localhost\n", owner)
+                 : TEXT(d, "  aliases: [%s]\n", g->host);
+}
+
+void draft_write_databases(FILE *out, struct program_draft *d)
+{
+    const char *list = draft_database_list(d);
+    if (list[0])
+        fprintf(out, "      after: [%s]\n", list + strlen(", "));
+    if (strcmp(network_owner(d), "app") != 0)
+        fprintf(out, "      network: %s  # shares its localhost\n", network_owner(d));
+    if (d->needs_pghost)
+        fputs("      env: {PGHOST: postgres}  # nodes share no Unix sockets\n", out);
+    for (enum draft_database i = DRAFT_POSTGRES; i < DRAFT_DATABASES; i++) {
+        if (!d->database[i].host)
+            continue;
+        char *rest = TEXT(d, "%s:\n%s%s", kinds[i].group, address_key(d, i), group_keys(d, i));
+        for (const char *line; (line = strsep(&rest, "\n")) && line[0];)
+            fprintf(out, "    %s%s\n", d->database[i].server ? "" : "# ", line);
+    }
+}

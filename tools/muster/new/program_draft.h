@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What `muster new` has learned about a program, from which it writes the scenario. new_program.c,
+ * program_survey.c and program_databases.c are one mechanism. Strings live in `memory`. */
+#ifndef MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
+#define MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
+
+#include "sim/runner/external_tool.h"
+#include "tools/muster/new/new_program.h"
+#include "tools/muster/new/trial_run.h"
+
+#define TEXT(d, ...) muster_tool_format(&(d)->memory, __VA_ARGS__)
+
+#define STAND_IN "stand-in-%u" /* the node for one of `unknown` */
+
+enum draft_shape { DRAFT_ALONE /* one copy, for a first look */, DRAFT_WORKER, DRAFT_SERVER };
+enum draft_request { DRAFT_HTTP_SUCCESS, DRAFT_HTTP_ANY, DRAFT_EMPTY_LINE };
+enum draft_database { DRAFT_POSTGRES, DRAFT_MYSQL, DRAFT_REDIS, DRAFT_DATABASES };
+
+struct program_draft {
+    const char *path;
+    char *const *command;
+    struct muster_new_client client;
+    struct muster_memory memory;
+    enum draft_shape shape;
+    struct muster_listener listener; /* port 0: none is known */
+    muster_time ready;
+    enum draft_request request; /* of a client without `write` or a load script */
+    bool has_local_client;      /* it shares the server's network */
+    struct draft_group {
+        const char *host;            /* by which the program knows it; null: it is not needed */
+        const char *user, *database; /* null: not known yet */
+        const char *server;          /* the path of its program; null: it is not installed */
+    } database[DRAFT_DATABASES];
+    bool needs_pghost;
+    struct trial_address unknown[TRIAL_LIST_MAX]; /* host names that do not resolve */
+    uint32_t unknowns;
+    bool has_stand_ins; /* idle nodes with those names, to learn which port the program wants */
+    const char *comments; /* lines for the top of the file */
+};
+
+/* ---- new_program.c ---- */
+
+/* The scenario, which the caller frees. */
+char *draft_text(struct program_draft *d);
+
+/* ---- program_databases.c ---- */
+
+/* Add the database that has this port, unless the draft has it. Returns whether it will run. */
+bool draft_add_database(struct program_draft *d, const char *host, uint16_t port);
+/* Whether that has added this address, even if only as a comment. */
+bool draft_has_database(const struct program_draft *d, const char *host, uint16_t port);
+/* Take the names of users and databases. Returns whether any is new. */
+bool draft_learn_logins(struct program_draft *d, const struct trial *t);
+/* The groups that run, each after ", ". */
+const char *draft_database_list(struct program_draft *d);
+/* A sentence for the user, or null if it is not needed. */
+const char *draft_describe_database(struct program_draft *d, enum draft_database which);
+/* Write the last keys of the program's group, and then the groups of its databases. */
+void draft_write_databases(FILE *out, struct program_draft *d);
+/* The path of an installed program, or null. */
+const char *draft_find_program(struct program_draft *d, const char *name);
+
+#endif

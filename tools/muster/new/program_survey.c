@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Learns what a program needs by running drafts of its scenario, until nothing new turns up. */
+#include "tools/muster/new/program_draft.h"
+
+#include "config/yaml/inert_text.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define COMMENT_WIDTH 96
+
+struct survey {
+    struct program_draft draft;
+    const struct muster_registry *registry;
+    struct trial trial; /* the latest */
+};
+
+static void try_draft(struct survey *x, struct trial *ret)
+{
+    char *text = draft_text(&x->draft);
+    muster_trial_run(x->draft.path, text, x->registry, x->draft.shape == DRAFT_ALONE, ret);
+    free(text);
+}
+
+/* ---- what it tries to reach ---- */
+
+static const struct trial_address *find_unknown(const struct program_draft *d, const char *host)
+{
+    for (uint32_t i = 0; i < d->unknowns; i++)
+        if (strcmp(d->unknown[i].host, host) == 0)
+            return &d->unknown[i];
+    return NULL;
+}
+
+/* A program shows the port that it wants only once the name resolves. */
+static bool learn_remote_ports(struct survey *x)
+{
+    struct program_draft *d = &x->draft;
+    struct trial t;
+    bool has_added = false;
+    d->has_stand_ins = true;
+    try_draft(x, &t);
+    d->has_stand_ins = false;
+    for (const struct trial_address *a = t.missed; a < t.missed + t.misses; a++) {
+        for (uint32_t i = 0; i < d->unknowns; i++) {
+            if (strcmp(a->host, TEXT(d, STAND_IN, i)) != 0)
+                continue;
+            d->unknown[i].port = a->port;
+            has_added |= draft_add_database(d, d->unknown[i].host, a->port);
+        }
+    }
+    return has_added;
+}
+
+/* Returns whether the draft has changed. Each change happens once, so the survey ends. */
+static bool learn_dependencies(struct survey *x)
+{
+    struct program_draft *d = &x->draft;
+    const struct trial *t = &x->trial;
+    const uint32_t unknowns = d->unknowns;
+    bool has_changed = draft_learn_logins(d, t);
+    for (const struct trial_address *a = t->missed; a < t->missed + t->misses; a++) {
+        if (strcmp(a->host, "localhost") == 0)
+            has_changed |= draft_add_database(d, a->host, a->port);
+        else if (a->port == 0 && !find_unknown(d, a->host) && d->unknowns < TRIAL_LIST_MAX)
+            d->unknown[d->unknowns++] = *a;
+    }
+    if (t->misses_postgres_socket && !d->database[DRAFT_POSTGRES].host) {
+        d->needs_pghost = true;
+        has_changed |= draft_add_database(d, "postgres", POSTGRES_PORT);
+    }
+    if (t->misses_mysql_socket)
+        has_changed |= draft_add_database(d, "localhost", MYSQL_PORT);
+    return (d->unknowns > unknowns && learn_remote_ports(x)) || has_changed;
+}
+
+static void settle(struct survey *x)
+{
+    do
+        try_draft(x, &x->trial);
+    while (!x->trial.is_slow && learn_dependencies(x));
+}
+
+/* ---- its port ---- */
+
+/* The number in "--port 80", "--port=80" or "0.0.0.0:80"; 0: there is none. */
+static long find_port(char *const *command)
+{
+    static const char *const prefixes[] = {"--port=", "0.0.0.0:", "[::]:", NULL};
+    for (; *command; command++) {
+        const char *digits = strcmp(*command, "--port") == 0 ? command[1] : NULL;
+        for (const char *const *prefix = prefixes; *prefix && !digits; prefix++) {
+            digits = strstr(*command, *prefix);
+            digits = digits ? digits + strlen(*prefix) : NULL;
+        }
+        const long port = digits ? strtol(digits, NULL, 10) : 0;
+        if (port > 0 && port <= UINT16_MAX)
+            return port;
+    }
+    return 0;
+}
+
+static bool has_number(const char *text, unsigned long number)
+{
+    for (const char *at = text; at && *at; at++)
+        if (isdigit((unsigned char)*at) && (at == text || !isdigit((unsigned char)at[-1])) &&
+            strtoul(at, NULL, 10) == number)
+            return true;
+    return false;
+}
+
+/* Higher for a listener that clients are more likely to use. The lowest port wins a tie. */
+static long rank_listener(const struct program_draft *d, struct muster_listener l)
+{
+    bool is_argument = false;
+    for (char *const *word = d->command; *word; word++)
+        is_argument |= has_number(*word, l.port);
+    const long rank = 8 * has_number(d->client.write, l.port) + 4 * is_argument +
+                      2 * !l.is_ipv6_only + !l.is_loopback;
+    return (rank << 16) - l.port;
+}
+
+static void choose_shape(struct program_draft *d, const struct trial *t)
+{
+    for (const struct trial_listener *l = t->listener; l < t->listener + t->listeners; l++) {
+        if (l == t->listener || rank_listener(d, l->socket) > rank_listener(d, d->listener)) {
+            d->listener = l->socket;
+            d->ready = l->since;
+        }
+    }
+    if (t->listeners == 0 && (t->failure[0] || t->is_slow)) {
+        const char *url = d->client.write ? strstr(d->client.write, "app:") : NULL;
+        d->listener.port =
+            (uint16_t)(url ? strtol(url + strlen("app:"), NULL, 10) : find_port(d->command));
+    }
+    d->shape = d->listener.port || d->client.write ? DRAFT_SERVER : DRAFT_WORKER;
+    d->has_local_client = d->listener.is_loopback || muster_new_find_localhost(d->client);
+    d->request = draft_find_program(d, "curl") ? DRAFT_HTTP_SUCCESS : DRAFT_EMPTY_LINE;
+}
+
+/* ---- its client ---- */
+
+static void fit_client(struct survey *x)
+{
+    struct program_draft *d = &x->draft;
+    settle(x);
+    const unsigned status = x->trial.http_status;
+    if (!x->trial.failure[0] || !x->trial.ready)
+        return;
+    if (!d->client.write && d->request == DRAFT_HTTP_SUCCESS && status < 500) {
+        d->request = status > 0 ? DRAFT_HTTP_ANY : DRAFT_EMPTY_LINE;
+        settle(x);
+    } else if (d->client.write && !d->has_local_client) {
+        /* The command may default to localhost, or the server may trust only that. */
+        const struct trial remote = x->trial;
+        d->has_local_client = true;
+        settle(x);
+        if (x->trial.failure[0] && !(x->trial.has_written && !remote.has_written)) {
+            d->has_local_client = false;
+            x->trial = remote;
+        }
+    }
+}
+
+/* ---- telling the user ---- */
+
+static void note(const struct program_draft *d, const char *text)
+{
+    if (text)
+        muster_inert_printf(stderr, "%s: note: %s\n", d->path, text);
+}
+
+/* The file has it too, because the user has something to do there. */
+static void warn(struct program_draft *d, const char *text)
+{
+    char *rest = TEXT(d, "Warning: %s", text);
+    muster_inert_printf(stderr, "%s: warning: %s\n", d->path, text);
+    muster_inert_comment(rest);
+    while (*rest) {
+        size_t size = strcspn(rest, " \n");
+        while (rest[size] == ' ' && size + 1 + strcspn(rest + size + 1, " \n") <= COMMENT_WIDTH)
+            size += 1 + strcspn(rest + size + 1, " \n");
+        d->comments = TEXT(d, "%s# %.*s\n", d->comments, (int)size, rest);
+        rest += size + (rest[size] != 0);
+    }
+}
+
+static void report_dependencies(struct program_draft *d, const struct trial *t)
+{
+    for (enum draft_database i = DRAFT_POSTGRES; i < DRAFT_DATABASES; i++)
+        note(d, draft_describe_database(d, i));
+    for (uint32_t i = 0; i < t->misses; i++) {
+        const struct trial_address *name = find_unknown(d, t->missed[i].host);
+        const struct trial_address *a = name ? name : &t->missed[i];
+        if (draft_has_database(d, a->host, a->port))
+            continue;
+        const char *key = strcmp(a->host, "localhost") == 0 ? "network: app"
+                          : t->missed[i].port ? TEXT(d, "network: %s", a->host)
+                                              : TEXT(d, "aliases: [%s]", a->host);
+        warn(d, TEXT(d, "app tries to reach %s%s, which is not in the simulation. If it needs that "
+                        "server, add a group: `other: {run: [PROGRAM], %s}`",
+                     a->host, a->port ? TEXT(d, ":%u", a->port) : "", key));
+    }
+    if (t->misses_postgres_socket || t->misses_mysql_socket)
+        warn(d, "app looks for its database at a Unix socket, which nodes do not share; make it "
+                "connect over TCP");
+}
+
+static void report(struct program_draft *d, const struct trial *t)
+{
+    if (d->ready > 0)
+        note(d, TEXT(d, "app listens on port %u after %" PRIu64 " ms", d->listener.port,
+                     d->ready / MUSTER_MILLISECOND));
+    else if (!t->failure[0])
+        note(d, d->shape == DRAFT_WORKER
+                    ? "app opens no TCP port, so the scenario runs three copies as workers"
+                    : "app opens no TCP port, so the commands run on its own node");
+    if (d->listener.is_ipv6_only)
+        warn(d, "app listens only on IPv6, which `ready.port` cannot probe; make it listen on "
+                "0.0.0.0");
+    else if (d->has_local_client && d->listener.port)
+        note(d, "the client connects over localhost, where there are no network faults. For those, "
+                "make app serve other hosts on 0.0.0.0, and address it as 'app'");
+    report_dependencies(d, t);
+    if (t->is_slow)
+        warn(d, "the trial run took too long and was stopped, so this file may be incomplete");
+    if (t->failure[0])
+        warn(d, TEXT(d, "the scenario does not pass yet: %s", t->failure));
+    if (t->failure[0] && !t->ready)
+        note(d, "the program must stay in the foreground, and gets your shell's variables only if "
+                "you set them under `env`");
+    if (d->shape == DRAFT_SERVER && !d->client.write)
+        note(d, "to check that acknowledged data survives faults, add --write and --read");
+}
+
+char *muster_new_program(const char *path, char *const *command, struct muster_new_client client,
+                         const struct muster_registry *registry)
+{
+    struct survey x = {{.path = path, .command = command, .client = client, .comments = ""},
+                       registry};
+    struct program_draft *d = &x.draft;
+    settle(&x);
+    choose_shape(d, &x.trial);
+    if (d->shape == DRAFT_SERVER && !x.trial.failure[0] && !x.trial.is_slow)
+        fit_client(&x);
+    if (d->listener.port && x.trial.ready)
+        d->ready = x.trial.ready;
+    report(d, &x.trial);
+    char *text = draft_text(d);
+    muster_memory_free(&d->memory);
+    return text;
+}

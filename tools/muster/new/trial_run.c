@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See trial_run.h. */
+#include "tools/muster/new/trial_run.h"
+
+#include "sim/hosts.h"
+#include "sim/hosts/command/command_process.h"
+#include "sim/runner/run_scenario.h"
+#include "sim/runner/subprocess.h"
+#include "sim/scenario/stored_finding.h"
+#include "tools/muster/new/new_program.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#define STEP          (50 * MUSTER_MILLISECOND)
+#define LISTENER_WAIT (3 * MUSTER_SECOND)
+#define REAL_TIME_MAX (60 * MUSTER_SECOND)
+#define PAYLOAD_MAX   512
+#define OBSERVED      0 /* the node */
+
+static bool (*get_listener)(int node, size_t index, struct muster_listener *ret);
+
+void muster_trial_runs_use(bool (*listener)(int node, size_t index, struct muster_listener *ret))
+{
+    get_listener = listener;
+}
+
+/* Copy the name at `text` if `follows` comes after it; "" stands for the end of the string. */
+static bool take_name(char name[static TRIAL_NAME_SIZE], const char *text, const char *follows)
+{
+    const size_t size = strspn(text, NAME_CHARS);
+    if (size == 0 || size >= TRIAL_NAME_SIZE ||
+        strncmp(text + size, follows, follows[0] ? strlen(follows) : 1) != 0)
+        return false;
+    (void)snprintf(name, TRIAL_NAME_SIZE, "%.*s", (int)size, text);
+    return true;
+}
+
+static void note_attempt(struct trial *t, const char *host, uint64_t port, bool has_failed)
+{
+    struct trial_address *a = t->missed, *end = a + t->misses;
+    while (a < end && (a->port != port || strcmp(a->host, host) != 0))
+        a++;
+    if (a < end && !has_failed) {
+        *a = t->missed[--t->misses];
+    } else if (a == end && has_failed && t->misses < TRIAL_LIST_MAX) {
+        a->port = (uint16_t)port;
+        t->misses += take_name(a->host, host, "");
+    }
+}
+
+/* `data` is a payload with zeros after it. PostgreSQL's start-up message has a length, the major
+ * version 3, and keys and values that each end with a zero. */
+static void see_payload(struct trial *t, const struct muster_record *r, const char *data)
+{
+    static const char unknown[] = "Unknown database '", user[] = "user", database[] = "\0database";
+    const char *at;
+    if (r->process == OBSERVED && strncmp(data, "HTTP/1.", strlen("HTTP/1.")) == 0)
+        t->http_status = (unsigned)strtoul(data + strlen("HTTP/1.1"), NULL, 10);
+    if (r->net_sent.local_port == MYSQL_PORT &&
+        (at = memmem(data, PAYLOAD_MAX, unknown, strlen(unknown))))
+        (void)take_name(t->mysql_database, at + strlen(unknown), "'");
+    if (r->net_sent.peer_port != POSTGRES_PORT || data[0] != 0 || data[4] != 0 || data[5] != 3 ||
+        t->postgres_user[0] || !(at = memmem(data, PAYLOAD_MAX, user, sizeof user)))
+        return;
+    (void)take_name(t->postgres_user, at + sizeof user, "");
+    at = memmem(data, PAYLOAD_MAX, database, sizeof database);
+    (void)take_name(t->postgres_database, at ? at + sizeof database : t->postgres_user, "");
+}
+
+static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    struct trial *t = cookie;
+    const struct muster_scenario *s = muster_world_scenario(w);
+    char data[PAYLOAD_MAX + 1] = "", name[TRIAL_NAME_SIZE];
+    if (r->data.size > 0)
+        memcpy(data, r->data.at, r->data.size < PAYLOAD_MAX ? r->data.size : PAYLOAD_MAX);
+    if (r->kind == MUSTER_EVENT_NET_SENT)
+        see_payload(t, r, data);
+    t->has_written |= r->kind == MUSTER_EVENT_OP_OK && strstr(data, "\"add\"");
+    if (r->process != OBSERVED)
+        return;
+    if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_NET_OPENED) {
+        const uint64_t peer = r->net_refused.peer;
+        if (peer < s->members)
+            note_attempt(t, peer == OBSERVED ? "localhost" : s->names[peer],
+                         r->net_refused.peer_port, r->kind == MUSTER_EVENT_NET_REFUSED);
+    } else if (r->kind == MUSTER_EVENT_DNS_LOOKUP && take_name(name, data, " A: ")) {
+        note_attempt(t, name, 0, r->dns_lookup.addresses == 0);
+    } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_READY && t->ready == 0) {
+        t->ready = r->time;
+    } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED) {
+        t->misses_postgres_socket |= strstr(data, "on socket") && strstr(data, ".s.PGSQL.5432");
+        t->misses_mysql_socket |= strstr(data, "server through socket") != NULL;
+    }
+}
+
+/* Listeners that have closed are dropped: some programs only try whether a port is free. Returns
+ * when the latest was opened. */
+static muster_time update_listeners(struct trial *t, muster_time now)
+{
+    struct trial_listener open[TRIAL_LIST_MAX];
+    muster_time latest = 0;
+    uint32_t n = 0;
+    for (; n < TRIAL_LIST_MAX && get_listener && get_listener(OBSERVED, n, &open[n].socket); n++) {
+        open[n].since = now;
+        for (uint32_t i = 0; i < t->listeners; i++)
+            if (t->listener[i].socket.port == open[n].socket.port)
+                open[n].since = t->listener[i].since;
+        latest = muster_time_max(latest, open[n].since);
+    }
+    memcpy(t->listener, open, n * sizeof *open);
+    t->listeners = n;
+    return n > 0 ? latest : now;
+}
+
+static void observe(struct muster_scenario *s, bool only_starts, struct trial *t)
+{
+    struct muster_arena arena;
+    struct muster_verdict verdict;
+    const muster_time deadline = muster_runner_now() + REAL_TIME_MAX;
+    bool is_cut_short = false;
+    s->trace_payloads = PAYLOAD_MAX;
+    struct muster_world *w = muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) == 0
+                                 ? muster_world_create(&arena, s, s->seed_first)
+                                 : NULL;
+    if (!w)
+        muster_memory_short();
+    muster_world_sink(w, on_record, t);
+    for (muster_time now = STEP; !is_cut_short && muster_world_run(w, now); now += STEP) {
+        const bool has_started = update_listeners(t, now) + LISTENER_WAIT <= now;
+        t->is_slow = muster_runner_now() > deadline;
+        is_cut_short = t->is_slow || (only_starts && has_started);
+    }
+    muster_world_finish(w, &verdict);
+    if (!is_cut_short && verdict.code != MUSTER_RUN_PASSED)
+        (void)snprintf(t->failure, sizeof t->failure, "%s", verdict.text);
+}
+
+void muster_trial_run(const char *path, const char *text, const struct muster_registry *registry,
+                      bool only_starts, struct trial *ret)
+{
+    struct trial *t = muster_subprocess_share(sizeof *t);
+    int socket = -1;
+    if (!t)
+        muster_memory_short();
+    const pid_t pid = muster_subprocess_fork_worker(&socket);
+    if (pid == 0) {
+        static struct muster_diagnostics d;
+        struct muster_scenario *s = muster_scenario_of_text(path, text, registry, &d);
+        if (s && muster_host_prepare(s, &d) && get_listener)
+            observe(s, only_starts, t);
+        else
+            (void)snprintf(t->failure, sizeof t->failure, "%s",
+                           d.errors ? d.at[0].text : "this build has no virtual time for programs");
+        _exit(0);
+    }
+    if (pid < 0 || muster_subprocess_wait(pid) != 0)
+        (void)snprintf(t->failure, sizeof t->failure, "muster could not complete the trial run");
+    if (pid > 0)
+        close(socket);
+    *ret = *t;
+    muster_subprocess_unshare(t, sizeof *t);
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs a draft of a scenario once, and observes its first node. */
+#ifndef MUSTER_TOOLS_MUSTER_NEW_TRIAL_RUN_H
+#define MUSTER_TOOLS_MUSTER_NEW_TRIAL_RUN_H
+
+#include "sim/scenario.h"
+#include "sim/supervisor/listeners.h"
+
+#define TRIAL_LIST_MAX  16 /* later items of a list are dropped */
+#define TRIAL_NAME_SIZE 128
+
+#define POSTGRES_PORT 5432
+#define MYSQL_PORT    3306
+#define REDIS_PORT    6379
+
+/* All names consist of NAME_CHARS, and are empty if they are unknown. */
+struct trial {
+    char failure[512]; /* empty: it has passed, or was cut short */
+    bool is_slow;      /* it was cut short for taking too much real time */
+    muster_time ready; /* 0: never */
+    struct trial_listener {
+        struct muster_listener socket;
+        muster_time since;
+    } listener[TRIAL_LIST_MAX];
+    struct trial_address {
+        char host[TRIAL_NAME_SIZE]; /* "localhost", a node, or a name that does not resolve */
+        uint16_t port;              /* 0 for such a name */
+    } missed[TRIAL_LIST_MAX];       /* what the node has failed to reach */
+    uint32_t listeners, misses;
+    bool has_written;     /* a write of any node was acknowledged */
+    unsigned http_status; /* of its last response; 0: it has sent none */
+    bool misses_postgres_socket, misses_mysql_socket; /* as its output says */
+    char postgres_user[TRIAL_NAME_SIZE], postgres_database[TRIAL_NAME_SIZE];
+    char mysql_database[TRIAL_NAME_SIZE]; /* that the server did not know */
+};
+
+/* Provide muster_supervisor_listener. Without this call, no trial sees a listener. */
+void muster_trial_runs_use(bool (*listener)(int node, size_t index, struct muster_listener *ret));
+
+/* Run `text` as if it were stored at `path`, in a child process, and set *ret. With `only_starts`,
+ * stop once the node has listeners, and has opened no more for a while. */
+void muster_trial_run(const char *path, const char *text, const struct muster_registry *registry,
+                      bool only_starts, struct trial *ret);
+
+#endif
