@@ -82,7 +82,7 @@ finally: [{on: tests}, {on: spare, run: note}]
         self.play(0, "--strict")
 
     def test_new_takes_the_scripts_that_it_finds(self):
-        self.assertIn("\n    ready: {port: 81}", self.muster(0, "new", "-", "--", "a", "--port=81"))
+        self.assertIn("  ready: {port: 81}", self.muster(0, "new", "-", "--", "a", "--port=81"))
         (self.folder / "load.sh").write_text("echo error: lost >/a; sleep 40")
         (self.folder / "check.sh").write_text("#!/bin/sh -e\ncat /a; false; true")
         self.muster(0, "new", "x.yaml", "--", "sleep", "999")

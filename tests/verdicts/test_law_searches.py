@@ -30,6 +30,7 @@ DEFECTS = {
     'finally': (PROGRAMS, {'finally': [{'run': FALSE}]}, 'finally'),
     'exec': (PROGRAMS, {'timeline': [{'at': '1s', 'exec': 'n1', 'run': FALSE}]}, 'commands_succ'),
     'check': (PROGRAMS, config(check=FALSE), 'check'),
+    'read': (PROGRAMS, {'workload': {'write': ':', 'read': ':', 'clients': ['n1']}}, 'no acknowl'),
     'never-ready': (PROGRAMS, config(ready={'output': 'never'}), 'ready'),
     'never-ready-again': (PROGRAMS, after_restart('sleep 9999'), 'not ready'),
 }

@@ -5,9 +5,12 @@
 
 #include "config/yaml/inert_text.h"
 #include "reports/json_text.h"
+#include "reports/story/clues.h"
+#include "sim/hosts/command/command_process.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/must_reach.h"
 #include "tools/muster/failure.h"
+#include "tools/muster/repeat_run.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -101,6 +104,26 @@ __attribute__((format(printf, 2, 3))) static void fail(struct muster_fuzz_comman
     c->campaign.code = muster_report_graver(c->campaign.code, MUSTER_REPORT_UNMET);
 }
 
+static void print_written_clues(const struct muster_written_run *run)
+{
+    if (run->failure.code == 0 || !muster_service_is_virtual(run->scenario))
+        return;
+    struct muster_trace *t = muster_repeat_trace(run->scenario, run->failure.seed, MUSTER_NEVER);
+    if (t)
+        muster_clues_print(stdout, t);
+    muster_trace_free(t);
+}
+
+void muster_fuzz_print_start_clues(const struct muster_fuzz_command *c)
+{
+    for (uint32_t i = 0; c->written && i < c->suite.count; i++) {
+        if (c->written[i].failure.cannot_start) {
+            print_written_clues(&c->written[i]);
+            return;
+        }
+    }
+}
+
 /* A finding of the same property already reports it. */
 static void judge_written(struct muster_fuzz_command *c, uint32_t i)
 {
@@ -123,6 +146,7 @@ static void judge_written(struct muster_fuzz_command *c, uint32_t i)
     fail(c, "%s fails as it is written: %s%s: %s", e->scenario->name, r->property,
          muster_cause_traits(r->cause).note, r->text);
     x->code = muster_report_graver(x->code, r->code);
+    print_written_clues(&c->written[i]);
     if (command)
         muster_inert_printf(stdout, "  again:  %s\n", command);
     free(command);

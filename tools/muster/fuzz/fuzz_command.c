@@ -165,8 +165,9 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     muster_report_duration(took, wall, sizeof wall);
     muster_search_progress_clear();
     if (x->problem[0]) {
-        muster_inert_printf(stdout, "FAILED  %s\nnothing was fuzzed; `muster run` shows more\n",
-                            x->problem);
+        muster_inert_printf(stdout, "FAILED  %s\n", x->problem);
+        muster_fuzz_print_start_clues(c);
+        puts("nothing was fuzzed; `muster run` shows more");
         return;
     }
     muster_fuzz_judge(c, end == MUSTER_JOBS_DONE);

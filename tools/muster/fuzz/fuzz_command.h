@@ -55,6 +55,8 @@ enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c);
 void muster_fuzz_close_checks(struct muster_fuzz_command *c);
 /* Add the warnings of a finished campaign. Fail it if it has checked too little, or by --strict. */
 void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete);
+/* Print the likely causes for the first scenario that cannot start. This repeats its run. */
+void muster_fuzz_print_start_clues(const struct muster_fuzz_command *c);
 void muster_fuzz_print_checks(const struct muster_fuzz_command *c);
 /* The same and the warnings, as further members of an open JSON object. */
 void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What `muster new` has learned about a program, from which it writes the scenario. new_program.c,
- * program_survey.c and program_databases.c are one mechanism. Strings live in `memory`. */
+ * program_draft.h, program_survey.c and program_databases.c are one mechanism. Strings live in
+ * `memory`. */
 #ifndef MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
 #define MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
 

@@ -7,11 +7,11 @@
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/subprocess.h"
 #include "sim/scenario/stored_finding.h"
-#include "tools/muster/new/new_program.h"
 
 #include <stdlib.h>
 #include <unistd.h>
 
+#define NAME_CHARS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
 #define STEP          (50 * MUSTER_MILLISECOND)
 #define LISTENER_WAIT (3 * MUSTER_SECOND)
 #define REAL_TIME_MAX (60 * MUSTER_SECOND)

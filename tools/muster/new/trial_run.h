@@ -13,7 +13,7 @@
 #define MYSQL_PORT    3306
 #define REDIS_PORT    6379
 
-/* All names consist of NAME_CHARS, and are empty if they are unknown. */
+/* All names are safe in YAML and in a shell, and are empty if they are unknown. */
 struct trial {
     char failure[512]; /* empty: it has passed, or was cut short */
     bool is_slow;      /* it was cut short for taking too much real time */
