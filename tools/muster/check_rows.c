@@ -266,8 +266,9 @@ static void add_idle_servers(const struct rows *x)
 {
     if (!x->runs->has_failed)
         add(x, MUSTER_CHECK_UNEXERCISED, "workload",
-            "nothing was tested: no request reached a server, and the scenario has no checks")
-            ->entry = "add a `workload`: see `muster docs durability`";
+            "nothing was tested: no request reached a server, and the scenario has no checks; add "
+            "a `workload`")
+            ->entry = "`muster docs durability` shows how";
 }
 
 /* A failure may be why a goal was missed, but a pattern that never matched may be its cause.
