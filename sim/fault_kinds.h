@@ -73,7 +73,9 @@ extern "C" {
     X(PROGRAM, "program")                                                                          \
     X(EXEC, "exec")                                                                                \
     X(DNS, "dns")                                                                                  \
-    X(STALL, "stall")
+    X(STALL, "stall")                                                                              \
+    X(ANSWER, "answer")                                                                            \
+    X(SHORT_READS, "short_reads")
 
 enum muster_fault {
 #define X(id, name) MUSTER_FAULT_##id,
@@ -88,10 +90,10 @@ __extension__ typedef unsigned __int128 muster_fault_set __attribute__((aligned(
 #else
 typedef uint64_t muster_fault_set;
 #endif
-static_assert(MUSTER_FAULT_COUNT < 8 * sizeof(muster_fault_set), "a set has a bit for each kind");
+static_assert(MUSTER_FAULT_COUNT <= 8 * sizeof(muster_fault_set), "a set has a bit for each kind");
 
 #define MUSTER_FAULT_SET(id) ((muster_fault_set)1 << MUSTER_FAULT_##id)
-#define MUSTER_FAULT_SET_ALL (((muster_fault_set)1 << MUSTER_FAULT_COUNT) - 1)
+#define MUSTER_FAULT_SET_ALL (((muster_fault_set)2 << (MUSTER_FAULT_COUNT - 1)) - 1)
 /* The same for the first 64 kinds, as a uint64_t. */
 #define MUSTER_FAULT_BIT(id) (UINT64_C(1) << MUSTER_FAULT_##id)
 #define MUSTER_FAULTS_ALL    ((uint64_t)MUSTER_FAULT_SET_ALL)

@@ -192,7 +192,9 @@ enum muster_dns_fault { MUSTER_DNS_SLOW, MUSTER_DNS_FAIL, MUSTER_DNS_STALE, MUST
     X(PROGRAM, program)                                                                            \
     X(EXEC, exec)                                                                                  \
     X(DNS, dns)                                                                                    \
-    X(STALL, stall)
+    X(STALL, stall)                                                                                \
+    X(ANSWER, answer)                                                                              \
+    X(SHORT_READS, short_reads)
 
 enum muster_verb_kind {
 #define X(id, name) MUSTER_DO_##id,
@@ -332,11 +334,15 @@ struct muster_entry {
             uint32_t places; /* how many are sampled; MUSTER_ANY: the sample decides; 0: none */
             uint32_t draw;   /* the seed of the sample; MUSTER_ANY: that of the run */
         } stall;
+        struct {
+            uint32_t status; /* of HTTP */
+        } answer;
     };
     const struct muster_event_filter *filter; /* of `when`; null: none */
     uint32_t nth;                             /* the first matching event that counts; 0 as 1 */
     uint32_t new_address; /* crash, stop, restart: 1 if the next start has one */
     bool skips_setup;     /* `after: setup` */
+    bool until_progress;  /* see sim/world/majority_wait.h */
 };
 
 enum muster_expect_kind {
@@ -525,6 +531,9 @@ struct muster_scenario {
     /* `cluster.script` beside nodes that are not scripts, and what it declares; else null. */
     const struct muster_script_config *rules_script;
     const struct muster_property *const *rules;
+
+    const struct muster_tolerance *tolerance; /* `tolerates`; null: the key is missing */
+    bool is_impatient; /* set by a search: see overtime_is_overdue */
 };
 
 /* The index of a member's group, up to and including group_count. */

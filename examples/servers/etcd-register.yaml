@@ -6,5 +6,6 @@ cluster:
   nodes: [client1, client2, client3]
   config:
     run: [python3, etcd_client.py]
+tolerates: {etcd: 1}
 workload: {model: register, clients: [client1, client2, client3], every: 200ms..600ms}
 fuzz: {faults: [partition]}

@@ -20,6 +20,7 @@ cluster:
           heartbeat_every: 1s
           while_leading: [sleep, infinity]
     leads: {output: program_started, until: program_ended}
+tolerates: {nodes: 1}
 timeline:
   - {at: 20s, crash: leader, for: 10s}
   - {at: 45s, partition: [[leader], [redis]], for: 15s}

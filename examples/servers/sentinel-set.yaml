@@ -6,5 +6,6 @@ cluster:
   nodes: [client]
   config:
     run: [python3, sentinel_client.py]
+tolerates: {redis: 1, sentinel: 1}
 workload: {model: set, clients: [client], operations: {add: 1}, every: 100ms..300ms}
 fuzz: {faults: [partition]}

@@ -392,6 +392,11 @@ const char *fault_words(struct teller *t, const struct fault *f)
     if (strcmp(f->verb, "stall") == 0 &&
         (muster_doc_get(f->entry, "place") || muster_doc_get(f->entry, "places")))
         return tell(t, "a stall is set in the code of %s%s", who, parameters(t, f));
+    if (strcmp(f->verb, "answer") == 0)
+        return tell(t, "HTTP requests to %s get the status %s", value_text(t, f->value),
+                    *text_at(f, "error") ? text_at(f, "error") : "503");
+    if (strcmp(f->verb, "short_reads") == 0)
+        return tell(t, "TCP data for %s arrives in pieces", value_text(t, f->value));
     if (strcmp(f->verb, "heal") == 0)
         return "the network is whole again";
     if (strcmp(f->verb, "link") == 0)

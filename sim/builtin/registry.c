@@ -14,7 +14,7 @@
 #define ITEMS       RULE(NO_LOST) RULE(NO_DUPLICATE) RULE(NO_UNEXPECTED)
 #define HISTORY     RULE(LINEARIZABLE) ITEMS RULE(ISOLATION)
 #define AT_THE_END  &muster_recovery_property, &muster_finally_property, &muster_workload_runs,
-#define PROGRESS    &muster_clients_progress, AT_THE_END
+#define PROGRESS    &muster_clients_progress, &muster_majority_property, AT_THE_END
 const struct muster_property *const muster_builtin_properties[] = {
     MUSTER_SAFETY_PROPERTIES(X) SCRIPT_RUNS HISTORY MUSTER_LIVENESS_PROPERTIES(X) PROGRESS NULL};
 

@@ -179,6 +179,8 @@ bool aim_where_it_matters(const struct aim *a, struct muster_plan_entry *e)
         e->when.event = use->sample.kind;
         e->when.of = (uint16_t)(resets ? 0 : use->sample.node + 1);
     }
+    if (STREAM_FAULTS >> e->fault & 1)
+        return entry_draw_what(e, a->p, a->f, a->r);
     /* A single node may have no connection, or make no call. */
     if (resets || e->fault == MUSTER_FAULT_STALL)
         return ENTRY_SET(e, ALL_NODES(resets ? "reset" : "stall", a->f),

@@ -335,6 +335,21 @@ static bool write_order(struct muster_plan_entry *e, const struct muster_plan *p
     }
 }
 
+/* The aim at one node is ignored if that has no proxy. */
+static bool write_answer(struct muster_plan_entry *e, const struct muster_plan_frame *f,
+                         struct muster_random *r)
+{
+    static const char *const errors[] = {"504", "504", "503", "429"};
+    struct muster_member_set nodes =
+        muster_member_set_common(muster_proxied_nodes(f->scenario), f->scenario->fuzz.named);
+    if (muster_member_set_count(muster_member_set_common(nodes, plan_members(f))) > 0)
+        nodes = muster_member_set_common(nodes, plan_members(f));
+    if (muster_member_set_count(nodes) == 0)
+        return false;
+    const uint32_t node = muster_member_set_at(nodes, below(r, muster_member_set_count(nodes)));
+    return ENTRY_SET(e, WORD("answer", f->names[node]), WORD("error", errors[below(r, 4)]));
+}
+
 bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r)
 {
@@ -377,6 +392,10 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
         return write_stall(e, p, f, r);
     case MUSTER_FAULT_EXEC:
         return write_exec(e, p, f, r);
+    case MUSTER_FAULT_ANSWER:
+        return write_answer(e, f, r);
+    case MUSTER_FAULT_SHORT_READS:
+        return ENTRY_SET(e, ALL_NODES("short_reads", f));
     case MUSTER_FAULT_DNS:
         return entry_draw_dns(e, p, f, r);
     case MUSTER_FAULT_HEALTH:

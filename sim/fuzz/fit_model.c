@@ -72,7 +72,8 @@ static struct victims victims_of(const struct muster_plan_entry *e,
                                  const struct muster_plan_frame *f)
 {
     const muster_fault_set harmless =
-        STORE_FAULTS | PLAN_COMMANDS | FAULT(EXEC) | FAULT(RESTART) | FAULT(DISK_DUMP);
+        STORE_FAULTS | PLAN_COMMANDS | FAULT(EXEC) | FAULT(RESTART) | FAULT(DISK_DUMP) |
+        FAULT(SHORT_READS);
     struct victims v = {0};
     if ((harmless >> e->fault & 1) || entry_says(e, "dns", "move"))
         return v;

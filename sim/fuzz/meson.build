@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Drawing and mutating scenarios.
 sim_sources += files(
+  'absence.c',
   'adaptive.c',
   'aimed_faults.c',
   'avoidance.c',
@@ -21,6 +22,7 @@ sim_sources += files(
   'plan_timeline.c',
   'read_entries.c',
   'repair_plan.c',
+  'request_faults.c',
   'scaled_faults.c',
   'schedule.c',
   'strategies/blind.c',

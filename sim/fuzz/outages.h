@@ -44,4 +44,8 @@ void plan_add_ring(struct muster_plan *p, const struct muster_plan_frame *f,
                    struct muster_member_set nodes, struct plan_period period,
                    struct muster_random *r);
 
+/* absence.c: in some plans of a scenario with `tolerates`, add faults with `until_progress`. */
+void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
+                      struct muster_random *r);
+
 #endif

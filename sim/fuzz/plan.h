@@ -112,7 +112,7 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
 void muster_plan_frame_free(struct muster_plan_frame *f);
 /* The kinds of faults that are never added to a scenario, by reason. A set may be empty. Those that
  * its system excludes come first. */
-#define MUSTER_PLAN_REASONS (MUSTER_PLAN_EXCLUDED_MAX + 13)
+#define MUSTER_PLAN_REASONS (MUSTER_PLAN_EXCLUDED_MAX + 14)
 struct muster_left_out {
     muster_fault_set faults;
     const char *reason;

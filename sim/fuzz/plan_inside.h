@@ -29,7 +29,8 @@ enum { PLAN_ASSUMPTIONS = 0 MUSTER_ASSUMPTIONS(X) }; /* all assumptions */
 #define NETWORK_FAULTS                                                                             \
     (FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK) | FAULT(RESET) | FAULT(RESET_SILENT))
 /* Only a host of real programs adds these to its fuzz profile. */
-#define PROGRAM_FAULTS (FAULT(DNS) | FAULT(STALL) | FAULT(EXEC))
+#define STREAM_FAULTS  (FAULT(ANSWER) | FAULT(SHORT_READS))
+#define PROGRAM_FAULTS (FAULT(DNS) | FAULT(STALL) | FAULT(EXEC) | STREAM_FAULTS)
 #define STORE_FAULTS (FAULT(CLOCK_STORE) MUSTER_STORE_FAULTS(PLAN_STORE_BIT))
 #define DISK_FAULTS  (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) MUSTER_DISK_FAULTS(PLAN_DISK_BIT))
 
@@ -60,10 +61,16 @@ static inline bool plan_is_guided(const struct muster_plan_frame *f)
     return f->real_programs && f->baseline;
 }
 
+/* Whether the entry lasts until the other nodes have made progress. */
+static inline bool plan_is_held(const struct muster_plan_entry *e)
+{
+    return e->lasts == 0 && entry_value(e, "until_progress");
+}
+
 /* Whether the entry crashes a member that is not restarted. */
 static inline bool plan_crash_is_for_good(const struct muster_plan_entry *e)
 {
-    return e->fault == MUSTER_FAULT_CRASH && e->lasts == 0;
+    return e->fault == MUSTER_FAULT_CRASH && e->lasts == 0 && !plan_is_held(e);
 }
 
 /* Remove the entries from `from` to before `to`, if there are any. */

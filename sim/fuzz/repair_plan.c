@@ -166,12 +166,26 @@ static void fit_real_daemons(struct muster_plan *p)
     p->count = kept;
 }
 
+/* A mutation may have changed the length of such an entry or its keys, but not both. A corpus may
+ * also be older than the removal of `tolerates`. */
+static void fit_absences(struct muster_plan *p)
+{
+    const muster_fault_set held = FAULT(PAUSE) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY);
+    for (struct muster_plan_entry *e = p->entry; p->scenario && e < p->entry + p->count; e++) {
+        if (!p->scenario->tolerance || e->lasts > 0 || e->when.whenever || e->count > 1)
+            entry_remove(e, "until_progress");
+        if ((held >> e->fault & 1) && e->lasts == 0 && !plan_is_held(e))
+            e->lasts = p->pace;
+    }
+}
+
 void plan_repair(struct muster_plan *p)
 {
     if (p->daemons)
         fit_real_daemons(p);
     /* Commands that a slow Redis delays must arrive before `calm`. */
     const muster_dur late = SLOWEST * p->pace;
+    fit_absences(p);
     limit_crashes_for_good(p);
     pair_restarts(p);
     break_restart_loops(p);

@@ -16,7 +16,7 @@ muster_fault_set plan_relevant(const struct muster_plan *p, const struct muster_
     if (!b->uses_store)
         unused |= STORE_FAULTS | (f->real_programs ? 0 : FAULT(RESET) | FAULT(RESET_SILENT));
     if (f->real_programs && !b->sends && !b->uses_store)
-        unused |= NETWORK_FAULTS;
+        unused |= NETWORK_FAULTS | STREAM_FAULTS;
     if (!b->uses_disk)
         unused |= DISK_FAULTS;
     if (muster_member_set_count(b->lookups.clients) == 0)

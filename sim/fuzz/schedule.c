@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Gives each strategy its share of a frame's inputs: see schedule.h. Whose turn it is follows from
  * the number of the input, so a resumed campaign continues its sweeps. */
+#include "sim/fuzz/outages.h"
 #include "sim/fuzz/schedule.h"
 
 #define EARLY_INPUTS 256 /* without mutation, because nearly every run still finds something new */
@@ -135,6 +136,8 @@ static bool generate(const struct muster_strategy_turn *t, uint32_t strategy,
         plan_add_aimed(p, t->frame, muster_time_since(t->frame->bounds.low, p->count), r);
     if (t->guide && !p->keeps_seed)
         add_commands(p, t->frame, r);
+    if (!p->keeps_seed)
+        plan_add_absence(p, t->frame, r);
     if (avoidance && !muster_avoidance_apply(avoidance, p, t->frame, r))
         return false;
     plan_repair(p);

@@ -25,7 +25,7 @@ enum muster_stage {
     X("follow_up",   plan_always,      strategy_follow_up,   0, 11, 10,   0,  0,  0, 0)            \
     X("sweep",       plan_always,      strategy_sweep,       7,  5,  2,  75,  2,  0, 0)            \
     X("maintenance", plan_can_roll,    strategy_maintenance, 2,  2,  2,   0,  0,  0, 0)            \
-    X("tour",        plan_always,      strategy_tour,        5,  1,  1,   0,  0,  0, 0)            \
+    X("tour",        plan_always,      strategy_tour,        5,  8,  1,   0,  0,  0, 0)            \
     X("crash_sweep", plan_has_files,   strategy_crash_sweep, 3,  7,  6,   0,  0,  0, 0)            \
     X("transitions", plan_always,      strategy_transitions, 4,  8,  8,   0,  0,  0, 0)            \
     X("succession",  plan_can_depose,  strategy_succession,  2,  5,  4,   0,  0,  0, 0)            \

@@ -219,8 +219,13 @@ static void put_crash_for_good(struct muster_text *t, const struct muster_plan *
 static void put_tail(struct muster_text *t, const struct muster_plan *p)
 {
     muster_fault_set had = 0;
+    bool holds_crash = false;
     for (uint32_t i = 0; i < p->count; i++)
-        had |= muster_fault_only(p->entry[i].fault);
+        holds_crash |= p->entry[i].fault == MUSTER_FAULT_CRASH && plan_is_held(&p->entry[i]);
+    /* A restart of all would end that one, and faults with `for` do without it. */
+    for (const struct muster_plan_entry *one = p->entry; one < p->entry + p->count; one++)
+        if (!holds_crash || !(TAKES_DOWN >> one->fault & 1) || !(one->lasts || plan_is_held(one)))
+            had |= muster_fault_only(one->fault);
     struct muster_plan_entry e = {.when.at = p->calm};
     ENTRY_SET(&e, WORD("restart", "all"));
     if (had & TAKES_DOWN)

@@ -7,6 +7,7 @@
 #include "sim/world/overtime.h"
 
 #define BACKOFF_DIVISOR 16
+#define KINDS_MAX       16 /* of operations, among which the commonest is sought */
 #define FINALS_INTERVAL (30 * MUSTER_SECOND)
 #define PROMPT_GOAL     "the event of workload.when ends the pause of a client"
 
@@ -61,6 +62,12 @@ static bool has_final_work(const struct muster_world *w, uint32_t client)
            r->client[client].finals_done < (r->lua ? r->lua->finals : r->finals);
 }
 
+static muster_time end_of_load(const struct muster_world *w)
+{
+    return muster_time_max(w->scenario->workload->until,
+                           w->overtime ? w->overtime->majority.judged_at : 0);
+}
+
 void muster_workload_wake(struct muster_world *w, uint32_t client)
 {
     const struct muster_workload *load = w->scenario->workload;
@@ -71,11 +78,12 @@ void muster_workload_wake(struct muster_world *w, uint32_t client)
         recorder_abandon(w, client, "\"timeout\"");
         return;
     }
-    if (w->now >= load->until && !has_final_work(w, client))
+    const bool is_over = w->now >= load->until && !majority_is_awaited(w);
+    if (is_over && !has_final_work(w, client))
         return;
-    const bool final = w->now >= load->until && load->model.kind != MUSTER_MODEL_MUTEX;
+    const bool final = is_over && load->model.kind != MUSTER_MODEL_MUTEX;
     const muster_time settled =
-        final ? muster_time_max(load->until, muster_world_calm_since(w)) + load->settle : 0;
+        final ? muster_time_max(end_of_load(w), muster_world_calm_since(w)) + load->settle : 0;
     if (w->now < settled) {
         wake_at(w, client, settled);
     } else if (!w->process[c->node].running) {
@@ -156,6 +164,47 @@ void workload_orphan(struct muster_world *w, uint32_t client)
         return;
     workload_generate_lock(w, client, false);
     recorder_abandon(w, client, "\"the node went down\"");
+}
+
+/* ---- progress of a majority ---- */
+
+void muster_workload_continue(struct muster_world *w)
+{
+    for (uint32_t i = 0; i < w->recorder->clients && !w->recorder->client[i].process; i++) {
+        struct history_client *c = &w->recorder->client[i];
+        c->finals_done = 0;
+        if (c->due < w->now)
+            pause_from(w, i, w->now);
+    }
+}
+
+static const char *commonest_update(const struct muster_op_history *h)
+{
+    struct {
+        const char *f;
+        uint32_t count;
+    } kinds[KINDS_MAX] = {{"read"}}, *best = kinds;
+    for (const struct muster_op *op = h->op; op < h->op + h->count; op++) {
+        uint32_t i = 0;
+        while (i < KINDS_MAX && kinds[i].f && strcmp(kinds[i].f, op->f) != 0)
+            i++;
+        if (i == 0 || i == KINDS_MAX)
+            continue;
+        kinds[i].f = op->f;
+        kinds[i].count += op->type == MUSTER_OP_OK;
+        best = best == kinds || kinds[i].count > best->count ? &kinds[i] : best;
+    }
+    return best->f;
+}
+
+bool muster_workload_has_progressed(const struct muster_world *w, muster_time since)
+{
+    const struct muster_op_history *h = &w->recorder->history;
+    const char *f = h->count > 0 ? commonest_update(h) : NULL;
+    for (uint32_t i = h->count; i-- > 0 && h->op[i].began >= since;)
+        if (h->op[i].type == MUSTER_OP_OK && strcmp(h->op[i].f, f) == 0)
+            return true;
+    return false;
 }
 
 /* ---- recovery ---- */

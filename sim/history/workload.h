@@ -58,5 +58,10 @@ void muster_workload_wake(struct muster_world *w, uint32_t client);
  * yet to succeed. */
 struct recovery_status;
 void muster_workload_check_recovery(struct muster_world *w, struct recovery_status *status);
+/* For sim/world/majority_wait.h: wake the clients that had finished. */
+void muster_workload_continue(struct muster_world *w);
+/* Whether an operation that began at or after this time has succeeded. It must be of the kind that
+ * succeeded most often, apart from reads, which a node may serve alone. */
+bool muster_workload_has_progressed(const struct muster_world *w, muster_time since);
 
 #endif

@@ -52,6 +52,7 @@ static bool generate_input(struct muster_fuzz *x, uint32_t input)
     muster_fuzz_make_input(x, input, x->next++);
     muster_fuzz_share_start(x, input);
     x->orders[input].early_end = muster_fuzz_early_end(x, input);
+    muster_fuzz_list_hangs(x, input);
     return true;
 }
 

@@ -50,10 +50,15 @@ struct muster_fuzz_request {
     uint64_t skipped;    /* a bit for each strategy that is switched off */
 };
 
+#define MUSTER_FUZZ_HANGS_MAX 8
+
 /* How to run an input. */
 struct muster_fuzz_order {
     bool is_checked;       /* twice, for determinism */
     muster_time early_end; /* when it may end if all is well; 0: at its duration */
+    /* Hashes of the symptoms of the frame's liveness findings, up to the first 0. A run that shows
+     * one of them again need not wait for recovery in full. */
+    uint32_t hangs[MUSTER_FUZZ_HANGS_MAX];
 };
 
 /* Where a stored input comes from. Zero for a generated one. */
@@ -73,6 +78,7 @@ struct muster_fuzz_told {
     muster_fault_set tried;                     /* see muster_coverage_tried */
     uint64_t effective;                         /* see muster_plan_effective */
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
+    bool gave_up_early; /* in the wait for recovery, so its failure is only counted */
     bool needs_full_length;             /* its early end has given no verdict */
     /* Only if the frame adapts: */
     struct muster_features features;
@@ -266,6 +272,11 @@ muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input
 
 /* fuzz_early_end.c: the `early_end` of a new plan. */
 muster_time muster_fuzz_early_end(const struct muster_fuzz *x, uint32_t input);
+/* Likewise: set its `hangs`, and tell whether a failure is one of them. */
+void muster_fuzz_list_hangs(struct muster_fuzz *x, uint32_t input);
+bool muster_fuzz_is_listed_hang(const struct muster_fuzz_order *order,
+                                const struct muster_scenario *s,
+                                const struct muster_run_result *result);
 
 /* fuzz_findings.c: count the failure of an input as known, or towards a finding, new or not. */
 void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input);

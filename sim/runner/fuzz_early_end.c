@@ -77,3 +77,38 @@ muster_time muster_fuzz_early_end(const struct muster_fuzz *x, uint32_t input)
     end += grace_period(p, &b->observed);
     return end < p->duration ? end : 0;
 }
+
+/* ---- hangs that are findings already ---- */
+
+static uint32_t hash_of(const char *symptom)
+{
+    return muster_crc32c(0, symptom, strlen(symptom)) | 1;
+}
+
+/* `--known` would let an unconfirmed hang pass. Some inputs wait in full, and so can show that the
+ * symptom has a second cause. */
+void muster_fuzz_list_hangs(struct muster_fuzz *x, uint32_t input)
+{
+    struct muster_fuzz_order *order = &x->orders[input];
+    struct muster_random coin = muster_random_named(x->plans[input].seed, "full wait", 0);
+    memset(order->hangs, 0, sizeof order->hangs);
+    if (!x->frames[x->frame_of[input]].real_programs || order->is_checked || x->known_count > 0 ||
+        one_in(&coin, FULL_ONE_IN))
+        return;
+    for (uint32_t i = 0, count = 0; i < x->finding_count && count < MUSTER_FUZZ_HANGS_MAX; i++)
+        if (x->findings[i].frame == x->frame_of[input] &&
+            x->findings[i].cause == MUSTER_CAUSE_UNMET)
+            order->hangs[count++] = hash_of(x->findings[i].symptom);
+}
+
+bool muster_fuzz_is_listed_hang(const struct muster_fuzz_order *order,
+                                const struct muster_scenario *s,
+                                const struct muster_run_result *result)
+{
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    muster_symptom_write(s, MUSTER_FAILURE_OF(result), symptom);
+    for (uint32_t i = 0; i < MUSTER_FUZZ_HANGS_MAX; i++)
+        if (order->hangs[i] == hash_of(symptom))
+            return true;
+    return false;
+}

@@ -155,9 +155,13 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     if (!w)
         return false;
     told->fresh_count = watch.coverage.fresh_count;
-    if (early_end > 0)
-        told->needs_full_length = !is_conclusive(w, &v);
-    if (x->learns || (early_end > 0 && told->needs_full_length))
+    const bool is_brief = early_end > 0 || s->is_impatient;
+    told->gave_up_early = w->overtime && w->overtime->gave_up_early;
+    if (is_brief)
+        told->needs_full_length = told->gave_up_early
+                                      ? !muster_fuzz_is_listed_hang(&x->orders[input], s, result)
+                                      : early_end > 0 && !is_conclusive(w, &v);
+    if (x->learns || (is_brief && told->needs_full_length))
         return false;
     report_judged(told, x->frames[x->frame_of[input]].scenario, s, &v);
     if (x->tallies && !x->text[input])
@@ -166,7 +170,8 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
         muster_order_finish(&watch.order, watch.world);
     told->tried = muster_coverage_tried(arena, s);
     told->effective = muster_plan_effective(&x->plans[input], s, arena);
-    return watch.log && (x->orders[input].is_checked || v.code != MUSTER_RUN_PASSED);
+    return watch.log && (x->orders[input].is_checked ||
+                         (v.code != MUSTER_RUN_PASSED && !told->gave_up_early));
 }
 
 struct input_job {
@@ -175,6 +180,7 @@ struct input_job {
     uint32_t input, earlier_cells;
     muster_time early_end;
     struct muster_run_result result;
+    bool is_impatient;
     bool is_due; /* for a repeat */
 };
 
@@ -185,6 +191,7 @@ static void run_input(void *data, const char *text, struct muster_shared_start *
     struct muster_scenario *s =
         start ? muster_scenario_of_text("plan.yaml", text, x->registry, NULL) : job->scenario;
     assert(s);
+    s->is_impatient = job->is_impatient;
     if (!start)
         clear_told(&x->told[job->input], job->earlier_cells);
     job->is_due = run_scenario(x, s, job->input, job->early_end, start, &job->result);
@@ -195,7 +202,7 @@ static bool needs_repeat(const void *data)
     const struct input_job *job = data;
     struct muster_fuzz *x = job->fuzz;
     return x->orders[job->input].is_checked ||
-           !(job->result.code == MUSTER_REPORT_PASSED ||
+           !(job->result.code == MUSTER_REPORT_PASSED || x->told[job->input].gave_up_early ||
              (job->early_end > 0 && x->told[job->input].needs_full_length) ||
              muster_fuzz_is_duplicate(x, job->input, job->scenario, &job->result));
 }
@@ -216,7 +223,8 @@ static bool agrees(void *data, const void *from_snapshot)
 static void run_and_confirm(struct muster_fuzz *x, struct muster_scenario *s, const char *text,
                             uint32_t input, muster_time early_end, struct muster_run_result *result)
 {
-    struct input_job data = {x, s, input, x->told[input].fresh_count, early_end, *result};
+    struct input_job data = {x, s, input, x->told[input].fresh_count, early_end, *result,
+                             s->is_impatient};
     struct muster_snapshot_job job = {.text = text,
                                       .seed = s->seed_first,
                                       .run = run_input,
@@ -237,7 +245,7 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
     static struct muster_diagnostics d;
     struct muster_fuzz_told *told = &x->told[input];
     clear_told(told, 0);
-    told->needs_full_length = false;
+    told->needs_full_length = told->gave_up_early = false;
     memset(&d, 0, sizeof d);
     const char *text = muster_fuzz_text_of(x, input, room);
     struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, x->registry, &d);
@@ -247,10 +255,13 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
         return;
     }
     const muster_dur duration = s->duration;
+    /* A failure after an early end is repeated in any case. */
+    s->is_impatient = x->orders[input].hangs[0] || x->orders[input].early_end > 0;
     run_and_confirm(x, s, text, input, x->orders[input].early_end, result);
     if (told->needs_full_length && result->code != MUSTER_REPORT_DIVERGED) {
         *result = (struct muster_run_result){.scenario = result->scenario, .seed = result->seed};
         s->duration = duration;
+        s->is_impatient = false;
         run_and_confirm(x, s, text, input, 0, result);
     }
     muster_scenario_free(s);

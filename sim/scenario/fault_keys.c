@@ -47,6 +47,8 @@ const struct muster_fault_keys muster_fault_keys[] = {
     {"dns", "fail", "for as on error", "all", "all"},
     {"dns", "stale", "for as on", "all", "all"},
     {"dns", "move", "for as alias to", "all", "all"},
+    {"answer", "", "for as error", "all", "all"},
+    {"short_reads", "", "for as", "all", "all"},
     {"target", "", "for runs result takes heals fences deduplicates busy", "heals", "all"},
     {"command", "", "as to", "", "all"},
     {"exec", "", "as run may_fail timeout", "all", "all"},
@@ -107,7 +109,7 @@ void muster_fault_keys_check(const struct muster_scenario *s, const struct muste
     for (const struct muster_doc *one = node->first; one; one = one->next) {
         if (one == verb || muster_doc_is_null(one) ||
             lists("at when whenever after until then every count optional", one->key) ||
-            lists("peer port path nth function line stack action subject", one->key))
+            lists("peer port path nth function line stack action subject until_progress", one->key))
             continue;
         const bool is_of = strcmp(one->key, "of") == 0;
         const char *key = is_of && !muster_field_value(node, "on") ? "on" : one->key;

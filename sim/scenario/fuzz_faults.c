@@ -103,3 +103,22 @@ bool muster_fault_quota_at(const struct muster_scenario *s, uint32_t index,
     struct muster_diagnostics unheard = {0};
     return muster_doc_integer(one, 0, MUSTER_MEMBERS_MAX, &ret->most, &unheard) == 0;
 }
+
+struct muster_member_set muster_proxied_nodes(const struct muster_scenario *s)
+{
+    const struct muster_doc *fuzz = muster_doc_get(s->root, "fuzz");
+    const struct muster_doc *list = muster_field_value(fuzz, "proxied");
+    const muster_fault_set asked =
+        muster_fault_list_of(fuzz, "faults").kinds | muster_fault_list_of(fuzz, "often").kinds;
+    struct muster_member_set nodes =
+        muster_member_set_first(!list && (asked & MUSTER_FAULT_SET(ANSWER)) ? s->members : 0);
+    for (const struct muster_doc *one = muster_doc_child(list, 0); one; one = one->next) {
+        for (uint32_t p = 0; one->text && p < s->members; p++) {
+            const uint32_t g = muster_group_of(s, p);
+            if (strcmp(one->text, s->names[p]) == 0 ||
+                (g < s->group_count && strcmp(one->text, s->groups[g].name) == 0))
+                muster_member_set_add(&nodes, p);
+        }
+    }
+    return nodes;
+}

@@ -44,4 +44,7 @@ struct muster_fault_quota {
 bool muster_fault_quota_at(const struct muster_scenario *s, uint32_t index,
                            struct muster_fault_quota *ret);
 
+/* The nodes that `fuzz.proxied` lists. Without that key, all if a list asks for `answer`. */
+struct muster_member_set muster_proxied_nodes(const struct muster_scenario *s);
+
 #endif

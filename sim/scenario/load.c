@@ -117,10 +117,14 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("recovery", BOOLEAN,
           "in virtual time, the system must recover after the faults; the run waits for that",
           .otherwise = "true in a search of programs or (not `explore`) `clients`, and with "
-                       "`finally` or `workload.commands`"),
+                       "`tolerates`, `finally` or `workload.commands`"),
     FIELD("recovery", TEXT,
           "as true, and these nodes or groups must recover even if others stay down or lose data",
           .form = MUSTER_FIELD_LIST, .example = "[n1]"),
+    FIELD("tolerates", ANY,
+          "how many nodes may be away while the others must make progress: a number or `minority`, "
+          "or those by group; `voters: true` follows the nodes' `voters` events",
+          .example = "{nodes: 1}"),
     FIELD("strict", BOOLEAN,
           "a warning about one run, such as of a crashed child, fails it; `--strict` checks more, "
           "and searches with it write this",
@@ -352,6 +356,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_luck(l, root);
     sum_health(l);
     load_expectations(l, root);
+    load_tolerance(l, root);
     load_finally(l, root);
     load_properties(l, root);
     const char **bindings = muster_memory_take(&l->memory, (l->bindings + 1) * sizeof *bindings);

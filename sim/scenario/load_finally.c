@@ -81,7 +81,8 @@ static void load_recovery(struct loader *l, const struct muster_doc *root)
     bool is_required = true;
     if (node && node->kind == MUSTER_NODE_SEQUENCE)
         check_survivors(l, node);
-    else if (node ? muster_doc_boolean(node, &is_required, l->d) != 0 : !is_implied)
+    else if (node ? muster_doc_boolean(node, &is_required, l->d) != 0
+                  : !is_implied && !l->s->tolerance)
         return;
     l->s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
     if (node && is_required && !muster_recovery_applies(root) &&

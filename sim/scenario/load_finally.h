@@ -9,6 +9,8 @@ extern const struct muster_field muster_finally_fields[];
 
 /* Call this after the cluster is loaded, and before the properties. */
 void load_finally(struct loader *l, const struct muster_doc *root);
+/* load_tolerance.c: after the timeline, and before load_finally. */
+void load_tolerance(struct loader *l, const struct muster_doc *root);
 /* The list that a `run` key holds, or names in `cluster.commands`. Null after an error. */
 const struct muster_doc *load_command_words(struct loader *l, const struct muster_doc *run);
 

@@ -22,6 +22,9 @@ const struct muster_field muster_fuzz_fields[] = {
           "fault kinds that any plan may use; with `surroundings`, also musterd's fault patterns",
           .form = MUSTER_FIELD_LIST),
     FIELD("nodes", TEXT, "which nodes may be hit", .form = MUSTER_FIELD_LIST, .otherwise = "all"),
+    FIELD("proxied", TEXT,
+          "programs, by node or group, whose HTTP requests may get the errors of `answer`",
+          .form = MUSTER_FIELD_LIST, .example = "[n1]"),
     FIELD("at_once", NUMBER, "how many nodes may be faulty at once", .least = 1,
           .most = MUSTER_MEMBERS_MAX, .otherwise = "all"),
     FIELD("at_once", NUMBER, "the same, by group", .form = MUSTER_FIELD_BY_NAME,
@@ -172,6 +175,21 @@ static void check_span(struct loader *l, const struct muster_doc *fuzz)
         COMPLAIN(l, from->mark, "'from' must be before the end of the scenario");
 }
 
+static void check_proxied(struct loader *l, const struct muster_doc *fuzz)
+{
+    const struct muster_doc *list = muster_field_part(muster_fuzz_fields, fuzz, "proxied", l->d);
+    struct muster_selection who = {0};
+    if (!list || !list->first || !load_selection(l, list, false, &who))
+        return;
+    if (l->d->errors == 0 && !muster_host_of(l->s)->stall)
+        muster_complain(l->d, MUSTER_SEVERITY_WARNING, list->key_mark,
+                        "'proxied' has an effect only on programs in virtual time");
+    for (uint32_t i = 0; i < who.count; i++)
+        if (who.at[i].selector.kind != MUSTER_SELECT_MEMBER &&
+            who.at[i].selector.kind != MUSTER_SELECT_GROUP)
+            COMPLAIN(l, list->mark, "'proxied' lists nodes or groups by name");
+}
+
 void load_fuzz(struct loader *l, const struct muster_doc *root)
 {
     struct muster_fuzz_bounds *b = &l->s->fuzz;
@@ -189,6 +207,7 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
         load_kinds(l, fuzz);
         check_at_once(l, fuzz);
         load_nodes(l, fuzz);
+        check_proxied(l, fuzz);
         load_config_choices(l, root, muster_field_value(fuzz, "config"));
         take_range(l, fuzz, "count", false, &low, &high);
         take_range(l, fuzz, "length", true, &b->shortest, &b->longest);

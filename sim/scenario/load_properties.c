@@ -231,6 +231,8 @@ static void use_final_checks(struct loader *l, const struct muster_doc *root,
             s->recovery = MUSTER_RECOVERY_REQUIRED;
     if (s->recovery == MUSTER_RECOVERY_REQUIRED)
         use(l, all, &muster_recovery_property);
+    if (s->tolerance)
+        use(l, all, &muster_majority_property);
     if (s->final_count > 0)
         use(l, all, &muster_finally_property)->named = true;
     if (s->workload && s->workload->command_count > 0)

@@ -31,6 +31,7 @@ sim_sources += files(
   'load_selectors.c',
   'load_targets.c',
   'load_timeline.c',
+  'load_tolerance.c',
   'load_workload.c',
   'load_world.c',
   'loader_helpers.c',

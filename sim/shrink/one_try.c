@@ -8,6 +8,7 @@
 #include "sim/shrink/symptom.h"
 #include "sim/system.h"
 #include "sim/world/must_reach.h"
+#include "sim/world/overtime.h"
 #include "sim/world/run_order.h"
 #include "sim/world/stall_places.h"
 
@@ -230,6 +231,7 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
         o->knows_its_limits &= strcmp((*p)->name, o->property) != 0;
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
                 v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
+    o->has_hung = v.code == MUSTER_RUN_UNMET && v.ended >= s->duration + overtime_patience(s);
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
     if (v.mark.source && v.cause == MUSTER_CAUSE_EXPECTATION) {
         o->expectation = find_expectation(s, v.mark);
@@ -304,6 +306,8 @@ struct muster_scenario *muster_shrink_load(const struct muster_shrink_try *t,
     o->warnings = d->warnings;
     if (s && t->events_max > 0 && t->events_max < s->events_max)
         s->events_max = t->events_max;
+    if (s)
+        s->is_impatient = t->is_impatient;
     muster_sources_free(&sources);
     muster_memory_free(&memory);
     if ((o->limits & ~t->limits) == 0)

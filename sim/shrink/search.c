@@ -55,6 +55,7 @@ static void set_try(const struct search *s, struct candidate *c, uint64_t seed)
     c->try.events_max = s->goal.events_max;
     c->try.limits = s->goal.limits;
     c->try.until = s->goal.until;
+    c->try.is_impatient = s->goal.is_impatient;
     c->try.seed = seed;
     c->try.text = muster_document_write(c->root, &style, &c->memory, &c->try.size);
 }
@@ -104,7 +105,7 @@ static void free_batch(struct search *s)
 
 static uint64_t hash_of(const struct muster_shrink_try *t)
 {
-    uint64_t hash = UINT64_C(0xcbf29ce484222325) ^ t->seed;
+    uint64_t hash = UINT64_C(0xcbf29ce484222325) ^ t->seed ^ (uint64_t)t->is_impatient << 63;
     for (size_t i = 0; i < t->size; i++)
         hash = (hash ^ (uint8_t)t->text[i]) * UINT64_C(0x100000001b3);
     return hash != 0 ? hash : 1;
@@ -435,6 +436,43 @@ static void run_first_control(struct search *s)
     s->goal.needs_fault = strcmp(s->goal.excused, s->goal.property) != 0;
 }
 
+static void run_rounds(struct search *s, bool is_slow, struct muster_memory *m)
+{
+    bool more = true;
+    if (is_slow)
+        keep_stages(s, m);
+    for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
+        more = is_slow ? few_steps(s) : round_of_steps(s);
+}
+
+/* Whether the goal is met by this scenario, which then is the best one. */
+static bool take(struct search *s, const struct muster_doc *root, uint64_t seed, bool is_impatient)
+{
+    s->goal.is_impatient = is_impatient;
+    s->goal.until = 0;
+    shrink_offer_root(s, root, seed);
+    return shrink_take_first(s) >= 0;
+}
+
+/* Most of a hang's run is the wait for recovery, so only the result gets the whole of it. False,
+ * with the search as it was, if that result turns out to be merely slow. */
+static bool shrink_hang(struct search *s, struct muster_memory *m)
+{
+    const struct muster_doc *root = muster_doc_copy(s->best.root, NULL, 0, m);
+    const uint64_t seed = s->best.try.seed;
+    const struct goal goal = s->goal;
+    if (!s->outcome.has_hung || !take(s, root, seed, true)) {
+        s->goal = goal;
+        return false;
+    }
+    run_rounds(s, true, m);
+    if (take(s, s->best.root, s->best.try.seed, false))
+        return true;
+    s->goal = goal;
+    (void)take(s, root, seed, false);
+    return false;
+}
+
 int muster_shrink(const struct muster_shrink_request *request, struct muster_memory *memory,
                   struct muster_shrink_result *ret)
 {
@@ -452,10 +490,8 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
         if (more && !s->goal.is_free)
             run_first_control(s);
         const bool is_slow = shrink_runs_programs(muster_doc_get(s->best.root, "cluster"));
-        if (is_slow && more)
-            keep_stages(s, &own);
-        for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
-            more = is_slow ? few_steps(s) : round_of_steps(s);
+        if (more && !(is_slow && shrink_hang(s, &own)))
+            run_rounds(s, is_slow, &own);
         s->stats.complete = !s->over && !request->ops->over(request->ops->cookie);
         s->goal.until = 0; /* other seeds may fail later */
         if (is_slow && request->ops->sample && !is_duplicate(s))

@@ -114,6 +114,7 @@ struct muster_shrink_outcome {
     enum muster_failure_cause cause;
     char identity[MUSTER_IDENTITY_SIZE];
     uint32_t traits; /* of the property */
+    bool has_hung;   /* the run gave up waiting for recovery */
 };
 
 /* A scenario and a seed to run it with. */
@@ -124,6 +125,7 @@ struct muster_shrink_try {
     uint64_t events_max; /* a run stops after so many; 0: the scenario's own limit */
     uint32_t limits; /* MUSTER_SHRINK_*: the features that it may have; with others it is not run */
     muster_time until; /* a run that has not failed by then counts as passed; 0: it runs on */
+    bool is_impatient; /* it gives up early in the wait for recovery */
 };
 
 /* Load and run a try in the arena, which is reset before. If the code under test crashes, so does

@@ -30,6 +30,7 @@ struct goal {
     muster_dur quiet;   /* … after at least so long without a fault … */
     uint32_t members;   /* … and with no larger share of the members down than `down` of these */
     uint32_t changes;   /* for liveness: at least so many */
+    bool is_impatient; /* the tries are */
     char crash[MUSTER_SIGNATURE_SIZE]; /* of an assert, or an abort with a message; else empty */
 };
 

@@ -72,6 +72,7 @@ if has_supervisor
     'net/dns_message.c',
     'net/dns_server.c',
     'net/host_names.c',
+    'net/http_proxy.c',
     'net/net_events.c',
     'net/net_interfaces.c',
     'net/net_ip.c',

@@ -173,6 +173,11 @@ struct muster_supervisor_callbacks {
     /* Of a UDP datagram on a link: whether it is sent twice. *ret_delay starts as 0, and may be set
      * to the least time, in ns, that the first copy takes. May be null. */
     bool (*disturb_datagram)(void *cookie, int from, int to, int64_t *ret_delay);
+    /* Whether TCP data for this node is split at any byte. May be null. */
+    bool (*has_short_reads)(void *cookie, int node);
+    /* The status with which a proxy answers a request to this node, or 0. unsupported: null, or the
+     * protocol that rules this out, such as "TLS". May be null. */
+    int (*proxy_status)(void *cookie, int node, const char *unsupported);
     /* Every event ends the step, so the caller can react before any thread's next system call. It
      * may call everything but muster_supervisor_step and _close. */
     void (*event)(void *cookie, const struct muster_supervisor_event *e);

@@ -20,6 +20,7 @@ static const struct muster_stored_failure built_in[] = {
     {"assertions_hold", VIOLATION(OTHER), "An assertion failed"},
     {"no_livelock", VIOLATION(OTHER), .rule = "virtual time goes on"},
     {"recovery", MUSTER_CAUSE_UNMET, .title = "The system did not recover"},
+    {"majority_works", MUSTER_CAUSE_UNMET, .title = "The remaining nodes made no progress"},
     {"finally", MUSTER_CAUSE_UNMET, .title = "A final check did not pass"},
     {"expect", MUSTER_CAUSE_EXPECTATION, .title = "An expectation was not met",
      .rule = "the scenario's expectations are met"},

@@ -12,6 +12,7 @@ sim_sources += files(
   'process_verbs.c',
   'stall_verb.c',
   'store_verb.c',
+  'stream_verbs.c',
   'target_verb.c',
   'verb_helpers.c',
 )

@@ -31,6 +31,8 @@ enum node_parameter {
     NODE_DNS_DELAY,
     NODE_DNS_ERROR, /* 1 + `dns.error` of the entry */
     NODE_DNS_STALE, /* 1 + the time since when */
+    NODE_HTTP_STATUS,
+    NODE_SHORT_READS,
 };
 
 struct setting {

@@ -24,6 +24,7 @@ sim_sources += files(
   'health_state.c',
   'history_lines.c',
   'layers.c',
+  'majority_wait.c',
   'merge_mistakes.c',
   'missed_entry.c',
   'must_reach.c',

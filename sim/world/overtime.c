@@ -16,6 +16,7 @@
 #define TRIAL_PAUSE     MUSTER_SECOND /* each trial copies a Lua state */
 #define PATIENCE_FACTOR 4
 #define PATIENCE_MIN    (120 * MUSTER_SECOND) /* twice the longest of the usual timeouts */
+#define IMPATIENCE      12 /* divides the patience */
 #define QUIET_MIN       MUSTER_SECOND /* a program that has just started has had no time to fail */
 
 /* A link that is at least this bad counts as broken. */
@@ -79,6 +80,15 @@ muster_dur overtime_patience(const struct muster_scenario *s)
     return muster_time_max(PATIENCE_FACTOR * s->duration, PATIENCE_MIN);
 }
 
+bool overtime_is_overdue(struct muster_world *w, muster_time since)
+{
+    const struct muster_scenario *s = w->scenario;
+    const muster_dur patience = overtime_patience(s) / (s->is_impatient ? IMPATIENCE : 1);
+    const bool is_overdue = w->now >= muster_time_max(since, s->duration) + patience;
+    w->overtime->gave_up_early |= is_overdue && s->is_impatient;
+    return is_overdue;
+}
+
 /* ---- what the scenario rules out ---- */
 
 /* When the last `for` runs out; 0: none is running. */
@@ -93,17 +103,17 @@ static muster_time end_of_faults(struct muster_world *w)
     return end;
 }
 
-static bool has_lasting_fault(const struct muster_world *w)
+bool overtime_is_impaired(const struct muster_world *w)
 {
     for (uint32_t p = 0; p < w->process_count; p++)
-        for (enum node_parameter dns = NODE_DNS_DELAY; dns <= NODE_DNS_STALE; dns++)
-            if (layers_value(w->process[p].layers, dns, 0))
+        for (enum node_parameter fault = NODE_DNS_DELAY; fault <= NODE_HTTP_STATUS; fault++)
+            if (layers_value(w->process[p].layers, fault, 0))
                 return true;
     for (uint32_t i = 0; i < w->endpoints * w->endpoints; i++)
         if (w->traffic[i].layers &&
             (w->link[i].loss_ppm >= BROKEN_LOSS_PPM || w->link[i].latency.min >= BROKEN_LATENCY))
             return true;
-    return world_is_disturbed(w);
+    return world_is_degraded(w);
 }
 
 static bool stays_down(const struct process *x)
@@ -116,6 +126,7 @@ void overtime_note_fault(struct muster_world *w, uint32_t entry)
     const struct muster_entry *e = &w->scenario->timeline[entry];
     const struct muster_timeline_verb *verb = muster_verbs[e->verb];
     const struct entry_state *state = &w->entry[entry];
+    majority_note_fault(w, e);
     if (!w->overtime || !verb->breaks ||
         !(verb->breaks(w->scenario, e) & (MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE)))
         return;
@@ -222,14 +233,20 @@ static void await_recovery(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
     struct overtime *x = w->overtime;
-    const muster_time heals = end_of_faults(w), calm = muster_world_calm_since(w);
+    const muster_time heals = end_of_faults(w);
+    const muster_time calm = muster_time_max(muster_world_calm_since(w), x->majority.judged_at);
     struct recovery_status status = {0};
-    if (x->is_demanded && heals > 0 && heals <= s->duration + overtime_patience(s))
+    if (x->is_demanded && heals > 0 &&
+        heals <= muster_time_max(s->duration, x->majority.judged_at) + overtime_patience(s))
         return;
+    if (majority_is_awaited(w)) {
+        majority_advance(w);
+        return;
+    }
     const char *lasting =
-        !has_lasting_fault(w) ? NULL
-        : heals > 0           ? "a fault outlasts the run; shorten its `for`, or raise `duration`"
-                              : "a fault never ends; give it a `for`";
+        !overtime_is_impaired(w) && !world_is_disturbed(w) ? NULL
+        : heals > 0 ? "a fault outlasts the run; shorten its `for`, or raise `duration`"
+                    : "a fault never ends; give it a `for`";
     if (lasting && (x->is_demanded || world_is_disturbed(w))) {
         conclude(x, OVERTIME_RULED_OUT, lasting, NULL);
         return;
@@ -241,7 +258,8 @@ static void await_recovery(struct muster_world *w)
     if (status.level == RECOVERY_DONE)
         x->stage = OVERTIME_CHECKING;
     else if (w->now >= muster_time_max(calm, s->duration) + overtime_patience(s) ||
-             (s->final_count == 0 && excuse))
+             (excuse ? s->final_count == 0
+                     : status.level >= RECOVERY_STUCK && overtime_is_overdue(w, calm)))
         give_up(w, &status, excuse);
 }
 

@@ -2,6 +2,7 @@
 /* The wait for recovery, in runs with programs, Lua or a workload's clients. No entry fires
  * after `duration`, but the run goes on while one of these is open, in this order:
  *
+ *   0. progress without the nodes that are away (majority_wait.h);
  *   1. the nodes, `recovers_when` and the final operations of a history;
  *   2. the commands under `finally`;
  *   3. `eventually`, and workload commands that must succeed again. They come last so that waiting
@@ -16,7 +17,7 @@
 #ifndef MUSTER_SIM_WORLD_OVERTIME_H
 #define MUSTER_SIM_WORLD_OVERTIME_H
 
-#include "sim/world.h"
+#include "sim/world/majority_wait.h"
 
 #define OVERTIME_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
 
@@ -71,6 +72,7 @@ enum overtime_waiver {
     OVERTIME_LATE_START = 8,       /* a node was first ready after `duration` */
     OVERTIME_LATE_EXEC = 16,       /* an `exec` command ended after it */
     OVERTIME_OPTIONAL_COMMAND = 32, /* one with `may_fail` has not succeeded again */
+    OVERTIME_NO_MAJORITY = 64,      /* the faults were more than `tolerates` allows */
 };
 
 /* In the world's arena. */
@@ -96,6 +98,8 @@ struct overtime {
         const struct muster_property *property; /* null: none */
         char text[OVERTIME_TEXT_SIZE];
     } deferred;
+    struct majority_wait majority;
+    bool gave_up_early; /* see overtime_is_overdue */
 };
 
 extern const struct muster_property muster_recovery_property, muster_finally_property;
@@ -124,6 +128,11 @@ void overtime_finish(struct muster_world *w);
 bool overtime_has_begun(const struct muster_world *w);
 /* How long a run waits for recovery, and for one command of `finally`. */
 muster_dur overtime_patience(const struct muster_scenario *s);
+/* Whether a run that is stuck since the end of its faults must fail now. An impatient scenario does
+ * so much sooner, and its caller must confirm that failure, or know it from another run. */
+bool overtime_is_overdue(struct muster_world *w, muster_time since);
+/* Whether a fault other than an outage without `for` keeps a correct system from working. */
+bool overtime_is_impaired(const struct muster_world *w);
 /* Why one of the two properties was not exercised; null for any other. */
 const char *overtime_unexercised(const struct muster_world *w, const struct muster_property *p);
 

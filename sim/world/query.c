@@ -199,7 +199,12 @@ muster_time world_undisturbed_since(const struct muster_world *w)
 
 bool world_is_disturbed(const struct muster_world *w)
 {
-    bool calm = w->active_faults == 0 && w->blocked_ways == 0 && w->paused == 0 && store_is_well(w);
+    return w->blocked_ways > 0 || w->paused > 0 || world_is_degraded(w);
+}
+
+bool world_is_degraded(const struct muster_world *w)
+{
+    bool calm = w->active_faults == 0 && store_is_well(w);
     for (uint32_t p = 0; p < w->process_count && calm; p++) {
         const struct process *x = &w->process[p];
         calm =

@@ -144,6 +144,7 @@ static void replace_scenario(struct muster_shared_start *x, const struct muster_
     to->duration = x->world->end = s->duration;
     to->events_max = s->events_max;
     to->lenient = s->lenient;
+    to->is_impatient = s->is_impatient;
     to->name = s->name;
     to->path = s->path;
     to->root = s->root;

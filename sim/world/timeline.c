@@ -164,6 +164,16 @@ void timeline_end(struct muster_world *w, uint32_t entry)
     timeline_fault_is_over(w);
 }
 
+void timeline_end_soon(struct muster_world *w, uint32_t entry)
+{
+    struct entry_state *state = &w->entry[entry];
+    if (state->undone)
+        return;
+    state->active = state->undone = true;
+    w->active_faults++;
+    schedule_entry(w, entry, w->now + 1, EV_ENTRY_END, state->record);
+}
+
 /* Postponed entries keep their order. */
 static void reschedule(struct muster_world *w, muster_time until)
 {

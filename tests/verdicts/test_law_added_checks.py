@@ -25,6 +25,7 @@ CHECKS = {
     'eventually': ((*SCRIPTED, 'clients'), lua('eventually' + HOLDS, eventually=['added'])),
     'recovers_when': ((*SCRIPTED, 'clients'), lua('recovers_when' + HOLDS)),
     'recovery': (WAITS, {'recovery': True}),
+    'tolerates': (WAITS, {'tolerates': 'minority'}),
     'history rule': (['clients'], {'always': ['no_duplicate_items']}),
     'finally': (PROGRAMS, {'finally': [{'run': TRUE}]}),
     'commands': (PROGRAMS, {'workload': {'commands': [

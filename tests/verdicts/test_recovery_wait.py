@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The conditions of the wait for recovery: each fails a dead system, and passes a slow one."""
 import json
+import re
 
 import pytest
 
@@ -226,3 +227,24 @@ def test_json_names_the_checks_that_are_off(project):
     assert json.loads(project.read('r.json'))[0]['dropped'] == ['recovery']
     project.passes('explore', 's.yaml', '--json', 'r.json')
     assert json.loads(project.read('r.json'))['dropped'] == ['recovery']
+
+
+# ---- searches wait in full only where it decides something ----
+
+@pytest.mark.ci
+def test_a_hang_is_not_shrunk_to_a_slow_start(project):
+    second = {'timeline': [{'at': '2s', 'stop': 'n1', 'for': '200ms'}], 'recovery': True}
+    write(project, after_restart('[ -e /once ] && sleep 999; : >/once; sleep 60'), second)
+    project.passes('shrink', 's.yaml', '-o', 'small.yaml')
+    assert re.search(r'waited 12\d s', project.read('small.yaml'))
+    assert 'still not ready' in project.fails('run', 'small.yaml', '--fail-fast')
+
+
+@pytest.mark.ci
+def test_a_repeated_hang_is_cut_short_unless_it_would_pass(project):
+    def seconds_per_run(code, *options):
+        project.exits([code], 'fuzz', 's.yaml', '--runs', 60, '--json', 'r.json', *options)
+        return json.loads(project.read('r.json'))['simulated_ns'] / 60e9
+
+    write(project, config(env={'AGAIN': 'sleep 999'}), {'disk': {'model': 'durable'}})
+    assert 1.5 * seconds_per_run(2) < seconds_per_run(0, '--known', 'findings')

@@ -157,6 +157,8 @@ static void add_absent_properties(const struct rows *x)
         add(x, MUSTER_CHECK_OFF, host->token_property->name, "%s", other_failure);
     if (s->recovery == MUSTER_RECOVERY_WAIVED)
         add(x, MUSTER_CHECK_OFF, "recovery", "which is false");
+    if (s->recovery == MUSTER_RECOVERY_WAIVED && s->tolerance)
+        add(x, MUSTER_CHECK_OFF, muster_majority_property.name, "because `recovery` is false");
 }
 
 static void add_waivers(const struct rows *x)
@@ -172,6 +174,8 @@ static void add_waivers(const struct rows *x)
         {OVERTIME_EXCUSED_COMMAND, "recovery of workload commands",
          "where the timeline leaves a node down or damaged; list the others under `recovery`"},
         {OVERTIME_OPTIONAL_COMMAND, "recovery of a workload command", "because of `may_fail`"},
+        {OVERTIME_NO_MAJORITY, "progress of a majority",
+         "where the faults or the reported voters leave none"},
         {OVERTIME_LATE_START, "first start within duration", "because the run waits for recovery"},
         {OVERTIME_LATE_EXEC, "end of exec within duration", "because the run waits for recovery"},
     };

@@ -1,7 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Several kinds of faults in one run, one after another. Runs of real programs cost too much to
- * start with one for each kind. */
+ * start with one for each kind. After the first round, tours interrupt each kind of request. */
 #include "sim/fuzz/aimed_faults.h"
+
+#define STEP_BACK_MIN (2 * MUSTER_SECOND) /* visible even in whole seconds */
+#define STEP_BACK_MAX (10 * MUSTER_SECOND) /* a correct program may wait until its clock is back */
+#define PLAIN_ONE_IN  8 /* of the early turns that no request needs; the others are passed on */
+
+/* Each kind of node by another amount, so that they also disagree. */
+static void step_clocks_back(const struct aim *a, struct plan_period period)
+{
+    struct muster_member_set left = plan_members(a->f);
+    while (muster_member_set_count(left) > 0) {
+        const struct muster_member_set nodes =
+            plan_spare(a->p, a->f) > 1 ? plan_replicas(a->f, draw_among(left, a->r)) : left;
+        struct muster_plan_entry *e =
+            plan_next_entry(a->p, a->f, MUSTER_FAULT_CLOCK_WALL, period, a->r);
+        const muster_dur step = draw_length(a->r, STEP_BACK_MIN, STEP_BACK_MAX);
+        a->p->count += e && ENTRY_SET(e, NODES("clock", a->f, nodes), WORD("which", "wall"),
+                                      FORMAT("step", "-%s", plan_length(step).text));
+        left = muster_member_set_without(left, nodes);
+    }
+}
 
 /* Draw `count` kinds without replacement; fewer at the end of a pass. */
 static muster_fault_set draw_kinds(muster_fault_set all, muster_fault_set *toured, uint64_t count,
@@ -23,6 +43,11 @@ bool strategy_tour(const struct muster_strategy_turn *t)
     const struct muster_plan_frame *f = t->frame;
     struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
     const struct aim a = aim_of(p, f, t->guide, r);
+    if (t->number >= MUSTER_GUIDE_ROUND && aim_interrupt_requests(&a, &t->guide->interruptions))
+        return true;
+    if (t->number >= MUSTER_GUIDE_ROUND && t->number < MUSTER_GUIDE_YOUNG &&
+        !one_in(r, PLAIN_ONE_IN))
+        return false;
     const muster_fault_set all =
         p->allowed & ~(FAULT(RESTART) | FAULT(STORE_DUMP) | FAULT(DISK_DUMP));
     const uint64_t share =
@@ -43,7 +68,10 @@ bool strategy_tour(const struct muster_strategy_turn *t)
         e->when.at = from + draw_length(r, turn / 16, turn / 4);
         if (plan_fault_lasts(e->fault))
             e->lasts = draw_bounded(f, turn / 3, turn / 3 * 2, r);
-        p->count += aim_where_it_matters(&a, e);
+        if (e->fault == MUSTER_FAULT_CLOCK_WALL)
+            step_clocks_back(&a, (struct plan_period){e->when.at});
+        else
+            p->count += aim_where_it_matters(&a, e);
         from += turn / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
     }
     return p->count > 0;

@@ -23,6 +23,7 @@ static bool can_judge_service(const struct muster_scenario *s,
         if (property == &muster_history_properties[i])
             return true;
     return property == &muster_check_one_leader || property == &muster_clients_progress ||
+           property == &muster_majority_property ||
            property == &muster_recovery_property || property == &muster_finally_property ||
            property == &muster_workload_runs;
 }

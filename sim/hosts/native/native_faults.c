@@ -57,6 +57,33 @@ bool native_disturb_datagram(void *self, int from, int to, int64_t *ret_delay)
     return true;
 }
 
+/* ---- streams ---- */
+
+static const struct layer *layers_of(const struct native_run *run, int node)
+{
+    return (uint32_t)node < run->scenario->members ? run->world->process[node].layers : NULL;
+}
+
+bool native_has_short_reads(void *self, int node)
+{
+    struct native_run *run = self;
+    layers_observe(run->world, layers_of(run, node), LAYER_BIT(NODE_SHORT_READS), 0);
+    return layers_value(layers_of(run, node), NODE_SHORT_READS, false);
+}
+
+int native_proxy_status(void *self, int node, const char *unsupported)
+{
+    struct native_run *run = self;
+    const int status = (int)layers_value(layers_of(run, node), NODE_HTTP_STATUS, 0);
+    if (status != 0 && unsupported)
+        service_warn(run->world, "`answer` cannot change requests to %s that use %s; let its "
+                                 "clients use plain HTTP/1.1", run->node[node].name, unsupported);
+    if (unsupported)
+        return 0;
+    layers_observe(run->world, layers_of(run, node), LAYER_BIT(NODE_HTTP_STATUS), 0);
+    return status;
+}
+
 /* ---- entries ---- */
 
 /* A fault that is spent on `setup` leaves the program untested. */

@@ -151,6 +151,8 @@ static void open_run(struct muster_world *w)
     const struct muster_supervisor_callbacks callbacks = {
         .is_cut = native_is_cut,
         .latency = native_latency,
+        .has_short_reads = native_has_short_reads,
+        .proxy_status = native_proxy_status,
         .disturb_datagram = native_disturb_datagram,
         .event = native_on_event};
     struct muster_supervisor_options options = {.callbacks = callbacks,

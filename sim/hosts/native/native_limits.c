@@ -6,6 +6,7 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/service_limits.h"
+#include "sim/scenario/fuzz_faults.h"
 #include "sim/system.h"
 
 #define FAULT MUSTER_FAULT_SET
@@ -13,7 +14,7 @@
 #define X(id, name, what) | FAULT(STORE_##id)
 static const muster_fault_set supported =
     FAULT(NONE) | FAULT(CRASH) | FAULT(CRASH_LOST) | FAULT(RESTART) | FAULT(STOP) | FAULT(PAUSE) |
-    FAULT(STALL) |
+    FAULT(STALL) | FAULT(ANSWER) | FAULT(SHORT_READS) |
     FAULT(SLOW) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(HEAL) | FAULT(LINK) |
     FAULT(RESET) | FAULT(RESET_SILENT) | FAULT(CLOCK_DRIFT) | FAULT(CLOCK_STEP) |
     FAULT(CLOCK_WALL) | FAULT(CLOCK_STORE) | FAULT(EXEC) | FAULT(DNS) MUSTER_STORE_FAULTS(X);
@@ -31,6 +32,8 @@ void native_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_pro
     const struct muster_doc *commands =
         muster_field_value(muster_doc_get(s->root, "cluster"), "commands");
     profile->kinds |= FAULT(STALL) | (commands && commands->first ? FAULT(EXEC) : 0);
+    profile->kinds |= FAULT(SHORT_READS) |
+                      (muster_member_set_count(muster_proxied_nodes(s)) > 0 ? FAULT(ANSWER) : 0);
     const bool has_list = muster_doc_get(muster_doc_get(s->root, "fuzz"), "faults");
     const muster_fault_set wanted = FAULT(CRASH_TORN) | FAULT(DISK_SLOW) | s->fuzz.often_kinds;
     const muster_fault_set of_disks = has_list ? disk_faults : disk_faults & wanted;

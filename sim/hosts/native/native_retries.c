@@ -99,6 +99,8 @@ void native_retries_note(struct native_run *run, const struct native_worker *x, 
 {
     if (x->role != WORKER_LOAD)
         return;
+    struct majority_wait *m = &run->world->overtime->majority;
+    m->command_began = muster_time_max(m->command_began, problem ? 0 : started);
     add_result(run, record_of(run, x->command, x->node), started, problem);
     add_result(run, total_of(run, x->command), started, problem);
     native_retries_tick(run);
@@ -131,6 +133,9 @@ static bool has_begun(const struct muster_world *w)
 
 bool native_retries_allow(const struct native_run *run, const struct native_worker *x)
 {
+    if (x->role == WORKER_LOAD && majority_is_awaited(run->world))
+        return native_now() >=
+               x->due + muster_time_since(x->due, run->scenario->duration) / BACKOFF_DIVISOR;
     if (x->role != WORKER_LOAD || !has_begun(run->world) || !is_owed_on(run, x->command, x->node))
         return false;
     const muster_time since = muster_time_max(run->world->overtime->last_step,

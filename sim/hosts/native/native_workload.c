@@ -85,7 +85,10 @@ void native_worker_ended(struct native_run *run, struct native_worker *x, bool h
 
 static bool is_overdue(const struct native_run *run)
 {
-    return native_now() >= run->scenario->duration + overtime_patience(run->scenario) / 2;
+    const muster_time end =
+        muster_time_max(run->scenario->duration, run->world->overtime->majority.judged_at);
+    return !majority_is_awaited(run->world) &&
+           native_now() >= end + overtime_patience(run->scenario) / 2;
 }
 
 void native_workers_kill(struct native_run *run, uint32_t roles)

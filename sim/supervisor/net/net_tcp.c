@@ -16,6 +16,7 @@
 #define FIN_TIMEOUT     (60 * SECOND)       /* net.ipv4.tcp_fin_timeout */
 #define INITIAL_WINDOW  10                  /* packets: TCP_INIT_CWND */
 #define SPLITS_MAX      3                   /* of one transmission; each may cost a read */
+#define HEADER_BYTES    8                   /* short reads often end within a length prefix */
 #define GAP_MIN         (12 * MICROSECOND)  /* between its parts: a segment at 1 Gbit/s */
 #define GAP_MAX         (200 * MICROSECOND)
 
@@ -84,15 +85,24 @@ static bool is_segmented(const struct sv_socket *s)
 }
 
 /* Send some of the next `size` bytes ahead, and return how many are left. A network splits data
- * only between segments, so a small write on an idle connection arrives whole. */
+ * only between segments, so a small write on an idle connection arrives whole. A proxy may split it
+ * anywhere. */
 static size_t transmit_parts(struct sv_socket *s, size_t size)
 {
     struct sv_tcp *c = &s->tcp;
-    for (int i = 0; i < SPLITS_MAX && size > SEGMENT_MAX; i++) {
-        if (muster_random_below(&c->random, 2))
+    const struct muster_supervisor_callbacks *calls = &sv.options.callbacks;
+    const bool is_short = size > 1 && calls->has_short_reads &&
+                          !sv_share_network(c->remote_node, s->file.node) &&
+                          !(c->connection & BUILTIN_CLIENT) &&
+                          calls->has_short_reads(sv.options.cookie, c->remote_node->index);
+    const size_t unit = is_short ? 1 : SEGMENT_MAX;
+    for (int i = 0; i < SPLITS_MAX && size > unit && (is_short || is_segmented(s)); i++) {
+        if (!(is_short && i == 0) && muster_random_below(&c->random, 2))
             break;
-        const size_t part =
-            SEGMENT_MAX * muster_random_between(&c->random, 1, (size - 1) / SEGMENT_MAX);
+        size_t most = (size - 1) / unit;
+        if (is_short && muster_random_below(&c->random, 3) == 0)
+            most = MIN(most, HEADER_BYTES);
+        const size_t part = unit * muster_random_between(&c->random, 1, most);
         transmit(s, 0, part);
         c->last_arrival += (int64_t)muster_random_between(&c->random, GAP_MIN, GAP_MAX);
         size -= part;
@@ -122,7 +132,7 @@ static bool transmit_pending(struct sv_socket *s)
                            : s->output_ended && c->sent + size == c->end ? FIN
                                                                          : 0;
     if (size || flags)
-        transmit(s, flags, is_segmented(s) ? transmit_parts(s, size) : size);
+        transmit(s, flags, transmit_parts(s, size));
     return size || flags;
 }
 
@@ -300,9 +310,12 @@ static void take_data(struct sv_socket *s, const struct sv_packet *p, const char
     const uint64_t end = p->sequence + p->size;
     if (p->sequence <= c->received && end > c->received) {
         data += c->received - p->sequence;
-        sv_socket_enqueue(s, data, end - c->received);
+        const size_t admitted = sv_proxy_admits(s, end - c->received);
+        if (admitted > 0)
+            sv_socket_enqueue(s, data, admitted);
         sv_notify_stream(s, MUSTER_SV_RECEIVED, data, end - c->received);
         c->received = end;
+        sv_proxy_after_input(s);
     }
     if ((p->flags & FIN) && end == c->received) {
         c->received++;
@@ -433,7 +446,8 @@ static long tcp_send(struct sv_socket *s, struct sv_io *io)
     if (s->state != CONNECTED)
         return -EPIPE;
     const size_t size = MIN(io->size, sv_socket_capacity(s, true) - s->tcp.output.size);
-    sv_tcp_write(s, io->data, size);
+    if (size == 0 || !sv_proxy_takes_output(s, io->data, size))
+        sv_tcp_write(s, io->data, size);
     return (long)size;
 }
 

@@ -200,6 +200,8 @@ static long socket_write(struct sv_file *f, struct sv_io *io)
         return -EDESTADDRREQ;
     if (s->error && !is_unix_stream)
         return -sv_socket_take_error(s);
+    if (s->tcp.http.has_answered && s->state == CONNECTED)
+        return (long)io->size;
     if (s->output_ended && !is_unconnected_stream(s))
         return -EPIPE;
     return s->protocol->send(s, io);

@@ -64,6 +64,15 @@ struct sv_message {
 
 enum sv_socket_state { FRESH, LISTENING, CONNECTING, ACCEPTING, CONNECTED, DISCONNECTED };
 
+/* What http_proxy.c knows of one end of a connection. Zeroed at first. */
+struct sv_http {
+    enum { HTTP_UNKNOWN, HTTP_PLAIN, HTTP_TLS, HTTP_2, HTTP_OTHER } protocol; /* the client's */
+    uint64_t received;  /* by the client, when it began its last request */
+    int status;         /* that the server's end answers; 0: none */
+    uint64_t from;      /* the sequence number of that request */
+    bool has_answered;  /* so the server no longer sees the client's data, and the reverse */
+};
+
 /* Sequence numbers count bytes from 0; FIN counts as one. */
 struct sv_tcp {
     uint64_t connection;
@@ -81,6 +90,7 @@ struct sv_tcp {
     int64_t round_trip, variation;   /* smoothed; 0 before the first sample */
     int64_t echo;                    /* for the next packet */
     struct sv_event retransmission, keepalive;
+    struct sv_http http;
 };
 
 /* An accepted socket inherits these. */
@@ -283,6 +293,15 @@ void sv_udp_send(struct sv_packet p, const void *data, int64_t not_before);
 void sv_socket_wake_callers(const struct sv_socket *s);
 void sv_unix_join(struct sv_socket *a, struct sv_socket *b);
 long sv_socket_ioctl(struct sv_thread *t, struct sv_socket *s);
+
+/* ---- http_proxy.c ---- */
+
+/* A program writes data that is not empty. Returns whether the proxy discards it. */
+bool sv_proxy_takes_output(struct sv_socket *s, const char *data, size_t size);
+/* The next bytes of a stream have arrived. Returns how many of them the program gets. */
+size_t sv_proxy_admits(const struct sv_socket *s, size_t size);
+/* Call this once they are counted as received. */
+void sv_proxy_after_input(struct sv_socket *s);
 
 /* ---- net_events.c: `data` may be null ---- */
 

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps as many nodes away at the end of a plan as `tolerates` allows: see sim/world/majority_wait.h.
+ * They leave just before the last outage ends, so that its victim is needed while it is behind. */
+#include "sim/fuzz/outages.h"
+
+#include "sim/world/majority_wait.h"
+
+#define ABSENCE_ONE_IN 3 /* inputs */
+#define ABSENCES       (FAULT(CRASH) | FAULT(PAUSE) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY))
+
+static struct muster_member_set dispensable_in(const struct muster_plan_frame *f, uint32_t group)
+{
+    struct muster_member_set nodes = {{0}};
+    for (uint32_t i = 0; i < f->members && f->scenario->tolerance->most[group] > 0; i++)
+        if (muster_group_of(f->scenario, i) == group)
+            muster_member_set_add(&nodes, i);
+    return muster_member_set_common(nodes, plan_members(f));
+}
+
+static struct muster_plan_entry *last_outage(struct muster_plan *p)
+{
+    struct muster_plan_entry *last = NULL;
+    for (struct muster_plan_entry *e = p->entry; e < p->entry + p->count; e++)
+        if ((ABSENCES >> e->fault & 1) && e->lasts > 0 && e->count <= 1 && !e->when.whenever &&
+            (!last || e->when.at + e->lasts >= last->when.at + last->lasts))
+            last = e;
+    return last;
+}
+
+static bool hold(struct muster_plan_entry *e)
+{
+    struct muster_plan_entry held = *e;
+    held.lasts = 0;
+    if (!ENTRY_ADD(&held, FLAG("until_progress", true)))
+        return false;
+    *e = held;
+    return true;
+}
+
+static void send_away(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t victim,
+                      muster_time at, struct muster_random *r)
+{
+    const uint32_t kind = draw_bit(r, plan_outages(p, f, victim) & ABSENCES);
+    struct muster_plan_entry *e = plan_add_outage(p, f, kind, victim, (struct plan_period){at}, r);
+    p->count -= e && !hold(e);
+}
+
+void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
+                      struct muster_random *r)
+{
+    if (!f->baseline || !f->scenario->tolerance ||
+        f->scenario->recovery == MUSTER_RECOVERY_WAIVED || !one_in(r, ABSENCE_ONE_IN))
+        return;
+    uint64_t total = 0;
+    uint32_t group = 0;
+    for (uint32_t i = 0; i < p->count; i++)
+        if (plan_is_held(&p->entry[i]))
+            return;
+    for (uint32_t i = 0; i <= f->scenario->group_count; i++)
+        group = draw_replaces(r, muster_member_set_count(dispensable_in(f, i)), &total) ? i : group;
+    struct muster_member_set nodes = dispensable_in(f, group);
+    struct muster_plan_entry *last = plan_sets(f, "at_once") ? NULL : last_outage(p);
+    const bool has_leader = plan_has_roles(f) && muster_member_set_has(nodes, f->baseline->leader);
+    if (has_leader && last && entry_names(last, "leader") && one_in(r, 2) && hold(last))
+        return;
+    const muster_time at = last ? last->when.at + last->lasts - MUSTER_MICROSECOND : p->calm;
+    const uint32_t behind = last ? entry_first_name(last, f->names, f->members) : f->members;
+    if (behind < f->members)
+        muster_member_set_remove(&nodes, behind);
+    for (uint32_t i = 0; i < f->scenario->tolerance->most[group]; i++) {
+        if (muster_member_set_count(nodes) == 0)
+            return;
+        const uint32_t node = draw_among(nodes, r);
+        muster_member_set_remove(&nodes, node);
+        send_away(p, f, i == 0 && has_leader && !one_in(r, 3) ? PLAN_LEADER : node, at, r);
+    }
+}

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the key `tolerates`, and checks the entries with `until_progress`. */
+#include "sim/scenario/load_finally.h"
+
+#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/search_keys.h"
+#include "sim/world/majority_wait.h"
+
+#include <string.h>
+
+static uint32_t size_of_group(const struct muster_scenario *s, uint32_t group)
+{
+    uint32_t count = 0;
+    for (uint32_t p = 0; p < s->members; p++)
+        count += muster_group_of(s, p) == group;
+    return count;
+}
+
+static void load_count(struct loader *l, const struct muster_doc *value, uint32_t group,
+                       struct muster_tolerance *t)
+{
+    const uint32_t size = size_of_group(l->s, group);
+    uint64_t most = (size - (size > 0)) / 2;
+    const bool is_minority = value->text && strcmp(value->text, "minority") == 0;
+    if (!is_minority && muster_doc_integer(value, 0, MUSTER_MEMBERS_MAX, &most, l->d) != 0)
+        return;
+    if (most >= size)
+        COMPLAIN(l, value->mark, "this group has %u nodes, and at least one must remain", size);
+    t->most[group] = (uint32_t)most;
+}
+
+static void load_voters(struct loader *l, const struct muster_doc *value,
+                        struct muster_tolerance *t)
+{
+    const char *const *names = l->s->process->note_names;
+    bool follows = false;
+    if (muster_doc_boolean(value, &follows, l->d) != 0 || !follows)
+        return;
+    for (uint32_t i = 0; names && names[i]; i++)
+        if (strcmp(names[i], "voters") == 0)
+            t->voters_event = (uint16_t)(MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM + i);
+    if (!t->voters_event)
+        COMPLAIN(l, value->key_mark, "'voters' needs an event of that name which lists them, such "
+                                     "as events: {voters: '^voters (.*)'}");
+}
+
+static void load_pair(struct loader *l, const struct muster_doc *pair, struct muster_tolerance *t)
+{
+    uint32_t group = 0;
+    while (group < l->s->group_count && strcmp(l->s->groups[group].name, pair->key) != 0)
+        group++;
+    if (group < l->s->group_count || strcmp(pair->key, "nodes") == 0)
+        load_count(l, pair, group, t);
+    else if (strcmp(pair->key, "voters") == 0)
+        load_voters(l, pair, t);
+    else
+        COMPLAIN(l, pair->key_mark, "there is no group '%.40s'; 'nodes' stands for cluster.nodes",
+                 pair->key);
+}
+
+static void check_entry(struct loader *l, const struct muster_entry *e)
+{
+    if (!l->s->tolerance)
+        COMPLAIN(l, e->mark, "'until_progress' needs the top-level key 'tolerates'");
+    if (!majority_is_outage(e->verb) || e->lasts > 0 || e->whenever || e->count > 1)
+        COMPLAIN(l, e->mark,
+                 "'until_progress' replaces 'for' in a single crash, stop, pause or partition");
+}
+
+void load_tolerance(struct loader *l, const struct muster_doc *root)
+{
+    struct muster_scenario *s = l->s;
+    const struct muster_doc *key = muster_field_value(root, "tolerates");
+    struct muster_tolerance *t = key ? muster_memory_take(&l->memory, sizeof *t) : NULL;
+    s->tolerance = t;
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (s->timeline[i].until_progress)
+            check_entry(l, &s->timeline[i]);
+    if (!key || l->d->errors > 0)
+        return;
+    if (!muster_recovery_applies(root) && !muster_host_of(s)->script_suffix)
+        COMPLAIN(l, key->key_mark, "'tolerates' needs 'process: command', a Lua model, or a "
+                                   "'workload' with 'clients'");
+    if (key->kind == MUSTER_NODE_MAPPING)
+        for (const struct muster_doc *pair = key->first; pair; pair = pair->next)
+            load_pair(l, pair, t);
+    else if (size_of_group(s, muster_group_of(s, 0)) == s->members)
+        load_count(l, key, muster_group_of(s, 0), t);
+    else
+        COMPLAIN(l, key->mark, "name the group, as in tolerates: {%s: 1}", s->groups[0].name);
+}

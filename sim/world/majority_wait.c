@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See majority_wait.h. */
+#include "sim/world/majority_wait.h"
+
+#include "sim/history/workload.h"
+#include "sim/world/calm.h"
+#include "sim/world/mistakes.h"
+#include "sim/world/overtime.h"
+#include "sim/world/world_inside.h"
+
+#include <string.h>
+
+#define NAME_ENDS " \t,|"
+
+static const char no_command[] = "no workload command succeeds";
+
+void majority_note_fault(struct muster_world *w, const struct muster_entry *e)
+{
+    if (e->until_progress || (w->scenario->tolerance && e->lasts == 0 &&
+                              majority_is_outage(e->verb) && w->overtime->is_demanded))
+        w->overtime->majority.stage = MAJORITY_AWAITED;
+}
+
+bool majority_is_awaited(const struct muster_world *w)
+{
+    return w->overtime && w->overtime->majority.stage == MAJORITY_AWAITED;
+}
+
+/* ---- who is away ---- */
+
+static bool is_dispensable(const struct muster_scenario *s, uint32_t node)
+{
+    return s->tolerance->most[muster_group_of(s, node)] > 0;
+}
+
+static bool is_halted(const struct process *x)
+{
+    return x->paused || layers_value(x->layers, NODE_DOWN, false);
+}
+
+static bool is_cut(const struct muster_world *w, uint32_t a, uint32_t b)
+{
+    return a != b && (w->blocked[way(w, a, b)] || w->blocked[way(w, b, a)]);
+}
+
+static uint32_t count_cuts(const struct muster_world *w, uint32_t node,
+                           struct muster_member_set away)
+{
+    uint32_t count = 0;
+    for (uint32_t end = 0; end < w->endpoints && !muster_member_set_has(away, node); end++)
+        count += (end >= w->scenario->members || !muster_member_set_has(away, end)) &&
+                 is_cut(w, node, end);
+    return count;
+}
+
+/* Those that do not run, and then those with the most broken links until the rest has none. */
+static struct muster_member_set find_away(const struct muster_world *w)
+{
+    const struct muster_scenario *s = w->scenario;
+    struct muster_member_set away = {{0}};
+    for (uint32_t p = 0; p < s->members; p++)
+        if (is_halted(&w->process[p]))
+            muster_member_set_add(&away, p);
+    for (;;) {
+        uint32_t worst = 0, most = 0;
+        for (uint32_t p = 0; p < s->members; p++) {
+            const uint32_t cuts = count_cuts(w, p, away);
+            const uint32_t weight = cuts > 0 && is_dispensable(s, p) ? w->endpoints + cuts : cuts;
+            worst = weight > most ? p : worst;
+            most = weight > most ? weight : most;
+        }
+        if (most == 0)
+            return away;
+        muster_member_set_add(&away, worst);
+    }
+}
+
+static bool are_too_many(const struct muster_scenario *s, struct muster_member_set away)
+{
+    uint32_t count[MUSTER_MEMBERS_MAX + 1] = {0};
+    for (uint32_t p = 0; p < s->members; p++) {
+        const uint32_t group = muster_group_of(s, p);
+        if (muster_member_set_has(away, p) && ++count[group] > s->tolerance->most[group])
+            return true;
+    }
+    return false;
+}
+
+/* Any node's view may be the one in force, so the rest must be a majority in all of them. */
+static bool has_quorum(const struct muster_world *w, struct muster_member_set away)
+{
+    bool is_known = w->scenario->tolerance->voters_event == 0;
+    for (uint32_t i = 0; i < 2 * w->scenario->members; i++) {
+        const struct muster_member_set voters = w->overtime->majority.voters[i / 2][i % 2];
+        const uint32_t count = muster_member_set_count(voters);
+        const uint32_t missing = muster_member_set_count(muster_member_set_common(voters, away));
+        if (count > 0 && 2 * missing >= count)
+            return false;
+        is_known |= count > 0;
+    }
+    return is_known;
+}
+
+/* ---- progress ---- */
+
+/* A leader that has lost some of its links may rightly go on with the others. */
+static bool has_leader(const struct muster_world *w, uint32_t group, struct muster_member_set away)
+{
+    const struct muster_scenario *s = w->scenario;
+    for (uint32_t p = 0; p < s->members; p++) {
+        if (!w->process[p].claim.leads || is_halted(&w->process[p]))
+            continue;
+        for (uint32_t peer = 0; peer < s->members; peer++)
+            if (muster_group_of(s, peer) == group && !muster_member_set_has(away, peer) &&
+                !is_cut(w, p, peer))
+                return true;
+    }
+    return false;
+}
+
+struct progress {
+    bool is_observable;
+    const char *lack; /* a clause; null: there is progress */
+};
+
+static void require(struct progress *x, bool holds, const char *lack)
+{
+    x->is_observable = true;
+    x->lack = x->lack || holds ? x->lack : lack;
+}
+
+static struct progress find_progress(struct muster_world *w, struct muster_member_set away)
+{
+    const struct muster_scenario *s = w->scenario;
+    const struct muster_workload *load = s->workload;
+    const struct majority_wait *m = &w->overtime->majority;
+    const muster_time since = muster_time_max(w->calm_since, s->duration);
+    struct progress x = {0};
+    bool has_client = false, has_command = false;
+    for (uint32_t p = 0; p < s->members; p++) {
+        const bool is_present = !muster_member_set_has(away, p);
+        if (muster_member_set_has(m->former_leaders, p))
+            require(&x, has_leader(w, muster_group_of(s, p), away), "no other node leads");
+        has_client |= is_present && load && load->is_client[p];
+        for (uint32_t i = 0; is_present && load && i < load->command_count; i++)
+            has_command |= load->commands[i].runs_on[p] && !load->commands[i].may_fail;
+    }
+    if (has_client)
+        require(&x, muster_workload_has_progressed(w, since), "no client makes progress");
+    if (has_command)
+        require(&x, m->command_began >= since, no_command);
+    return x;
+}
+
+/* ---- the wait ---- */
+
+static void violate(struct muster_world *w, struct muster_member_set away, const char *lack)
+{
+    struct majority_wait *m = &w->overtime->majority;
+    struct muster_text t = muster_text_in(m->failure, sizeof m->failure);
+    bool is_half_connected = false;
+    muster_text_add_number(&t, "waited ", (w->now - w->calm_since) / MUSTER_SECOND);
+    for (uint32_t i = 0; i < muster_member_set_count(away); i++) {
+        const uint32_t p = muster_member_set_at(away, i);
+        muster_text_add(&t, i == 0 ? " s with " : ", ");
+        muster_text_add(&t, w->scenario->names[p]);
+        for (uint32_t q = 0; q < w->scenario->members && !is_halted(&w->process[p]); q++)
+            is_half_connected |= !w->blocked[way(w, p, q)] != !w->blocked[way(w, q, p)];
+    }
+    muster_text_add(&t, is_half_connected ? " half connected, and " : " away, and ");
+    muster_text_add(&t, lack);
+    m->lacks_only_commands = lack == no_command;
+}
+
+/* Returns whether there is nothing more to wait for. */
+static bool judge(struct muster_world *w)
+{
+    struct overtime *x = w->overtime;
+    const struct muster_member_set away = find_away(w);
+    if (muster_member_set_count(away) == 0 || w->scenario->recovery == MUSTER_RECOVERY_WAIVED)
+        return true;
+    if (are_too_many(w->scenario, away) || !has_quorum(w, away) ||
+        muster_member_set_count(x->damaged) > 0 || overtime_is_impaired(w)) {
+        x->waivers |= OVERTIME_NO_MAJORITY;
+        return true;
+    }
+    const struct progress progress = find_progress(w, away);
+    if (!progress.is_observable)
+        (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
+                          "`tolerates` checks nothing without a leader, or a workload on the other "
+                          "nodes", 0);
+    if (progress.lack && !overtime_is_overdue(w, w->calm_since))
+        return false;
+    x->majority.was_demanded = progress.is_observable;
+    if (progress.lack)
+        violate(w, away, progress.lack);
+    return true;
+}
+
+void majority_advance(struct muster_world *w)
+{
+    struct majority_wait *m = &w->overtime->majority;
+    assert(m->stage == MAJORITY_AWAITED);
+    if (w->recorder)
+        muster_workload_continue(w);
+    if (!judge(w))
+        return;
+    m->stage = MAJORITY_JUDGED;
+    m->judged_at = w->now;
+    for (uint32_t i = 0; i < w->scenario->entry_count && !w->failed; i++)
+        if (w->scenario->timeline[i].until_progress && w->entry[i].has_matched)
+            timeline_end_soon(w, i);
+}
+
+/* ---- the property ---- */
+
+static size_t size(const struct muster_world *w)
+{
+    return w->scenario->members * sizeof *w->overtime->majority.voters;
+}
+
+/* Words that name no node are skipped, such as the start of a program's line. */
+static void read_voters(const struct muster_scenario *s, struct muster_bytes text,
+                        struct muster_member_set halves[2])
+{
+    uint32_t half = 0;
+    memset(halves, 0, 2 * sizeof *halves);
+    for (size_t start = 0, end = 0; text.size > 0 && end <= text.size; end++) {
+        if (end < text.size && !strchr(NAME_ENDS, text.at[end]))
+            continue;
+        for (uint32_t p = 0; p < s->members; p++)
+            if (muster_text_equal((struct muster_bytes){text.at + start, end - start}, s->names[p]))
+                muster_member_set_add(&halves[half], p);
+        half |= end < text.size && text.at[end] == '|';
+        start = end + 1;
+    }
+}
+
+static void see(void *self, struct muster_world *w, const struct muster_record *r)
+{
+    const struct muster_scenario *s = w->scenario;
+    if (!s->tolerance)
+        return;
+    struct majority_wait *m = &w->overtime->majority;
+    m->voters = self;
+    if (r->process >= s->members)
+        return;
+    if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED)
+        muster_member_set_add(&m->former_leaders, r->process);
+    if (s->tolerance->voters_event && r->kind == s->tolerance->voters_event)
+        read_voters(s, r->data, m->voters[r->process]);
+}
+
+static void end(void *self, struct muster_world *w)
+{
+    const struct overtime *x = w->overtime;
+    (void)self;
+    if (!x || !x->majority.was_demanded ||
+        (x->majority.lacks_only_commands && (x->waivers & OVERTIME_SPENT_COMMAND)))
+        return;
+    muster_judged(w);
+    if (x->majority.failure[0])
+        overtime_defer(w, &muster_majority_property, x->majority.failure);
+}
+
+const struct muster_property muster_majority_property = {
+    .name = "majority_works",
+    .rule = "the other nodes make progress while as many are away as `tolerates` allows",
+    .explain = "Checked after `duration` if a crash, stop, pause or partition has no `for`. There "
+               "must be a leader if there ever was one, and the workload must succeed again. The "
+               "run waits for that as long as for `recovery`.",
+    .class = MUSTER_LIVENESS,
+    .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
+    .size = size,
+    .see = see,
+    .end = end,
+};

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The first step of the wait for recovery, in a scenario with `tolerates`. If faults without `for`
+ * keep no more nodes away than it allows, the others must make progress. The workload continues
+ * until they have. Then the faults with `until_progress` end, and recovery is judged as usual.
+ *
+ * majority_wait.h and overtime.h are one mechanism. */
+#ifndef MUSTER_SIM_WORLD_MAJORITY_WAIT_H
+#define MUSTER_SIM_WORLD_MAJORITY_WAIT_H
+
+#include "sim/world.h"
+
+/* The key `tolerates`. */
+struct muster_tolerance {
+    uint32_t most[MUSTER_MEMBERS_MAX + 1]; /* nodes that may be away, by muster_group_of */
+    uint16_t voters_event;                 /* the kind of record that reports them; 0: none does */
+};
+
+enum majority_stage { MAJORITY_COMPLETE, MAJORITY_AWAITED, MAJORITY_JUDGED };
+
+/* A part of struct overtime. Zeroed at first. */
+struct majority_wait {
+    enum majority_stage stage;
+    muster_time judged_at;
+    muster_time command_began; /* the latest workload command that has succeeded */
+    bool was_demanded, lacks_only_commands;
+    char failure[512]; /* empty: none */
+    struct muster_member_set former_leaders;
+    struct muster_member_set (*voters)[2]; /* by node: its latest report; both halves of a joint */
+};
+
+extern const struct muster_property muster_majority_property;
+
+/* Whether an entry with this verb can keep a node away. */
+static inline bool majority_is_outage(enum muster_verb_kind verb)
+{
+    return verb == MUSTER_DO_CRASH || verb == MUSTER_DO_STOP || verb == MUSTER_DO_PAUSE ||
+           verb == MUSTER_DO_PARTITION;
+}
+
+/* A timeline entry has acted. */
+void majority_note_fault(struct muster_world *w, const struct muster_entry *e);
+/* Whether the workload must continue beyond its `until`. */
+bool majority_is_awaited(const struct muster_world *w);
+/* Call this at each step of the wait while that is so. */
+void majority_advance(struct muster_world *w);
+
+#endif

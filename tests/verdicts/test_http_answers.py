@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`answer`, between Python's own HTTP client and server."""
+import re
+
+import pytest
+
+pytestmark = pytest.mark.ci
+
+SERVER = '''from http.server import *
+class Handler(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    def do_POST(self):
+        size = int(self.headers["Content-Length"])
+        assert len(self.rfile.read(size)) == size
+        print("executed", self.path, flush=True)
+        self.send_response(200)
+        self.send_header("Content-Length", "2")
+        self.end_headers()
+        self.wfile.write(b"ok")
+ThreadingHTTPServer(("", 80), Handler).serve_forever()'''
+CLIENT = '''import http.client, sys, time
+connection = http.client.HTTPConnection("api")
+for i in range(3):
+    connection.request("POST", f"/{i}", b"x" * int(sys.argv[1]))
+    response = connection.getresponse()
+    print("got", response.status, len(response.read()), flush=True)
+    time.sleep(2)
+time.sleep(99)'''
+
+
+def write(project, client, *faults):
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 2, 'duration': '6s', 'timeline': list(faults),
+        'cluster': {'process': 'command', 'groups': {
+            'api': {'run': ['python3', '-c', SERVER], 'ready': {'port': 80}},
+            'client': {'run': ['python3', '-c', *client], 'after': ['api']}}}})
+
+
+@pytest.mark.parametrize('status, size', [(429, 5), (503, 900000), (504, 5), (504, 900000)])
+def test_one_request_of_a_connection(project, status, size):
+    write(project, [CLIENT, str(size)], {'at': '0s', 'short_reads': 'all'},
+          {'at': '1500ms', 'answer': 'api', 'error': status, 'for': '2s'})
+    log = project.passes('logs', 's.yaml')
+    assert re.findall(r'got (\d+ \d+)', log) == ['200 2', f'{status} 0', '200 2']
+    assert re.findall(r'executed /(\d)', log) == list('012' if status == 504 else '02')
+    assert 'Traceback' not in log
+
+
+@pytest.mark.parametrize('start, name', [(b'\x16\x03\x01', 'TLS'),
+                                         (b'PRI * HTTP/2.0\r\n', 'HTTP/2')])
+def test_other_protocols_get_a_message(project, start, name):
+    client = f'import socket, time; socket.create_connection(("api", 80)).send({start!r})'
+    write(project, [client + '; time.sleep(99)'], {'at': '0s', 'answer': 'api', 'for': '5s'})
+    assert f'that use {name}' in ' '.join(project.fails('run', 's.yaml', '--strict').split())
+
+
+def test_a_search_needs_the_opt_in(project):
+    write(project, [CLIENT, '1'])
+    assert "under 'proxied'" in ' '.join(
+        project.passes('fuzz', 's.yaml', '--left-out', '--runs', 1).split())
+    write(project, [CLIENT, '1'], {'at': '0s', 'answer': 'api', 'error': 500})
+    assert '429, 503 or 504' in project.exits([65], 'lint', 's.yaml')

@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`tolerates`: the other nodes must work while a few are away, and only then."""
+import pytest
+
+from generated_scenarios import merged
+
+# A write needs answers from `config.needs` peers. Nobody succeeds `config.leader`.
+MODEL = '''local voters = event "voters"
+if config.voters then voters(config.voters) end
+leading(me == config.leader)
+local heard = {}
+task(function() while true do local _, from = receive() heard[from] = now() end end)
+task(function() repeat for i = 1, 3 do send("n" .. i, "up") end until not sleep(200) end)
+while true do
+  local op, peers = workload.next(), 0
+  sleep(600)
+  for from, at in pairs(heard) do peers = peers + (from ~= me and at > now() - 500 and 1 or 0) end
+  if op.f == "read" or peers >= config.needs then workload.ok(op) else workload.fail(op) end
+end'''
+LOAD = '''return {step = function() return true end, final = {{f = "write"}},
+  generate = function() return {f = math.random(3) == 1 and "write" or "read"} end}'''
+HELD = {'until_progress': True}
+DOWN = {'crash': 'n3', **HELD}
+
+
+def write(project, faults, config, **keys):
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 2, 'duration': '8s', 'tolerates': 1,
+        'cluster': {'process': 'lua', 'nodes': 3, 'script': MODEL, 'config': config},
+        'workload': {'model': 'lua', 'clients': 'all', 'script': LOAD, 'every': '100ms'},
+        'timeline': [{'at': '4s', **fault} for fault in faults]} | keys)
+
+
+@pytest.mark.parametrize('fault', [
+    DOWN, {'crash': 'n3'}, DOWN | {'at': '7999ms'}, {'pause': 'n3', **HELD},
+    {'partition': [['n3'], ['n1', 'n2']], **HELD}])
+def test_reads_are_no_progress(project, fault):
+    write(project, [fault], {'needs': 2})
+    assert 'with n3 away, and no client' in ' '.join(project.fails('run', 's.yaml').split())
+    write(project, [fault], {'needs': 1}, eventually=['majority_works'])
+    project.passes('run', 's.yaml')
+
+
+def test_a_leader_that_hears_nobody_must_be_replaced(project):
+    deaf = {'partition': [['n1', 'n2'], ['n3']], 'one_way': True, **HELD}
+    write(project, [deaf], {'needs': 1, 'leader': 'n3'})
+    assert 'n3 half connected, and no other node leads' in ' '.join(
+        project.fails('run', 's.yaml').split())
+    write(project, [deaf], {'needs': 1, 'leader': 'n1'})
+    project.passes('run', 's.yaml')
+    write(project, [{'partition': [['n1'], ['n2']], **HELD}], {'needs': 1, 'leader': 'n1'})
+    project.passes('run', 's.yaml')
+
+
+def test_too_many_faults_end_and_recovery_is_still_checked(project):
+    write(project, [DOWN, {'pause': 'n2', **HELD}], {'needs': 2}, eventually=['recovery'])
+    assert 'not checked: `progress of a majority`' in project.passes('run', 's.yaml')
+    write(project, [DOWN, {'pause': 'n2', **HELD}], {'needs': 3}, recovery=True)
+    assert 'final write' in project.fails('run', 's.yaml')
+
+
+@pytest.mark.parametrize('voters, code', [('n1 n2 n3', 2), ('n1,n2', 2), ('n1 n3', 0),
+                                          ('n1 n3 | n1 n2 n3', 0), (False, 0)])
+def test_membership_is_followed(project, voters, code):
+    write(project, [DOWN], {'needs': 2, 'voters': voters}, tolerates={'nodes': 1, 'voters': True})
+    assert ('not checked: `progress' in project.exits([code], 'run', 's.yaml')) == (code == 0)
+
+
+def test_a_search_keeps_a_node_away(project):
+    write(project, [], {'needs': 2}, tolerates='minority')
+    assert 'majority_works' in project.fails('fuzz', 's.yaml', '--runs', 30, '--fail-fast')
+    project.fails('run', 'findings', '--fail-fast')
+    write(project, [], {'needs': 1}, tolerates='minority')
+    project.passes('run', 'findings')
+    assert 'majority_works' in project.passes('fuzz', 's.yaml', '--runs', 400)
+
+
+@pytest.mark.parametrize('fault, tolerates, error', [
+    (DOWN, 3, 'one must remain'), (DOWN, {'db': 1}, "no group 'db'"), (DOWN, 'most', 'most'),
+    (DOWN, None, "needs the top-level key"), (DOWN | {'for': '1s'}, 1, "replaces 'for'"),
+    ({'disk': 'full', **HELD}, 1, "replaces 'for'")])
+def test_mistakes(project, fault, tolerates, error):
+    write(project, [fault], {'needs': 1}, tolerates=tolerates)
+    assert error in project.exits([65], 'lint', 's.yaml')
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('order, code', [
+    ('rm /v/n3', 2), ('rm /v/n2', 0), ('[ ! -e /sold ] && : >/sold', 0), (None, 0)])
+def test_commands(project, order, code):
+    keys = {'version': 2, 'seeds': 1, 'duration': '5s', 'tolerates': 1,
+            'cluster': {'process': 'command', 'nodes': 3, 'config': {
+                'run': ['perl', '-e', 'open F, ">/v/$ENV{MUSTER_NODE}" while sleep 1'],
+                'mounts': {'/v': {'volume': 'v'}}}},
+            'timeline': [{'at': '3900ms', **DOWN}]}
+    load = {'commands': [{'run': ['sh', '-c', order], 'every': '400ms', 'concurrency': 1}]}
+    project.write('s.yaml', merged(keys, {'workload': load}) if order else keys)
+    assert ('checks nothing' in project.exits([code], 'run', 's.yaml')) == (not order)
