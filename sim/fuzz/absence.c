@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps as many nodes away at the end of a plan as `tolerates` allows: see sim/world/majority_wait.h.
+/* Keeps as many nodes away at the end of a plan as `tolerates` allows (majority_wait.h).
  * They leave just before the last outage ends, so that its victim is needed while it is behind. */
 #include "sim/fuzz/outages.h"
 

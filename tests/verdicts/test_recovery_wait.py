@@ -148,6 +148,16 @@ def test_a_final_check_does_not_excuse_a_command(project, check):
         project.passes('run', 's.yaml', '--strict')
 
 
+@pytest.mark.ci
+@pytest.mark.parametrize('every', ['250ms', '350ms'])
+def test_an_occasional_failure_does_not_excuse_a_command(project, every):
+    alternates = orders('[ ! -e /ill ] && ! rm /odd && : >/odd', every=every)
+    write(project, after_restart(': >/ill'), alternates)
+    assert 'no longer' in project.fails('run', 's.yaml')
+    write(project, after_restart(':'), alternates)
+    project.passes('run', 's.yaml', '--strict')
+
+
 def test_a_command_that_may_fail_is_named_if_it_does(project):
     for again in ': >/ill', ':':
         write(project, after_restart(again), orders('[ ! -e /ill ]', may_fail=True))

@@ -86,8 +86,9 @@ static void add_result(const struct native_run *run, struct command_record *c, m
 {
     (void)snprintf(c->failure, sizeof c->failure, "%s", problem ? problem : "");
     if (problem) {
-        c->is_spent |= has_recovered(run, c);
+        c->is_spent |= !c->is_intermittent && has_recovered(run, c);
     } else {
+        c->is_intermittent |= c->is_spent;
         c->is_spent = false;
         c->succeeded = muster_time_max(c->succeeded, started);
         ++*(run->world->overtime->last_step > 0 ? &c->retry_successes : &c->successes);
