@@ -70,11 +70,14 @@ static void interrupt(const struct aim *a, const struct muster_operation *op,
 bool aim_interrupt_requests(const struct aim *a, uint32_t *next)
 {
     const struct muster_operations *all = &a->g->routine;
-    const uint32_t total = all->count * (uint32_t)(sizeof interruptions / sizeof *interruptions);
+    const uint32_t kinds = sizeof interruptions / sizeof *interruptions, total = all->count * kinds;
     for (; *next < total && a->p->count < PER_RUN && plan_spare(a->p, a->f) > 0; ++*next) {
-        const struct interruption *how = &interruptions[*next / all->count];
-        if (suits(a, &all->at[*next % all->count], how->fault))
-            interrupt(a, &all->at[*next % all->count], how);
+        const struct muster_operation *op = &all->at[*next % all->count];
+        /* Diagonally, so that a server with many kinds of request soon gets every fault. */
+        const struct interruption *how =
+            &interruptions[(*next / all->count + rank_of(all, op) - 1) % kinds];
+        if (suits(a, op, how->fault))
+            interrupt(a, op, how);
     }
     return a->p->count > 0;
 }
