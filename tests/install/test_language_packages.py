@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The wheel with its pytest plugin, and the npm package, around the muster of this build."""
+import json
 import os
 import re
+import runpy
 import select
 import shutil
 import signal
@@ -75,6 +77,7 @@ def test_scenarios_are_collected_and_other_files_are_not(project):
     failing = {
         'findings/unmet.yaml': BAD, 'typo.yaml': GOOD.replace('duration', 'duraton'),
         'syntax.yml': GOOD + 'x: [', 'wide.yaml': BAD.encode('utf-16'),
+        'extra.yaml': GOOD + 'cluster: {process: command}\nowner: me\n',
         'scenarios/garbage.yaml': ': [{', 'scenarios/empty.yaml': '',
         'scenarios/include.yaml': 'inclde: x.yaml\ntimeline: []\n',
         'scenarios/typo.yaml': 'version: 2\nduraton: 1s\n',
@@ -86,6 +89,11 @@ def test_scenarios_are_collected_and_other_files_are_not(project):
         'video.yaml': 'version: 1\nduration: 30s\n', 'ci.yaml': 'include: other.yaml\n',
         'load/scenarios/empty.yaml': '', 'load/scenarios/cloud.yaml': 'a: !Ref x\n',
         'load/scenarios/users.yaml': 'duration: 60\nusers: 3\n',
+        'cassandra.yaml': 'version: 2\ncluster: main\nseeds: [10.0.0.1]\n',
+        'clip.json': '{"version": 1, "duration": 30, "timeline": []}',
+        'bench.yaml': 'version: 1\nduration: 30s\nworkload: read\nthreads: 4\n',
+        'pipeline.yml': 'include: a.yml\ntasks: []\nfinally: []\n',
+        'load/scenarios/ramp.yaml': 'version: 1.4\nduration: 5m\n',
         'template.yaml': '{{ if x }}', 'node_modules/x/bad.yaml': BAD,
         'nested.json': '{"version": 2, "x": {"duration": 1, "cluster": 2}, "y": "seeds: always:"}',
         'nested.yaml': 'x:\n  ' + BAD.replace('\n', '\n  ')}
@@ -132,6 +140,11 @@ def test_warnings_fail_unless_configured(project):
     files = {'idle.yaml': GOOD + 'timeline: [{at: 1s, heal: true}]\n'}
     assert 'warning' in project(files, code=1)
     assert '1 passed' in project({'pytest.ini': '[pytest]\nmuster_args =\n'}, code=0)
+
+
+def test_the_plugin_knows_every_top_level_key():
+    known = runpy.run_path(ROOT / 'packaging/pytest_muster.py')['ALL_KEYS']
+    assert set(json.loads(run(ROOT, built('tools/muster'), 'schema'))['properties']) <= known
 
 
 def test_named_file_is_collected_anywhere(project):

@@ -2,7 +2,9 @@
 """The option --code-coverage."""
 
 import json
+import os
 import re
+import shutil
 import subprocess
 import sys
 
@@ -58,6 +60,11 @@ class CompiledCode(CoverageCase):
     def test_c_and_a_library(self):
         self.check(C + " -O2", "journal.c")
         self.check(LIBRARY, "journal.c")
+
+    def test_a_stub_of_the_c_library_is_left_out(self):
+        (self.folder / "stub.c").write_text("void stub(void) {}")
+        self.build("cc -g -shared stub.c -o libutil.so.1")
+        self.check(C + " -Wl,--no-as-needed ./libutil.so.1", "journal.c")
 
     @pytest.mark.ci
     def test_an_image_that_was_built_in_another_directory(self):
@@ -132,6 +139,36 @@ class Scripts(CoverageCase):
                          ["no_fault", None])
         self.muster(0, "replay", "traces/x-1.jsonl", *COVER)
 
+    def cover_script(self, interpreter, name, text):
+        (self.folder / name).write_text(text)
+        self.write({"run": [interpreter, name], "ready": {"exits": True}})
+        return self.said(0, *COVER)
+
+    def test_annotations_are_not_unreached_code(self):
+        """They are functions from Python 3.14 on."""
+        self.cover_script(shutil.which("python3.14") or sys.executable, "p.py",
+                          "def add(\n    a: int,\n) -> int:\n    return a\nadd(1)\n")
+        self.assertEqual(set(self.reached()["p.py"].values()), {"no_fault"})
+
+    @pytest.mark.ci
+    def test_typescript(self):
+        self.build("node -v")
+        if subprocess.check_output(["node", "-p", "process.features.typescript"]) != b"strip\n":
+            self.skipTest("not applicable: this Node does not run TypeScript")
+        for name in "app.ts", "app.mts":
+            self.cover_script("node", name, "type N = 'é';\nfunction f(a: N) {\n  if (a)\n"
+                                            "    return 1;\n  return 2;\n}\nf('é');\n")
+            lines = self.reached()[name]
+            self.assertEqual((1 in lines, lines[4], lines[5]), (False, "no_fault", None))
+
+    @pytest.mark.ci
+    def test_transformed_code_is_named(self):
+        self.build("node -v && echo 'let a: number' >lib.ts")
+        said = self.cover_script("node", "main.js", "require.extensions['.ts'] = (m, file) => "
+                                 "m._compile('exports.f = () => 1', file); require('./lib.ts')")
+        self.assertRegex(said, r"no coverage of '.*lib\.ts'")
+        self.assertEqual(list(self.reached()), ["main.js"])
+
 
 class Commands(CoverageCase):
     def test_explore(self):
@@ -150,6 +187,15 @@ class Commands(CoverageCase):
             output = self.muster(0, "fuzz", "x.yaml", "--runs", 16, "--shard", shard, *COVER)
             self.assertRegex(output, r"([1-9]\d*) runs started from a snapshot; \1 match")
         self.assert_journal("journal.c")
+
+    def test_many_functions_are_read_in_linear_time(self):
+        numbers = range(1, 100000)
+        (self.folder / "a.info").write_text("".join([
+            "SF:a.c\n", *(f"FN:{i},f{i}\n" for i in numbers),
+            *(f"FNDA:1,f{i}\n" for i in numbers), "end_of_record\n"]))
+        before = os.times().children_user
+        self.muster(0, "report", "a.info")
+        self.assertLess(os.times().children_user - before, 5)
 
     def test_bad_input(self):
         self.write({})

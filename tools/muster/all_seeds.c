@@ -61,7 +61,7 @@ void muster_all_seeds_check_binary(struct muster_report_scenario *s,
         muster_report_sum(s, &total);
         muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "finding", problem);
         if (total.failed > 0)
-            muster_warnings_put(warnings, finding->mark, problem, NULL);
+            muster_warnings_put(warnings, finding->mark, "it has tested old code:", problem);
         else
             fail_all(s, &result, request);
     }
