@@ -122,8 +122,9 @@ static void watch_start(struct muster_baseline_watch *x, const struct muster_rec
     const bool elected = r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED;
     /* A lock changes hands throughout a run. */
     const bool awaited = elected && !(x->real_programs && x->result->has_leader);
-    if (awaited ? r->time < x->until / 3 * 2
-                : r->time < x->until / 3 && !(x->node[r->process].notes & bit))
+    const muster_dur third = (x->until - x->set_up) / 3;
+    if (awaited ? r->time < x->set_up + 2 * third
+                : r->time < x->set_up + third && !(x->node[r->process].notes & bit))
         x->result->settled = r->time;
     x->node[r->process].notes |= bit;
     x->result->has_leader |= elected;

@@ -88,10 +88,11 @@ void muster_baseline_record_use(struct muster_baseline *b, const struct muster_r
 /* Add the resources of a later run: a system may use some only after a fault. */
 void muster_baseline_merge_use(struct muster_baseline *b, const struct muster_baseline *run);
 
-/* The observer of a baseline. Zero it and *result, and set the first three fields. */
+/* The observer of a baseline. Zero it and *result, and set the first four fields. */
 struct muster_baseline_watch {
     struct muster_baseline *result; /* all but `events` and the use of resources is filled */
     muster_time until;              /* the end of the period for faults */
+    muster_time set_up;             /* the end of `setup`, if faults wait for it; else 0 */
     bool real_programs;
 
     uint32_t replies;

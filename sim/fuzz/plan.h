@@ -39,7 +39,7 @@ struct muster_plan_frame {
     uint32_t items;      /* work items that the scenario's own timeline submits to each member */
     uint32_t file_kib;   /* of the scenario's disks; 0: it does not say */
     const struct muster_doc *cluster; /* the scenario's section; null: there is no scenario */
-    const struct muster_plan *base;   /* the plan of the scenario; null: clusters are drawn, too */
+    struct muster_plan *base;         /* the plan of the scenario; null: clusters are drawn, too */
     const struct muster_scenario *scenario; /* null: there is none */
     bool adapts;        /* the system has no generators of its own, so it needs a baseline */
     bool real_programs; /* runs are slow, and timers leave no records */

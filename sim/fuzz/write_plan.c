@@ -193,7 +193,7 @@ static void put_changes(struct muster_text *t, const struct muster_plan *p)
         put_time(t, i == 0 ? "schedule:\n  - {at: " : "  - {at: ", p->change[i].at);
         muster_text_add(t, ", seed: ");
         muster_text_add_u64(t, p->change[i].seed);
-        muster_text_add(t, "}\n");
+        muster_text_add(t, p->change[i].is_start_up ? ", startup: true}\n" : "}\n");
     }
 }
 

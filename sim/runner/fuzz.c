@@ -149,6 +149,10 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
         muster_fuzz_make_baseline(x, i);
         memset(&x->told[0], 0, sizeof x->told[0]);
         end = muster_fuzz_run_baseline(x);
+        if (end == MUSTER_JOBS_DONE && muster_fuzz_skip_setup(x, i)) {
+            memset(&x->told[0], 0, sizeof x->told[0]);
+            end = muster_fuzz_run_baseline(x);
+        }
         if (end == MUSTER_JOBS_DONE && x->results[0].cannot_start) {
             snprintf(x->problem, sizeof x->problem, "%s cannot start: %s", f->name,
                      x->results[0].text);

@@ -99,6 +99,7 @@ struct muster_fuzz_baseline {
     struct muster_avoidance avoidance;
     struct muster_run_profile profile;
     uint64_t ended_early, repeated_in_full; /* inputs */
+    muster_time set_up;                     /* see muster_fuzz_skip_setup; 0: it does not apply */
     bool owes_own_start;                    /* see muster_fuzz_share_start */
     uint64_t made; /* inputs, including those of a campaign that this one resumes */
     bool failed; /* and has yet to be repeated as an input, which reports it */
@@ -265,6 +266,9 @@ bool muster_fuzz_open_snapshots(const struct muster_fuzz *x, uint64_t memory);
 uint64_t muster_fuzz_run_memory(const struct muster_fuzz *x);
 /* Give a new plan a start-up that others share, if it can have one. */
 void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input);
+/* After a baseline has run: unless `fuzz.from` is set, let faults begin near the end of `setup`.
+ * True if so; the baseline must then run again, to sample events from there on. */
+bool muster_fuzz_skip_setup(struct muster_fuzz *x, uint32_t frame);
 /* The time of the latest snapshot that an input can use; 0: none. *ret_slack: how much earlier an
  * existing one may be. */
 muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input,

@@ -61,6 +61,7 @@ static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t
     watch->order.salt = x->frame_of[input];
     watch->order.reads_text = x->frames[x->frame_of[input]].real_programs;
     watch->baseline.result = x->learns ? &told->observed : NULL;
+    watch->baseline.set_up = x->baselines[x->frame_of[input]].set_up;
     watch->baseline.until = watch->plan->calm;
     watch->baseline.real_programs = watch->order.reads_text;
     const struct muster_guide *guide = x->baselines[x->frame_of[input]].guide;

@@ -12,10 +12,13 @@
 struct muster_run_profile {
     muster_time last_novelty; /* when the last new kind of event or log line occurred */
     bool has_host_checks;     /* the host ends the run with checks of its own */
+    muster_time setup_end;    /* when another program first followed a `setup`; 0: none did */
 
     muster_time began;                      /* real time */
     muster_dur spent[MUSTER_PROFILE_STEPS]; /* real time up to the last record before 2^i ms */
     struct muster_features seen;
+    struct muster_member_set has_started;
+    bool is_set_up;
 };
 
 /* Take any record into account. */

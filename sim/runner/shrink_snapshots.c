@@ -49,8 +49,9 @@ static muster_time end_of_start(const struct muster_scenario *s)
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (s->timeline[i].at > 0)
             first = muster_time_min(first, s->timeline[i].at);
-    if (s->change_count > 0 && s->changes[0].at <= first)
-        return s->changes[0].at;
+    const uint32_t own = s->change_count > 1 && s->changes[0].is_start_up;
+    if (s->change_count > 0 && s->changes[own].at <= first)
+        return s->changes[own].at;
     return first == MUSTER_NEVER ? 0 : first - first / 4;
 }
 

@@ -2,8 +2,10 @@
 /* A least-recently-used cache of snapshots, shared by all workers: see snapshots.h. */
 #include "sim/runner/snapshots.h"
 
+#include "sim/luck.h"
 #include "sim/world/world_inside.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdatomic.h>
@@ -22,6 +24,9 @@ struct keeper {
     int socket;
     _Atomic bool is_taken; /* by a worker; permanently if that or the keeper has died */
     _Atomic uint64_t key, until, last_use, cpu;
+    _Atomic uint64_t base_key, base_until; /* of the keeper's own snapshot; may be the same */
+    _Atomic int64_t credit; /* the real time which that took, less that for later ones */
+    bool owes_reply;
     /* The request; its text follows on the socket. */
     uint64_t seed;
     void (*run)(void *data, const char *text, struct muster_shared_start *start);
@@ -77,6 +82,8 @@ struct snapshot {
     struct muster_shared_start start; /* without a world if the key has no snapshot */
     bool is_missed;                   /* because no instant was suitable */
     muster_dur hidden_cpu;            /* that the kernel adds to ours when the world ends */
+    muster_dur outer_cpu;             /* of the keeper, in a branch with a later snapshot */
+    int socket;
     char *text;                       /* of the current request */
     struct muster_diagnostics diagnostics;
 };
@@ -98,29 +105,70 @@ static void discard(struct snapshot *x, const char *problem)
     x->hidden_cpu = 0;
 }
 
-static void take(struct snapshot *x)
+static void load(struct snapshot *x)
 {
     struct muster_sources sources = {.sealed = true};
-    const char *problem = NULL;
-    discard(x, NULL);
-    x->key = x->keeper->key;
-    x->is_missed = false;
     memset(&x->diagnostics, 0, sizeof x->diagnostics);
     muster_source_add(&sources, PATH, x->text, strlen(x->text));
     x->scenario = muster_scenario_load(PATH, &sources, keepers->registry, &x->diagnostics);
     muster_sources_free(&sources);
+}
+
+/* Returns the real time that it took. */
+static int64_t freeze(struct snapshot *x)
+{
+    const muster_time before = muster_runner_now();
+    const char *problem = NULL;
+    struct muster_world *w = x->start.world;
+    if (!w || !w->host->freeze(w, x->start.until, &problem)) {
+        x->is_missed = w && !w->failed && !problem;
+        discard(x, problem);
+    }
+    return (int64_t)(muster_runner_now() - before);
+}
+
+static void take(struct snapshot *x)
+{
+    struct keeper *k = x->keeper;
+    discard(x, NULL);
+    x->key = k->base_key;
+    x->is_missed = false;
+    load(x);
     /* Clearing the old arena would make all its pages resident, and each fork slower. */
     muster_arena_unmap(&x->arena);
     if (muster_arena_map(&x->arena, MUSTER_RUNNER_ARENA, NULL) != 0)
         _exit(MUSTER_EXIT_INTERNAL);
     if (!x->scenario)
         return;
-    muster_shared_start_begin(&x->start, &x->arena, x->scenario, x->keeper->seed, x->keeper->until);
-    struct muster_world *w = x->start.world;
-    if (w && w->host->freeze(w, x->start.until, &problem))
-        return;
-    x->is_missed = w && !w->failed && !problem;
-    discard(x, problem);
+    muster_shared_start_begin(&x->start, &x->arena, x->scenario, k->seed, k->base_until);
+    k->credit = freeze(x);
+}
+
+static bool receive(struct snapshot *x)
+{
+    size_t size;
+    if (!muster_subprocess_receive(x->socket, &size, sizeof size))
+        return false;
+    free(x->text);
+    x->text = muster_memory_need(size);
+    x->keeper->owes_reply = true;
+    return muster_subprocess_receive(x->socket, x->text, size);
+}
+
+/* Call `run` in a branch, and answer the request unless that has done so. */
+static void serve(struct snapshot *x, void (*run)(void *snapshot))
+{
+    const struct muster_world *w = x->start.world;
+    const char *problem = w ? w->host->branch(w->outside, run, x, &x->hidden_cpu) : NULL;
+    const bool has_run = w && !problem;
+    if (problem)
+        discard(x, problem);
+    keepers->missed += x->is_missed;
+    x->keeper->cpu =
+        muster_time_max(x->keeper->cpu, x->outer_cpu + muster_jobs_cpu() + x->hidden_cpu);
+    if (x->keeper->owes_reply)
+        (void)muster_subprocess_send(x->socket, &has_run, sizeof has_run);
+    x->keeper->owes_reply = false;
 }
 
 static void run_in_branch(void *cookie)
@@ -129,17 +177,31 @@ static void run_in_branch(void *cookie)
     x->keeper->run(x->keeper->data, x->text, &x->start);
 }
 
-static bool serve(struct snapshot *x)
+/* Wait for the next request, and leave it on the socket. */
+static bool next_request_fits(const struct snapshot *x)
 {
-    if (x->key != x->keeper->key)
-        take(x);
-    const struct muster_world *w = x->start.world;
-    const char *problem = w ? w->host->branch(w->outside, run_in_branch, x, &x->hidden_cpu) : NULL;
-    if (problem)
-        discard(x, problem);
-    keepers->missed += x->is_missed;
-    x->keeper->cpu = muster_jobs_cpu() + x->hidden_cpu;
-    return w && !problem;
+    ssize_t size;
+    do
+        size = recv(x->socket, &(char){0}, 1, MSG_PEEK);
+    while (size < 0 && errno == EINTR);
+    return size > 0 && x->keeper->key == x->key;
+}
+
+/* In a branch. The world still points into the earlier scenario, so that is not freed. */
+static void keep_later_snapshot(void *cookie)
+{
+    struct snapshot *x = cookie;
+    x->key = x->keeper->key;
+    x->outer_cpu = x->keeper->cpu;
+    x->hidden_cpu = 0;
+    load(x);
+    if (!x->scenario || !muster_shared_start_extend(&x->start, x->scenario, x->keeper->until))
+        _exit(MUSTER_EXIT_INTERNAL);
+    x->keeper->credit -= freeze(x);
+    do
+        serve(x, run_in_branch);
+    while (next_request_fits(x) && receive(x));
+    discard(x, NULL);
 }
 
 static _Noreturn void become_keeper(struct keeper *k, int socket)
@@ -152,10 +214,12 @@ static _Noreturn void become_keeper(struct keeper *k, int socket)
     if (!keepers->checks_all) /* whatever goes wrong here happens again from scratch */
         dup2(null, STDERR_FILENO);
     x->keeper = k;
-    for (size_t size; muster_subprocess_receive(socket, &size, sizeof size); free(x->text)) {
-        x->text = muster_memory_need(size);
-        const bool has_run = muster_subprocess_receive(socket, x->text, size) && serve(x);
-        (void)muster_subprocess_send(socket, &has_run, sizeof has_run);
+    x->socket = socket;
+    while (receive(x)) {
+        if (x->key != k->base_key)
+            take(x);
+        k->cpu = muster_time_max(k->cpu, muster_jobs_cpu() + x->hidden_cpu);
+        serve(x, k->key == x->key ? run_in_branch : keep_later_snapshot);
     }
     discard(x, NULL);
     _exit(0);
@@ -183,6 +247,21 @@ static struct keeper *choose(const struct muster_snapshot_job *job, muster_time 
     return fitting ? fitting : oldest;
 }
 
+/* Replacing a later snapshot is cheaper than repeating the setup in another keeper, but it may be
+ * needed again. So an unused keeper gets the setup once replacements have cost as much. */
+static struct keeper *prefer_base(struct keeper *oldest, uint64_t base_key)
+{
+    struct keeper *best = NULL;
+    for (struct keeper *k = keepers->at; k < keepers->at + keepers->count; k++)
+        if (!k->is_taken && k->base_key == base_key && (!best || k->last_use < best->last_use))
+            best = k;
+    if (best && best->credit < 0 && oldest->key == 0) {
+        best->credit = INT64_MAX;
+        return oldest;
+    }
+    return best ? best : oldest;
+}
+
 static struct keeper *borrow(const struct muster_snapshot_job *job)
 {
     for (;;) {
@@ -191,10 +270,17 @@ static struct keeper *borrow(const struct muster_snapshot_job *job)
         const uint64_t key = muster_shared_start_key(job->scenario, job->seed, until);
         if (!k || !key)
             return NULL;
+        const struct muster_scenario *s = job->scenario;
+        const muster_time base_until =
+            s->change_count > 0 ? muster_time_min(until, s->changes[0].at) : until;
+        const uint64_t base_key = muster_shared_start_key(s, job->seed, base_until);
+        k = k->key == key ? k : prefer_base(k, base_key);
         if (atomic_exchange(&k->is_taken, true))
             continue;
         k->key = key;
         k->until = until;
+        k->base_key = base_key;
+        k->base_until = base_until;
         k->last_use = ++keepers->requests;
         return k;
     }

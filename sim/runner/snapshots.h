@@ -5,6 +5,9 @@
  * Snapshots only save time: a run has the same result without one. The caller confirms from scratch
  * whatever it reports. A process has one set of keepers.
  *
+ * If a scenario changes its start-up seed after `setup`, the keeper's own snapshot is of that time.
+ * A branch of it runs on, becomes the later snapshot, and serves requests until one needs another.
+ *
  * snapshots.h and jobs.h are one mechanism. */
 #ifndef MUSTER_SIM_RUNNER_SNAPSHOTS_H
 #define MUSTER_SIM_RUNNER_SNAPSHOTS_H

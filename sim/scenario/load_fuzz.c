@@ -38,7 +38,7 @@ const struct muster_field muster_fuzz_fields[] = {
     FIELD("length", RANGE, "how long most faults last; not a strict limit",
           .otherwise = "scaled to the system's timeouts; 1ms..20s for musterd"),
     FIELD("from", TIME, "earliest start of a fault", INTO(muster_fuzz_bounds, from),
-          .otherwise = "0s; 2s for musterd"),
+          .otherwise = "0s, or near the end of `setup`; 2s for musterd"),
     FIELD("until", TIME,
           "latest end of a fault; one musterd node may stay down",
           INTO(muster_fuzz_bounds, until), .least = 1,

@@ -3,7 +3,8 @@
  *
  * The caller and its programs are frozen permanently. A branch is a fork of the caller, which so
  * has the state of the supervisor, and a fork of each program, which gets its threads, files and
- * locks back. Branches share the run's directory, so they run one after another. */
+ * locks back. Branches share the run's directory, so they run one after another. A branch can be
+ * frozen in turn. */
 #ifndef MUSTER_SIM_SUPERVISOR_SNAPSHOT_H
 #define MUSTER_SIM_SUPERVISOR_SNAPSHOT_H
 

@@ -51,15 +51,25 @@ static bool is_replaced(const char *section)
     return false;
 }
 
+/* The number of changes of the seed that a start until this time includes: 0 or 1. */
+static uint32_t count_shared_changes(const struct muster_scenario *s, muster_time until)
+{
+    return s->change_count > 0 && s->changes[0].is_start_up &&
+           s->changes[0].at + MUSTER_SHARED_MARGIN <= until;
+}
+
 uint64_t muster_shared_start_key(const struct muster_scenario *s, uint64_t seed, muster_time until)
 {
     const struct muster_host *host = muster_host_of(s);
+    const uint32_t changes = count_shared_changes(s, until);
     if (!host->freeze || until == 0 || until >= s->duration ||
         s->entry_count > MUSTER_SHARED_ENTRIES_MAX ||
-        (s->change_count > 0 && s->changes[0].at < until))
+        (s->change_count > changes && s->changes[changes].at < until))
         return 0;
     uint64_t key = mix(mix(seed, "", until), "", host->start_variant(s));
     key = mix(key, "", store_needs_image(s));
+    if (changes > 0)
+        key = mix(mix(key, "", s->changes[0].at), "", s->changes[0].seed);
     if (s->workload || s->expect_count > 0 || s->final_count > 0) /* for their default times */
         key = mix(key, "", s->duration);
     for (const struct muster_doc *section = s->root->first; section; section = section->next)
@@ -165,15 +175,28 @@ static struct muster_world *resume(struct muster_shared_start *x, const struct m
     if (!timeline_create(w) || !store_fit_timeline(w, common))
         return NULL;
     memcpy(w->entry, states, common * sizeof *states); /* those of late entries are still zero */
-    luck_plan_from(w, 0, x->until); /* first, as in a new world, for they win a tie */
+    /* First, as in a new world, for they win a tie. */
+    luck_plan_from(w, count_shared_changes(s, x->until), x->until);
     for (const struct muster_queue_entry *e = events; e < events + count; e++)
         world_push(w, e->time, e->order >> (MUSTER_QUEUE_SLOT_BITS + MUSTER_QUEUE_SEQUENCE_BITS),
                    muster_queue_slot(*e));
     muster_world_sink(w, sink, cookie);
     w->host->resume(w->outside);
-    for (const struct shared_record *r = x->records; r && w->sink; r = r->next)
+    const struct shared_record *records = x->records;
+    x->records = NULL; /* a start that is extended keeps them again */
+    x->end = &x->records;
+    for (const struct shared_record *r = records; r && w->sink; r = r->next)
         w->sink(w->sink_cookie, w, &r->record);
     return w;
+}
+
+bool muster_shared_start_extend(struct muster_shared_start *x, const struct muster_scenario *s,
+                                muster_time until)
+{
+    assert(x->until < until);
+    const bool fits = resume(x, s, keep_record, x) != NULL;
+    x->until = until;
+    return fits;
 }
 
 struct muster_world *muster_world_start(struct muster_arena *a, uint8_t poison,

@@ -7,6 +7,8 @@
 #include "sim/world.h"
 
 #define MUSTER_SHARED_ENTRIES_MAX 256
+/* A world is frozen up to so long before `until`. A change of the seed must precede that. */
+#define MUSTER_SHARED_MARGIN MUSTER_MILLISECOND
 
 struct muster_shared_start {
     struct muster_world *world; /* has not reached `until` */
@@ -28,6 +30,10 @@ uint64_t muster_shared_start_family(const struct muster_scenario *s);
  * The caller frees x->memory after finishing the world. */
 void muster_shared_start_begin(struct muster_shared_start *x, struct muster_arena *a,
                                const struct muster_scenario *s, uint64_t seed, muster_time until);
+/* In a branch: go on with *s, which has the key of *x and one for the later time `until`, so that
+ * the world can be frozen again. *s must outlive it. False if the arena is full. */
+bool muster_shared_start_extend(struct muster_shared_start *x, const struct muster_scenario *s,
+                                muster_time until);
 /* The world of a run, with its sink; null if the arena is full. If `start` is null, this resets the
  * arena and creates one. Otherwise *s must have that start's key, and the records so far are
  * replayed to the sink, which must not rely on the world's state meanwhile. */

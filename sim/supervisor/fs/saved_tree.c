@@ -16,6 +16,7 @@
 
 static struct tree {
     struct sv_saved_file root, *last;
+    const char *copies; /* their directory */
     size_t count;
     bool has_change_times; /* tmpfs does not notice stores through a mapping */
 } tree;
@@ -44,7 +45,7 @@ static void copy_file(const char *from, const char *to)
 
 static void save_content(struct sv_saved_file *f, const char *from)
 {
-    f->content = sv_copy_text(sv_format("%s/" COPIES "/%zu", sv.directory, tree.count));
+    f->content = sv_copy_text(sv_format("%s/%zu", tree.copies, tree.count));
     copy_file(from, f->content);
 }
 
@@ -109,8 +110,14 @@ static void save_directory(struct sv_saved_file *f)
 void sv_tree_save(void)
 {
     struct statfs system;
-    tree = (struct tree){.root.path = sv.directory, .last = &tree.root};
-    sv_require(mkdir(sv_join(sv.directory, COPIES), 0700), COPIES);
+    const char *copies = sv_join(sv.directory, COPIES);
+    if (access(copies, F_OK) == 0) { /* this is a branch, and its origin still needs them */
+        copies = sv_join(tree.copies, COPIES);
+        sv_remove_tree(copies);
+    }
+    tree = (struct tree){
+        .root.path = sv.directory, .last = &tree.root, .copies = sv_copy_text(copies)};
+    sv_require(mkdir(copies, 0700), COPIES);
     save_entry(&tree.root);
     tree.root.next = NULL;
     tree.has_change_times = statfs(sv.directory, &system) == 0 && system.f_type != TMPFS_MAGIC &&

@@ -304,6 +304,7 @@ void sv_tracing_open(void)
 /* By CPU: which of a command's processes has pinned a run to it. Null without memory. */
 static _Atomic pid_t *claims;
 static int claimed;
+static pid_t claimant; /* this process or an ancestor, while it is pinned */
 
 /* Before any worker is forked. */
 __attribute__((constructor)) static void share_claims(void)
@@ -313,6 +314,12 @@ __attribute__((constructor)) static void share_claims(void)
     claims = at == MAP_FAILED ? NULL : at;
 }
 
+/* A branch of a snapshot inherits the claim of its origin, which only waits. */
+static bool is_ours(pid_t owner)
+{
+    return owner == getpid() || owner == claimant;
+}
+
 /* A worker often wakes on a busy CPU, and the kernel cannot move it once it is pinned. */
 static int claim_processor(int current)
 {
@@ -320,7 +327,7 @@ static int claim_processor(int current)
         const int cpu = (current + i) % CPU_SETSIZE;
         pid_t owner = claims[cpu];
         if (CPU_ISSET(cpu, &before.processors) &&
-            (owner == 0 || owner == getpid() || kill(owner, 0) != 0) &&
+            (owner == 0 || is_ours(owner) || kill(owner, 0) != 0) &&
             atomic_compare_exchange_strong(&claims[cpu], &owner, getpid()))
             return claimed = cpu;
     }
@@ -331,6 +338,7 @@ void sv_pin_to_processor(void)
 {
     cpu_set_t one; /* one thread runs at a time, and a stop then wakes no other CPU */
     const int current = sched_getcpu(), cpu = claim_processor(MAX(current, 0));
+    claimant = getpid();
     CPU_ZERO(&one);
     CPU_SET(cpu, &one);
     sched_setaffinity(0, sizeof one, &one);
@@ -338,8 +346,9 @@ void sv_pin_to_processor(void)
 
 void sv_unpin_from_processor(void)
 {
-    if (claims && claims[claimed] == getpid())
+    if (claims && is_ours(claims[claimed]))
         claims[claimed] = 0;
+    claimant = 0;
     sched_setaffinity(0, sizeof before.processors, &before.processors);
 }
 
