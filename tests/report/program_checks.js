@@ -93,6 +93,19 @@ export const programChecks = {
         assert.ok(await phone.evaluate(() => document.documentElement.scrollWidth <= 400));
     },
 
+    async 'programs: the first screen names the damaged file'(reports) {
+        reports.write('lost.yaml', `{version: 2, seeds: 1, duration: 3s,
+            cluster: {process: command, nodes: 1, config: {run: [sh, -c,
+                '[ -e a ] && exit 1; touch a; sync; echo 1 >"<img src=x>"; sleep 9']}},
+            timeline: [{at: 1s, crash: n1, for: 1s}]}`);
+        reports.run('run', 'lost.yaml', '--html', 'lost.html');
+        const page = await reports.open('lost.html');
+        await shows(page, 'header .clue', /on n1, .*<img src=x>/);
+        await page.click('.back');
+        await shows(page, '.card .clue', /<img src=x>/);
+        await assertInert(page);
+    },
+
     async 'programs: call stacks, and coverage with its source'(reports) {
         reports.write('app.c', SOURCE);
         reports.write('app.yaml', `{version: 2, seeds: 1, duration: 3s,

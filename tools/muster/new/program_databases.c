@@ -124,8 +124,10 @@ static const char *group_keys(struct program_draft *d, enum draft_database which
         return postgres_keys(d, g, server);
     if (which == DRAFT_REDIS)
         return TEXT(d,
-                    "  run: [%s, --dir, $(MUSTER_STATE), --protected-mode, 'no',\n"
-                    "        --appendonly, 'yes', --appendfsync, always]\n"
+                    "  # Redis does not start if a power failure has left zeros in its log.\n"
+                    "  run: [sh, -c, 'cd $MUSTER_STATE; for f in *.aof */*.manifest; do\n"
+                    "        [ -f $f ] && echo y | redis-check-aof --fix $f; done; exec %s\n"
+                    "        --protected-mode no --appendonly yes --appendfsync always']\n"
                     "  ready: {output: Ready to accept connections}\n",
                     server);
     return TEXT(d,
