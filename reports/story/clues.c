@@ -51,11 +51,12 @@ static struct subject *count(struct clues *x, enum topic topic, uint32_t node, c
     return !s->has_worked && s->failures++ == 0 ? s : NULL;
 }
 
-/* The data quotes its file in backticks. */
+/* The data quotes its file in backticks. Of a rename, the new name counts. */
 static void see_damage(struct clues *x, const struct muster_record *r)
 {
     const char *text = TEXT(x, "%.*s", (int)r->data.size, (const char *)r->data.at);
-    const char *quote = strchr(text, '`');
+    const char *renamed = strstr(text, " to `");
+    const char *quote = strchr(renamed ? renamed : text, '`');
     const char *file = quote ? TEXT(x, "%.*s", (int)strcspn(quote + 1, "`"), quote + 1) : text;
     struct subject *s = count(x, DAMAGE, r->process, file, false);
     if (!s)

@@ -10,4 +10,4 @@ workload:
   write: perl note_files.pl ask put $ID
   read: perl note_files.pl ask get $ID
   clients: [client]
-  every: 1s..1500ms
+  every: 2100ms..2500ms

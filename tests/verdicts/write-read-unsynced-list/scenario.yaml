@@ -10,4 +10,4 @@ workload:
   write: perl notes.pl ask put $ID
   read: perl notes.pl ask list
   clients: [client]
-  every: 1s..1500ms
+  every: 2100ms..2500ms
