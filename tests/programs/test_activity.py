@@ -159,7 +159,7 @@ class Records(ActivityCase):
                          [("net.sent", 1), ("net.received", 1), ("net.sent", 2), ("net.lost", 2)])
 
     def test_probes_have_no_events(self):
-        self.lines(ECHO, config={"ready": {"port": 6379}})
+        self.lines(ECHO, config={"ready": {"port": 6379}}, expect=[{"event": "node_ready"}])
         self.assertEqual(self.activity("net."), [])
 
     def test_activity_does_not_count_towards_events_max(self):

@@ -15,7 +15,8 @@ pytestmark = pytest.mark.ci
 
 SERVER = ['perl', 'item_server.pl']
 # Much cheaper than curl, and like `curl -f` it fails unless the status is 200.
-GET = r"""exec 3<>/dev/tcp/${2:-app}/3000 && printf 'GET /%s\n\n' $1 >&3 || exit
+GET = r"""exec 3<>/dev/tcp/${2:-app}/3000 &&
+printf 'GET /%s HTTP/1.1\r\n\r\n' $1 >&3 || exit
 read -rd '' -u3 _ status body; printf %s "$body"; [ "$status" = 200 ]"""
 WRITE, LIST, ONE = 'bash get put/$ID', 'bash get list', 'bash get get/$ID'
 CLIENT = ['--write', WRITE, '--read', LIST]
@@ -53,10 +54,15 @@ def test_two_commands_find_lost_data(project):
     output, keys = new(project, 'start=20', 'admin=2000', client=[
         '--write', 'bash get "put/${ID}" # port: 3000', '--read', LIST])
     assert 'port 3000 after 20' in output and 'warning' not in output
-    assert keys['fuzz'] == {'nodes': ['app'], 'from': '26s', 'until': '33s'}
+    assert keys['fuzz'] == {'nodes': ['app'], 'from': '26s', 'until': '33s', 'proxied': ['app']}
     assert 'network' not in keys['cluster']['groups']['client']
     assert 'no_lost_items' in project.fails('fuzz', 'scenario.yaml', '--fail-fast', '--runs', 9,
                                             '--shrink-time', 0)
+
+
+def test_a_write_that_ignores_errors_gets_a_warning(project):
+    output, keys = new(project, client=['--write', 'curl -s app:3000/put/$ID | cat', *CLIENT[2:]])
+    assert 'status 503' in output and 'proxied' not in keys['fuzz']
 
 
 @pytest.mark.parametrize('trait', ['host=127.0.0.1', 'protected=1'])

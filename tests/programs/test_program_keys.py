@@ -147,7 +147,8 @@ class Files(KeysCase):
 
 class Readiness(KeysCase):
     def test_by_url(self):
-        self.lines({"run": HTTP, "ready": {"url": "http://localhost:8080/up", "every": "700ms"}})
+        self.lines({"run": HTTP, "ready": {"url": "http://localhost:8080/up", "every": "700ms"}},
+                   expect=[{"event": "node_ready"}])
         self.assertEqual(self.seconds("node_ready"), [3])
         self.assertIn("HTTP/1.1 404",
                       self.failure({"run": HTTP, "ready": {"url": "http://localhost:8080"}},

@@ -10,7 +10,7 @@ SHRINK_TIME = '10m'  # never reached, so that a busy machine gets the same findi
 
 def for_each_pair(command, is_slow=lambda header: False):
     def marks(header):
-        if is_slow(header):
+        if is_slow(header) or (header.get('tier') == 'slow' and command != 'run'):
             return [pytest.mark.slow]
         is_quick = header.get('tier') == 'default' and command in ('run', 'fuzz')
         return [] if is_quick else [pytest.mark.ci]

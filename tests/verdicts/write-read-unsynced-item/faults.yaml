@@ -1,4 +1,5 @@
 # failure: no_lost_items.*such as "item\d+x"
+# tier: slow
 version: 2
 include: [scenario.yaml]
 timeline:

@@ -229,8 +229,11 @@ static void write_server_tests(FILE *out, struct program_draft *d)
         muster_new_test_sections(
             out, loads, find_scripts(check_scripts, d->command, "client", &d->memory), "client");
     }
-    fprintf(out, "fuzz: {nodes: [app%s], from: %us, until: %us}\n", draft_database_list(d), start,
-            start + FAULT_SECONDS);
+    fprintf(out, "fuzz: {nodes: [app%s], from: %us, until: %us%s}\n", draft_database_list(d), start,
+            start + FAULT_SECONDS, d->proxy == DRAFT_PROXIED ? ", proxied: [app]" : "");
+    if (d->proxy == DRAFT_PROXY_REJECTS_ALL)
+        fprintf(out, "timeline: [{at: 0s, for: %us, answer: app, error: 503}]\n",
+                start + SERVER_SECONDS);
 }
 
 static void write_groups(FILE *out, struct program_draft *d)

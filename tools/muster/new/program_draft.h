@@ -27,6 +27,12 @@ struct program_draft {
     muster_time ready;
     enum draft_request request; /* of a client without `write` or a load script */
     bool has_local_client;      /* it shares the server's network */
+    enum {
+        DRAFT_NO_PROXY,
+        DRAFT_PROXY_REJECTS_ALL, /* for a trial: does `write` notice? */
+        DRAFT_PROXY_IS_IGNORED,  /* it does not */
+        DRAFT_PROXIED,
+    } proxy;
     struct draft_group {
         const char *host;            /* by which the program knows it; null: it is not needed */
         const char *user, *database; /* null: not known yet */

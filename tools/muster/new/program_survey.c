@@ -164,6 +164,18 @@ static void fit_client(struct survey *x)
     }
 }
 
+/* An HTTP server can also get the errors of a proxy, unless `write` takes them for success. */
+static void try_proxy(struct survey *x)
+{
+    struct program_draft *d = &x->draft;
+    struct trial t;
+    if (!x->trial.has_written || !x->trial.http_status || d->has_local_client || x->trial.is_slow)
+        return;
+    d->proxy = DRAFT_PROXY_REJECTS_ALL;
+    try_draft(x, &t);
+    d->proxy = t.has_written ? DRAFT_PROXY_IS_IGNORED : DRAFT_PROXIED;
+}
+
 /* ---- telling the user ---- */
 
 static void note(const struct program_draft *d, const char *text)
@@ -224,6 +236,9 @@ static void report(struct program_draft *d, const struct trial *t)
         note(d, "the client connects over localhost, where there are no network faults. For those, "
                 "make app serve other hosts on 0.0.0.0, and address it as 'app'");
     report_dependencies(d, t);
+    if (d->proxy == DRAFT_PROXY_IS_IGNORED)
+        warn(d, "`write` exits with 0 even if it gets HTTP status 503, so an error would look like "
+                "lost data; make it fail, as `curl -f` does");
     if (t->is_slow)
         warn(d, "the trial run took too long and was stopped, so this file may be incomplete");
     if (t->failure[0])
@@ -247,6 +262,7 @@ char *muster_new_program(const char *path, char *const *command, struct muster_n
         fit_client(&x);
     if (d->listener.port && x.trial.ready)
         d->ready = x.trial.ready;
+    try_proxy(&x);
     report(d, &x.trial);
     char *text = draft_text(d);
     muster_memory_free(&d->memory);
