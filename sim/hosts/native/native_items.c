@@ -194,8 +194,8 @@ static void on_exit_status(struct native_node *n, struct native_item_client *c, 
     char how[CHILD_END_ROOM];
     c->program = 0;
     c->stray = status == 0 ? c->stray : 0;
-    for (uint32_t i = 0; c->seen && i <= c->known; i++)
-        c->seen[i] = c->seen[i] & (status == 0 ? FOUND | PRINTED : FOUND) ? FOUND : 0;
+    for (uint32_t i = 0; c->step != WRITE && i <= c->known; i++)
+        c->seen[i] = status == 0 && c->seen[i] != 0 ? FOUND : c->seen[i] & FOUND;
     if (status == 0)
         on_success(n, c);
     else if (c->step == READ_UNWRITTEN && status != SERVICE_NOT_EXECUTED)

@@ -14,7 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define WORKER_SECONDS 60
+#define WORKER_SECONDS 60U
 #define SERVER_SECONDS 10 /* after its start-up, of which … */
 #define FAULT_SECONDS  7  /* … these have faults */
 

@@ -3,6 +3,7 @@
  * commit, so that a finding is the program's. */
 #include "tools/muster/new/program_draft.h"
 
+#include <assert.h>
 #include <glob.h>
 #include <stdlib.h>
 #include <string.h>
@@ -157,9 +158,11 @@ static const char *network_owner(const struct program_draft *d)
 static const char *address_key(struct program_draft *d, enum draft_database which)
 {
     const struct draft_group *g = &d->database[which];
+    assert(g->host);
     const char *owner = is_local(g) ? network_owner(d) : NULL;
     for (size_t i = 0; i < which && !owner; i++)
-        if (d->database[i].server && strcmp(d->database[i].host, g->host) == 0)
+        if (d->database[i].server && d->database[i].host &&
+            strcmp(d->database[i].host, g->host) == 0)
             owner = kinds[i].group;
     if (strcmp(owner ? owner : g->host, kinds[which].group) == 0)
         return "";
