@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The benchmark of reverted fixes, and the edits that it shares with the consensus suite."""
+import contextlib
+import os
+import random
+import runpy
+import subprocess
+import zlib
+from pathlib import Path
+
+import pytest
+from build_directory import BUILD, ROOT
+from packages import SUITE
+from reverted_build import GO_MODULES, edit_library, load_bugs, released_sources, set_aside
+from reverted_campaign import Result, Search, StageCounter
+
+SOURCE = 'a\nb\nc\nd\n'
+
+
+def heading(lines, text):
+    return f'@@ x.go {lines} {zlib.crc32(text.encode()):08x}\n'
+
+
+GOOD = '# bug: any\n' + heading(1, 'a\n') + 'new\n...\n' + heading('3-4', 'c\nd\n')
+
+
+def apply_edits(directory, text):
+    (directory / 'x.go').write_text(SOURCE)
+    (directory / 'x.edit').write_text(text)
+    done = subprocess.run([SUITE / 'apply-edits', '.', 'x.edit'], cwd=directory, text=True,
+                          capture_output=True)
+    return done.returncode, done.stderr, (directory / 'x.go').read_text()
+
+
+def test_edits_use_the_numbers_of_the_unchanged_file(tmp_path):
+    assert apply_edits(tmp_path, GOOD) == (0, '', 'new\na\nb\n')
+
+
+@pytest.mark.parametrize('text, message', [
+    (GOOD + heading(2, 'B\n'), 'x.edit:6: these lines of x.go have the checksum f6c7f2c4'),
+    (GOOD + heading(4, 'd\n'), 'another edit also replaces line 4'),
+    (GOOD + heading(5, ''), 'within lines 1-4'),
+    (GOOD + '@@ x.go 2\n', 'x.edit:6: expected "@@ FILE'),
+    (GOOD + '@@ ../x.go 1 00000000\n', 'not a path inside the library'),
+    (GOOD + '@@ y.go 1 00000000\n', 'No such file'),
+    ('# bug: none\n', 'there is no edit'),
+])
+def test_a_bad_edit_changes_nothing(text, message, tmp_path):
+    code, error, source = apply_edits(tmp_path, text)
+    assert (code, source) == (1, SOURCE) and message in error
+
+
+def test_damaged_edits_never_touch_another_line(tmp_path):
+    tool, generator = runpy.run_path(str(SUITE / 'apply-edits')), random.Random(1)
+    for _ in range(500):
+        text = bytearray(GOOD.encode())
+        text[generator.randrange(len(text))] = generator.choice(b'\0\xff\n @-./0129')
+        (tmp_path / 'x.go').write_text(SOURCE)
+        (tmp_path / 'x.edit').write_bytes(text)
+        with contextlib.suppress(tool['EditError'], OSError):
+            tool['apply'](tmp_path, [tmp_path / 'x.edit'])
+        assert b'b' in (tmp_path / 'x.go').read_bytes().splitlines()
+
+
+def benchmark(*words, **env):
+    return subprocess.run([ROOT / 'tests/bench/reverted-bugs', BUILD, *words], text=True,
+                          capture_output=True, env={**os.environ, **env})
+
+
+def test_the_bugs_that_are_set_aside_are_listed_and_run_only_on_request():
+    listed = (ROOT / 'tests/bench/reverted/README.md').read_text().partition('## Set aside')[2]
+    bugs = load_bugs()
+    assert {bug for bug in bugs if f'`{bug.name}`' in listed} == set(set_aside(bugs))
+    assert 'without --set-aside, choose from' in benchmark(set_aside(bugs)[0].name).stderr
+
+
+def test_each_open_counts_for_its_stage(tmp_path):
+    with contextlib.closing(StageCounter(tmp_path)) as counter:
+        for stage in 'started', 'reached', 'reached':
+            (tmp_path / stage).read_text()
+        assert counter.read() == {'started': 1, 'reached': 2, 'misbehaved': 0}
+
+
+@pytest.mark.parametrize('symptom, fixed, buggy, objection', [
+    ('recovery: x', (True, True), (False, True), ''),
+    ('linearizable: x', (True, True), (False, True), 'another symptom'),
+    ('recovery: x', (False, False), (False, False), 'the bug played no part'),
+    ('recovery: x', (False, True), (False, True), 'also fails with the fix'),
+    ('recovery: x', (True, True), (True, True), 'does not fail again'),
+])
+def test_a_finding_counts_only_if_the_fix_removes_it(symptom, fixed, buggy, objection):
+    bug = load_bugs()[0]._replace(symptom='^recovery:')
+    search = Search(Path(), bug, Path(), Path(), Result(misbehaved=1))
+    search.replay = lambda _, version: fixed if version == 'fixed' else buggy
+    assert search.objection(Path(), symptom) == objection
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize('library', [*GO_MODULES, 'openraft'])
+def test_edits_fit_the_pinned_release(library, tmp_path):
+    edit_library(library, tmp_path / 'all')
+    for edit in SUITE.glob(f'{library}/planted/*.edit'):
+        copy = tmp_path / edit.stem
+        subprocess.run(['cp', '-R', '--no-preserve=mode', released_sources(library), copy],
+                       check=True)
+        subprocess.run([SUITE / 'apply-edits', copy, edit], check=True)
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+def test_a_bug_is_found_and_its_result_is_kept(tmp_path):
+    env = {'MUSTER_BENCH_CACHE': str(tmp_path), 'GOCACHE': os.path.expanduser('~/.cache/go-build')}
+    first = benchmark('raft-229', **env)
+    assert '| raft-229 | found |' in first.stdout, first.stderr
+    log, = tmp_path.glob('reverted/results/*/log')
+    log.unlink()
+    assert benchmark('raft-229', **env).stdout == first.stdout and not log.exists()
