@@ -81,9 +81,13 @@ class Search:
 
     def replay(self, finding: Path, version: str) -> tuple[bool, bool]:
         """Returns whether it passes, and whether it gets to where the versions differ."""
-        # The variable keeps its length, so that the run is the same up to there.
-        text = finding.read_text().replace(f'buggy {self.out}/search',
-                                           f'{version} {self.out}/replay')
+        # The variable keeps its length, so that the run is the same up to there. Depending on
+        # muster's version, a finding copies its scenario or includes it.
+        switch = f'buggy {self.out}/search', f'{version} {self.out}/replay'
+        scenario = (self.out / 'scenario.yaml').read_text()
+        (self.out / f'{version}.yaml').write_text(scenario.replace(*switch))
+        text = re.sub(r'^(include: (?:\.\./)+)scenario', rf'\g<1>{version}',
+                      finding.read_text().replace(*switch), flags=re.M)
         path = finding.with_suffix(f'.{version}.yml')
         path.write_text(text)
         seed = re.findall(r'^seeds: (\d+)', text, re.M)[0]
@@ -91,6 +95,8 @@ class Search:
             done = subprocess.run([self.muster, 'run', path, '-j1', f'--seeds={seed}'],
                                   env=self.environment(), cwd=self.out, capture_output=True)
             path.with_suffix('.log').write_bytes(done.stdout + done.stderr)
+            if not counter.read()['started']:
+                raise BenchError(f'cannot replay {path}; see the log beside it')
             return done.returncode == 0, counter.read()['misbehaved'] > 0
 
     def objection(self, finding: Path, symptom: str) -> str:
