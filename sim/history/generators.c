@@ -3,7 +3,7 @@
  * values expose stale reads, and keep the search short. */
 #include "sim/history/lua_model.h"
 #include "sim/history/notation.h"
-#include "sim/history/recorder_inside.h"
+#include "sim/history/variation.h"
 
 #define WRONG_ONE_IN 8 /* for each kind of request that a correct system must reject */
 #define STEPS_MAX       4
@@ -17,15 +17,16 @@ struct muster_random workload_random(struct muster_world *w, uint32_t client)
     return muster_random_named(w->seed, w->process[c->node].name, (slot + 1) << 32 | c->draws++);
 }
 
-static enum muster_function draw_function(const struct muster_workload *load,
-                                          struct muster_random *r)
+static enum muster_function draw_function(const struct muster_world *w, struct muster_random *r)
 {
-    uint64_t total = 0;
-    for (size_t i = 0; i < MUSTER_F_COUNT; i++)
-        total += load->weight[i];
+    uint64_t weight[MUSTER_F_COUNT], total = 0;
+    for (enum muster_function f = 0; f < MUSTER_F_COUNT; f++) {
+        weight[f] = variation_weight(w, f);
+        total += weight[f];
+    }
     enum muster_function f = MUSTER_F_READ;
-    for (uint64_t left = muster_random_below(r, total); left >= load->weight[f]; f++)
-        left -= load->weight[f];
+    for (uint64_t left = muster_random_below(r, total); left >= weight[f]; f++)
+        left -= weight[f];
     return f;
 }
 
@@ -59,7 +60,7 @@ void workload_generate_mix(struct muster_world *w, uint32_t client, bool final)
     char key[16], value[48] = "null";
     enum muster_function f = model == MUSTER_MODEL_QUEUE ? MUSTER_F_DRAIN : MUSTER_F_READ;
     if (!final)
-        f = draw_function(load, &r);
+        f = draw_function(w, &r);
     c->key = final ? c->finals_done : (uint32_t)muster_random_below(&r, load->keys);
     snprintf(key, sizeof key, "\"k%" PRIu32 "\"", c->key + 1);
     if (f == MUSTER_F_CAS)
@@ -104,14 +105,29 @@ void workload_generate_transaction(struct muster_world *w, uint32_t client, bool
     (void)recorder_invoke(w, client, (struct muster_op){"txn", .value = value, .final = final}, 0);
 }
 
+/* Of several nodes that claim to lead, the client's own comes first. */
+static struct muster_lua_context context_of(struct muster_world *w, uint32_t node)
+{
+    struct muster_lua_context c = {w->process[node].name, .world = w, .choose = variation_choose};
+    const uint32_t victim = variation_victim(w);
+    if (victim != MUSTER_ANY)
+        c.victim = w->process[victim].name;
+    for (uint32_t p = 0; p < w->scenario->members; p++)
+        if (w->process[p].running && w->process[p].claim.leads && (!c.leader || p == node))
+            c.leader = w->process[p].name;
+    return c;
+}
+
 void workload_generate_lua(struct muster_world *w, uint32_t client, bool final)
 {
     struct recorder *r = w->recorder;
     struct muster_random random = workload_random(w, client);
     const struct history_client *c = &r->client[client];
     const bool is_prompted = c->prompted > 0 && c->prompted == w->now;
-    const char *json = muster_lua_model_generate(
-        r->lua, r->history.count + 1, final ? c->finals_done + 1 : 0, is_prompted, &random);
+    const struct muster_lua_context context = context_of(w, c->node);
+    const char *json =
+        muster_lua_model_generate(r->lua, r->history.count + 1, final ? c->finals_done + 1 : 0,
+                                  is_prompted, &context, &random);
     if (!json) {
         recorder_reject(w, "%s", r->lua->error);
         return;

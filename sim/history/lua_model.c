@@ -63,9 +63,9 @@ static const char driver[] =
     "return function(n, op)\n"
     "  local state = copy(states[n])\n"
     "  return number(state, model.step(state, copy(op)))\n"
-    "end, function(id, n, prompted)\n"
+    "end, function(id, n, prompted, context)\n"
     "  local op = final[n] or model.generate\n"
-    "  if type(op) == 'function' then return op(id, prompted) end\n"
+    "  if type(op) == 'function' then return op(id, prompted, context) end\n"
     "  return op\n"
     "end, model.generate, #final\n";
 
@@ -161,6 +161,27 @@ struct generation {
     const char *json;
 };
 
+static int choose(lua_State *l)
+{
+    const struct muster_lua_context *c = model_of(l)->context;
+    if (!c || lua_gettop(l) < 2 || lua_type(l, 1) != LUA_TSTRING)
+        return luaL_error(l, "choose takes a name and values, such as choose('reads', 1, 10)");
+    lua_pushvalue(l, 2 + (int)c->choose(c->world, lua_tostring(l, 1), (uint32_t)lua_gettop(l) - 1));
+    return 1;
+}
+
+static void push_context(lua_State *l, const struct muster_lua_context *c)
+{
+    lua_createtable(l, 0, 4);
+    lua_pushstring(l, c->node);
+    lua_setfield(l, -2, "node");
+    lua_pushstring(l, c->leader);
+    lua_setfield(l, -2, "leader");
+    lua_pushstring(l, c->victim);
+    lua_setfield(l, -2, "victim");
+    muster_lua_set_function(l, "choose", choose);
+}
+
 static int generate(lua_State *l)
 {
     struct generation *g = lua_touserdata(l, 1);
@@ -169,19 +190,25 @@ static int generate(lua_State *l)
     lua_pushinteger(l, g->final);
     if (g->is_prompted) /* otherwise nil, as for a script that predates `when` */
         lua_pushboolean(l, 1);
-    lua_call(l, 2 + g->is_prompted, 1);
+    else
+        lua_pushnil(l);
+    push_context(l, model_of(l)->context);
+    lua_call(l, 4, 1);
     g->json = (const char *)muster_lua_to_json(l).at;
     lua_setfield(l, LUA_REGISTRYINDEX, "generated");
     return 0;
 }
 
 const char *muster_lua_model_generate(struct muster_lua_model *m, uint32_t id, uint32_t final,
-                                      bool is_prompted, struct muster_random *r)
+                                      bool is_prompted, const struct muster_lua_context *context,
+                                      struct muster_random *r)
 {
     struct generation g = {id, final, is_prompted, NULL};
     m->random = r;
+    m->context = context;
     const bool generated = call(m, generate, &g);
     m->random = NULL;
+    m->context = NULL;
     return generated ? g.json : NULL;
 }
 

@@ -22,5 +22,6 @@ sim_sources += files(
   'transaction_model.c',
   'transaction_steps.c',
   'trie.c',
+  'variation.c',
   'workload.c',
 )

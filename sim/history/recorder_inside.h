@@ -40,6 +40,8 @@ struct recorder {
     uint32_t finals;              /* final operations of each client node */
     uint32_t commits;             /* transactions that have not failed */
     struct muster_lua_model *lua; /* the generator of a Lua model */
+    uint32_t victim;              /* 1 + the last result of variation_victim; 0: none */
+    bool has_leading_client;      /* a node with clients has led */
     char unexercised[MUSTER_HISTORY_RULES][64]; /* for muster_history_unexercised */
 };
 

@@ -2,7 +2,7 @@
 /* Decides when each client of a workload gets its next operation. */
 #include "sim/history/lua_model.h"
 #include "sim/history/models.h"
-#include "sim/history/recorder_inside.h"
+#include "sim/history/variation.h"
 #include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 
@@ -23,7 +23,9 @@ static void pause_from(struct muster_world *w, uint32_t client, muster_time from
 {
     const struct muster_workload *load = w->scenario->workload;
     struct muster_random r = workload_random(w, client);
-    wake_at(w, client, from + muster_random_between(&r, load->pause_min, load->pause_max));
+    const muster_dur pause = muster_random_between(&r, load->pause_min, load->pause_max);
+    const uint32_t speed = variation_speed(w);
+    wake_at(w, client, from + (pause + speed - 1) / speed);
 }
 
 bool workload_start(struct muster_world *w)
@@ -86,7 +88,7 @@ void muster_workload_wake(struct muster_world *w, uint32_t client)
         final ? muster_time_max(end_of_load(w), muster_world_calm_since(w)) + load->settle : 0;
     if (w->now < settled) {
         wake_at(w, client, settled);
-    } else if (!w->process[c->node].running) {
+    } else if (!w->process[c->node].running || variation_skips(w, client)) {
         pause_from(w, client, w->now + MUSTER_MILLISECOND);
     } else {
         muster_models[load->model.kind].generate(w, client, final);

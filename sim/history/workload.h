@@ -35,6 +35,7 @@ struct muster_workload {
     uint32_t concurrency;               /* sequential clients on each such node */
     uint32_t weight[MUSTER_F_COUNT];    /* relative frequency of each function */
     uint32_t keys;
+    bool varies;                     /* see variation.h */
     muster_dur pause_min, pause_max; /* between a completion and the client's next invocation */
     uint16_t when;                   /* a kind of record that ends such a pause; 0: none */
     muster_dur timeout;

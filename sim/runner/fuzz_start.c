@@ -17,6 +17,9 @@
  * many starts, and a short one needs them soon. */
 #define GROUP_MIN 16
 #define GROUP_MAX 128
+/* They also share the values of `fuzz.config`, of which a campaign needs even more. */
+#define CONFIG_GROUP_MIN 4
+#define CONFIG_GROUP_MAX 16
 #define EARLY_GROUPS 4 /* few inputs have early faults, so those of so many groups share a seed */
 #define SETUP_GROUP  1024 /* inputs that share two seeds for `setup` */
 #define SETUP_REST   32 /* the length of a setup varies, so this last part of it is not shared */
@@ -68,11 +71,12 @@ bool muster_fuzz_open_snapshots(const struct muster_fuzz *x, uint64_t memory)
 
 /* A seed of the group that has this position in the shard. Its parity selects the file system, so
  * that alternates. */
-static uint64_t seed_of_group(const struct muster_fuzz *x, uint64_t position)
+static uint64_t seed_of_group(const struct muster_fuzz *x, uint64_t position, bool has_config)
 {
     const struct muster_fuzz_request *r = &x->request;
-    uint64_t size = GROUP_MIN;
-    while (size < GROUP_MAX && size * 4 <= position)
+    const uint64_t most = has_config ? CONFIG_GROUP_MAX : GROUP_MAX, groups = has_config ? 12 : 4;
+    uint64_t size = has_config ? CONFIG_GROUP_MIN : GROUP_MIN;
+    while (size < most && size * groups <= position)
         size *= 2;
     return r->first + position / size * size * r->shards + r->shard + position / size % 2;
 }
@@ -164,8 +168,13 @@ void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input)
         return;
     p->change[0] = (struct muster_luck_change){.at = undisturbed_until(p, f), .seed = p->seed};
     const uint64_t groups = p->change[0].at < end_of_start(p, f) ? EARLY_GROUPS : 1;
-    p->first_seed = seed_of_group(x, muster_fuzz_position(x, p->seed) / groups);
+    const bool has_config = f->bounds.choice_count > 0;
+    p->first_seed = seed_of_group(x, muster_fuzz_position(x, p->seed) / groups, has_config);
     p->change_count = p->change[0].at > 0 && !b->owes_own_start;
     b->owes_own_start = false;
+    if (p->change_count > 0 && has_config) {
+        struct muster_random r = plan_generator(p->first_seed);
+        draw_config(p, f, &r);
+    }
     share_setup(x, input);
 }

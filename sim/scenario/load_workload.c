@@ -57,6 +57,10 @@ const struct muster_field muster_workload_fields[] = {
           .least = 1, .most = 10000, .otherwise = "3 for kv, 5 for transactions"),
     FIELD("every", RANGE, "a client's pause between operations",
           .otherwise = "10ms..100ms; with `write`, 200ms..600ms"),
+    FIELD("vary", BOOLEAN,
+          "the seed changes the mix and the rate, and aims most operations at the leader or a "
+          "fault's victim",
+          INTO(muster_workload, varies)),
     FIELD("when", TEXT,
           "`leader_elected` or one of your own events; it ends this pause for the node's clients, "
           "at most once per shortest pause"),
@@ -353,7 +357,7 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
 
 void load_workload(struct loader *l, const struct muster_doc *root)
 {
-    static const char *const for_clients[] = {"operations", "keys", "settle", "when", NULL};
+    static const char *const for_clients[] = {"operations", "keys", "settle", "when", "vary", NULL};
     static const char *const for_both[] = {"concurrency", "every", "timeout", "from",
                                            "until",       NULL};
     const struct muster_doc *section = muster_field_value(root, "workload");
