@@ -39,6 +39,7 @@ struct muster_script_text {
 struct muster_collection;
 struct muster_field_tables;
 struct muster_inspection;
+struct muster_line_watch;
 struct recovery_status;
 
 struct muster_host {
@@ -152,6 +153,8 @@ struct muster_host {
     const char *(*fault_stack)(void *self, uint32_t node);
     /* During a run: the number of places in a node's compiled code at which a thread can stall. */
     uint64_t (*count_places)(int node);
+    /* During a run: from now on, report the lines that a node reaches. *watch outlives the run. */
+    void (*watch_lines)(uint32_t node, struct muster_line_watch *watch);
     bool records_activity;  /* see muster_event_is_activity */
     uint32_t store_clients; /* client numbers of Redis that it uses, after the world's own */
     /* Like log_calls, for each host path that programs use: 'r' or 'w', the path and a NUL. Such a

@@ -1,3 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Which rules fired, in which state, under which fault.
-sim_sources += files('coverage.c', 'event_order.c', 'operation_kinds.c', 'word_class.c')
+sim_sources += files(
+  'coverage.c',
+  'event_order.c',
+  'operation_kinds.c',
+  'reached_lines.c',
+  'word_class.c',
+)

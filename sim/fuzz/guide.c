@@ -48,10 +48,9 @@ static void learn_routine(struct muster_guide *g, struct muster_baseline *b,
     }
 }
 
-const struct muster_plan *muster_guide_plan(const struct muster_guide *g,
-                                            const struct muster_guide_target *t)
+const struct muster_plan *muster_guide_plan(const struct muster_guide *g, uint64_t run)
 {
-    return g->runs - t->run < MUSTER_GUIDE_PLANS ? &g->plan[t->run % MUSTER_GUIDE_PLANS] : NULL;
+    return g->runs - run < MUSTER_GUIDE_PLANS ? &g->plan[run % MUSTER_GUIDE_PLANS] : NULL;
 }
 
 /* A new target is zeroed. Null if there is no space. */
@@ -61,7 +60,7 @@ static struct muster_guide_target *find_target(struct muster_guide *g, uint32_t 
     for (struct muster_guide_target *t = g->target; t < g->target + g->target_count; t++) {
         if (t->op.key == key)
             return t;
-        unused = muster_guide_plan(g, t) ? unused : t;
+        unused = muster_guide_plan(g, t->run) ? unused : t;
     }
     if (g->target_count < MUSTER_GUIDE_TARGETS)
         unused = &g->target[g->target_count++];
@@ -86,7 +85,7 @@ static bool learn_target(struct muster_guide *g, const struct muster_plan *p,
         return false;
     count_site(g, p, op->sample.site);
     const bool is_new = t->runs == 0;
-    const struct muster_plan *known = is_new ? NULL : muster_guide_plan(g, t);
+    const struct muster_plan *known = is_new ? NULL : muster_guide_plan(g, t->run);
     t->runs += !known || p->depth <= known->depth;
     if (!known || p->count <= known->count) { /* other faults could hide the effect of the next */
         t->op = *op;
@@ -111,4 +110,59 @@ uint32_t muster_guide_learn(struct muster_guide *g, struct muster_baseline *b,
     for (uint32_t i = 0; passed && i < seen->count; i++)
         fresh += learn_target(g, p, &seen->at[i]);
     return fresh;
+}
+
+/* ---- lines ---- */
+
+/* Set `burst` of the lines from `first` on, which one run has found. */
+static void measure_bursts(struct muster_guide *g, uint32_t first)
+{
+    for (uint32_t end = first; first < g->line_count;) {
+        const struct muster_reached_line *start = &g->line[first].first;
+        uint32_t root = 1;
+        while (end < g->line_count && g->line[end].first.node == start->node &&
+               g->line[end].first.at < start->at + MUSTER_MILLISECOND)
+            end++;
+        while (root * root < end - first)
+            root++;
+        while (first < end)
+            g->line[first++].burst = root;
+    }
+}
+
+static void learn_line(struct muster_guide *g, const struct muster_plan *p,
+                       const struct muster_reached_line *reached)
+{
+    uint16_t *number = &g->line_of[reached->key];
+    if (*number == 0) {
+        if (g->line_count == MUSTER_GUIDE_LINES)
+            return;
+        g->line[g->line_count++] = (struct muster_guide_line){*reached, g->runs, .runs = 1};
+        *number = (uint16_t)g->line_count;
+        return;
+    }
+    struct muster_guide_line *line = &g->line[*number - 1];
+    const struct muster_plan *known = muster_guide_plan(g, line->run);
+    line->runs += p->depth == 0;
+    if (!known || p->count <= known->count) {
+        line->first = *reached;
+        line->run = g->runs;
+    }
+}
+
+bool muster_guide_learn_lines(struct muster_guide *g, const struct muster_reached_lines *seen,
+                              bool passed)
+{
+    const struct muster_plan *p = muster_guide_plan(g, g->runs);
+    const uint32_t known = g->line_count;
+    assert(p && g->runs > 0);
+    if (g->runs == 1)
+        g->usual_lines = seen->set;
+    if (g->runs == 1 || !passed)
+        return false;
+    g->surveys += p->depth == 0 || g->surveys == 0;
+    for (uint32_t i = 0; i < seen->count; i++)
+        learn_line(g, p, &seen->at[i]);
+    measure_bursts(g, known);
+    return g->line_count > known;
 }

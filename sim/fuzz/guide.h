@@ -6,6 +6,7 @@
 #define MUSTER_SIM_FUZZ_GUIDE_H
 
 #include "sim/coverage/operation_kinds.h"
+#include "sim/coverage/reached_lines.h"
 #include "sim/fuzz/adaptive.h"
 #include "sim/fuzz/plan_inside.h"
 
@@ -13,12 +14,22 @@
 #define MUSTER_GUIDE_YOUNG   128 /* inputs */
 #define MUSTER_GUIDE_TOURS   3   /* inputs that together have every kind of fault */
 #define MUSTER_GUIDE_TARGETS 4096
+#define MUSTER_GUIDE_LINES   16384 /* later ones are not targets */
 #define MUSTER_GUIDE_PLANS   256 /* a target is forgotten if none of so many runs reaches it */
 
 struct muster_guide_target {
     struct muster_operation op; /* as it occurred in … */
     uint64_t run;               /* … the run with this number */
     uint32_t runs;              /* that reached it, other than follow-ups of such a run */
+    uint32_t tries;
+};
+
+/* A line of compiled code that the baseline does not reach. */
+struct muster_guide_line {
+    struct muster_reached_line first; /* as in … */
+    uint64_t run;                     /* … the run with this number */
+    uint32_t runs;                    /* that reached it, other than follow-ups */
+    uint32_t burst; /* the square root of how many lines were found at the same moment */
     uint32_t tries;
 };
 
@@ -35,8 +46,12 @@ struct muster_guide {
     struct muster_guide_site {
         uint64_t runs, last_run;
     } site[MUSTER_GUIDE_TARGETS]; /* by hash */
-    uint32_t target_count;
+    struct muster_line_set usual_lines; /* those of the baseline */
+    uint64_t surveys;                   /* runs that count for `runs` of a line */
+    uint16_t line_of[MUSTER_LINE_KEYS]; /* by key: 1 + the index in `line`; 0: none */
+    uint32_t line_count, target_count;
     struct muster_guide_target target[MUSTER_GUIDE_TARGETS];
+    struct muster_guide_line line[MUSTER_GUIDE_LINES];
     struct muster_plan plan[MUSTER_GUIDE_PLANS]; /* by the number of the run, as a ring */
 };
 
@@ -51,9 +66,11 @@ void muster_guide_watch(const struct muster_guide *g, const struct muster_plan *
 uint32_t muster_guide_learn(struct muster_guide *g, struct muster_baseline *b,
                             const struct muster_plan *p, const struct muster_operations *seen,
                             bool passed);
-/* The plan that reaches a target; null if it is forgotten. */
-const struct muster_plan *muster_guide_plan(const struct muster_guide *g,
-                                            const struct muster_guide_target *t);
+/* Then learn its lines, if they were watched. Returns whether any was new. */
+bool muster_guide_learn_lines(struct muster_guide *g, const struct muster_reached_lines *seen,
+                              bool passed);
+/* The plan of the run with this number; null if it is forgotten. */
+const struct muster_plan *muster_guide_plan(const struct muster_guide *g, uint64_t run);
 
 /* ---- delays.c and crash_sweep.c, for other strategies ---- */
 

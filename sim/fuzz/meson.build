@@ -15,6 +15,7 @@ sim_sources += files(
   'fit_model.c',
   'guide.c',
   'left_out.c',
+  'line_faults.c',
   'moment.c',
   'outages.c',
   'plan.c',

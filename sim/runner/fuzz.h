@@ -84,6 +84,8 @@ struct muster_fuzz_told {
     struct muster_features features;
     struct muster_baseline observed; /* only its resources, unless the run is the baseline */
     struct muster_operations operations; /* only if the frame has a guide */
+    bool has_lines;                      /* they were watched */
+    struct muster_reached_lines lines;
     struct muster_run_profile profile;   /* only for a baseline of real programs */
 };
 

@@ -53,14 +53,17 @@ static void keep_plan(struct muster_fuzz *x, uint32_t i)
     x->code = muster_report_graver(x->code, muster_fuzz_save_plan(x, place->plan));
 }
 
-/* Returns how many kinds of operation the input has reached first. */
+/* Returns how many kinds of operation the input has reached first; new lines count as one. */
 static uint32_t teach_guide(struct muster_fuzz *x, uint32_t i)
 {
     if (x->text[i] || !x->baselines[x->frame_of[i]].guide)
         return 0;
     struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[i]];
-    return muster_guide_learn(b->guide, &b->observed, &x->plans[i], &x->told[i].operations,
-                              x->results[i].code == MUSTER_REPORT_PASSED);
+    const struct muster_fuzz_told *told = &x->told[i];
+    const bool passed = x->results[i].code == MUSTER_REPORT_PASSED;
+    const uint32_t fresh =
+        muster_guide_learn(b->guide, &b->observed, &x->plans[i], &told->operations, passed);
+    return fresh + (told->has_lines && muster_guide_learn_lines(b->guide, &told->lines, passed));
 }
 
 void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i)

@@ -25,6 +25,8 @@ struct watch {
     struct muster_baseline_watch baseline;
     struct muster_operation_watch *operations; /* null: the frame has no guide */
     struct muster_run_profile *profile;        /* null: it is no baseline of real programs */
+    struct muster_line_watch lines;
+    struct muster_member_set unwatched; /* nodes whose lines are yet to be watched */
 };
 
 static void observe(struct watch *x, const struct muster_world *w, const struct muster_record *r)
@@ -43,6 +45,36 @@ static void observe(struct watch *x, const struct muster_world *w, const struct 
     if (x->baseline.result && r->time >= p->first && r->time < p->calm &&
         muster_plan_can_wait_for(p, r->kind))
         muster_sample_add(&x->observed->events, r, class);
+}
+
+static void prepare_lines(struct watch *watch, struct muster_fuzz *x, uint32_t input)
+{
+    const struct muster_guide *guide = x->baselines[x->frame_of[input]].guide;
+    const struct muster_plan *p = watch->plan;
+    struct muster_fuzz_told *told = &x->told[input];
+    watch->unwatched =
+        x->learns ? muster_member_set_first(p->scenario->members) : guide->usual_lines.nodes;
+    told->has_lines = muster_host_of(p->scenario)->watch_lines && (p->possible & FAULT(STALL)) &&
+                      !(x->request.skipped >> muster_strategy_holds & 1) &&
+                      (x->learns || p->count > 0) && muster_member_set_count(watch->unwatched) > 0;
+    if (!told->has_lines)
+        return;
+    memset(&told->lines, 0, offsetof(struct muster_reached_lines, at));
+    watch->lines = (struct muster_line_watch){&told->lines, &guide->usual_lines, p->calm};
+}
+
+/* Other runs than the baseline begin with their first fault, which follows any snapshot. */
+static void start_lines(struct watch *x, const struct muster_world *w,
+                        const struct muster_record *r)
+{
+    const struct muster_plan *p = x->plan;
+    if (!w->outside ||
+        (p->count > 0 && (r->kind != MUSTER_EVENT_FIRED || r->time < p->entry[0].when.at)))
+        return;
+    for (uint32_t node = 0; node < p->scenario->members; node++)
+        if (muster_member_set_has(x->unwatched, node))
+            w->host->watch_lines(node, &x->lines);
+    x->unwatched = (struct muster_member_set){{0}};
 }
 
 static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t input)
@@ -70,6 +102,7 @@ static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t
         watch->operations = &operations;
         watch->profile = x->learns ? &told->profile : NULL;
         muster_guide_watch(guide, watch->plan, &operations, &told->operations);
+        prepare_lines(watch, x, input);
     }
 }
 
@@ -78,6 +111,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     struct watch *x = cookie;
     if (x->log)
         muster_run_log_keep(x->log, w, r);
+    if (x->lines.result)
+        start_lines(x, w, r);
     if (x->profile)
         muster_run_profile_record(x->profile, w, r);
     if (x->baseline.result && r->kind == MUSTER_EVENT_DNS_LOOKUP)
@@ -114,7 +149,7 @@ static void report_judged(struct muster_fuzz_told *told, const struct muster_sce
 static void clear_told(struct muster_fuzz_told *told, uint32_t kept)
 {
     told->fresh_count = kept;
-    told->exercised = false;
+    told->exercised = told->has_lines = false;
     memset(told->judged, 0, sizeof told->judged);
     told->tried = 0;
     told->effective = 0;

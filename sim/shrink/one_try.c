@@ -86,7 +86,7 @@ static void keep_sampled_stall(const struct observer *x, const struct muster_sce
     uint32_t i = 0;
     while (i < s->entry_count && x->fired_record[i] != r->cause)
         i++;
-    if (i == s->entry_count || !s->timeline[i].stall.places)
+    if (i == s->entry_count || !muster_stalls_at_several(&s->timeline[i]))
         return;
     const char *place = (const char *)r->data.at + strlen(MUSTER_STALL_AT);
     const char *end = (const char *)r->data.at + r->data.size, *pass = end;

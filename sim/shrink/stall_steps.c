@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Steps on stalls at places in the code. A sample fits only one build, so it is replaced by an
- * entry for each stall that happened, which names its place. */
+/* Steps on stalls at places in the code. A sample or a list of lines fits only one build, so it is
+ * replaced by an entry for each stall that happened, which names its place. */
 #include "sim/shrink/search_inside.h"
 
 #include <assert.h>
@@ -31,7 +31,7 @@ static struct stall read_stall(const char *line, struct muster_memory *m)
 static const struct muster_doc *named_entry(const struct search *s, const struct muster_doc *item,
                                             struct stall x, struct muster_memory *m)
 {
-    static const char *const replaced[] = {"stall", "places", "draw", "by", NULL};
+    static const char *const replaced[] = {"stall", "place", "pass", "places", "draw", "by", NULL};
     const char *who = muster_doc_get(item, "stall")->text;
     struct muster_doc *entry = muster_doc_without(item, replaced, m);
     assert(x.node < MUSTER_PROCESSES_MAX);
@@ -45,6 +45,11 @@ static const struct muster_doc *named_entry(const struct search *s, const struct
     return entry;
 }
 
+static bool has_several(const struct muster_doc *item)
+{
+    return muster_doc_get(item, "places") || muster_doc_child(muster_doc_get(item, "place"), 0);
+}
+
 static bool name_places(struct search *s)
 {
     struct muster_memory m = {0};
@@ -52,7 +57,7 @@ static bool name_places(struct search *s)
     const uint32_t warnings = s->goal.warnings;
     for (uint32_t i = 0; i < shrink_items(s); i++) {
         const struct muster_doc *item = muster_doc_child(shrink_timeline(s), i);
-        if (!muster_doc_get(item, "places") || !shrink_may_edit(s, item)) {
+        if (!has_several(item) || !shrink_may_edit(s, item)) {
             muster_doc_append(timeline, NULL, item, &m);
             continue;
         }

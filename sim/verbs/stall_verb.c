@@ -27,6 +27,7 @@ static const struct muster_field stall_fields[] = {
     FIELD("file", TEXT, "a glob for the file of the call, as for `path`", .otherwise = "any"),
     FIELD("place", TEXT, "instead of a call: FILE:LINE, or a place that a finding names",
           .example = "util.go:103"),
+    FIELD("place", TEXT, "several places, each with its own stall", .form = MUSTER_FIELD_LIST),
     FIELD("pass", NUMBER, "which execution of `place` stalls", INTO(muster_entry, stall.pass),
           .usual = 1, .least = 1, .most = COUNT_MAX),
     FIELD("places", TEXT,
@@ -38,16 +39,38 @@ static const struct muster_field stall_fields[] = {
     {0},
 };
 
+static const char *read_name(struct loader *l, const struct muster_doc *place)
+{
+    struct muster_stall_name name;
+    if (place->text && !strchr(place->text, '\n') && muster_stall_name_parse(place->text, &name))
+        return place->text;
+    COMPLAIN(l, place->mark, "'place' is FILE:LINE or FUNCTION+N, such as util.go:103");
+    return "";
+}
+
+static const char *read_names(struct loader *l, const struct muster_doc *place)
+{
+    size_t size = 1;
+    if (place->kind != MUSTER_NODE_SEQUENCE || !place->first)
+        return read_name(l, place);
+    for (const struct muster_doc *one = place->first; one; one = one->next)
+        size += (one->text ? strlen(one->text) : 0) + 1;
+    char *names = muster_memory_take(&l->memory, size);
+    struct muster_text t = muster_text_in(names, size);
+    for (const struct muster_doc *one = place->first; one; one = one->next) {
+        muster_text_add(&t, read_name(l, one));
+        muster_text_add(&t, "\n");
+    }
+    return names;
+}
+
 static void read_places(struct loader *l, const struct muster_doc *node, struct muster_entry *e)
 {
     const struct muster_doc *place = muster_doc_get(node, "place");
     const struct muster_doc *places = muster_doc_get(node, "places");
-    struct muster_stall_name name;
     uint64_t count = MUSTER_ANY;
     if (!!place + !!places + !!muster_field_value(node, "call") > 1)
         COMPLAIN(l, node->mark, "'stall' takes only one of 'call', 'place' and 'places'");
-    if (place && (!place->text || !muster_stall_name_parse(place->text, &name)))
-        COMPLAIN(l, place->mark, "'place' is FILE:LINE or FUNCTION+N, such as util.go:103");
     if (places && (!places->text ||
                    (strcmp(places->text, "random") != 0 &&
                     (muster_text_parse_u64(muster_text_bytes(places->text), &count) != 0 ||
@@ -57,7 +80,7 @@ static void read_places(struct loader *l, const struct muster_doc *node, struct 
         COMPLAIN(l, node->mark, "'pass' needs 'place'");
     if (!places && muster_field_value(node, "draw"))
         COMPLAIN(l, node->mark, "'draw' needs 'places'");
-    e->stall.place = place ? place->text : NULL;
+    e->stall.place = place ? read_names(l, place) : NULL;
     e->stall.places = places ? (uint32_t)count : 0;
 }
 

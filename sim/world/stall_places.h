@@ -10,6 +10,8 @@
 
 #include "sim/scenario.h"
 
+#include <string.h>
+
 /* The text of a `thread.stalled` record is "at NAME, pass N". */
 #define MUSTER_STALL_AT   "at "
 #define MUSTER_STALL_PASS ", pass "
@@ -27,6 +29,12 @@ bool muster_stall_name_parse(const char *text, struct muster_stall_name *name);
 static inline bool muster_stalls_at_places(const struct muster_entry *e)
 {
     return e->verb == MUSTER_DO_STALL && (e->stall.place || e->stall.places);
+}
+
+/* `stall.place` has the items of a list in one string, each followed by a newline. */
+static inline bool muster_stalls_at_several(const struct muster_entry *e)
+{
+    return e->stall.places || (e->stall.place && strchr(e->stall.place, '\n'));
 }
 
 /* The choices of one firing of an entry with `places`, on one node. */

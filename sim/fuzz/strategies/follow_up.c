@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Repeats an earlier run of real programs, with a fault at one of its rare operations. */
+/* Repeats an earlier run of real programs, with a fault at one of its rare operations or lines. */
 #include "sim/fuzz/aimed_faults.h"
+#include "sim/fuzz/line_faults.h"
 
 #define WEIGHT_UNIT (UINT64_C(1) << 44)
 #define DEPTH_MAX   8
@@ -10,7 +11,7 @@
 static uint64_t weight_of(const struct muster_guide *g, const struct muster_plan_frame *f,
                           const struct muster_guide_target *t)
 {
-    const struct muster_plan *p = muster_guide_plan(g, t);
+    const struct muster_plan *p = muster_guide_plan(g, t->run);
     const struct muster_occurrence *o = &t->op.sample;
     if (!p || p->depth >= DEPTH_MAX || plan_spare(p, f) == 0 ||
         !muster_member_set_has(plan_members(f), o->node))
@@ -106,12 +107,14 @@ bool strategy_follow_up(const struct muster_strategy_turn *t)
     struct muster_plan *p = t->plan;
     const struct muster_plan_frame *f = t->frame;
     struct muster_random r = plan_generator(t->seed);
+    if (plan_follow_rare_line(t))
+        return true;
     for (uint32_t i = 0; i < ATTEMPTS; i++) {
         struct muster_guide_target *target = choose_target(t->guide, f, &r);
         if (!target)
             break;
         target->tries++;
-        plan_inherit(p, muster_guide_plan(t->guide, target), t->seed);
+        plan_inherit(p, muster_guide_plan(t->guide, target->run), t->seed);
         p->depth += p->count > 0;
         if (add_follow_up(p, f, t->guide, &target->op, target->tries == 1, &r))
             return true;

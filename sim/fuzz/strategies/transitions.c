@@ -3,6 +3,7 @@
  * injects a second fault into each, at another offset every time. Such a window is too narrow for
  * one attempt in each run. */
 #include "sim/fuzz/aimed_faults.h"
+#include "sim/fuzz/line_faults.h"
 
 #define HANDSHAKE_TRIPS 4
 #define COMMAND_ROUNDS  10
@@ -76,7 +77,7 @@ static bool choose_learned(const struct aim *a, struct transition *x)
     uint64_t total = 0;
     for (uint32_t i = 0; i < a->g->target_count; i++) {
         const struct muster_guide_target *t = &a->g->target[i];
-        const struct muster_plan *p = muster_guide_plan(a->g, t);
+        const struct muster_plan *p = muster_guide_plan(a->g, t->run);
         struct transition seen = {.sign = &t->op.sample};
         if (p && t->op.phase != MUSTER_BEFORE_FAULTS && find_cause(p, &seen) &&
             seen.lag < a->span / 4 && (a->p->allowed >> seen.cause->fault & 1) &&
@@ -273,5 +274,6 @@ bool strategy_transitions(const struct muster_strategy_turn *t)
         else if (cause && (x.fault == MUSTER_FAULT_RESET || !one_in(r, 3)))
             add_second_fault(&a, &x, find_moment(&a, &x, cause), round, i);
     }
+    plan_arm_rare_lines(t);
     return p->count > 0;
 }

@@ -2,12 +2,14 @@
 /* See native_coverage.h. */
 #include "sim/hosts/native/native_coverage.h"
 
+#include "sim/coverage/reached_lines.h"
 #include "sim/hosts/command/coverage_source.h"
 #include "sim/hosts/native/native.h"
 #include "sim/hosts/native/native_python.h"
 #include "sim/runner/external_tool.h"
 #include "sim/supervisor/code/covered_code.h"
 #include "sim/supervisor/code/covered_scripts.h"
+#include "sim/supervisor/code/places.h"
 #include "sim/supervisor/symbols/code_map.h"
 #include "sim/supervisor/tracee/elf_summary.h"
 
@@ -53,6 +55,24 @@ void native_coverage_executed(struct native_node *n, const struct muster_supervi
                        native_write_hook(n, NODE_HOOK, node_hook));
         muster_supervisor_prepend_variable(e->node, e->process.id, "NODE_OPTIONS", option, ' ');
     }
+}
+
+/* ---- The lines of one run ---- */
+
+static bool wants_line(void *watch, const struct muster_supervisor_place *p)
+{
+    return muster_lines_wants(watch, p->id);
+}
+
+static void reach_line(void *watch, int node, const struct muster_supervisor_place *p)
+{
+    muster_lines_add(watch, p->id, p->file, p->line, (uint32_t)node, native_now());
+}
+
+void native_watch_lines(uint32_t node, struct muster_line_watch *watch)
+{
+    muster_supervisor_watch_lines(
+        (int)node, (struct muster_supervisor_line_callbacks){watch, wants_line, reach_line});
 }
 
 /* ---- Results ---- */

@@ -10,4 +10,7 @@ void native_coverage_fired(const struct muster_entry *e);
 /* Load a hook into a Python or Node that has just been executed. Other programs see no change. */
 void native_coverage_executed(struct native_node *n, const struct muster_supervisor_event *e);
 
+/* As in sim/hosts.h. It needs no request. */
+void native_watch_lines(uint32_t node, struct muster_line_watch *watch);
+
 #endif

@@ -5,6 +5,7 @@
 #include "sim/hosts/command/checker.h"
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/command/host_trouble.h"
+#include "sim/hosts/native/native_coverage.h"
 #include "sim/hosts/native/native_failpoints.h"
 #include "sim/hosts/native/native_place_stalls.h"
 #include "sim/hosts/native/native_test_nodes.h"
@@ -371,6 +372,7 @@ void muster_native_register(void)
     host.path_matches = native_path_matches;
     host.fault_stack = native_fault_stack;
     host.count_places = muster_supervisor_count_places;
+    host.watch_lines = native_watch_lines;
     host.log_calls = log_calls;
     host.collect = native_collect;
     host.inspect = native_inspect;

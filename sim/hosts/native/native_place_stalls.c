@@ -24,11 +24,17 @@ struct pass_counter {
     uint32_t passes;
 };
 
+struct named_place {
+    struct named_place *next;
+    struct muster_stall_name name;
+};
+
 struct armed_entry {
     struct armed_entry *next;
     struct native_trap trap;
     muster_time catches_until;
-    struct muster_stall_name name;
+    struct named_place *names;
+    bool has_only_lines; /* among them */
     struct muster_stall_sample sample;
     struct pass_counter *counters[BUCKETS];
 };
@@ -81,11 +87,19 @@ static bool is_named(const struct muster_stall_name *name, const struct muster_s
            muster_text_equal(name->function, p->function) && is_in_file(p->file, name->file);
 }
 
+static bool is_listed(const struct armed_entry *a, const struct muster_supervisor_place *p)
+{
+    const struct named_place *x = a->has_only_lines && p->ordinal > 0 ? NULL : a->names;
+    while (x && !is_named(&x->name, p))
+        x = x->next;
+    return x != NULL;
+}
+
 static struct muster_stall_passes passes_of(const struct armed_entry *a,
                                             const struct muster_supervisor_place *p)
 {
     const struct muster_entry *e = a->trap.entry;
-    if (native_now() >= a->catches_until || (e->stall.place && !is_named(&a->name, p)) ||
+    if ((e->stall.place && !is_listed(a, p)) || native_now() >= a->catches_until ||
         (a->sample.skips_dependencies && p->is_dependency))
         return (struct muster_stall_passes){0};
     if (e->stall.place)
@@ -162,6 +176,21 @@ static int64_t reached(void *self, int node, int thread, const struct muster_sup
     return (int64_t)delay;
 }
 
+/* The loader has checked them. */
+static void parse_names(struct armed_entry *a, const char *names, struct muster_memory *m)
+{
+    a->has_only_lines = true;
+    while (*names) {
+        const size_t size = strcspn(names, "\n");
+        struct named_place *x = muster_memory_take(m, sizeof *x);
+        (void)muster_stall_name_parse(muster_memory_copy(m, names, size), &x->name);
+        x->next = a->names;
+        a->names = x;
+        a->has_only_lines &= x->name.function.size == 0;
+        names += size + (names[size] != 0);
+    }
+}
+
 void native_place_stalls_arm(struct native_node *n, const struct muster_entry *e)
 {
     static const struct muster_supervisor_place_callbacks callbacks = {wants, reached};
@@ -180,7 +209,7 @@ void native_place_stalls_arm(struct native_node *n, const struct muster_entry *e
                               .trap = {.entry = e, .fired = w->because, .until = until},
                               .catches_until = until};
     if (e->stall.place)
-        (void)muster_stall_name_parse(e->stall.place, &a->name); /* the loader has checked it */
+        parse_names(a, e->stall.place, &n->run->memory);
     else
         a->sample = muster_stall_sample_of(e, w->seed, n->index);
     if (e->stall.places && !e->stall.by)

@@ -5,6 +5,8 @@
 #include "sim/supervisor/code/covered_code.h"
 #include "sim/supervisor/code/failpoints.h"
 
+#define ALL_CHOSEN (MARK_FAILPOINT | MARK_PLACE | MARK_LINE)
+
 _Static_assert(MARK_FAILPOINT == MUSTER_SUPERVISOR_FAILPOINT, "the caller sets this mark");
 
 /* ---- What a node wants ---- */
@@ -29,6 +31,11 @@ static struct sv_node_code *choose_again(int node, uint8_t mark)
 void muster_supervisor_watch_places(int node, const struct muster_supervisor_place_callbacks *c)
 {
     choose_again(node, MARK_PLACE)->places = c;
+}
+
+void muster_supervisor_watch_lines(int node, struct muster_supervisor_line_callbacks c)
+{
+    choose_again(node, MARK_LINE)->lines = c;
 }
 
 void muster_supervisor_watch_failpoints(int node, void (*choose)(void *cookie, int node,
@@ -129,12 +136,24 @@ static void mark_loops(const struct sv_code_map *map, uint8_t *marks)
     }
 }
 
+static void mark_lines(const struct sv_binary *b, const struct muster_supervisor_line_callbacks *c,
+                       uint8_t *marks)
+{
+    for (uint32_t i = 0; b->map.count->has_lines && i < b->map.count->places; i++) {
+        if (b->map.places[i].ordinal > 0)
+            continue;
+        const struct muster_supervisor_place place = sv_place_of(b, i);
+        if (place.line > 0 && c->wants(c->cookie, &place))
+            marks[b->map.places[i].point] |= MARK_LINE;
+    }
+}
+
 static void choose(const struct sv_node *n, struct sv_node_binary *x)
 {
     const struct sv_code_map *map = &x->binary->map;
     const uint32_t count = map->count->points;
     const uint8_t kept = x->chosen;
-    if (kept == (MARK_FAILPOINT | MARK_PLACE))
+    if (kept == ALL_CHOSEN)
         return;
     uint8_t *marks = x->marks ? x->marks : sv_alloc(count);
     for (uint32_t i = 0; i < count; i++)
@@ -148,8 +167,10 @@ static void choose(const struct sv_node *n, struct sv_node_binary *x)
         if (n->code->places->wants(sv.options.cookie, n->index, &place))
             marks[map->places[i].point] |= MARK_PLACE;
     }
+    if (!(kept & MARK_LINE) && n->code->lines.wants)
+        mark_lines(x->binary, &n->code->lines, marks);
     x->marks = marks;
-    x->chosen = MARK_FAILPOINT | MARK_PLACE;
+    x->chosen = ALL_CHOSEN;
 }
 
 /* ---- Writing ---- */

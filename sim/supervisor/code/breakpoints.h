@@ -11,7 +11,7 @@
 #include "sim/supervisor/code/modules.h"
 #include "sim/supervisor/code/places.h"
 
-enum { MARK_FAILPOINT = 1, MARK_PLACE = 2, MARK_LOOP = 4 };
+enum { MARK_FAILPOINT = 1, MARK_PLACE = 2, MARK_LOOP = 4, MARK_LINE = 8 };
 
 struct sv_node_binary {
     struct sv_node_binary *next;
@@ -23,6 +23,7 @@ struct sv_node_binary {
 struct sv_node_code {
     unsigned generation; /* counts the changes of these callbacks */
     const struct muster_supervisor_place_callbacks *places;
+    struct muster_supervisor_line_callbacks lines; /* zeroed: none */
     void (*failpoints)(void *cookie, int node, const struct sv_code_map *map, uint8_t *marks);
     struct sv_node_binary *binaries;
 };

@@ -35,6 +35,15 @@ struct muster_supervisor_place_callbacks {
 /* Choose the node's places again, in present and future processes. Null: none. The callbacks must
  * outlive the run. */
 void muster_supervisor_watch_places(int node, const struct muster_supervisor_place_callbacks *c);
+/* For the first place in each line. They do not change the run. */
+struct muster_supervisor_line_callbacks {
+    void *cookie;
+    bool (*wants)(void *cookie, const struct muster_supervisor_place *place);
+    void (*reached)(void *cookie, int node, const struct muster_supervisor_place *place);
+};
+
+/* From now on, report the first time that any process of the node reaches each wanted line. */
+void muster_supervisor_watch_lines(int node, struct muster_supervisor_line_callbacks c);
 /* The number of places in all code that the node has loaded so far. */
 uint64_t muster_supervisor_count_places(int node);
 

@@ -18,13 +18,19 @@ static void stop_with(struct sv_thread *t, struct muster_supervisor_event event)
     sv_notify(event);
 }
 
-/* Returns whether the place is still wanted. */
-static bool reach_place(struct sv_thread *t, const struct sv_binary *b, uint32_t point)
+static struct muster_supervisor_place place_at(const struct sv_binary *b, uint32_t point)
 {
     const struct sv_code_place *found =
         bsearch(&point, b->map.places, b->map.count->places, sizeof *found, compare_point);
-    assert(found && t->node->code->places);
-    const struct muster_supervisor_place p = sv_place_of(b, (uint32_t)(found - b->map.places));
+    assert(found);
+    return sv_place_of(b, (uint32_t)(found - b->map.places));
+}
+
+/* Returns whether the place is still wanted. */
+static bool reach_place(struct sv_thread *t, const struct sv_binary *b, uint32_t point)
+{
+    assert(t->node->code->places);
+    const struct muster_supervisor_place p = place_at(b, point);
     bool keep = true;
     t->place_delay =
         t->node->code->places->reached(sv.options.cookie, t->node->index, t->id, &p, &keep);
@@ -49,6 +55,11 @@ static bool reach_points(struct sv_thread *t, const struct sv_module *m, uint32_
         if (!marks || !marks[i])
             continue;
         was_needed = true;
+        if (marks[i] & MARK_LINE) {
+            const struct muster_supervisor_place p = place_at(b, i);
+            t->node->code->lines.reached(t->node->code->lines.cookie, t->node->index, &p);
+            marks[i] &= ~MARK_LINE;
+        }
         if (marks[i] & MARK_FAILPOINT) {
             t->is_at_failpoint = true;
             stop_with(t, (struct muster_supervisor_event){.kind = MUSTER_SV_ENTERED,

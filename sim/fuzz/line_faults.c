@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See line_faults.h. */
+#include "sim/fuzz/line_faults.h"
+
+#include "sim/fuzz/aimed_faults.h"
+
+#define WEIGHT_UNIT (UINT64_C(1) << 40)
+#define ENTRIES_MAX 3  /* with lines, in a new plan */
+#define LINES_MAX   32 /* in one entry */
+#define NAMES_SIZE  (MUSTER_PLAN_KEYS_SIZE / 4 * 3) /* the rest is for the entry's other keys */
+#define HITS_MAX    6  /* more stalls would leave a run no time to reach anything */
+#define DEPTH_MAX   4
+
+struct line_list {
+    struct plan_value name[LINES_MAX + 1];
+    uint32_t count;
+    size_t size;
+};
+
+/* It has its own generator, so programs without such lines get the same inputs as without it. */
+static struct muster_random generator_of(const struct muster_strategy_turn *t)
+{
+    return plan_generator(t->seed ^ UINT64_C(0x6c696e6573000000));
+}
+
+/* False if the list is full. */
+static bool add_line(struct line_list *list, const struct muster_guide_line *line)
+{
+    const char *name = line->first.name;
+    for (uint32_t i = 0; i < list->count; i++)
+        if (strcmp(list->name[i].text, name) == 0)
+            return true;
+    list->size += strlen(name) + 2;
+    if (list->count == LINES_MAX || list->size > NAMES_SIZE)
+        return false;
+    list->name[list->count++] = QUOTED(NULL, name);
+    return true;
+}
+
+/* Long enough for timeouts to pass, both on the node and on its peers. */
+static muster_dur draw_stall(const struct aim *a)
+{
+    return draw_bounded(a->f, a->span / 16, a->span / 3, a->r);
+}
+
+static bool add_stalls(const struct aim *a, struct muster_member_set nodes,
+                       const struct line_list *list, struct plan_period period, muster_dur by)
+{
+    struct muster_plan_entry *e = plan_next_entry(a->p, a->f, MUSTER_FAULT_STALL, period, a->r);
+    const struct plan_value places = {PLAN_LIST, "place", .items = list->name};
+    assert(list->count > 0);
+    if (!e || !ENTRY_SET(e, NODES("stall", a->f, nodes), places, LENGTH("by", by)))
+        return false;
+    a->p->count++;
+    return true;
+}
+
+/* One entry thus waits for all armed lines, and a finding names its line as robustly as a stall. */
+static void crash_at_stall(const struct aim *a, uint32_t node, muster_time from)
+{
+    const struct muster_occurrence o = {.after = from,
+                                        .kind = MUSTER_EVENT_THREAD_STALLED,
+                                        .node = (uint16_t)node,
+                                        .peer = MUSTER_NOBODY};
+    if (!(a->p->allowed & FAULT(CRASH)))
+        return;
+    struct muster_plan_entry *e = aim_add_fault(a, MUSTER_FAULT_CRASH, &o);
+    if (e)
+        e->when = aim_trigger(&o);
+}
+
+/* ---- in a new plan ---- */
+
+/* A stall has much the same effect at any line of one burst. Null if these nodes have no line. */
+static const struct muster_guide_line *draw_line(const struct aim *a,
+                                                 struct muster_member_set nodes)
+{
+    const struct muster_guide_line *chosen = NULL;
+    uint64_t total = 0;
+    for (const struct muster_guide_line *x = a->g->line; x < a->g->line + a->g->line_count; x++)
+        if (muster_member_set_has(nodes, x->first.node) &&
+            draw_replaces(a->r, WEIGHT_UNIT / x->burst, &total))
+            chosen = x;
+    return chosen;
+}
+
+void plan_arm_rare_lines(const struct muster_strategy_turn *t)
+{
+    struct muster_random r = generator_of(t);
+    const struct aim a = aim_of(t->plan, t->frame, t->guide, &r);
+    const struct muster_guide_line *line = draw_line(&a, plan_members(a.f));
+    /* Under `at_once`, the armed nodes would count as faulty all the time. */
+    if (!line || a.p->count == 0 || plan_sets(a.f, "at_once") || one_in(&r, 3))
+        return;
+    const struct muster_member_set nodes = plan_replicas(a.f, line->first.node);
+    /* Most lines are not reached, so add some until so many can be expected to be. */
+    uint64_t budget = a.g->surveys * (1 + below(&r, HITS_MAX));
+    for (uint32_t i = 0; i < ENTRIES_MAX && budget > 0; i++) {
+        struct line_list list = {0};
+        for (; budget > 0 && add_line(&list, line); line = draw_line(&a, nodes))
+            budget = muster_time_since(budget, line->runs);
+        if (!add_stalls(&a, nodes, &list, (struct plan_period){a.from, a.span}, draw_stall(&a)))
+            return;
+    }
+    if (one_in(&r, 3))
+        crash_at_stall(&a, draw_among(nodes, &r), a.from);
+}
+
+/* ---- following up ---- */
+
+/* High for a line that few runs reach, in a burst that few follow-ups have hit. */
+static uint64_t weight_of(const struct muster_strategy_turn *t, const struct muster_guide_line *x)
+{
+    const struct muster_plan *p = muster_guide_plan(t->guide, x->run);
+    if (!p || p->depth >= DEPTH_MAX || plan_spare(p, t->frame) == 0 ||
+        !muster_member_set_has(plan_members(t->frame), x->first.node))
+        return 0;
+    return 1 + (WEIGHT_UNIT >> 2 * p->depth) / x->burst / x->runs / (1 + 8 * (uint64_t)x->tries);
+}
+
+bool plan_follow_rare_line(const struct muster_strategy_turn *t)
+{
+    struct muster_random r = generator_of(t);
+    struct muster_guide *g = t->guide;
+    struct muster_guide_line *line = NULL;
+    struct line_list list = {0};
+    uint64_t total = 0;
+    if (!one_in(&r, 3))
+        return false;
+    for (struct muster_guide_line *x = g->line; x < g->line + g->line_count; x++)
+        if (draw_replaces(&r, weight_of(t, x), &total))
+            line = x;
+    if (!line)
+        return false;
+    line->tries++;
+    plan_inherit(t->plan, muster_guide_plan(g, line->run), t->seed);
+    t->plan->depth++;
+    const struct aim a = aim_of(t->plan, t->frame, g, &r);
+    /* Stalls in code give some runtimes more threads, so the run may not repeat exactly. */
+    const muster_dur slack = a.span / 8, by = draw_stall(&a);
+    const muster_time from = muster_time_max(muster_time_since(line->first.at, slack),
+                                             muster_time_min(a.from, line->first.at));
+    const struct plan_period period = {from - from % MUSTER_MICROSECOND, 2 * slack + by};
+    const uint32_t node = line->first.node;
+    (void)add_line(&list, line);
+    if (!add_stalls(&a, plan_sets(a.f, "at_once") ? plan_only(node) : plan_replicas(a.f, node),
+                    &list, period, by))
+        return false;
+    if (one_in(&r, 3))
+        crash_at_stall(&a, node, period.from);
+    return true;
+}
