@@ -16,6 +16,7 @@ cluster:
       applied: '^applied (\d+) (\d+)$'
       snapshot: '^snapshot (\d+)$'
       restored: '^restored (\d+)$'
+      voters: '^voters (.*)$'
   script: |
     -- Each property has its own copy of these variables.
     local values, positions = {}, {}  -- the write at each position of the log, and the reverse
@@ -84,6 +85,31 @@ cluster:
       return e[1] <= before + 1 or ("%s applied position %d right after %d"):format(e.member, e[1], before)
     end)
 
+    local views = {}  -- by node: the voters that it has reported last
+    local function is_voter(view, node) return (" " .. view .. " "):find(" " .. node .. " ") ~= nil end
+    local function shows(view, op) return is_voter(view, op.value) == (op.f == "add") end
+
+    -- Any node's report will do, because the one that answers may already know of a later change.
+    local changes = {}  -- by client
+    local function membership_changes(e)
+      if e.event == "op_invoke" then
+        local op = e.data:find("cluster") and cjson.decode(e.data) or none
+        changes[e.client] = (op.f == "add" or op.f == "remove") and op or nil
+      elseif e.event == "voters" then
+        views[e.member] = e[1]
+      elseif e.event == "op_ok" and changes[e.client] then
+        local op = changes[e.client]
+        return op.is_shown or not next(views),
+          ("%s acknowledged `%s %s`, but no node's `voters` show that"):format(e.member, op.f, op.value)
+      else
+        return
+      end
+      for _, op in pairs(changes) do
+        for _, view in pairs(views) do op.is_shown = op.is_shown or shows(view, op) end
+      end
+    end
+    if ${membership} then always("membership_changes", membership_changes) end
+
     -- Failures with one message are one finding, so name the likely cause: otherwise a known
     -- outage would hide all others.
     local leader, is_leading, is_leaving, has_dead_connection
@@ -118,6 +144,7 @@ cluster:
       if e.event == "op_ok" or e.event == "op_fail" or e.event == "op_info" then
         answers[e.member] = e.event ~= "op_info" and cjson.decode(requests[e.client]).final
       end
+      if e.event == "voters" then views[e.member] = e[1] end
       if op.f == "write" and op.final then target = positions[op.value] end
       if not target then return cause or "the leader does not complete the final reads and write" end
       for i = 1, ${nodes} do
@@ -125,6 +152,11 @@ cluster:
         if count < target then return cause or ("n%d has %d of %d writes"):format(i, count, target) end
         if restores["n" .. i] then return cause or ("n%d gets writes only in snapshots"):format(i) end
         if not answers["n" .. i] then return cause or ("n%d does not answer"):format(i) end
+        for k = 1, next(views) and ${nodes} or 0 do
+          if not is_voter(views["n" .. i] or "", "n" .. k) then
+            return cause or ("n%d does not have n%d among its `voters`"):format(i, k)
+          end
+        end
       end
       return true
     end)
@@ -165,9 +197,10 @@ cluster:
     local function goal_if(is_supported, ...) if is_supported then sometimes(...) end end
     local removed = {}
     goal_if(${membership}, "voter_removed_and_added", function(e)
-      local op = completed(e)
-      if op.f == "remove" then removed[op.value] = true end
-      return op.f == "add" and removed[op.value]
+      for i = 1, e.event == "voters" and ${nodes} or 0 do
+        local pair = e.member .. " " .. i
+        if not is_voter(e[1], "n" .. i) then removed[pair] = true elseif removed[pair] then return true end
+      end
     end)
     local elected, accepted = {}, {}  -- by node: when; the reply may come first or second
     goal_if(${transfer}, "leadership_transferred", function(e)
@@ -182,33 +215,61 @@ cluster:
       return elected[node] and accepted[node] and math.abs(elected[node] - accepted[node]) < 250
     end)
 recovery: true
-fuzz: {until: 10s}
+fuzz:
+  until: 10s
+  config:
+    env:  # a node takes the first value if one is not set
+      SNAPSHOT_ENTRIES: [10, 10, 4, 30]
+      TRAILING_ENTRIES: [5, 5, 1]
+      SNAPSHOT_PADDING: [0, 0, 0, 0, 0, 0, 8000, 600000]  # sockets buffer 256 KiB at each end
+      BATCH_ENTRIES: [4, 4, 1, 64]
+      PRE_VOTE: [1, 1, 0]
 workload:
   model: lua
   clients: all
   concurrency: 6  # so that an isolated leader collects several entries
   every: 1ms..1200ms
+  vary: true
   when: leader_elected
   until: 11s
   script: |
     local nodes, keys = ${nodes}, 3
     local supported = {add = ${membership}, remove = ${membership}, transfer = ${transfer}}
-    local function generate(id, is_new_leader)
+    -- Without `vary`, choose() returns its first value.
+    local function draw_function(choose)
+      local changes = choose("changes", 1, 0, 3, 8)
+      local mix = {
+        {"write", choose("writes", 55, 15, 150)},
+        {"read", choose("reads", 27, 10, 80)},
+        -- Mostly `add`, so that the cluster usually has the voters to survive a fault.
+        {"add", 12 * changes},
+        {"transfer", choose("transfers", 4, 0, 4, 30)},
+        {"remove", choose("removals", 2, 4, 8) * changes},
+      }
+      local total = 0
+      for _, each in ipairs(mix) do total = total + each[2] end
+      local left = math.random(total)
+      for _, each in ipairs(mix) do
+        if left <= each[2] then return each[1], left / each[2] end
+        left = left - each[2]
+      end
+    end
+    local function generate(id, is_new_leader, context)
       local chosen = ${request}
       if chosen then return chosen end
       local key, node = "k" .. math.random(keys), "n" .. math.random(nodes)
-      local percent = math.random(100)
+      local f, fraction = draw_function(context.choose)
       -- A new leader's clients get consecutive ids, so together they read every key.
-      if is_new_leader and percent <= 82 then return {f = "read", key = "k" .. id % keys + 1} end
-      -- The last key is rarely written, so its value often has to come from a snapshot.
-      if percent <= 55 then
-        return {f = "write", key = "k" .. (percent <= 4 and keys or math.random(keys - 1)), value = id}
+      if is_new_leader and (f == "read" or f == "write") then
+        return {f = "read", key = "k" .. id % keys + 1}
       end
-      if percent <= 82 then return {f = "read", key = key} end
-      -- Mostly `add`, so that the cluster usually has the voters to survive a fault.
-      local f = percent <= 94 and "add" or percent <= 98 and "transfer" or "remove"
+      -- The last key is rarely written, so its value often has to come from a snapshot.
+      if f == "write" then
+        return {f = f, key = "k" .. (fraction < 0.08 and keys or math.random(keys - 1)), value = id}
+      end
       if not supported[f] then return {f = "read", key = key} end
-      return {f = f, key = "cluster", value = node}
+      local is_aimed = fraction <= context.choose("aim", 0, 0.5, 0.9)
+      return {f = f, key = "cluster", value = is_aimed and context.victim or node}
     end
     local function step(value, op)
       if op.f == "write" then return true, op.value end

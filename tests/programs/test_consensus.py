@@ -111,6 +111,26 @@ def test_false_reports_are_caught(edit, message, tmp_path):
     assert message in fuzz(1, library, "--cpu-time=1s", state=tmp_path / "state").stderr
 
 
+@pytest.mark.parametrize("edit, message", [
+    pytest.param("s/remove/add/", "acknowledged `remove n3`, but no node's", marks=pytest.mark.ci),
+    pytest.param("s/add/remove/", "acknowledged `add n3`, but no node's", marks=pytest.mark.ci),
+    pytest.param("/^voters n1 n2 n3/d", "does not have n3 among its", marks=pytest.mark.slow),
+    pytest.param("", None, marks=pytest.mark.ci),
+])
+def test_membership_is_verified(edit, message, tmp_path):
+    pipeline = f"stdbuf -oL sed '/n3/{{{edit}}}' | NODE"
+    if "voters" in edit:
+        pipeline = f"NODE | stdbuf -oL sed \"$([ $(uname -n) != n2 ] || echo '{edit}')\""
+    path = filtered_library(tmp_path, pipeline) / "scenario.yaml"
+    request = '{f = "remove", key = "cluster", value = "n3"}'
+    path.write_text(json.dumps({**json.loads(path.read_text()), "parameters": {"request": request},
+                                "workload": {"vary": False, "until": "3s"}}))
+    env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
+    done = call(1 if message else 0, MUSTER, "run", path, env=env, cwd=tmp_path)
+    output = " ".join((done.stdout + done.stderr).split())
+    assert message in output if message else "goal 'voter_removed_and_added'" not in output
+
+
 @pytest.mark.ci
 @pytest.mark.parametrize("start, code", [(8, 1), (2, 0)])
 def test_a_flood_of_messages_fails_only_after_the_faults(start, code, tmp_path):

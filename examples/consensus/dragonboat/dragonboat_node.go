@@ -67,18 +67,43 @@ func (n *node) Read(ctx context.Context, key string) (any, error) {
 	return n.host.SyncRead(ctx, cluster, key)
 }
 
+// replicaOf returns the node's replica id, or 0.
+func replicaOf(voters map[uint64]string, name string) uint64 {
+	for id, target := range voters {
+		if target == address(name) {
+			return id
+		}
+	}
+	return 0
+}
+
+func report(voters map[uint64]string) {
+	kv.ReportVoters(func(name string) bool { return replicaOf(voters, name) != 0 })
+}
+
+func (n *node) PollVoters() {
+	info := n.host.GetNodeHostInfo(dragonboat.NodeHostInfoOption{SkipLogInfo: true})
+	for _, group := range info.ClusterInfoList {
+		report(group.Nodes)
+	}
+}
+
 // find returns the membership, and the node's replica id in it, or 0.
 func (n *node) find(ctx context.Context, name string) (*dragonboat.Membership, uint64, error) {
 	members, err := n.host.SyncGetClusterMembership(ctx, cluster)
 	if err != nil {
 		return nil, 0, err
 	}
-	for id, target := range members.Nodes {
-		if target == address(name) {
-			return members, id, nil
-		}
+	report(members.Nodes)
+	return members, replicaOf(members.Nodes, name), nil
+}
+
+// confirm reports the voters after a change, unless that has failed.
+func (n *node) confirm(ctx context.Context, err error) error {
+	if err == nil {
+		_, _, err = n.find(ctx, kv.Self)
 	}
-	return members, 0, nil
+	return err
 }
 
 func (n *node) Add(ctx context.Context, name string) error {
@@ -87,7 +112,8 @@ func (n *node) Add(ctx context.Context, name string) error {
 		return err
 	}
 	id = uint64(len(members.Nodes) + len(members.Removed) + 1)
-	return n.host.SyncRequestAddNode(ctx, cluster, id, address(name), members.ConfigChangeID)
+	err = n.host.SyncRequestAddNode(ctx, cluster, id, address(name), members.ConfigChangeID)
+	return n.confirm(ctx, err)
 }
 
 // Remove keeps two voters. Changes take effect when they are applied, so one of two could stop
@@ -97,7 +123,7 @@ func (n *node) Remove(ctx context.Context, name string) error {
 	if id == 0 || len(members.Nodes) <= 2 {
 		return kv.ErrRefused
 	}
-	return n.host.SyncRequestDeleteNode(ctx, cluster, id, members.ConfigChangeID)
+	return n.confirm(ctx, n.host.SyncRequestDeleteNode(ctx, cluster, id, members.ConfigChangeID))
 }
 
 func (n *node) Transfer(ctx context.Context, name string) error {
@@ -117,7 +143,8 @@ func (n *node) start(id uint64) error {
 	}
 	err := n.host.StartCluster(initial, !isInitial(id), newMachine, config.Config{
 		ClusterID: cluster, NodeID: id, CheckQuorum: true, OrderedConfigChange: true,
-		ElectionRTT: 5, HeartbeatRTT: 1, SnapshotEntries: 10, CompactionOverhead: 5,
+		ElectionRTT: 5, HeartbeatRTT: 1,
+		SnapshotEntries: kv.SnapshotEntries, CompactionOverhead: kv.TrailingEntries,
 	})
 	if err == nil {
 		n.replica.Store(id)

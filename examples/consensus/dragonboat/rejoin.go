@@ -33,6 +33,7 @@ func (n *node) announceReplicas() {
 	for range time.Tick(time.Second) {
 		info := n.host.GetNodeHostInfo(dragonboat.NodeHostInfoOption{SkipLogInfo: true})
 		for _, group := range info.ClusterInfoList {
+			report(group.Nodes)
 			for id, target := range group.Nodes {
 				if !isInitial(id) && id != group.NodeID {
 					announce(id, target)

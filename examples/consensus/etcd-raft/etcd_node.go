@@ -87,8 +87,16 @@ func (n *node) change(ctx context.Context, kind pb.ConfChangeType, name string) 
 	return n.await(ctx, change.Context, func() error { return n.ProposeConfChange(ctx, change) })
 }
 
+func report(voters []uint64) []uint64 {
+	kv.ReportVoters(func(name string) bool { return slices.Contains(voters, kv.Number(name)) })
+	return voters
+}
+
+func (n *node) voters() []uint64 { return report(n.Status().Config.Voters[0].Slice()) }
+func (n *node) PollVoters()      { n.voters() }
+
 func (n *node) Add(ctx context.Context, name string) error {
-	if _, isVoter := n.Status().Config.Voters[0][kv.Number(name)]; isVoter {
+	if slices.Contains(n.voters(), kv.Number(name)) {
 		return nil
 	}
 	return n.change(ctx, pb.ConfChangeAddNode, name)
@@ -111,6 +119,7 @@ func (n *node) IsIDRemoved(uint64) bool                          { return false 
 func (n *node) restore(snapshot *pb.Snapshot) {
 	kv.Check(n.state.Load(bytes.NewReader(snapshot.Data)))
 	n.members, n.applied = snapshot.Metadata.ConfState, snapshot.Metadata.GetIndex()
+	report(n.members.Voters)
 }
 
 // applyChange keeps two voters: the library's README warns against removing one of two.
@@ -121,6 +130,7 @@ func (n *node) applyChange(change *pb.ConfChangeV2) error {
 		}
 	}
 	n.members = n.ApplyConfChange(change)
+	report(n.members.Voters)
 	return nil
 }
 
@@ -194,8 +204,8 @@ func main() {
 	n.Node = raft.RestartNode(&raft.Config{
 		ID: kv.Number(kv.Self), Storage: n.storage, Applied: n.applied,
 		ElectionTick: 5, HeartbeatTick: 1,
-		MaxSizePerMsg: 64, MaxInflightMsgs: 4, // so that catching up meets both limits
-		CheckQuorum: true, PreVote: true, StepDownOnRemoval: true,
+		MaxSizePerMsg: 16 * kv.BatchEntries, MaxInflightMsgs: int(kv.BatchEntries),
+		CheckQuorum: true, PreVote: kv.PreVote, StepDownOnRemoval: true,
 	})
 	n.connect()
 	go n.run()

@@ -16,8 +16,6 @@ import (
 	"kv"
 )
 
-const snapshotEntries, trailingEntries = 10, 5
-
 var walDirectory, snapDirectory = kv.Directory + "/wal", kv.Directory + "/snap"
 
 // storage backs a MemoryStorage with etcd's write-ahead log and snapshot files.
@@ -106,10 +104,12 @@ func (s *storage) save(ready raft.Ready) {
 
 // compact takes a snapshot and truncates the log, if enough entries have been applied.
 func (s *storage) compact(applied uint64, members *pb.ConfState, state *kv.State) {
-	if applied < kv.Must(s.Snapshot()).Metadata.GetIndex()+snapshotEntries {
+	if applied < kv.Must(s.Snapshot()).Metadata.GetIndex()+kv.SnapshotEntries {
 		return
 	}
 	s.saveSnapshot(kv.Must(s.CreateSnapshot(applied, members, state.Save())))
 	kv.Check(s.wal.ReleaseLockTo(applied))
-	kv.Check(s.Compact(applied - trailingEntries))
+	if applied >= kv.Must(s.FirstIndex())+kv.TrailingEntries {
+		kv.Check(s.Compact(applied - kv.TrailingEntries))
+	}
 }

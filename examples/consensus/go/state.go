@@ -3,6 +3,7 @@
 package kv
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -50,7 +51,8 @@ func (s *State) Save() []byte {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	fmt.Println("snapshot", s.data.Count)
-	return Must(json.Marshal(s.data))
+	// The padding comes first, so that a snapshot that is cut short does not load.
+	return append(make([]byte, snapshotPadding), Must(json.Marshal(s.data))...)
 }
 
 // Load replaces the state with a snapshot. After an error, the state is unchanged.
@@ -58,7 +60,7 @@ func (s *State) Load(snapshot io.Reader) error {
 	var data contents
 	text, err := io.ReadAll(snapshot)
 	if err == nil {
-		err = json.Unmarshal(text, &data)
+		err = json.Unmarshal(text[bytes.LastIndexByte(text, 0)+1:], &data)
 	}
 	if err != nil {
 		return err

@@ -76,8 +76,8 @@ func (n *node) Read(_ context.Context, key string) (any, error) {
 	return n.state.Get(key), nil
 }
 
-func (n *node) isVoter(name string) bool {
-	for _, server := range n.raft.GetConfiguration().Configuration().Servers {
+func isVoter(members raft.Configuration, name string) bool {
+	for _, server := range members.Servers {
 		if server.ID == raft.ServerID(name) {
 			return server.Suffrage == raft.Voter
 		}
@@ -85,8 +85,20 @@ func (n *node) isVoter(name string) bool {
 	return false
 }
 
+func report(members raft.Configuration) raft.Configuration {
+	kv.ReportVoters(func(name string) bool { return isVoter(members, name) })
+	return members
+}
+
+// StoreConfiguration gets each change once it is committed.
+func (m *machine) StoreConfiguration(_ uint64, members raft.Configuration) { report(members) }
+
+func (n *node) members() raft.Configuration { return n.raft.GetConfiguration().Configuration() }
+func (n *node) PollVoters()                 { report(n.members()) }
+
 func (n *node) Add(_ context.Context, name string) error {
-	if n.isVoter(name) {
+	if members := n.members(); isVoter(members, name) {
+		report(members)
 		return nil
 	}
 	return n.raft.AddVoter(raft.ServerID(name), address(name), 0, kv.Timeout).Error()
@@ -100,7 +112,7 @@ func (n *node) Remove(_ context.Context, name string) error {
 }
 
 func (n *node) Transfer(_ context.Context, name string) error {
-	if !n.isVoter(name) {
+	if !isVoter(n.members(), name) {
 		return kv.ErrRefused
 	}
 	return n.raft.LeadershipTransferToServer(raft.ServerID(name), address(name)).Error()
@@ -111,8 +123,10 @@ func main() {
 	c.LocalID, c.LogLevel, c.ShutdownOnRemove = raft.ServerID(kv.Self), "INFO", false
 	c.HeartbeatTimeout, c.ElectionTimeout = 500*time.Millisecond, 500*time.Millisecond
 	c.CommitTimeout = 200 * time.Millisecond
-	c.MaxAppendEntries = 4 // so that catching up takes several messages
-	c.SnapshotInterval, c.SnapshotThreshold, c.TrailingLogs = 500*time.Millisecond, 10, 5
+	c.MaxAppendEntries, c.BatchApplyCh = int(kv.BatchEntries), kv.BatchEntries > 4
+	c.PreVoteDisabled = !kv.PreVote
+	c.SnapshotInterval = 500 * time.Millisecond
+	c.SnapshotThreshold, c.TrailingLogs = kv.SnapshotEntries, kv.TrailingEntries
 
 	store := kv.Must(bolt.NewBoltStore(kv.Directory + "/raft.db"))
 	snapshots := kv.Must(raft.NewFileSnapshotStore(kv.Directory, 2, os.Stderr))

@@ -21,6 +21,7 @@ import org.apache.ratis.util.MD5FileUtil;
 /** A map in memory. A snapshot has the count of writes, and then a line for each key. */
 final class KeyValueMachine extends BaseStateMachine
 {
+    private static final String PADDING = " ".repeat(RatisNode.setting("SNAPSHOT_PADDING", 0));
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final Map<String, String> values = new TreeMap<>();
     private long count;
@@ -57,7 +58,7 @@ final class KeyValueMachine extends BaseStateMachine
             return RaftLog.INVALID_LOG_INDEX; // Ratis is replacing the directory
         var last = getLastAppliedTermIndex();
         var file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
-        var text = new StringBuilder(count + "\n");
+        var text = new StringBuilder(count + PADDING + "\n");
         values.forEach((key, value) -> text.append(key + " " + value + "\n"));
         var out = new AtomicFileOutputStream(file);
         out.write(text.toString().getBytes());
@@ -93,7 +94,7 @@ final class KeyValueMachine extends BaseStateMachine
             if (snapshot.hasMd5())
                 MD5FileUtil.verifySavedMD5(file, MD5FileUtil.computeMd5ForFile(file));
             var lines = Files.readAllLines(file.toPath());
-            count = Long.parseLong(lines.get(0));
+            count = Long.parseLong(lines.get(0).trim());
             values.clear();
             lines.stream().skip(1).forEach(this::put);
             setLastAppliedTermIndex(snapshot.getTermIndex());

@@ -22,6 +22,27 @@ final class RatisNode
     static final RaftPeerId SELF = RaftPeerId.valueOf(System.getenv("MUSTER_NODE"));
     static final ClientId CLIENT = ClientId.randomId();
     static volatile RaftServer server;
+    private static List<String> reportedVoters = List.of();
+
+    /** The number in an environment variable, which the fuzzer varies. */
+    static int setting(String name, int usual)
+    {
+        return System.getenv(name) == null ? usual : Integer.parseInt(System.getenv(name));
+    }
+
+    /** Returns the voters, and prints them if they have changed. */
+    static List<RaftPeer> pollVoters() throws IOException
+    {
+        var peers = List.copyOf(server.getDivision(GROUP).getRaftConf().getCurrentPeers());
+        var names = peers.stream().map(peer -> peer.getId().toString()).sorted().toList();
+        synchronized (RatisNode.class) {
+            if (!names.isEmpty() && !names.equals(reportedVoters)) {
+                Output.print("voters " + String.join(" ", names));
+                reportedVoters = names;
+            }
+        }
+        return peers;
+    }
 
     static RaftPeer peer(String name)
     {
@@ -38,7 +59,7 @@ final class RatisNode
 
     static RaftClientReply setVoter(long id, RaftPeer peer, boolean votes) throws IOException
     {
-        var before = List.copyOf(server.getDivision(GROUP).getRaftConf().getCurrentPeers());
+        var before = pollVoters();
         var after = new ArrayList<>(before);
         after.remove(peer);
         if (votes)
@@ -48,8 +69,10 @@ final class RatisNode
         var change = SetConfigurationRequest.Arguments.newBuilder();
         change.setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET);
         change.setServersInCurrentConf(before).setServersInNewConf(after);
-        return server.setConfiguration(
+        var reply = server.setConfiguration(
             new SetConfigurationRequest(CLIENT, SELF, GROUP, id, change.build()));
+        pollVoters();
+        return reply;
     }
 
     static RaftClientReply perform(String f, JsonObject request) throws IOException
@@ -73,6 +96,8 @@ final class RatisNode
         String f = request.get("f").getAsString(), outcome = "fail";
         var reply = new JsonObject();
         try {
+            if (request.has("final"))
+                pollVoters();
             if (!f.equals("read") && !server.getDivision(GROUP).getInfo().isLeader())
                 throw new IOException("not the leader");
             if (f.equals("write"))
@@ -100,6 +125,11 @@ final class RatisNode
         settings.load(RatisNode.class.getResourceAsStream("ratis.properties"));
         var properties = new RaftProperties();
         settings.forEach((name, value) -> properties.set((String)name, (String)value));
+        properties.setInt("raft.server.snapshot.auto.trigger.threshold",
+                          2 * setting("SNAPSHOT_ENTRIES", 10)); // each commit adds an entry
+        properties.setInt("raft.server.log.purge.preservation.log.num",
+                          setting("TRAILING_ENTRIES", 5));
+        properties.setBoolean("raft.server.leaderelection.pre-vote", setting("PRE_VOTE", 1) != 0);
         properties.set("raft.server.storage.dir", directory);
         properties.set("raft.grpc.server.host", self.getAddress().split(":")[0]);
         properties.set("raft.grpc.server.port", self.getAddress().split(":")[1]);

@@ -5,6 +5,7 @@ include: ../scenario.yaml
 seeds: 1
 parameters:
   request: '{f = "read", key = "k1"}'
+workload: {vary: false}
 timeline:
   - {at: 3s, reset: all}
   - {at: 3.25s, clock: n2, which: wall, step: -1h}

@@ -4,6 +4,7 @@ version: 2
 include: ../scenario.yaml
 parameters:
   request: '{f = "read", key = "k1"}'
+workload: {vary: false}
 timeline:
   - {at: 3s, reset: all, silent: true}
 lenient: true

@@ -4,7 +4,7 @@ version: 2
 include: ../scenario.yaml
 parameters:
   request: '{f = "write", key = "k1", value = id}'
-workload: {concurrency: 3, every: 1ms..600ms, when: null}
+workload: {vary: false, concurrency: 3, every: 1ms..600ms, when: null}
 timeline:
   - {when: file.renamed, path: "*.log", of: n2, then: 300ms, crash: n2, disk: cached, for: 50ms}
   - {after: 1s, when: file.created, path: MANIFEST-*, of: n2, crash: n2, disk: cached, for: 50ms}

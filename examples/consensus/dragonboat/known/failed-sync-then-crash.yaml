@@ -4,6 +4,7 @@ include: ../scenario.yaml
 seeds: 2..6
 parameters:
   request: '{f = "write", key = "k1", value = id}'
+workload: {vary: false}
 timeline:
   - {at: 1500ms, disk: error, fails: syncs, on: n1, for: 500ms}
   - {after: 2s, when: file.created, path: MANIFEST-*, of: n1, crash: n1, for: 50ms}

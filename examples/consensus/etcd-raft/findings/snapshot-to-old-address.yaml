@@ -4,6 +4,7 @@ include: ../scenario.yaml
 seeds: 2
 parameters:
   request: '{f = "write", key = "k1", value = id}'
+workload: {vary: false}
 timeline:
   - {at: 1ms, crash: n1, for: 3s}
   - {at: 5s, crash: n1, address: new, for: 3s}

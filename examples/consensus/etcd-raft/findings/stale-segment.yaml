@@ -3,7 +3,7 @@
 version: 2
 include: ../scenario.yaml
 seeds: 1000129
-workload: {concurrency: 3, every: 1ms..600ms, when: null}
+workload: {vary: false, concurrency: 3, every: 1ms..600ms, when: null}
 schedule:
   - {at: 2.645s, seed: 1000147}
 timeline:

@@ -5,7 +5,7 @@ include: ../scenario.yaml
 seeds: 1..2
 parameters:
   request: '{f = "write", key = "k1", value = id}'
-workload: {concurrency: 20, every: 1ms..30ms, from: 3s, until: 3500ms}
+workload: {vary: false, concurrency: 20, every: 1ms..30ms, from: 3s, until: 3500ms}
 timeline:
   - {at: 3200ms, disk: error, on: followers, for: 100ms}
 lenient: true

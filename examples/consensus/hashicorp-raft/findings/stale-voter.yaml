@@ -15,6 +15,7 @@ parameters:
 cluster:
   config:
     events: {back: 'command=AddVoter server-id=n1'}
+workload: {vary: false}
 timeline:
   - {when: back, crash: n2, for: 6s}
 lenient: true

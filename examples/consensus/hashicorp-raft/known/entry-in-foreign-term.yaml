@@ -5,7 +5,7 @@ include: ../scenario.yaml
 seeds: 4..19
 parameters:
   request: '{f = "write", key = "k1", value = id}'
-workload: {concurrency: 1, every: 1ms..600ms, when: null}
+workload: {vary: false, concurrency: 1, every: 1ms..600ms, when: null}
 timeline:
   - {at: 3s, name: leader, as: old}
   - {after: 3s, when: code.entered, function: dispatchLogs, stall: old, by: 3s}

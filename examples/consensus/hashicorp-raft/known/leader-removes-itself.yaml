@@ -10,6 +10,7 @@ parameters:
 cluster:
   config:
     events: {leaving: 'command=(?:RemoveServer|DemoteVoter) server-id=n1'}
+workload: {vary: false}
 timeline:
   - {when: leaving, partition: [[n1], [n2, n3]], for: 2s}
   - {when: leaving, then: 1s, crash: n1, for: 100ms}

@@ -6,7 +6,7 @@ parameters:
   request: >-
     (id <= 120 or id % 11 == 0) and {f = "write", key = "k" .. id, value = id} or
     {f = "add", key = "cluster", value = "n1"}
-workload: {concurrency: 40, every: 400ms, from: 3s, until: 7s}
+workload: {vary: false, concurrency: 40, every: 400ms, from: 3s, until: 7s}
 timeline:
   - {at: 3390ms, name: leader, as: old}
   - {at: 3390ms, partition: [[old], [followers]], for: 1s}

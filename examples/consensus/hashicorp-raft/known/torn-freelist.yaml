@@ -2,6 +2,7 @@
 version: 2
 include: ../scenario.yaml
 seeds: 12..13
+workload: {vary: false}
 timeline:
   - {when: file.written, path: raft.db, of: n3, crash: all, disk: torn, for: 100ms}
 lenient: true

@@ -32,8 +32,28 @@ fn node_id(name: &str) -> Result<u64, Error> {
     Ok(name.trim_start_matches('n').parse()?)
 }
 
+/// The number in an environment variable, which the fuzzer varies.
+fn setting(name: &str, usual: u64) -> u64 {
+    env::var(name).map_or(usual, |text| text.parse().expect(name))
+}
+
+/// Prints the voters if they have changed; of a joint configuration, the new ones.
+fn report_voters(joint: &[BTreeSet<u64>]) {
+    static REPORTED: std::sync::Mutex<BTreeSet<u64>> = std::sync::Mutex::new(BTreeSet::new());
+    let mut reported = REPORTED.lock().unwrap();
+    if let Some(voters) = joint.last().filter(|voters| **voters != *reported) {
+        let names: Vec<_> = voters.iter().map(|id| format!("n{id}")).collect();
+        println!("voters {}", names.join(" "));
+        reported.clone_from(voters);
+    }
+}
+
 /// Returns the reply without its id. After an error, no write has taken effect or ever will.
 async fn perform(raft: &Raft, machine: &StateMachine, request: &Value) -> Result<Value, Error> {
+    if request["final"] == true {
+        let members = raft.server_metrics().borrow_watched().membership_config.clone();
+        report_voters(members.membership().get_joint_config());
+    }
     let text = |field: &str| request[field].as_str().ok_or(format!("no {field}"));
     match text("f")? {
         "write" => match raft.client_write(serde_json::from_value(request.clone())?).await {
@@ -87,11 +107,11 @@ async fn start() -> Result<(Raft, StateMachine), Error> {
         heartbeat_interval: 150,
         election_timeout_min: 500,
         election_timeout_max: 1000,
-        enable_pre_vote: Some(true),
+        enable_pre_vote: Some(setting("PRE_VOTE", 1) != 0),
         install_snapshot_timeout: 2000,
-        snapshot_policy: SnapshotPolicy::LogsSinceLast(10),
-        max_in_snapshot_log_to_keep: 5,
-        max_payload_entries: 4,
+        snapshot_policy: SnapshotPolicy::LogsSinceLast(setting("SNAPSHOT_ENTRIES", 10)),
+        max_in_snapshot_log_to_keep: setting("TRAILING_ENTRIES", 5),
+        max_payload_entries: setting("BATCH_ENTRIES", 4),
         ..Config::default()
     };
     let (id, directory) = (node_id(&env::var("MUSTER_NODE")?)?, env::var("MUSTER_STATE")?);

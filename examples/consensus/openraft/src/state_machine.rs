@@ -11,7 +11,7 @@ use openraft::type_config::alias::{LogIdOf, SnapshotMetaOf, SnapshotOf, StoredMe
 use openraft::{EntryPayload, RaftSnapshotBuilder, StoredMembership};
 use serde::{Deserialize, Serialize};
 
-use crate::Types;
+use crate::{report_voters, setting, Types};
 
 pub type Meta = SnapshotMetaOf<Types>;
 pub type Snapshot = SnapshotOf<Types, Data>;
@@ -32,6 +32,7 @@ impl fmt::Display for Write {
 pub struct Data {
     values: BTreeMap<String, u64>,
     count: u64,
+    padding: String,
 }
 
 #[derive(Clone)]
@@ -79,7 +80,8 @@ impl RaftSnapshotBuilder<Types> for StateMachine {
     type SnapshotData = Data;
 
     async fn build_snapshot(&mut self) -> io::Result<Snapshot> {
-        let (meta, data) = self.live.lock().unwrap().clone();
+        let (meta, mut data) = self.live.lock().unwrap().clone();
+        data.padding = " ".repeat(setting("SNAPSHOT_PADDING", 0) as usize);
         println!("snapshot {}", data.count);
         self.save(&meta, &data).await?;
         Ok(Snapshot { meta, snapshot: data })
@@ -107,6 +109,7 @@ impl RaftStateMachine<Types> for StateMachine {
             match entry.payload {
                 EntryPayload::Blank => {}
                 EntryPayload::Membership(members) => {
+                    report_voters(members.get_joint_config());
                     meta.last_membership = StoredMembership::new(meta.last_log_id, members);
                 }
                 EntryPayload::Normal(Write { key, value }) => {
@@ -129,6 +132,7 @@ impl RaftStateMachine<Types> for StateMachine {
     async fn install_snapshot(&mut self, meta: &Meta, data: Data) -> io::Result<()> {
         self.save(meta, &data).await?;
         println!("restored {}", data.count);
+        report_voters(meta.last_membership.membership().get_joint_config());
         *self.live.lock().unwrap() = (meta.clone(), data);
         Ok(())
     }

@@ -4,6 +4,7 @@ include: ../scenario.yaml
 seeds: 1..3
 parameters:
   request: '{f = "write", key = "k1", value = id}'
+workload: {vary: false}
 timeline:
   - {at: 1ms, pause: n1, for: 1200ms}  # so that another node leads
   # The worker stalls while it purges, so the next write stays in its queue.

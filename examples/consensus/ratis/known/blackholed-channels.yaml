@@ -4,7 +4,7 @@ version: 2
 include: ../scenario.yaml
 parameters:
   request: '{f = "write", key = "k1", value = id}'
-workload: {concurrency: 1, every: 2s}
+workload: {vary: false, concurrency: 1, every: 2s}
 timeline:
   - {at: 3s, reset: all, silent: true}
 lenient: true

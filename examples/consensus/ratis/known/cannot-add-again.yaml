@@ -5,7 +5,7 @@ parameters:
   request: >-
     id <= 25 and {f = "transfer", key = "cluster", value = "n2"} or
     {f = "remove", key = "cluster", value = "n3"}
-workload: {concurrency: 1}
+workload: {vary: false, concurrency: 1}
 cluster:
   config:
     events: {removing: startSetConfiguration}

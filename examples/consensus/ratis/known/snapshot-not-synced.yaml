@@ -4,6 +4,7 @@ include: ../scenario.yaml
 seeds: 2
 parameters:
   request: '{f = "write", key = "k1", value = id}'
+workload: {vary: false}
 timeline:
   - {at: 1ms, crash: n3, for: 4s}
   - {when: restored, of: n3, then: 50ms, crash: n3, for: 100ms}

@@ -5,6 +5,7 @@ include: ../scenario.yaml
 seeds: 1..3
 parameters:
   request: 'id % 3 == 0 and {f = "write", key = "k1", value = id} or {f = "read", key = "k1"}'
+workload: {vary: false}
 timeline:
   - {at: 2s, partition: [[leader], [followers]], for: 2s}
   - {at: 5s, partition: [[leader], [followers]], for: 2s}
