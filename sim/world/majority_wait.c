@@ -86,12 +86,20 @@ static bool are_too_many(const struct muster_scenario *s, struct muster_member_s
     return false;
 }
 
-/* Any node's view may be the one in force, so the rest must be a majority in all of them. */
+/* Any node's view may be the one in force, so the rest must be a majority in all of them, except
+ * those that one of the rest knows to be outdated. */
 static bool has_quorum(const struct muster_world *w, struct muster_member_set away)
 {
     bool is_known = w->scenario->tolerance->voters_event == 0;
+    const struct voters_report *reports = w->overtime->majority.voters;
+    uint64_t newest = 0;
+    for (uint32_t p = 0; p < w->scenario->members; p++)
+        if (!muster_member_set_has(away, p))
+            newest = muster_time_max(newest, reports[p].index);
     for (uint32_t i = 0; i < 2 * w->scenario->members; i++) {
-        const struct muster_member_set voters = w->overtime->majority.voters[i / 2][i % 2];
+        if (reports[i / 2].index > 0 && reports[i / 2].index < newest)
+            continue;
+        const struct muster_member_set voters = reports[i / 2].half[i % 2];
         const uint32_t count = muster_member_set_count(voters);
         const uint32_t missing = muster_member_set_count(muster_member_set_common(voters, away));
         if (count > 0 && 2 * missing >= count)
@@ -221,16 +229,19 @@ static size_t size(const struct muster_world *w)
 
 /* Words that name no node are skipped, such as the start of a program's line. */
 static void read_voters(const struct muster_scenario *s, struct muster_bytes text,
-                        struct muster_member_set halves[2])
+                        struct voters_report *report)
 {
     uint32_t half = 0;
-    memset(halves, 0, 2 * sizeof *halves);
+    memset(report, 0, sizeof *report);
     for (size_t start = 0, end = 0; text.size > 0 && end <= text.size; end++) {
         if (end < text.size && !strchr(NAME_ENDS, text.at[end]))
             continue;
         for (uint32_t p = 0; p < s->members; p++)
             if (muster_text_equal((struct muster_bytes){text.at + start, end - start}, s->names[p]))
-                muster_member_set_add(&halves[half], p);
+                muster_member_set_add(&report->half[half], p);
+        if (start < end && text.at[start] == '@')
+            (void)muster_text_parse_u64((struct muster_bytes){text.at + start + 1, end - start - 1},
+                                        &report->index);
         half |= end < text.size && text.at[end] == '|';
         start = end + 1;
     }
@@ -248,7 +259,7 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED)
         muster_member_set_add(&m->former_leaders, r->process);
     if (s->tolerance->voters_event && r->kind == s->tolerance->voters_event)
-        read_voters(s, r->data, m->voters[r->process]);
+        read_voters(s, r->data, &m->voters[r->process]);
 }
 
 static void end(void *self, struct muster_world *w)

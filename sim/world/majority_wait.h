@@ -17,6 +17,11 @@ struct muster_tolerance {
 
 enum majority_stage { MAJORITY_COMPLETE, MAJORITY_AWAITED, MAJORITY_JUDGED };
 
+struct voters_report {
+    struct muster_member_set half[2]; /* of a joint configuration; else the second is empty */
+    uint64_t index;                   /* in the log, if they are committed; else 0 */
+};
+
 /* A part of struct overtime. Zeroed at first. */
 struct majority_wait {
     enum majority_stage stage;
@@ -25,7 +30,7 @@ struct majority_wait {
     bool was_demanded, lacks_only_commands;
     char failure[512]; /* empty: none */
     struct muster_member_set former_leaders;
-    struct muster_member_set (*voters)[2]; /* by node: its latest report; both halves of a joint */
+    struct voters_report *voters; /* by node: its latest one */
 };
 
 extern const struct muster_property muster_majority_property;

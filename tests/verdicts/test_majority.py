@@ -6,7 +6,7 @@ from generated_scenarios import merged
 
 # A write needs answers from `config.needs` peers. Nobody succeeds `config.leader`.
 MODEL = '''local voters = event "voters"
-if config.voters then voters(config.voters) end
+if config.voters then voters(config[me] or config.voters) end
 leading(me == config.leader)
 local heard = {}
 task(function() while true do local _, from = receive() heard[from] = now() end end)
@@ -64,6 +64,14 @@ def test_too_many_faults_end_and_recovery_is_still_checked(project):
 def test_membership_is_followed(project, voters, code):
     write(project, [DOWN], {'needs': 2, 'voters': voters}, tolerates={'nodes': 1, 'voters': True})
     assert ('not checked: `progress' in project.exits([code], 'run', 's.yaml')) == (code == 0)
+
+
+@pytest.mark.parametrize('n2, n3, code', [
+    ('n1 n3 @4', 'n1 n2 n3 @5', 2), ('n1 n3', 'n1 n2 n3 @5', 0), ('n1 n3 @6', 'n1 n2 n3 @7', 0)])
+def test_an_outdated_report_excuses_nothing_once_the_rest_knows_better(project, n2, n3, code):
+    write(project, [DOWN], {'needs': 2, 'voters': 'n1 n2 n3 @5', 'n2': n2, 'n3': n3},
+          tolerates={'nodes': 1, 'voters': True})
+    project.exits([code], 'run', 's.yaml')
 
 
 def test_a_search_keeps_a_node_away(project):
