@@ -86,7 +86,9 @@ cluster:
     end)
 
     local views = {}  -- by node: the voters that it has reported last
-    local function is_voter(view, node) return (" " .. view .. " "):find(" " .. node .. " ") ~= nil end
+    local function is_voter(view, node)  -- in the new half of a joint configuration
+      return (" " .. view:match("[^|]*$") .. " "):find(" " .. node .. " ") ~= nil
+    end
     local function shows(view, op) return is_voter(view, op.value) == (op.f == "add") end
 
     -- Any node's report will do, because the one that answers may already know of a later change.
@@ -215,6 +217,9 @@ cluster:
       return elected[node] and accepted[node] and math.abs(elected[node] - accepted[node]) < 250
     end)
 recovery: true
+tolerates:
+  nodes: minority
+  voters: ${membership}
 fuzz:
   until: 10s
   config:

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `workload.vary`: the seed chooses a run's mix of operations, their rate, and the nodes that get
- * most of them. All follow the current seed, so inputs that share a start still differ. */
+ * most of them. All follow the current seed, so inputs that share a start still differ.
+ * variation.h and recorder_inside.h are one mechanism. */
 #ifndef MUSTER_SIM_HISTORY_VARIATION_H
 #define MUSTER_SIM_HISTORY_VARIATION_H
 

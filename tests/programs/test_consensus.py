@@ -156,6 +156,18 @@ def test_a_library_may_lack_membership_changes_and_transfers(tmp_path):
     call(0, MUSTER, "run", "--strict", path, env=env, cwd=tmp_path)
 
 
+@pytest.mark.ci
+def test_a_cluster_without_failover_fails(tmp_path):
+    (tmp_path / "x.yaml").write_text(json.dumps({
+        "version": 2, "include": str(SUITE / "consensus.inc.yaml"),
+        "parameters": {"membership": False, "transfer": False},
+        "cluster": {"config": {"run": ["perl", str(ROOT / "tests/programs/fixed_leader.pl")]}},
+        "fuzz": {"faults": ["pause", "partition", "kill"]}}))
+    done = call(2, MUSTER, "fuzz", "x.yaml", "-j1", "--runs=32", "--fail-fast", "--shrink-time=0",
+                "--json", "-", cwd=tmp_path)
+    assert json.loads(done.stdout)["findings"][0]["property"] == "majority_works"
+
+
 @pytest.mark.parametrize("words, message", [
     (["nosuch"], "neither one of dragonboat, "),
     (["dragonboat", "--cpu-time=5"], "such as 90s"),

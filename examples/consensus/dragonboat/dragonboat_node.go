@@ -78,14 +78,7 @@ func replicaOf(voters map[uint64]string, name string) uint64 {
 }
 
 func report(voters map[uint64]string) {
-	kv.ReportVoters(func(name string) bool { return replicaOf(voters, name) != 0 })
-}
-
-func (n *node) PollVoters() {
-	info := n.host.GetNodeHostInfo(dragonboat.NodeHostInfoOption{SkipLogInfo: true})
-	for _, group := range info.ClusterInfoList {
-		report(group.Nodes)
-	}
+	kv.ReportVoters(kv.Names(func(name string) bool { return replicaOf(voters, name) != 0 }))
 }
 
 // find returns the membership, and the node's replica id in it, or 0.

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.etcd.io/etcd/client/pkg/v3/types"
@@ -30,11 +31,11 @@ type node struct {
 	raft.Node
 	state   kv.State
 	waiting sync.Map // from the unique bytes of a request to the channel for its result
+	members atomic.Pointer[pb.ConfState]
 
 	// Only run uses these.
 	storage   *storage
 	transport *rafthttp.Transport
-	members   *pb.ConfState
 	applied   uint64
 	reads     []raft.ReadState
 }
@@ -87,16 +88,8 @@ func (n *node) change(ctx context.Context, kind pb.ConfChangeType, name string) 
 	return n.await(ctx, change.Context, func() error { return n.ProposeConfChange(ctx, change) })
 }
 
-func report(voters []uint64) []uint64 {
-	kv.ReportVoters(func(name string) bool { return slices.Contains(voters, kv.Number(name)) })
-	return voters
-}
-
-func (n *node) voters() []uint64 { return report(n.Status().Config.Voters[0].Slice()) }
-func (n *node) PollVoters()      { n.voters() }
-
 func (n *node) Add(ctx context.Context, name string) error {
-	if slices.Contains(n.voters(), kv.Number(name)) {
+	if slices.Contains(n.members.Load().Voters, kv.Number(name)) {
 		return nil
 	}
 	return n.change(ctx, pb.ConfChangeAddNode, name)
@@ -116,21 +109,33 @@ func (n *node) Transfer(ctx context.Context, name string) error {
 func (n *node) Process(ctx context.Context, m *pb.Message) error { return n.Step(ctx, m) }
 func (n *node) IsIDRemoved(uint64) bool                          { return false }
 
+func names(ids []uint64) string {
+	return kv.Names(func(name string) bool { return slices.Contains(ids, kv.Number(name)) })
+}
+
+func (n *node) setMembers(members *pb.ConfState, index uint64) {
+	voters := fmt.Sprintf("%s @%d", names(members.Voters), index)
+	if len(members.VotersOutgoing) > 0 {
+		voters = names(members.VotersOutgoing) + " | " + voters
+	}
+	kv.ReportVoters(voters)
+	n.members.Store(members)
+}
+
 func (n *node) restore(snapshot *pb.Snapshot) {
 	kv.Check(n.state.Load(bytes.NewReader(snapshot.Data)))
-	n.members, n.applied = snapshot.Metadata.ConfState, snapshot.Metadata.GetIndex()
-	report(n.members.Voters)
+	n.applied = snapshot.Metadata.GetIndex()
+	n.setMembers(snapshot.Metadata.ConfState, n.applied)
 }
 
 // applyChange keeps two voters: the library's README warns against removing one of two.
 func (n *node) applyChange(change *pb.ConfChangeV2) error {
 	for _, single := range change.Changes {
-		if single.GetType() == pb.ConfChangeAddLearnerNode && len(n.members.Voters) <= 2 {
+		if single.GetType() == pb.ConfChangeAddLearnerNode && len(n.members.Load().Voters) <= 2 {
 			return kv.ErrRefused
 		}
 	}
-	n.members = n.ApplyConfChange(change)
-	report(n.members.Voters)
+	n.setMembers(n.ApplyConfChange(change), n.applied+1)
 	return nil
 }
 
@@ -162,7 +167,7 @@ func (n *node) handle(ready raft.Ready) {
 		return r.Index <= n.applied
 	})
 	n.Advance()
-	n.storage.compact(n.applied, n.members, &n.state)
+	n.storage.compact(n.applied, n.members.Load(), &n.state)
 }
 
 func (n *node) run() {

@@ -44,16 +44,12 @@ type request struct {
 	ID     uint64
 	F, Key string
 	Value  json.RawMessage
-	Final  bool
 }
 
 func (r request) perform(library Library) (any, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), Timeout)
 	defer cancel()
 	node := strings.Trim(string(r.Value), `"`)
-	if membership, ok := library.(Membership); ok && r.Final {
-		membership.PollVoters()
-	}
 	// A few requests are enough to test forwarding. All of them would triple the cost of a run.
 	mayForward := (r.F == "read" || r.F == "write") && r.ID%8 == 0
 	switch {

@@ -8,28 +8,27 @@ import (
 	"sync"
 )
 
-// Membership is implemented by a Library that reports its voters.
-type Membership interface {
-	// PollVoters calls ReportVoters with the library's current view, if it has one.
-	PollVoters()
-}
-
 var reported struct {
 	sync.Mutex
 	voters string
 }
 
-// ReportVoters prints the nodes that vote, unless they are the same as last time.
-func ReportVoters(votes func(node string) bool) {
+// Names lists some of the nodes.
+func Names(isListed func(node string) bool) string {
 	var names []string
 	for _, name := range Peers {
-		if votes(name) {
+		if isListed(name) {
 			names = append(names, name)
 		}
 	}
+	return strings.Join(names, " ")
+}
+
+// ReportVoters prints them, unless they are the same as last time or not known yet.
+func ReportVoters(voters string) {
 	reported.Lock()
 	defer reported.Unlock()
-	if voters := strings.Join(names, " "); voters != reported.voters && voters != "" {
+	if voters != reported.voters && voters != "" {
 		reported.voters = voters
 		fmt.Println("voters", voters)
 	}

@@ -45,7 +45,10 @@ type node struct {
 
 func address(name string) raft.ServerAddress { return raft.ServerAddress(name + ":7000") }
 
-func (n *node) IsLeader() bool { return n.raft.State() == raft.Leader }
+func (n *node) IsLeader() bool {
+	n.members() // most requests get here, and so keep the report current
+	return n.raft.State() == raft.Leader
+}
 
 func (n *node) Write(_ context.Context, command []byte) error {
 	err := n.raft.Apply(command, kv.Timeout).Error()
@@ -86,19 +89,20 @@ func isVoter(members raft.Configuration, name string) bool {
 }
 
 func report(members raft.Configuration) raft.Configuration {
-	kv.ReportVoters(func(name string) bool { return isVoter(members, name) })
+	kv.ReportVoters(kv.Names(func(name string) bool { return isVoter(members, name) }))
 	return members
 }
 
 // StoreConfiguration gets each change once it is committed.
 func (m *machine) StoreConfiguration(_ uint64, members raft.Configuration) { report(members) }
 
-func (n *node) members() raft.Configuration { return n.raft.GetConfiguration().Configuration() }
-func (n *node) PollVoters()                 { report(n.members()) }
+// members returns the latest configuration, which is in force even before it is committed.
+func (n *node) members() raft.Configuration {
+	return report(n.raft.GetConfiguration().Configuration())
+}
 
 func (n *node) Add(_ context.Context, name string) error {
-	if members := n.members(); isVoter(members, name) {
-		report(members)
+	if isVoter(n.members(), name) {
 		return nil
 	}
 	return n.raft.AddVoter(raft.ServerID(name), address(name), 0, kv.Timeout).Error()

@@ -22,7 +22,7 @@ final class RatisNode
     static final RaftPeerId SELF = RaftPeerId.valueOf(System.getenv("MUSTER_NODE"));
     static final ClientId CLIENT = ClientId.randomId();
     static volatile RaftServer server;
-    private static List<String> reportedVoters = List.of();
+    private static String reportedVoters = "";
 
     /** The number in an environment variable, which the fuzzer varies. */
     static int setting(String name, int usual)
@@ -30,14 +30,21 @@ final class RatisNode
         return System.getenv(name) == null ? usual : Integer.parseInt(System.getenv(name));
     }
 
+    static String names(List<RaftPeer> peers)
+    {
+        return String.join(" ", peers.stream().map(p -> p.getId().toString()).sorted().toList());
+    }
+
     /** Returns the voters, and prints them if they have changed. */
     static List<RaftPeer> pollVoters() throws IOException
     {
-        var peers = List.copyOf(server.getDivision(GROUP).getRaftConf().getCurrentPeers());
-        var names = peers.stream().map(peer -> peer.getId().toString()).sorted().toList();
+        var members = server.getDivision(GROUP).getRaftConf();
+        var peers = List.copyOf(members.getCurrentPeers());
+        var old = List.copyOf(members.getPreviousPeers());
+        String names = (old.isEmpty() ? "" : names(old) + " | ") + names(peers);
         synchronized (RatisNode.class) {
             if (!names.isEmpty() && !names.equals(reportedVoters)) {
-                Output.print("voters " + String.join(" ", names));
+                Output.print("voters " + names);
                 reportedVoters = names;
             }
         }
@@ -96,8 +103,7 @@ final class RatisNode
         String f = request.get("f").getAsString(), outcome = "fail";
         var reply = new JsonObject();
         try {
-            if (request.has("final"))
-                pollVoters();
+            pollVoters();
             if (!f.equals("read") && !server.getDivision(GROUP).getInfo().isLeader())
                 throw new IOException("not the leader");
             if (f.equals("write"))

@@ -37,23 +37,22 @@ fn setting(name: &str, usual: u64) -> u64 {
     env::var(name).map_or(usual, |text| text.parse().expect(name))
 }
 
-/// Prints the voters if they have changed; of a joint configuration, the new ones.
+/// Prints the voters if they have changed.
 fn report_voters(joint: &[BTreeSet<u64>]) {
-    static REPORTED: std::sync::Mutex<BTreeSet<u64>> = std::sync::Mutex::new(BTreeSet::new());
+    static REPORTED: std::sync::Mutex<Vec<BTreeSet<u64>>> = std::sync::Mutex::new(Vec::new());
+    let names = |ids: &BTreeSet<u64>| ids.iter().map(|id| format!(" n{id}")).collect::<String>();
     let mut reported = REPORTED.lock().unwrap();
-    if let Some(voters) = joint.last().filter(|voters| **voters != *reported) {
-        let names: Vec<_> = voters.iter().map(|id| format!("n{id}")).collect();
-        println!("voters {}", names.join(" "));
-        reported.clone_from(voters);
+    if *reported != joint && !joint.is_empty() {
+        println!("voters{}", joint.iter().map(names).collect::<Vec<_>>().join(" |"));
+        *reported = joint.to_vec();
     }
 }
 
 /// Returns the reply without its id. After an error, no write has taken effect or ever will.
 async fn perform(raft: &Raft, machine: &StateMachine, request: &Value) -> Result<Value, Error> {
-    if request["final"] == true {
-        let members = raft.server_metrics().borrow_watched().membership_config.clone();
-        report_voters(members.membership().get_joint_config());
-    }
+    // The latest membership is in force even before the state machine gets it.
+    let members = raft.server_metrics().borrow_watched().membership_config.clone();
+    report_voters(members.membership().get_joint_config());
     let text = |field: &str| request[field].as_str().ok_or(format!("no {field}"));
     match text("f")? {
         "write" => match raft.client_write(serde_json::from_value(request.clone())?).await {
