@@ -158,7 +158,7 @@ static const char *network_owner(const struct program_draft *d)
 static const char *address_key(struct program_draft *d, enum draft_database which)
 {
     const struct draft_group *g = &d->database[which];
-    assert(g->host);
+    assert(which < DRAFT_DATABASES && g->host && kinds[which].group);
     const char *owner = is_local(g) ? network_owner(d) : NULL;
     for (size_t i = 0; i < which && !owner; i++)
         if (d->database[i].server && d->database[i].host &&
