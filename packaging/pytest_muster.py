@@ -25,7 +25,7 @@ KEYS = {"version", "duration", "include", "cluster", "seeds", *STEPS}
 ALL_KEYS = {*KEYS, "name", "description", "defends", "tags", "origin", "env", "parameters",
             "network", "clocks", "store", "disk", "health", "targets", "schedule", "luck",
             "recovery", "strict", "assumptions", "expect_failure", "events_max", "trace_payloads",
-            "lenient", "must_reach", "fuzz", "finding", "secrets"}
+            "lenient", "must_reach", "fuzz", "finding", "tolerates"}
 OUR_PROCESS = re.compile(r"""\bprocess["']? *: *["']?(command|lua|\S+\.lua)\b""")
 OUR_VALUES = {"version": r"[12](?![\w.])", "duration": r"[\d.]+(ns|us|ms|s|m|h)(?![a-z])|\$"}
 REPORT_OPTIONS = {"--json", "--junit", "--html", "--code-coverage"}
@@ -121,9 +121,9 @@ def is_scenario(path: Path, keys_needed: int) -> bool:
     values = {}
     for key, value in found.items():
         meant = difflib.get_close_matches(key, ALL_KEYS, 1, 0.8)  # a typo must not hide it either
-        if not meant:
+        if not meant and len(keys) < 4:
             return False
-        values[meant[0]] = re.sub(r"""^\s*(&\S+\s+)?["']?""", "", value)
+        values[meant[0] if meant else key] = re.sub(r"""^\s*(&\S+\s+)?["']?""", "", value)
     return all(re.match(pattern, values[key]) if key in values
                else "include" in values or "origin" in values
                for key, pattern in OUR_VALUES.items())

@@ -144,7 +144,8 @@ def test_warnings_fail_unless_configured(project):
 
 def test_the_plugin_knows_every_top_level_key():
     known = runpy.run_path(ROOT / 'packaging/pytest_muster.py')['ALL_KEYS']
-    assert set(json.loads(run(ROOT, built('tools/muster'), 'schema'))['properties']) <= known
+    schema = json.loads(run(ROOT, built('tools/muster'), 'schema', 'scenario'))
+    assert set(schema['properties']) <= known
 
 
 def test_named_file_is_collected_anywhere(project):
