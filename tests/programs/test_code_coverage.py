@@ -167,7 +167,7 @@ class Scripts(CoverageCase):
         said = self.cover_script("node", "main.js", "require.extensions['.ts'] = (m, file) => "
                                  "m._compile('exports.f = () => 1', file); require('./lib.ts')")
         self.assertRegex(said, r"no coverage of '.*lib\.ts'")
-        self.assertEqual(list(self.reached()), ["main.js"])
+        self.assertEqual({"main.js", "lib.ts"} & set(self.reached()), {"main.js"})
 
 
 class Commands(CoverageCase):

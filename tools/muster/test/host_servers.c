@@ -33,7 +33,7 @@ static void read_listeners(const char *table, bool *listens)
 void test_ports_report(const struct test_ports *ports, FILE *notes)
 {
     bool listens[UINT16_MAX + 1] = {0}, has_any = false;
-    if (!memchr(ports->has_refused, true, sizeof ports->has_refused))
+    if (!memchr(ports->has_refused, 1, sizeof ports->has_refused))
         return;
     read_listeners("/proc/net/tcp", listens);
     read_listeners("/proc/net/tcp6", listens);

@@ -117,7 +117,7 @@ class ThreadHook:
 
 def visible_tracer() -> Any:
     """Replaces sys.gettrace, with which coverage.py checks that it is still installed."""
-    tracer = gettrace()
+    tracer: object = gettrace()
     return tracer.other if isinstance(tracer, Tracer) and tracer.other else tracer
 
 
