@@ -17,7 +17,8 @@ SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools mount"
 # shellcheck disable=SC2034
 TEST_PACKAGES="$SHORT_TEST_PACKAGES clang patch binutils zsh fish tshark libraft-dev openssl \
 systemd logrotate strace gdb lcov g++ cmake mandoc doxygen python3-redis libfaketime iproute2 \
-e2fsprogs musl-tools curl procps python3-pip python3-coverage gcovr"
+e2fsprogs musl-tools curl procps python3-pip python3-coverage gcovr default-jdk-headless \
+libguava-java"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034
@@ -27,7 +28,7 @@ MUTATE_PACKAGES="libcmocka-dev python3-clang"
 # shellcheck disable=SC2034
 LINT_PACKAGES="flake8 mypy shellcheck python3-pytest python3-redis python3-typeshed"
 # shellcheck disable=SC2034
-SLOW_TEST_PACKAGES="skopeo umoci default-jdk-headless mariadb-server python3-pymysql \
+SLOW_TEST_PACKAGES="skopeo umoci mariadb-server python3-pymysql \
 python3-psycopg2"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 

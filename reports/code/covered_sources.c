@@ -5,6 +5,7 @@
 #include "reports/json_text.h"
 #include "sim/runner/external_tool.h"
 
+#include <glob.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -69,19 +70,40 @@ static const char *in_module_cache(struct muster_memory *m, const char *path)
               : muster_tool_format(m, "%s/go/pkg/mod/%s", home ? home : "", path);
 }
 
+/* A class knows only its package and the name of its file. Returns `path` if that is not found. */
+static const char *in_source_roots(struct muster_memory *m, const glob_t *roots, const char *path)
+{
+    for (size_t i = 0; i < roots->gl_pathc && path[0] != '/'; i++) {
+        const char *root = roots->gl_pathv[i];
+        char candidate[PATH_MAX];
+        if (root[strlen(root) - 1] == '/' &&
+            snprintf(candidate, sizeof candidate, "%s%s", root, path) < PATH_MAX &&
+            is_file(candidate))
+            return muster_memory_copy(m, candidate, strlen(candidate));
+    }
+    return path;
+}
+
 void muster_covered_sources_locate(struct muster_line_coverage *c)
 {
     const char *root = find_build_root(c);
+    static const char *const layouts[] = {"src", "src/*/*", "*/src/*/*", "*/*/src/*/*"};
     char real[PATH_MAX];
+    glob_t roots = {0};
+    for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++)
+        (void)glob(layouts[i], GLOB_MARK | (i > 0 ? GLOB_APPEND : 0), NULL, &roots);
     for (size_t i = 0; i < c->count; i++) {
         const char *path = c->files[i].path;
         if (!is_file(path) && strstr(path, "@v"))
             path = in_module_cache(&c->memory, path);
         else if (!is_file(path) && strncmp(path, root, strlen(root)) == 0)
             path += strlen(root);
+        if (!is_file(path))
+            path = in_source_roots(&c->memory, &roots, path);
         if (has_lines(&c->files[i]) && is_file(path) && realpath(path, real))
             c->files[i].path = muster_memory_copy(&c->memory, real, strlen(real));
     }
+    globfree(&roots);
 }
 
 /* ---- The page ---- */

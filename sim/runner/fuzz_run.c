@@ -54,6 +54,9 @@ static void prepare_lines(struct watch *watch, struct muster_fuzz *x, uint32_t i
     struct muster_fuzz_told *told = &x->told[input];
     watch->unwatched =
         x->learns ? muster_member_set_first(p->scenario->members) : guide->usual_lines.nodes;
+    for (uint32_t node = 0; node < p->scenario->members; node++) /* a JVM's baseline has no lines */
+        if (x->baselines[x->frame_of[input]].observed.places[node] > 0)
+            muster_member_set_add(&watch->unwatched, node);
     told->has_lines = muster_host_of(p->scenario)->watch_lines && (p->possible & FAULT(STALL)) &&
                       !(x->request.skipped >> muster_strategy_holds & 1) &&
                       (x->learns || p->count > 0) && muster_member_set_count(watch->unwatched) > 0;

@@ -104,12 +104,14 @@ struct muster_supervisor_site *sv_watched_site(struct sv_thread *t)
 
 static int64_t ask(struct sv_thread *t, const struct muster_supervisor_site *site)
 {
+    if (t->hook.place && t->call.number == SYS_futex)
+        return 0; /* it is still releasing the locks of its runtime */
     const int64_t delay = sv.options.callbacks.stall(sv.options.cookie, site);
     assert(delay >= 0);
     if (delay == 0)
         return 0;
     const char *path = site->path[site->path[1] != NULL];
-    const char *text = t->breakpoint
+    const char *text = t->breakpoint || t->hook.place
                            ? sv_code_location(t)
                            : sv_format("%s %s%s%s", site->is_after ? "after" : "before",
                                        sv_syscall_of(t)->name, path ? " " : "", path ? path : "");

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The table of system calls. A call that seccomp_filter.c stops is given to the handler of its
  * family. Without one, it fails with ENOSYS and a warning. */
+#include "sim/supervisor/code/hooks.h"
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
-#include "sim/supervisor/script_places.h"
+#include "sim/supervisor/thread_states.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #define LAST_CALL 450 /* of Linux 6.1, the version that programs see */
@@ -87,7 +88,9 @@ const struct sv_syscall *sv_syscall_of(const struct sv_thread *t)
 
 long sv_refuse_if_absent(struct sv_thread *t)
 {
-    return sv_syscall_of(t)->handler == absent ? absent(t) : sv_serve_script_place(t);
+    if (sv_take_dump(t))
+        return (long)t->arg[2];
+    return sv_syscall_of(t)->handler == absent ? absent(t) : sv_hook_serve(t);
 }
 
 void sv_reject(int error)

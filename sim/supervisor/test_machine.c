@@ -13,7 +13,7 @@ void muster_supervisor_prepare_tests(int node, const char *home, void (*on_begin
     n->clock.reading_cost = MICROSECOND; /* tests assert that one timestamp follows another */
     n->test.home = home && home[0] == '/' && !strpbrk(home, ":\n") ? sv_copy_text(home) : NULL;
     n->test.on_begin = on_begin;
-    n->test.is_starting = true;
+    n->test.runs_suite = n->test.is_starting = true;
 }
 
 /* The threads of a launcher or a server without debug information do not count. */

@@ -5,8 +5,10 @@
 #include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/fs/disk_state.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/tracee/tracee.h"
 
 #define PYTHON_DUMP_SIGNAL 63 /* see muster_stalls.py */
+#define DUMP_BYTES_MAX     (16U << 20)
 #define FRAME_SEPARATOR    " < "
 
 unsigned muster_supervisor_count_threads(int node)
@@ -70,7 +72,28 @@ void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const 
     TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
         if (!dump_signal(t->process))
             dump_thread(t, print, cookie);
-    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
-        if (!p->has_ended && dump_signal(p))
-            sv_signal_send(p, NULL, (siginfo_t){.si_signo = dump_signal(p)});
+    sv_bytes_drop(&sv.dump, sv.dump.size);
+    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node) {
+        if (p->has_ended || !dump_signal(p))
+            continue;
+        p->is_dumping = dump_signal(p) == SIGQUIT;
+        sv_signal_send(p, NULL, (siginfo_t){.si_signo = dump_signal(p)});
+    }
+}
+
+bool sv_take_dump(const struct sv_thread *t)
+{
+    const uint64_t stream = t->process->go.monitor ? STDERR_FILENO : STDOUT_FILENO;
+    if (!t->process->is_dumping || t->call.number != SYS_write || t->arg[0] != stream ||
+        t->arg[2] > DUMP_BYTES_MAX - sv.dump.size)
+        return false;
+    char *text = sv_scratch(t->arg[2]);
+    sv_bytes_add(&sv.dump, text, sv_try_peek(t, t->arg[1], text, t->arg[2]));
+    return true;
+}
+
+char *muster_supervisor_dump(void)
+{
+    sv_bytes_add(&sv.dump, "", 1);
+    return sv.dump.at + sv.dump.start;
 }

@@ -13,5 +13,12 @@ bool muster_supervisor_is_stuck(void);
  * stacks better, so they get a signal instead, and print them when they next run. Go then exits. */
 void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const char *line),
                                     void *cookie);
+/* What Go and the JVM have printed since then. It does not go to their output, which a test runner
+ * may hide. The caller may change the text, which lasts until the next step. */
+char *muster_supervisor_dump(void);
+
+struct sv_thread;
+/* If the thread's call writes a part of that, take all its bytes. */
+bool sv_take_dump(const struct sv_thread *t);
 
 #endif

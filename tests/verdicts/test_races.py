@@ -15,6 +15,8 @@ RACES = [
                  'failed test: TestTwoCustomers', id='go', marks=pytest.mark.ci),
     pytest.param('ticket.rs', 'rustc -g --test --out-dir deps ticket.rs', './deps/ticket',
                  'panicked at ticket.rs', id='rust', marks=pytest.mark.ci),
+    pytest.param('Counter.java', 'javac -J-XX:TieredStopAtLevel=1 Counter.java', 'java Counter',
+                 'lost an update', id='java', marks=pytest.mark.ci),
     pytest.param('singleton.py', 'true', 'python3 singleton.py', 'several pools', id='python',
                  marks=pytest.mark.ci),
 ]

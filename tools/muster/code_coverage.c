@@ -170,7 +170,8 @@ static void print_summary(const char *page)
     if (request.is_damaged)
         muster_options_say("warning: a script's coverage is malformed, so the report is partial");
     if (request.has_hooks)
-        muster_options_say("coverage of Python and Node can change a run; to repeat one exactly, "
+        muster_options_say("coverage of Java, Python and Node can change a run; to repeat one "
+                           "exactly, "
                            "pass --code-coverage again");
 }
 

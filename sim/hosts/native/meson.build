@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Unmodified programs in virtual time. Shares its guard, checker and RESP code with real time.
 native_dep = dependency('', required: false)
+java_rewriter = files('java/class_rewriter.c', 'java/method_rewriter.c')
+java_rewriter_dep = declare_dependency(sources: java_rewriter, include_directories: root_inc)
 if not real_dep.found()
   subdir_done()
 endif
@@ -16,7 +18,16 @@ endforeach
 node_hook = custom_target('node_coverage', input: 'node/node_coverage.js',
   output: 'node_coverage.inc', command: [find_program('python/embed-module'), '@INPUT@'],
   capture: true)
-native_lib = static_library('muster-native', python_hooks, node_hook, files(
+java_sources = java_rewriter + files('java/java_agent.c', 'java/java_stacks.c')
+java_agent = custom_target('java_agent', output: 'java_agent.inc',
+  depend_files: java_sources + files('java/class_inside.h', 'java/class_rewriter.h',
+    'java/jvm_interface.h', '../../supervisor/hook_protocol.h'),
+  command: [find_program('java/embed-agent'), '@OUTPUT@', meson.project_source_root(),
+    cc.cmd_array()])
+# Only so that the linters find these files among the compile commands.
+static_library('muster-java-agent', java_sources, include_directories: root_inc,
+  build_by_default: false)
+native_lib = static_library('muster-native', python_hooks, node_hook, java_agent, files(
     '../../musterd/real/inner_run.c',
     '../../musterd/real/virtual_daemons.c',
     'native_activity.c',
@@ -35,6 +46,7 @@ native_lib = static_library('muster-native', python_hooks, node_hook, files(
     'native_image.c',
     'native_inspect.c',
     'native_items.c',
+    'native_java.c',
     'native_key.c',
     'native_launch.c',
     'native_mounts.c',

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_code_search.h"
 
 #include "sim/supervisor/code/failpoints.h"
+#include "sim/supervisor/code/hooks.h"
 #include "sim/world/event_filter.h"
 
 #include <stdlib.h>
@@ -37,11 +38,18 @@ void native_find_place(const struct sv_code_map *map, const struct muster_code_p
     free(is_found);
 }
 
+bool native_is_hooked_place(const struct muster_code_place *place,
+                            const struct muster_supervisor_place *p)
+{
+    return place->line ? p->line == place->line && is_file(place, p->file)
+                       : is_function(place, p->function);
+}
+
 /* ---- near matches ---- */
 
 struct search {
     const struct muster_code_place *place;
-    bool is_found, is_runtime, has_lines;
+    bool is_found, is_runtime, has_lines, has_hooks;
     uint32_t before, after; /* the nearest lines of the file that have code, or 0 */
     struct suggestion {
         const char *name;
@@ -94,6 +102,31 @@ static void search_functions(void *search, const struct sv_code_map *map)
     }
 }
 
+/* A line with code in the wanted file. */
+static void consider_line(struct search *s, uint32_t line)
+{
+    s->is_found |= line == s->place->line;
+    if (line < s->place->line && line > s->before)
+        s->before = line;
+    if (line > s->place->line && (!s->after || line < s->after))
+        s->after = line;
+}
+
+static void search_hooked(void *search, const struct muster_supervisor_place *p)
+{
+    struct search *s = search;
+    s->has_lines = s->has_hooks = true;
+    if (s->place->line && is_file(s->place, p->file))
+        consider_line(s, p->line);
+    if (s->is_found || p->line_rank > 0 || p->ordinal > 0)
+        return;
+    s->is_found = is_function(s->place, p->function);
+    if (s->place->line)
+        consider(s, last_part(p->file, "/"), "/");
+    else
+        consider(s, p->function, ".");
+}
+
 static void search_lines(void *search, const struct sv_code_map *map)
 {
     struct search *s = search;
@@ -109,11 +142,8 @@ static void search_lines(void *search, const struct sv_code_map *map)
             is_wanted = is_file(s->place, map->text + file);
             consider(s, last_part(map->text + file, "/"), "/");
         }
-        s->is_found = is_wanted && p->line == s->place->line;
-        if (is_wanted && p->line < s->place->line && p->line > s->before)
-            s->before = p->line;
-        if (is_wanted && p->line > s->place->line && (!s->after || p->line < s->after))
-            s->after = p->line;
+        if (is_wanted)
+            consider_line(s, p->line);
     }
 }
 
@@ -134,8 +164,10 @@ static void explain(const struct search *s, struct muster_text *text)
         muster_text_add(text, " outside the language's runtime; name one of its callers");
         return;
     }
+    if (s->has_hooks)
+        muster_text_add(text, " in the code that this run has loaded");
     if (!s->has_lines)
-        muster_text_add(text, " (this needs Go, or C, C++ or Rust built with -g)");
+        muster_text_add(text, " (this needs Go, Java, Python, or C, C++ or Rust built with -g)");
     for (int i = 0; i < SUGGESTIONS && s->best[i].name; i++) {
         muster_text_add(text, i == 0 ? "; did you mean " : " or ");
         muster_text_add(text, s->best[i].name);
@@ -144,11 +176,13 @@ static void explain(const struct search *s, struct muster_text *text)
 }
 
 bool native_has_place(const struct native_run *run, const struct muster_code_place *place,
-                      struct muster_text *problem)
+                      struct muster_text *problem, bool *ret_is_uncertain)
 {
     struct search s = {.place = place};
     for (uint32_t p = 0; p < run->scenario->members; p++)
         muster_supervisor_visit_code((int)p, place->line ? search_lines : search_functions, &s);
+    muster_supervisor_visit_hooked(search_hooked, &s);
+    *ret_is_uncertain = s.has_hooks;
     if (!s.is_found)
         explain(&s, problem);
     return s.is_found;

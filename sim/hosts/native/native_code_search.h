@@ -12,6 +12,10 @@ void native_find_place(const struct sv_code_map *map, const struct muster_code_p
                        struct muster_buffer *points);
 /* Whether the code of any node has the place. If not, it writes why, with near matches. */
 bool native_has_place(const struct native_run *run, const struct muster_code_place *place,
-                      struct muster_text *problem);
+                      struct muster_text *problem, bool *ret_is_uncertain);
+/* It is uncertain if a runtime might load the code later. This tests a place of such a runtime. */
+struct muster_supervisor_place;
+bool native_is_hooked_place(const struct muster_code_place *place,
+                            const struct muster_supervisor_place *p);
 
 #endif

@@ -5,11 +5,14 @@
 #include "sim/coverage/reached_lines.h"
 #include "sim/hosts/command/coverage_source.h"
 #include "sim/hosts/native/native.h"
+#include "sim/hosts/native/native_java.h"
+#include "sim/hosts/native/native_place_stalls.h"
 #include "sim/hosts/native/native_python.h"
 #include "sim/runner/external_tool.h"
 #include "sim/supervisor/code/covered_code.h"
 #include "sim/supervisor/code/covered_scripts.h"
 #include "sim/supervisor/code/places.h"
+#include "sim/supervisor/code/start_arguments.h"
 #include "sim/supervisor/symbols/code_map.h"
 #include "sim/supervisor/tracee/elf_summary.h"
 
@@ -44,6 +47,8 @@ void native_coverage_fired(const struct muster_entry *e)
 void native_coverage_executed(struct native_node *n, const struct muster_supervisor_event *e)
 {
     char option[PATH_MAX];
+    native_java_executed(n, e, is_on);
+    native_python_executed(n, e);
     if (!is_on)
         return;
     const struct sv_elf_summary elf = sv_elf_of(strchrnul(e->data, '/'));

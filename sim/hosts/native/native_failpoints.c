@@ -4,6 +4,7 @@
 
 #include "sim/hosts/native/native_code_search.h"
 #include "sim/supervisor/code/failpoints.h"
+#include "sim/supervisor/code/hooks.h"
 #include "sim/world/event_filter.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -68,6 +69,31 @@ static void choose(void *self, int node, const struct sv_code_map *map, uint8_t 
     }
 }
 
+/* Entries with the same place share its events. */
+static bool is_first_with_place(const struct native_run *run, const struct native_failpoint *f,
+                                int node)
+{
+    for (const struct native_failpoint *x = run->failpoints; x; x = x->next)
+        if (x->is_armed && is_on(x, node) && strcmp(x->filter->place, f->filter->place) == 0)
+            return x == f;
+    return false;
+}
+
+static const char *find_in_hook(void *self, int node, const struct muster_supervisor_place *p,
+                                bool is_entry, unsigned nth)
+{
+    const struct native_run *run = self;
+    for (const struct native_failpoint *f = run->failpoints; f; f = f->next) {
+        struct muster_code_place place;
+        if (!f->is_armed || !is_first_with_place(run, f, node))
+            continue;
+        (void)muster_place_read(f->filter->place, &place);
+        if (is_entry == !place.line && native_is_hooked_place(&place, p) && nth-- == 0)
+            return f->filter->place;
+    }
+    return NULL;
+}
+
 static void watch(const struct native_run *run, const struct native_failpoint *f)
 {
     for (int node = 0; node < (int)run->scenario->members; node++)
@@ -83,7 +109,29 @@ static void add(struct native_run *run, struct native_failpoint f)
         return;
     f.next = run->failpoints;
     run->failpoints = memcpy(muster_memory_take(&run->memory, sizeof f), &f, sizeof f);
+    muster_supervisor_find_failpoints(find_in_hook);
     watch(run, &f);
+}
+
+static bool has_filter(const struct muster_scenario *s, bool counts_stacks)
+{
+    for (uint32_t i = 0; i < s->entry_count + s->expect_count; i++) {
+        const struct muster_event_filter *f =
+            i < s->entry_count ? s->timeline[i].filter : s->expect[i - s->entry_count].filter;
+        if (f && (f->place || (counts_stacks && f->stack)))
+            return true;
+    }
+    return false;
+}
+
+bool native_has_failpoints(const struct muster_scenario *s)
+{
+    return has_filter(s, false);
+}
+
+bool native_names_code(const struct muster_scenario *s)
+{
+    return has_filter(s, true);
 }
 
 void native_failpoints_open(struct native_run *run)
@@ -125,20 +173,12 @@ void native_failpoints_update(struct native_run *run)
     }
 }
 
-/* Entries with the same place share its events. */
-static bool is_first_with_place(const struct native_run *run, const struct native_failpoint *f,
-                                int node)
-{
-    for (const struct native_failpoint *x = run->failpoints; x; x = x->next)
-        if (x->is_armed && is_on(x, node) && strcmp(x->filter->place, f->filter->place) == 0)
-            return x == f;
-    return false;
-}
-
 void native_failpoint_entered(struct native_run *run, const struct muster_supervisor_event *e)
 {
     struct muster_supervisor_event named = *e;
-    for (struct native_failpoint *f = run->failpoints; f; f = f->next) {
+    if (!e->code.map)
+        native_record_activity(run, e);
+    for (struct native_failpoint *f = run->failpoints; f && e->code.map; f = f->next) {
         if (!f->is_armed || !is_first_with_place(run, f, e->node))
             continue;
         const struct resolved_place *r = resolve(run, f, e->code.map);
@@ -156,14 +196,15 @@ static void check_places(struct native_run *run, const struct native_failpoint *
     char text[sizeof run->world->verdict.text];
     struct muster_text problem = muster_text_in(text, sizeof text);
     struct muster_code_place place;
+    bool is_uncertain;
     do {
         if (!list)
             return;
         list = muster_place_read(list, &place);
-    } while (native_has_place(run, &place, &problem));
+    } while (native_has_place(run, &place, &problem, &is_uncertain));
     if (run->world->failed)
         memcpy(run->world->verdict.text, text, sizeof text);
-    else if (run->scenario->lenient && run->saw_fault)
+    else if ((run->scenario->lenient && run->saw_fault) || is_uncertain)
         service_warn(run->world, "%s", text);
     else
         world_fail(run->world, MUSTER_CAUSE_TIMELINE, "timeline", text, f->mark);

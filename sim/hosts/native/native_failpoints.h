@@ -14,5 +14,8 @@ void native_failpoint_entered(struct native_run *run, const struct muster_superv
 /* The run is over: fail it if no program has had one of the places, or give that as the reason
  * why an expectation has failed. */
 void native_failpoints_finish(struct native_run *run);
+/* Whether any filter has a `function` or a `line`; and whether any has those or a `stack`. */
+bool native_has_failpoints(const struct muster_scenario *s);
+bool native_names_code(const struct muster_scenario *s);
 
 #endif

@@ -7,6 +7,7 @@
 #include "sim/hosts/command/host_trouble.h"
 #include "sim/hosts/native/native_coverage.h"
 #include "sim/hosts/native/native_failpoints.h"
+#include "sim/hosts/native/native_java.h"
 #include "sim/hosts/native/native_place_stalls.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/hosts/native/native_workload.h"
@@ -229,7 +230,9 @@ static void reseed(void *self, const struct muster_luck_change *change)
 
 static uint64_t start_variant(const struct muster_scenario *s)
 {
-    return (uint64_t)native_stalls_in_code(s) << 1 | native_has_read_faults(s);
+    return (uint64_t)(native_java_was_seen() && native_names_code(s)) << 3 |
+           (uint64_t)native_has_failpoints(s) << 2 |
+           (uint64_t)native_stalls_in_code(s) << 1 | native_has_read_faults(s);
 }
 
 static bool freeze(struct muster_world *w, muster_time before, const char **problem)
@@ -393,6 +396,7 @@ void muster_native_register(void)
     host.run = run_until;
     host.close = close_run;
     muster_supervisor_on_memory_short = muster_memory_short;
+    (void)native_java_was_seen();
     muster_host_register(&host);
     (void)muster_system_register(&system);
 }

@@ -3,10 +3,13 @@
 #include "sim/hosts/native/native_place_stalls.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/native/native_failpoints.h"
 #include "sim/hosts/native/native_python.h"
 #include "sim/runner/external_tool.h"
-#include "sim/supervisor/script_places.h"
+#include "sim/supervisor/code/places.h"
+#include "sim/supervisor/code/start_arguments.h"
 #include "sim/supervisor/thread_states.h"
+#include "sim/supervisor/tracee/elf_summary.h"
 #include "sim/world/overtime.h"
 #include "sim/world/stall_places.h"
 #include "sim/world/world_inside.h"
@@ -67,6 +70,15 @@ void native_place_stalls_prepare(struct native_node *n, struct service_environme
         if (!service_environment_get(e, workers[i][0]))
             service_environment_set(e, workers[i][0], workers[i][1]);
     native_python_hook(n, e, "muster_stalls", python_hook);
+}
+
+void native_python_executed(struct native_node *n, const struct muster_supervisor_event *e)
+{
+    if (!native_has_failpoints(n->run->scenario) || !sv_elf_of(strchrnul(e->data, '/')).is_python)
+        return;
+    const char *directory = native_python_install(n, "muster_stalls", python_hook);
+    muster_supervisor_prepend_variable(e->node, e->process.id, "PYTHONPATH", directory, ':');
+    muster_supervisor_prepend_variable(e->node, e->process.id, "MUSTER_FAILPOINTS", "1", ':');
 }
 
 /* ---- choosing ---- */

@@ -14,5 +14,7 @@ void native_place_stalls_prepare(struct native_node *n, struct service_environme
 void native_place_stalls_arm(struct native_node *n, const struct muster_entry *e);
 /* If the stall that the supervisor has reported is at a place, set its delay and text in *r. */
 void native_place_stalls_describe(struct native_node *n, struct muster_record *r);
+/* At MUSTER_SV_EXECUTED: give a Python interpreter that hook if the scenario has failpoints. */
+void native_python_executed(struct native_node *n, const struct muster_supervisor_event *e);
 
 #endif

@@ -5,6 +5,7 @@
 #include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/test_support.h"
+#include "sim/hosts/command/thread_dump.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/supervisor/node_files.h"
 #include "sim/supervisor/test_machine.h"
@@ -150,6 +151,12 @@ static void report_hang(struct native_node *n, const char *what)
     while (!muster_supervisor_is_stuck() && native_now() < until &&
            muster_supervisor_step((int64_t)until))
         continue;
+    char *dump = muster_supervisor_dump(), text[sizeof n->run->world->verdict.text];
+    struct muster_text deadlock = muster_text_in(text, sizeof text);
+    muster_text_add(&deadlock, "is in a deadlock: ");
+    what = thread_dump_find_deadlock(dump, &deadlock) ? text : what;
+    while (dump && *dump)
+        record_stack_line(n, strsep(&dump, "\n"));
     native_fail(n, "%s %s", n->name, what);
 }
 

@@ -4,6 +4,7 @@
 
 #include "sim/supervisor/code/covered_code.h"
 #include "sim/supervisor/code/failpoints.h"
+#include "sim/supervisor/code/hooks.h"
 
 #define ALL_CHOSEN (MARK_FAILPOINT | MARK_PLACE | MARK_LINE)
 
@@ -97,6 +98,11 @@ static void add_places(void *sum, const struct sv_code_map *map)
 uint64_t muster_supervisor_count_places(int node)
 {
     uint64_t sum = 0;
+    const struct sv_process *p;
+    /* Its agent loads only in runs that have stalls, so its places cannot be counted. */
+    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
+        if (p->executable && strcmp(basename(p->executable), "java") == 0)
+            return SV_HOOK_ASSUMED_PLACES;
     muster_supervisor_visit_code(node, add_places, &sum);
     return sum;
 }
@@ -261,6 +267,7 @@ void sv_breakpoints_arm(const struct sv_thread *t)
 {
     struct sv_process *p = t->process;
     const unsigned changes = t->node->code ? t->node->code->generation : 0;
+    sv_hook_arm(t);
     if (p->code.generation == changes + 1 || !(changes || sv_coverage_phase()))
         return;
     sv_modules_changed(p, 0, 0); /* munmap does not stop */

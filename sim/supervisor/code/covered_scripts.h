@@ -13,12 +13,11 @@
 #define MUSTER_SUPERVISOR_SCRIPT_FD   0x7fff0001
 #define MUSTER_SUPERVISOR_SCRIPT_LCOV "scripts.info"
 
+struct sv_node;
 struct sv_thread;
 
-/* At MUSTER_SV_EXECUTED: put a value at the start of a variable of that process alone. */
-void muster_supervisor_prepend_variable(int node, int pid, const char *name, const char *value,
-                                        char separator);
-
+/* Add the items of a report, which this changes, for the source at `path`. */
+void sv_cover_items(const struct sv_node *n, const char *path, char *rest);
 /* If the thread's call is such a report, take and answer it. */
 bool sv_take_script_coverage(struct sv_thread *t);
 

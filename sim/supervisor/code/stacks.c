@@ -2,6 +2,7 @@
 /* See stacks.h. Every file operation takes a stack, so rules and texts are cached. */
 #include "sim/supervisor/code/stacks.h"
 
+#include "sim/supervisor/code/hooks.h"
 #include "sim/supervisor/code/modules.h"
 #include "sim/supervisor/symbols/decoder.h"
 #include "sim/supervisor/symbols/frame_rules.h"
@@ -250,6 +251,8 @@ static const char *stack_at(const struct sv_thread *t, const struct sv_registers
 const char *sv_stack_of(const struct sv_thread *t, enum sv_frames which)
 {
     struct sv_registers r = t->regs;
+    if (t->hook.stack)
+        return t->hook.stack;
     return t->in_call || sv_get_registers(t->real_id, &r) == 0 ? stack_at(t, &r, which) : NULL;
 }
 
@@ -266,7 +269,8 @@ const char *muster_supervisor_busy_stack(int node)
         return NULL;
     const struct sv_thread *t;
     TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
-        if (t->wait == FOR_DISK || (t->wait == FOR_CPU && (t->breakpoint || t->call.has_stalled)))
+        if (t->wait == FOR_DISK || t->hook.place ||
+            (t->wait == FOR_CPU && (t->breakpoint || t->call.has_stalled)))
             return sv_stack_of(t, USER_FRAMES);
     return NULL;
 }
@@ -274,6 +278,9 @@ const char *muster_supervisor_busy_stack(int node)
 const char *sv_code_location(const struct sv_thread *t)
 {
     struct sv_registers r = {0};
+    const struct muster_supervisor_place *p = t->hook.place ? &t->hook.place->place : NULL;
+    if (p)
+        return sv_format("in %s (%s:%u)", p->function, basename(p->file), p->line);
     sv_get_registers(t->real_id, &r);
     const struct sv_module *m = sv_module_at(t, PC_OF(r));
     if (!m)

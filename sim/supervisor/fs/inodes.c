@@ -306,7 +306,8 @@ static bool hides_time(const struct sv_node *n, const char *resolved)
     const struct sv_mount *m = name ? sv_mount_of(n, name) : n->mounts;
     const char *extension = name ? strrchr(name, '.') : NULL;
     return m->kind == MOUNT_OVERLAY && m != n->mounts && !m->is_unlisted &&
-           !(extension && strcmp(extension, ".py") == 0);
+           !(extension && strcmp(extension, ".py") == 0) &&
+           !(extension && n->shows_jar_times && strcmp(extension, ".jar") == 0);
 }
 
 /* An inode has one owner for all nodes, so the mounts of all count. */

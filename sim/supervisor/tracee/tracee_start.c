@@ -137,6 +137,7 @@ long sv_exec(struct sv_thread *t)
         sv_fail(t, sv_format("'%s' is a 32-bit program; build it for %s or use 'time: real'", path,
                              ARCH_TITLE));
     map_shared_memory(t);
+    t->process->code.hook = (struct sv_process_hook){0};
     t->process->go = (struct sv_go_runtime){0};
     memset(t->process->call_sites, 0, sizeof t->process->call_sites);
     const struct prctl_mm_map *layout = sv_layout_fix(t, target.program ? target.real : NULL);

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See native_java.h. Unlike JAVA_TOOL_OPTIONS, arguments are neither announced nor inherited. */
+#include "sim/hosts/native/native_java.h"
+
+#include "config/yaml/path_beside.h"
+#include "sim/hosts/native/native_failpoints.h"
+#include "sim/hosts/native/native_place_stalls.h"
+#include "sim/runner/external_tool.h"
+#include "sim/runner/subprocess.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/supervisor/code/start_arguments.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum need { ALWAYS, WITH_AGENT, WITH_STALLS };
+
+/* In the order of the command line. */
+static const struct flag {
+    const char *text;
+    const char *setting; /* the flag is left out if the user's options contain this */
+    long since;          /* the first version that knows it */
+    enum need need;
+} flags[] = {
+    /* No other thread runs while one computes, so it must wait for the compiler. */
+    {"-Xbatch", "BackgroundCompilation", 8},
+    /* A node does too little work to repay the optimizing compiler. */
+    {"-XX:TieredStopAtLevel=1", "Tiered", 8},
+    {"-XX:CompileThresholdScaling=2", "CompileThreshold", 9},
+    {"-XX:-UseDynamicNumberOfCompilerThreads", "NumberOfCompilerThreads", 11},
+    /* These two wake an idle JVM twenty times a second. */
+    {"-XX:-UsePerfData", "UsePerfData", 8},
+    {"-XX:+UnlockDiagnosticVMOptions", NULL, 8},
+    {"-XX:GuaranteedSafepointInterval=0", "SafepointInterval", 8},
+    {"-XX:ArchiveRelocationMode=0", "ArchiveRelocationMode", 14},
+    {"-XX:-DontCompileHugeMethods", "HugeMethods", 8, WITH_AGENT},
+    /* With one worker for the one CPU, its stall would stop all tasks. */
+    {"-Djdk.virtualThreadScheduler.parallelism=8", "virtualThreadScheduler.", 19, WITH_STALLS},
+    {"-Djava.util.concurrent.ForkJoinPool.common.parallelism=4", "common.parallelism", 8,
+     WITH_STALLS},
+};
+
+static volatile bool *was_seen;
+
+bool native_java_was_seen(void)
+{
+    if (!was_seen)
+        was_seen = muster_subprocess_share(sizeof *was_seen);
+    return !was_seen || *was_seen;
+}
+
+static void collect_options(void *options, const char *text, bool is_argument)
+{
+    const char *end = strstr(text, "_OPTIONS=");
+    if (is_argument || (end && memmem(text, (size_t)(end - text), "JAVA", strlen("JAVA"))))
+        muster_buffer_append(options, text, strlen(text) + 1);
+}
+
+static bool mentions(const struct muster_buffer *options, const char *text)
+{
+    return text && options->used > 0 && memmem(options->at, options->used, text, strlen(text));
+}
+
+/* The feature release of the JVM with this launcher, such as 17; 0 if it is no JVM. */
+static long version_of(const char *launcher, struct muster_memory *m)
+{
+    static const char key[] = "JAVA_VERSION=\"";
+    char line[256];
+    long version = 0;
+    FILE *in = fopen(muster_path_beside(m, launcher, "../release"), "re");
+    while (in && fgets(line, sizeof line, in))
+        if (strncmp(line, key, strlen(key)) == 0)
+            version = strtol(line + strlen(key), NULL, 10);
+    if (in)
+        (void)fclose(in);
+    if (version > 1)
+        return version;
+    return access(muster_path_beside(m, launcher, "../lib/rt.jar"), F_OK) == 0 || version ? 8 : 0;
+}
+
+static void load_agent(struct native_node *n, int pid, const char *options, struct muster_memory *m)
+{
+    static const unsigned char agent[] = {
+#include <java_agent.inc>
+    };
+    /* /dev/shm is not on the disk, so disk faults spare it. */
+    const char *path = n->has_private_root ? "/dev/shm/.muster-java.so"
+                                           : MUSTER_SUPERVISOR_DIRECTORY "/.muster-java.so";
+    const int error = muster_supervisor_write_file((int)n->index, path, agent, sizeof agent, false);
+    if (error)
+        native_fail(n, "cannot write '%s' on %s: %s", path, n->name, strerror(error));
+    muster_supervisor_prepend_argument((int)n->index, pid,
+                                       muster_tool_format(m, "-agentpath:%s=%s", path, options));
+}
+
+/* Their tests run in JVMs of their own. */
+static bool is_build_tool(const struct muster_buffer *options)
+{
+    return mentions(options, "plexus.classworlds.launcher") || mentions(options, "MavenWrapper") ||
+           mentions(options, "org.gradle.appname") || mentions(options, "org.gradle.launcher");
+}
+
+static void prepare(struct native_node *n, int pid, long version, bool covers,
+                    struct muster_memory *m)
+{
+    struct muster_buffer options = {0};
+    muster_supervisor_visit_start((int)n->index, pid, collect_options, &options);
+    enum need need = covers || native_names_code(n->run->scenario) ? WITH_AGENT : ALWAYS;
+    if (n->config->is_test || native_stalls_in_code(n->run->scenario))
+        need = WITH_STALLS;
+    if (is_build_tool(&options) || mentions(&options, "-Xshare:dump") ||
+        mentions(&options, "ArchiveClassesAtExit"))
+        need = ALWAYS;
+    if (mentions(&options, "SharedArchiveFile") || mentions(&options, "AOTCache"))
+        muster_supervisor_show_jar_times((int)n->index);
+    if (need != ALWAYS)
+        load_agent(n, pid, muster_text_joined(need == WITH_STALLS ? "p" : "", covers ? "c" : "", m),
+                   m);
+    for (size_t i = sizeof flags / sizeof *flags; i-- > 0;)
+        if (flags[i].need <= need && flags[i].since <= version &&
+            !mentions(&options, flags[i].setting))
+            muster_supervisor_prepend_argument((int)n->index, pid, flags[i].text);
+    if (was_seen)
+        *was_seen = true;
+    free(options.at);
+}
+
+void native_java_executed(struct native_node *n, const struct muster_supervisor_event *e,
+                          bool covers)
+{
+    struct muster_memory m = {0};
+    const char *path = strchrnul(e->data, '/');
+    const long version = strcmp(muster_path_name(path), "java") == 0 ? version_of(path, &m) : 0;
+    if (version > 0)
+        prepare(n, e->process.id, version, covers, &m);
+    muster_memory_free(&m);
+}
