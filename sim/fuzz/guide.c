@@ -114,22 +114,6 @@ uint32_t muster_guide_learn(struct muster_guide *g, struct muster_baseline *b,
 
 /* ---- lines ---- */
 
-/* Set `burst` of the lines from `first` on, which one run has found. */
-static void measure_bursts(struct muster_guide *g, uint32_t first)
-{
-    for (uint32_t end = first; first < g->line_count;) {
-        const struct muster_reached_line *start = &g->line[first].first;
-        uint32_t root = 1;
-        while (end < g->line_count && g->line[end].first.node == start->node &&
-               g->line[end].first.at < start->at + MUSTER_MILLISECOND)
-            end++;
-        while (root * root < end - first)
-            root++;
-        while (first < end)
-            g->line[first++].burst = root;
-    }
-}
-
 static void learn_line(struct muster_guide *g, const struct muster_plan *p,
                        const struct muster_reached_line *reached)
 {
@@ -163,6 +147,5 @@ bool muster_guide_learn_lines(struct muster_guide *g, const struct muster_reache
     g->surveys += p->depth == 0 || g->surveys == 0;
     for (uint32_t i = 0; i < seen->count; i++)
         learn_line(g, p, &seen->at[i]);
-    measure_bursts(g, known);
     return g->line_count > known;
 }

@@ -29,7 +29,6 @@ struct muster_guide_line {
     struct muster_reached_line first; /* as in … */
     uint64_t run;                     /* … the run with this number */
     uint32_t runs;                    /* that reached it, other than follow-ups */
-    uint32_t burst; /* the square root of how many lines were found at the same moment */
     uint32_t tries;
 };
 

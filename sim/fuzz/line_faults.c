@@ -71,7 +71,8 @@ static void crash_at_stall(const struct aim *a, uint32_t node, muster_time from)
 
 /* ---- in a new plan ---- */
 
-/* A stall has much the same effect at any line of one burst. Null if these nodes have no line. */
+/* All lines get about as many stalls, or those that log any error would get most. Null if these
+ * nodes have no line. */
 static const struct muster_guide_line *draw_line(const struct aim *a,
                                                  struct muster_member_set nodes)
 {
@@ -79,7 +80,7 @@ static const struct muster_guide_line *draw_line(const struct aim *a,
     uint64_t total = 0;
     for (const struct muster_guide_line *x = a->g->line; x < a->g->line + a->g->line_count; x++)
         if (muster_member_set_has(nodes, x->first.node) &&
-            draw_replaces(a->r, WEIGHT_UNIT / x->burst, &total))
+            draw_replaces(a->r, WEIGHT_UNIT / x->runs, &total))
             chosen = x;
     return chosen;
 }
@@ -108,14 +109,14 @@ void plan_arm_rare_lines(const struct muster_strategy_turn *t)
 
 /* ---- following up ---- */
 
-/* High for a line that few runs reach, in a burst that few follow-ups have hit. */
+/* High for a line that few runs reach and few follow-ups have hit. */
 static uint64_t weight_of(const struct muster_strategy_turn *t, const struct muster_guide_line *x)
 {
     const struct muster_plan *p = muster_guide_plan(t->guide, x->run);
     if (!p || p->depth >= DEPTH_MAX || plan_spare(p, t->frame) == 0 ||
         !muster_member_set_has(plan_members(t->frame), x->first.node))
         return 0;
-    return 1 + (WEIGHT_UNIT >> 2 * p->depth) / x->burst / x->runs / (1 + 8 * (uint64_t)x->tries);
+    return 1 + (WEIGHT_UNIT >> 2 * p->depth) / x->runs / (1 + 8 * (uint64_t)x->tries);
 }
 
 bool plan_follow_rare_line(const struct muster_strategy_turn *t)
