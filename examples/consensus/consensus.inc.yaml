@@ -224,8 +224,8 @@ fuzz:
   until: 10s
   config:
     env:  # a node takes the first value if one is not set
-      SNAPSHOT_ENTRIES: [10, 10, 4, 30]
-      TRAILING_ENTRIES: [5, 5, 1]
+      SNAPSHOT_ENTRIES: [10, 10, 4, 4, 4, 30]
+      TRAILING_ENTRIES: [5, 1]
       SNAPSHOT_PADDING: [0, 0, 0, 0, 0, 0, 8000, 600000]  # sockets buffer 256 KiB at each end
       BATCH_ENTRIES: [4, 4, 1, 64]
       PRE_VOTE: [1, 1, 0]
@@ -244,7 +244,7 @@ workload:
     local function draw_function(choose)
       local changes = choose("changes", 1, 0, 3, 8)
       local mix = {
-        {"write", choose("writes", 55, 15, 150)},
+        {"write", choose("writes", 55, 55, 200)},
         {"read", choose("reads", 27, 10, 80)},
         -- Mostly `add`, so that the cluster usually has the voters to survive a fault.
         {"add", 12 * changes},

@@ -121,13 +121,13 @@ static void learn_line(struct muster_guide *g, const struct muster_plan *p,
     if (*number == 0) {
         if (g->line_count == MUSTER_GUIDE_LINES)
             return;
-        g->line[g->line_count++] = (struct muster_guide_line){*reached, g->runs, .runs = 1};
+        g->line[g->line_count++] = (struct muster_guide_line){.run = g->runs};
         *number = (uint16_t)g->line_count;
-        return;
     }
     struct muster_guide_line *line = &g->line[*number - 1];
     const struct muster_plan *known = muster_guide_plan(g, line->run);
-    line->runs += p->depth == 0;
+    line->runs += p->depth == 0 || line->runs == 0;
+    line->is_reached_by[g->runs % MUSTER_GUIDE_PLANS] = true;
     if (!known || p->count <= known->count) {
         line->first = *reached;
         line->run = g->runs;
@@ -145,6 +145,8 @@ bool muster_guide_learn_lines(struct muster_guide *g, const struct muster_reache
     if (g->runs == 1 || !passed)
         return false;
     g->surveys += p->depth == 0 || g->surveys == 0;
+    for (uint32_t i = 0; i < known; i++)
+        g->line[i].is_reached_by[g->runs % MUSTER_GUIDE_PLANS] = false;
     for (uint32_t i = 0; i < seen->count; i++)
         learn_line(g, p, &seen->at[i]);
     return g->line_count > known;

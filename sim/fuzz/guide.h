@@ -30,6 +30,7 @@ struct muster_guide_line {
     uint64_t run;                     /* … the run with this number */
     uint32_t runs;                    /* that reached it, other than follow-ups */
     uint32_t tries;
+    bool is_reached_by[MUSTER_GUIDE_PLANS]; /* by the number of the run, as a ring */
 };
 
 /* For one frame. Open it, and let it learn from the baseline first. */

@@ -5,11 +5,13 @@
 #include "sim/fuzz/aimed_faults.h"
 
 #define WEIGHT_UNIT (UINT64_C(1) << 40)
-#define ENTRIES_MAX 3  /* with lines, in a new plan */
+#define ENTRIES_MAX 4  /* with lines, in a new plan */
 #define LINES_MAX   32 /* in one entry */
 #define NAMES_SIZE  (MUSTER_PLAN_KEYS_SIZE / 4 * 3) /* the rest is for the entry's other keys */
-#define HITS_MAX    6  /* more stalls would leave a run no time to reach anything */
+#define HITS_MAX    8  /* more stalls would leave a run no time to reach anything */
 #define DEPTH_MAX   4
+
+#define CRASH_ONE_IN 4 /* inputs with such stalls */
 
 struct line_list {
     struct plan_value name[LINES_MAX + 1];
@@ -103,7 +105,7 @@ void plan_arm_rare_lines(const struct muster_strategy_turn *t)
         if (!add_stalls(&a, nodes, &list, (struct plan_period){a.from, a.span}, draw_stall(&a)))
             return;
     }
-    if (one_in(&r, 3))
+    if (one_in(&r, CRASH_ONE_IN))
         crash_at_stall(&a, draw_among(nodes, &r), a.from);
 }
 
@@ -119,35 +121,51 @@ static uint64_t weight_of(const struct muster_strategy_turn *t, const struct mus
     return 1 + (WEIGHT_UNIT >> 2 * p->depth) / x->runs / (1 + 8 * (uint64_t)x->tries);
 }
 
+/* beside: null, or a line whose run must have reached it too. Null if there is none. */
+static struct muster_guide_line *draw_target(const struct muster_strategy_turn *t,
+                                             const struct muster_guide_line *beside,
+                                             struct muster_random *r)
+{
+    struct muster_guide *g = t->guide;
+    struct muster_guide_line *chosen = NULL;
+    uint64_t total = 0;
+    for (struct muster_guide_line *x = g->line; x < g->line + g->line_count; x++)
+        if ((!beside || x->is_reached_by[beside->run % MUSTER_GUIDE_PLANS]) &&
+            draw_replaces(r, weight_of(t, x), &total))
+            chosen = x;
+    if (chosen)
+        chosen->tries++;
+    return chosen;
+}
+
+/* Stalls in code give some runtimes more threads, so the run may not repeat exactly. Its lines are
+ * therefore armed on all replicas and all the time, unless `at_once` forbids that. */
 bool plan_follow_rare_line(const struct muster_strategy_turn *t)
 {
     struct muster_random r = generator_of(t);
-    struct muster_guide *g = t->guide;
-    struct muster_guide_line *line = NULL;
     struct line_list list = {0};
-    uint64_t total = 0;
-    if (!one_in(&r, 3))
-        return false;
-    for (struct muster_guide_line *x = g->line; x < g->line + g->line_count; x++)
-        if (draw_replaces(&r, weight_of(t, x), &total))
-            line = x;
+    const struct muster_guide_line *line = one_in(&r, 2) ? draw_target(t, NULL, &r) : NULL;
     if (!line)
         return false;
-    line->tries++;
-    plan_inherit(t->plan, muster_guide_plan(g, line->run), t->seed);
+    plan_inherit(t->plan, muster_guide_plan(t->guide, line->run), t->seed);
     t->plan->depth++;
-    const struct aim a = aim_of(t->plan, t->frame, g, &r);
-    /* Stalls in code give some runtimes more threads, so the run may not repeat exactly. */
-    const muster_dur slack = a.span / 8, by = draw_stall(&a);
-    const muster_time from = muster_time_max(muster_time_since(line->first.at, slack),
-                                             muster_time_min(a.from, line->first.at));
-    const struct plan_period period = {from - from % MUSTER_MICROSECOND, 2 * slack + by};
+    const struct aim a = aim_of(t->plan, t->frame, t->guide, &r);
     const uint32_t node = line->first.node;
+    const bool is_narrow = plan_sets(a.f, "at_once");
+    const muster_dur by = draw_stall(&a);
+    const muster_time just_before = muster_time_since(line->first.at, MUSTER_MILLISECOND) /
+                                    MUSTER_MICROSECOND * MUSTER_MICROSECOND;
+    const struct plan_period period = {
+        is_narrow ? just_before : muster_time_min(a.from, just_before), is_narrow ? by : a.span};
     (void)add_line(&list, line);
-    if (!add_stalls(&a, plan_sets(a.f, "at_once") ? plan_only(node) : plan_replicas(a.f, node),
-                    &list, period, by))
+    for (uint32_t left = below(&r, HITS_MAX); left > 0; left--) {
+        const struct muster_guide_line *other = draw_target(t, line, &r);
+        if (!other || !add_line(&list, other))
+            break;
+    }
+    if (!add_stalls(&a, is_narrow ? plan_only(node) : plan_replicas(a.f, node), &list, period, by))
         return false;
-    if (one_in(&r, 3))
+    if (one_in(&r, CRASH_ONE_IN))
         crash_at_stall(&a, node, period.from);
     return true;
 }

@@ -7,8 +7,8 @@
 
 /* In most turns, arm many such lines in a new plan that has its other faults already. */
 void plan_arm_rare_lines(const struct muster_strategy_turn *t);
-/* In some turns, make the plan repeat a run that has reached a line that few others do, with a
- * fault there. False: it has not, and the plan is undefined. */
+/* In some turns, make the plan repeat a run that has reached a line that few others do, with
+ * faults at such lines. False: it has not, and the plan is undefined. */
 bool plan_follow_rare_line(const struct muster_strategy_turn *t);
 
 #endif
