@@ -260,6 +260,8 @@ workload:
       end
     end
     local function generate(id, is_new_leader, context)
+      -- A majority must commit. Transfers to the absent node could rightly keep it from that.
+      if context.late then return {f = "write", key = "k1", value = id} end
       local chosen = ${request}
       if chosen then return chosen end
       local key, node = "k" .. math.random(keys), "n" .. math.random(nodes)

@@ -110,6 +110,7 @@ static struct muster_lua_context context_of(struct muster_world *w, uint32_t nod
 {
     struct muster_lua_context c = {w->process[node].name, .world = w, .choose = variation_choose};
     const uint32_t victim = variation_victim(w);
+    c.is_late = w->now >= w->scenario->workload->until;
     if (victim != MUSTER_ANY)
         c.victim = w->process[victim].name;
     for (uint32_t p = 0; p < w->scenario->members; p++)

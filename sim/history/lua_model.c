@@ -172,13 +172,15 @@ static int choose(lua_State *l)
 
 static void push_context(lua_State *l, const struct muster_lua_context *c)
 {
-    lua_createtable(l, 0, 4);
+    lua_createtable(l, 0, 5);
     lua_pushstring(l, c->node);
     lua_setfield(l, -2, "node");
     lua_pushstring(l, c->leader);
     lua_setfield(l, -2, "leader");
     lua_pushstring(l, c->victim);
     lua_setfield(l, -2, "victim");
+    lua_pushboolean(l, c->is_late);
+    lua_setfield(l, -2, "late");
     muster_lua_set_function(l, "choose", choose);
 }
 

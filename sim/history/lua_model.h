@@ -28,6 +28,7 @@ bool muster_lua_model_open(struct muster_lua_model *m, const struct muster_model
 /* The third argument of generate(). */
 struct muster_lua_context {
     const char *node, *leader, *victim; /* names; the last two may be null */
+    bool is_late;                       /* the workload has outlasted its `until` */
     const struct muster_world *world;
     uint32_t (*choose)(const struct muster_world *w, const char *name, uint32_t count);
 };

@@ -7,6 +7,7 @@
 #include "sim/world/overtime.h"
 
 #define BACKOFF_DIVISOR 16
+#define SOLE_KIND_MIN   16 /* so many operations of one kind in a row are no accident */
 #define KINDS_MAX       16 /* of operations, among which the commonest is sought */
 #define FINALS_INTERVAL (30 * MUSTER_SECOND)
 #define PROMPT_GOAL     "the event of workload.when ends the pause of a client"
@@ -199,10 +200,23 @@ static const char *commonest_update(const struct muster_op_history *h)
     return best->f;
 }
 
+/* A generator that sends only one kind during the wait has chosen what counts. Otherwise null. */
+static const char *sole_update(const struct muster_op_history *h, muster_time since)
+{
+    const char *f = "read";
+    uint32_t count = 0;
+    for (uint32_t i = h->count; i-- > 0 && h->op[i].began >= since; f = h->op[i].f)
+        if (count++ > 0 && strcmp(h->op[i].f, f) != 0)
+            return NULL;
+    return count >= SOLE_KIND_MIN && strcmp(f, "read") != 0 ? f : NULL;
+}
+
 bool muster_workload_has_progressed(const struct muster_world *w, muster_time since)
 {
     const struct muster_op_history *h = &w->recorder->history;
-    const char *f = h->count > 0 ? commonest_update(h) : NULL;
+    const char *f = sole_update(h, since);
+    if (!f && h->count > 0)
+        f = commonest_update(h);
     for (uint32_t i = h->count; i-- > 0 && h->op[i].began >= since;)
         if (h->op[i].type == MUSTER_OP_OK && strcmp(h->op[i].f, f) == 0)
             return true;

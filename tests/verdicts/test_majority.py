@@ -74,6 +74,15 @@ def test_an_outdated_report_excuses_nothing_once_the_rest_knows_better(project, 
     project.exits([code], 'run', 's.yaml')
 
 
+@pytest.mark.parametrize('needs, code', [(1, 0), (2, 2)])
+def test_a_generator_may_choose_what_counts_as_progress(project, needs, code):
+    script = """return {step = function() return true end, final = {{f = "write"}},
+      generate = function(_, _, context) return {f = context.late and "write" or "move"} end}"""
+    write(project, [DOWN], {'needs': needs},
+          workload={'model': 'lua', 'clients': 'all', 'script': script, 'every': '100ms'})
+    project.exits([code], 'run', 's.yaml')
+
+
 def test_a_search_keeps_a_node_away(project):
     write(project, [], {'needs': 2}, tolerates='minority')
     assert 'majority_works' in project.fails('fuzz', 's.yaml', '--runs', 30, '--fail-fast')
