@@ -1,4 +1,3 @@
-# A leader crash, a partition and a health degradation.
 version: 2
 seeds: 1..100
 duration: 3m

@@ -1,12 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Check the manual's commands, links and tables against the program and the source tree."""
+"""Check the manual's links and tables against the program and the source tree."""
 
 import glob
 import os
 import re
-import shutil
 import subprocess
-import tempfile
 import unittest
 
 import pytest
@@ -50,74 +48,6 @@ class Guarantees(unittest.TestCase):
                            ("# rule", patches)):
             lines = re.findall(f"^{key}: .*", "".join(map(read, paths)), re.M)
             self.assertEqual(set(re.findall(r"\bR\d+\b", " ".join(lines))), set(rules), key)
-
-
-def output_pattern(shown):
-    """`…` matches any text within a line or, on a line of its own, any number of lines."""
-    return "".join(r"(?:.*\n)*" if line == "…"
-                   else ".*".join(map(re.escape, line.split("…"))) + "\n"
-                   for line in shown.splitlines())
-
-
-class Transcripts(unittest.TestCase):
-    def follow(self, page, directories=("examples", "scenarios"), prelude=""):
-        """Run the page's `console` blocks in one shell, in a stand-in for a built checkout."""
-        blocks = "".join(re.findall(r"^```console\n(.*?)^```", read(page), re.M | re.S))
-        steps = [step.split("\n", 1) for step in re.split(r"^\$ ", blocks, flags=re.M)[1:]]
-        self.assertTrue(steps)
-        # A NUL ends each command's output. The exit status is preserved for `echo $?`.
-        script = "".join(f"{command}\n(s=$?; printf '\\0'; exit $s)\n" for command, _ in steps)
-        with tempfile.TemporaryDirectory() as checkout:
-            for name in directories:
-                shutil.copytree(os.path.join(ROOT, name), os.path.join(checkout, name))
-            tools = os.path.join(checkout, "build", "tools")
-            os.mkdir(os.path.dirname(tools))
-            os.symlink(os.path.dirname(PROGRAMS["muster"]), tools)
-            os.symlink(os.path.join(ROOT, "tools"), os.path.join(checkout, "tools"))
-            # Only the guides may assume that muster is already on the PATH.
-            path = f"{tools}:{os.defpath}" if page.startswith("docs/") else os.defpath
-            done = subprocess.run(["sh", "-c", prelude + script], cwd=checkout, encoding="utf-8",
-                                  env={**os.environ, "PATH": path, "LC_ALL": "C.UTF-8"},
-                                  check=False,
-                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=300)
-        outputs = done.stdout.split("\0")[:-1]
-        self.assertEqual(len(outputs), len(steps), done.stdout)
-        for (command, shown), output in zip(steps, outputs):
-            self.assertTrue(re.fullmatch(output_pattern(shown), output),
-                            f"{page}: $ {command}\nthe page shows:\n{shown}it prints:\n{output}")
-
-    @pytest.mark.ci
-    @pytest.mark.needs("musterd", "muster-native")
-    @pytest.mark.uninstrumented("b_sanitize", "b_coverage")
-    @pytest.mark.skipif(not shutil.which("gcovr"), reason="needs gcovr")
-    def test_readme(self):
-        path = re.search(r"^export PATH=.*\n", read("README.md"), re.M)[0]
-        with tempfile.TemporaryDirectory() as temporary:
-            self.follow("README.md", prelude=f"{path}export TMPDIR='{temporary}'\n")
-
-    def test_readme_shows_the_example_file(self):
-        self.assertIn(read("examples/three-faults.yaml").split("\n", 1)[1], read("README.md"))
-
-    @pytest.mark.ci
-    def test_tutorial(self):
-        self.follow("docs/tutorial.md", directories=())
-
-    def test_comparing_settings(self):
-        self.follow("docs/testing/comparing-settings.md")
-
-    @pytest.mark.ci
-    def test_model_checking(self):
-        self.follow("docs/testing/model-checking.md")
-
-    @pytest.mark.ci
-    def test_lua_guide(self):
-        self.follow("docs/testing/lua-models.md")
-
-    def test_tutorial_shows_the_example_files(self):
-        page = read("docs/tutorial.md")
-        self.assertIn(read("examples/tutorial/shop.yaml"), page)
-        self.assertIn(re.search(r"^```python\n(.*?)^```", page, re.M | re.S)[1],
-                      read("examples/tutorial/shop.py"))
 
 
 class YamlExamples(Case):

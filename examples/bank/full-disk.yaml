@@ -1,0 +1,4 @@
+include: bank.yaml
+fuzz:
+  often: [disk_full]    # allow this kind, and favor it
+  without: [clock]      # leave the clocks alone

@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Follow the README, the guide and the how-to pages as a reader would."""
+
+import os
+import re
+import shutil
+import tempfile
+from pathlib import Path
+
+import pytest
+
+from build_directory import BUILD, ROOT
+from installed_prefix import install
+from transcripts import differences, steps_of
+
+PAGES = {page.stem: page for page in [ROOT / 'README.md', *ROOT.glob('docs/*/*.md'),
+                                      ROOT / 'docs/tutorial.md']}
+CI, SLOW = pytest.mark.ci, pytest.mark.slow
+NATIVE, DAEMON = pytest.mark.needs('muster-native'), pytest.mark.needs('musterd')
+PLAIN = pytest.mark.uninstrumented('b_sanitize', 'b_coverage')
+
+
+@pytest.fixture
+def home(monkeypatch):
+    """An empty directory, whose path is short enough for sockets. `../bin` is on the PATH."""
+    monkeypatch.delenv('MALLOC_PERTURB_', raising=False)
+    with tempfile.TemporaryDirectory() as top:
+        for name in 'home', 'bin', 'tmp':
+            Path(top, name).mkdir()
+        monkeypatch.setenv('TMPDIR', f'{top}/tmp')
+        yield Path(top, 'home')
+
+
+def checkout(home):
+    for name in 'examples', 'scenarios':
+        shutil.copytree(ROOT / name, home / name)
+    (home / 'build').mkdir()
+    for name in 'tools', 'examples':
+        (home / 'build' / name).symlink_to(BUILD / name)
+    (home / 'tools').symlink_to(ROOT / 'tools')
+
+
+def libraries(home):
+    if not any(BUILD.glob('packaging/libmuster.[sd]*')):
+        pytest.skip('the build is configured without the shared library')
+    install(home.parent)
+
+
+def row(name, *marks, setup=None, programs=(), exact=False):
+    skips = [pytest.mark.skipif(not shutil.which(program), reason=f'needs {program}')
+             for program in programs]
+    return pytest.param(name, setup, exact, id=name, marks=[*marks, *skips])
+
+
+ROWS = [
+    row('install'),
+    row('concepts'),
+    row('test-the-coordinator', CI),
+    row('write-a-policy', CI, DAEMON, PLAIN, setup=libraries, programs=['make']),
+    row('ship-a-policy', CI, DAEMON, PLAIN, pytest.mark.realtime, setup=libraries,
+        programs=['make']),
+    row('tutorial', CI, NATIVE),
+    row('run-your-service', SLOW, NATIVE, programs=['curl']),
+    row('check-your-rules', CI, NATIVE, programs=['curl']),
+    row('inject-faults', CI, NATIVE, programs=['curl']),
+    row('fix-and-keep', SLOW, NATIVE, programs=['curl']),
+    row('comparing-settings', setup=checkout, exact=True),
+    row('model-checking', CI, setup=checkout, exact=True),
+    row('lua-models', CI, exact=True),
+]
+
+
+def follow(text, home, path, exact=False):
+    if found := differences(text, home, path, exact):
+        pytest.fail('\n'.join(found), pytrace=False)
+
+
+@pytest.mark.parametrize('name, setup, exact', ROWS)
+def test_page(name, setup, exact, home):
+    if setup:
+        setup(home)
+    follow(PAGES[name].read_text(), home, f'{BUILD}/tools:{home.parent}/bin:{os.defpath}', exact)
+
+
+@CI
+@NATIVE
+@DAEMON
+@PLAIN
+@pytest.mark.skipif(not shutil.which('gcovr'), reason='needs gcovr')
+def test_readme(home):
+    checkout(home)
+    text = (ROOT / 'README.md').read_text()
+    export = re.search(r'^export PATH=.*', text, re.M)[0]
+    follow(f'```console\n$ {export}\n```\n{text}', home, os.defpath)
+
+
+def test_every_task_has_a_transcript_that_is_run():
+    tasks = {name for name, page in PAGES.items() if page.parent.name in ('guide', 'how-to')}
+    assert tasks <= {each.id for each in ROWS}
+    assert all(steps_of(PAGES[name].read_text()) for name in tasks)
+
+
+def test_files_on_pages_are_the_examples():
+    shown = [block for page in PAGES.values() for block in re.findall(
+        r'^```\w+\n(?:#|//) (examples/\S+)( \(excerpt\))?\n(.*?)^```', page.read_text(),
+        re.M | re.S)]
+    assert len(shown) > 10
+    for name, is_excerpt, text in shown:
+        file = re.sub(r'^(#!.*\n)?(.*SPDX.*\n)?', '', (ROOT / name).read_text())
+        assert text in file if is_excerpt else text == file, name
+
+
+@pytest.mark.parametrize('command, shown, agrees', [
+    ('echo passed in 3.5 s 19d5e673aa6cba67', 'passed in  82 ms 2b4d8c6fae61d309', True),
+    ('echo 12 runs: 3 failed; false muster fuzz x', '1 run: 1 failed', True),
+    ('echo 12 runs: 10 failed; : muster fuzz x', '12 runs: 0 failed', False),
+    ('echo 12 runs: 0 failed; false muster fuzz x', '12 runs: 1 failed', False),
+    ('echo FAILED x', 'passed x', False),
+    ('echo FAILED x', 'FAILED x', False),
+    ('false', '…', False),
+    ('echo 3 nodes', '2 nodes', False),
+    ('seq 3', '…\n2', False),
+    ('seq 3', '1\n…\n3', True),
+])
+def test_comparison_tolerates_noise_but_no_other_verdict(command, shown, agrees, home):
+    assert agrees != bool(differences(f'```console\n$ {command}\n{shown}\n```', home, os.defpath))
