@@ -31,8 +31,9 @@ static const char *look_up(const char *name, size_t size, const char *fallback,
     else if (!fallback && strpbrk(key, "#%/[@*!^,"))
         muster_refuse(d, mark, "variable '%s' has no value; write $${ to leave it to a shell", key);
     else if (!fallback)
-        muster_refuse(d, mark, "variable '%s' has no value; set it or write ${%s:default}", key,
-                      key);
+        muster_refuse(d, mark,
+                      "variable '%s' has no value; set it or write ${%s:default}, or $${ to leave "
+                      "it to a shell", key, key);
     return fallback;
 }
 

@@ -86,7 +86,8 @@ TEST(variables_come_from_the_mapping_given)
         muster_source_add(&f.sources, "v.yml", text, sizeof text - 1);
     assert_int_equal(muster_document_parse(&doc, source, f.doc.root, &f.d), MUSTER_E_INVALID);
     assert_string_equal(printed(), "v.yml:4:4: error: variable 'C' has no value; set it or "
-                                   "write ${C:default}\nw: ${C}\n   ^\n");
+                                   "write ${C:default}, or $${ to leave it to a shell\n"
+                                   "w: ${C}\n   ^\n");
     muster_document_free(&doc);
     f.d = (struct muster_diagnostics){0};
     source = muster_source_add(&f.sources, "w.yml", text, sizeof text - 1 - strlen("w: ${C}\n"));
