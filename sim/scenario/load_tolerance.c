@@ -58,6 +58,21 @@ static void load_pair(struct loader *l, const struct muster_doc *pair, struct mu
                  pair->key);
 }
 
+static void find_idle_nodes(struct loader *l, const struct muster_doc *root,
+                            struct muster_tolerance *t)
+{
+    const struct muster_doc *groups = muster_doc_get(muster_doc_get(root, "cluster"), "groups");
+    for (uint32_t i = 0; i < l->s->group_count; i++) {
+        const struct muster_group *g = &l->s->groups[i];
+        const struct muster_doc *key = muster_field_value(muster_doc_get(groups, g->name), "idle");
+        bool is_idle = false;
+        if (key && !muster_host_of(l->s)->script_suffix)
+            (void)muster_doc_boolean(key, &is_idle, l->d);
+        for (uint32_t p = g->first; is_idle && p < g->first + g->count; p++)
+            muster_member_set_add(&t->idle, p);
+    }
+}
+
 static void check_entry(struct loader *l, const struct muster_entry *e)
 {
     if (!l->s->tolerance)
@@ -81,6 +96,7 @@ void load_tolerance(struct loader *l, const struct muster_doc *root)
     if (!muster_recovery_applies(root) && !muster_host_of(s)->script_suffix)
         COMPLAIN(l, key->key_mark, "'tolerates' needs 'process: command', a Lua model, or a "
                                    "'workload' with 'clients'");
+    find_idle_nodes(l, root, t);
     if (key->kind == MUSTER_NODE_MAPPING)
         for (const struct muster_doc *pair = key->first; pair; pair = pair->next)
             load_pair(l, pair, t);

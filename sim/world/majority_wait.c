@@ -2,17 +2,18 @@
 /* See majority_wait.h. */
 #include "sim/world/majority_wait.h"
 
-#include "sim/history/workload.h"
 #include "sim/world/calm.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
+#include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #define NAME_ENDS " \t,|"
 
-static const char no_command[] = "no workload command succeeds";
+static const char no_command[] = "a workload command does not succeed: ";
 
 void majority_note_fault(struct muster_world *w, const struct muster_entry *e)
 {
@@ -53,11 +54,11 @@ static uint32_t count_cuts(const struct muster_world *w, uint32_t node,
     return count;
 }
 
-/* Those that do not run, and then those with the most broken links until the rest has none. */
-static struct muster_member_set find_away(const struct muster_world *w)
+/* Adds those that do not run, and then those with the most broken links until the rest has none. */
+static struct muster_member_set add_away(const struct muster_world *w,
+                                         struct muster_member_set away)
 {
     const struct muster_scenario *s = w->scenario;
-    struct muster_member_set away = {{0}};
     for (uint32_t p = 0; p < s->members; p++)
         if (is_halted(&w->process[p]))
             muster_member_set_add(&away, p);
@@ -80,10 +81,33 @@ static bool are_too_many(const struct muster_scenario *s, struct muster_member_s
     uint32_t count[MUSTER_MEMBERS_MAX + 1] = {0};
     for (uint32_t p = 0; p < s->members; p++) {
         const uint32_t group = muster_group_of(s, p);
-        if (muster_member_set_has(away, p) && ++count[group] > s->tolerance->most[group])
+        if (muster_member_set_has(away, p) && !muster_member_set_has(s->tolerance->idle, p) &&
+            ++count[group] > s->tolerance->most[group])
             return true;
     }
     return false;
+}
+
+/* A server that a client cannot reach counts as away. If that makes too many, the client does. */
+static struct muster_member_set find_away(const struct muster_world *w)
+{
+    const struct muster_member_set idle = w->scenario->tolerance->idle;
+    struct muster_member_set away = add_away(w, (struct muster_member_set){{0}});
+    if (!are_too_many(w->scenario, away))
+        return away;
+    away = add_away(w, idle);
+    for (uint32_t i = 0; i < muster_member_set_count(idle); i++) {
+        const uint32_t p = muster_member_set_at(idle, i);
+        muster_member_set_remove(&away, p);
+        if (is_halted(&w->process[p]) || count_cuts(w, p, away) > 0)
+            muster_member_set_add(&away, p);
+    }
+    return away;
+}
+
+static uint32_t count_common(struct muster_member_set a, struct muster_member_set b)
+{
+    return muster_member_set_count(muster_member_set_common(a, b));
 }
 
 /* Any node's view may be the one in force, so the rest must be a majority in all of them, except
@@ -101,7 +125,7 @@ static bool has_quorum(const struct muster_world *w, struct muster_member_set aw
             continue;
         const struct muster_member_set voters = reports[i / 2].half[i % 2];
         const uint32_t count = muster_member_set_count(voters);
-        const uint32_t missing = muster_member_set_count(muster_member_set_common(voters, away));
+        const uint32_t missing = count_common(voters, away);
         if (count > 0 && 2 * missing >= count)
             return false;
         is_known |= count > 0;
@@ -137,6 +161,54 @@ static void require(struct progress *x, bool holds, const char *lack)
     x->lack = x->lack || holds ? x->lack : lack;
 }
 
+static bool has_name(const struct muster_doc *words, const char *name)
+{
+    for (const struct muster_doc *word = words ? words->first : NULL; word; word = word->next)
+        for (const char *at = word->text; at && (at = strstr(at, name)); at++)
+            if ((at == word->text || !isalnum((unsigned char)at[-1])) &&
+                !isalnum((unsigned char)at[strlen(name)]))
+                return true;
+    return false;
+}
+
+/* Whether a command line names a node that is away, and no other of its group. */
+static bool is_aimed_at(const struct muster_scenario *s, const struct muster_doc *words,
+                        struct muster_member_set away)
+{
+    for (uint32_t i = 0; i < muster_member_set_count(away); i++) {
+        const uint32_t p = muster_member_set_at(away, i);
+        bool is_aimed = is_dispensable(s, p) && has_name(words, s->names[p]);
+        for (uint32_t q = 0; is_aimed && q < s->members; q++)
+            is_aimed = muster_group_of(s, q) != muster_group_of(s, p) ||
+                       muster_member_set_has(away, q) || !has_name(words, s->names[q]);
+        if (is_aimed)
+            return true;
+    }
+    return false;
+}
+
+/* Each must succeed, or one that only reads would hide the failures of one that writes. But where
+ * each server has its own command, those of the absent ones cannot. */
+static void require_commands(struct progress *x, struct muster_world *w,
+                             struct muster_member_set away, muster_time since)
+{
+    const struct muster_scenario *s = w->scenario;
+    struct majority_command *state = w->overtime->majority.command;
+    bool has_any_succeeded = false;
+    for (uint32_t i = 0; i < s->workload->command_count; i++)
+        has_any_succeeded |= !s->workload->commands[i].may_fail && state[i].began >= since;
+    for (uint32_t i = 0; i < s->workload->command_count; i++) {
+        const struct muster_workload_command *c = &s->workload->commands[i];
+        bool is_owed = false;
+        for (uint32_t p = 0; p < s->members && !c->may_fail; p++)
+            is_owed |= c->runs_on[p] && !muster_member_set_has(away, p);
+        state[i].is_lacking = is_owed && state[i].began < since &&
+                              !(has_any_succeeded && is_aimed_at(s, c->entry.exec.words, away));
+        if (is_owed)
+            require(x, !state[i].is_lacking, no_command);
+    }
+}
+
 static struct progress find_progress(struct muster_world *w, struct muster_member_set away)
 {
     const struct muster_scenario *s = w->scenario;
@@ -144,19 +216,17 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
     const struct majority_wait *m = &w->overtime->majority;
     const muster_time since = muster_time_max(w->calm_since, s->duration);
     struct progress x = {0};
-    bool has_client = false, has_command = false;
+    bool has_client = false;
     for (uint32_t p = 0; p < s->members; p++) {
         const bool is_present = !muster_member_set_has(away, p);
         if (muster_member_set_has(m->former_leaders, p))
             require(&x, has_leader(w, muster_group_of(s, p), away), "no other node leads");
         has_client |= is_present && load && load->is_client[p];
-        for (uint32_t i = 0; is_present && load && i < load->command_count; i++)
-            has_command |= load->commands[i].runs_on[p] && !load->commands[i].may_fail;
     }
     if (has_client)
         require(&x, muster_workload_has_progressed(w, since), "no client makes progress");
-    if (has_command)
-        require(&x, m->command_began >= since, no_command);
+    if (load)
+        require_commands(&x, w, away, since);
     return x;
 }
 
@@ -187,16 +257,20 @@ static bool judge(struct muster_world *w)
     const struct muster_member_set away = find_away(w);
     if (muster_member_set_count(away) == 0 || w->scenario->recovery == MUSTER_RECOVERY_WAIVED)
         return true;
-    if (are_too_many(w->scenario, away) || !has_quorum(w, away) ||
-        muster_member_set_count(x->damaged) > 0 || overtime_is_impaired(w)) {
+    const struct progress progress = find_progress(w, away);
+    const bool is_damaged = x->majority.may_be_corrupt ||
+                            count_common(x->damaged, away) < muster_member_set_count(x->damaged);
+    const bool lacks_clients =
+        !progress.is_observable && count_common(w->scenario->tolerance->idle, away) > 0;
+    if (are_too_many(w->scenario, away) || !has_quorum(w, away) || is_damaged || lacks_clients ||
+        overtime_is_impaired(w)) {
         x->waivers |= OVERTIME_NO_MAJORITY;
         return true;
     }
-    const struct progress progress = find_progress(w, away);
     if (!progress.is_observable)
         (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
-                          "`tolerates` checks nothing without a leader, or a workload on the other "
-                          "nodes", 0);
+                          "`tolerates` checks nothing here; report a leader, or add a workload on "
+                          "the other nodes", 0);
     if (progress.lack && !overtime_is_overdue(w, w->calm_since))
         return false;
     x->majority.was_demanded = progress.is_observable;
@@ -262,16 +336,30 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
         read_voters(s, r->data, &m->voters[r->process]);
 }
 
+/* The first that has made no progress, and would have without faults; or null. */
+static const char *find_lacking_command(const struct muster_world *w)
+{
+    const struct majority_command *state = w->overtime->majority.command;
+    for (uint32_t i = 0; i < w->scenario->workload->command_count; i++)
+        if (state[i].is_lacking && !state[i].is_spent)
+            return w->scenario->workload->commands[i].entry.text;
+    return NULL;
+}
+
 static void end(void *self, struct muster_world *w)
 {
     const struct overtime *x = w->overtime;
+    char text[OVERTIME_TEXT_SIZE];
     (void)self;
-    if (!x || !x->majority.was_demanded ||
-        (x->majority.lacks_only_commands && (x->waivers & OVERTIME_SPENT_COMMAND)))
+    if (!x || !x->majority.was_demanded)
+        return;
+    const char *command = x->majority.lacks_only_commands ? find_lacking_command(w) : "";
+    if (!command)
         return;
     muster_judged(w);
+    (void)snprintf(text, sizeof text, "%s%s", x->majority.failure, command);
     if (x->majority.failure[0])
-        overtime_defer(w, &muster_majority_property, x->majority.failure);
+        overtime_defer(w, &muster_majority_property, text);
 }
 
 const struct muster_property muster_majority_property = {

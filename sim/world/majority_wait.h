@@ -7,12 +7,14 @@
 #ifndef MUSTER_SIM_WORLD_MAJORITY_WAIT_H
 #define MUSTER_SIM_WORLD_MAJORITY_WAIT_H
 
+#include "sim/history/workload.h"
 #include "sim/world.h"
 
 /* The key `tolerates`. */
 struct muster_tolerance {
     uint32_t most[MUSTER_MEMBERS_MAX + 1]; /* nodes that may be away, by muster_group_of */
     uint16_t voters_event;                 /* the kind of record that reports them; 0: none does */
+    struct muster_member_set idle;         /* nodes that only host commands */
 };
 
 enum majority_stage { MAJORITY_COMPLETE, MAJORITY_AWAITED, MAJORITY_JUDGED };
@@ -26,8 +28,13 @@ struct voters_report {
 struct majority_wait {
     enum majority_stage stage;
     muster_time judged_at;
-    muster_time command_began; /* the latest workload command that has succeeded */
+    struct majority_command {
+        muster_time began; /* its latest success */
+        bool is_lacking;
+        bool is_spent; /* it also stops succeeding without faults */
+    } command[MUSTER_WORKLOAD_COMMANDS_MAX]; /* the host sets `began` and `is_spent` */
     bool was_demanded, lacks_only_commands;
+    bool may_be_corrupt; /* a node may have run after it lost synced data, or was duplicated */
     char failure[512]; /* empty: none */
     struct muster_member_set former_leaders;
     struct voters_report *voters; /* by node: its latest one */

@@ -130,6 +130,7 @@ void overtime_note_fault(struct muster_world *w, uint32_t entry)
     if (!w->overtime || !verb->breaks ||
         !(verb->breaks(w->scenario, e) & (MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE)))
         return;
+    w->overtime->majority.may_be_corrupt |= state->count > 0 && !e->until_progress;
     for (uint32_t i = 0; i < state->count; i++)
         if (state->found[i] < w->process_count)
             muster_member_set_add(&w->overtime->damaged, w->process[state->found[i]].member);

@@ -33,7 +33,7 @@ def write(project, faults, config, **keys):
 
 @pytest.mark.parametrize('fault', [
     DOWN, {'crash': 'n3'}, DOWN | {'at': '7999ms'}, {'pause': 'n3', **HELD},
-    {'partition': [['n3'], ['n1', 'n2']], **HELD}])
+    DOWN | {'disk': 'lost'}, {'partition': [['n3'], ['n1', 'n2']], **HELD}])
 def test_reads_are_no_progress(project, fault):
     write(project, [fault], {'needs': 2})
     assert 'with n3 away, and no client' in ' '.join(project.fails('run', 's.yaml').split())
@@ -83,6 +83,16 @@ def test_a_generator_may_choose_what_counts_as_progress(project, needs, code):
     project.exits([code], 'run', 's.yaml')
 
 
+def test_a_node_that_ran_without_its_data_excuses_the_others(project):
+    write(project, [{'at': '2s', 'crash': 'n3', 'disk': 'lost', 'for': '1s'}, DOWN], {'needs': 2})
+    assert 'not checked: `progress of a majority`' in project.passes('run', 's.yaml')
+
+
+def test_a_run_in_which_all_nodes_return_says_so(project):
+    write(project, [{'crash': 'n3', 'for': '1s'}], {'needs': 2})
+    assert 'not checked: `majority_works`' in project.passes('run', 's.yaml')
+
+
 def test_a_search_keeps_a_node_away(project):
     write(project, [], {'needs': 2}, tolerates='minority')
     assert 'majority_works' in project.fails('fuzz', 's.yaml', '--runs', 30, '--fail-fast')
@@ -113,3 +123,40 @@ def test_commands(project, order, code):
     load = {'commands': [{'run': ['sh', '-c', order], 'every': '400ms', 'concurrency': 1}]}
     project.write('s.yaml', merged(keys, {'workload': load}) if order else keys)
     assert ('checks nothing' in project.exits([code], 'run', 's.yaml')) == (not order)
+
+
+def write_servers(project, fault, *scripts):
+    """`. ./ask HOST` succeeds if that answers. `. ./primary` always asks db1."""
+    project.write('ask', 'timeout 1 bash -c "read </dev/tcp/$1/80"')
+    project.write('primary', '. ./ask db1')
+    server = r"""socket S, 2, 1, 0; bind S, pack 'Snx12', 2, 80; listen S, 9;
+                 syswrite C, "\n" while accept C, S"""
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 1, 'duration': '4s', 'tolerates': {'db': 1},
+        'cluster': {'process': 'command', 'groups': {
+            'db': {'nodes': 3, 'run': ['perl', '-e', server], 'ready': {'port': 80}},
+            'c': {'nodes': 2, 'idle': True}}},
+        'workload': {'commands': [{'on': 'c2', 'run': ['bash', '-c', script], 'every': '2s',
+                                   'concurrency': 1} for script in scripts]},
+        'timeline': [{'at': '3s', **fault, **HELD}]})
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('other, script, code', [
+    ('true', '. ./primary', 2), ('[ ! -e /sold ] && : >/sold', '. ./primary', 2),
+    ('true', '. ./ask db1 && . ./ask db2', 2), ('. ./ask db2', '. ./ask db1', 0)])
+def test_one_command_does_not_excuse_another(project, other, script, code):
+    write_servers(project, {'crash': 'db1'}, other, script)
+    output = ' '.join(project.exits([code], 'run', 's.yaml').split())
+    assert (script in output.partition('does not succeed')[2]) == bool(code)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('outside, inside, script, code', [
+    ('c1', 'c2', '. ./primary', 2), ('c1', 'c2', '. ./ask db2', 0), ('c2', 'c1', '. ./ask db2', 0)])
+def test_a_client_may_be_cut_off_with_the_minority(project, outside, inside, script, code):
+    write_servers(project, {'partition': [['db1', outside], ['db2', 'db3', inside]]}, script)
+    output = project.exits([code], 'run', 's.yaml')
+    assert 'checks nothing' not in output
+    assert ('not checked: `progress' in output) == (outside == 'c2')
+    assert ('majority_works' in output) == bool(code)

@@ -100,8 +100,8 @@ void native_retries_note(struct native_run *run, const struct native_worker *x, 
 {
     if (x->role != WORKER_LOAD)
         return;
-    struct majority_wait *m = &run->world->overtime->majority;
-    m->command_began = muster_time_max(m->command_began, problem ? 0 : started);
+    struct majority_command *c = &run->world->overtime->majority.command[x->command];
+    c->began = muster_time_max(c->began, problem ? 0 : started);
     add_result(run, record_of(run, x->command, x->node), started, problem);
     add_result(run, total_of(run, x->command), started, problem);
     native_retries_tick(run);
@@ -182,6 +182,12 @@ static bool has_retried_after_checks(const struct native_run *run)
     return false;
 }
 
+static void waive_as_spent(struct overtime *x, uint32_t command)
+{
+    x->waivers |= OVERTIME_SPENT_COMMAND;
+    x->majority.command[command].is_spent = true;
+}
+
 static void note_waivers(const struct native_run *run)
 {
     struct overtime *x = run->world->overtime;
@@ -190,7 +196,7 @@ static void note_waivers(const struct native_run *run)
     for (uint32_t i = 0; i < count_commands(run); i++) {
         const struct command_record *c = total_of(run, i);
         if (c->is_spent && !has_recovered(run, c))
-            x->waivers |= OVERTIME_SPENT_COMMAND;
+            waive_as_spent(x, i);
         else if (run->scenario->workload->commands[i].may_fail && is_open(run, c))
             x->waivers |= OVERTIME_OPTIONAL_COMMAND;
     }
@@ -212,7 +218,9 @@ static void judge_owed(struct native_run *run)
     while (i < count_commands(run) && !is_due_to_faults(run, control, i))
         i++;
     if (i == count_commands(run)) {
-        run->world->overtime->waivers |= OVERTIME_SPENT_COMMAND;
+        while (i-- > 0)
+            if (find_owed(run, i))
+                waive_as_spent(run->world->overtime, i);
         return;
     }
     const char *failure = find_owed(run, i)->failure;
