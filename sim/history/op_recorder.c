@@ -152,7 +152,7 @@ static void complete(struct muster_world *w, struct muster_op *op, enum muster_o
     op->completed = ++w->recorder->events;
     op->ended = w->now;
     c->open = 0;
-    if (w->overtime && op->final && error &&
+    if (w->overtime && (op->final || w->recorder->awaits_write) && error &&
         !(c->final_error && strcmp(c->final_error, error) == 0) && keep(w, &error))
         c->final_error = error;
     emit(w, op, error, cause);

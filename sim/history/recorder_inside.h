@@ -22,7 +22,7 @@ struct history_client {
     muster_time finals_began;      /* when the first of the `finals_done` was invoked */
     muster_time first_ok, last_ok; /* before the first fault, if `recovery` is checked; 0: none */
     bool is_answered;              /* its last final read has succeeded, or was rejected */
-    const char *final_error;       /* JSON, of its last final read that failed; or null */
+    const char *final_error;       /* JSON, of its last final read or awaited write; or null */
 };
 
 /* The last two integers that a key was seen to have; 0: none. */
@@ -42,6 +42,7 @@ struct recorder {
     struct muster_lua_model *lua; /* the generator of a Lua model */
     uint32_t victim;              /* 1 + the last result of variation_victim; 0: none */
     bool has_leading_client;      /* a node with clients has led */
+    bool awaits_write;            /* see muster_workload_awaits_write */
     char unexercised[MUSTER_HISTORY_RULES][64]; /* for muster_history_unexercised */
 };
 

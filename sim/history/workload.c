@@ -3,6 +3,7 @@
 #include "sim/history/lua_model.h"
 #include "sim/history/models.h"
 #include "sim/history/variation.h"
+#include "sim/world/calm.h"
 #include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 
@@ -81,7 +82,8 @@ void muster_workload_wake(struct muster_world *w, uint32_t client)
         recorder_abandon(w, client, "\"timeout\"");
         return;
     }
-    const bool is_over = w->now >= load->until && !majority_is_awaited(w);
+    const bool is_over =
+        w->now >= load->until && !majority_is_awaited(w) && !w->recorder->awaits_write;
     if (is_over && !has_final_work(w, client))
         return;
     const bool final = is_over && load->model.kind != MUSTER_MODEL_MUTEX;
@@ -266,6 +268,31 @@ static const char *final_function(const struct recorder *r, uint32_t client)
     return "read";
 }
 
+bool muster_workload_awaits_write(const struct muster_world *w)
+{
+    return w->recorder && w->recorder->awaits_write;
+}
+
+/* A server that comes back read-only has not recovered. These writes follow the final reads, so
+ * that they cannot change what those see. */
+static void check_writes(struct muster_world *w, struct recovery_status *status)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    struct recorder *r = w->recorder;
+    r->awaits_write = load->write && status->level == RECOVERY_DONE &&
+                      w->overtime->first_fault != MUSTER_NEVER && !overtime_excuse(w) &&
+                      !muster_workload_has_progressed(w, world_undisturbed_since(w));
+    for (uint32_t i = 0; r->awaits_write && i < count_readers(w); i += load->concurrency) {
+        const struct history_client *c = &r->client[i];
+        if (overtime_spares(w, c->node))
+            continue;
+        if (c->due < w->now)
+            wake_at(w, i, w->now + 1);
+        recovery_report(status, RECOVERY_STUCK, "reads work, but no write succeeds%s%s",
+                        c->final_error ? ": " : "", c->final_error ? c->final_error : "");
+    }
+}
+
 void muster_workload_check_recovery(struct muster_world *w, struct recovery_status *status)
 {
     const struct muster_workload *load = w->scenario->workload;
@@ -301,4 +328,5 @@ void muster_workload_check_recovery(struct muster_world *w, struct recovery_stat
                             final_function(w->recorder, i), w->process[c->node].name,
                             c->final_error ? ": " : "", c->final_error ? c->final_error : "");
     }
+    check_writes(w, status);
 }

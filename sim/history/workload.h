@@ -59,6 +59,8 @@ void muster_workload_wake(struct muster_world *w, uint32_t client);
  * yet to succeed. */
 struct recovery_status;
 void muster_workload_check_recovery(struct muster_world *w, struct recovery_status *status);
+/* Whether all that recovery lacks is a success of `write` since the last fault. */
+bool muster_workload_awaits_write(const struct muster_world *w);
 /* For sim/world/majority_wait.h: wake the clients that had finished. */
 void muster_workload_continue(struct muster_world *w);
 /* Whether an operation that began at or after this time has succeeded. It must be of the kind that

@@ -19,6 +19,7 @@ sub answer {
     my (undef, $verb, $id) = split '/', shift;
     my @visible = grep { $stored{$_} + $o{delay} <= time } sort keys %stored;
     connect_to($o{lazily}) if $o{lazily};
+    return 507, 'full' if $verb eq 'put' && ($o{quota} // 999) <= keys %stored;
     return 200, $stored{$id} = time if $verb eq 'put';
     return $stored{$id} ? 200 : 404, $id if $verb eq 'get';
     return 200, join '', splice @visible, 0, $o{page} // 999 if $verb eq 'list';

@@ -229,7 +229,34 @@ def test_bad_keys(project, workload):
     assert "' needs " in project.exits([65], 'lint', scenario(project, workload=workload))
 
 
+@pytest.mark.parametrize('cleanup, code', [('', 2), ('sleep 20; rm lock;', 0)])
+def test_writes_must_work_again(project, cleanup, code):
+    script = f'[ -e started ] && {{ : >lock; {cleanup} }}; : >started; sync; exec sleep 999'
+    load = {'write': '[ ! -e lock ] && echo $ID >>ids && sync', 'read': 'cat ids',
+            'clients': ['app'], 'from': '100ms'}
+    file = scenario(project, app={'run': ['sh', '-c', script], 'ready': None}, workload=load,
+                    timeline=CRASH)
+    output = unwrapped(project.exits([code], 'run', file))
+    assert ('no write succeeds: "`write` exited with status 1' in output) == bool(code)
+
+
+@pytest.mark.slow
+def test_a_quota_is_not_blamed_on_a_fault(project):
+    file = scenario(project, 'quota=1', workload={},
+                    timeline=[{'at': '2s', 'pause': 'app', 'for': '100ms'}])
+    assert 'failing even without faults' in unwrapped(project.exits([2], 'run', file))
+
+
 # ---- no empty pass ----
+
+def test_commands_that_bypass_the_server(project):
+    load = {'write': 'echo $ID >>ids', 'read': 'cat ids'}
+    assert 'sent no request' in project.fails('run', scenario(project, workload=load), '--strict')
+    output, keys = new(project, client=['--write', load['write'], '--read', load['read']])
+    assert "app's own node" in output and keys['workload']['clients'] == ['app']
+    project.write('s.yaml', keys | {'timeline': CRASH})
+    assert 'no_lost_items' in project.exits([1], 'run', 's.yaml')
+
 
 @pytest.mark.parametrize('command', [['run'], ['fuzz', '--runs', 2]])
 @pytest.mark.parametrize('ready', [None, {'url': 'http://localhost:3000/'},

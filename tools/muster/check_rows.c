@@ -107,12 +107,23 @@ static bool add_if_off(const struct rows *x, uint32_t i)
     return reason != NULL;
 }
 
+/* Other rows give the other reasons. */
+static void add_unused_tolerance(const struct rows *x)
+{
+    if (!x->runs->has_failed && !x->is_finding && x->s->recovery != MUSTER_RECOVERY_WAIVED &&
+        !(x->tally->waivers & (OVERTIME_NO_MAJORITY | OVERTIME_SPENT_COMMAND)))
+        add(x, MUSTER_CHECK_OFF, muster_majority_property.name,
+            "which needs a leader or workload, and a node that stays away (`until_progress`)");
+}
+
 static void add_property(const struct rows *x, uint32_t i)
 {
     const struct muster_property *p = x->s->properties[i].property;
     const bool in_any_run = muster_exercised_has(x->tally->exercised, i);
     const bool is_exercised = x->is_search ? x->runs->exercised[i] > 0 : in_any_run;
     const char *reason = x->tally->reason[i];
+    if (p == &muster_majority_property && !in_any_run && !is_expected(x, i))
+        add_unused_tolerance(x);
     if (add_if_off(x, i) || (!is_exercised && !is_expected(x, i)))
         return;
     struct muster_check *c =
@@ -269,9 +280,11 @@ static void add_must_reach(const struct rows *x)
 static void add_idle_servers(const struct rows *x)
 {
     if (!x->runs->has_failed)
-        add(x, MUSTER_CHECK_UNEXERCISED, "workload",
-            "nothing was tested: no request reached a server, and the scenario has no checks; add "
-            "a `workload`")
+        add(x, MUSTER_CHECK_UNEXERCISED, "workload", "nothing was tested: %s",
+            x->s->workload ? "`write` and `read` sent no request; if they use a program's files, "
+                             "name its node under `clients`"
+                           : "no request reached a server, and the scenario has no checks; add a "
+                             "`workload`")
             ->entry = "`muster docs durability` shows how";
 }
 

@@ -15,6 +15,7 @@
 #include "sim/hosts/command/command_variables.h"
 #include "sim/runner/external_tool.h"
 #include "sim/world/calm.h"
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 #include <jansson.h>
@@ -87,6 +88,8 @@ static void report(struct native_node *n, struct native_item_client *c, const ch
     char *line = json_dumps(object, JSON_COMPACT);
     if (!line)
         muster_memory_short();
+    if (c->step == WRITE)
+        n->run->items.has_last_write_failed = strcmp(type, "ok") != 0;
     c->operation = 0;
     native_report(n, line);
     free(line);
@@ -325,7 +328,7 @@ void native_items_see(struct native_run *run, const struct muster_supervisor_eve
     }
 }
 
-/* ---- ids that are missing without faults ---- */
+/* ---- commands that go wrong without faults ---- */
 
 static const void *loss_of(const struct native_run *run)
 {
@@ -343,10 +346,18 @@ void native_items_judge(struct native_run *run)
         "fails on an error, and that `read` prints it as plain text, without paging. If visibility "
         "is delayed, raise `workload.settle`";
     struct native_loss loss = run->items;
-    if (loss.missing == 0 || run->world->failed)
+    const bool lacks_write = muster_workload_awaits_write(run->world) && run->write_error &&
+                             run->world->overtime->stage == OVERTIME_NOT_RECOVERED;
+    if ((loss.missing == 0 && !lacks_write) || run->world->failed)
         return;
     const struct muster_scenario calm = native_without_faults(run);
     const struct native_variant control = {&calm, loss_of, sizeof loss};
-    if ((!run->saw_fault || native_run_variant(run, &control, &loss)) && loss.missing > 0)
+    if (run->saw_fault && !native_run_variant(run, &control, &loss))
+        return;
+    if (loss.missing > 0)
         reject(run, run->scenario->workload->read, loss.missing < loss.acknowledged ? some : all);
+    else if (run->items.missing == 0 && loss.has_last_write_failed)
+        reject(run, run->scenario->workload->write,
+               muster_tool_format(&run->memory, "writes end up failing even without faults: %s",
+                                  run->write_error));
 }

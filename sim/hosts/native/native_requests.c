@@ -1,19 +1,41 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Notices a run that has only started its servers: no client used them, and nothing was checked. */
+/* Notices a run that has only started its servers: no client used them, and nothing was checked,
+ * or `write` and `read` have only used the files of their own node. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/history/workload.h"
 #include "sim/hosts/command/command_matches.h"
 #include "sim/supervisor/listeners.h"
 #include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
+/* Whether `write` and `read` can reach a program only over the network. */
+static bool has_remote_clients(const struct native_run *run)
+{
+    const struct muster_workload *load = run->scenario->workload;
+    if (!load || !load->write)
+        return false;
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        const struct muster_service_config *c = run->node[p].config;
+        if (load->is_client[p] && (!c->is_idle || muster_doc_get(c->keys, "mounts")))
+            return false;
+    }
+    return true;
+}
+
 void native_requests_see(struct native_run *run, const struct muster_supervisor_event *e)
 {
+    if (run->saw_request || (uint32_t)e->node >= run->scenario->members)
+        return;
+    if (has_remote_clients(run)) {
+        run->saw_request = e->kind == MUSTER_SV_SENT && e->net.peer != MUSTER_SUPERVISOR_DNS &&
+                           run->scenario->workload->is_client[e->node];
+        return;
+    }
     const bool is_accepted = e->kind == MUSTER_SV_OPENED && !e->net.is_client;
     const bool is_datagram = e->kind == MUSTER_SV_RECEIVED && e->net.connection == 0;
-    if (!(is_accepted || is_datagram) || (uint32_t)e->node >= run->scenario->members ||
-        e->net.peer == MUSTER_SUPERVISOR_DNS)
+    if (!(is_accepted || is_datagram) || e->net.peer == MUSTER_SUPERVISOR_DNS)
         return;
     const bool is_probe = e->net.peer == e->node && run->node[e->node].now.readiness.program;
     run->saw_request |= !is_probe;
@@ -46,8 +68,8 @@ static bool has_own_checks(const struct native_run *run)
 void native_requests_finish(struct native_run *run)
 {
     struct muster_listener any;
-    bool has_server = false;
-    if (run->world->failed || has_own_checks(run))
+    bool has_server = has_remote_clients(run);
+    if (run->world->failed || (!has_server && has_own_checks(run)))
         return;
     for (uint32_t p = 0; p < run->scenario->members; p++)
         has_server |= run->node[p].config->ready.port > 0 ||

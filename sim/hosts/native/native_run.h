@@ -160,6 +160,7 @@ struct native_run {
     const char *write_error; /* the latest of `workload.write`, or null */
     struct native_loss {
         uint32_t acknowledged, missing; /* in the `workload.read` that lacked the most ids */
+        bool has_last_write_failed;
     } items;
     bool is_collecting; /* the world has ended, but programs and Redis run on */
 };
@@ -291,7 +292,7 @@ void native_items_begin(struct native_node *n, uint32_t operation);
 void native_items_tick(struct native_node *n);
 /* Takes output and exits, and ignores those of other programs. */
 void native_items_see(struct native_run *run, const struct muster_supervisor_event *e);
-/* Fail the run if ids are missing even without faults. The supervisor must be closed. */
+/* Fail the run if reads or writes go wrong even without faults. The supervisor must be closed. */
 void native_items_judge(struct native_run *run);
 
 /* ---- native_control.c ---- */

@@ -232,8 +232,7 @@ static void write_server_tests(FILE *out, struct program_draft *d)
     fprintf(out, "fuzz: {nodes: [app%s], from: %us, until: %us%s}\n", draft_database_list(d), start,
             start + FAULT_SECONDS, d->proxy == DRAFT_PROXIED ? ", proxied: [app]" : "");
     if (d->proxy == DRAFT_PROXY_REJECTS_ALL)
-        fprintf(out, "timeline: [{at: 0s, for: %us, answer: app, error: 503}]\n",
-                start + SERVER_SECONDS);
+        fputs("timeline: [{at: 0s, answer: app, error: 503}]\n", out);
 }
 
 static void write_groups(FILE *out, struct program_draft *d)

@@ -142,6 +142,24 @@ static void choose_shape(struct program_draft *d, const struct trial *t)
 
 /* ---- its client ---- */
 
+/* Commands that send nothing may use the program's files or its Unix socket. On a node of their
+ * own they would fail, or test files that no fault touches. */
+static void move_client_to_server(struct survey *x)
+{
+    struct program_draft *d = &x->draft;
+    const struct muster_listener listener = d->listener;
+    struct trial t;
+    if (!d->client.write || !listener.port || !x->trial.ready || x->trial.has_sent ||
+        x->trial.is_slow)
+        return;
+    d->listener = (struct muster_listener){0};
+    try_draft(x, &t);
+    if (t.has_written)
+        x->trial = t;
+    else
+        d->listener = listener;
+}
+
 static void fit_client(struct survey *x)
 {
     struct program_draft *d = &x->draft;
@@ -222,7 +240,9 @@ static void report_dependencies(struct program_draft *d, const struct trial *t)
 
 static void report(struct program_draft *d, const struct trial *t)
 {
-    if (d->ready > 0)
+    if (d->ready > 0 && !d->listener.port)
+        note(d, "the commands do not use the network, so they run on app's own node");
+    else if (d->ready > 0)
         note(d, TEXT(d, "app listens on port %u after %" PRIu64 " ms", d->listener.port,
                      d->ready / MUSTER_MILLISECOND));
     else if (!t->failure[0])
@@ -258,8 +278,10 @@ char *muster_new_program(const char *path, char *const *command, struct muster_n
     struct program_draft *d = &x.draft;
     settle(&x);
     choose_shape(d, &x.trial);
-    if (d->shape == DRAFT_SERVER && !x.trial.failure[0] && !x.trial.is_slow)
+    if (d->shape == DRAFT_SERVER && !x.trial.failure[0] && !x.trial.is_slow) {
         fit_client(&x);
+        move_client_to_server(&x);
+    }
     if (d->listener.port && x.trial.ready)
         d->ready = x.trial.ready;
     try_proxy(&x);

@@ -2,6 +2,7 @@
 /* See trial_run.h. */
 #include "tools/muster/new/trial_run.h"
 
+#include "sim/history/workload.h"
 #include "sim/hosts.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/run_scenario.h"
@@ -77,6 +78,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         memcpy(data, r->data.at, r->data.size < PAYLOAD_MAX ? r->data.size : PAYLOAD_MAX);
     if (r->kind == MUSTER_EVENT_NET_SENT)
         see_payload(t, r, data);
+    t->has_sent |= r->kind == MUSTER_EVENT_NET_SENT && s->workload && r->process < s->members &&
+                   s->workload->is_client[r->process];
     t->has_written |= r->kind == MUSTER_EVENT_OP_OK && strstr(data, "\"add\"");
     if (r->process != OBSERVED)
         return;

@@ -28,6 +28,7 @@ struct trial {
     } missed[TRIAL_LIST_MAX];       /* what the node has failed to reach */
     uint32_t listeners, misses;
     bool has_written;     /* a write of any node was acknowledged */
+    bool has_sent;        /* a node that runs `write` and `read` has used the network */
     unsigned http_status; /* of its last response; 0: it has sent none */
     bool misses_postgres_socket, misses_mysql_socket; /* as its output says */
     char postgres_user[TRIAL_NAME_SIZE], postgres_database[TRIAL_NAME_SIZE];
