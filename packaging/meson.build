@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# What `meson install` puts beside the programs and libmuster.a. docs/installation.md lists it.
+# What `meson install` puts beside the programs and libmuster.a; see docs/reference/installation.md.
 fs = import('fs')
 datadir = get_option('datadir')
 docdir = datadir / 'doc' / 'muster'

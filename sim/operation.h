@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Client operations for processes written in C (docs/testing/histories.md). */
+/* Client operations for processes written in C (docs/reference/histories.md). */
 #ifndef MUSTER_SIM_OPERATION_H
 #define MUSTER_SIM_OPERATION_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A public header: the kit for putting a C or C++ library into the simulator
- * (docs/testing/c-libraries.md).
+ * (docs/how-to/c-libraries.md).
  *
  * A process of the simulator is a pure state machine (core/port.h). A library expects an operating
  * system: it allocates, sets timers, waits for fsync, sends as much as it likes, and exits. The kit

@@ -1,5 +1,5 @@
 # The workload and checks for a consensus library. Include this file, and set cluster.config.run to
-# a node that follows the contract in muster's docs/testing/consensus.md.
+# a node that follows the contract in muster's docs/reference/consensus.md.
 parameters:
   nodes: 3
   membership: true  # false: no `add` and `remove`

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Debian's libraft 0.15 in the simulator, as it is installed: this file is its `struct raft_io`.
- * The members are fixed, and take no snapshots. docs/testing/c-libraries.md walks through it. */
+ * The members are fixed, and take no snapshots. docs/how-to/c-libraries.md walks through it. */
 #include "examples/libraft/replicated_register.h"
 #include "wrap/raft_properties.h"
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Debian's libraft, wrapped (docs/testing/c-libraries.md). Its next version has another interface.
+# Debian's libraft, wrapped (docs/how-to/c-libraries.md). Its next version has another interface.
 libraft_dep = dependency('raft', version: ['>=0.15', '<0.16'], required: false)
 if libraft_dep.found()
   libraft_exe = executable('libraft', 'libraft.c', 'replicated_register.c',

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# For Fedora. docs/installation.md says how the archive is made.
+# For Fedora. docs/reference/installation.md says how the archive is made.
 Name:           muster
 Version:        0.6.0
 Release:        1%{?dist}

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Records the client operations of a run, for any host (docs/testing/histories.md).
+/* Records the client operations of a run, for any host (docs/reference/histories.md).
  *
  * A workload hands an operation to a client node as a MUSTER_IN_COMMAND with the verb
  * MUSTER_VERB_OPERATION. Its tag is the id, and its data is one line of JSON without the newline:

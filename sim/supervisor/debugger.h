@@ -10,7 +10,7 @@ void muster_supervisor_stop_before_death(int pid);
  * which skips wrapper scripts. Returns 0 if there is none. */
 int muster_supervisor_choose_process(int node, int pid);
 /* Leave a node's processes stopped and untraced, and set the variables of
- * docs/testing/debuggers.md in our environment, for the process that is chosen as above. Returns a
+ * docs/how-to/debuggers.md in our environment, for the process that is chosen as above. Returns a
  * line for each process, valid until muster_supervisor_close. No step may follow. */
 const char *muster_supervisor_hand_over(int node, int pid);
 

@@ -64,7 +64,7 @@ class YamlExamples(Case):
             self.assertEqual(done.returncode, 0, text + done.stdout + done.stderr)
 
     def test_scenarios(self):
-        self.lint("docs/testing/scenarios.md", "failover.yaml")
+        self.lint("docs/reference/scenarios.md", "failover.yaml")
 
     def test_recovery(self):
         self.lint("docs/musterd/recovery.md", "member.yaml", "node: n1\n")
@@ -148,4 +148,4 @@ class LockTable(unittest.TestCase):
     def test_it_says_what_the_program_finds(self):
         done = subprocess.run([os.path.join(ROOT, "tools", "lock-table")], text=True, check=True,
                               capture_output=True, env={**os.environ, "MUSTER": PROGRAMS["muster"]})
-        self.assertIn(done.stdout, read("docs/testing/lua-models.md"))
+        self.assertIn(done.stdout, read("docs/how-to/lua-models.md"))

@@ -55,8 +55,9 @@ class Embedded(Case):
         self.assertLessEqual({page.stem for page in ROOT.glob("docs/**/*.md")}, set(names))
 
     def test_page_is_found_by_name_path_or_link(self):
-        for name in ("tutorial", "docs/tutorial.md", "../tutorial.md#next-steps"):
-            self.assertEqual(self.muster("docs", name), (ROOT / "docs/tutorial.md").read_text())
+        for name in ("tutorial", "docs/guide/tutorial.md", "../tutorial.md#next-steps"):
+            self.assertEqual(self.muster("docs", name),
+                             (ROOT / "docs/guide/tutorial.md").read_text())
 
     def test_messages_cite_only_what_the_program_has(self):
         text = ""

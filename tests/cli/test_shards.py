@@ -11,7 +11,7 @@ from pathlib import Path
 from common import PROGRAMS, Case
 from real_case import wait_for
 
-PAGE = (Path(__file__).parents[2] / "docs/testing/distributed-fuzzing.md").read_text()
+PAGE = (Path(__file__).parents[2] / "docs/how-to/distributed-fuzzing.md").read_text()
 
 
 def shard(number, scenario, *options):

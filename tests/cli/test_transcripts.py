@@ -13,8 +13,7 @@ from build_directory import BUILD, ROOT
 from installed_prefix import install
 from transcripts import differences, steps_of
 
-PAGES = {page.stem: page for page in [ROOT / 'README.md', *ROOT.glob('docs/*/*.md'),
-                                      ROOT / 'docs/tutorial.md']}
+PAGES = {page.stem: page for page in [ROOT / 'README.md', *ROOT.glob('docs/*/*.md')]}
 CI, SLOW = pytest.mark.ci, pytest.mark.slow
 NATIVE, DAEMON = pytest.mark.needs('muster-native'), pytest.mark.needs('musterd')
 PLAIN = pytest.mark.uninstrumented('b_sanitize', 'b_coverage')

@@ -48,7 +48,7 @@ def setUpModule():
 
 
 def recipe(first_line):
-    page = (ROOT / 'docs/installation.md').read_text(encoding='utf-8')
+    page = (ROOT / 'docs/reference/installation.md').read_text(encoding='utf-8')
     return re.search(f'^{re.escape(first_line)}\n.*?(?=^```)', page, re.M | re.S)[0]
 
 

@@ -154,7 +154,7 @@ def test_named_file_is_collected_anywhere(project):
 
 @pytest.mark.skipif(not shutil.which('npm'), reason='needs npm')
 def test_npm_test_runs_the_scenarios(tmp_path):
-    manifest = re.search(r'(?s)```json\n(.*?)```', (ROOT / 'docs/testing/ci.md').read_text())[1]
+    manifest = re.search(r'(?s)```json\n(.*?)```', (ROOT / 'docs/how-to/ci.md').read_text())[1]
     write(tmp_path, {'package.json': manifest, 'scenarios/good.yaml': GOOD})
     npm = 'npm', '--offline', '--no-update-notifier', '--cache=cache'
     run(tmp_path, *npm, 'install', '--ignore-scripts', '--no-audit', pack(tmp_path)[1])

@@ -67,7 +67,7 @@ class Root:
 
     def install(self, pattern, title, before=''):
         shutil.copy(released(pattern), self.home)
-        page = (ROOT / 'docs/installation.md').read_text()
+        page = (ROOT / 'docs/reference/installation.md').read_text()
         began, cpu = time.monotonic(), cpu_seconds()
         self.sh(before + re.search(f'(?s)# {title}\n(.*?)```', page)[1])
         print(f'installed in {time.monotonic() - began:.1f} s, {cpu_seconds() - cpu:.1f} s of CPU')

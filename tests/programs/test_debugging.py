@@ -267,7 +267,7 @@ class InertText(Case):
 class Guide(Case):
     def test_its_commands_work_on_a_real_program(self):
         self.write_runner()
-        page = (ROOT / "docs/testing/debugging.md").read_text()
+        page = (ROOT / "docs/reference/debugging.md").read_text()
         commands = re.findall("^muster (.*)", "".join(re.findall("(?s)```sh(.*?)```", page)), re.M)
         self.assertGreater(len(commands), 10)
         output = ""

@@ -290,7 +290,7 @@ class Searches(DiskCase):
     def test_the_guide_s_example(self):
         self.environment["PATH"] = "/usr/bin:/bin"
         output = self.muster(1, "explore", ROOT / "examples/crash-recovery/rename.yaml", "-j", 1)
-        guide = (ROOT / "docs/testing/crash-recovery.md").read_text()
+        guide = (ROOT / "docs/how-to/crash-recovery.md").read_text()
         self.assertIn(re.search(r"\d+ crash points, .*", output)[0], guide)
 
     def test_the_fuzzer_finds_a_file_that_is_rewritten_in_place(self):

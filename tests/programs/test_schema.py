@@ -53,7 +53,8 @@ class Schema(RealCase):
         jsonschema.Draft7Validator.check_schema(self.schema)
         texts = [(path, path.read_text()) for path in ROOT.glob("examples/**/*.yaml")
                  if "node_modules" not in path.parts]
-        for page in [ROOT / "README.md", ROOT / "docs/tutorial.md", *ROOT.glob("docs/testing/*")]:
+        for page in [ROOT / "README.md", *ROOT.glob("docs/guide/*"), *ROOT.glob("docs/how-to/*"),
+                     *ROOT.glob("docs/reference/*")]:
             texts += [(page, text)
                       for text in re.findall(r"(?s)```yaml\n(.*?)```", page.read_text())]
         scenarios = [(path, text) for path, text in texts

@@ -145,7 +145,7 @@ class Reports(RealCase):
         self.assertIn("its last line: OK", (self.folder / "x.mmd").read_text())
 
     def test_the_page_shows_the_example_as_it_is(self):
-        page = (ROOT / "docs/testing/unmodified-programs.md").read_text()
+        page = (ROOT / "docs/reference/unmodified-programs.md").read_text()
         shown = re.search("```python\n(.*?)```", page, re.S).group(1)
         self.assertIn(shown, (ROOT / "examples/service/python/worker.py").read_text())
 

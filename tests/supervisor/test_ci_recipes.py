@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The recipes of docs/testing/ci.md on a real program. tools/test-dependents uses a release."""
+"""The recipes of docs/how-to/ci.md on a real program. tools/test-dependents uses a release."""
 import pathlib
 import re
 import shutil

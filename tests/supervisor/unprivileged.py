@@ -15,7 +15,7 @@ from supervised import HERE, INSTRUMENTATION, NOBODY
 
 
 def page(name):
-    return (HERE / '../../docs/testing' / name).read_text()
+    return (HERE / '../../docs/how-to' / name).read_text()
 
 
 def files_in(text):

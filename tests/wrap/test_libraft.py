@@ -13,7 +13,7 @@ EXAMPLE = os.path.join(ROOT, "examples", "libraft")
 SCENARIOS = os.path.join(EXAMPLE, "scenarios")
 STOCK = os.path.join(EXAMPLE, "libraft-stock.yaml")
 MISUSES = {"sync_votes": "raft_vote_kept", "sync_log": "raft_log_kept"}
-# Version 0.15 commits too early (docs/testing/c-libraries.md), which these can come to see.
+# Version 0.15 commits too early (docs/how-to/c-libraries.md), which these can come to see.
 OF_THE_LIBRARY = {"raft_commit_is_final", "raft_leader_completeness", "raft_state_machine_safety"}
 
 

@@ -293,7 +293,7 @@ static void print_intro(FILE *out, const char *title, const char *kind, const ch
 static void print_scenario(struct page *p)
 {
     print_intro(p->out, "Scenario keys", "scenario",
-                "[writing a scenario](../testing/scenarios.md)");
+                "[writing a scenario](scenarios.md)");
     fputs(
         "| range | `1ms..5ms`; both ends belong to it |\n"
         "| who | `n2`, a group, `leader`, `follower` (one, random), `followers`, `all`, "

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package kv is the part of a node that is the same for every Go library: the state machine, and
-// the requests on standard input. See docs/testing/consensus.md.
+// the requests on standard input. See docs/reference/consensus.md.
 package kv
 
 import (

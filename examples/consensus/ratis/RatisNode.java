@@ -15,7 +15,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.gson.JsonObject;
 import org.apache.ratis.thirdparty.com.google.gson.JsonParser;
 
-/** A key-value node on Ratis. docs/testing/consensus.md describes what it reads and prints. */
+/** A key-value node on Ratis. docs/reference/consensus.md describes what it reads and prints. */
 final class RatisNode
 {
     static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));

@@ -15,7 +15,7 @@ struct muster_inspection {
     muster_time born; /* of that process; a container may have used its pid before */
     int signal;       /* is then sent, and the run continues for a second; 0: none */
     /* Called once, while the node's processes are stopped and untraced. The environment then has
-     * the variables of docs/testing/debuggers.md. `processes` has a line for each. */
+     * the variables of docs/how-to/debuggers.md. `processes` has a line for each. */
     void (*look)(struct muster_inspection *self, muster_time now, const char *processes);
     bool has_signalled; /* set by the host */
     bool is_over;       /* set by the host, or by the caller to give up */

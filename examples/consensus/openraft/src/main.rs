@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-//! A key-value node on OpenRaft. docs/testing/consensus.md describes what it reads and prints.
+//! A key-value node on OpenRaft. docs/reference/consensus.md describes what it reads and prints.
 mod log_store;
 mod network;
 mod state_machine;
