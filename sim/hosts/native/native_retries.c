@@ -223,7 +223,9 @@ static void judge_owed(struct native_run *run)
                 waive_as_spent(run->world->overtime, i);
         return;
     }
-    const char *failure = find_owed(run, i)->failure;
+    const struct command_record *owed = find_owed(run, i);
+    assert(owed);
+    const char *failure = owed->failure;
     (void)snprintf(text, sizeof text,
                    "a workload command that succeeds without faults no longer %s: %s",
                    failure[0] ? "does" : "ends",
