@@ -1,14 +1,14 @@
-# n2 is killed before it renames a new log segment, and again just after it has redone that. The
-# commit index must not change in between, so another build may need another seed.
+# A follower is killed before it renames a new log segment, and again just after it has redone that.
+# The commit index must not change in between, so a few seeds pass.
 version: 2
 include: ../scenario.yaml
-seeds: 1000129
-workload: {vary: false, concurrency: 3, every: 1ms..600ms, when: null}
-schedule:
-  - {at: 2.645s, seed: 1000147}
+seeds: 1..4
+parameters:
+  request: 'context.node == context.leader and {f = "write", key = "k1", value = id} or {f = "read", key = "k1"}'
+workload: {vary: false, concurrency: 1, every: 1ms..200ms, when: null, until: 8s}
 timeline:
-  - {after: 2.645647s, when: file.synced, path: state/wal, of: n2, crash: n2, disk: cached, for: 35.328ms}
-  - {after: 5.955105s, when: file.synced, path: wal/*.tmp, of: n2, crash: n2, disk: cached, for: 38.956ms}
-  - {after: 7.609835s, when: file.renamed, path: wal/*.wal, of: n2, crash: n2, disk: cached, for: 69.637ms}
+  - {at: 2s, name: follower, as: victim}
+  - {after: 2s, when: file.synced, path: wal/*.tmp, of: victim, crash: victim, disk: cached, for: 10ms}
+  - {after: 2s, when: file.renamed, path: wal/*.wal, of: victim, crash: victim, disk: cached, for: 70ms}
 lenient: true
-expect_failure: service_runs
+expect_failure: {service_runs: sometimes}
