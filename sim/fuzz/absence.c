@@ -5,7 +5,7 @@
 
 #include "sim/world/majority_wait.h"
 
-#define ABSENCE_ONE_IN 3 /* inputs */
+#define ABSENCE_ONE_IN 2 /* inputs */
 #define ABSENCES       (FAULT(CRASH) | FAULT(PAUSE) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY))
 
 static struct muster_member_set dispensable_in(const struct muster_plan_frame *f, uint32_t group)
@@ -45,6 +45,19 @@ static void send_away(struct muster_plan *p, const struct muster_plan_frame *f, 
     p->count -= e && !hold(e);
 }
 
+/* Most outages are too short for their victim to miss an election, a snapshot or a change of
+ * membership. This one lasts until the faults end. Null if it does not fit. */
+static struct muster_plan_entry *add_straggler(struct muster_plan *p,
+                                               const struct muster_plan_frame *f, uint32_t node,
+                                               struct muster_random *r)
+{
+    const muster_dur span = p->calm - plan_steady(p, f->baseline);
+    const muster_dur length = draw_length(r, span / 4, span / 3 * 2);
+    /* A paused node would catch up from its sockets. */
+    const uint32_t kind = draw_bit(r, plan_outages(p, f, node) & (FAULT(CRASH) | FAULT(PARTITION)));
+    return plan_add_outage(p, f, kind, node, (struct plan_period){p->calm - length, length}, r);
+}
+
 void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
                       struct muster_random *r)
 {
@@ -61,6 +74,8 @@ void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
     struct muster_member_set nodes = dispensable_in(f, group);
     struct muster_plan_entry *last = plan_sets(f, "at_once") ? NULL : last_outage(p);
     const bool has_leader = plan_has_roles(f) && muster_member_set_has(nodes, f->baseline->leader);
+    if (has_leader && !plan_sets(f, "at_once") && plan_spare(p, f) > 1 && !one_in(r, 3))
+        last = add_straggler(p, f, draw_among(nodes, r), r);
     if (has_leader && last && entry_names(last, "leader") && one_in(r, 2) && hold(last))
         return;
     const muster_time at = last ? last->when.at + last->lasts - MUSTER_MICROSECOND : p->calm;
@@ -72,6 +87,6 @@ void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
             return;
         const uint32_t node = draw_among(nodes, r);
         muster_member_set_remove(&nodes, node);
-        send_away(p, f, i == 0 && has_leader && !one_in(r, 3) ? PLAN_LEADER : node, at, r);
+        send_away(p, f, i == 0 && has_leader && !one_in(r, 6) ? PLAN_LEADER : node, at, r);
     }
 }

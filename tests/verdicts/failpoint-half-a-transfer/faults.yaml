@@ -1,6 +1,6 @@
 # failure: service_runs.*signal 6
 # tier: default
-# no fuzz: the fuzzer does not aim crashes at functions
+# no fuzz: the fuzzer aims crashes only at lines that the baseline does not reach
 # no explore: no file operation lies between the two stores
 version: 2
 include: [scenario.yaml]
