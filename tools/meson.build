@@ -24,6 +24,7 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
     'muster/check_rows.c',
     'muster/written_run.c',
     'muster/code_coverage.c',
+    'muster/command_examples.c',
     'muster/completion.c',
     'muster/new/compose_host_files.c',
     'muster/new/compose_mounts.c',
@@ -119,7 +120,8 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
   c_args: library_args,
   include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep, xxhash_dep])
 # Only our own program serves the fake Redis and runs real processes: the library needs no libuv.
-main_files = files('muster/main.c', 'muster/embedded/docs_command.c')
+main_files = files('muster/main.c', 'muster/embedded/docs_command.c',
+  'muster/embedded/docs_search.c')
 main_files += custom_target('embedded-files', output: 'embedded_files.c',
   depfile: 'embedded_files.d', command: [find_program('muster/embedded/embed-files'),
     meson.project_source_root(), '@OUTPUT@', '@DEPFILE@'])

@@ -3,10 +3,12 @@
 
 import os
 import re
+import shlex
+import subprocess
 
 import pytest
 
-from common import Case
+from common import PROGRAMS, Case
 
 
 class Help(Case):
@@ -21,6 +23,21 @@ class Help(Case):
         for command in ("run", "replay", "diff", "lint", "list", "explain", "fuzz"):
             for words in (["help", command], [command, "--help"], [command, "-h"]):
                 self.assertIn(f"usage: muster {command} ", self.run_(*words).stdout)
+
+    def test_every_command_has_two_valid_examples(self):
+        for command in re.findall(r"(?m)^  ([a-z]+) ", self.run_("help", program="muster").stdout):
+            options, text = self.run_("help", command, program="muster").stdout.split("examples:")
+            examples = re.findall(rf"(?m)^  muster ({command}\b[^>\n]*)", text)
+            self.assertEqual(len(examples), 2, command)
+            for example in examples:
+                for option in re.findall(r" (--?\w[\w-]*)", example.split(" -- ")[0]):
+                    self.assertRegex(options, f" {option}[ ,]")
+                if command not in ("test", "new", "redis"):  # these would start programs
+                    done = subprocess.run([PROGRAMS["muster"], *shlex.split(example)], text=True,
+                                          cwd=self.dir, capture_output=True, check=False,
+                                          env={**os.environ, "XDG_CACHE_HOME": self.dir})
+                    self.assertTrue(done.returncode == 0 or "No such file" in done.stderr,
+                                    f"{example}: {done.stderr}")
 
     def test_help_of_run_names_every_option(self):
         text = self.run_("help", "run").stdout
@@ -44,7 +61,7 @@ class Help(Case):
         self.assertEqual(len(commands), len(set(commands)))
         common, more = self.run_("help", "fuzz").stdout.split("more options:")
         self.assertIn("--fail-fast", common)
-        self.assertNotIn("--fail-fast", more)
+        self.assertNotIn("--fail-fast", more.split("examples:")[0])
         self.assertIn("--stock", more)
 
     def test_an_option_means_the_same_in_every_command(self):

@@ -61,9 +61,9 @@ static void print_help(void)
     printf("usage: muster COMMAND [options] PATH…\n\n"
            "test distributed systems on a simulated clock, network and disk\n");
     if (find_command("test"))
-        printf("\nstart here, or with 'muster docs tutorial':\n"
-               "  1. run your tests          muster test -- pytest\n"
-               "  2. break your service      muster new -- ./server; muster fuzz scenario.yaml\n"
+        printf("\nstart with the guide, which 'muster docs README' lists, or:\n"
+               "  1. describe your service   muster new -- ./server\n"
+               "  2. break it                muster fuzz scenario.yaml\n"
                "  3. keep the finding in CI  muster run findings\n");
     for (size_t i = 0; i < GROUPS; i++) {
         printf("\n%s:\n", groups[i].title);

@@ -5,6 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/utf8.h"
 #include "sim/scenario/document_parts.h"
+#include "tools/muster/command_examples.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -442,4 +443,5 @@ void muster_options_help(const struct muster_command *c)
     for (const struct muster_option *x = c->options; x->name; x++)
         if (!c->common || !muster_word_is_one_of(x->name, c->common))
             print_option(x, letters, width);
+    muster_command_examples_print(c->name);
 }

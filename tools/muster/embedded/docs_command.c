@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster docs` prints the pages of the manual, which messages cite by name. */
+/* `muster docs` searches the manual and prints its pages, which messages cite by name. */
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
+#include "tools/muster/embedded/docs_search.h"
 #include "tools/muster/embedded/embedded_files.h"
 #include "tools/muster/options.h"
 
@@ -28,53 +29,87 @@ static void list_pages(struct muster_memory *memory)
     }
 }
 
-static int print_page(struct muster_memory *memory, const char *link)
+static bool print_page(struct muster_memory *memory, const char *link)
+{
+    const char *wanted = page_name(memory, link);
+    for (const struct muster_embedded_file *f = muster_embedded_docs; f->path; f++) {
+        if (strcmp(page_name(memory, f->path), wanted) == 0) {
+            fputs(f->text, stdout);
+            return true;
+        }
+    }
+    return false;
+}
+
+static void report_no_match(struct muster_memory *memory, const char *const *words)
 {
     size_t count = 0;
     while (muster_embedded_docs[count].path)
         count++;
     const char **names = muster_memory_take(memory, (count + 1) * sizeof *names);
-    const char *wanted = page_name(memory, link);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++)
         names[i] = page_name(memory, muster_embedded_docs[i].path);
-        if (strcmp(names[i], wanted) == 0) {
-            fputs(muster_embedded_docs[i].text, stdout);
+    const char *near = muster_suggest(page_name(memory, words[0]), names);
+    if (words[1])
+        muster_options_say("no section has all of these words; try fewer");
+    else if (near)
+        muster_options_say("no page mentions '%s', did you mean '%s'?", words[0], near);
+    else
+        muster_options_say("no page mentions '%s'; 'muster docs' lists the pages", words[0]);
+}
+
+static int look_up(struct muster_memory *memory, const struct muster_options *o, bool only_search)
+{
+    const char **words = muster_memory_take(memory, ((size_t)o->operand_count + 1) * sizeof *words);
+    for (int i = 0; i < o->operand_count; i++) {
+        words[i] = muster_options_operand(o, i);
+        if (!words[i][0])
+            return muster_options_usage(o, "cannot search for an empty word");
+    }
+    if (!words[0])
+        return muster_options_usage(o, "expected a word to search for");
+    if (!only_search && !words[1]) {
+        const char *example = strstr(words[0], "examples/");
+        if (print_page(memory, words[0]))
             return 0;
+        if (example) {
+            muster_options_say("'%s' is not a page; try 'muster new --example %s'", words[0],
+                               example);
+            return MUSTER_EXIT_USAGE;
         }
     }
-    const char *near = muster_suggest(wanted, names);
-    const char *example = strstr(link, "examples/");
-    if (example)
-        muster_options_say("'%s' is not a page; try 'muster new --example %s'", link, example);
-    else if (near)
-        muster_options_say("unknown page '%s', did you mean '%s'?", link, near);
-    else
-        muster_options_say("unknown page '%s'; 'muster docs' lists them", link);
+    if (muster_docs_search(memory, words))
+        return 0;
+    report_no_match(memory, words);
     return MUSTER_EXIT_USAGE;
 }
 
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct muster_memory memory = {0};
-    char *page = NULL;
-    int count = 0, code = 0;
+    bool only_search = false;
+    int code = 0;
     (void)registry;
-    if (!muster_options_operands(o, 0, 1, &page, &count))
+    if (muster_options_read(o, &only_search, NULL) != 0)
         return MUSTER_EXIT_USAGE;
-    if (page)
-        code = print_page(&memory, page);
+    if (o->operand_count || only_search)
+        code = look_up(&memory, o, only_search);
     else
         list_pages(&memory);
     muster_memory_free(&memory);
     return code;
 }
 
-static const struct muster_option no_options[] = {{NULL, NULL, NULL}};
+static const struct muster_option options[] = {
+    {"--search", NULL, "search even if the word names a page, as 'health' does",
+     .type = MUSTER_OPTION_FLAG},
+    {NULL, NULL, NULL},
+};
 
 const struct muster_command muster_command_docs = {
     .name = "docs",
-    .operands = "[PAGE]",
-    .summary = "print a page of the manual, such as 'tutorial', or list the pages",
-    .options = no_options,
+    .operands = "[PAGE | WORD…]",
+    .summary = "search the manual, print a page such as 'README', or list the pages",
+    .options = options,
     .run = run,
 };
