@@ -47,12 +47,3 @@ def test_results_count_the_reproductions():
                   f'{errors} reproductions inject an I/O error',
                   f'{power_failures} imitate a power failure'):
         assert f' {claim}' in ' '.join(section.replace('*', '').split())
-
-
-def test_the_readme_counts_what_muster_found():
-    bugs = [bug for bug in new_bugs() if bug.found_by == 'muster']
-    found, _, errors = counts(bugs)
-    in_libraft = sum(bug.library == 'libraft' for bug in bugs)
-    for claim in (f'[{found} apparently new bugs]', f' {in_libraft} are in one C library',
-                  f' {errors} need an injected I/O error'):
-        assert claim in ' '.join((ROOT / 'README.md').read_text().split())

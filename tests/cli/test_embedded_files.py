@@ -8,6 +8,19 @@ import re
 from common import Case
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+RELEASED_PAGES = """
+README admin-api architecture astraguard-migration benchmarks c-api c-libraries c-state-machines
+campaigns ci cli comparing-settings compose config-keys configuration configuring-programs
+consensus containers crash-model crash-recovery cron debuggers debugging deployment
+distributed-fuzzing dns failpoints final-checks findings fuzzer fuzzing glossary guarantees health
+health-rules histories how-simulation-works html-report images incident-replay installation
+known-software lease-protocol limitations limits line-coverage log lua-api lua-models
+model-checking monitoring musterctl node-machine program-events program-workloads programs
+properties quick-start real-time recovery recovery-rules redis redis-fault-injection releasing
+results scenario-keys scenario-semantics scenarios secrets singleton-services supervisor
+test-strategy test-suites testing-musterd trace-format transactions tutorial unmodified-programs
+upgrading
+""".split()
 
 
 class Embedded(Case):
@@ -51,6 +64,7 @@ class Embedded(Case):
     def test_every_page_has_its_own_name(self):
         names = [line.split()[0] for line in self.muster("docs").splitlines()]
         self.assertIn("CHANGELOG", names)
+        self.assertEqual(set(RELEASED_PAGES) - set(names), set())
         self.assertCountEqual(names, set(names))
         self.assertLessEqual({page.stem for page in ROOT.glob("docs/**/*.md")}, set(names))
 
@@ -58,6 +72,27 @@ class Embedded(Case):
         for name in ("tutorial", "docs/guide/tutorial.md", "../tutorial.md#next-steps"):
             self.assertEqual(self.muster("docs", name),
                              (ROOT / "docs/guide/tutorial.md").read_text())
+
+    def found(self, *words):
+        return re.findall(r"(?m)^([\w-]+)  ", self.muster("docs", *words))
+
+    def test_search_puts_the_page_about_a_word_first(self):
+        self.assertEqual(self.found("fsync")[:2], ["crash-recovery", "run-your-service"])
+        self.assertEqual(self.found("PARTITION")[0], "inject-faults")
+        self.assertIn("health", self.found("--search", "health")[:2])
+
+    def test_search_needs_every_word(self):
+        self.assertLess(set(self.found("fsync", "rename")), set(self.found("fsync")))
+        self.assertIn("try fewer", self.muster("docs", "fsync", "xyzzy", code=64))
+        self.assertIn("no page mentions", self.muster("docs", "artition", code=64))
+        self.assertIn("empty", self.muster("docs", "", code=64))
+        self.assertIn("expected a word", self.muster("docs", "--search", code=64))
+
+    def test_excerpts_are_short_and_valid_text(self):
+        for word in "─", "…", "the":
+            for excerpt in re.findall(r"(?m)^    .*", self.muster("docs", word)):
+                self.assertIn(word, excerpt.lower())
+                self.assertLessEqual(len(excerpt), 80)
 
     def test_messages_cite_only_what_the_program_has(self):
         text = ""
@@ -70,6 +105,6 @@ class Embedded(Case):
         pages = set(re.findall(r"muster docs ([a-z][\w-]+)", text))
         self.assertIn("lua-models", pages)
         for page in pages:
-            self.muster("docs", page)
+            self.assertNotIn("prints one of these pages", self.muster("docs", page))
         for example in re.findall(r"muster new --example ([a-z][\w./-]+)", text):
             self.muster("new", "--example", example)

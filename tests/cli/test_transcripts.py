@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from build_directory import BUILD, ROOT
+from image_case import python_image
 from installed_prefix import install
 from transcripts import differences, steps_of
 
@@ -34,8 +35,7 @@ def checkout(home):
     for name in 'examples', 'scenarios':
         shutil.copytree(ROOT / name, home / name)
     (home / 'build').mkdir()
-    for name in 'tools', 'examples':
-        (home / 'build' / name).symlink_to(BUILD / name)
+    (home / 'build/tools').symlink_to(BUILD / 'tools')
     (home / 'tools').symlink_to(ROOT / 'tools')
 
 
@@ -43,6 +43,29 @@ def libraries(home):
     if not any(BUILD.glob('packaging/libmuster.[sd]*')):
         pytest.skip('the build is configured without the shared library')
     install(home.parent)
+
+
+def redis_server(home):
+    """Called by that name, this program of redis-tools is the server."""
+    (home.parent / 'bin/redis-server').symlink_to(shutil.which('redis-check-rdb'))
+
+
+def go(home):
+    (home.parent / 'bin/go').symlink_to(shutil.which('go'))
+
+
+def container_engine(home):
+    (home.parent / 'image').write_bytes(python_image())
+    docker = home.parent / 'bin/docker'
+    docker.write_text(f"""#!/bin/sh
+        case $1 in
+        build) ;;
+        compose) cat '{ROOT}/tests/fuzz/corpus/compose/test-service' ;;
+        image) echo "$5" ;;
+        save) cp '{home.parent}/image' "$3" ;;
+        *) exit 1 ;;
+        esac""")
+    docker.chmod(0o755)
 
 
 def row(name, *marks, setup=None, programs=(), exact=False):
@@ -66,6 +89,24 @@ ROWS = [
     row('comparing-settings', setup=checkout, exact=True),
     row('model-checking', CI, setup=checkout, exact=True),
     row('lua-models', CI, exact=True),
+    row('find-races', SLOW, NATIVE),
+    row('test-containers', SLOW, NATIVE, setup=container_engine, programs=['curl']),
+    row('upgrade-a-server', CI, NATIVE, setup=redis_server, programs=['redis-check-rdb']),
+    row('troubleshoot', CI, NATIVE, programs=['curl']),
+    row('aim-a-fault', CI, NATIVE, programs=['curl']),
+    row('crash-recovery', CI, NATIVE),
+    row('fail-dns', CI, NATIVE, setup=redis_server, programs=['redis-check-rdb']),
+    row('fail-redis', pytest.mark.needs('muster-serve'), programs=['redis-cli']),
+    row('check-consistency', CI),
+    row('test-a-raft-library', SLOW, NATIVE, setup=go, programs=['go']),
+    row('run-maelstrom-nodes', CI, NATIVE),
+    row('measure-coverage', SLOW, NATIVE),
+    row('ci'),
+    row('fuzz-every-night', CI),
+    row('distributed-fuzzing'),
+    row('mask-secrets', NATIVE),
+    row('c-libraries', SLOW, PLAIN, pytest.mark.needs('libraft'), setup=libraries),
+    row('c-state-machines', CI, PLAIN, setup=libraries),
 ]
 
 
@@ -95,18 +136,19 @@ def test_readme(home):
 
 def test_every_task_has_a_transcript_that_is_run():
     tasks = {name for name, page in PAGES.items() if page.parent.name in ('guide', 'how-to')}
-    assert tasks <= {each.id for each in ROWS}
+    # tests/supervisor/test_inspection.py runs that page, with a program in each language.
+    assert tasks - {each.id for each in ROWS} == {'debuggers'}
     assert all(steps_of(PAGES[name].read_text()) for name in tasks)
 
 
 def test_files_on_pages_are_the_examples():
     shown = [block for page in PAGES.values() for block in re.findall(
-        r'^```\w+\n(?:#|//) (examples/\S+)( \(excerpt\))?\n(.*?)^```', page.read_text(),
+        r'^```\w+\n(?:#|//) (examples/\S+)\n(.*?)^```', page.read_text(),
         re.M | re.S)]
     assert len(shown) > 10
-    for name, is_excerpt, text in shown:
+    for name, text in shown:
         file = re.sub(r'^(#!.*\n)?(.*SPDX.*\n)?', '', (ROOT / name).read_text())
-        assert text in file if is_excerpt else text == file, name
+        assert text == file, name
 
 
 @pytest.mark.parametrize('command, shown, agrees', [

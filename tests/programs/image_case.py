@@ -16,6 +16,7 @@ from architecture import IMAGE_ARCH, LOADER
 from real_case import RealCase
 
 IMAGE_LOADER = LOADER.replace("ld-linux", "ld-image")
+PYTEST = ["pytest", "_pytest", "pluggy", "iniconfig", "packaging", "attr", "py.py", "py"]
 USERS = {"etc/passwd": "root:x:0:0::/root:/bin/sh\napp:x:999:998::/home/app:/bin/sh\n",
          "etc/group": "root:x:0:\napp:x:998:\nstaff:x:50:other,app\n"}
 
@@ -87,6 +88,16 @@ def saved(*layers, **keys):
     name = digest(config)[7:] + ".json"
     manifest = [{"Config": name, "RepoTags": ["app:1"], "Layers": list(files)}]
     return tar({**files, name: config, "manifest.json": json.dumps(manifest)})
+
+
+def python_image():
+    """Has sh, curl, Python and pytest."""
+    python = Path("/usr/lib") / Path("/usr/bin/python3").resolve().name
+    files = [p for p in python.iterdir() if not p.name.startswith(("config-", "test"))]
+    files += [Path("/usr/lib/python3/dist-packages") / name for name in PYTEST]
+    return saved(tar({**programs("sh", "python3", "curl"), "tmp": directory(mode=0o1777),
+                      **libraries(*python.glob("lib-dynload/*.so")),
+                      **{str(p): p for p in files if p.exists()}}))
 
 
 class ImageCase(RealCase):

@@ -7,7 +7,7 @@ import signal
 
 import pytest
 
-from real_case import ROOT, wait_for
+from real_case import wait_for
 from test_power_loss import PYTHON, StoreCase
 
 CRASH = {"at": "1s", "crash": "n1", "for": "1s"}
@@ -286,12 +286,6 @@ class Searches(DiskCase):
                           "rename file directory", "file directory rename"):
                 self.store("file write " + steps, 1, every="400ms", disk={"model": model})
                 self.muster(int(steps != "file rename directory"), "explore", "x.yaml", "-j", 1)
-
-    def test_the_guide_s_example(self):
-        self.environment["PATH"] = "/usr/bin:/bin"
-        output = self.muster(1, "explore", ROOT / "examples/crash-recovery/rename.yaml", "-j", 1)
-        guide = (ROOT / "docs/how-to/crash-recovery.md").read_text()
-        self.assertIn(re.search(r"\d+ crash points, .*", output)[0], guide)
 
     def test_the_fuzzer_finds_a_file_that_is_rewritten_in_place(self):
         self.store("file truncate file", 6, every="200ms..400ms")

@@ -57,8 +57,6 @@ class Unprivileged(unittest.TestCase):
     def follow(self, heading):
         """Run a section of debuggers.md. Each line that it shows must be in the output."""
         text = page('debuggers.md').split(f'# {heading}\n')[1].split('\n## ')[0]
-        for name, code in files_in(text).items():
-            (self.work / name).write_text(code)
         steps = re.findall(r'^\$ (.*)\n((?:(?!\$ |```).*\n)*)', text, re.M)
         self.assertTrue(steps)
         for command, shown in steps:

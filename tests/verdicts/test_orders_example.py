@@ -2,30 +2,18 @@
 """The commands in examples/orders/README.md, with an image made of this machine's files."""
 import re
 import shutil
-from pathlib import Path
 
 import pytest
 
-from image_case import ImageCase, directory, libraries, programs, saved, tar
+from image_case import ImageCase, python_image
 from real_case import ROOT
-
-PYTEST = ["pytest", "_pytest", "pluggy", "iniconfig", "packaging", "attr", "py.py", "py"]
-
-
-def orders_image():
-    python = Path("/usr/lib") / Path("/usr/bin/python3").resolve().name
-    files = [p for p in python.iterdir() if not p.name.startswith(("config-", "test"))]
-    files += [Path("/usr/lib/python3/dist-packages") / name for name in PYTEST]
-    return saved(tar({**programs("sh", "python3", "curl"), "tmp": directory(mode=0o1777),
-                      **libraries(*python.glob("lib-dynload/*.so")),
-                      **{str(p): p for p in files if p.exists()}}))
 
 
 class Orders(ImageCase):
     def setUp(self):
         super().setUp()
         shutil.copytree(ROOT / "examples/orders", self.folder, dirs_exist_ok=True)
-        (self.folder / "orders").write_bytes(orders_image())
+        (self.folder / "orders").write_bytes(python_image())
         self.mock("docker", 'case $1 in image) echo $5;; save) cp $4 "$3";; *) exit 1;; esac')
         # The output of `docker compose config --format json --no-path-resolution`.
         self.mock("docker-compose", f"cat '{ROOT}/tests/fuzz/corpus/compose/test-service'")
