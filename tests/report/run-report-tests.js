@@ -6,6 +6,7 @@ import { resolve } from 'node:path';
 import { programChecks } from './program_checks.js';
 import { checks, prepare } from './report_checks.js';
 import { Reports } from './report_pages.js';
+import { siteChecks } from './site_checks.js';
 
 const [program, ...wanted] = process.argv.slice(2);
 
@@ -26,7 +27,8 @@ let [passed, failed] = [0, 0];
 try {
     await reports.start();
     prepare(reports);
-    for (const [name, check] of Object.entries({ ...tools, ...checks, ...programChecks })) {
+    const all = { ...tools, ...checks, ...programChecks, ...siteChecks };
+    for (const [name, check] of Object.entries(all)) {
         if (wanted.length && !wanted.some((word) => name.includes(word)))
             continue;
         try {
