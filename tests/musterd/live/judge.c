@@ -209,6 +209,12 @@ bool world_is_disturbed(const struct muster_world *w)
     return true;
 }
 
+bool world_is_degraded(const struct muster_world *w)
+{
+    (void)w;
+    return true;
+}
+
 muster_time muster_world_calm_since(const struct muster_world *w)
 {
     return w->now; /* faults all the time: liveness is not judged here */
