@@ -215,6 +215,11 @@ bool world_is_degraded(const struct muster_world *w)
     return true;
 }
 
+muster_time world_undisturbed_since(const struct muster_world *w)
+{
+    return w->now;
+}
+
 muster_time muster_world_calm_since(const struct muster_world *w)
 {
     return w->now; /* faults all the time: liveness is not judged here */
