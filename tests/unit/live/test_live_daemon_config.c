@@ -146,7 +146,7 @@ TEST(password_that_is_not_set_is_no_password)
     refuses("node: n1\nmembers: [n1]\nstate: s\nhealth: {file: h}\n"
             "store: {host: r, password: \"${MUSTER_TEST_PASSWORD}\"}\n",
             (const char *const[]){"variable 'MUSTER_TEST_PASSWORD' has no value; set it or write "
-                                  "${MUSTER_TEST_PASSWORD:default}",
+                                  "${MUSTER_TEST_PASSWORD:default}, or $${ to leave it to a shell",
                                   NULL});
 }
 

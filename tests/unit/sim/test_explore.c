@@ -148,8 +148,8 @@ static int open_fixture(void **state)
 {
     static const struct muster_process *const processes[] = {&muster_process_node, &greeter,
                                                              &talker, &player, NULL};
-    static const struct muster_property *properties[MUSTER_JUDGED_MAX] = {&never_backwards,
-                                                                          &short_game};
+    static const struct muster_property *properties[4 * MUSTER_JUDGED_MAX] = {
+        &never_backwards, &short_game};
     for (size_t i = 0; muster_registry_builtin.properties[i]; i++)
         properties[2 + i] = muster_registry_builtin.properties[i];
     f.registry = (struct muster_registry){processes, properties};

@@ -163,8 +163,8 @@ static struct fixture {
 static int open_fixture(void **state)
 {
     static const struct muster_process *const processes[] = {&voter, NULL};
-    static const struct muster_property *properties[MUSTER_JUDGED_MAX] = {&one_vote,
-                                                                          &one_vote_by_name};
+    static const struct muster_property *properties[4 * MUSTER_JUDGED_MAX] = {
+        &one_vote, &one_vote_by_name};
     for (size_t i = 0; muster_registry_builtin.properties[i]; i++)
         properties[2 + i] = muster_registry_builtin.properties[i];
     f.registry = (struct muster_registry){processes, properties};

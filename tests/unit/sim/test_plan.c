@@ -145,7 +145,8 @@ TEST(every_kind_of_fault_that_can_be_had_is_drawn)
                                    MUSTER_FAULT_SET(STORE_RESTART) | MUSTER_FAULT_SET(DISK_GOOD) |
                                    MUSTER_FAULT_SET(COMMAND) | MUSTER_FAULT_SET(ACKNOWLEDGE) |
                                    MUSTER_FAULT_SET(PROGRAM) | MUSTER_FAULT_SET(EXEC) |
-                                   MUSTER_FAULT_SET(DNS) | MUSTER_FAULT_SET(STALL);
+                                   MUSTER_FAULT_SET(DNS) | MUSTER_FAULT_SET(STALL) |
+                                   MUSTER_FAULT_SET(ANSWER) | MUSTER_FAULT_SET(SHORT_READS);
     assert_true((seen | never) == MUSTER_FAULT_SET_ALL);
     assert_true((seen & never) == 0);
 }
