@@ -100,7 +100,7 @@ void plan_arm_rare_lines(const struct muster_strategy_turn *t)
     uint64_t budget = a.g->surveys * (1 + below(&r, HITS_MAX));
     for (uint32_t i = 0; i < ENTRIES_MAX && budget > 0; i++) {
         struct line_list list = {0};
-        for (; budget > 0 && add_line(&list, line); line = draw_line(&a, nodes))
+        for (; budget > 0 && line && add_line(&list, line); line = draw_line(&a, nodes))
             budget = muster_time_since(budget, line->runs);
         if (!add_stalls(&a, nodes, &list, (struct plan_period){a.from, a.span}, draw_stall(&a)))
             return;
