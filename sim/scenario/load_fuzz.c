@@ -21,7 +21,8 @@ const struct muster_field muster_fuzz_fields[] = {
     FIELD("often", TEXT,
           "fault kinds that any plan may use; with `surroundings`, also musterd's fault patterns",
           .form = MUSTER_FIELD_LIST),
-    FIELD("nodes", TEXT, "which nodes may be hit", .form = MUSTER_FIELD_LIST, .otherwise = "all"),
+    FIELD("nodes", TEXT, "which nodes or groups may be hit", .form = MUSTER_FIELD_LIST,
+          .otherwise = "all"),
     FIELD("proxied", TEXT,
           "programs, by node or group, whose HTTP requests may get the errors of `answer`",
           .form = MUSTER_FIELD_LIST, .example = "[n1]"),
@@ -131,9 +132,16 @@ static void load_nodes(struct loader *l, const struct muster_doc *fuzz)
     l->s->fuzz.named = (struct muster_member_set){{0}};
     for (const struct muster_doc *one = list->first; one; one = one->next) {
         uint32_t index = 0;
-        if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "the name of a node", l->d) == 0 &&
-            load_member(l, one, one->text, &index))
+        struct muster_selector group;
+        if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "the name of a node", l->d) != 0)
+            continue;
+        if (find_selector(l, one->text, &group) && group.kind == MUSTER_SELECT_GROUP) {
+            for (uint32_t i = 0; i < l->s->members; i++)
+                if (muster_group_of(l->s, i) == group.index)
+                    muster_member_set_add(&l->s->fuzz.named, i);
+        } else if (load_member(l, one, one->text, &index)) {
             muster_member_set_add(&l->s->fuzz.named, index);
+        }
     }
 }
 

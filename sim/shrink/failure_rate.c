@@ -38,7 +38,7 @@ void muster_rate_describe(const struct muster_shrink_rate *r,
     if (r->seeds == 0)
         text[0] = 0;
     else if (r->runs == 0)
-        snprintf(text, size, "not measured for lack of time; `muster shrink` measures it");
+        snprintf(text, size, "failure rate not measured in time; `muster shrink` measures it");
     else if (r->failed == 0)
         snprintf(text, size,
                  "0 of %u fresh seeds fail: too rare for a regression test; any edit may hide it",

@@ -85,7 +85,7 @@ class Adapts(ScriptCase):
             self.find(100, code=code)
         self.write("x.yaml", "version: 1\nduration: 60s\n"
                              "fuzz: {from: 0s, until: 1s, faults: [pause]}\n")
-        self.assertNotIn("never tried", self.find(5, code=0))
+        self.assertNotIn("never took effect", self.find(5, code=0))
 
     def test_a_fault_outlasts_a_timeout_that_never_fired(self):
         script = ('while me == "n1" do send("n2", "beat") sleep(1000) end '
@@ -113,6 +113,14 @@ class Adapts(ScriptCase):
         self.find(30, "--corpus c", 0)
         hit = re.findall(r"\b(?:pause|crash): (\w+)", "".join(self.texts("c")))
         self.assertEqual(set(hit), {"n2"})
+
+    def test_a_listed_group_stands_for_its_nodes(self):
+        self.write("x.yaml", "version: 2\nduration: 10s\nfuzz: {faults: [pause], nodes: [b]}\n"
+                   "cluster: {process: command, groups: {a: {nodes: 1, run: [sleep, '99']},"
+                   " b: {nodes: 2, run: [sleep, '99']}}}\n")
+        self.find(30, "--corpus c", 0)
+        hit = re.findall(r"\bpause: (\w+)", "".join(self.texts("c")))
+        self.assertEqual(set(hit), {"b1", "b2"})
 
     def test_shards_sweep_different_faults(self):
         self.model(PINGS)
@@ -150,8 +158,9 @@ class Adapts(ScriptCase):
     def test_what_was_never_tried_is_listed(self):
         self.model('local rare = event "rare"' + PINGS, "fuzz: {faults: [pause, crash, slow]}",
                    "timeline: [{at: 1s, crash: leader, optional: true}]")
-        self.assertIn("x: never tried: crash slow\nx: never seen: rare\n", self.find(1, code=0))
-        self.assertNotIn("never tried", self.find(40, code=0))
+        self.assertIn("x: never took effect: crash slow\nx: never seen: rare\n",
+                      self.find(1, code=0))
+        self.assertNotIn("never took effect", self.find(40, code=0))
         self.find(1, "--coverage c.json", 0)
         untried = self.said("run x.yaml --coverage c.json").split("never tried:")[1].split()
         self.assertEqual({"crash", "switchover"} & set(untried), {"crash"})

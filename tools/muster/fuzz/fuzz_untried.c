@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lists what a campaign never tried, so that a pass is not taken for more than it is. */
+/* Lists what a campaign never took effect, so that a pass is not taken for more than it is. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "reports/coverage_report.h"
@@ -19,7 +19,7 @@ static void print_frame(const struct muster_plan_frame *f, const struct muster_t
     const char *names[MUSTER_TURNS_NOTES + 1];
     char label[256];
     uint32_t count = 0;
-    snprintf(label, sizeof label, "%s: never tried:", f->name);
+    snprintf(label, sizeof label, "%s: never took effect:", f->name);
     muster_coverage_list_faults(stdout, label, f->base->allowed & ~seen->tried & ~seen->unused);
     for (uint32_t i = note_count(muster_host_of(s)->process);
          i < note_count(s->process) && i < MUSTER_TURNS_NOTES; i++)
