@@ -115,12 +115,13 @@ class Adapts(ScriptCase):
         self.assertEqual(set(hit), {"n2"})
 
     def test_a_listed_group_stands_for_its_nodes(self):
-        self.write("x.yaml", "version: 2\nduration: 10s\nfuzz: {faults: [pause], nodes: [b]}\n"
-                   "cluster: {process: command, groups: {a: {nodes: 1, run: [sleep, '99']},"
-                   " b: {nodes: 2, run: [sleep, '99']}}}\n")
-        self.find(30, "--corpus c", 0)
-        hit = re.findall(r"\bpause: (\w+)", "".join(self.texts("c")))
-        self.assertEqual(set(hit), {"b1", "b2"})
+        self.write("x.yaml", "version: 2\nduration: 10s\nfuzz: {faults: [crash], nodes: [b]}\n"
+                   "cluster: {process: command, groups: {a: {nodes: 2, run: [sh, node.sh]},"
+                   " b: {nodes: 2, run: [sh, node.sh]}}}\n")
+        for fragile, code in ("a1", 0), ("b1", 1), ("b2", 1):
+            self.write("node.sh", f"[ $(uname -n) != {fragile} ] || mkdir once || exit 1\n"
+                       "sync; exec sleep 999\n")
+            self.find(12, code=code)
 
     def test_shards_sweep_different_faults(self):
         self.model(PINGS)
