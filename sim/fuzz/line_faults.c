@@ -28,6 +28,7 @@ static struct muster_random generator_of(const struct muster_strategy_turn *t)
 /* False if the list is full. */
 static bool add_line(struct line_list *list, const struct muster_guide_line *line)
 {
+    assert(line);
     const char *name = line->first.name;
     for (uint32_t i = 0; i < list->count; i++)
         if (strcmp(list->name[i].text, name) == 0)

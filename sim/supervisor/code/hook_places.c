@@ -77,6 +77,7 @@ static void cover(const struct sv_thread *t, const struct sv_hook_place *p, uint
         sv_bytes_add(&items, item,
                      (size_t)snprintf(item, sizeof item, "DA:%u,%d\n", x->place.line, hits));
     }
+    assert(items.at); /* count is not 0 */
     items.at[items.size - 1] = 0;
     sv_cover_items(t->node, p->place.file, items.at);
     sv_free(items.at);

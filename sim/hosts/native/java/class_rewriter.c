@@ -41,8 +41,10 @@ void class_append(struct rewriter *r, struct class_buffer *b, const void *data, 
     if (!r->error && size > b->capacity - b->size) {
         b->capacity = 2 * (b->size + size);
         uint8_t *larger = realloc(b->at, b->capacity);
-        b->at = larger ? larger : b->at;
-        r->error = larger ? NULL : "memory is short";
+        if (larger)
+            b->at = larger;
+        else
+            r->error = "memory is short";
     }
     if (r->error || size == 0)
         return;
