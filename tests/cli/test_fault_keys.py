@@ -69,7 +69,8 @@ class Keys(Case):
         rows = re.findall(r"^\| `(\w+)` \|(.*?)\|(.*?)\|(.*?)\|", table, re.M)
         self.assertGreater(len(rows), 30)
         for verb, values, keys, not_lua in rows:
-            if verb in ("exec", "dns", "stall"):  # they need real programs: see tests/programs
+            # These need real programs: see tests/programs.
+            if verb in ("exec", "dns", "stall", "answer", "short_reads"):
                 continue
             keys = re.sub("address|keeps|files|fails", "", keys)  # likewise
             for value in values.split() or [None]:
