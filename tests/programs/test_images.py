@@ -75,7 +75,7 @@ class Running(ImageCase):
             "perl", "-e", 'sleep 7; socket S, 2, 1, 0; bind S, pack "Snx12", 2, 80; listen S, 1;'
             "sleep 99"])
         for config, second in ({}, 7), ({"args": ["sleep", 99]}, 5):
-            self.lines(config=config)
+            self.lines(config=config, expect=[{"event": "node_ready", "count": 1}])
             self.assertEqual([r["t"] // SECOND for r in self.records("node_ready")], [second])
 
     def test_an_upgrade_keeps_data_and_replaces_the_rest(self):
