@@ -133,6 +133,17 @@ static bool has_quorum(const struct muster_world *w, struct muster_member_set aw
     return is_known;
 }
 
+/* Whether the host has yet to start one of the rest, because an absent node was never ready. */
+static bool is_start_blocked(const struct muster_world *w, struct muster_member_set away)
+{
+    const uint16_t *blocker = w->overtime->majority.blocker;
+    for (uint32_t p = 0; p < w->scenario->members; p++)
+        if (blocker[p] && !muster_member_set_has(away, p) &&
+            muster_member_set_has(away, blocker[p] - 1u))
+            return true;
+    return false;
+}
+
 /* ---- progress ---- */
 
 /* A leader that has lost some of its links may rightly go on with the others. */
@@ -263,7 +274,7 @@ static bool judge(struct muster_world *w)
     const bool lacks_clients =
         !progress.is_observable && count_common(w->scenario->tolerance->idle, away) > 0;
     if (are_too_many(w->scenario, away) || !has_quorum(w, away) || is_damaged || lacks_clients ||
-        overtime_is_impaired(w)) {
+        overtime_is_impaired(w) || (progress.lack && is_start_blocked(w, away))) {
         x->waivers |= OVERTIME_NO_MAJORITY;
         return true;
     }

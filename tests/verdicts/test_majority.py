@@ -160,3 +160,23 @@ def test_a_client_may_be_cut_off_with_the_minority(project, outside, inside, scr
     assert 'checks nothing' not in output
     assert ('not checked: `progress' in output) == (outside == 'c2')
     assert ('majority_works' in output) == bool(code)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('at, script, code', [
+    ('500ms', 'true', 2), ('3s', 'true', 0), ('3s', 'rm /v/db1', 2)])
+def test_a_client_whose_start_waits_for_the_absent_node_owes_nothing(project, at, script, code):
+    server = '$| = 1; open F, ">/v/$ENV{MUSTER_NODE}" and print "up\\n" while sleep 1'
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 1, 'duration': '5s', 'tolerates': {'db': 1},
+        'cluster': {'process': 'command', 'nodes': ['c'],
+                    'config': {'run': ['sleep', '999'], 'mounts': {'/v': {'volume': 'v'}}},
+                    'groups': {'db': {'nodes': 3, 'run': ['perl', '-e', server],
+                                      'mounts': {'/v': {'volume': 'v'}},
+                                      'ready': {'output': 'up'}}}},
+        'workload': {'commands': [{'on': 'c', 'run': ['sh', '-c', script], 'every': '400ms',
+                                   'concurrency': 1}]},
+        'timeline': [{'at': at, 'pause': 'db1', **HELD}]})
+    output = project.exits([code], 'run', 's.yaml')
+    assert ('workload_runs (not exercised)' in output) == (at == '500ms')
+    assert ('majority_works' in output) == (script != 'true')

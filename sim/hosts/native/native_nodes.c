@@ -413,7 +413,12 @@ void native_node_tick(struct native_node *n)
         end_slow_stop(n);
     if (n->run->leaders.node[n->index].is_waking && !n->config->leads.url && !n->now.stall.trap)
         watch_waking(n);
-    if (n->now.phase == NATIVE_WAITING && !native_find_blocker(n))
+    const struct native_node *blocker =
+        n->now.phase == NATIVE_WAITING ? native_find_blocker(n) : NULL;
+    if (n->run->world->overtime)
+        n->run->world->overtime->majority.blocker[n->index] =
+            (uint16_t)(blocker ? 1 + blocker->index : 0);
+    if (n->now.phase == NATIVE_WAITING && !blocker)
         launch(n);
     if (n->now.phase >= NATIVE_RUNNING) {
         native_hooks_tick(n);
