@@ -4,7 +4,7 @@
 
 #include "sim/world/network.h"
 
-#define SPEEDS 3 /* 1, 2 and 4 */
+#define USUAL_RATE 2 /* that of `every` */
 
 uint32_t variation_choose(const struct muster_world *w, const char *name, uint32_t count)
 {
@@ -20,10 +20,19 @@ uint64_t variation_weight(const struct muster_world *w, enum muster_function f)
     return weight == 0 ? 0 : weight << 2 * variation_choose(w, muster_function_names[f], 3);
 }
 
-uint32_t variation_speed(const struct muster_world *w)
+/* Operations are most of a run's cost, so high rates are rare. */
+static uint32_t current_rate(const struct muster_world *w)
 {
-    const bool is_final = w->now >= w->scenario->workload->until;
-    return is_final ? 1 : UINT32_C(1) << variation_choose(w, "workload.speed", SPEEDS);
+    static const uint32_t rates[] = {USUAL_RATE, 2, 2, 1, 1, 1, 4, 8};
+    if (w->now >= w->scenario->workload->until)
+        return USUAL_RATE;
+    return rates[variation_choose(w, "workload.speed", sizeof rates / sizeof *rates)];
+}
+
+muster_dur variation_pause(const struct muster_world *w, muster_dur pause)
+{
+    const uint32_t rate = current_rate(w);
+    return (pause * USUAL_RATE + rate - 1) / rate;
 }
 
 uint32_t variation_victim(struct muster_world *w)
@@ -58,5 +67,6 @@ bool variation_skips(struct muster_world *w, uint32_t client)
     struct muster_random random = workload_random(w, client);
     const uint32_t choice = variation_choose(w, "workload.followers",
                                              sizeof follower_one_in / sizeof *follower_one_in);
-    return muster_random_below(&random, (uint64_t)follower_one_in[choice] * variation_speed(w)) > 0;
+    const uint64_t turns = (uint64_t)follower_one_in[choice] * current_rate(w);
+    return muster_random_below(&random, turns) >= USUAL_RATE;
 }

@@ -11,8 +11,8 @@
 uint32_t variation_choose(const struct muster_world *w, const char *name, uint32_t count);
 /* The relative frequency of a function of a built-in model. */
 uint64_t variation_weight(const struct muster_world *w, enum muster_function f);
-/* What a client's pause is divided by now. */
-uint32_t variation_speed(const struct muster_world *w);
+/* A pause that was drawn from `every`, scaled to the current rate. */
+muster_dur variation_pause(const struct muster_world *w, muster_dur pause);
 /* Whether a client, whose pause is over, takes another one instead of its next operation. */
 bool variation_skips(struct muster_world *w, uint32_t client);
 

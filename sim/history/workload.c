@@ -26,8 +26,7 @@ static void pause_from(struct muster_world *w, uint32_t client, muster_time from
     const struct muster_workload *load = w->scenario->workload;
     struct muster_random r = workload_random(w, client);
     const muster_dur pause = muster_random_between(&r, load->pause_min, load->pause_max);
-    const uint32_t speed = variation_speed(w);
-    wake_at(w, client, from + (pause + speed - 1) / speed);
+    wake_at(w, client, from + variation_pause(w, pause));
 }
 
 bool workload_start(struct muster_world *w)

@@ -4,7 +4,6 @@
  * That leaves replicas with entries of different terms, and with commits that only one knows of.
  * Some inputs also restart a successor's voters, which must not vote again in that term. */
 #include "sim/fuzz/aimed_faults.h"
-#include "sim/fuzz/line_faults.h"
 
 #define FIRST_TRIPS 8 /* round trips in which a new leader establishes itself */
 
@@ -113,6 +112,5 @@ bool strategy_succession(const struct muster_strategy_turn *t)
             depose(&a, round, next, draw_length(r, round.length / 2, round.length));
         }
     }
-    plan_arm_rare_lines(t);
     return t->plan->count > 0;
 }
