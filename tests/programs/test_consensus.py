@@ -225,6 +225,16 @@ def test_kept_findings_still_fail(library):
 
 @pytest.mark.slow
 @pytest.mark.timeout(1800)
+def test_the_rust_node_replaces_a_leader_without_a_quorum(tmp_path):
+    text = (SUITE / "openraft/findings/leader-without-quorum.yaml").read_text()
+    text = text.replace("QUORUM_PROBE: 0", "").replace("expect_failure: majority_works", "")
+    (tmp_path / "x.yaml").write_text(text.replace("../", f"{SUITE}/openraft/"))
+    env = {**os.environ, "PATH": f"{build('openraft')}:{os.environ['PATH']}"}
+    call(0, MUSTER, "run", "x.yaml", env=env, cwd=tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(1800)
 def test_the_rust_node_passes_clippy():
     """Not in tools/lint-scripts, because it compiles the dependencies."""
     call(0, "cargo", "clippy", "--locked", "--all-targets", "--target-dir",

@@ -107,6 +107,8 @@ async fn start() -> Result<(Raft, StateMachine), Error> {
         election_timeout_min: 500,
         election_timeout_max: 1000,
         enable_pre_vote: Some(setting("PRE_VOTE", 1) != 0),
+        // Without this, a leader that has lost its quorum can block an election; see README.md.
+        quorum_loss_probe_interval: (setting("QUORUM_PROBE", 1) != 0).then_some(2000),
         install_snapshot_timeout: 2000,
         snapshot_policy: SnapshotPolicy::LogsSinceLast(setting("SNAPSHOT_ENTRIES", 10)),
         max_in_snapshot_log_to_keep: setting("TRAILING_ENTRIES", 5),
