@@ -4,12 +4,8 @@
 package main
 
 import (
-	"bytes"
 	"io"
 	"net"
-	"os"
-	"os/exec"
-	"regexp"
 	"sync/atomic"
 	"time"
 
@@ -80,33 +76,10 @@ func awaitLeader(host *dragonboat.NodeHost) {
 	reproduction.Await("a leader", func() bool { return canRead(host) })
 }
 
-// panics runs the steps in a child process and an empty directory. The bug is a panic with this text.
-func panics(text string, steps func(control bool)) reproduction.Func {
-	return func(control bool) (bool, string) {
-		if os.Getenv("REPRODUCTION_CHILD") != "" {
-			steps(control)
-			os.Exit(0)
-		}
-		child := exec.Command(kv.Must(os.Executable()), os.Args[1:]...)
-		child.Env = append(os.Environ(), "REPRODUCTION_CHILD=1")
-		child.Dir = kv.Must(os.MkdirTemp("", "dragonboat"))
-		defer os.RemoveAll(child.Dir)
-		log, err := child.CombinedOutput()
-		if err == nil {
-			return false, "no panic"
-		}
-		line := regexp.MustCompile(`(?m)^panic: .*`).Find(log)
-		if !bytes.Contains(line, []byte(text)) {
-			panic(string(log))
-		}
-		return true, string(line)
-	}
-}
-
 func main() {
 	reproduction.Main(map[string]reproduction.Func{
 		"clock_steps_back": clockStepsBack,
 		"empty_flag_file":  emptyFlagFile,
-		"replaced_replica": panics("from two incarnations found", replacedReplica),
+		"replaced_replica": reproduction.Panics("from two incarnations found", replacedReplica),
 	})
 }

@@ -4,9 +4,14 @@
 package reproduction
 
 import (
+	"bytes"
 	"fmt"
 	"os"
+	"os/exec"
+	"regexp"
 	"time"
+
+	"kv"
 )
 
 // Func returns whether the library misbehaved, and what it did. The control has no decisive fault.
@@ -40,5 +45,28 @@ func Within(limit time.Duration, condition func() bool) bool {
 func Await(what string, condition func() bool) {
 	if !Within(time.Minute, condition) {
 		panic("timed out waiting for " + what)
+	}
+}
+
+// Panics runs the steps in a child process and an empty directory. The bug is a panic with this text.
+func Panics(text string, steps func(control bool)) Func {
+	return func(control bool) (bool, string) {
+		if os.Getenv("REPRODUCTION_CHILD") != "" {
+			steps(control)
+			os.Exit(0)
+		}
+		child := exec.Command(kv.Must(os.Executable()), os.Args[1:]...)
+		child.Env = append(os.Environ(), "REPRODUCTION_CHILD=1")
+		child.Dir = kv.Must(os.MkdirTemp("", "reproduction"))
+		defer os.RemoveAll(child.Dir)
+		log, err := child.CombinedOutput()
+		if err == nil {
+			return false, "no panic"
+		}
+		line := regexp.MustCompile(`(?m)^panic: .*`).Find(log)
+		if !bytes.Contains(line, []byte(text)) {
+			panic(string(log))
+		}
+		return true, string(line)
 	}
 }

@@ -4,6 +4,7 @@
 package main
 
 import (
+	"bytes"
 	"io"
 	"sync/atomic"
 	"time"
@@ -14,17 +15,32 @@ import (
 	"kv/reproduction"
 )
 
-// transport can delay the reply to one heartbeat, and act just before a leadership transfer.
+// transport can delay the reply to one heartbeat, act just before a leadership transfer, and let a
+// hook decide when one snapshot is delivered.
 type transport struct {
 	*raft.InmemTransport
 	delay          atomic.Pointer[func()]
 	beforeTransfer func()
 	inFlight       *raft.InmemTransport
+	onSnapshot     atomic.Pointer[func(deliver func() error) error]
+}
+
+func (t *transport) InstallSnapshot(id raft.ServerID, target raft.ServerAddress,
+	request *raft.InstallSnapshotRequest, reply *raft.InstallSnapshotResponse, data io.Reader) error {
+	sent := bytes.NewReader(kv.Must(io.ReadAll(data)))
+	deliver := func() error { return t.InmemTransport.InstallSnapshot(id, target, request, reply, sent) }
+	if hook := t.onSnapshot.Swap(nil); hook != nil {
+		return (*hook)(deliver)
+	}
+	return deliver()
 }
 
 // TimeoutNow arrives even if beforeTransfer cuts the link, like a message that is already in flight.
 func (t *transport) TimeoutNow(id raft.ServerID, target raft.ServerAddress,
 	request *raft.TimeoutNowRequest, reply *raft.TimeoutNowResponse) error {
+	if t.beforeTransfer == nil {
+		return t.InmemTransport.TimeoutNow(id, target, request, reply)
+	}
 	t.beforeTransfer()
 	return t.inFlight.TimeoutNow(id, target, request, reply)
 }
@@ -67,6 +83,26 @@ func (s *server) start() {
 }
 
 func (s *server) write() { kv.Check(s.Apply([]byte("x"), 0).Error()) }
+
+// compact writes more than the log retains, and takes a snapshot. A follower that is absent meanwhile
+// needs that snapshot, which is larger than the TCP transport's buffer.
+func (s *server) compact() {
+	for i := uint64(0); i < s.config().TrailingLogs+100; i++ {
+		s.Apply(make([]byte, 100), 0)
+	}
+	s.write()
+	kv.Check(s.Snapshot().Error())
+}
+
+// startTCPServer returns a server that is in no cluster yet. Its id is its address.
+func startTCPServer(log raft.LogStore, snapshots raft.SnapshotStore) *server {
+	tcp := kv.Must(raft.NewTCPTransport("127.0.0.1:0", nil, 3, 5*time.Second, io.Discard))
+	s := &server{id: raft.ServerID(tcp.LocalAddr())}
+	s.Raft = kv.Must(raft.NewRaft(s.config(), &raft.MockFSM{}, log, raft.NewInmemStore(), snapshots, tcp))
+	return s
+}
+
+func voter(id raft.ServerID) raft.Server { return raft.Server{ID: id, Address: raft.ServerAddress(id)} }
 
 // newServers returns servers that have not started, and a configuration in which all are voters.
 func newServers(count int) (servers []*server, all raft.Configuration) {
@@ -126,9 +162,12 @@ func elects(servers []*server) bool {
 
 func main() {
 	reproduction.Main(map[string]reproduction.Func{
+		"late_snapshot":      reproduction.Panics("log not found", lateSnapshot),
 		"pipeline_deadlock":  pipelineDeadlock,
 		"self_removal":       selfRemoval,
 		"stale_voter":        staleVoter,
+		"stalled_snapshot":   stalledSnapshot,
+		"stuck_transfer":     stuckTransfer,
 		"verify_nonvoter":    verifyNonvoter,
 		"verify_stale_reply": verifyStaleReply,
 	})

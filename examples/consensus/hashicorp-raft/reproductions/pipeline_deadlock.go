@@ -5,7 +5,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"io"
 	"sync/atomic"
 	"time"
 
@@ -36,13 +35,11 @@ func startTCPCluster() (leader, follower *server, store *faultyStore) {
 	var all raft.Configuration
 	stores := map[*server]*faultyStore{}
 	for len(servers) < 3 {
-		tcp := kv.Must(raft.NewTCPTransport("127.0.0.1:0", nil, 3, 5*time.Second, io.Discard))
-		s := &server{id: raft.ServerID(tcp.LocalAddr())}
-		stores[s] = &faultyStore{InmemStore: raft.NewInmemStore()}
-		s.Raft = kv.Must(raft.NewRaft(s.config(), &raft.MockFSM{}, stores[s], stores[s],
-			raft.NewInmemSnapshotStore(), tcp))
+		log := &faultyStore{InmemStore: raft.NewInmemStore()}
+		s := startTCPServer(log, raft.NewInmemSnapshotStore())
+		stores[s] = log
 		servers = append(servers, s)
-		all.Servers = append(all.Servers, raft.Server{ID: s.id, Address: tcp.LocalAddr()})
+		all.Servers = append(all.Servers, voter(s.id))
 	}
 	kv.Check(servers[0].BootstrapCluster(all).Error())
 	if !elects(servers) {
