@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Follows up a file event of the open run (supervisor.h). Programs notice nothing. */
+/* Gives the caller access to the files of a node in the open run (supervisor.h). */
 #ifndef MUSTER_SIM_SUPERVISOR_NODE_FILES_H
 #define MUSTER_SIM_SUPERVISOR_NODE_FILES_H
 
+#include <stdbool.h>
 #include <stdio.h>
 
 /* The program that a thread belongs to, as muster_supervisor_start returned it; 0: it is gone. */
@@ -15,5 +16,21 @@ FILE *muster_supervisor_open_file(int node, const char *path);
 void muster_supervisor_list(int node, const char *path,
                             void (*visit)(void *cookie, const char *name, unsigned mode),
                             void *cookie);
+
+struct muster_supervisor_file {
+    unsigned mode;           /* 0: it is missing, and all else is zero */
+    const char *name, *real; /* on the node and the host, without links; valid during this step */
+    bool is_from_host;       /* it is not on a disk or in the memory of a node */
+    long modified;           /* in seconds, as programs see it */
+};
+/* Look up a path as a process would; null: its executable. */
+struct muster_supervisor_file muster_supervisor_find_file(int node, int pid, const char *path);
+/* The host's directory that the node's root starts as. */
+const char *muster_supervisor_real_root(int node);
+/* Set the modification time that programs see for a host file. */
+void muster_supervisor_set_file_time(const char *real, long seconds);
+/* Show a host file, without its real times, as an unlisted entry of /dev/shm. No fault affects it,
+ * and it works in a shared root, too. */
+void muster_supervisor_lend_file(int node, const char *path, const char *real);
 
 #endif

@@ -5,10 +5,13 @@
 #include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/fs/disk_state.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/net/socket_state.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #define PYTHON_DUMP_SIGNAL 63 /* see muster_stalls.py */
 #define DUMP_BYTES_MAX     (16U << 20)
+#define DUMP_PAUSE_MAX     (20 * MILLISECOND) /* between two of its writes */
+#define DUMP_TIME_MAX      SECOND
 #define FRAME_SEPARATOR    " < "
 
 unsigned muster_supervisor_count_threads(int node)
@@ -62,6 +65,12 @@ static void dump_thread(const struct sv_thread *t, void (*print)(void *, const c
     }
 }
 
+static void request_dump(struct sv_process *p)
+{
+    p->is_dumping = dump_signal(p) == SIGQUIT;
+    sv_signal_send(p, NULL, (siginfo_t){.si_signo = dump_signal(p)});
+}
+
 void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const char *line),
                                     void *cookie)
 {
@@ -73,12 +82,9 @@ void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const 
         if (!dump_signal(t->process))
             dump_thread(t, print, cookie);
     sv_bytes_drop(&sv.dump, sv.dump.size);
-    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node) {
-        if (p->has_ended || !dump_signal(p))
-            continue;
-        p->is_dumping = dump_signal(p) == SIGQUIT;
-        sv_signal_send(p, NULL, (siginfo_t){.si_signo = dump_signal(p)});
-    }
+    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
+        if (!p->has_ended && dump_signal(p))
+            request_dump(p);
 }
 
 bool sv_take_dump(const struct sv_thread *t)
@@ -96,4 +102,44 @@ char *muster_supervisor_dump(void)
 {
     sv_bytes_add(&sv.dump, "", 1);
     return sv.dump.at + sv.dump.start;
+}
+
+static void await_dump(int node)
+{
+    const int64_t limit = sv_now() + DUMP_TIME_MAX;
+    for (int i = 0; i < sv.node_count; i++)
+        muster_supervisor_pause(i, i != node);
+    muster_supervisor_watch_calls(node, 0);
+    for (int64_t until = sv_now() + DUMP_PAUSE_MAX; sv_now() < MIN(until, limit);) {
+        const size_t size = sv.dump.size;
+        STAILQ_INIT(&sv.notices);
+        sv_ignore_endpoints();
+        sv_schedule(until);
+        sv_collect(false);
+        until = sv.dump.size > size ? sv_now() + DUMP_PAUSE_MAX : until;
+    }
+}
+
+static void take_last_dump(int node, bool includes_go)
+{
+    struct sv_process *p;
+    bool is_requested = false;
+    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node) {
+        if (p->has_ended || dump_signal(p) != SIGQUIT || (p->go.monitor && !includes_go))
+            continue;
+        request_dump(p);
+        is_requested = true;
+    }
+    if (is_requested)
+        await_dump(node);
+}
+
+const char *muster_supervisor_last_dump(int node, bool includes_go)
+{
+    if (sv.error[0])
+        return "";
+    sv_bytes_drop(&sv.dump, sv.dump.size);
+    if (setjmp(sv.on_error) == 0)
+        take_last_dump(node, includes_go);
+    return muster_supervisor_dump();
 }

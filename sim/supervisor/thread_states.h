@@ -16,6 +16,9 @@ void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const 
 /* What Go and the JVM have printed since then. It does not go to their output, which a test runner
  * may hide. The caller may change the text, which lasts until the next step. */
 char *muster_supervisor_dump(void);
+/* Run a node alone until its JVMs, and perhaps its Go programs, have printed their stacks. Returns
+ * those, until the next call. Events are dropped, so no step may follow. */
+const char *muster_supervisor_last_dump(int node, bool includes_go);
 
 struct sv_thread;
 /* If the thread's call writes a part of that, take all its bytes. */

@@ -38,7 +38,7 @@ if live_dep.found()
   fuzz_targets += {'reload_report': live_dep}
 endif
 if has_supervisor
-  fuzz_targets += {'elf_summary': supervisor_dep}
+  fuzz_targets += {'elf_summary': supervisor_dep, 'jar_file': jar_reader_dep}
   fuzz_targets += {'socket_messages': supervisor_dep, 'dns_query': supervisor_dep}
 endif
 if has_images

@@ -159,6 +159,15 @@ def test_a_java_deadlock_is_named_even_if_the_output_is_hidden(project, java):
     assert 'deadlock' not in verdict(project)
 
 
+def test_a_deadlocked_java_server_fails(project, java):
+    write(project, [*java, 'deadlock'])
+    assert verdict(project).startswith("n1 is in a deadlock: 'main' waits for a Class")
+    write(project, [*java, 'deadlock'], ready={'port': 80})
+    assert re.search('never became ready.*; n1 is in a deadlock', verdict(project))
+    write(project, [*java, 'timed'])
+    project.passes('run', 's.yaml')
+
+
 def test_a_go_deadlock_is_named(project):
     project.write('main.go', '''package main
 import ("os"; "sync"; "time")
@@ -176,3 +185,7 @@ func main() {
     assert re.search(f'deadlock: {waiter}; {waiter}', verdict(project))
     write(project, ['./main'], test=True)
     assert 'deadlock' not in verdict(project)
+    write(project, ['./main', 'cycle'], {'at': '1s', 'pause': 'n1', 'for': '1s'},
+          ready={'output': 'ready'})
+    project.write('s.yaml', project.read('s.yaml') + 'recovery: true\n')
+    assert re.search(f'not ready; n1 is in a deadlock: {waiter}', verdict(project))

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The program `muster`: the library with its built-in tables, and the parts that need libuv. */
+#include "sim/hosts/native/class_archive/class_archive.h"
 #include "sim/hosts/native/native.h"
 #include "sim/musterd/real/virtual_daemons.h"
 #include "tools/muster/code_coverage.h"
@@ -38,6 +39,9 @@ int main(int argc, char **argv)
     muster_virtual_daemons_register();
     if (argc == 4 && strcmp(argv[1], MUSTER_INNER_RUN_OPTION) == 0)
         return muster_inner_run(argv[2], argv[3]);
+    const int jar_words = argc - 3 - RECIPE_JARS;
+    if (jar_words > 0 && jar_words % JAR_WORDS == 0 && strcmp(argv[1], CLASS_ARCHIVE_OPTION) == 0)
+        return class_archive_dump(argv[2], (const char *const *)argv + 3);
 #endif
     muster_new_examples_use(muster_embedded_examples);
     return muster_main_with(argc, argv, NULL, more);

@@ -7,5 +7,7 @@
 
 /* Append the threads and locks of a deadlock to *t, or return false. dump: any text. */
 bool thread_dump_find_deadlock(const char *dump, struct muster_text *t);
+/* Whether the dump shows a cycle of locks that no timeout or interrupt can break. */
+bool thread_dump_is_certain(const char *dump);
 
 #endif

@@ -3,6 +3,8 @@
 native_dep = dependency('', required: false)
 java_rewriter = files('java/class_rewriter.c', 'java/method_rewriter.c')
 java_rewriter_dep = declare_dependency(sources: java_rewriter, include_directories: root_inc)
+jar_reader_dep = declare_dependency(dependencies: [config_dep, dependency('zlib')],
+  sources: files('class_archive/class_list.c', 'class_archive/jar_file.c'))
 if not real_dep.found()
   subdir_done()
 endif
@@ -30,6 +32,9 @@ static_library('muster-java-agent', java_sources, include_directories: root_inc,
 native_lib = static_library('muster-native', python_hooks, node_hook, java_agent, files(
     '../../musterd/real/inner_run.c',
     '../../musterd/real/virtual_daemons.c',
+    'class_archive/archive_cache.c',
+    'class_archive/archive_dump.c',
+    'class_archive/archive_recipe.c',
     'native_activity.c',
     'native_assertions.c',
     'native_clients.c',
@@ -38,6 +43,7 @@ native_lib = static_library('muster-native', python_hooks, node_hook, java_agent
     'native_collect.c',
     'native_control.c',
     'native_coverage.c',
+    'native_deadlocks.c',
     'native_disk.c',
     'native_exec.c',
     'native_failpoints.c',
@@ -72,6 +78,6 @@ native_lib = static_library('muster-native', python_hooks, node_hook, java_agent
   'native_template.c',
   'native_workload.c',
   ),
-  dependencies: [real_dep, supervisor_dep, images_dep, xxhash_dep])
+  dependencies: [real_dep, supervisor_dep, images_dep, xxhash_dep, jar_reader_dep])
 native_dep = declare_dependency(link_with: native_lib, dependencies: [real_dep, supervisor_dep],
   compile_args: '-DMUSTER_HAS_SUPERVISOR')

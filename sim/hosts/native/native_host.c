@@ -6,6 +6,7 @@
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/command/host_trouble.h"
 #include "sim/hosts/native/native_coverage.h"
+#include "sim/hosts/native/native_deadlocks.h"
 #include "sim/hosts/native/native_failpoints.h"
 #include "sim/hosts/native/native_java.h"
 #include "sim/hosts/native/native_place_stalls.h"
@@ -286,6 +287,7 @@ static void close_run(void *self)
     struct checked_run *x = self;
     struct native_run *run = &x->run;
     struct muster_world *w = run->world;
+    const bool is_complete = w->now == w->end;
     char hash[17];
     host_trouble_check(w, run->folder.path, muster_supervisor_host_error());
     (void)native_inspect_poll(run, true);
@@ -305,6 +307,8 @@ static void close_run(void *self)
         native_workload_finish(run);
     native_requests_finish(run);
     service_matches_declare(&run->leaders.matches, w);
+    if (is_complete)
+        native_deadlocks_finish(run);
     /* This makes the run hash cover all system calls, even after a failure. */
     (void)snprintf(hash, sizeof hash, "%016" PRIx64, muster_supervisor_close().hash);
     (void)world_say(w, MUSTER_EVENT_NOTE + MUSTER_SERVICE_CALLS, 0, 0, 0, 0, 0, hash);

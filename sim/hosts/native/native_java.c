@@ -3,12 +3,14 @@
 #include "sim/hosts/native/native_java.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/native/class_archive/class_archive.h"
 #include "sim/hosts/native/native_failpoints.h"
 #include "sim/hosts/native/native_place_stalls.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/subprocess.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/supervisor/code/start_arguments.h"
+#include "sim/supervisor/node_files.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -50,16 +52,30 @@ bool native_java_was_seen(void)
     return !was_seen || *was_seen;
 }
 
+/* What the user starts a JVM with. */
+struct options {
+    struct muster_memory *memory;
+    struct muster_buffer text;      /* its arguments, and the variables that have options */
+    struct muster_buffer arguments; /* of const char * */
+    const char *class_path;
+};
+
 static void collect_options(void *options, const char *text, bool is_argument)
 {
+    struct options *o = options;
+    const char *copy = muster_memory_copy(o->memory, text, strlen(text));
     const char *end = strstr(text, "_OPTIONS=");
     if (is_argument || (end && memmem(text, (size_t)(end - text), "JAVA", strlen("JAVA"))))
-        muster_buffer_append(options, text, strlen(text) + 1);
+        muster_buffer_append(&o->text, text, strlen(text) + 1);
+    if (is_argument)
+        muster_buffer_append(&o->arguments, &copy, sizeof copy);
+    else if (strstr(text, "CLASSPATH=") == text)
+        o->class_path = strchr(copy, '=') + 1;
 }
 
-static bool mentions(const struct muster_buffer *options, const char *text)
+static bool mentions(const struct options *o, const char *text)
 {
-    return text && options->used > 0 && memmem(options->at, options->used, text, strlen(text));
+    return text && o->text.used > 0 && memmem(o->text.at, o->text.used, text, strlen(text));
 }
 
 /* The feature release of the JVM with this launcher, such as 17; 0 if it is no JVM. */
@@ -94,8 +110,50 @@ static void load_agent(struct native_node *n, int pid, const char *options, stru
                                        muster_tool_format(m, "-agentpath:%s=%s", path, options));
 }
 
+static bool allows_archive(const struct options *o)
+{
+    static const char *const obstacles[] = {
+        /* The user has chosen, or may have. */
+        "-Xshare", "SharedArchive", "ArchiveClasses", "LoadedClassList", "-XX:AOT", "-XX:Flags",
+        "VMOptionsFile",
+        /* The JVM would reject it, and not fall back to its own. */
+        "-XX:-UseCompressed", "UseZGC", "CompactObjectHeaders", "ObjectAlignment",
+        "-Xbootclasspath", "--module", "-module-path", "--patch-module", "--limit-modules",
+        "java.system.class.loader", NULL};
+    const char *const *obstacle = obstacles;
+    while (*obstacle && !mentions(o, *obstacle))
+        obstacle++;
+    return !*obstacle;
+}
+
+static void add_archive(struct native_node *n, int pid, long version, struct options *o)
+{
+    struct muster_memory *m = o->memory;
+    const int node = (int)n->index;
+    const char *error = NULL;
+    muster_buffer_append(&o->arguments, &(const char *){NULL}, sizeof(const char *));
+    const char *const *recipe = class_archive_recipe(
+        &(struct class_archive_jvm){node, pid, muster_supervisor_real_root(node), n->image != NULL,
+                                    (const void *)o->arguments.at, o->class_path}, m);
+    const char *real = recipe ? class_archive_get(recipe, &error, m) : NULL;
+    if (error) /* going on without it would make another run of this seed */
+        muster_outside_fail(n->run->world, MUSTER_CAUSE_MACHINE, "machine",
+                            muster_tool_format(m, "cannot make a class archive for %s: %s; "
+                                                  "`java -Xshare:auto` needs none",
+                                               n->name, error));
+    if (!real)
+        return;
+    const char *path = muster_tool_format(m, "/dev/shm/.muster-%d.jsa", pid);
+    muster_supervisor_lend_file(node, path, real);
+    muster_supervisor_prepend_argument(node, pid,
+                                       muster_text_joined("-XX:SharedArchiveFile=", path, m));
+    /* Remarks about our archive are no output of the program. */
+    muster_supervisor_prepend_argument(node, pid,
+                                       version < 25 ? "-Xlog:cds*=off" : "-Xlog:cds*=off,aot*=off");
+}
+
 /* Their tests run in JVMs of their own. */
-static bool is_build_tool(const struct muster_buffer *options)
+static bool is_build_tool(const struct options *options)
 {
     return mentions(options, "plexus.classworlds.launcher") || mentions(options, "MavenWrapper") ||
            mentions(options, "org.gradle.appname") || mentions(options, "org.gradle.launcher");
@@ -104,7 +162,7 @@ static bool is_build_tool(const struct muster_buffer *options)
 static void prepare(struct native_node *n, int pid, long version, bool covers,
                     struct muster_memory *m)
 {
-    struct muster_buffer options = {0};
+    struct options options = {m};
     muster_supervisor_visit_start((int)n->index, pid, collect_options, &options);
     enum need need = covers || native_names_code(n->run->scenario) ? WITH_AGENT : ALWAYS;
     if (n->config->is_test || native_stalls_in_code(n->run->scenario))
@@ -117,13 +175,16 @@ static void prepare(struct native_node *n, int pid, long version, bool covers,
     if (need != ALWAYS)
         load_agent(n, pid, muster_text_joined(need == WITH_STALLS ? "p" : "", covers ? "c" : "", m),
                    m);
+    else if (version >= 17 && !is_build_tool(&options) && allows_archive(&options))
+        add_archive(n, pid, version, &options); /* the agent would replace all its classes */
     for (size_t i = sizeof flags / sizeof *flags; i-- > 0;)
         if (flags[i].need <= need && flags[i].since <= version &&
             !mentions(&options, flags[i].setting))
             muster_supervisor_prepend_argument((int)n->index, pid, flags[i].text);
     if (was_seen)
         *was_seen = true;
-    free(options.at);
+    free(options.text.at);
+    free(options.arguments.at);
 }
 
 void native_java_executed(struct native_node *n, const struct muster_supervisor_event *e,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gives each JVM the flags that suit virtual time, and the agent in java/ if the run needs it. */
+/* Gives each JVM the flags that suit virtual time, and the agent in java/ or a class archive. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_JAVA_H
 #define MUSTER_SIM_HOSTS_NATIVE_NATIVE_JAVA_H
 

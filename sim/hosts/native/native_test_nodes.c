@@ -135,7 +135,7 @@ uint64_t native_test_line_flags(const struct native_node *n, enum muster_supervi
     return n->config->is_test && stream != MUSTER_STREAM_STDOUT ? SERVICE_LINE_IS_STDERR : 0;
 }
 
-static void record_stack_line(void *node, const char *line)
+void native_record_stack_line(void *node, const char *line)
 {
     (void)native_record(node,
                         (struct muster_record){.kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED,
@@ -147,7 +147,7 @@ static void report_hang(struct native_node *n, const char *what)
 {
     const muster_time until = native_now() + DUMP_TIME;
     n->now.program = 0; /* if it exits now, that is our doing */
-    muster_supervisor_dump_threads((int)n->index, record_stack_line, n);
+    muster_supervisor_dump_threads((int)n->index, native_record_stack_line, n);
     while (!muster_supervisor_is_stuck() && native_now() < until &&
            muster_supervisor_step((int64_t)until))
         continue;
@@ -156,7 +156,7 @@ static void report_hang(struct native_node *n, const char *what)
     muster_text_add(&deadlock, "is in a deadlock: ");
     what = thread_dump_find_deadlock(dump, &deadlock) ? text : what;
     while (dump && *dump)
-        record_stack_line(n, strsep(&dump, "\n"));
+        native_record_stack_line(n, strsep(&dump, "\n"));
     native_fail(n, "%s %s", n->name, what);
 }
 

@@ -29,5 +29,7 @@ bool native_test_find_deadlock(struct native_run *run);
 void native_test_finish(struct native_node *n);
 /* The SERVICE_LINE_* bits for a line that the node has printed. */
 uint64_t native_test_line_flags(const struct native_node *n, enum muster_supervisor_stream stream);
+/* Record a line of a thread dump as output of a struct native_node. */
+void native_record_stack_line(void *node, const char *line);
 
 #endif

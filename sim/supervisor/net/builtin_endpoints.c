@@ -55,13 +55,24 @@ static void serve(struct muster_supervisor_connection *c)
     }
 }
 
-void sv_serve_endpoints(void)
+static void take_changes(bool serves)
 {
     for (struct muster_supervisor_connection *c; (c = TAILQ_FIRST(&sv.changed_endpoints));) {
         TAILQ_REMOVE(&sv.changed_endpoints, c, in_changed);
         c->has_changed = false;
-        serve(c);
+        if (serves)
+            serve(c);
     }
+}
+
+void sv_serve_endpoints(void)
+{
+    take_changes(true);
+}
+
+void sv_ignore_endpoints(void)
+{
+    take_changes(false);
 }
 
 void muster_supervisor_disconnect(struct muster_supervisor_connection *c, bool reset)

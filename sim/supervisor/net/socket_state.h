@@ -340,6 +340,7 @@ void sv_control_give(struct sv_thread *t, const struct sv_socket *s,
 
 void sv_endpoint_changed(struct muster_supervisor_connection *c);
 void sv_serve_endpoints(void);
+void sv_ignore_endpoints(void); /* instead, once the caller has finished with the run */
 void sv_close_endpoints(struct sv_node *n);
 
 #endif

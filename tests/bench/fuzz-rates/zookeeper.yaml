@@ -18,7 +18,7 @@ cluster:
     run:
       - sh
       - -c
-      - cd "$MUSTER_STATE" && exec java -XX:TieredStopAtLevel=1 -Xverify:none
+      - cd "$MUSTER_STATE" && exec java
         org.apache.zookeeper.server.quorum.QuorumPeerMain ./zoo.cfg
     env: {CLASSPATH: '/usr/share/java/slf4j-simple.jar:/usr/share/java/zookeeper.jar'}
     ready: {output: 'Peer state changed: \w+ - broadcast'}

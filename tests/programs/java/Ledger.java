@@ -30,6 +30,16 @@ public final class Ledger
         }
     }
 
+    static void waitWithTimeout() throws InterruptedException
+    {
+        var lock = new ReentrantLock();
+        synchronized (Ledger.class) {
+            new Thread(() -> { lock.lock(); synchronized (Ledger.class) { lock.unlock(); } }).start();
+            Thread.sleep(50);
+            lock.tryLock(1, java.util.concurrent.TimeUnit.HOURS);
+        }
+    }
+
     static void compute()
     {
         int x = 0;
@@ -46,6 +56,7 @@ public final class Ledger
         }
         switch (words[0]) {
             case "deadlock" -> deadlock();
+            case "timed" -> waitWithTimeout();
             case "compute" -> compute();
             default -> System.out.println("nothing");
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +36,14 @@ final class LocalServer
         directory = Path.of(peer.getId().toString()).toAbsolutePath();
     }
 
+    private static RaftPeer peerOnFreePort(String name) throws IOException
+    {
+        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + free.getLocalPort();
+            return RaftPeer.newBuilder().setId(name).setAddress(address).build();
+        }
+    }
+
     /** Returns servers that have not started. */
     static List<LocalServer> group(int size) throws Exception
     {
@@ -47,7 +57,7 @@ final class LocalServer
             });
         var peers = new ArrayList<RaftPeer>();
         for (int number = 1; number <= size; number++)
-            peers.add(LoadClasses.peer("n" + number, 0));
+            peers.add(peerOnFreePort("n" + number));
         return peers.stream().map(peer -> new LocalServer(peer, peers)).toList();
     }
 

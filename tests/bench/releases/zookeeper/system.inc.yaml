@@ -5,7 +5,7 @@ cluster:
   nodes: [client1, client2]
   config:
     time: virtual
-    run: [java, -XX:TieredStopAtLevel=1, -Xverify:none, Client]
+    run: [java, Client]
     ready: {output: ^ready}
     events: {latch: '^latch (true|false)'}
   groups:
@@ -23,7 +23,7 @@ cluster:
       run:
         - sh
         - -c
-        - cd "$MUSTER_STATE" && exec java -XX:TieredStopAtLevel=1 -Xverify:none
+        - cd "$MUSTER_STATE" && exec java
           org.apache.zookeeper.server.quorum.QuorumPeerMain ./zoo.cfg
       ready: {output: 'Peer state changed: \w+ - broadcast'}
       events: {leading: 'Peer state changed: leading - broadcast'}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See native_deadlocks.h. */
+#include "sim/hosts/native/native_deadlocks.h"
+
+#include "sim/hosts/command/command_excerpt.h"
+#include "sim/hosts/command/thread_dump.h"
+#include "sim/hosts/native/native_test_nodes.h"
+#include "sim/supervisor/thread_states.h"
+#include "sim/world/overtime.h"
+#include "sim/world/world_inside.h"
+
+static void report(struct native_node *n, const char *deadlock, const char *stacks)
+{
+    struct muster_world *w = n->run->world;
+    char *text = w->failed ? w->verdict.text : w->overtime->text;
+    const size_t size = w->failed ? sizeof w->verdict.text : sizeof w->overtime->text;
+    char line[512];
+    for (const char *at = stacks; !w->failed && *at; at += strspn(at, "\n")) {
+        (void)snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\n"), at);
+        native_record_stack_line(n, line);
+        at += strcspn(at, "\n");
+    }
+    if (w->failed || w->overtime->stage == OVERTIME_NOT_RECOVERED) {
+        service_text_append(text, size, "; ");
+        service_text_append(text, size, deadlock);
+    } else {
+        native_fail(n, "%s", deadlock);
+    }
+}
+
+void native_deadlocks_finish(struct native_run *run)
+{
+    const struct muster_world *w = run->world;
+    const struct muster_service_config *config = run->scenario->config;
+    const bool fails = w->failed || w->overtime->stage == OVERTIME_NOT_RECOVERED;
+    char text[sizeof w->verdict.text];
+    /* The program runs on for a moment, and `check` must get files that agree with the trace. */
+    if (run->is_collecting || (!fails && config->check.word[0]))
+        return;
+    for (struct native_node *n = run->node; n < run->node + run->scenario->members; n++) {
+        if (n->config->is_test || n->now.phase == NATIVE_DOWN || n->now.is_paused)
+            continue;
+        const char *dump = muster_supervisor_last_dump((int)n->index, fails);
+        struct muster_text t = muster_text_in(text, sizeof text);
+        muster_text_add(&t, n->name);
+        muster_text_add(&t, " is in a deadlock: ");
+        if ((fails || thread_dump_is_certain(dump)) && thread_dump_find_deadlock(dump, &t)) {
+            report(n, text, dump);
+            return;
+        }
+    }
+}

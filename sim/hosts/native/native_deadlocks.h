@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Looks for deadlocks in the Java and Go servers of a run. Tests have native_test_nodes.h. */
+#ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_DEADLOCKS_H
+#define MUSTER_SIM_HOSTS_NATIVE_NATIVE_DEADLOCKS_H
+
+#include "sim/hosts/native/native_run.h"
+
+/* Add a deadlock to the failure of a run that has reached its end. One that is certain also fails a
+ * run that would pass. No program may run afterwards. */
+void native_deadlocks_finish(struct native_run *run);
+
+#endif
