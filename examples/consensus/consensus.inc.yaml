@@ -149,9 +149,14 @@ cluster:
       if e.event == "voters" then views[e.member] = e[1] end
       if op.f == "write" and op.final then target = positions[op.value] end
       if not target then return cause or "the leader does not complete the final reads and write" end
+      -- Name the node that is furthest behind: a healthy one may just trail the latest final write.
+      local fewest, slowest = target, nil
       for i = 1, ${nodes} do
         local count = counts["n" .. i] or 0
-        if count < target then return cause or ("n%d has %d of %d writes"):format(i, count, target) end
+        if count < fewest then fewest, slowest = count, i end
+      end
+      if slowest then return cause or ("n%d has %d of %d writes"):format(slowest, fewest, target) end
+      for i = 1, ${nodes} do
         if restores["n" .. i] then return cause or ("n%d gets writes only in snapshots"):format(i) end
         if not answers["n" .. i] then return cause or ("n%d does not answer"):format(i) end
         for k = 1, next(views) and ${nodes} or 0 do

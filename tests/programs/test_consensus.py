@@ -92,6 +92,18 @@ def test_a_follower_that_catches_up_must_also_answer_and_append(pipeline, edit, 
     assert message in fuzz(1, library, "--cpu-time=1s", state=tmp_path / "state").stderr
 
 
+@pytest.mark.slow
+def test_the_node_that_is_furthest_behind_is_named(tmp_path):
+    for node, edit in {"n1": "", "n2": "/^applied 1 /b;/^applied/d", "n3": "/^applied/d"}.items():
+        (tmp_path / f"{node}.sed").write_text(edit)
+    path = filtered_library(tmp_path, "NODE | stdbuf -oL sed -f $(uname -n).sed") / "scenario.yaml"
+    request = '{f = "transfer", key = "cluster", value = "n1"}'
+    path.write_text(json.dumps({**json.loads(path.read_text()), "parameters": {"request": request},
+                                "workload": {"vary": False, "until": "3s"}}))
+    env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
+    assert "n3 has 0 of" in " ".join(call(2, MUSTER, "run", path, env=env).stdout.split())
+
+
 @pytest.mark.ci
 def test_a_variant_changes_the_scenario(tmp_path):
     library = filtered_library(tmp_path, "[ $(uname -n) != n5 ] && exec NODE")
