@@ -13,6 +13,8 @@
 #define ARCHITECTURE "x86-64"
 #endif
 
+#define FORMAT 2 /* 0.5.0 wrote none */
+
 static const char *const architectures[] = {"x86-64", "arm64", NULL};
 
 const struct muster_field muster_finding_fields[] = {
@@ -23,6 +25,9 @@ const struct muster_field muster_finding_fields[] = {
     FIELD("architecture", WORD,
           "where its real programs failed; on the other one, `muster run` also tries fresh seeds",
           .words = architectures),
+    FIELD("format", NUMBER, "with 1, programs are scheduled as in 0.5.0, where its seeds failed",
+          INTO(muster_finding, format), .least = 1, .most = FORMAT,
+          .otherwise = "2 with `file`, else 1"),
     FIELD("own_entries", NUMBER,
           "timeline positions of that scenario's own entries; shrinking keeps them",
           .form = MUSTER_FIELD_LIST),
@@ -88,7 +93,9 @@ static struct muster_finding read_finding(const struct muster_doc *root,
     f.identity = read_text(section, "identity", d);
     f.variables = read_list(section, "variables", d);
     (void)read_list(section, "without", d);
-    (void)read_text(section, "file", d);
+    const bool has_file = read_text(section, "file", d)[0];
+    if (f.format == 0)
+        f.format = has_file ? FORMAT : 1;
     f.other_architecture = read_other_architecture(section, d);
     return f;
 }
@@ -165,6 +172,11 @@ struct muster_finding muster_finding_of(const struct muster_doc *root)
     return read_finding(root, &unheard);
 }
 
+bool muster_finding_is_old(const struct muster_doc *root)
+{
+    return muster_finding_of(root).format == 1;
+}
+
 static void append_text(struct muster_doc *section, const char *key, const char *text,
                         struct muster_memory *m)
 {
@@ -183,8 +195,11 @@ const struct muster_doc *muster_finding_set(const struct muster_doc *root,
     append_text(section, "message", f->message, m);
     if (f->identity && f->identity[0])
         append_text(section, "identity", f->identity, m);
-    if (muster_doc_runs_programs(root))
+    if (muster_doc_runs_programs(root)) {
         muster_doc_append_text(section, "architecture", ARCHITECTURE, m);
+        muster_doc_append(section, "format",
+                          muster_doc_of_number(muster_finding_is_old(root) ? 1 : FORMAT, m), m);
+    }
     struct muster_doc *positions = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     const struct muster_doc *entry = muster_doc_child(muster_doc_get(root, "timeline"), 0);
     for (uint32_t position = 1; entry; entry = entry->next, position++)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The key `finding`, under which a saved failure keeps its identity. It does not affect a run. */
+/* The key `finding`, under which a saved failure keeps its identity. Only its `format` affects
+ * a run. */
 #ifndef MUSTER_SIM_SCENARIO_FINDING_KEY_H
 #define MUSTER_SIM_SCENARIO_FINDING_KEY_H
 
@@ -15,6 +16,7 @@ struct muster_finding {
     const struct muster_doc *variables; /* a list of names that its test needs; may be null */
     /* Only read: the architecture on which its seeds failed, if that is not this one; else null. */
     const char *other_architecture;
+    uint32_t format; /* only read */
 };
 
 extern const struct muster_field muster_finding_fields[];
@@ -23,6 +25,8 @@ extern const struct muster_field muster_finding_fields[];
 void muster_finding_check(const struct muster_doc *root, struct muster_diagnostics *d);
 /* The `finding` of a scenario that has loaded; all zero if it has none. Its strings are root's. */
 struct muster_finding muster_finding_of(const struct muster_doc *root);
+/* Whether it is a finding of 0.5.0, whose seeds may fail only with the scheduling of that. */
+bool muster_finding_is_old(const struct muster_doc *root);
 /* The entries of its timeline that the fuzzed scenario had, as a list in *m; null if none. */
 const struct muster_doc *muster_finding_own_entries(const struct muster_doc *root,
                                                     struct muster_memory *m);

@@ -212,6 +212,7 @@ struct muster_supervisor_options {
     bool realistic_tcp; /* split and coalesce data by seed, and keep ports in TIME_WAIT */
     enum muster_supervisor_disk_model disk_model;
     bool has_read_faults; /* ask `disk_error` about reads, which costs each pread a stop */
+    bool has_eager_monitor; /* run Go's monitor thread as often as 0.5.0 did */
     size_t payload_max; /* bytes of network data in one event; has no influence on the run */
 };
 

@@ -13,6 +13,7 @@
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/hosts/native/native_workload.h"
 #include "sim/luck.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/supervisor/code/places.h"
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/out_of_memory.h"
@@ -169,6 +170,7 @@ static void open_run(struct muster_world *w)
                                                 .call_log = call_log};
     options.callbacks.dns_fault = config->has_dns ? native_dns_fault : NULL;
     options.callbacks.stall = native_stall_delay;
+    options.has_eager_monitor = muster_finding_is_old(w->scenario->root);
     native_disk_options(w, &options);
     muster_outside_attach(w, &host, x);
     (void)muster_supervisor_open(&options);
@@ -231,7 +233,8 @@ static void reseed(void *self, const struct muster_luck_change *change)
 
 static uint64_t start_variant(const struct muster_scenario *s)
 {
-    return (uint64_t)(native_java_was_seen() && native_names_code(s)) << 3 |
+    return (uint64_t)muster_finding_is_old(s->root) << 4 |
+           (uint64_t)(native_java_was_seen() && native_names_code(s)) << 3 |
            (uint64_t)native_has_failpoints(s) << 2 |
            (uint64_t)native_stalls_in_code(s) << 1 | native_has_read_faults(s);
 }
