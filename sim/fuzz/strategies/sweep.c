@@ -3,6 +3,7 @@
 #include "sim/fuzz/aimed_faults.h"
 
 #define PER_KIND 3 /* nodes of one kind; any of them may have a role that muster cannot see */
+#define DNS_RESETS 24 /* during one outage */
 
 enum move {
     PARTIAL_CUT, /* one other kind of node, such as the clients, still reaches the victim */
@@ -206,7 +207,8 @@ static void draw_period(struct muster_plan_entry *e, const struct muster_plan *p
         e->lasts = draw_bounded(f, muster_time_max(room / 2, 2 * timeout), room / 6 * 5, r);
 }
 
-/* Most clients look up a name only to connect, so this also resets their connections. */
+/* Most clients look up a name only to connect, so this also resets their connections. It does
+ * so repeatedly, because one with a pool first uses up the addresses that it knows. */
 static void add_dns_outage(struct muster_plan *p, const struct muster_plan_frame *f,
                            struct muster_plan_entry *e)
 {
@@ -215,7 +217,9 @@ static void add_dns_outage(struct muster_plan *p, const struct muster_plan_frame
         return;
     struct muster_plan_entry *reset = &p->entry[p->count];
     *reset = (struct muster_plan_entry){.fault = MUSTER_FAULT_RESET,
-                                        .when.at = e->when.at + MUSTER_MILLISECOND};
+                                        .when.at = e->when.at + MUSTER_MILLISECOND,
+                                        .count = DNS_RESETS};
+    reset->every = e->lasts / DNS_RESETS / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
     p->count += ENTRY_SET(reset, ALL_NODES("reset", f));
 }
 
