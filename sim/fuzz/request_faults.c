@@ -71,12 +71,14 @@ bool aim_interrupt_requests(const struct aim *a, uint32_t *next)
 {
     const struct muster_operations *all = &a->g->routine;
     const uint32_t kinds = sizeof interruptions / sizeof *interruptions, total = all->count * kinds;
-    for (; *next < total && a->p->count < PER_RUN && plan_spare(a->p, a->f) > 0; ++*next) {
+    /* Answers have a pass of their own, because a client that hangs in an earlier fault sends no
+     * request to answer. */
+    for (; *next < 2 * total && a->p->count < PER_RUN && plan_spare(a->p, a->f) > 0; ++*next) {
         const struct muster_operation *op = &all->at[*next % all->count];
         /* Diagonally, so that a server with many kinds of request soon gets every fault. */
         const struct interruption *how =
             &interruptions[(*next / all->count + rank_of(all, op) - 1) % kinds];
-        if (suits(a, op, how->fault))
+        if ((how->fault == MUSTER_FAULT_ANSWER) == (*next < total) && suits(a, op, how->fault))
             interrupt(a, op, how);
     }
     return a->p->count > 0;

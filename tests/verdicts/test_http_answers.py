@@ -60,3 +60,22 @@ def test_a_search_needs_the_opt_in(project):
         project.passes('fuzz', 's.yaml', '--left-out', '--runs', 1).split())
     write(project, [CLIENT, '1'], {'at': '0s', 'answer': 'api', 'error': 500})
     assert '429, 503 or 504' in project.exits([65], 'lint', 's.yaml')
+
+
+def test_a_search_tries_every_status_before_a_fault_that_blocks_the_client(project):
+    client = """import http.client, time
+seen = set()
+while not {429, 503, 504} <= seen:
+    time.sleep(.2)
+    try:
+        connection = http.client.HTTPConnection("api")
+        connection.request("POST", "/", b"")
+        seen.add(connection.getresponse().status)
+    except (OSError, http.client.HTTPException):
+        time.sleep(999)
+exit("all three")"""
+    write(project, [client])
+    project.write('s.yaml', project.read('s.yaml') +
+                  'fuzz: {proxied: [api], faults: [answer, reset], from: 1s}')
+    assert 'all three' in project.fails('fuzz', 's.yaml', '--runs=20', '--shrink-time=0',
+                                        '--fail-fast')
