@@ -44,18 +44,21 @@ static void load_voters(struct loader *l, const struct muster_doc *value,
                                      "as events: {voters: '^voters (.*)'}");
 }
 
-static void load_pair(struct loader *l, const struct muster_doc *pair, struct muster_tolerance *t)
+/* Returns whether it is meant for a group. */
+static bool load_pair(struct loader *l, const struct muster_doc *pair, struct muster_tolerance *t)
 {
     uint32_t group = 0;
     while (group < l->s->group_count && strcmp(l->s->groups[group].name, pair->key) != 0)
         group++;
+    const bool is_voters = group == l->s->group_count && strcmp(pair->key, "voters") == 0;
     if (group < l->s->group_count || strcmp(pair->key, "nodes") == 0)
         load_count(l, pair, group, t);
-    else if (strcmp(pair->key, "voters") == 0)
+    else if (is_voters)
         load_voters(l, pair, t);
     else
         COMPLAIN(l, pair->key_mark, "there is no group '%.40s'; 'nodes' stands for cluster.nodes",
                  pair->key);
+    return !is_voters;
 }
 
 static void find_idle_nodes(struct loader *l, const struct muster_doc *root,
@@ -82,6 +85,14 @@ static void check_entry(struct loader *l, const struct muster_entry *e)
                  "'until_progress' replaces 'for' in a single crash, stop, pause or partition");
 }
 
+static const char *largest_group(const struct muster_scenario *s)
+{
+    uint32_t best = s->group_count;
+    for (uint32_t i = 0; i < s->group_count; i++)
+        best = size_of_group(s, i) > size_of_group(s, best) ? i : best;
+    return best < s->group_count ? s->groups[best].name : "nodes";
+}
+
 void load_tolerance(struct loader *l, const struct muster_doc *root)
 {
     struct muster_scenario *s = l->s;
@@ -97,11 +108,12 @@ void load_tolerance(struct loader *l, const struct muster_doc *root)
         COMPLAIN(l, key->key_mark, "'tolerates' needs 'process: command', a Lua model, or a "
                                    "'workload' with 'clients'");
     find_idle_nodes(l, root, t);
-    if (key->kind == MUSTER_NODE_MAPPING)
-        for (const struct muster_doc *pair = key->first; pair; pair = pair->next)
-            load_pair(l, pair, t);
-    else if (size_of_group(s, muster_group_of(s, 0)) == s->members)
+    const bool is_mapping = key->kind == MUSTER_NODE_MAPPING;
+    bool has_group = false;
+    for (const struct muster_doc *pair = key->first; is_mapping && pair; pair = pair->next)
+        has_group |= load_pair(l, pair, t);
+    if (!is_mapping && size_of_group(s, muster_group_of(s, 0)) == s->members)
         load_count(l, key, muster_group_of(s, 0), t);
-    else
-        COMPLAIN(l, key->mark, "name the group, as in tolerates: {%s: 1}", s->groups[0].name);
+    else if (!has_group)
+        COMPLAIN(l, key->mark, "name the group, as in tolerates: {%s: 1}", largest_group(s));
 }

@@ -4,6 +4,7 @@
 #include "sim/history/history_properties.h"
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
+#include "sim/world/calm.h"
 #include "sim/world/exercised.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/overtime.h"
@@ -48,13 +49,15 @@ static void fail_unexercised(struct muster_world *w, const struct use *u)
     char text[sizeof w->verdict.text];
     const char *name = u->property->name;
     const char *reason = muster_unexercised_reason(w, (uint32_t)(u - w->use));
+    const char *lack = u->in_force ? muster_history_unexercised(w, u->property) : "";
+    const bool is_postponed = lack && lack[0] && world_is_disturbed(w);
     if (reason)
         (void)snprintf(text, sizeof text, "`%s` could not be checked: %s", name, reason);
     else
         (void)snprintf(text, sizeof text,
-                       "%s is named by the scenario but was never exercised%s", name,
-                       u->in_force ? muster_history_unexercised(w, u->property)
-                                   : ": the scenario drops an assumption that it needs");
+                       "%s is named by the scenario but was never exercised%s%s", name,
+                       u->in_force ? lack : ": the scenario drops an assumption that it needs",
+                       is_postponed ? "; final operations wait until every fault has ended" : "");
     world_fail(w, MUSTER_CAUSE_UNEXERCISED, name, text, (struct muster_mark){0});
 }
 

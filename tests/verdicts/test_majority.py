@@ -180,3 +180,14 @@ def test_a_client_whose_start_waits_for_the_absent_node_owes_nothing(project, at
     output = project.exits([code], 'run', 's.yaml')
     assert ('workload_runs (not exercised)' in output) == (at == '500ms')
     assert ('majority_works' in output) == (script != 'true')
+
+
+@pytest.mark.parametrize('value', [{}, {'voters': True}])
+def test_a_mapping_must_name_a_group(project, value):
+    write(project, [DOWN], {'needs': 2}, tolerates=value)
+    assert 'tolerates: {nodes: 1}' in project.exits([65], 'run', 's.yaml')
+
+
+def test_a_fault_that_never_ends_is_given_as_the_cause_of_missing_final_operations(project):
+    write(project, [DOWN, {'slow': 'n2', 'by': '1ms'}], {'needs': 1})
+    assert 'wait until every fault has ended' in project.exits([2], 'run', 's.yaml')

@@ -186,7 +186,7 @@ static void add_waivers(const struct rows *x)
          "where the timeline leaves a node down or damaged; list the others under `recovery`"},
         {OVERTIME_OPTIONAL_COMMAND, "recovery of a workload command", "because of `may_fail`"},
         {OVERTIME_NO_MAJORITY, "progress of a majority",
-         "where the faults or the reported voters leave none, or it cannot start"},
+         "where too many nodes or voters are away, or the others are impaired or not started"},
         {OVERTIME_LATE_START, "first start within duration", "because the run waits for recovery"},
         {OVERTIME_LATE_EXEC, "end of exec within duration", "because the run waits for recovery"},
     };
