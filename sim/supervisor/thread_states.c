@@ -14,6 +14,13 @@
 #define DUMP_TIME_MAX      SECOND
 #define FRAME_SEPARATOR    " < "
 
+/* Of each node: what its JVMs have printed from the start of a deadlock's report, as it stops. */
+static struct parting_dump {
+    bool is_awaited;
+    size_t size;
+    char text[64 << 10];
+} parting[MUSTER_SUPERVISOR_NODES_MAX];
+
 unsigned muster_supervisor_count_threads(int node)
 {
     const struct sv_thread *t;
@@ -67,6 +74,7 @@ static void dump_thread(const struct sv_thread *t, void (*print)(void *, const c
 
 static void request_dump(struct sv_process *p)
 {
+    parting[p->node->index].is_awaited = false;
     p->is_dumping = dump_signal(p) == SIGQUIT;
     sv_signal_send(p, NULL, (siginfo_t){.si_signo = dump_signal(p)});
 }
@@ -87,6 +95,47 @@ void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const 
             request_dump(p);
 }
 
+static bool is_jvms_own(const struct sv_thread *t)
+{
+    char name[16] = "";
+    FILE *in = fopen(sv_format("/proc/%d/comm", t->real_id), "re");
+    const bool has_name = in && fgets(name, sizeof name, in);
+    if (in)
+        (void)fclose(in);
+    return has_name && (strcmp(name, "VM Thread\n") == 0 || strcmp(name, "Signal Dispatch") == 0);
+}
+
+/* The program's own output must pass, because the run goes on. */
+static bool take_parting(const struct sv_thread *t, const char *text, size_t size)
+{
+    static const char start[] = "Found one Java-level";
+    struct parting_dump *d = &parting[t->node->index];
+    if (!is_jvms_own(t))
+        return false;
+    if (d->size > 0 || memmem(text, size, start, strlen(start))) {
+        size = MIN(size, sizeof d->text - 1 - d->size);
+        memcpy(d->text + d->size, text, size);
+        d->size += size;
+    }
+    return true;
+}
+
+void muster_supervisor_request_parting_dump(int node)
+{
+    struct sv_process *p;
+    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
+        if (!p->has_ended && !p->go.monitor && dump_signal(p) == SIGQUIT)
+            request_dump(p);
+    parting[node].is_awaited = true;
+    parting[node].size = 0;
+}
+
+const char *muster_supervisor_parting_dump(int node)
+{
+    parting[node].text[parting[node].size] = 0;
+    return parting[node].text;
+}
+
 bool sv_take_dump(const struct sv_thread *t)
 {
     const uint64_t stream = t->process->go.monitor ? STDERR_FILENO : STDOUT_FILENO;
@@ -94,7 +143,10 @@ bool sv_take_dump(const struct sv_thread *t)
         t->arg[2] > DUMP_BYTES_MAX - sv.dump.size)
         return false;
     char *text = sv_scratch(t->arg[2]);
-    sv_bytes_add(&sv.dump, text, sv_try_peek(t, t->arg[1], text, t->arg[2]));
+    const size_t size = sv_try_peek(t, t->arg[1], text, t->arg[2]);
+    if (parting[t->node->index].is_awaited)
+        return take_parting(t, text, size);
+    sv_bytes_add(&sv.dump, text, size);
     return true;
 }
 

@@ -19,6 +19,10 @@ char *muster_supervisor_dump(void);
 /* Run a node alone until its JVMs, and perhaps its Go programs, have printed their stacks. Returns
  * those, until the next call. Events are dropped, so no step may follow. */
 const char *muster_supervisor_last_dump(int node, bool includes_go);
+/* Ask the JVMs of a node that is about to stop for their stacks, while the run goes on. */
+void muster_supervisor_request_parting_dump(int node);
+/* After that: the first 64 KiB of their report of deadlocks, or "". */
+const char *muster_supervisor_parting_dump(int node);
 
 struct sv_thread;
 /* If the thread's call writes a part of that, take all its bytes. */

@@ -16,7 +16,8 @@ LOG = '-Xlog:class+load'
 MAIN = '''public class Main {
     static class Broken { static int get() { return 0x1234; } }
     public static void main(String[] words) throws Exception {
-        System.out.println("edition A " + java.util.List.of(Part0.class.getDeclaredMethods()));
+        var part = Class.forName("Part".concat("0"));
+        System.out.println("edition A " + java.util.List.of(part.getDeclaredMethods()));
         try { Broken.get(); } catch (VerifyError e) { System.out.println("rejected"); }
         Thread.sleep(99999);
     }
@@ -99,6 +100,10 @@ def test_another_checkout_without_a_home_gets_the_same_archive(project, cache, m
 
 @pytest.mark.slow
 def test_a_rebuilt_jar_of_the_same_size_gets_a_new_archive(project, compiled, cache):
+    with zipfile.ZipFile(project.path / 'lib/large.jar', 'w') as jar:  # so references count
+        jar.writestr('META-INF/services/Part', '# The first\nPart1\n')
+        for number in range(2000):
+            jar.writestr(str(number), '')
     write(project, ['java', LOG, '-cp', 'missing.jar:lib/*:.', 'Main'])
     assert archived_starts(project) == 1
     pack(project, compiled, b'edition B')
@@ -118,7 +123,7 @@ def test_an_image_gets_the_archive_and_the_agent(project, cache):
     command = ['/opt/jdk/bin/java', LOG, '-jar', '/app/app.jar']
     write(project, command, image='./app.tar')
     assert archived_starts(project) == 1
-    write(project, command, {'when': 'code.entered', 'line': 'Main.java:5', 'crash': 'n1'},
+    write(project, command, {'when': 'code.entered', 'line': 'Main.java:6', 'crash': 'n1'},
           image='./app.tar')
     log = project.passes('logs', 's.yaml')
     assert 'edition A' in log and '| rejected' not in log

@@ -166,6 +166,31 @@ def test_a_deadlocked_java_server_fails(project, java):
     assert re.search('never became ready.*; n1 is in a deadlock', verdict(project))
     write(project, [*java, 'timed'])
     project.passes('run', 's.yaml')
+    write(project, ['java', '-Xrs', 'Ledger', 'deadlock'])
+    assert '-Xrs hides' in project.fails('run', 's.yaml', '--strict')
+
+
+def test_a_stop_hides_no_deadlock_and_no_output(project, java):
+    write(project, [*java, 'deadlock'], {'at': '1s', 'stop': 'n1'})
+    assert verdict(project).startswith("n1 is in a deadlock: 'main' waits for a Class")
+    write(project, [*java, 'timed'], {'at': '1s', 'stop': 'n1'})
+    log = project.passes('logs', 's.yaml')
+    assert re.findall(r'n1 \|(.*)', log) == [' closed'] and 'failed' not in log
+
+
+def test_a_missing_method_of_a_loaded_class_fails(project, java):
+    entry = {'when': 'code.entered', 'optional': True, 'crash': 'n1'}
+    write(project, java, {**entry, 'function': 'Ledger.sve'})
+    assert 'did you mean Ledger.save' in verdict(project)
+    write(project, java, {**entry, 'function': 'Unloaded.save'})
+    project.passes('run', 's.yaml')
+
+
+def test_an_old_finding_gets_no_flags(project, java):
+    write(project, ['java', '-XX:+PrintFlagsFinal', 'Ledger'])
+    project.write('s.yaml', project.read('s.yaml') +
+                  'finding: {scenario: s, property: service_runs, message: exited}\n')
+    assert re.search('TieredStopAtLevel += 4', project.passes('logs', 's.yaml'))
 
 
 def test_a_go_deadlock_is_named(project):

@@ -56,7 +56,8 @@ static bool find_in_java(const char *dump, struct muster_text *t)
 bool thread_dump_is_certain(const char *dump)
 {
     const char *stacks = strstr(dump, "Java stack information for the threads listed above");
-    return stacks && !strstr(stacks, "LockSupport.parkNanos") && !strstr(stacks, "Interruptibly(");
+    return stacks && strstr(stacks, "\nFound ") /* the list is complete */ &&
+           !strstr(stacks, "LockSupport.parkNanos") && !strstr(stacks, "Interruptibly(");
 }
 
 /* ---- Go's locks have no owner ---- */

@@ -50,6 +50,7 @@ bool native_is_hooked_place(const struct muster_code_place *place,
 struct search {
     const struct muster_code_place *place;
     bool is_found, is_runtime, has_lines, has_hooks;
+    bool has_class;         /* of the wanted method; a JVM declares all its methods at once */
     uint32_t before, after; /* the nearest lines of the file that have code, or 0 */
     struct suggestion {
         const char *name;
@@ -112,6 +113,18 @@ static void consider_line(struct search *s, uint32_t line)
         s->after = line;
 }
 
+static bool is_in_class_of(const struct muster_code_place *place,
+                           const struct muster_supervisor_place *p)
+{
+    struct muster_code_place owner = *place;
+    char *dot = strrchr(owner.name, '.');
+    const char *end = strrchr(p->function, '.'), *language = last_part(p->file, ".");
+    if (!dot || !end || (strcmp(language, "java") != 0 && strcmp(language, "kt") != 0))
+        return false;
+    *dot = 0;
+    return muster_place_is_function(&owner, p->function, (size_t)(end - p->function));
+}
+
 static void search_hooked(void *search, const struct muster_supervisor_place *p)
 {
     struct search *s = search;
@@ -121,6 +134,7 @@ static void search_hooked(void *search, const struct muster_supervisor_place *p)
     if (s->is_found || p->line_rank > 0 || p->ordinal > 0)
         return;
     s->is_found = is_function(s->place, p->function);
+    s->has_class |= is_in_class_of(s->place, p);
     if (s->place->line)
         consider(s, last_part(p->file, "/"), "/");
     else
@@ -182,7 +196,7 @@ bool native_has_place(const struct native_run *run, const struct muster_code_pla
     for (uint32_t p = 0; p < run->scenario->members; p++)
         muster_supervisor_visit_code((int)p, place->line ? search_lines : search_functions, &s);
     muster_supervisor_visit_hooked(search_hooked, &s);
-    *ret_is_uncertain = s.has_hooks;
+    *ret_is_uncertain = s.has_hooks && !s.has_class;
     if (!s.is_found)
         explain(&s, problem);
     return s.is_found;

@@ -5,6 +5,7 @@
 #include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/command/thread_dump.h"
 #include "sim/hosts/native/native_test_nodes.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/supervisor/thread_states.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -28,25 +29,42 @@ static void report(struct native_node *n, const char *deadlock, const char *stac
     }
 }
 
+static bool judge(struct native_node *n, const char *dump, bool fails_anyway)
+{
+    char text[sizeof n->run->world->verdict.text];
+    struct muster_text t = muster_text_in(text, sizeof text);
+    muster_text_add(&t, n->name);
+    muster_text_add(&t, " is in a deadlock: ");
+    if (!(fails_anyway || thread_dump_is_certain(dump)) || !thread_dump_find_deadlock(dump, &t))
+        return false;
+    report(n, text, dump);
+    return true;
+}
+
 void native_deadlocks_finish(struct native_run *run)
 {
     const struct muster_world *w = run->world;
     const struct muster_service_config *config = run->scenario->config;
     const bool fails = w->failed || w->overtime->stage == OVERTIME_NOT_RECOVERED;
-    char text[sizeof w->verdict.text];
     /* The program runs on for a moment, and `check` must get files that agree with the trace. */
     if (run->is_collecting || (!fails && config->check.word[0]))
         return;
     for (struct native_node *n = run->node; n < run->node + run->scenario->members; n++) {
         if (n->config->is_test || n->now.phase == NATIVE_DOWN || n->now.is_paused)
             continue;
-        const char *dump = muster_supervisor_last_dump((int)n->index, fails);
-        struct muster_text t = muster_text_in(text, sizeof text);
-        muster_text_add(&t, n->name);
-        muster_text_add(&t, " is in a deadlock: ");
-        if ((fails || thread_dump_is_certain(dump)) && thread_dump_find_deadlock(dump, &t)) {
-            report(n, text, dump);
+        if (judge(n, muster_supervisor_last_dump((int)n->index, fails), fails))
             return;
-        }
     }
+}
+
+void native_deadlocks_stopping(const struct native_node *n)
+{
+    if (!muster_finding_is_old(n->run->scenario->root)) /* a dump changes the schedule */
+        muster_supervisor_request_parting_dump((int)n->index);
+}
+
+void native_deadlocks_stopped(struct native_node *n)
+{
+    if (!muster_finding_is_old(n->run->scenario->root) && !n->run->world->failed)
+        (void)judge(n, muster_supervisor_parting_dump((int)n->index), false);
 }

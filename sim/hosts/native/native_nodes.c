@@ -5,6 +5,7 @@
 #include "sim/history/op_recorder.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/guard.h"
+#include "sim/hosts/native/native_deadlocks.h"
 #include "sim/hosts/native/native_lifecycle.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/supervisor/containers.h"
@@ -213,6 +214,7 @@ void native_crash(struct native_node *n, enum muster_disk_crash how)
 
 static void finish_stop(struct native_node *n)
 {
+    native_deadlocks_stopped(n);
     leader_set(&n->run->leaders, n->index, false, 0);
     native_crash(n, MUSTER_DISK_CACHED);
     native_note(n, MUSTER_NOTE_STOPPED, "");
@@ -229,6 +231,7 @@ void native_stop(void *self, uint32_t node, const struct muster_input *in)
     if (!n->run->leaders.node[n->index].is_waking)
         (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_COMMAND,
                                                       .in_command.verb = in->command.verb});
+    native_deadlocks_stopping(n);
     if (n->now.phase == NATIVE_RUNNING)
         muster_supervisor_signal((int)node, n->now.program, muster_service_stop_signal(n->config));
 }
@@ -367,6 +370,7 @@ static void watch_waking(struct native_node *n)
 /* An init system kills a service that is slow to stop, and carries on. */
 static void end_slow_stop(struct native_node *n)
 {
+    native_deadlocks_stopped(n);
     if (!n->config->allows_slow_stop) {
         native_fail(n, "%s ignores %s: it still runs after its stop_timeout", n->name,
                     muster_service_stop_signal_name(n->config));

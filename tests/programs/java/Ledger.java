@@ -32,6 +32,7 @@ public final class Ledger
 
     static void waitWithTimeout() throws InterruptedException
     {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("closed")));
         var lock = new ReentrantLock();
         synchronized (Ledger.class) {
             new Thread(() -> { lock.lock(); synchronized (Ledger.class) { lock.unlock(); } }).start();

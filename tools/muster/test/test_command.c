@@ -116,7 +116,7 @@ static void print_pass(const struct test_search *x, muster_dur simulated)
                 alone, (unsigned)x->case_count - 1, fewest, fewest == 1 ? "seed" : "seeds");
     if (stalls == 0 && x->runs > 0)
         fputs("  no thread was stalled, so this pass says little about races; stalls need several\n"
-              "  threads that run Go, Python, or C, C++ or Rust with debug information\n",
+              "  threads that run Go, Java, Python, or C, C++ or Rust with debug information\n",
               stderr);
 }
 

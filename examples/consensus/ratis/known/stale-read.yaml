@@ -4,8 +4,8 @@ version: 2
 include: ../scenario.yaml
 seeds: 1..3
 parameters:
-  request: 'id % 3 == 0 and {f = "write", key = "k1", value = id} or {f = "read", key = "k1"}'
-workload: {vary: false}
+  request: 'id % 5 == 0 and {f = "write", key = "k1", value = id} or {f = "read", key = "k1"}'
+workload: {vary: false, concurrency: 12}
 timeline:
   - {at: 2s, partition: [[leader], [followers]], for: 2s}
   - {at: 5s, partition: [[leader], [followers]], for: 2s}
@@ -13,6 +13,7 @@ timeline:
 lenient: true
 expect_failure: {linearizable: sometimes}
 finding:
+  format: 2
   scenario: ratis
   property: linearizable
   message: >-

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define CLASSES_MAX    16000 /* each takes a few milliseconds to archive */
+#define FEW_ENTRIES    2000  /* all are listed then, since a program may compute their names */
 #define NAME_SIZE      400
 #define FIRST_CONSTANT 10 /* its offset; their count comes before it */
 #define SUFFIX         ".class"
@@ -89,9 +90,11 @@ static void consider_constants(struct search *s, struct muster_bytes file)
     }
 }
 
-static void consider_services(struct search *s, struct jar_entry e)
+static void consider_entry(struct search *s, struct jar_entry e, bool takes_all)
 {
     struct muster_memory m = {0};
+    if (takes_all)
+        consider(s, e.name, strcspn(e.name, "."));
     if (!begins_with(e.name, "META-INF/services/"))
         return;
     for (const char *at = (const char *)jar_content(&e, &m).at; *at; at += strcspn(at, "\n")) {
@@ -112,14 +115,14 @@ size_t class_list_write(FILE *out, const struct muster_bytes *jars, size_t count
     struct search s = {.end = &s.first};
     struct jar_reader r;
     struct jar_entry e;
-    size_t own = 0;
+    size_t own = 0, entries = 0;
     for (size_t i = 0; i < count; i++)
-        for (bool is_jar = jar_open(&r, jars[i]); is_jar && jar_next(&r, &e, &s.memory);)
+        for (bool is_jar = jar_open(&r, jars[i]); is_jar && jar_next(&r, &e, &s.memory); entries++)
             (void)add_class(&s, e);
     consider(&s, main_class, strlen(main_class));
     for (size_t i = 0; i < count; i++)
         for (bool is_jar = jar_open(&r, jars[i]); is_jar && jar_next(&r, &e, &s.memory);)
-            consider_services(&s, e);
+            consider_entry(&s, e, entries <= FEW_ENTRIES);
     for (const struct class *c = s.first; c && own < CLASSES_MAX; c = c->next) {
         struct muster_memory m = {0};
         fprintf(out, "%.*s\n", (int)(strlen(c->entry.name) - strlen(SUFFIX)), c->entry.name);

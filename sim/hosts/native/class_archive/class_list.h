@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Predicts the classes that a Java program loads, without running it: those that its main class and
- * its service files name, directly or through others. Any string counts, for reflection's sake. */
+ * its service files name, directly or through others. Any string counts, for reflection's sake.
+ * A small program gets all of its classes. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_CLASS_ARCHIVE_CLASS_LIST_H
 #define MUSTER_SIM_HOSTS_NATIVE_CLASS_ARCHIVE_CLASS_LIST_H
 

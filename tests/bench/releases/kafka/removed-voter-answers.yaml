@@ -13,6 +13,7 @@ timeline:
 lenient: true
 expect_failure: service_runs
 finding:
+  format: 2
   scenario: scenario
   property: service_runs
   message: >-
