@@ -247,6 +247,18 @@ def test_the_rust_node_replaces_a_leader_without_a_quorum(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.timeout(1800)
+def test_a_dragonboat_replica_reports_its_own_removal(tmp_path):
+    (tmp_path / "x.yaml").write_text(json.dumps({
+        "version": 2, "include": str(SUITE / "dragonboat/scenario.yaml"),
+        "parameters": {"request": '{f = "remove", key = "cluster", value = "n3"}'},
+        "workload": {"vary": False}}))
+    env = {**os.environ, "PATH": f"{build('dragonboat')}:{os.environ['PATH']}"}
+    log = call(0, MUSTER, "logs", "x.yaml", "--node=n3", "--until=4s", env=env, cwd=tmp_path).stdout
+    assert "Remove for itself" in log and "voters n1 n2\n" in log
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(1800)
 def test_the_rust_node_passes_clippy():
     """Not in tools/lint-scripts, because it compiles the dependencies."""
     call(0, "cargo", "clippy", "--locked", "--all-targets", "--target-dir",

@@ -156,8 +156,11 @@ func main() {
 	c.Expert.Engine = config.EngineConfig{
 		ExecShards: 1, CommitShards: 1, ApplyShards: 1, SnapshotShards: 2, CloseShards: 1,
 	}
+	changes := make(listener, 1)
+	c.SystemEventListener = changes
 	n := &node{host: kv.Must(dragonboat.NewNodeHost(c))}
 	kv.Check(n.start(n.latestReplica()))
+	go n.reportChanges(changes)
 	go n.announceReplicas()
 	go n.startAnnouncedReplicas()
 	kv.Serve(n)
