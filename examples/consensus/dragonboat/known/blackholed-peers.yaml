@@ -10,6 +10,7 @@ timeline:
 lenient: true
 expect_failure: recovery
 finding:
+  format: 2
   scenario: dragonboat
   property: recovery
   message: >-

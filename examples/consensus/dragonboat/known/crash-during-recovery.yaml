@@ -11,6 +11,7 @@ timeline:
 lenient: true
 expect_failure: service_runs
 finding:
+  format: 2
   scenario: dragonboat
   property: service_runs
   message: >-

@@ -13,6 +13,7 @@ timeline:
 lenient: true
 expect_failure: {writes_durable: sometimes}
 finding:
+  format: 2
   scenario: hashicorp-raft
   property: writes_durable
   message: >-

@@ -12,6 +12,7 @@ timeline:
 lenient: true
 expect_failure: service_runs
 finding:
+  format: 2
   scenario: hashicorp-raft
   property: service_runs
   message: 'n3 exited with status 2 by itself; its last error: panic: log not found'

@@ -17,6 +17,7 @@ timeline:
 lenient: true
 expect_failure: recovery
 finding:
+  format: 2
   scenario: hashicorp-raft
   property: recovery
   message: >-

@@ -8,6 +8,7 @@ timeline:
 lenient: true
 expect_failure: {service_runs: sometimes}
 finding:
+  format: 2
   scenario: hashicorp-raft
   property: service_runs
   message: >-
