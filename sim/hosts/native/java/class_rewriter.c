@@ -130,7 +130,7 @@ static void extend_constants(struct rewriter *r)
         r->constant[i] = (uint32_t)r->at;
         if (tag == LONG || tag == DOUBLE)
             r->constant[++i] = (uint32_t)r->at;
-        if (size == 0)
+        if (size == 0 || i == n)
             r->error = MALFORMED;
         class_copy(r, size + (tag == UTF8 ? class_peek(r, r->at + 1, 2) : 0));
     }

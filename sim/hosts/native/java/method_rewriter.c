@@ -84,8 +84,12 @@ static void read_lines(struct rewriter *r, size_t list)
             class_is_named(r, at, "LineNumberTable") ? class_peek(r, at + 6, 2) : 0;
         for (size_t row = at + 8; row < at + 8 + 4 * (size_t)rows && !r->error; row += 4)
             r->line[checked(r, class_peek(r, row, 2))] = (uint16_t)class_peek(r, row + 2, 2);
+        if (rows > 0 && class_peek(r, at + 2, 4) != 2 + 4 * rows)
+            r->error = BAD_CODE;
         at += 6 + (size_t)class_peek(r, at + 2, 4);
     }
+    if (at != r->at + 6 + class_peek(r, r->at + 2, 4)) /* the list ends the Code attribute */
+        r->error = BAD_CODE;
 }
 
 /* A call in a handler that covers itself, as for `synchronized`, would disable the compiler. */
