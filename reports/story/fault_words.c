@@ -407,7 +407,7 @@ const char *fault_words(struct teller *t, const struct fault *f)
     if (!f->value)
         return "something is done to the cluster";
     uint32_t n = struck(t, f, name);
-    const char *who = n > 0 ? list_names(t, name, n) : f->value->text ? f->value->text : "somebody";
+    const char *who = n > 0 ? list_names(t, name, n) : value_text(t, f->value);
     if (strcmp(f->verb, "store") == 0)
         return store_words(t, f);
     if (strcmp(f->verb, "partition") == 0)
@@ -416,8 +416,7 @@ const char *fault_words(struct teller *t, const struct fault *f)
         return dns_words(t, f, who);
     if (strcmp(f->verb, "stall") == 0 &&
         (muster_doc_get(f->entry, "place") || muster_doc_get(f->entry, "places")))
-        return tell(t, "a stall is set in the code of %s%s", n > 0 ? who : value_text(t, f->value),
-                    parameters(t, f));
+        return tell(t, "a stall is set in the code of %s%s", who, parameters(t, f));
     if (strcmp(f->verb, "answer") == 0)
         return tell(t, "HTTP requests to %s get the status %s", value_text(t, f->value),
                     *text_at(f, "error") ? text_at(f, "error") : "503");
