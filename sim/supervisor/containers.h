@@ -5,6 +5,22 @@
 #define MUSTER_SIM_SUPERVISOR_CONTAINERS_H
 
 #include <stdbool.h>
+#include <stdint.h>
+
+struct muster_supervisor_container {
+    /* Owners and modes decide file access, /dev/shm is limited, and /etc/hosts is Docker's. */
+    bool is_like_docker;
+    bool is_read_only;           /* its root, except for `writable` */
+    const char *const *writable; /* null-terminated paths that exist */
+    const char *domain;          /* may be null */
+};
+/* Call this between muster_supervisor_set_root and the mounts. Copies *c. Returns 0 or an errno. */
+int muster_supervisor_set_container(int node, const struct muster_supervisor_container *c);
+/* Like chown and chmod by root, in a private root. Returns 0 or an errno. */
+int muster_supervisor_set_permissions(int node, const char *path, uint32_t uid, uint32_t gid,
+                                      uint32_t mode);
+/* Whether the node's name and aliases resolve from now on. At first they do. */
+void muster_supervisor_publish_names(int node, bool is_published);
 
 /* Give a node the addresses, ports and links of another, which has its own. Call this before the
  * first start. Neither can change its address afterwards. */

@@ -333,7 +333,10 @@ struct muster_supervisor_source {
     } kind;
     const char *host, *volume; /* a real path and a name; either may be null */
     bool is_shared;            /* the volume never becomes part of the node's disk */
-    uint32_t uid, gid;         /* of the host's files, as an image sees them */
+    uint32_t uid, gid;         /* of the host's files or a tmpfs, as an image sees them */
+    bool is_read_only;
+    uint32_t mode; /* of a tmpfs, with S_IFDIR; 0: the default */
+    uint64_t size; /* of a tmpfs, in bytes; 0: unlimited */
 };
 /* Mount a file or directory in a private root. Creates the parents. Returns 0 or an errno. */
 int muster_supervisor_mount(int node, const char *path, const struct muster_supervisor_source *s);

@@ -5,7 +5,7 @@ import shutil
 from pathlib import Path
 
 from build_directory import ROOT
-from image_case import saved, tar, tiny_layer
+from image_case import programs, saved, tar, tiny_layer
 from user_project import Project
 
 PAIRS = ROOT / 'tests/verdicts'
@@ -26,7 +26,9 @@ def header_of(name: str) -> dict[str, str]:
 
 def build_image(project: Project) -> None:
     """Makes app.tar from entrypoint.sh."""
-    image = saved(tiny_layer(), tar({'entrypoint.sh': project.read('entrypoint.sh')}),
+    script = project.read('entrypoint.sh')
+    tools = programs('getent') if 'getent' in script else {}
+    image = saved(tiny_layer(), tar({'entrypoint.sh': script, **tools}),
                   Entrypoint=['sh', '/entrypoint.sh'])
     (project.path / 'app.tar').write_bytes(image)
 

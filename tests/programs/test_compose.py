@@ -57,7 +57,8 @@ class Compose(ImageCase):
                     "volumes": [{"type": "volume", "target": "/own"}],
                     "depends_on": {"job": {"condition": "service_completed_successfully"}}},
             "leader": {"healthcheck": {"disable": True}}}, configs={"motd": {"content": "hi"}})
-        self.assertEqual({group.pop("recreate") for group in groups.values()}, {"true"})
+        for key in "recreate", "like_docker":
+            self.assertEqual({group.pop(key) for group in groups.values()}, {"true"})
         owner = {"uid": str(os.getuid()), "gid": str(os.getgid())} if os.getuid() else {}
         self.assertEqual(groups, {
             "db": {"image": "db", "nodes": ["pg"], "aliases": ["shop_db", "sql", "main"],
@@ -67,7 +68,7 @@ class Compose(ImageCase):
                    "mounts": {"/data": {"volume": "data"}, "/c": {"host": "conf", **owner}}},
             "job": {"image": "job", "run": ["sh", "a\nb"], "after": ["db"],
                     "aliases": ["shop-job-1"], "restart": "no",
-                    "ready": {"exits": "true"}, "files": {"/motd": {"text": "hi"}}},
+                    "ready": {"exits": "true"}, "files": {"/motd": {"text": "hi", "mode": "444"}}},
             "web": {"image": "shop-web", "args": ["-v"], "nodes": ["web-1", "web-2"],
                     "after": ["job"], "restart": "always", "aliases": [{"each": "shop-web-"}],
                     "mounts": {"/own": {"volume": "$(MUSTER_NODE).1"}}},
@@ -93,23 +94,41 @@ class Compose(ImageCase):
         self.assertEqual(self.output.count("warning"), 1)
         for key in "on-failure", "required", "volume.subpath", "read_only", "bind.selinux":
             self.assertIn(key, self.text)
-        self.assertRegex(self.output, "note: service 'a': Dropped: .*read_only")
+        self.assertRegex(self.output, "note: service 'a': Dropped: volumes.bind.selinux")
 
     def test_replacements_are_reported(self):
         (self.folder / "sql").mkdir()
         (self.folder / "sql/init.sql").write_text("PASSWORD 'hunter2';")
         self.convert({"a": {"environment": {"DB_PASSWORD": "hunter2", "API_TOKEN": "abc123"},
-                            "command": ["$$(HOME)"], "tty": True, "tmpfs": ["/t:size=1m"],
-                            "configs": [{"source": "go", "mode": "0755"}],
+                            "command": ["$$(HOME)"], "tty": True, "tmpfs": ["/t:size=9%,huge=1"],
                             "post_start": [{"command": ["x"], "privileged": True,
                                             "environment": {"MY_TOKEN": "hunter3"}}],
                             "volumes": [{"type": "bind", "source": "sql", "target": "/sql"}]}},
-                     networks={"front": {}, "back": {}}, configs={"go": {"content": "x"}})
+                     networks={"front": {}, "back": {}})
         for line in ["warning: DB_PASSWORD .* sql/init.sql", "note: API_TOKEN gets a placeholder",
-                     r"replaces \$\(HOME\)", "no terminal", "size=1m", "post_start.privileged",
-                     "networks are merged", "/go is not executable"]:
+                     r"replaces \$\(HOME\)", "no terminal", "size '9%'", "post_start.privileged",
+                     "networks are merged", "option 'huge'", "/t is not noexec"]:
             self.assertRegex(self.output, line)
         self.assertNotIn("hunter", self.output + self.text)
+
+    def test_differences_are_reported_only_where_they_apply(self):
+        data = {"volumes": [{"type": "volume", "source": "data", "target": "/d"}]}
+        notes = ["pid is not 1", "noexec", "mmap", "open files", "only when its service starts"]
+        self.convert({"a": {"init": True, "tmpfs": ["/t:exec"], **data}})
+        self.assertNotRegex(self.output, "|".join(notes))
+        (self.folder / "scenario.yaml").unlink()
+        self.convert({"a": {"tmpfs": ["/t:size=1g"], "ulimits": {"nofile": 9}, **data}, "b": data})
+        for note in notes:
+            self.assertIn(note, self.output)
+            self.assertIn(note, self.text)
+
+    def test_a_mount_with_several_owners(self):
+        if os.getuid():
+            self.skipTest("not applicable: only root can give files away")
+        (self.folder / "d/db").mkdir(parents=True)
+        os.chown(self.folder / "d/db", 999, 999)
+        self.convert({"a": {"volumes": [{"type": "bind", "source": "d", "target": "/d"}]}})
+        self.assertIn("all files in /d get the owner of that directory", self.output)
 
     def test_the_longest_start_period_lengthens_the_run(self):
         self.convert({name: {"healthcheck": {"test": ["CMD", "ok"], "start_period": period}}
@@ -168,9 +187,10 @@ class Compose(ImageCase):
 
     def test_json_as_powershell_saves_it(self):
         self.convert({"a": {"command": ["é"]}})
+        notes = self.output[:self.output.index("created ")]
         path = self.folder / "c.json"
         path.write_text(path.read_text("utf-8-sig") + "\r\n", "utf-16")
-        self.assertEqual(self.muster(0, "new", "--compose", "c.json", "-"), self.text)
+        self.assertEqual(self.muster(0, "new", "--compose", "c.json", "-"), notes + self.text)
 
     def test_other_json_is_rejected_with_its_cause(self):
         for service, cause in [('{"deploy": {"replicas": "2"}}', "'replicas' of service 'a'"),

@@ -39,13 +39,15 @@ def check(script, **keys):
 
 
 class ContainerCase(ImageCase):
+    project = {}  # more top-level keys
+
     def setUp(self):
         super().setUp()
         self.image()
 
     def convert(self, **services):
         (self.folder / "c.json").write_text(json.dumps({
-            "name": "shop", "networks": {"default": {"name": "shop_default"}},
+            "name": "shop", "networks": {"default": {"name": "shop_default"}}, **self.project,
             "services": {name: {"image": "./app.tar", **keys} for name, keys in services.items()}}))
         (self.folder / "scenario.yaml").unlink(missing_ok=True)
         return self.muster(0, "new", "--compose", "c.json")

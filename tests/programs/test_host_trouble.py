@@ -50,6 +50,17 @@ class HostTrouble(RealCase):
             self.blames_the_host("$TMPDIR")
 
     @pytest.mark.ci
+    def test_a_noexec_tmpdir(self):
+        self.mount_tmpdir("noexec")
+        for root in "private", "shared":
+            self.script("cd $MUSTER_STATE; cp /bin/true .; ./true || exit", {"root": root})
+            self.blames_the_host("mounted noexec; set TMPDIR")
+        self.script(": >/data; /data; : >/libx.so.1")  # no host would execute the first
+        self.muster(0, "run", "x.yaml")
+        self.script(": >/libx.so.1; exit 1")
+        self.assertIn("new libraries cannot be loaded", self.muster(1, "run", "x.yaml"))
+
+    @pytest.mark.ci
     def test_a_tmpdir_that_fills_up_during_a_search(self):
         self.mount_tmpdir("size=1m")
         self.script(f"[ ! -e /ran ] || {FILL}; echo >/ran; sync")

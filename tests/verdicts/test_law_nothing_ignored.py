@@ -87,7 +87,7 @@ def outcome(tmp_path_factory):
     shutil.copytree(PAIRS / 'keys', project.path, dirs_exist_ok=True)
     project.compile('busy_node.c', 'node', '-w', '-static')
     layer = tar({'node': (project.path / 'node').read_bytes()})
-    (project.path / 'image.tar').write_bytes(saved(layer, Entrypoint=['/node']))
+    (project.path / 'image.tar').write_bytes(saved(layer, Entrypoint=['/node'], Env=['X=image']))
 
     @functools.cache
     def run(text):

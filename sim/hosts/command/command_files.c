@@ -20,8 +20,25 @@ struct embedding {
 
 const struct muster_field muster_service_template_fields[] = {
     FIELD("text", TEXT, "the template itself", .required = true),
+    FIELD("uid", NUMBER, "in an image: the file's owner", INTO(muster_service_permissions, uid),
+          .most = UINT32_MAX - 1),
+    FIELD("gid", NUMBER, "… its group", INTO(muster_service_permissions, gid),
+          .most = UINT32_MAX - 1),
+    FIELD("mode", SCALAR, "… and its octal permissions", .otherwise = "644"),
     {0},
 };
+
+bool muster_service_template_permissions(const struct muster_doc *value,
+                                         struct muster_service_permissions *ret)
+{
+    const int mode = muster_service_mode_of(value, NULL);
+    struct muster_memory m = {0};
+    struct muster_diagnostics *unused = muster_memory_take(&m, sizeof *unused);
+    *ret = (struct muster_service_permissions){.mode = mode < 0 ? 0644 : (uint32_t)mode};
+    (void)muster_fields_read(muster_service_template_fields, value, "", ret, unused);
+    muster_memory_free(&m);
+    return mode >= 0 || ret->uid || ret->gid;
+}
 
 /* The path is relative to the name under which a trace stores the naming file. */
 static const struct muster_source *open_template(struct embedding *e, const struct muster_doc *name)
@@ -55,7 +72,9 @@ static void check_inline_template(const struct muster_doc *value, struct muster_
 {
     const struct muster_doc *text = muster_field_value(value, "text");
     const char *what = "a file name, or {text: …}";
-    if (muster_fields_read(muster_service_template_fields, value, what, NULL, d) && text)
+    struct muster_service_permissions checked;
+    (void)muster_service_mode_of(value, d);
+    if (muster_fields_read(muster_service_template_fields, value, what, &checked, d) && text)
         (void)muster_doc_expect(text, MUSTER_NODE_SCALAR, "a string", d);
 }
 

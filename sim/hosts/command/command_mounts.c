@@ -5,6 +5,7 @@
 #include "config/yaml/fields.h"
 #include "sim/scenario.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define VOLUME_NAME_MAX 100
@@ -18,12 +19,29 @@ const struct muster_field muster_service_mount_fields[] = {
     FIELD("tmpfs", BOOLEAN, "an empty directory in memory", INTO(muster_service_mount, is_tmpfs)),
     FIELD("shared", BOOLEAN, "the volume is on a file server, which crashes and disk faults spare",
           INTO(muster_service_mount, is_shared)),
-    FIELD("uid", NUMBER, "in an image: the user who owns the files from `host`",
+    FIELD("uid", NUMBER, "in an image: the user who owns a tmpfs or the files from `host`",
           INTO(muster_service_mount, uid), .most = UINT32_MAX - 1),
     FIELD("gid", NUMBER, "… and their group", INTO(muster_service_mount, gid),
           .most = UINT32_MAX - 1),
+    FIELD("read_only", BOOLEAN, "changes fail with EROFS",
+          INTO(muster_service_mount, is_read_only)),
+    FIELD("size_kib", NUMBER, "the capacity of a tmpfs", INTO(muster_service_mount, size_kib),
+          .least = 1, .otherwise = "unlimited"),
+    FIELD("mode", SCALAR, "the octal permissions of a tmpfs", .otherwise = "1777"),
     {0},
 };
+
+int muster_service_mode_of(const struct muster_doc *mapping, struct muster_diagnostics *d)
+{
+    const struct muster_doc *node = muster_field_value(mapping, "mode");
+    const char *text = node && node->text ? node->text : "";
+    const long mode = strtol(text, NULL, 8);
+    if (text[0] && !text[strspn(text, "01234567")] && mode <= 07777)
+        return (int)mode;
+    if (node && d)
+        muster_refuse(d, node->mark, "'mode' is an octal number such as 750");
+    return -1;
+}
 
 static const char *load_string(const struct muster_doc *mapping, const char *key, const char *what,
                                struct muster_diagnostics *d)
@@ -45,6 +63,7 @@ static void load_mount(struct muster_service_mount *m, const struct muster_doc *
         return;
     m->host = load_string(node, "host", "a path", d);
     m->volume = load_string(node, "volume", "a name", d);
+    m->mode = muster_service_mode_of(node, d);
     if (!m->path[strspn(m->path, "/")])
         muster_refuse(d, node->key_mark, "a mount needs a path such as /data; for /, use 'root'");
     else if ((m->host || m->volume) + m->is_collected + m->is_tmpfs != 1)
@@ -56,8 +75,13 @@ static void load_mount(struct muster_service_mount *m, const struct muster_doc *
                       m->volume ? "volume" : m->is_tmpfs ? "tmpfs" : "collected directory");
     else if (m->is_shared && !m->volume)
         muster_refuse(d, node->mark, "'shared' belongs to 'volume'");
-    else if ((m->uid || m->gid) && !(m->host && has_image))
-        muster_refuse(d, node->mark, "'uid' and 'gid' need 'host' and an 'image'");
+    else if ((m->uid || m->gid) && !((m->host || m->is_tmpfs) && has_image))
+        muster_refuse(d, node->mark, "'uid' and 'gid' need 'host' or 'tmpfs', and an 'image'");
+    else if ((m->size_kib || m->mode >= 0) && !m->is_tmpfs)
+        muster_refuse(d, node->mark, "'size_kib' and 'mode' belong to 'tmpfs'");
+    else if (m->is_read_only && (m->is_writable || m->is_collected))
+        muster_refuse(d, node->mark, "'read_only' contradicts '%s'; remove one",
+                      m->is_writable ? "writable" : "collect");
     else if (m->volume &&
              (m->volume[0] == '.' || strchr(m->volume, '/') || strlen(m->volume) > VOLUME_NAME_MAX))
         muster_refuse(d, node->mark,

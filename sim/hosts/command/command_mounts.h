@@ -14,13 +14,18 @@ struct muster_service_root {
     struct muster_service_mount {
         const char *path;
         const char *host, *volume; /* with both, the volume starts as a copy */
-        bool is_writable, is_collected, is_tmpfs, is_shared;
-        uint32_t uid, gid; /* of the files from the host */
+        bool is_writable, is_collected, is_tmpfs, is_shared, is_read_only;
+        uint32_t uid, gid; /* of the files from the host, or of a tmpfs */
+        int mode;          /* of a tmpfs; -1: not given */
+        uint32_t size_kib; /* likewise; 0: unlimited */
     } *mount;
     uint32_t mount_count;
 };
 
 extern const struct muster_field muster_service_mount_fields[];
+
+/* The octal `mode` of a mount or file; -1 if it is missing or invalid. `d` may be null. */
+int muster_service_mode_of(const struct muster_doc *mapping, struct muster_diagnostics *d);
 
 /* Read both keys from a config or group. root->lower holds the default. */
 void muster_service_root_load(struct muster_service_root *root, const struct muster_doc *mapping,

@@ -72,8 +72,9 @@ struct muster_service_config {
     } leads;
     struct muster_service_root root;
     struct {
-        const struct muster_doc *name, *id, *user, *workdir;
-        bool has_durable_start, recreates;
+        const struct muster_doc *name, *id, *user, *workdir, *domain;
+        const struct muster_doc *added_groups, *unset; /* the first item of each list */
+        bool has_durable_start, recreates, is_like_docker, is_read_only;
         /* Set before the first run, when the image also completes `run`, `ready` and `root`. */
         const struct muster_image *loaded;
         bool has_own_command;
@@ -187,6 +188,13 @@ void service_check_expectations(const struct muster_scenario *s, struct muster_d
 bool service_awaits_ready(const struct muster_world *w, uint32_t node, muster_time now);
 
 /* ---- command_files.c ---- */
+
+struct muster_service_permissions {
+    uint32_t uid, gid, mode;
+};
+/* Those of an inline template that has been loaded. Returns whether it states any. */
+bool muster_service_template_permissions(const struct muster_doc *value,
+                                         struct muster_service_permissions *ret);
 
 /* As `embed_files` in struct muster_host: turns each template's name into {text: …}. */
 const struct muster_doc *muster_service_embed_files(const struct muster_doc *root,

@@ -158,6 +158,11 @@ void native_dns_validate(const struct muster_scenario *s, struct muster_diagnost
     }
 }
 
+void native_dns_set_running(const struct native_node *n, bool is_running)
+{
+    muster_supervisor_publish_names((int)n->index, is_running || !n->config->image.is_like_docker);
+}
+
 void native_dns_open(struct native_run *run)
 {
     const struct muster_scenario *s = run->scenario;
@@ -165,6 +170,7 @@ void native_dns_open(struct native_run *run)
         for (const struct muster_doc *one = aliases_of(s, p); one; one = one->next)
             if (!one->text || is_first_of_group(s, p))
                 muster_supervisor_add_alias((int)p, name_of(s, one, p, &run->memory));
+        native_dns_set_running(&run->node[p], false);
         if (run->node[p].config->network)
             muster_supervisor_share_network((int)p,
                                             (int)network_owner(s, run->node[p].config->group));

@@ -14,6 +14,7 @@
 #include <string.h>
 
 #define DEFAULT_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+#define MARKER       "/.dockerenv" /* by which programs choose their container defaults */
 
 /* ---- before the first run ---- */
 
@@ -48,6 +49,27 @@ static const char *user_of(const struct muster_service_config *c, const struct m
     return c->image.user ? c->image.user->text : image->user;
 }
 
+const char *native_add_groups(const struct muster_service_config *c,
+                              const struct muster_image *image, struct muster_supervisor_user *user,
+                              struct muster_memory *m)
+{
+    struct muster_supervisor_groups *all = &user->groups;
+    for (const struct muster_doc *name = c->image.added_groups; name; name = name->next) {
+        struct muster_supervisor_user member;
+        uint32_t i = 0;
+        if (!muster_image_user(image, muster_tool_format(m, "0:%s", name->text), &member, m))
+            return muster_tool_format(m, "'%.60s' of 'group_add' is not in its /etc/group",
+                                      name->text);
+        while (i < all->count && all->id[i] != member.gid)
+            i++;
+        if (i == sizeof all->id / sizeof *all->id)
+            return muster_tool_format(m, "'group_add' gives its user more than %u groups", i);
+        all->id[i] = member.gid;
+        all->count += i == all->count;
+    }
+    return NULL;
+}
+
 /* Returns null or the error. */
 static const char *complete(struct muster_service_config *config, struct muster_memory *m)
 {
@@ -66,6 +88,9 @@ static const char *complete(struct muster_service_config *config, struct muster_
     if (!muster_image_user(image, user_of(&c, image), &user, m))
         return muster_tool_format(m, "'%.60s' is not in its /etc/passwd or /etc/group; set 'user'",
                                   user_of(&c, image));
+    error = native_add_groups(&c, image, &user, m);
+    if (error)
+        return error;
     if (image->stop_signal[0] && !muster_field_value(c.keys, "stop_signal") &&
         !muster_service_set_stop_signal(&c, image->stop_signal))
         return muster_tool_format(m, "muster cannot send its stop signal, %.20s; set 'stop_signal'",
@@ -154,6 +179,24 @@ static bool make_directory(struct native_node *n, const char *path)
     return !error;
 }
 
+static bool set_up_container(struct native_node *n)
+{
+    const struct muster_service_config *c = n->config;
+    const struct muster_supervisor_container container = {
+        .is_like_docker = c->image.is_like_docker,
+        .is_read_only = c->image.is_read_only,
+        .writable = n->image->volumes,
+        .domain = c->image.domain ? c->image.domain->text : NULL};
+    int error = muster_supervisor_set_container((int)n->index, &container);
+    if (!error && container.is_like_docker)
+        error = muster_supervisor_write_file((int)n->index, MARKER, "", 0, false);
+    if (!error && container.is_like_docker)
+        error = muster_supervisor_set_permissions((int)n->index, MARKER, 0, 0, 0755);
+    if (error)
+        native_fail(n, "cannot set up the container of %s: %s", n->name, strerror(error));
+    return !error;
+}
+
 bool native_image_mounted(struct native_node *n, struct muster_memory *m)
 {
     const struct muster_image *image = n->config->image.loaded;
@@ -164,7 +207,17 @@ bool native_image_mounted(struct native_node *n, struct muster_memory *m)
     for (const char *const *volume = image->volumes; *volume; volume++)
         if (!make_directory(n, *volume))
             return false;
-    return make_directory(n, "/etc") && make_directory(n, native_image_directory(n->config, m));
+    return make_directory(n, "/etc") && make_directory(n, native_image_directory(n->config, m)) &&
+           set_up_container(n);
+}
+
+static bool is_unset(const struct muster_service_config *c, const char *assignment)
+{
+    const size_t size = strcspn(assignment, "=");
+    for (const struct muster_doc *name = c->image.unset; name; name = name->next)
+        if (strlen(name->text) == size && strncmp(name->text, assignment, size) == 0)
+            return true;
+    return false;
 }
 
 const struct muster_supervisor_user *native_image_environment(const struct native_node *n,
@@ -172,11 +225,12 @@ const struct muster_supervisor_user *native_image_environment(const struct nativ
 {
     struct muster_supervisor_user *user = muster_memory_take(&e->memory, sizeof *user);
     const char *home = muster_image_user(n->image, user_of(n->config, n->image), user, &e->memory);
+    (void)native_add_groups(n->config, n->image, user, &e->memory); /* checked when loading */
     service_environment_set(e, "PATH", DEFAULT_PATH);
     service_environment_set(e, "HOSTNAME", n->name);
     service_environment_set(e, "HOME", home ? home : "/");
     for (const char *const *variable = n->image->environment; *variable; variable++)
-        if (strchr(*variable, '='))
+        if (strchr(*variable, '=') && !is_unset(n->config, *variable))
             service_environment_put(e, *variable);
     return user;
 }
@@ -190,7 +244,9 @@ static void replace_container(struct native_node *n)
     const struct muster_service_config *c = n->config;
     const struct muster_doc *files = n->rendered && !c->image.recreates ? n->rendered->files : NULL;
     struct muster_buffer spared = {0};
-    const char *end = NULL;
+    const char *end = NULL, *marker = MARKER;
+    if (c->image.is_like_docker)
+        muster_buffer_append(&spared, &marker, sizeof marker);
     for (const char *const *volume = n->image->volumes; *volume; volume++)
         if (**volume == '/')
             muster_buffer_append(&spared, volume, sizeof *volume);

@@ -6,9 +6,11 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/images/image.h"
+#include "sim/hosts/native/native_lifecycle.h"
 #include "sim/hosts/native/native_place_stalls.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/runner/external_tool.h"
+#include "sim/supervisor/containers.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -142,9 +144,13 @@ static void write_files(struct service_environment *e, struct native_node *n,
         }
         const bool is_stale =
             n->has_moved && strstr(content, muster_supervisor_address((int)n->index));
-        const int error = muster_supervisor_write_file(
-            (int)n->index, path[0] == '/' ? path : TEXT(e, "%s/%s", view->directory, path), content,
-            strlen(content), n->rendered != n->config || is_stale);
+        const char *absolute = path[0] == '/' ? path : TEXT(e, "%s/%s", view->directory, path);
+        struct muster_service_permissions p;
+        int error = muster_supervisor_write_file((int)n->index, absolute, content, strlen(content),
+                                                 n->rendered != n->config || is_stale);
+        if (!error && n->image && muster_service_template_permissions(file, &p))
+            error =
+                muster_supervisor_set_permissions((int)n->index, absolute, p.uid, p.gid, p.mode);
         if (error)
             native_fail(n, "cannot write '%s' on %s: %s", path, n->name, strerror(error));
     }
@@ -169,6 +175,7 @@ override(struct service_environment *e, struct native_node *n, const struct must
         if (!muster_image_user(n->image, name->text, user, &e->memory))
             native_fail(n, "'%.60s' is not in /etc/passwd or /etc/group of %s", name->text,
                         n->name);
+        (void)native_add_groups(n->config, n->image, user, &e->memory);
         usual = user;
     }
     for (const struct muster_doc *one = env ? env->first : NULL; one; one = one->next)

@@ -35,6 +35,12 @@ void native_hook_ended(struct native_node *n, int program, int status);
 
 /* Call this before the first command of an incarnation. It resets what a container loses. */
 void native_container_start(struct native_node *n);
+/* Give a user the groups of `group_add`. Returns null, or an error that lives in *m. */
+const char *native_add_groups(const struct muster_service_config *c,
+                              const struct muster_image *image, struct muster_supervisor_user *user,
+                              struct muster_memory *m);
+/* Call this when the node's container starts or ends. With `like_docker`, its names follow it. */
+void native_dns_set_running(const struct native_node *n, bool is_running);
 /* Whether an alias has taken the host name `store` from the fake Redis. */
 bool native_has_store_alias(const struct muster_scenario *s);
 

@@ -116,6 +116,15 @@ static const char *volume_of(const struct native_node *n, const char *name, stru
               : name;
 }
 
+/* As `mode` in struct muster_supervisor_source. */
+static uint32_t tmpfs_mode(const struct native_node *n, const struct muster_service_mount *mount)
+{
+    if (mount->mode >= 0)
+        return S_IFDIR | (uint32_t)mount->mode;
+    const bool has_owner = mount->uid || mount->gid || n->config->image.is_like_docker;
+    return mount->is_tmpfs && has_owner ? S_IFDIR | 01777 : 0;
+}
+
 static bool add_mount(struct native_node *n, const struct muster_service_mount *mount,
                       const char *directory, const struct native_view *view,
                       struct muster_memory *m)
@@ -141,7 +150,10 @@ static bool add_mount(struct native_node *n, const struct muster_service_mount *
                                                     .volume = volume,
                                                     .is_shared = mount->is_shared,
                                                     .uid = mount->uid,
-                                                    .gid = mount->gid};
+                                                    .gid = mount->gid,
+                                                    .is_read_only = mount->is_read_only,
+                                                    .mode = tmpfs_mode(n, mount),
+                                                    .size = (uint64_t)mount->size_kib << 10};
     const int error = muster_supervisor_mount((int)n->index, path, &source);
     if (error)
         native_fail(n, "cannot mount anything at '%s': %s", mount->path, strerror(error));

@@ -41,6 +41,7 @@ static muster_time deadline(const struct native_node *n, muster_dur after)
 static void complete(struct native_node *n)
 {
     n->now.phase = NATIVE_FINISHED;
+    native_dns_set_running(n, false);
     if (native_may_finish(n)) { /* as a container, it ends with its first process */
         n->restarts.finished = n->config;
         n->incarnations.failures = 0;
@@ -64,6 +65,7 @@ static void launch(struct native_node *n)
     n->now.phase = sets_up ? NATIVE_SETTING_UP : is_idle ? NATIVE_FINISHED : NATIVE_RUNNING;
     n->now.quote = (struct service_exit_quote){0};
     n->has_launched = true;
+    native_dns_set_running(n, true);
     muster_outside_advance(n->run->world, native_now());
     service_incarnation_begin(&n->incarnations, n->run->world);
     n->restarts.finished = NULL;
@@ -207,6 +209,7 @@ void native_crash(struct native_node *n, enum muster_disk_crash how)
     native_judge_incarnation(n);
     muster_supervisor_kill((int)n->index, how != MUSTER_DISK_CACHED);
     native_disk_crash(n, how);
+    native_dns_set_running(n, false);
     n->now = (struct native_incarnation){0};
     leader_forget(&n->run->leaders, n->index);
     native_wake_at(n->run, 0);
@@ -306,6 +309,7 @@ void native_ended(void *self, int node, int program, int status)
         native_test_passed(n);
     } else if (status == 0 && stays_up_after_exit(n)) {
         n->now.phase = NATIVE_FINISHED;
+        native_dns_set_running(n, false);
         n->now.restart_at = native_restarts(n, 0) ? deadline(n, native_restart_delay(n)) : 0;
         leader_set(&n->run->leaders, n->index, false, 0);
     } else if (!sets_up && native_disk_excuses(n, status)) {

@@ -2,6 +2,7 @@
 /* Calls that change files: they meet the disk's faults, and keep its undo log (disk_state.h). */
 #include "sim/supervisor/fs/disk_state.h"
 #include "sim/supervisor/fs/open_files.h"
+#include "sim/supervisor/fs/tmpfs.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
@@ -204,10 +205,53 @@ static long log_write(struct sv_thread *t, const struct sv_target *x, struct wri
     return result;
 }
 
+static long refuse_tmpfs_space(const struct sv_thread *t, const struct sv_mount *m)
+{
+    sv_note_obstacle(t->node, sv_format("the tmpfs %s is limited to %ld KiB", m->name,
+                                        (long)(m->space->size >> 10)));
+    return -ENOSPC;
+}
+
+/* Callers of sendfile ask for more than the source has, until they get nothing. */
+static bool is_sendfile_at_end(const struct sv_thread *t)
+{
+    const int source = (int)t->arg[1];
+    struct stat status;
+    if (t->call.number != SYS_sendfile || stat(sv_descriptor_link(t, source), &status) != 0)
+        return false;
+    off_t offset = sv_position_of(t->real_id, source).offset;
+    if (t->arg[2])
+        PEEK(t, t->arg[2], offset);
+    return S_ISREG(status.st_mode) && offset >= status.st_size;
+}
+
+static long write_to_tmpfs(struct sv_thread *t, const struct sv_mount *m, struct sv_target x)
+{
+    const long call = t->call.number;
+    if (stat(x.handle, &x.status) != 0 || !S_ISREG(x.status.st_mode) || is_sendfile_at_end(t))
+        return NATIVE;
+    const struct write w = describe_write(t, &x);
+    if (w.size == 0 || w.at < 0 || w.at >= OFFSET_MAX || !(w.flags & O_ACCMODE))
+        return NATIVE;
+    const off_t size = sv_tmpfs_fit(t->node, m, &x.status, w.at, w.at + w.size);
+    if (size == 0 || (size < w.size && (call == SYS_writev || call == SYS_pwritev)))
+        return refuse_tmpfs_space(t, m);
+    if (size < w.size)
+        t->arg[call == SYS_sendfile ? 3 : 2] = size;
+    const long result = FORWARD(t);
+    if (result > 0)
+        sv_tmpfs_take(m, &x.status, w.at, w.at + result);
+    sv.ends_turn = true; /* frees the step's memory */
+    return result;
+}
+
 long sv_disk_write(struct sv_thread *t)
 {
     const struct sv_target x = sv_target_of_descriptor(t, (int)t->arg[0]);
+    const struct sv_mount *tmpfs = sv_tmpfs_of(t->node, x.real);
     struct write w = {0};
+    if (tmpfs)
+        return write_to_tmpfs(t, tmpfs, x);
     if (is_logged(t, &x) && S_ISREG(x.status.st_mode))
         w = describe_write(t, &x);
     else if (!x.name)
@@ -305,13 +349,31 @@ long sv_disk_truncate(struct sv_thread *t)
     return result;
 }
 
+static long change_tmpfs_pages(struct sv_thread *t, const struct sv_mount *m, const char *handle,
+                               off_t low, off_t high)
+{
+    const bool frees = t->arg[1] & FALLOC_FL_PUNCH_HOLE;
+    struct stat file;
+    if (stat(handle, &file) != 0 || !S_ISREG(file.st_mode))
+        return NATIVE;
+    if (!frees && sv_tmpfs_fit(t->node, m, &file, low, high) < high - low)
+        return refuse_tmpfs_space(t, m);
+    const long result = FORWARD(t);
+    if (result == 0)
+        (frees ? sv_tmpfs_release : sv_tmpfs_take)(m, &file, low, high);
+    return result;
+}
+
 static long change_blocks(struct sv_thread *t)
 {
     const int fd = (int)t->arg[0], mode = (int)t->arg[1];
     const off_t at = (off_t)t->arg[2], size = (off_t)t->arg[3];
     const struct sv_target x = sv_target_of_descriptor(t, fd);
-    if (!S_ISREG(x.status.st_mode) || at < 0 || size <= 0 || size > OFFSET_MAX - at)
+    const struct sv_mount *tmpfs = sv_tmpfs_of(t->node, x.real);
+    if (at < 0 || size <= 0 || size > OFFSET_MAX - at)
         return NATIVE;
+    if (!S_ISREG(x.status.st_mode))
+        return tmpfs ? change_tmpfs_pages(t, tmpfs, x.handle, at, at + size) : NATIVE;
     if (mode & ~(FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE))
         return sv_unsupported(t, "a mode that moves data", EOPNOTSUPP);
     const off_t end = at + size;

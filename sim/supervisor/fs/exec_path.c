@@ -7,8 +7,39 @@
 #include "sim/supervisor/tracee/program_mapping.h"
 #include "sim/supervisor/tracee/tracee.h"
 
+#include <sys/statvfs.h>
+
 #define SCRIPTS_MAX 4   /* that are each other's interpreters */
 #define HEAD_BYTES  256 /* that Linux reads of a "#!" line */
+
+#define NOEXEC_ADVICE "the host's temporary directory is mounted noexec; set TMPDIR to another"
+
+static bool is_in_noexec_run_directory(const char *real)
+{
+    char path[PATH_MAX];
+    struct statvfs disk;
+    return statvfs(real, &disk) == 0 && (disk.f_flag & ST_NOEXEC) && realpath(real, path) &&
+           sv_below(path, sv.directory);
+}
+
+/* The program must not be blamed for a mount option of the host. */
+static void check_host_noexec(const struct sv_thread *t, const char *real)
+{
+    struct stat s;
+    if (!is_in_noexec_run_directory(real) || stat(real, &s) != 0 || !S_ISREG(s.st_mode) ||
+        !(s.st_mode & S_IXUSR))
+        return;
+    sv.host_lacks = true;
+    sv_fail(t, sv_format("cannot execute '%s': " NOEXEC_ADVICE, basename(real)));
+}
+
+/* We do not see the mmap that fails. */
+void sv_note_host_noexec(const struct sv_thread *t, const char *real)
+{
+    const char *suffix = strstr(basename(real), ".so");
+    if (suffix && strchr(".", suffix[strlen(".so")]) && is_in_noexec_run_directory(real))
+        sv_note_obstacle(t->node, "new libraries cannot be loaded: " NOEXEC_ADVICE);
+}
 
 /* The first line of an executable file. */
 static char *first_line(struct sv_node *n, struct sv_place *p)
@@ -16,6 +47,8 @@ static char *first_line(struct sv_node *n, struct sv_place *p)
     char *head = memset(sv_scratch(HEAD_BYTES), 0, HEAD_BYTES);
     struct stat status;
     sv_prepare(n, p, READS_ENTRY);
+    sv_check_access(sv.current, p, X_OK);
+    check_host_noexec(sv.current, p->real);
     if (stat(p->real, &status) != 0 || access(p->real, X_OK) != 0)
         sv_reject(errno);
     const bool may_run = S_ISREG(status.st_mode) && sv_may_access(sv.current, p->real, X_OK);
@@ -160,8 +193,10 @@ struct sv_exec_target sv_exec_find(struct sv_thread *t)
     x.given = directory_fd == AT_FDCWD || path[0] == '/'
                   ? path
                   : sv_format("/dev/fd/%d%s%s", directory_fd, path[0] ? "/" : "", path);
-    if (!t->node->has_private_root && !p.mount)
+    if (!t->node->has_private_root && !p.mount) {
+        check_host_noexec(t, p.real);
         return x;
+    }
     if (path[0] ? p.target && !p.is_opaque : !(flags & AT_EMPTY_PATH))
         sv_reject(path[0] ? ELOOP : ENOENT);
     const char *words[1 + 2 * SCRIPTS_MAX] = {x.given};

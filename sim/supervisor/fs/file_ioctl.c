@@ -14,7 +14,7 @@ static long set_flags(struct sv_thread *t)
     PEEK(t, t->arg[2], flags);
     if (flags & (FS_IMMUTABLE_FL | FS_APPEND_FL | FS_JOURNAL_DATA_FL)) /* only the real root may */
         return sv_refuse_probe(t, "a privileged file attribute", EPERM);
-    sv_own_descriptor(t, (int)t->arg[0]);
+    sv_prepare_descriptor(t, (int)t->arg[0]);
     return sv_after_change(t, NATIVE, 0);
 }
 

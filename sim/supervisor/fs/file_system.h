@@ -32,6 +32,8 @@ struct sv_exec_target {
     const struct sv_program *program;      /* if not null, the kernel executes only its loader */
 };
 struct sv_exec_target sv_exec_find(struct sv_thread *t);
+/* Note an obstacle if this new file is a library that the host will not let the program load. */
+void sv_note_host_noexec(const struct sv_thread *t, const char *real);
 long sv_list_directory(struct sv_thread *t); /* the handler of getdents64 */
 
 /* ---- file_ioctl.c ---- */
@@ -42,10 +44,27 @@ long sv_file_ioctl(struct sv_thread *t); /* the handler for descriptors that the
 
 /* Call this once after a real file has got the mode that programs are to see. */
 void sv_mode_changed(const struct sv_node *n, const char *resolved);
+/* Give a file in the run's directory the owner and mode that programs are to see. */
+void sv_set_permissions(const struct sv_node *n, const char *real, struct sv_owner owner,
+                        mode_t mode);
 /* Whether the mode of a file grants R_OK, W_OK or X_OK. True if it is missing. */
 bool sv_may_access(const struct sv_thread *t, const char *resolved, int wanted);
 /* Whether a directory's mode forbids looking up its entries. */
 bool sv_is_unsearchable(const struct sv_node *n, const struct sv_place *p);
+
+/* ---- access_rules.c: read-only mounts, and owners on nodes that are like Docker ---- */
+
+bool sv_is_read_only(const struct sv_node *n, const char *name);
+/* Whether owners and modes restrict this thread, which may be null. */
+bool sv_is_restricted(const struct sv_thread *t);
+/* Whether they grant it all of `wanted`: R_OK, W_OK and X_OK. */
+bool sv_owner_grants(const struct sv_thread *t, const struct sv_place *p, int wanted);
+/* The rest call sv_reject with Linux's error. Call them before sv_prepare. */
+void sv_check_access(const struct sv_thread *t, const struct sv_place *p, int wanted);
+/* For this use by the current call, which needs `wanted` of the file if that exists. */
+void sv_check_use(const struct sv_thread *t, const struct sv_place *p, enum sv_use use, int wanted);
+/* For the current call's change to the metadata of an open file. Includes sv_own_descriptor. */
+void sv_prepare_descriptor(struct sv_thread *t, int fd);
 
 /* ---- sys_path.c, inodes.c, sys_stat.c: returned strings are scratch memory ---- */
 
@@ -64,8 +83,8 @@ bool sv_subject_status(struct sv_subject x, struct stat *real); /* false, with e
 const char *sv_subject_path(struct sv_subject x); /* as the kernel describes it; null on errors */
 /* The thread has created the entry with this real path, and its file. */
 void sv_entry_created(const struct sv_thread *t, const char *real);
-/* The real path of any other path of a thread, such as a socket's. */
-const char *sv_real_path(const struct sv_thread *t, const char *path, enum sv_use use);
+/* The real path of any other path of a thread, such as a socket's. See sv_check_use. */
+const char *sv_real_path(const struct sv_thread *t, const char *path, enum sv_use use, int wanted);
 void sv_log_file(const struct sv_place *p, enum sv_use use); /* to the `file_log`, if any */
 /* The link in the host's /proc to a thread's descriptor, or to AT_FDCWD. */
 const char *sv_descriptor_link(const struct sv_thread *t, int fd);
@@ -86,6 +105,9 @@ uint64_t sv_inode_known_number(const struct stat *real); /* 0 if it has none yet
 dev_t sv_inode_device(const struct sv_node *n, const struct stat *real, const char *resolved);
 /* As a node with an image sees it. On any other, the only user owns every file. */
 struct sv_owner sv_inode_owner(const struct sv_node *n, const struct stat *real);
+/* The same for a file that no program may have looked at yet. */
+struct sv_owner sv_inode_owner_at(const struct sv_node *n, const struct stat *real,
+                                  const char *resolved);
 void sv_inode_set_owner(const struct stat *real, struct sv_owner owner);
 mode_t sv_inode_mode(const struct stat *real); /* without the hidden bits */
 void sv_inode_hide_mode(const struct stat *real, mode_t bits);

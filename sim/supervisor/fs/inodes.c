@@ -342,6 +342,13 @@ static int64_t time_of(const struct sv_node *n, const struct stat *real, const c
     return i->modified;
 }
 
+struct sv_owner sv_inode_owner_at(const struct sv_node *n, const struct stat *real,
+                                  const char *resolved)
+{
+    (void)time_of(n, real, resolved); /* the first look also finds the owner of its mount */
+    return sv_inode_owner(n, real);
+}
+
 static struct inode *inode_new(const struct stat *real, int64_t time)
 {
     sv_inode_forget(real);

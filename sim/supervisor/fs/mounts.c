@@ -4,6 +4,7 @@
  * In the run's directory, NAME is a node's disk: the upper layer of its overlays or, with a shared
  * root, its state directory. .memory-INDEX holds its /run and /dev/shm, .proc-INDEX empty stand-ins
  * for the directories of /proc and /sys, and .volumes the volumes. */
+#include "sim/supervisor/containers.h"
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/fs/volumes.h"
@@ -13,6 +14,7 @@
 
 #define NOBODY     65534
 #define DISK_MAJOR 8
+#define SHM_BYTES  (64 << 20) /* Docker's default */
 
 static const struct standard_mount {
     const char *name;
@@ -52,10 +54,12 @@ const char *sv_source_path(const struct sv_mount *m, const char *name)
 }
 
 /* A directory that several mounts show gets its name from the one with the highest rank. Overlays
- * rank low, because a copy can give their directories a real path of their own. */
-static size_t rank_of(const struct sv_mount *m)
+ * rank low, because a copy can give their directories a real path of their own. In a tie, a
+ * writable mount wins, but the project does not stand in for a mount with access rules. */
+static size_t rank_of(const struct sv_node *n, const struct sv_mount *m)
 {
-    return strlen(m->source) + (m->kind == MOUNT_OVERLAY ? 0 : PATH_MAX);
+    const size_t tie = m->is_project && n->container.is_like_docker ? 0 : m->is_read_only ? 1 : 2;
+    return 3 * (strlen(m->source) + (m->kind == MOUNT_OVERLAY ? 0 : PATH_MAX)) + tie;
 }
 
 const char *sv_name_of_real(const struct sv_node *n, const char *real)
@@ -67,7 +71,7 @@ const char *sv_name_of_real(const struct sv_node *n, const char *real)
         real = "";
     for (const struct sv_mount *m = n->mounts; m; m = m->next)
         if (m->kind != MOUNT_ALIAS && m->source && sv_below(real, m->source) &&
-            (!best || rank_of(m) > rank_of(best)))
+            (!best || rank_of(n, m) > rank_of(n, best)))
             best = m;
     if (!best || (sv_below(real, sv.directory) && !sv_below(best->source, sv.directory)))
         return NULL;
@@ -288,12 +292,13 @@ static int mount_at(struct sv_node *n, const char *path, const struct muster_sup
     assert(n->has_private_root && path[0] == '/');
     const char *source = s->host;
     struct sv_volume_use *volume = NULL;
+    const struct sv_owner owner = {.uid = s->uid, .gid = s->gid};
     enum sv_mount_kind kind = s->kind == MUSTER_MOUNT_COPY ? MOUNT_OVERLAY : MOUNT_DIRECT;
     if (s->kind == MUSTER_MOUNT_TMPFS) { /* first, or the lookup would choose the mode */
         kind = MOUNT_MEMORY;
         source = sv_format("%s/.memory-%d/%016lx", sv.directory, n->index,
                            sv_hash(0, path, strlen(path)));
-        sv_make_directories(source, 01777);
+        sv_tmpfs_create(n, &(struct sv_mount){.source = source, .owner = owner, .mode = s->mode});
     }
     sv_make_parents(n, path);
     const struct sv_place point = sv_find(n, path, true);
@@ -317,7 +322,11 @@ static int mount_at(struct sv_node *n, const char *path, const struct muster_sup
     if (kind == MOUNT_OVERLAY && access(sv_join(source, ""), F_OK) == 0) /* a directory */
         m->device = major(old) ? old : device_of_view(m);
     m->is_unlisted = false;
-    m->owner = (struct sv_owner){.uid = s->uid, .gid = s->gid};
+    m->owner = owner;
+    m->mode = s->mode;
+    m->is_read_only = s->is_read_only;
+    m->is_collected = s->kind == MUSTER_MOUNT_OUTPUT;
+    sv_tmpfs_set_size(m, (off_t)s->size);
     m->volume = volume;
     if (volume)
         sv_volume_mounted(m);
@@ -334,6 +343,50 @@ int muster_supervisor_mount(int node, const char *path, const struct muster_supe
     if (setjmp(sv.on_rejection))
         return sv.rejection;
     return mount_at(sv.nodes[node], path, s);
+}
+
+static void set_container(struct sv_node *n, const struct muster_supervisor_container *c)
+{
+    assert(n->image);
+    n->container.is_like_docker = c->is_like_docker;
+    sv.checks_owners |= c->is_like_docker;
+    sv_free(n->container.domain);
+    n->container.domain = c->domain ? sv_copy_text(c->domain) : NULL;
+    n->mounts->is_read_only = c->is_read_only;
+    n->container.writable.size = 0;
+    for (const char *const *path = c->writable; c->is_read_only && *path; path++)
+        if (**path == '/')
+            sv_list_add(&n->container.writable, sv_find(n, *path, true).name);
+    for (struct sv_mount *m = n->mounts; m && c->is_like_docker; m = m->next)
+        if (strcmp(m->name, "/dev/shm") == 0)
+            sv_tmpfs_set_size(m, SHM_BYTES);
+}
+
+int muster_supervisor_set_container(int node, const struct muster_supervisor_container *c)
+{
+    if (sv.error[0])
+        return EIO;
+    if (setjmp(sv.on_error))
+        return EIO;
+    if (setjmp(sv.on_rejection))
+        return sv.rejection;
+    set_container(sv.nodes[node], c);
+    return 0;
+}
+
+int muster_supervisor_set_permissions(int node, const char *path, uint32_t uid, uint32_t gid,
+                                      uint32_t mode)
+{
+    if (sv.error[0])
+        return EIO;
+    if (setjmp(sv.on_error))
+        return EIO;
+    if (setjmp(sv.on_rejection))
+        return sv.rejection;
+    struct sv_place p = sv_find(sv.nodes[node], path, true);
+    sv_prepare(sv.nodes[node], &p, CHANGES_ENTRY);
+    sv_set_permissions(sv.nodes[node], p.real, (struct sv_owner){uid, gid}, mode);
+    return 0;
 }
 
 static int write_file(struct sv_node *n, const char *path, const void *data, size_t size,

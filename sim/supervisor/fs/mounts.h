@@ -20,7 +20,11 @@ struct sv_mount {
     bool is_project;
     dev_t device; /* only that of a scenario's copy-on-write directory has a major number */
     struct sv_volume_use *volume; /* see volumes.h; null: it is no volume */
-    struct sv_owner owner;        /* of the files that it has from the host */
+    struct sv_owner owner;        /* of the files that it has from the host, or of a tmpfs */
+    bool is_read_only;
+    bool is_collected;
+    mode_t mode;                  /* of a tmpfs, with S_IFDIR; 0: the default */
+    struct sv_tmpfs_space *space; /* see tmpfs.h; null: unlimited */
 };
 
 /* A file whose content is made at each open, by the first of the three that is not null. */
@@ -80,7 +84,7 @@ const char *sv_parent_of(const char *name);
 const char *sv_link_target(const char *real); /* null, with errno, if it is no link */
 /* Look up an absolute path. `follows`: also a link at its end. /proc/self is sv.current. */
 struct sv_place sv_find(struct sv_node *n, const char *path, bool follows);
-/* Look up a path as a thread gives it. */
+/* Look up a path as a thread gives it, and with its permissions. */
 struct sv_place sv_find_at(const struct sv_thread *t, int directory_fd, const char *path,
                            bool follows);
 struct sv_place sv_find_child(struct sv_node *n, const struct sv_place *parent, const char *entry);
@@ -89,6 +93,12 @@ const char *sv_name_of_descriptor(const struct sv_thread *t, int fd);
 /* Call this after a directory or link has been moved, removed or replaced. */
 void sv_paths_changed(void);
 uint64_t sv_view_of(const struct sv_node *n); /* as `view` in struct sv_fast_path */
+
+/* ---- tmpfs.c: for a MOUNT_MEMORY ---- */
+
+/* Create its directory with the mount's owner and mode, unless that exists. */
+void sv_tmpfs_create(const struct sv_node *n, const struct sv_mount *m);
+void sv_tmpfs_set_size(struct sv_mount *m, off_t bytes); /* 0: unlimited */
 
 /* ---- link_names.c ---- */
 

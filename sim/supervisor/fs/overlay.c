@@ -165,7 +165,8 @@ static void check_use(const struct sv_node *n, const struct sv_place *p, enum sv
     if ((p->mount->kind == MOUNT_PROCFS && !p->is_opaque) || (p->is_lower && !n->has_private_root))
         sv_reject(EACCES);
     const bool is_private_file = p->mount->kind == MOUNT_GENERATED ||
-                                 (p->mount->kind == MOUNT_OVERLAY && S_ISREG(p->mode));
+                                 (p->mount->kind == MOUNT_OVERLAY && S_ISREG(p->mode) &&
+                                  !p->mount->is_read_only && !n->container.is_like_docker);
     if ((use == REMOVES_ENTRY || use == MOVES_ENTRY ||
          (use == REPLACES_ENTRY && !is_private_file)) &&
         sv_holds_mount(n, p->name))

@@ -21,6 +21,10 @@ struct walk {
     bool creates;    /* the walk has reached the last component of an open with O_CREAT */
     bool has_slash;  /* the path ends with a link whose target ends with a slash */
     bool saw_procfs; /* the result depends on the process */
+    /* The directories above this name need no permission, because the thread has got there by its
+     * working directory or a descriptor. Null: none do, because the supervisor is asking. */
+    const char *start;
+    bool is_closed, saw_closed; /* to the running thread's user: `at`, and any directory so far */
 };
 
 const char *sv_below(const char *path, const char *directory)
@@ -59,7 +63,14 @@ const char *sv_link_target(const char *real)
 
 uint64_t sv_view_of(const struct sv_node *n)
 {
-    return n->has_private_root ? sv.path_changes * MUSTER_SUPERVISOR_NODES_MAX + n->index + 1 : 0;
+    const uint64_t view = sv.path_changes * MUSTER_SUPERVISOR_NODES_MAX + n->index + 1;
+    if (!n->has_private_root || !sv_is_restricted(sv.current))
+        return n->has_private_root ? view : 0;
+    /* Each user's cache has only the directories that the user may search. */
+    const struct sv_credentials *c = &sv.current->process->user;
+    const uint64_t key[] = {view, c->uid.effective, c->gid.effective};
+    const size_t size = c->groups.count * sizeof *c->groups.id;
+    return sv_hash(sv_hash(0, key, sizeof key), c->groups.id, size) | 1;
 }
 
 void sv_paths_changed(void)
@@ -131,6 +142,8 @@ struct sv_place sv_find_child(struct sv_node *n, const struct sv_place *parent, 
         find_in_overlay(n, &p, n->has_private_root && !parent->is_lower);
         break;
     case MOUNT_MEMORY: /* created at first use; a project may lie in the host's /dev/shm */
+        if (p.mount != parent->mount && p.mount->mode)
+            sv_tmpfs_create(n, p.mount);
         if (p.mount != parent->mount || leads_to_alias(n, p.name))
             sv_make_directories(sv_source_path(p.mount, p.name),
                                 sv_below(p.name, "/dev") ? 01777 : 0755);
@@ -192,6 +205,24 @@ static void require_directory(const struct sv_place *p)
         sv_reject(p->mode ? ENOTDIR : ENOENT);
 }
 
+static void require_searchable(const struct walk *w)
+{
+    if (w->is_barred)
+        sv_reject(EACCES);
+    if (!w->is_closed || !w->start)
+        return;
+    const char *rest = sv_below(w->start, w->at.name);
+    if (!rest || !rest[0])
+        sv_check_access(sv.current, &w->at, X_OK);
+}
+
+static void return_to_root(struct walk *w, const char *start)
+{
+    w->at = root_of(w->node);
+    w->start = w->start ? start : NULL;
+    w->is_closed = false;
+}
+
 static void walk(struct walk *w, const char *rest, bool follows)
 {
     while (*(rest += strspn(rest, "/"))) {
@@ -200,13 +231,12 @@ static void walk(struct walk *w, const char *rest, bool follows)
         require_directory(&w->at);
         if (strcmp(entry, ".") == 0)
             continue;
-        if (w->is_barred)
-            sv_reject(EACCES);
+        require_searchable(w);
         if (w->creates && w->has_slash && !rest[strspn(rest, "/")])
             sv_reject(EISDIR);
         if (strcmp(entry, "..") == 0) {
             rest = sv_format("%s%s", sv_parent_of(w->at.name), rest);
-            w->at = root_of(w->node);
+            return_to_root(w, sv_parent_of(w->at.name));
             continue;
         }
         struct sv_place next = sv_find_child(w->node, &w->at, entry);
@@ -219,6 +249,8 @@ static void walk(struct walk *w, const char *rest, bool follows)
         if (!enters || !next.target || next.is_opaque) {
             w->at = next;
             w->is_barred = sv_is_unsearchable(w->node, &next);
+            w->is_closed = S_ISDIR(next.mode) && !sv_owner_grants(sv.current, &next, X_OK);
+            w->saw_closed |= w->is_closed;
             continue;
         }
         if (++w->links > LINKS_MAX)
@@ -226,7 +258,7 @@ static void walk(struct walk *w, const char *rest, bool follows)
         if (next.mount->kind != MOUNT_PROCFS)
             sv_remember_link(w->node, next.name, next.target);
         if (next.target[0] == '/')
-            w->at = root_of(w->node);
+            return_to_root(w, next.mount->kind == MOUNT_PROCFS ? next.target : "");
         w->has_slash |= !rest[0] && !basename(next.target)[0];
         rest = sv_format("%s%s", next.target, rest);
     }
@@ -247,7 +279,7 @@ static void walk_cached(struct walk *w, const char *path, const char *end)
         return;
     }
     walk(w, copy_of(path, (size_t)(end - path)), true);
-    if (w->saw_procfs || w->is_barred || !S_ISDIR(w->at.mode) ||
+    if (w->saw_procfs || w->is_barred || w->saw_closed || !S_ISDIR(w->at.mode) ||
         strlen(w->at.name) >= sizeof d->name || strlen(w->at.real) >= sizeof d->real)
         return;
     d->key = key;
@@ -275,10 +307,12 @@ static void make_stand_in(const struct sv_place *p)
     }
 }
 
-struct sv_place sv_find(struct sv_node *n, const char *path, bool follows)
+/* `start`: as in struct walk. */
+static struct sv_place find_from(struct sv_node *n, const char *start, const char *path,
+                                 bool follows)
 {
     assert(path[0] == '/' || !path[0]);
-    struct walk w = {.node = n, .at = root_of(n), .path = path};
+    struct walk w = {.node = n, .at = root_of(n), .path = path, .start = start};
     const char *last = n->has_private_root && path[0] ? strrchr(path, '/') : path;
     if (last != path)
         walk_cached(&w, path, last);
@@ -297,6 +331,11 @@ struct sv_place sv_find(struct sv_node *n, const char *path, bool follows)
     return w.at;
 }
 
+struct sv_place sv_find(struct sv_node *n, const char *path, bool follows)
+{
+    return find_from(n, NULL, path, follows);
+}
+
 const char *sv_name_of_descriptor(const struct sv_thread *t, int fd)
 {
     const char *real = sv_link_target(sv_descriptor_link(t, fd));
@@ -307,11 +346,11 @@ struct sv_place sv_find_at(const struct sv_thread *t, int directory_fd, const ch
                            bool follows)
 {
     struct sv_node *n = t->node;
-    const char *absolute = path;
+    const char *absolute = path, *start = "";
     if (!path[0])
         return (struct sv_place){.real = sv_descriptor_link(t, directory_fd)};
     if (path[0] != '/') {
-        const char *start = sv_name_of_descriptor(t, directory_fd);
+        start = sv_name_of_descriptor(t, directory_fd);
         if (!start && (n->has_private_root || !sv_is_open(t, directory_fd)))
             sv_reject(sv_is_open(t, directory_fd) ? ENOTDIR : EBADF);
         if (start && sv_mount_of(n, start)->kind == MOUNT_PROCFS)
@@ -324,7 +363,7 @@ struct sv_place sv_find_at(const struct sv_thread *t, int directory_fd, const ch
     }
     const char *in_state = sv_below(absolute, MUSTER_SUPERVISOR_DIRECTORY);
     if (n->has_private_root || (!in_state && sv_mount_of(n, absolute) != n->mounts))
-        return sv_find(n, absolute, follows);
+        return find_from(n, start, absolute, follows);
     if (path[0] != '/')
         return (struct sv_place){.real = sv_join(sv_descriptor_link(t, directory_fd), path)};
     return (struct sv_place){.real = in_state ? sv_upper_path(n, in_state) : path};

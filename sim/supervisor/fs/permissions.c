@@ -4,8 +4,9 @@
  *
  * Without an image, the node's user owns every file, and the owner's bits decide. With one, a real
  * file always grants its owner full access, for the virtual root's sake. Programs see the mode that
- * they have set, and only writes are checked. */
+ * they have set, and only writes are checked. access_rules.c adds the checks of owners. */
 #include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/kernel/kernel.h"
 
 #include <linux/capability.h>
 
@@ -27,12 +28,24 @@ void sv_mode_changed(const struct sv_node *n, const char *resolved)
     if (missing)
         sv_require(chmod(resolved, s.st_mode | missing), "cannot change the mode of a file");
     sv_inode_hide_mode(&s, missing);
+    if (sv.checks_owners && S_ISDIR(s.st_mode))
+        sv_paths_changed();
     if (n->image || !n->has_private_root)
         return;
     /* The fast path checks nothing. */
     sv.has_unreadable_files |= !(s.st_mode & S_IRUSR) && !S_ISSOCK(s.st_mode);
     if (S_ISDIR(s.st_mode) && !(s.st_mode & S_IXUSR))
         sv_paths_changed();
+}
+
+void sv_set_permissions(const struct sv_node *n, const char *real, struct sv_owner owner,
+                        mode_t mode)
+{
+    struct stat s;
+    if (chmod(real, mode & ALLPERMS) != 0 || stat(real, &s) != 0)
+        sv_reject(errno);
+    sv_inode_set_owner(&s, owner);
+    sv_mode_changed(n, real);
 }
 
 bool sv_may_access(const struct sv_thread *t, const char *resolved, int wanted)

@@ -167,7 +167,8 @@ static void write_smaps(FILE *out, const struct sv_process *p)
 }
 #endif
 
-static void write_mount(FILE *out, int id, dev_t number, const char *name, const char *type)
+static void write_mount(FILE *out, int id, dev_t number, const char *name, const char *type,
+                        const char *access)
 {
     const char *device = strcmp(type, "ext4") == 0 ? "/dev/root" : type;
     if (id)
@@ -177,9 +178,9 @@ static void write_mount(FILE *out, int id, dev_t number, const char *name, const
     for (; *name; name++)
         fprintf(out, strchr(" \t\n\\", *name) ? "\\%03o" : "%c", *name);
     if (id)
-        fprintf(out, " rw,noatime - %s %s rw\n", type, device);
+        fprintf(out, " %s,noatime - %s %s rw\n", access, type, device);
     else
-        fprintf(out, " %s rw,noatime 0 0\n", type);
+        fprintf(out, " %s %s,noatime 0 0\n", type, access);
 }
 
 static void write_mount_table(FILE *out, const struct sv_node *n, bool has_ids)
@@ -192,9 +193,10 @@ static void write_mount_table(FILE *out, const struct sv_node *n, bool has_ids)
         if (m->kind == MOUNT_PROCFS)
             type = strcmp(m->name, "/proc") == 0 ? "proc" : "sysfs";
         if (type && !m->is_unlisted)
-            write_mount(out, has_ids ? ++id : 0, m->device, m->name[0] ? m->name : "/", type);
+            write_mount(out, has_ids ? ++id : 0, m->device, m->name[0] ? m->name : "/", type,
+                        m->is_read_only ? "ro" : "rw");
     }
-    write_mount(out, has_ids ? id + 1 : 0, CGROUP_DEVICE, "/sys/fs/cgroup", "cgroup2");
+    write_mount(out, has_ids ? id + 1 : 0, CGROUP_DEVICE, "/sys/fs/cgroup", "cgroup2", "rw");
 }
 
 static void write_mounts(FILE *out, const struct sv_process *p)

@@ -139,7 +139,7 @@ static struct sv_place find_argument(struct sv_thread *t, int index)
     const struct intent i = intent_of(t, index);
     const char *path = paths[index];
     if (!path[0] && i.use == CHANGES_ENTRY && (row->flags & AT))
-        sv_own_descriptor(t, fd);
+        sv_prepare_descriptor(t, fd);
     while (i.use > CHANGES_ENTRY && ends_with_slash(path) && path[1])
         path = sv_parent_of(path); /* these calls do not follow "link/" */
     const struct sv_place p = sv_find_at(t, fd, path, i.follows && path == paths[index]);
@@ -164,6 +164,9 @@ static int access_needed(const struct sv_thread *t, const struct sv_place *p, en
 {
     const uint64_t flags = is_open_call(t) ? sv_open_flags(t) : O_PATH;
     const bool is_directory = S_ISDIR(p->mode);
+    if (use == MOVES_ENTRY && is_directory && places[0].name && places[1].name &&
+        strcmp(sv_parent_of(places[0].name), sv_parent_of(places[1].name)) != 0)
+        return W_OK; /* a directory that moves to another one changes its ".." */
     switch (t->call.number) {
     case SYS_truncate:
         return is_directory ? 0 : W_OK;
@@ -188,14 +191,10 @@ static int access_needed(const struct sv_thread *t, const struct sv_place *p, en
 
 static void check_permission(const struct sv_thread *t, const struct sv_place *p, enum sv_use use)
 {
-    /* A directory that moves to another one changes its "..". */
-    const bool leaves = use == MOVES_ENTRY && S_ISDIR(p->mode) && places[0].name &&
-                        places[1].name &&
-                        strcmp(sv_parent_of(places[0].name), sv_parent_of(places[1].name)) != 0;
     if (p->is_lower || p->is_opaque)
         return;
     if (((!p->mode || unlinks(use)) && !sv_may_access(t, sv_parent_of(p->real), W_OK)) ||
-        (p->mode && !sv_may_access(t, p->real, leaves ? W_OK : access_needed(t, p, use))))
+        (p->mode && !sv_may_access(t, p->real, access_needed(t, p, use))))
         sv_reject(EACCES);
 }
 
@@ -250,6 +249,10 @@ bool sv_load_paths(struct sv_thread *t)
     if (count == 2 && t->node->has_private_root && places[0].mount && places[1].mount &&
         !places[0].is_opaque && places[0].mount->device != places[1].mount->device)
         sv_reject(EXDEV);
+    for (int i = 0; i < count; i++) {
+        const enum sv_use use = intent_of(t, i).use;
+        sv_check_use(t, &places[i], use, places[i].mode ? access_needed(t, &places[i], use) : 0);
+    }
     for (int i = 0; i < count; i++)
         is_redirected |= redirect(t, i);
     sv_follow_copies(t);
@@ -275,9 +278,10 @@ const char *sv_resolve_argument(const struct sv_thread *t, int index)
     return places[index].real;
 }
 
-const char *sv_real_path(const struct sv_thread *t, const char *path, enum sv_use use)
+const char *sv_real_path(const struct sv_thread *t, const char *path, enum sv_use use, int wanted)
 {
     struct sv_place p = sv_find_at(t, AT_FDCWD, path, use <= CHANGES_ENTRY);
+    sv_check_use(t, &p, use, wanted);
     sv_prepare(t->node, &p, use);
     return p.real;
 }
@@ -319,6 +323,7 @@ void sv_entry_created(const struct sv_thread *t, const char *real)
 {
     touch_parent(t, real);
     sv_inode_created(t, real);
+    sv_note_host_noexec(t, real);
     sv_report_creation(t->node, real);
 }
 
@@ -487,6 +492,7 @@ static long call_access(struct sv_thread *t)
         return (flags & ~AT_EACCESS) || sv_may_access(t, p->real, wanted) ? NATIVE : -EACCES;
     if (!p->mount || p->target)
         return NATIVE;
+    sv_check_access(t, p, wanted);
     if (p->mount->kind == MOUNT_PROCFS ? (wanted & W_OK) && !(p->mode & S_IWUSR)
                                        : !sv_may_access(t, p->real, wanted))
         return -EACCES;
@@ -498,7 +504,7 @@ static long call_access(struct sv_thread *t)
 static long call_remove_attribute(struct sv_thread *t)
 {
     if (t->call.number == SYS_fremovexattr)
-        sv_own_descriptor(t, (int)t->arg[0]);
+        sv_prepare_descriptor(t, (int)t->arg[0]);
     return sv_after_change(t, NATIVE, IN_ATTRIB);
 }
 
@@ -510,7 +516,7 @@ static long call_set_attribute(struct sv_thread *t)
     const uint64_t name_at = t->arg[1];
     const bool has_path = sv_syscall_of(t)->paths[0];
     if (!has_path)
-        sv_own_descriptor(t, fd);
+        sv_prepare_descriptor(t, fd);
     const long result = FORWARD(t);
     if (result == 0 && (call == SYS_chmod || call == SYS_fchmod || call == SYS_fchmodat ||
                         strcmp(sv_peek_path(t, name_at), "system.posix_acl_access") == 0))

@@ -2,10 +2,12 @@
 /* Calls that read or change the metadata in inodes.c. */
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_watches.h"
+#include "sim/supervisor/fs/tmpfs.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <sys/statfs.h>
+#include <sys/statvfs.h>
 #include <sys/sysmacros.h>
 
 #define DISK_BLOCKS     (UINT64_C(1) << 24)
@@ -84,6 +86,13 @@ static long call_statfs(struct sv_thread *t)
     s.f_bfree = s.f_bavail = s.f_ffree = DISK_BLOCKS / 2;
     if (name && sv_disk_is_full(t->node, name))
         s.f_bfree = s.f_bavail = sv_disk_space(t->node->disk, sv_join(name, "")) / s.f_bsize;
+    const struct sv_mount *m = name ? sv_mount_of(t->node, name) : NULL;
+    if (m && m->space) {
+        s.f_blocks = m->space->size / s.f_bsize;
+        s.f_bfree = s.f_bavail = sv_tmpfs_free_bytes(t->node, m) / s.f_bsize;
+    }
+    if (name && sv_is_read_only(t->node, name))
+        s.f_flags |= ST_RDONLY;
     return POKE(t, t->arg[1], s);
 }
 

@@ -85,6 +85,23 @@ static void fill_from_image(struct sv_node *n, struct sv_place point, const char
     sv_free(list.at);
 }
 
+/* Compose creates all containers before it starts one, so a volume that no image has filled gets
+ * its owner from a later image, unless a program has then changed that. */
+static void take_owner_from_image(struct sv_node *n, struct sv_place point, const char *real)
+{
+    struct stat volume, directory;
+    FOR_EACH_MOUNT (i, m, real) {
+        if (m->volume->has_filled)
+            return;
+    }
+    if (point.mount != n->mounts || !S_ISDIR(point.mode) || stat(real, &volume) != 0 ||
+        stat(point.real, &directory) != 0)
+        return;
+    const struct sv_owner owner = sv_inode_owner(n, &volume);
+    if (!owner.uid && !owner.gid && (sv_inode_mode(&volume) & ALLPERMS) == 0755)
+        sv_set_permissions(n, real, sv_inode_owner(n, &directory), sv_inode_mode(&directory));
+}
+
 /* ---- Whose disk it is on ---- */
 
 bool sv_is_own_volume(const struct sv_mount *m)
@@ -136,8 +153,12 @@ struct sv_volume_use *sv_volume_open(struct sv_node *n, struct sv_place point,
     use->is_released = false;
     use->is_shared = source->is_shared;
     if (!source->host) {
+        const bool was_empty = is_first && !(exists && has_entries(real));
+        if (n->container.is_like_docker)
+            take_owner_from_image(n, point, real);
         fill_from_image(n, point, real, exists);
         sv_make_directories(real, 0755);
+        use->has_filled |= was_empty && has_entries(real);
     } else if (!exists) {
         sv_make_directories(sv_parent_of(real), 0755);
         copy_from_host(n, source->host, real, (struct sv_owner){source->uid, source->gid});

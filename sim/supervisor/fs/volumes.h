@@ -14,6 +14,7 @@ struct sv_volume_use {
     bool is_own;      /* the volume is on this node's disk; true for at most one of its mounts */
     bool is_released; /* see muster_supervisor_release_volumes */
     bool is_shared;   /* by declaration, however few use it */
+    bool has_filled;  /* the volume, with files of this node's image */
     /* Erasing a disk must not undo the work of a node that will never repeat it. */
     enum {
         VOLUME_NEW,      /* erasing empties it */

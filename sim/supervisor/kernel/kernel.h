@@ -130,6 +130,7 @@ long sv_limit_address_space(struct sv_thread *t, const struct sv_process *p, uin
 
 /* `user` null: the node's only one. */
 void sv_credentials_start(struct sv_process *p, const struct muster_supervisor_user *user);
+bool sv_is_in_group(const struct sv_credentials *c, uint32_t gid);
 void sv_credentials_exec(struct sv_credentials *c);
 long sv_credentials_prctl(struct sv_thread *t); /* NATIVE for other options */
 

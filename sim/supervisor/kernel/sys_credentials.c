@@ -166,7 +166,7 @@ static long call_setgroups(struct sv_thread *t)
 
 /* ---- Files ---- */
 
-static bool is_in_group(const struct sv_credentials *c, uint32_t gid)
+bool sv_is_in_group(const struct sv_credentials *c, uint32_t gid)
 {
     for (uint32_t i = 0; i < c->groups.count; i++)
         if (c->groups.id[i] == gid)
@@ -185,7 +185,7 @@ static long change_owner(struct sv_thread *t)
     const struct sv_credentials *c = &t->process->user;
     struct stat status;
     if (t->call.number == SYS_fchown)
-        sv_own_descriptor(t, fd);
+        sv_prepare_descriptor(t, fd);
     ids[0] = ids[1] = UNCHANGED;
     const long result = FORWARD(t); /* for its errors, and to clear the setuid bit */
     if (result < 0 || (has_path ? sv_place(0)->file : sv_file_of(t, fd)))
@@ -203,11 +203,13 @@ static long change_owner(struct sv_thread *t)
     const struct sv_owner next = {.uid = uid == UNCHANGED ? old.uid : uid,
                                   .gid = gid == UNCHANGED ? old.gid : gid};
     const bool is_own_change = old.uid == c->uid.effective && next.uid == old.uid &&
-                               (next.gid == old.gid || is_in_group(c, next.gid));
+                               (next.gid == old.gid || sv_is_in_group(c, next.gid));
     if ((uid != UNCHANGED || gid != UNCHANGED) && !is_own_change && !is_capable(c, CAP_CHOWN))
         return refuse_id(t);
     if (t->node->image)
         sv_inode_set_owner(&status, next);
+    if (sv.checks_owners && S_ISDIR(status.st_mode))
+        sv_paths_changed();
     return 0;
 }
 

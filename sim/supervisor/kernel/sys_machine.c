@@ -31,6 +31,8 @@ static long call_uname(struct sv_thread *t)
 {
     struct utsname names = {"Linux", "", KERNEL_RELEASE, "#1", ARCH_NAME, ""};
     snprintf(names.nodename, sizeof names.nodename, "%s", t->node->name);
+    if (t->node->container.domain)
+        snprintf(names.domainname, sizeof names.domainname, "%s", t->node->container.domain);
     return POKE(t, t->arg[0], names);
 }
 

@@ -109,6 +109,10 @@ static bool put_records(struct writer *w, const char *name, int64_t at)
     STAILQ_FOREACH (row, &sv.names, in_table) {
         if (!sv_name_is_valid(row, at))
             continue;
+        if (!sv_names_are_published(row->node, at)) {
+            w->reply->is_stopped |= strcasecmp(name, row->name) == 0;
+            continue;
+        }
         const char *reverse = strcasestr(name, "arpa")
                                   ? sv_format("%s.in-addr.arpa", sv_host_text(htonl(row->host)))
                                   : NULL;

@@ -22,7 +22,11 @@ static const struct sv_dns_reply *serve(struct sv_node *client, const void *quer
         fault.is_stale = false;
         fresh = sv_dns_answer(query, size, limit, fault, rotation);
     }
-    if (reply->is_unknown)
+    if (reply->is_unknown && reply->is_stopped)
+        sv_note_obstacle(client, sv_format("'%s' did not resolve, because its container was not "
+                                           "running",
+                                           reply->name));
+    else if (reply->is_unknown)
         sv_note_obstacle(client, sv_format("the host name '%s' is unknown; use a node's name, or "
                                            "list it under 'aliases'",
                                            reply->name));

@@ -66,14 +66,39 @@ void muster_supervisor_change_address(int node)
     }
 }
 
+bool sv_names_are_published(const struct sv_node *n, int64_t at)
+{
+    const int64_t *changes = (const void *)n->container.name_changes.at;
+    size_t count = n->container.name_changes.size / sizeof *changes;
+    while (count > 0 && changes[count - 1] >= at)
+        count--;
+    return count % 2 == 0;
+}
+
+void muster_supervisor_publish_names(int node, bool is_published)
+{
+    struct sv_node *n = sv.nodes[node];
+    const int64_t now = sv_now();
+    if (sv_names_are_published(n, CURRENT_ANSWER) != is_published)
+        sv_bytes_add(&n->container.name_changes, &now, sizeof now);
+}
+
 void sv_write_hosts(FILE *out, struct sv_thread *t)
 {
     const struct sv_host_name *row;
-    fputs("127.0.0.1 localhost\n::1 ip6-localhost\n", out);
-    STAILQ_FOREACH (row, &sv.names, in_table)
-        if (sv_name_is_valid(row, CURRENT_ANSWER) &&
-            (!sv.dns || strcmp(row->name, t->node->name) == 0))
+    const char *domain = t->node->container.domain;
+    fprintf(out, "127.0.0.1 localhost\n::1 %s\n",
+            t->node->container.is_like_docker ? "localhost ip6-localhost ip6-loopback"
+                                              : "ip6-localhost");
+    STAILQ_FOREACH (row, &sv.names, in_table) {
+        const bool is_own = strcmp(row->name, t->node->name) == 0;
+        if (!sv_name_is_valid(row, CURRENT_ANSWER))
+            continue;
+        if (is_own && domain)
+            fprintf(out, "%s %s.%s %s\n", sv_host_text(row->host), row->name, domain, row->name);
+        else if (is_own || (!sv.dns && sv_names_are_published(row->node, CURRENT_ANSWER)))
             fprintf(out, "%s %s\n", sv_host_text(row->host), row->name);
+    }
 }
 
 void sv_write_resolv_conf(FILE *out, struct sv_thread *t)

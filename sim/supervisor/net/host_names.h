@@ -25,6 +25,9 @@ static inline bool sv_name_is_valid(const struct sv_host_name *row, int64_t at)
     return row->from < at && at <= row->until;
 }
 
+/* Whether the node's names resolved just before that time. */
+bool sv_names_are_published(const struct sv_node *n, int64_t at);
+
 /* ---- dns_message.c ---- */
 
 struct sv_dns_reply {
@@ -32,6 +35,7 @@ struct sv_dns_reply {
     uint8_t data[DNS_TCP_BYTES];
     const char *name, *summary; /* scratch memory */
     bool is_unknown;            /* an address was wanted, and the table lacks the name */
+    bool is_stopped;            /* it has the name, but for a container that does not run */
     int first, count;           /* as in MUSTER_SV_LOOKED_UP */
 };
 /* Answer a query, in scratch memory. A reply of more than `limit` bytes is marked as truncated.

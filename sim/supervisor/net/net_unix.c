@@ -18,7 +18,7 @@ static const char *path_of(const struct sv_name *name)
 
 static uint64_t inode_at(const struct sv_name *name, int access)
 {
-    const char *path = sv_real_path(sv.current, path_of(name), READS_ENTRY);
+    const char *path = sv_real_path(sv.current, path_of(name), READS_ENTRY, access);
     struct stat real;
     if (stat(path, &real) != 0)
         sv_reject(errno);
@@ -80,7 +80,7 @@ static long unix_bind(struct sv_socket *s, const struct sv_name *name)
             s->name.size += 1 + snprintf(s->name.un.sun_path + 1, 17, "%05lx", s->file.inode);
         return 0;
     }
-    const char *path = path_of(name), *real = sv_real_path(sv.current, path, WRITES_ENTRY);
+    const char *path = path_of(name), *real = sv_real_path(sv.current, path, WRITES_ENTRY, F_OK);
     if (!sv_may_access(sv.current, sv_parent_of(real), W_OK))
         return -EACCES;
     const long result =

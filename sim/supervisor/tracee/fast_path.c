@@ -4,6 +4,7 @@
  * When a thread stops at a call that may be fast, the code before it becomes a jump to a stub.
  * The fast path returns behind the syscall instruction or, if it declines, to that instruction. So
  * a thread still stops, blocks and is unwound in its own code. */
+#include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/net/socket_state.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -71,8 +72,10 @@ static void publish(const struct sv_thread *t, struct sv_fast_path *fast)
     fast->budget = FAST_BUDGET;
     fast->is_used = false;
     fast->valid_until = sv_signals_pending(t) ? 0 : sv.heap_size ? sv.heap[1]->due : INT64_MAX;
-    fast->can_open =
-        !sv.has_named_pipes && !sv.has_unreadable_files && !(sv.watched_events & IN_OPEN);
+    fast->can_open = !sv.has_named_pipes && !sv.has_unreadable_files &&
+                     !(sv.watched_events & IN_OPEN) && !sv_is_restricted(t);
+    if (sv.checks_owners) /* the last call may have changed its credentials */
+        fast->view = sv_view_of(t->node);
     fast->can_close = !sv.has_lock_waiters && !(sv.watched_events & IN_CLOSE);
     fast->can_fstat = t->process->copies_seen == t->node->copies;
     fast->pid = t->process->id;

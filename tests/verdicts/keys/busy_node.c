@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -75,6 +76,16 @@ static void use_network(int udp, int first)
     close(dns);
 }
 
+static void describe_container(mode_t mode)
+{
+    struct statvfs space = {0};
+    char domain[80] = "";
+    statvfs("/m", &space);
+    getdomainname(domain, sizeof domain);
+    printf("container %o %lu %lu %d %d %d %s\n", mode, space.f_blocks, space.f_flag,
+           access("/", W_OK), access("/.dockerenv", F_OK), getgroups(0, NULL), domain);
+}
+
 int main(int argc, char **argv)
 {
     const int first = strcmp(variable("MUSTER_NODE"), "n1") == 0;
@@ -95,6 +106,7 @@ int main(int argc, char **argv)
     printf("up %s %s %s %d %s %d %d\n", variable("X"), variable("PORT"),
            variable("MUSTER_ADDRESS"), getuid(), getcwd(here, sizeof here), mount.st_uid,
            mount.st_gid);
+    describe_container(mount.st_mode);
     chdir(variable("MUSTER_STATE"));
     if (simulated)
         bind(udp, (void *)&own, sizeof own);

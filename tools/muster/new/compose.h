@@ -78,6 +78,15 @@ json_int_t compose_replicas(const json_t *service);
 long compose_milliseconds(const char *at); /* of a duration such as "1m30s"; at least 1 */
 void compose_service_convert(struct compose_service *s);
 void compose_mounts_convert(struct compose_service *s);
+/* The `mode` of a tmpfs, config or secret as a scenario spells it; null if it has none. */
+const char *compose_mode(struct compose *c, const json_t *keys);
+
+/* ---- compose_tmpfs.c ---- */
+
+/* Add to `mounts` an item of `volumes` with the type tmpfs; and the keys `tmpfs` and `shm_size`. */
+void compose_tmpfs_volume(struct compose_service *s, const json_t *volume,
+                          struct muster_doc *mounts);
+void compose_tmpfs_keys(struct compose_service *s, struct muster_doc *mounts);
 
 /* ---- compose_tests.c ---- */
 
@@ -94,6 +103,8 @@ const char *compose_client_write(struct compose *c);
 
 /* Whether a file or tree of the host is small enough to be copied for each run. */
 bool compose_is_small(struct compose *c, const char *real);
+/* Whether a tree has files of several users, as far as its upper levels show. */
+bool compose_has_mixed_owners(struct compose *c, const char *real);
 /* Set `file` in the secrets that occur there. Of a large tree, only the upper levels are read. */
 void compose_search_secrets(struct compose *c, const char *real);
 

@@ -46,6 +46,20 @@ bool compose_is_small(struct compose *c, const char *real)
     return t.count <= ENTRIES_MAX && t.bytes <= TREE_BYTES_MAX;
 }
 
+bool compose_has_mixed_owners(struct compose *c, const char *real)
+{
+    struct tree t;
+    struct stat top, status;
+    if (stat(real, &top) != 0)
+        return false;
+    list_tree(c, real, &t);
+    for (size_t i = 1; i < t.count; i++)
+        if (lstat(t.path[i], &status) == 0 &&
+            (status.st_uid != top.st_uid || status.st_gid != top.st_gid))
+            return true;
+    return false;
+}
+
 static void search_file(struct compose *c, const char *path)
 {
     struct muster_memory m = {0};

@@ -17,6 +17,23 @@ static void put_entry(struct compose *c, struct muster_doc *to, const char *targ
         compose_put_all(c, to, target, entry);
 }
 
+/* Add a key to an entry, if that exists and lacks it. */
+static void amend_entry(struct compose *c, struct muster_doc *in, const char *target,
+                        const char *key, const char *value)
+{
+    struct muster_doc *entry = (struct muster_doc *)muster_doc_get(in, target);
+    if (entry && !muster_doc_get(entry, key))
+        compose_put(c, entry, key, value);
+}
+
+const char *compose_mode(struct compose *c, const json_t *keys)
+{
+    const json_t *mode = json_object_get(keys, "mode");
+    const long long bits =
+        json_integer_value(mode) | strtoll(compose_string(keys, "mode"), NULL, 8);
+    return json_is_integer(mode) || json_is_string(mode) ? TEXT(c, "%llo", bits & 07777) : NULL;
+}
+
 static void put_own_volume(struct compose *c, struct muster_doc *mounts, const char *target)
 {
     put_entry(c, mounts, target, "volume", TEXT(c, "$(MUSTER_NODE).%u", mounts->children + 1));
@@ -135,6 +152,9 @@ static void convert_bind(struct compose_service *s, const json_t *volume, struct
                                     " mount a volume where they must be", target, problem));
         else if (binds.is_written)
             compose_comment(s, TEXT(c, "Writes to %s do not reach the host.", target));
+        if (compose_has_mixed_owners(c, real))
+            compose_warn(s, TEXT(c, "'volumes': all files in %s get the owner of that directory; "
+                                    "mount those of other users separately", target));
         put_host(c, mounts, target, real, is_shared && !problem ? volume_for(c, real) : NULL);
     }
 }
@@ -146,9 +166,25 @@ static void leave_options(struct compose_service *s, const json_t *volume)
     json_object_del(options, "type");
     json_object_del(options, "source");
     json_object_del(options, "target");
+    json_object_del(options, "read_only");
+    json_object_del(json_object_get(options, "tmpfs"), "size");
+    json_object_del(json_object_get(options, "tmpfs"), "mode");
     json_object_del(json_object_get(options, "bind"), "create_host_path");
     json_object_update_recursive(options, json_object_get(s->rest, "volumes"));
     json_object_set_new(s->rest, "volumes", options);
+}
+
+static bool is_mounted_by_another_image(const struct compose_service *s, const char *source)
+{
+    const char *image = compose_string(s->keys, "image"), *name;
+    json_t *service, *volume;
+    size_t i;
+    json_object_foreach (s->c->services, name, service)
+        json_array_foreach (json_object_get(service, "volumes"), i, volume)
+            if (service != s->keys && strcmp(compose_string(volume, "source"), source) == 0 &&
+                (!image[0] || strcmp(compose_string(service, "image"), image) != 0))
+                return true;
+    return false;
 }
 
 static void convert_volume(struct compose_service *s, json_t *volume, struct muster_doc *mounts)
@@ -163,13 +199,18 @@ static void convert_volume(struct compose_service *s, json_t *volume, struct mus
     if (strcmp(type, "bind") == 0)
         convert_bind(s, volume, mounts);
     else if (strcmp(type, "tmpfs") == 0)
-        put_entry(c, mounts, target, "tmpfs", "true");
+        compose_tmpfs_volume(s, volume, mounts);
     else if (strcmp(type, "volume") != 0)
         compose_warn(s, TEXT(c, "'volumes': dropped %s of type '%s'", target, type));
     else if (source[0])
         put_entry(c, mounts, target, "volume", source);
     else
         put_own_volume(c, mounts, target);
+    if (json_is_true(json_object_get(volume, "read_only")))
+        amend_entry(c, mounts, target, "read_only", "true");
+    if (strcmp(type, "volume") == 0 && source[0] && is_mounted_by_another_image(s, source))
+        compose_comment(s, TEXT(c, "Volume %s gets an image's files and owner only when its "
+                                   "service starts.", source));
     leave_options(s, volume);
     json_t *declared = json_object_get(json_object_get(c->project, "volumes"), source);
     json_object_foreach (declared, key, value)
@@ -201,13 +242,16 @@ static void convert_files(struct compose_service *s, const char *kind, const cha
         else
             compose_warn(s, TEXT(c, "'%s': '%s' is external or missing; add %s to 'files'", kind,
                                  name, target));
-        const long long mode = json_integer_value(json_object_get(use, "mode")) |
-                               strtoll(compose_string(use, "mode"), NULL, 8);
-        if (!real && (mode & S_IXUSR))
-            compose_warn(s, TEXT(c, "'%s': %s is not executable; pass it to its interpreter, or "
-                                    "use 'file'", kind, target));
-        if (json_object_size(use) > 1 + (size_t) !!json_object_get(use, "target"))
-            compose_comment(s, TEXT(c, "Dropped 'uid', 'gid' and 'mode' of %s.", target));
+        /* Compose binds a file of the host, and copies the others into the container. */
+        const char *mode = compose_mode(c, use);
+        amend_entry(c, files, target, "mode", mode ? mode : "444");
+        amend_entry(c, files, target, "uid", compose_string(use, "uid"));
+        amend_entry(c, files, target, "gid", compose_string(use, "gid"));
+        if (real)
+            amend_entry(c, mounts, target, "read_only", "true");
+        if (real && json_object_size(use) > 1 + (size_t) !!json_object_get(use, "target"))
+            compose_comment(s, TEXT(c, "As in Compose, %s keeps the owner and mode of its file.",
+                                    target));
     }
 }
 
@@ -216,17 +260,10 @@ void compose_mounts_convert(struct compose_service *s)
     struct compose *c = s->c;
     struct muster_doc *mounts = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
     struct muster_doc *files = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
-    const json_t *volumes = compose_take(s, "volumes"), *tmpfs = compose_take(s, "tmpfs");
+    const json_t *volumes = compose_take(s, "volumes");
     for (size_t i = 0; i < json_array_size(volumes); i++)
         convert_volume(s, json_array_get(volumes, i), mounts);
-    for (size_t i = 0; i < json_array_size(tmpfs); i++) {
-        const char *path = compose_unescape(c, json_string_value(json_array_get(tmpfs, i)));
-        json_t *volume = json_pack("{ss,ss%}", "type", "tmpfs", "target", path, strcspn(path, ":"));
-        convert_volume(s, volume, mounts);
-        json_decref(volume);
-        if (strchr(path, ':'))
-            compose_comment(s, TEXT(c, "Dropped the options of tmpfs %s.", path));
-    }
+    compose_tmpfs_keys(s, mounts);
     convert_files(s, "configs", "", mounts, files);
     convert_files(s, "secrets", "/run/secrets", mounts, files);
     compose_put_all(c, s->group, "mounts", mounts);

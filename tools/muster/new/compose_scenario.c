@@ -154,6 +154,20 @@ static void write_dropped(struct compose *c)
                           "selects them.");
 }
 
+/* Those that no key brings about. */
+static void write_differences(struct compose *c)
+{
+    bool lacks_init = false;
+    const char *name;
+    json_t *service;
+    json_object_foreach (c->services, name, service)
+        lacks_init |= !json_is_true(json_object_get(service, "init"));
+    report(c, "note",
+           TEXT(c, "Unlike in Docker, %sreverse lookups give node names, and programs get extra "
+                   "variables; see `muster docs containers`.",
+                lacks_init ? "an entrypoint's pid is not 1, " : ""));
+}
+
 static void consider_environment(struct compose *c, const json_t *owner)
 {
     const char *key;
@@ -228,6 +242,7 @@ char *compose_convert(struct compose *c)
         muster_new_test_sections(c->out, c->loads, c->checks, host ? host->text : "NODE");
     write_secrets(c);
     write_dropped(c);
+    write_differences(c);
     json_decref(c->host_names);
     if (fclose(c->out) != 0)
         muster_memory_short();

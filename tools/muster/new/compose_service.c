@@ -10,12 +10,12 @@
 /* Keys that mean nothing in a simulation. Dropping any other gets a warning. */
 static const char harmless[] =
     " ports expose labels annotations logging init platform pull_policy profiles "
-    "develop attach cpus cpu_shares cpuset mem_limit mem_reservation memswap_limit shm_size "
-    "ulimits security_opt cap_drop read_only deploy.resources deploy.placement deploy.labels "
+    "develop attach cpus cpu_shares cpuset mem_limit mem_reservation memswap_limit "
+    "security_opt cap_drop deploy.resources deploy.placement deploy.labels "
     "deploy.mode deploy.update_config healthcheck.interval healthcheck.retries "
     "deploy.restart_policy.window deploy.restart_policy.max_attempts "
-    "healthcheck.start_interval volumes.read_only volumes.consistency volumes.bind.selinux "
-    "volumes.bind.propagation volumes.tmpfs.size volumes.tmpfs.mode ";
+    "healthcheck.start_interval volumes.consistency volumes.bind.selinux "
+    "volumes.bind.propagation ";
 
 /* Mappings whose keys are reported one by one. */
 static const char nested[] =
@@ -76,6 +76,7 @@ static void convert_environment(struct compose_service *s, struct muster_doc *to
 {
     struct compose *c = s->c;
     struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+    struct muster_doc *unset = new_list(c);
     const char *name;
     json_t *value;
     json_object_foreach (variables, name, value) {
@@ -85,8 +86,11 @@ static void convert_environment(struct compose_service *s, struct muster_doc *to
                               &c->memory);
         else
             compose_comment(s, TEXT(c, "%s has no value, and is left out.", name));
+        if (!json_is_string(value) && to == s->group)
+            compose_put(c, unset, NULL, name);
     }
     compose_put_all(c, to, "env", env);
+    compose_put_all(c, to, "unset_env", unset);
 }
 
 static void convert_program(struct compose_service *s)
@@ -101,12 +105,18 @@ static void convert_program(struct compose_service *s)
     }
     compose_put(c, s->group, "image", image);
     compose_put(c, s->group, "recreate", "true");
+    compose_put(c, s->group, "like_docker", "true");
+    if (json_is_true(compose_take(s, "read_only")))
+        compose_put(c, s->group, "read_only", "true");
     if (json_is_array(entrypoint))
         compose_put_all(c, s->group, "run",
                         add_words(c, add_words(c, new_list(c), entrypoint, 0), command, 0));
     else if (json_is_array(command))
         muster_doc_append(s->group, "args", add_words(c, new_list(c), command, 0), &c->memory);
     compose_put(c, s->group, "user", take_text(s, "user"));
+    compose_put_all(c, s->group, "group_add",
+                    add_words(c, new_list(c), compose_take(s, "group_add"), 0));
+    compose_put(c, s->group, "domainname", take_text(s, "domainname"));
     compose_put(c, s->group, "workdir", take_text(s, "working_dir"));
     convert_environment(s, s->group, compose_take(s, "environment"));
     /* A read from a terminal waits, too. */
@@ -115,6 +125,8 @@ static void convert_program(struct compose_service *s)
         compose_put(c, s->group, "stdin_open", "true");
     if (has_terminal)
         compose_comment(s, "'tty' keeps standard input open, but there is no terminal.");
+    if (json_object_size(compose_take(s, "ulimits")))
+        compose_comment(s, "Dropped 'ulimits'; a process may have 16384 open files.");
 }
 
 static void convert_hooks(struct compose_service *s)

@@ -1,0 +1,7 @@
+# failure: service_runs.*host not found
+# tier: slow
+version: 2
+include: [scenario.yaml]
+timeline:
+  - {at: 400ms, pause: proxy, for: 200ms}
+  - {at: 2s, crash: db, for: 1s}
