@@ -1,4 +1,5 @@
 # failure: service_runs.*host not found
+# no explore: it crashes nodes at file operations, and these have none
 # tier: slow
 version: 2
 include: [scenario.yaml]
