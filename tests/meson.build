@@ -4,6 +4,7 @@
 #   realtime    mostly sleeps, so tools/test runs several at once, beside the other tests
 #   ci, browser, sanitizers   the parts of .ci/run that tools/test leaves out
 #   slow        only in tools/test --all
+#   release     only in tools/test --release, one at a time and in the order below
 #   sample      a part of a slow test, so not in tools/test --all
 #   lint        only in tools/test --lint, which .ci/run calls
 #   tooling     installs packages or makes another build, so `meson test` needs --setup=all for it
@@ -109,9 +110,28 @@ if has_supervisor
     'framework-coverage': ['slow', '../tools/coverage', '--framework'],
   }
 endif
+release_files = meson.project_build_root() / 'release-files'
+tooling_tests += {
+  'coverage': ['release', '../tools/coverage', []],
+  'all-known-bugs': ['release', '../tools/known-bugs', []],
+  'fuzzed-known-bugs': ['release', '../tools/known-bugs', ['--full', '--rounds', '1']],
+  'explored-known-bugs': ['release', 'known-bugs/find-by-exploring', []],
+  'shrunk-known-bugs': ['release', 'shrink/shrink-known-bugs', []],
+  'fuzzed-parsers': ['release', '../tools/fuzz', '10'],
+  'idle-daemon': ['release', python.full_path(), ['-m', 'pytest', '-m', 'tooling',
+    meson.current_source_dir() / 'musterd/live/test_health_probes.py']],
+  'build-release': ['release', '../tools/release', release_files],
+  'release-files': ['release', '../tools/test-release', release_files],
+  'packages': ['release', '../tools/package', ['--test-only', release_files]],
+  'dependents': ['release', '../tools/test-dependents', []],
+  'arm64-supervisor': ['release', '../tools/test-arm64', []],
+}
+foreach system : ['debian12', 'debian13', 'flags', 'musl', 'arm64', 'macos']
+  tooling_tests += {'system-' + system: ['release', '../tools/test-systems', system]}
+endforeach
 foreach name, entry : tooling_tests
   test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]],
-    timeout: name == 'compilers' ? 3600 : 1800,
+    timeout: name == 'compilers' or 'release' in [entry[0]] ? 3600 : 1800,
     priority: name == 'without-legacy-wire' ? -1 : 3, # it reuses a build of `compilers`
-    env: {'MUSTER_TEST_BUILD': meson.project_build_root()})
+    env: {'MUSTER_TEST_BUILD': meson.project_build_root(), 'MUSTER_RELEASE': release_files})
 endforeach

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A skipped or broken test never counts as passed. Each case runs in a tree of its own."""
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -20,7 +21,8 @@ class Tree:
     def __init__(self, root):
         self.root = root
         for name in ('pytest.ini tests/conftest.py tests/lib/build_directory.py tests/run-suites '
-                     'tests/lib/user_project.py '
+                     'tests/lib/user_project.py tests/lib/suite_lanes.py '
+                     'tests/lib/release_check.py '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
                      'tools/run tools/test tools/coverage tools/lib.sh .ci/run').split():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
@@ -103,3 +105,33 @@ test('later', find_program('false'), suite: 'ci')
     assert f'\n{word}: lacking (no Redis)\n' in output
     assert f'\n{word}: tests/musterd/test_new.py::Nothing::test_it (' in output
     assert output.endswith(f'\n1 passed, {4 * ci} failed\n')
+
+
+@pytest.mark.ci
+def test_the_release_check_repeats_only_what_has_not_passed_on_these_sources(tree):
+    (tree.root / 'main.c').touch()
+    (tree.root / '.gitignore').write_text('build\n.cache\n__pycache__\n')
+    (tree.root / 'meson.build').write_text('''project('small', 'c')
+executable('main', 'main.c')
+add_test_setup('all')
+test('gate', find_program('sh'), args: ['-c', '. ./gate'], suite: 'release')
+test('last', find_program('true'), suite: 'release')
+''')
+    tree.write('@pytest.mark.slow\n' + PASSES + 'def test_short(): assert False\n')
+    tree.run(0, 'sh', '-ec', 'meson setup build; git init; git add -A; '
+             'git -c user.name=test -c user.email=test@localhost commit -m start')
+
+    def check(code, gate, *parts):
+        (tree.root / 'build/gate').write_text(gate)
+        output = tree.run(code, sys.executable, 'tests/run-suites', 'build', '--resume', 'release',
+                          *parts, ci=True)
+        return re.findall(r'^== \w+: (.*)', output, re.M), output
+
+    steps, output = check(1, 'echo no root; exit 77', 'slow')
+    assert steps == ['tests/musterd/test_new.py', 'gate', 'last']
+    assert '1 failed, first gate (no root)' in output and output.endswith('\n2 passed, 1 failed\n')
+    steps, output = check(0, 'true', 'slow')
+    assert steps == ['gate'] and output.endswith('\n3 passed, 0 failed\n')
+    (tree.root / 'new.c').touch()
+    steps, output = check(1, 'echo >>../main.c')
+    assert steps == ['gate'] and output.count('not run') == 2

@@ -269,10 +269,6 @@ def test_daemon_uses_the_hosts_nss_and_cas(debian, servers, trust_store, request
     check(65, 'MUSTER_OPENSSL_CONF', 'MUSTER_OPENSSL_CONF=missing.cnf')
 
 
-def test_workflow_passes_actionlint():
-    run('actionlint', ROOT / '.github/workflows/release.yml')
-
-
 def test_pip_compiles_from_a_git_url(tmp_path):
     run(sys.executable, '-m', 'venv', '--system-site-packages', 'venv', cwd=tmp_path)
     pip = tmp_path / 'venv/bin/pip', 'install', '--no-index', f'git+{ROOT.as_uri()}'

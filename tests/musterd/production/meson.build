@@ -14,3 +14,7 @@ foreach name, entry : production_tests
 endforeach
 test('production-bugs', find_program('planted-bugs'), args: muster_exe,
   suite: ['production', 'slow', 'tooling'], timeout: 1800)
+# A campaign keeps copies of its programs, so each build needs a new directory.
+test('production-fuzzing', find_program('sh'), suite: ['production', 'release', 'tooling'],
+  args: ['-c', 'exec "$0" "$1" "$(mktemp -d "$1/campaign.XXXXXX")" --seconds 420',
+    files('fuzz-production'), meson.project_build_root()], timeout: 1800)
