@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Delays the threads of one kind of node throughout a run, mostly under a series of faults. */
 #include "sim/fuzz/aimed_faults.h"
+#include "sim/fuzz/line_faults.h"
 
 #define SLOWED_MAX 4 /* nodes */
 #define SERIES_MAX 6 /* faults */
@@ -121,5 +122,6 @@ bool strategy_delays(const struct muster_strategy_turn *t)
     plan_add_delays(p, f, t->guide, r);
     if (!one_in(r, 4) || p->count == 0)
         add_series(p, f, t->guide, r);
+    plan_arm_rare_lines(t);
     return p->count > 0;
 }

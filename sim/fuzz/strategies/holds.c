@@ -2,7 +2,6 @@
 /* Holds some threads of a node in the middle of their work while another fault changes its role.
  * Its other threads learn of the change before the held ones go on with what they knew before. */
 #include "sim/fuzz/aimed_faults.h"
-#include "sim/fuzz/line_faults.h"
 
 #include <inttypes.h>
 
@@ -94,6 +93,5 @@ bool strategy_holds(const struct muster_strategy_turn *t)
         if (add_hold(&a, victim, node, hold))
             change_role(&a, victim, change);
     }
-    plan_arm_rare_lines(t);
     return t->plan->count > 0;
 }

@@ -274,6 +274,7 @@ bool strategy_transitions(const struct muster_strategy_turn *t)
         else if (cause && (x.fault == MUSTER_FAULT_RESET || !one_in(r, 3)))
             add_second_fault(&a, &x, find_moment(&a, &x, cause), round, i);
     }
-    plan_arm_rare_lines(t);
+    if (!plan_has_roles(t->frame)) /* stalls would upset the elections that this provokes */
+        plan_arm_rare_lines(t);
     return p->count > 0;
 }
