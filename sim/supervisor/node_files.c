@@ -46,7 +46,7 @@ static struct muster_supervisor_file find_file(const struct sv_thread *t, const 
 
 struct muster_supervisor_file muster_supervisor_find_file(int node, int pid, const char *path)
 {
-    static const struct muster_supervisor_file missing;
+    static const struct muster_supervisor_file missing = {0};
     const struct sv_thread *t = sv_thread_of(sv.nodes[node], pid);
     if (!t || sv.error[0])
         return missing;

@@ -36,7 +36,9 @@ struct muster_bytes jar_map(const char *path)
     const off_t size = lseek(fd, 0, SEEK_END);
     const void *at = size > 0 ? mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
     close(fd);
-    return at == MAP_FAILED ? (struct muster_bytes){0} : (struct muster_bytes){at, (size_t)size};
+    if (at == MAP_FAILED)
+        return (struct muster_bytes){0};
+    return (struct muster_bytes){at, (size_t)size};
 }
 
 bool jar_open(struct jar_reader *ret, struct muster_bytes file)
