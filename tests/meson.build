@@ -112,7 +112,7 @@ if has_supervisor
 endif
 release_files = meson.project_build_root() / 'release-files'
 tooling_tests += {
-  'coverage': ['release', '../tools/coverage', []],
+  'coverage-floors': ['release', '../tools/coverage', []],
   'all-known-bugs': ['release', '../tools/known-bugs', []],
   'fuzzed-known-bugs': ['release', '../tools/known-bugs', ['--full', '--rounds', '1']],
   'explored-known-bugs': ['release', 'known-bugs/find-by-exploring', []],

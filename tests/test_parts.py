@@ -64,3 +64,8 @@ def test_every_unit_test_and_fuzz_target_runs():
                 for group in target['target_sources'] for source in group.get('sources', ())}
     sources = files('tests/unit/**/test_*.c') | files('tests/fuzz/fuzz_*.c')
     assert sources and sources - compiled == set()
+
+
+def test_names_are_unique():
+    """Parts select tests by name."""
+    assert [test['name'] for test in introspect('tests')] == list(commands())
