@@ -68,7 +68,7 @@ class Shrinking(Campaign):
             {"at": "1s", "crash": "n2"}, {"at": "2500ms", "pause": "n1"},
             {"at": "3s", "restart": "n2"}, {"at": "6500ms", "resume": "n1"},
             {"at": "20s", "pause": "n1"}, {"at": "21s", "resume": "n1"}, CHECK])
-        self.assertEqual(re.findall(r"at: '?(\w+)", self.shrink()), ["2500ms", "6500ms", "25s"])
+        self.assertEqual(re.findall(r"\bat: '?(\w+)", self.shrink()), ["2500ms", "6500ms", "25s"])
         self.fix(FIXED, path="small.yaml")
 
     def test_a_fault_that_the_check_expects_stays(self):
