@@ -2,6 +2,7 @@
 """The pairs of a buggy and a fixed program. See tests/verdicts/README.md."""
 import re
 import shutil
+import subprocess
 from pathlib import Path
 
 from build_directory import ROOT
@@ -9,7 +10,7 @@ from image_case import programs, saved, tar, tiny_layer
 from user_project import Project
 
 PAIRS = ROOT / 'tests/verdicts'
-SWITCH = re.compile(r'^((?:\$|int )?FIXED ?= ?)0\b', re.MULTILINE)
+SWITCH = re.compile(r'^((?:\$|int | +static final int )?FIXED ?= ?)0\b', re.MULTILINE)
 HEADER_KEYS = {'failure', 'tier', 'no fuzz', 'no explore'}
 
 
@@ -47,6 +48,8 @@ class Pair(Project):
     def build(self) -> None:
         if (self.path / 'main.c').exists():
             self.compile('main.c', 'app')
+        if (self.path / 'Main.java').exists():
+            subprocess.check_call(['javac', '-J-XX:TieredStopAtLevel=1', self.path / 'Main.java'])
         if (self.path / 'entrypoint.sh').exists():
             build_image(self)
 
