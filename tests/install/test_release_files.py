@@ -192,6 +192,18 @@ def test_hashes_are_those_of_the_ordinary_build(prefix, tmp_path, path):
     assert hashes[0] and hashes[0] == hashes[1]
 
 
+@pytest.mark.parametrize('pattern, unpack', [
+    (ARCHIVE, 'tar -xf "$0"'), ('*.tgz', 'tar -xf "$0"'), ('muster_*.deb', 'dpkg -x "$0" .'),
+    ('*.whl', 'python3 -m zipfile -e "$0" .')], ids=['archive', 'npm', 'deb', 'wheel'])
+def test_java_agent_finds_a_race(tmp_path, pattern, unpack):
+    run('sh', '-c', unpack, released(pattern), cwd=tmp_path)
+    muster = max(tmp_path.rglob('muster'), key=lambda path: path.stat().st_size)
+    muster.chmod(0o755)
+    run('javac', '-d', tmp_path, ROOT / 'tests/verdicts/races/Counter.java')
+    output = run(muster, 'test', '--', 'java', 'Counter', cwd=tmp_path, code=1)
+    assert 'lost an update' in output and re.search(r'stalls?, .*\n.*\(Counter.java:\d+', output)
+
+
 def test_daemon_needs_only_glibc_2_34(prefix):
     symbols = run('objdump', '-T', *prefix.glob('bin/*'), *prefix.glob('lib/muster/*'))
     assert max(map(int, re.findall(r'GLIBC_2\.(\d+)', symbols))) <= 34
