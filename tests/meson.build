@@ -123,6 +123,7 @@ tooling_tests += {
   'build-release': ['release', '../tools/release', release_files],
   'release-files': ['release', '../tools/test-release', release_files],
   'packages': ['release', '../tools/package', ['--test-only', release_files]],
+  'machine': ['release', '../tools/test-machine', release_files],
   'dependents': ['release', '../tools/test-dependents', []],
   'arm64-supervisor': ['release', '../tools/test-arm64', []],
 }
