@@ -9,6 +9,7 @@ import sys
 import pytest
 
 from build_directory import ROOT
+from slow_sample import BUDGET_SECONDS, choose
 
 PASSES = 'def test_good(): pass\n'
 SKIPS = '''class Nothing(unittest.TestCase):
@@ -22,7 +23,7 @@ class Tree:
         self.root = root
         for name in ('pytest.ini tests/conftest.py tests/lib/build_directory.py tests/run-suites '
                      'tests/lib/user_project.py tests/lib/suite_lanes.py '
-                     'tests/lib/release_check.py '
+                     'tests/lib/release_check.py tests/lib/slow_sample.py '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
                      'tools/run tools/test tools/coverage tools/lib.sh .ci/run').split():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
@@ -135,3 +136,31 @@ test('last', find_program('true'), suite: 'release')
     (tree.root / 'new.c').touch()
     steps, output = check(1, 'echo >>../main.c')
     assert steps == ['gate'] and output.count('not run') == 2
+
+
+def test_samples_fit_their_budget_and_reach_every_test_that_does():
+    costs = {'huge': 999, 'large': 230, 'a.py::many': 2, **{f'usual{n}': 50 for n in range(9)}}
+    names = {*costs, 'new', *(f'a.py::many[{n}]' for n in range(99))} - {'a.py::many'}
+    samples = [choose(names, costs, str(commit)) for commit in range(200)]
+    assert samples[0] == choose(sorted(names), costs, '0')
+    assert set(sum(samples, [])) == names - {'huge'}
+    for sample in samples:
+        assert 180 < sum(costs.get(name.split('[')[0], 60) for name in sample) <= BUDGET_SECONDS
+
+
+@pytest.mark.ci
+def test_a_sampled_slow_test_can_fail_ci(tree):
+    (tree.root / 'main.c').touch()
+    (tree.root / 'meson.build').write_text('''project('small', 'c')
+executable('main', 'main.c')
+add_test_setup('all')
+test('brief', find_program('true'), suite: 'slow')
+test('long', find_program('false'), suite: 'slow')
+''')
+    (tree.root / 'tests/slow-seconds.txt').write_text('long 999\n')
+    tree.write('@pytest.mark.slow\n@pytest.mark.parametrize("n", ["a b", "c, é"])\n'
+               'def test_outdated(n): assert False\n' + PASSES)
+    tree.run(0, 'meson', 'setup', 'build')
+    output = tree.run(1, sys.executable, 'tests/run-suites', 'build', 'some-slow', ci=True)
+    assert '\nfailed: tests/musterd/test_new.py::test_outdated[' in output
+    assert output.endswith('\n1 passed, 1 failed\n')

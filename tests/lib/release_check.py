@@ -10,8 +10,8 @@ import time
 from pathlib import Path
 from typing import NamedTuple
 
-from suite_lanes import (PYTEST_EMPTY, ROOT, collected_modules, having, meson_tests, print_summary,
-                         run_parts)
+from slow_sample import format_costs, slow_python_tests
+from suite_lanes import ROOT, having, meson_tests, print_summary, run_parts
 
 WHOLE_PARTS = ('short', 'lint', 'ci', 'browser', 'sanitizers')  # each is one step
 
@@ -42,18 +42,10 @@ def source_version() -> str:
     return done.stdout[:12]
 
 
-def slow_modules() -> list[str]:
-    done = subprocess.run([sys.executable, '-m', 'pytest', '--collect-only', '-qq', '-m',
-                           'slow and not tooling'], cwd=ROOT, text=True, capture_output=True)
-    if done.returncode not in (0, PYTEST_EMPTY):
-        sys.exit(f'cannot list the slow tests:\n{done.stdout}{done.stderr}')
-    return collected_modules(done.stdout)
-
-
 def list_steps(build: Path, parts: set[str]) -> list[Step]:
     steps = [Step(part) for part in WHOLE_PARTS if part in parts]
     if 'slow' in parts:
-        steps += [Step('slow', module) for module in slow_modules()]
+        steps += sorted({Step('slow', name.partition('::')[0]) for name in slow_python_tests()})
     return steps + [Step(part, name) for part in ('slow', 'release') if part in parts
                     for name in meson_tests(build, {part})]
 
@@ -61,7 +53,9 @@ def list_steps(build: Path, parts: set[str]) -> list[Step]:
 def run_step(build: Path, step: Step, log: Path) -> Outcome:
     print(f'== {step}', flush=True)
     start = time.monotonic()
-    results = run_parts(build, {step.part}, step.only)
+    results = run_parts(build, {step.part}, [step.only] if step.only else [])
+    if step.part == 'slow':
+        log.with_suffix('.seconds').write_text(format_costs(having('passed', results)))
     with log.open('w') as file, contextlib.redirect_stdout(file):
         print_summary(results)
     problems = [f'{each.name} ({each.reason})' for each in having('failed', results)]

@@ -10,6 +10,7 @@ import re
 import signal
 import subprocess
 import sys
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
@@ -80,16 +81,12 @@ def meson_tests(build: Path, parts: set[str]) -> dict[str, set[str]]:
             and 'pytest' not in suites and not ('sample' in suites and 'slow' in parts)}
 
 
-def collected_modules(listing: str) -> list[str]:
-    """Reads the output of `pytest --collect-only -qq`."""
-    return re.findall(r'^(\S+\.py): \d+$', listing, re.M)
-
-
 class Lane:
     """Either the real-time tests of some parts, or their other tests."""
 
-    def __init__(self, name: str, build: Path, parts: set[str], only: str) -> None:
+    def __init__(self, name: str, build: Path, parts: set[str], only: Sequence[str]) -> None:
         self.name, self.build, self.parts, self.only = name, build, parts, only
+        self.log = f'{name}-selected' if only else name
         self.is_real_time = name == 'realtime'
         self.jobs = REAL_TIME_JOBS if self.is_real_time else PROCESSORS
         self.process: subprocess.Popen[str] | None = None
@@ -120,14 +117,14 @@ class Lane:
 
     def run_meson(self) -> list[Result]:
         names = [name for name, suites in meson_tests(self.build, self.parts).items()
-                 if ('realtime' in suites) == self.is_real_time and self.only in ('', name)]
+                 if ('realtime' in suites) == self.is_real_time and name in (self.only or [name])]
         if not names:
             return []
-        log = self.build / 'meson-logs' / f'{self.name}-all.json'
+        log = self.build / 'meson-logs' / f'{self.log}-all.json'
         log.unlink(missing_ok=True)
         status, rest = self.execute(
             'meson', 'test', '-C', str(self.build), '--no-rebuild', '--setup=all',
-            f'--logbase={self.name}', f'--num-processes={self.jobs}', *names)
+            f'--logbase={self.log}', f'--num-processes={self.jobs}', *names)
         lines = log.read_bytes().splitlines() if log.exists() else []
         results = [result for line in lines for result in meson_results(line)]
         if len(lines) != len(names) or status != 0 and not having('failed', results):
@@ -137,17 +134,18 @@ class Lane:
 
     def run_pytest(self) -> list[Result]:
         markers = ' or '.join(MARKERS[part] for part in MARKERS if part in self.parts)
-        if not markers or self.only and not self.only.endswith('.py'):
+        modules = [name for name in self.only if '.py' in name]
+        if not markers or self.only and not modules:
             return []
         pytest = [sys.executable, '-m', 'pytest', '-q', '--color=no', '-m',
                   f'({markers}) and not tooling and {"" if self.is_real_time else "not "}realtime']
-        modules = [self.only] if self.only else []
         if self.is_real_time:  # spare its many workers the import of all other modules
             status, listed = self.execute(*pytest, '--collect-only', '-q', *modules)
             if status == PYTEST_EMPTY:
                 return []
-            modules = collected_modules(listed) if status == 0 else modules
-        log = self.build / 'meson-logs' / f'{self.name}-pytest.junit.xml'
+            if status == 0 and not modules:
+                modules = re.findall(r'^(\S+\.py): \d+$', listed, re.M)
+        log = self.build / 'meson-logs' / f'{self.log}-pytest.junit.xml'
         log.unlink(missing_ok=True)
         # `loadgroup` hands out one test at a time, so no worker is left with all the long ones.
         status, rest = self.execute(
@@ -162,8 +160,8 @@ class Lane:
         return results
 
 
-def run_parts(build: Path, parts: set[str], only: str = '') -> list[Result]:
-    """`only` is the name of one Meson test, or the path of one Python module, in these parts."""
+def run_parts(build: Path, parts: set[str], only: Sequence[str] = ()) -> list[Result]:
+    """`only` names Meson tests, and Python modules or tests, in these parts."""
     lanes = [Lane(name, build, parts, only) for name in ('tests', 'realtime')]
     with ThreadPoolExecutor() as pool:
         try:

@@ -1,0 +1,56 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Chooses a few minutes of the slow tests. The same committed sources get the same tests."""
+import random
+import statistics
+import subprocess
+import sys
+from collections.abc import Iterable
+from pathlib import Path
+
+from suite_lanes import PYTEST_EMPTY, ROOT, Result, meson_tests
+
+BUDGET_SECONDS = 240  # of all chosen tests together; a longer test is never chosen
+FUNCTION_SECONDS = 30  # for the parameters of one function, of which it takes at least one
+UNMEASURED_SECONDS = 60
+COSTS = ROOT / 'tests/slow-seconds.txt'
+
+
+def slow_python_tests() -> list[str]:
+    done = subprocess.run([sys.executable, '-m', 'pytest', '--collect-only', '-q', '-m',
+                           'slow and not tooling'], cwd=ROOT, text=True, capture_output=True)
+    if done.returncode not in (0, PYTEST_EMPTY):
+        sys.exit(f'cannot list the slow tests:\n{done.stdout}{done.stderr}')
+    return [line for line in done.stdout.partition('\n\n')[0].splitlines() if '.py::' in line]
+
+
+def by_function(names: Iterable[str]) -> dict[str, list[str]]:
+    groups: dict[str, list[str]] = {}
+    for name in sorted(names):
+        groups.setdefault(name.partition('[')[0], []).append(name)
+    return groups
+
+
+def format_costs(results: list[Result]) -> str:
+    """Lines for COSTS: a Meson test or a Python function, and the mean seconds of one case."""
+    seconds = {result.name: result.seconds for result in results}
+    return ''.join(f'{function} {statistics.mean(seconds[name] for name in names):.1f}\n'
+                   for function, names in by_function(seconds).items())
+
+
+def choose(names: Iterable[str], costs: dict[str, float], seed: str) -> list[str]:
+    rng, groups = random.Random(seed), by_function(names)
+    chosen, left = [], float(BUDGET_SECONDS)
+    for function in rng.sample(list(groups), len(groups)):
+        cases, cost = groups[function], max(costs.get(function, UNMEASURED_SECONDS), 1)
+        count = int(min(len(cases), max(FUNCTION_SECONDS // cost, 1), left // cost))
+        chosen += rng.sample(cases, count)
+        left -= count * cost
+    return sorted(chosen)
+
+
+def slow_sample(build: Path) -> list[str]:
+    """Names for `run_parts`. All copies that are not Git clones get the same ones."""
+    tree = subprocess.run('git rev-parse HEAD:', shell=True, cwd=ROOT, text=True,
+                          capture_output=True).stdout
+    costs = {name: float(text) for name, text in map(str.split, COSTS.read_text().splitlines())}
+    return choose([*meson_tests(build, {'slow'}), *slow_python_tests()], costs, tree)
