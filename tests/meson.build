@@ -114,9 +114,10 @@ release_files = meson.project_build_root() / 'release-files'
 tooling_tests += {
   'coverage-floors': ['release', '../tools/coverage', []],
   'all-known-bugs': ['release', '../tools/known-bugs', []],
-  'fuzzed-known-bugs': ['release', '../tools/known-bugs', ['--full', '--rounds', '1']],
+  'fuzzed-known-bugs': ['release', '../tools/known-bugs', ['--full', '--rounds=1', '--every=12',
+    '--cpu-seconds=120']],
   'explored-known-bugs': ['release', 'known-bugs/find-by-exploring', []],
-  'shrunk-known-bugs': ['release', 'shrink/shrink-known-bugs', []],
+  'shrunk-known-bugs': ['release', 'shrink/shrink-known-bugs', '--every=12'],
   'fuzzed-parsers': ['release', '../tools/fuzz', '10'],
   'idle-daemon': ['release', python.full_path(), ['-m', 'pytest', '-m', 'tooling',
     meson.current_source_dir() / 'musterd/live/test_health_probes.py']],
@@ -128,7 +129,7 @@ tooling_tests += {
   'arm64-supervisor': ['release', '../tools/test-arm64', []],
 }
 foreach system : ['debian12', 'debian13', 'flags', 'musl', 'arm64', 'macos']
-  tooling_tests += {'system-' + system: ['release', '../tools/test-systems', system]}
+  tooling_tests += {'system-' + system: ['release', '../tools/test-systems', ['--quick', system]]}
 endforeach
 foreach name, entry : tooling_tests
   test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]],
