@@ -19,7 +19,7 @@ jobs:
     env:
       IS_RELEASE: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
     steps:
-      - run: apt-get update && apt-get install -y git ca-certificates bzip2
+      - run: apt-get update && apt-get upgrade -y && apt-get install -y git ca-certificates bzip2
       - uses: actions/checkout@v4
         with: {persist-credentials: false, fetch-depth: 0} # tests read earlier releases
       - run: chown -R root .

@@ -6,6 +6,7 @@ import re
 import shlex
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 STATIC = "muster", "muster-fence", "muster-guard"
@@ -13,6 +14,8 @@ STATIC = "muster", "muster-fence", "muster-guard"
 # so they use that, and bring every other library along.
 BUNDLED = "musterd", "musterctl", "muster-lead"
 GLIBC = re.compile(r"lib(c|m|dl|rt|pthread|resolv)\.so|ld-")
+# The system's libraries have such calls too, which we never reach. Their paths are absolute.
+OWN_NSS_CALL = re.compile(r"ld: [^/].*: in function .*\n.*in statically linked applications")
 INDIRECT = "-lzstd", "-llzma", "-lbz2", "-lacl", "-lm"  # for libarchive, elfutils and Lua
 
 
@@ -36,8 +39,11 @@ def static_library(word: str) -> str:
 def link_static(build: Path, name: str, prefix: Path) -> set[Path]:
     """Write prefix/bin/name. Returns the system's files that the linker read."""
     words = list(map(static_library, link_command(build, name, prefix)))
-    trace = output(build, *words, *INDIRECT, "-static-pie", "-Wl,--trace")
-    return {Path(line) for line in trace.splitlines() if re.fullmatch(r"/.*\.a", line)}
+    done = subprocess.run([*words, *INDIRECT, "-static-pie", "-Wl,--trace"], cwd=build, text=True,
+                          capture_output=True, check=False)
+    if done.returncode != 0 or OWN_NSS_CALL.search(done.stderr):
+        sys.exit(f"{done.stderr}cannot link {name} statically")
+    return {Path(line) for line in done.stdout.splitlines() if re.fullmatch(r"/.*\.a", line)}
 
 
 def link_bundled(build: Path, name: str, prefix: Path) -> set[Path]:

@@ -44,11 +44,24 @@ static bool is_ignored(const void *list, const char *test)
     return false;
 }
 
+/* Not getpwuid: the static program of a release cannot safely load NSS modules. */
+static const struct passwd *local_user(void)
+{
+    FILE *file = fopen("/etc/passwd", "re");
+    if (!file)
+        return NULL;
+    const struct passwd *user = fgetpwent(file);
+    while (user && user->pw_uid != geteuid())
+        user = fgetpwent(file);
+    (void)fclose(file);
+    return user;
+}
+
 void native_test_prepare(struct native_node *n, const struct native_view *view,
                          const struct service_environment *e)
 {
     /* Java reads the user database, which need not agree with HOME. */
-    const struct passwd *user = n->image ? NULL : getpwuid(geteuid());
+    const struct passwd *user = n->image ? NULL : local_user();
     const char *home = n->image ? NULL : service_environment_get(e, "HOME");
     muster_supervisor_prepare_tests((int)n->index, user ? user->pw_dir : home,
                                     observer ? report_begin : NULL);
