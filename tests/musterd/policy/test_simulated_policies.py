@@ -177,3 +177,58 @@ def test_trace_names_an_action_that_outlives_its_leader(project):
 def test_wrong_action_filter_is_refused(project, keys, message):
     assert message in project.exits(INVALID, 'lint',
                                     write(project, {}, timeline=[{**keys, 'crash': 'n1'}]))
+
+
+def trace(project, *arguments, **keys):
+    project.passes('run', write(project, *arguments, **keys), '--seed', 1, '--trace-dir', 't')
+    return project.glob('t/*.jsonl')[0]
+
+
+def anomaly(second, node, kind, **keys):
+    return {'at': f'{second}s', 'on': node, 'anomaly': {'type': kind, 'severity': 0.7, **keys}}
+
+
+def test_replay_shows_the_state_of_a_policy(custom):
+    path = trace(custom, {'policy': {'name': 'faulty'}})
+    assert 'n1.stage=poked' in custom.passes('replay', path, '--at', '50s', '--state', 'all')
+
+
+def test_a_state_that_is_too_long_for_the_log_ends_with_dots(custom):
+    trace(custom, {'policy': {'name': 'faulty', 'mistake': 'oversize'}},
+          {'nodes': [f'member-with-a-rather-long-name-{n}' for n in range(18)]})
+    assert '..."' in json.dumps(records(custom, 'policy_state')[0])
+
+
+def test_only_a_new_occurrence_of_an_anomaly_counts(custom):
+    trace(custom, {'policy': {'name': 'responder', 'zone': 'b'}}, timeline=[
+        anomaly(30, 'n1', 'overheating'), anomaly(31, 'n1', 'overheating', stands=True),
+        anomaly(32, 'n1', 'overheating'), anomaly(33, 'n1', 'overheating', recurrence=7)])
+    assert [each['recurrence'] for each in records(custom, 'anomaly')] == [1, 2, 7]
+
+
+def test_a_full_leader_says_so_once_and_prefers_its_own_anomalies(project):
+    kinds = [f'own{n}' for n in range(16)]
+    path = trace(project, {'orchestrator': 'enhanced', 'forward_anomalies': True}, timeline=[
+        *(anomaly(25, 'leader', kind) for kind in kinds[:15]), anomaly(26, 'follower', 'early'),
+        anomaly(38, 'follower', 'late'), anomaly(55, 'leader', kinds[15])])
+    assert project.read(path).count('late: it and later ones wait') == 1
+    before, after = (' '.join(project.passes('replay', path, '--at', at, '--state', 'all').split())
+                     for at in ('54s', '56s'))
+    assert 'anomaly=early of=n' in before and 'anomaly=early of=' not in after
+    assert all(f'anomaly={kind} ' in after for kind in kinds)
+
+
+@pytest.mark.parametrize('own, other, message', [
+    ({'policy': {'name': 'budget'}}, {'policy': {'name': 'budget', 'reboots': 9}},
+     'the settings under policy differ at n3'),
+    ({'thresholds': {'system_failed': True}}, {'thresholds': {'system_failed': False}},
+     'system_failed is on here and off at n3')])
+def test_a_member_that_would_decide_differently_is_named(custom, own, other, message):
+    trace(custom, own, {'configs': {'other': other}}, duration='3m', timeline=[
+        {'at': '1s', 'crash': 'n3'}, {'at': '2s', 'restart': 'n3', 'config': 'other'}])
+    assert message in json.dumps(records(custom, 'setting_differs'))
+
+
+def test_a_policy_acts_without_redis(custom):
+    trace(custom, {'policy': {'name': 'faulty'}, 'coordinator': {'type': 'local'}}, {'nodes': 1},
+          expect=[{'result': 'success', 'action': 'poke'}])

@@ -243,6 +243,17 @@ TEST_AFTER(set_up_options, a_config_that_only_adds_an_action_brings_no_version)
     assert_string_equal(next_ledger(LATER + S(1), 2), "");
 }
 
+TEST_AFTER(set_up_options, a_change_to_cooldowns_per_member_ends_no_cooldown)
+{
+    const struct muster_recovery_config before = cool_down();
+    config.recovery.action[SAFE].cooldown_per = MUSTER_COOLDOWN_PER_MEMBER;
+    muster_basic_recovery_adapt(&r, &before, LATER + S(1));
+    for (uint32_t subject = 0; subject < 2; subject++)
+        assert_int_equal(call_for(LATER + COOLDOWN - 1, SAFE, subject),
+                         MUSTER_RESULT_SKIPPED_COOLDOWN);
+    (void)start(LATER + S(1) + COOLDOWN, SAFE, 0);
+}
+
 /* ---- the local ledger ---- */
 
 TEST_AFTER(set_up_options, the_local_ledger_changes_with_local_actions_alone)

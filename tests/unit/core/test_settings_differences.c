@@ -38,6 +38,20 @@ TEST_IN(three_voters, other_hold_history_is_reported_once)
     }
 }
 
+TEST_IN(three_voters, other_voters_of_the_same_generation_are_reported_once)
+{
+    c->lease.since_0_6 = true;
+    member[N3].record.electorate++;
+    member[N3].record.generation = c->lease.electorate.generation + 1;
+    exchange();
+    assert_int_equal(notes(DIFFERS), 0);
+    member[N3].record.generation--;
+    exchange();
+    exchange();
+    assert_int_equal(notes(DIFFERS), 1);
+    assert_non_null(strstr(text_of(note(DIFFERS, 0)), "the list of voters differs at n3"));
+}
+
 TEST_IN(three_voters, agreement_is_reported_once_when_the_last_difference_is_gone)
 {
     for (int round = 0; round < 2; round++) {
