@@ -60,6 +60,7 @@ def member(machine):
         start(machine)
     scheduler(machine)
     yield machine
+    machine.write(CONFIG, SETTINGS)
     machine.sh('journalctl -u musterd -o cat -n 30')
 
 
@@ -76,14 +77,15 @@ def test_upgrade_keeps_the_daemon_and_its_state(machine):
     start(machine)
     (epoch, _), pid = scheduler(machine), unit(machine, 'MainPID')
     old = machine.sh('musterd --version')
-    machine.sh('musterctl --api /var/lib/muster pause before-upgrade')
+    machine.sh('musterctl --api /var/lib/muster pause')
     machine.sh('dpkg -i /share/musterd.deb')
     assert machine.sh('musterd --version') != old
+    assert unit(machine, 'NeedDaemonReload') == 'no'
     machine.sh('systemctl reload musterd')  # the new unit with the old daemon
     assert (unit(machine, 'MainPID'), scheduler(machine)[0]) == (pid, epoch)
     machine.sh('systemctl restart musterd')
     scheduler(machine, above=epoch)
-    assert 'before-upgrade' in machine.sh('musterctl --json status; musterctl resume')
+    assert 'paused' in machine.sh('musterctl status; musterctl resume >/dev/null')
 
 
 def test_stop_is_graceful_and_start_does_not_wait_for_redis(member):
@@ -141,10 +143,10 @@ def test_a_hard_reset_keeps_the_epoch_and_the_history(member):
     member.sh('redis-cli config set save ""; rm -f /var/lib/redis/*; sync')
     member.sh('musterctl step-down')
     epoch, _ = scheduler(member, above=epoch)
-    member.sh('musterctl trigger cache_purge before-reset')
+    member.sh('musterctl trigger safe_mode')
     member.reset()
     assert scheduler(member)[0] > epoch
-    assert 'before-reset' in member.sh('musterctl --json history')
+    assert 'safe_mode' in member.sh('musterctl --json history')
 
 
 def test_purge_stops_the_daemon_and_its_programs(member):
