@@ -164,3 +164,8 @@ test('long', find_program('false'), suite: 'slow')
     output = tree.run(1, sys.executable, 'tests/run-suites', 'build', 'some-slow', ci=True)
     assert '\nfailed: tests/musterd/test_new.py::test_outdated[' in output
     assert output.endswith('\n1 passed, 1 failed\n')
+    command = sys.executable, 'tests/run-suites', 'build', 'some-slow'
+    tree.run(2, 'env', 'PYTEST_ADDOPTS=-v', *command)
+    tree.write('import os\n@pytest.mark.slow\n@pytest.mark.parametrize("n", [os.getpid()])\n'
+               'def test_unstable_name(n): pass\n')
+    assert '(it did not run)' in tree.run(1, *command)

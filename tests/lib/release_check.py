@@ -76,13 +76,21 @@ def print_table(steps: list[Step], outcomes: dict[str, Outcome]) -> None:
         print(f'{name:{width}}  {each.passed:6}  {each.seconds / 60:7.1f}  {result}')
 
 
+def read_outcomes(state: Path) -> dict[str, Outcome]:
+    try:
+        return {name: Outcome(*fields) for name, fields in json.loads(state.read_text()).items()}
+    except FileNotFoundError:
+        return {}
+    except (ValueError, TypeError, AttributeError) as error:
+        sys.exit(f'{state} is damaged ({error}); delete it to start again')
+
+
 def check_release(build: Path, parts: set[str]) -> bool:
     """Returns whether all steps have passed. Prints their table, even if it is interrupted."""
     version, steps = source_version(), list_steps(build, parts)
     state = build / 'release-check' / version / 'results.json'
     state.parent.mkdir(parents=True, exist_ok=True)
-    stored = json.loads(state.read_text()) if state.exists() else {}
-    outcomes = {name: Outcome(*fields) for name, fields in stored.items()}
+    outcomes = read_outcomes(state)
     try:
         for step in steps:
             if str(step) in outcomes and not outcomes[str(step)].failed:

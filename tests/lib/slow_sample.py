@@ -52,5 +52,9 @@ def slow_sample(build: Path) -> list[str]:
     """Names for `run_parts`. All copies that are not Git clones get the same ones."""
     tree = subprocess.run('git rev-parse HEAD:', shell=True, cwd=ROOT, text=True,
                           capture_output=True).stdout
-    costs = {name: float(text) for name, text in map(str.split, COSTS.read_text().splitlines())}
+    words = COSTS.read_text().split()
+    try:
+        costs = dict(zip(words[::2], map(float, words[1::2]), strict=True))
+    except ValueError as error:
+        sys.exit(f'{COSTS}: each line must have a test and its seconds: {error}')
     return choose([*meson_tests(build, {'slow'}), *slow_python_tests()], costs, tree)

@@ -151,7 +151,7 @@ class Lane:
         status, rest = self.execute(
             *pytest, f'--numprocesses={self.jobs}', '--dist=loadgroup', f'--junit-xml={log}',
             f'--timeout={3600 if "slow" in self.parts else 900}', '-o', 'junit_logging=out-err',
-            *modules)
+            '--max-worker-restart=0', *modules)  # a replaced worker can hang
         cases = ElementTree.parse(log).findall('.//testcase[@name]') if log.exists() else []
         results = list(map(pytest_result, cases))
         if status not in (0, PYTEST_EMPTY, PYTEST_ALL_SKIPPED) and not having('failed', results):
@@ -165,10 +165,12 @@ def run_parts(build: Path, parts: set[str], only: Sequence[str] = ()) -> list[Re
     lanes = [Lane(name, build, parts, only) for name in ('tests', 'realtime')]
     with ThreadPoolExecutor() as pool:
         try:
-            return sum(pool.map(lambda lane: lane.run_meson() + lane.run_pytest(), lanes), [])
+            results = sum(pool.map(lambda lane: lane.run_meson() + lane.run_pytest(), lanes), [])
         finally:
             for lane in lanes:
                 lane.stop()
+    return results + [Result(name, 'failed', 0, 'it did not run') for name in only
+                      if not any(result.name.startswith(name) for result in results)]
 
 
 def print_summary(results: list[Result]) -> None:
