@@ -6,6 +6,7 @@ import re
 import pytest
 
 from build_directory import ROOT
+from docker_refusals import NEIGHBORS, SERVICES
 
 pytestmark = pytest.mark.tooling
 
@@ -81,6 +82,17 @@ def test_docker_gives_the_recorded_answers(docker):
         {COMPOSE} down -v''')
     assert sorted(re.findall('fact .*', facts)) == sorted(
         (ROOT / 'tests/programs/docker/docker.txt').read_text().splitlines())
+
+
+def test_docker_refuses_what_muster_refuses(docker):
+    docker.write('refusals/compose.yaml', json.dumps({'services': {
+        name: {'image': 'base', **keys} for name, keys in (NEIGHBORS | SERVICES).items()}}))
+    compose = f'cd refusals; {COMPOSE}'
+    docker.sh(f'mkdir -p refusals/conf/sub; {compose} up -d side')
+    working = [name for name in SERVICES if docker.sh(f'{compose} run -T --rm {name} || :')
+               == 'works']
+    docker.sh(f'{compose} down -v')
+    assert working == [name for name in SERVICES if name.endswith('works')]
 
 
 def test_the_compose_cluster_fails_over_and_survives_an_engine_restart(docker):

@@ -85,7 +85,7 @@ def test_upgrade_keeps_the_daemon_and_its_state(machine):
     assert (unit(machine, 'MainPID'), scheduler(machine)[0]) == (pid, epoch)
     machine.sh('systemctl restart musterd')
     scheduler(machine, above=epoch)
-    assert 'paused' in machine.sh('musterctl status; musterctl resume >/dev/null')
+    assert 'PAUSED' in machine.sh('musterctl status; musterctl resume >/dev/null')
 
 
 def test_stop_is_graceful_and_start_does_not_wait_for_redis(member):

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from docker_refusals import NEIGHBORS, SERVICES
 from image_case import directory, libraries, link, programs, saved, tar
 from real_case import ROOT
 from test_containers import CRASH, DATA, WAIT, ContainerCase, needs, sh
@@ -81,6 +82,27 @@ class RecordedAnswers(ContainerCase):
             self.assertEqual((words, notes.count(words), manual.count(words)), (words, 1, 1))
         self.maxDiff = None
         self.assertEqual(ours, dockers)
+
+    def test_refusals(self):
+        self.image(programs("getent", "sed", "touch"),
+                   {"run": directory(), "tmp": directory(mode=0o1777)})
+        (self.folder / "conf/sub").mkdir(parents=True)
+        for name, keys in SERVICES.items():
+            with self.subTest(name):
+                self.convert(**NEIGHBORS, db={**keys, "depends_on": needs("side", "started")})
+                if name.endswith("works"):
+                    self.assertEqual(self.up(strict=False), ["works"])
+                else:
+                    self.fails("cannot mount" if "volumes" in keys else "db exited")
+
+    def test_other_differences_are_reported(self):
+        (self.folder / "c.json").write_text(json.dumps({
+            "configs": {"c": {"content": "x"}}, "services": {"db": {
+                "image": "a", "cap_drop": ["ALL"], "read_only": True, "configs": [{"source": "c"}],
+                "volumes": [*DATA, {**DATA[0], "target": "/ro", "read_only": True}]}}}))
+        notes = self.muster(0, "new", "--compose", "c.json")
+        for words in "unsupported key 'cap_drop'", "into a read-only service", "Open files of /ro":
+            self.assertIn(words, notes)
 
 
 class Names(ContainerCase):

@@ -160,7 +160,8 @@ void native_dns_validate(const struct muster_scenario *s, struct muster_diagnost
 
 void native_dns_set_running(const struct native_node *n, bool is_running)
 {
-    muster_supervisor_publish_names((int)n->index, is_running || !n->config->image.is_like_docker);
+    const bool is_known = is_running && !n->config->network; /* Docker gives a sidecar no name */
+    muster_supervisor_publish_names((int)n->index, is_known || !n->config->image.is_like_docker);
 }
 
 void native_dns_open(struct native_run *run)

@@ -121,8 +121,8 @@ static uint32_t tmpfs_mode(const struct native_node *n, const struct muster_serv
 {
     if (mount->mode >= 0)
         return S_IFDIR | (uint32_t)mount->mode;
-    const bool has_owner = mount->uid || mount->gid || n->config->image.is_like_docker;
-    return mount->is_tmpfs && has_owner ? S_IFDIR | 01777 : 0;
+    const bool has_owner = mount->uid || mount->gid;
+    return mount->is_tmpfs && has_owner && !n->config->image.is_like_docker ? S_IFDIR | 01777 : 0;
 }
 
 static bool add_mount(struct native_node *n, const struct muster_service_mount *mount,

@@ -287,23 +287,53 @@ int muster_supervisor_make_directory(int node, const char *path)
     return 0;
 }
 
+/* Docker gives a tmpfs the mode of the image's directory that it hides, but not its owner. */
+static mode_t default_tmpfs_mode(struct sv_node *n, const char *path, const char *source)
+{
+    struct stat hidden;
+    for (const struct sv_mount *m = n->mounts; m; m = m->next)
+        if (m->kind == MOUNT_MEMORY && strcmp(m->source, source) == 0)
+            return m->mode;
+    sv_make_parents(n, path);
+    const struct sv_place point = sv_find(n, path, true);
+    const bool is_in_image = point.mount == n->mounts && S_ISDIR(point.mode) &&
+                             lstat(sv_source_path(n->mounts, point.name), &hidden) == 0;
+    return S_IFDIR | (is_in_image ? hidden.st_mode & ALLPERMS : 01777);
+}
+
+/* Docker has to create a missing mount point, and cannot change the type of another. */
+static void check_mount_point(const struct sv_node *n, const struct sv_place *point,
+                              const char *host)
+{
+    const bool is_directory = !host || access(sv_join(host, ""), F_OK) == 0;
+    if (!point->mode && point->mount != n->mounts && point->mount->is_read_only)
+        sv_reject(EROFS);
+    if (point->mode && S_ISDIR(point->mode) != is_directory)
+        sv_reject(is_directory ? ENOTDIR : EISDIR);
+}
+
 static int mount_at(struct sv_node *n, const char *path, const struct muster_supervisor_source *s)
 {
     assert(n->has_private_root && path[0] == '/');
     const char *source = s->host;
     struct sv_volume_use *volume = NULL;
+    mode_t mode = s->mode;
     const struct sv_owner owner = {.uid = s->uid, .gid = s->gid};
     enum sv_mount_kind kind = s->kind == MUSTER_MOUNT_COPY ? MOUNT_OVERLAY : MOUNT_DIRECT;
     if (s->kind == MUSTER_MOUNT_TMPFS) { /* first, or the lookup would choose the mode */
         kind = MOUNT_MEMORY;
         source = sv_format("%s/.memory-%d/%016lx", sv.directory, n->index,
                            sv_hash(0, path, strlen(path)));
-        sv_tmpfs_create(n, &(struct sv_mount){.source = source, .owner = owner, .mode = s->mode});
+        if (!mode && n->container.is_like_docker)
+            mode = default_tmpfs_mode(n, path, source);
+        sv_tmpfs_create(n, &(struct sv_mount){.source = source, .owner = owner, .mode = mode});
     }
     sv_make_parents(n, path);
     const struct sv_place point = sv_find(n, path, true);
     if (!point.name[0] || point.mount->kind == MOUNT_PROCFS)
         return EBUSY;
+    if (n->container.is_like_docker)
+        check_mount_point(n, &point, s->host);
     /* The fast path would not notice a mount point in a directory of the lower layer. */
     struct sv_place parent = sv_find(n, sv_join(sv_parent_of(point.name), ""), true);
     sv_prepare(n, &parent, CHANGES_ENTRY);
@@ -323,7 +353,7 @@ static int mount_at(struct sv_node *n, const char *path, const struct muster_sup
         m->device = major(old) ? old : device_of_view(m);
     m->is_unlisted = false;
     m->owner = owner;
-    m->mode = s->mode;
+    m->mode = mode;
     m->is_read_only = s->is_read_only;
     m->is_collected = s->kind == MUSTER_MOUNT_OUTPUT;
     sv_tmpfs_set_size(m, (off_t)s->size);

@@ -154,6 +154,13 @@ static void copy_children(struct sv_node *n, const char *name)
     sv_free(list.at);
 }
 
+static bool is_mounted_by_docker(const struct sv_node *n, const char *name)
+{
+    return n->container.is_like_docker &&
+           (strcmp(name, "/etc/hosts") == 0 || strcmp(name, "/etc/hostname") == 0 ||
+            strcmp(name, "/etc/resolv.conf") == 0);
+}
+
 static void check_use(const struct sv_node *n, const struct sv_place *p, enum sv_use use)
 {
     if (!p->mode && (use < WRITES_ENTRY || p->mount->kind == MOUNT_PROCFS))
@@ -168,7 +175,7 @@ static void check_use(const struct sv_node *n, const struct sv_place *p, enum sv
                                  (p->mount->kind == MOUNT_OVERLAY && S_ISREG(p->mode) &&
                                   !p->mount->is_read_only && !n->container.is_like_docker);
     if ((use == REMOVES_ENTRY || use == MOVES_ENTRY ||
-         (use == REPLACES_ENTRY && !is_private_file)) &&
+         (use == REPLACES_ENTRY && (!is_private_file || is_mounted_by_docker(n, p->name)))) &&
         sv_holds_mount(n, p->name))
         sv_reject(EBUSY);
 }

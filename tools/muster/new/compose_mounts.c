@@ -187,6 +187,17 @@ static bool is_mounted_by_another_image(const struct compose_service *s, const c
     return false;
 }
 
+static bool is_mounted_writable(const struct compose_service *s, const char *source)
+{
+    json_t *volume;
+    size_t i;
+    json_array_foreach (json_object_get(s->keys, "volumes"), i, volume)
+        if (source[0] && strcmp(compose_string(volume, "source"), source) == 0 &&
+            !json_is_true(json_object_get(volume, "read_only")))
+            return true;
+    return false;
+}
+
 static void convert_volume(struct compose_service *s, json_t *volume, struct muster_doc *mounts)
 {
     struct compose *c = s->c;
@@ -206,8 +217,12 @@ static void convert_volume(struct compose_service *s, json_t *volume, struct mus
         put_entry(c, mounts, target, "volume", source);
     else
         put_own_volume(c, mounts, target);
-    if (json_is_true(json_object_get(volume, "read_only")))
+    if (json_is_true(json_object_get(volume, "read_only"))) {
         amend_entry(c, mounts, target, "read_only", "true");
+        if (is_mounted_writable(s, source))
+            compose_comment(s, TEXT(c, "Open files of %s can be changed, because its source is "
+                                       "also mounted writable.", target));
+    }
     if (strcmp(type, "volume") == 0 && source[0] && is_mounted_by_another_image(s, source))
         compose_comment(s, TEXT(c, "Volume %s gets an image's files and owner only when its "
                                    "service starts.", source));
@@ -242,6 +257,9 @@ static void convert_files(struct compose_service *s, const char *kind, const cha
         else
             compose_warn(s, TEXT(c, "'%s': '%s' is external or missing; add %s to 'files'", kind,
                                  name, target));
+        if (muster_doc_get(files, target) && json_is_true(json_object_get(s->keys, "read_only")))
+            compose_warn(s, TEXT(c, "'%s': Compose cannot copy '%s' into a read-only service; "
+                                    "give it a 'file'", kind, name));
         /* Compose binds a file of the host, and copies the others into the container. */
         const char *mode = compose_mode(c, use);
         amend_entry(c, files, target, "mode", mode ? mode : "444");

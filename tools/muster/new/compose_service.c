@@ -11,7 +11,7 @@
 static const char harmless[] =
     " ports expose labels annotations logging init platform pull_policy profiles "
     "develop attach cpus cpu_shares cpuset mem_limit mem_reservation memswap_limit "
-    "security_opt cap_drop deploy.resources deploy.placement deploy.labels "
+    "security_opt deploy.resources deploy.placement deploy.labels "
     "deploy.mode deploy.update_config healthcheck.interval healthcheck.retries "
     "deploy.restart_policy.window deploy.restart_policy.max_attempts "
     "healthcheck.start_interval volumes.consistency volumes.bind.selinux "
