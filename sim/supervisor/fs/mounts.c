@@ -404,6 +404,13 @@ int muster_supervisor_set_container(int node, const struct muster_supervisor_con
     return 0;
 }
 
+static void set_permissions(struct sv_node *n, const char *path, uid_t uid, gid_t gid, mode_t mode)
+{
+    struct sv_place p = sv_find(n, path, true);
+    sv_prepare(n, &p, CHANGES_ENTRY);
+    sv_set_permissions(n, p.real, (struct sv_owner){uid, gid}, mode);
+}
+
 int muster_supervisor_set_permissions(int node, const char *path, uint32_t uid, uint32_t gid,
                                       uint32_t mode)
 {
@@ -413,9 +420,7 @@ int muster_supervisor_set_permissions(int node, const char *path, uint32_t uid, 
         return EIO;
     if (setjmp(sv.on_rejection))
         return sv.rejection;
-    struct sv_place p = sv_find(sv.nodes[node], path, true);
-    sv_prepare(sv.nodes[node], &p, CHANGES_ENTRY);
-    sv_set_permissions(sv.nodes[node], p.real, (struct sv_owner){uid, gid}, mode);
+    set_permissions(sv.nodes[node], path, uid, gid, mode);
     return 0;
 }
 
