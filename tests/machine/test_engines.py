@@ -22,7 +22,7 @@ COPY root /
 RUN mkdir -p /t/opaque/a /t/moved/b /t/tofile && cd /t && echo old >file && ln file hard \\
     && touch gone todir 'é' && mkfifo fifo && install -m 4755 file suid && mkdir -m 2770 sgid
 RUN cd /t && rm -r opaque gone tofile todir file && mkdir opaque todir && touch opaque/new tofile \\
-    && mv moved there && chown -R app there && ln -s /t/there link
+    && mv moved there && chown -R app there && ln -s /t/there link && mkdir work
 COPY --chown=app:app extra /bin/
 WORKDIR /t/work
 USER app
@@ -59,6 +59,7 @@ def test_the_tutorial_finds_and_fixes_its_bug(hardened, container):
         muster run findings --seed 1 --strict' ''')
     assert re.search(r'no_job_twice.*\nfuzz exited with 1\n.*repeated job.*\nrun exited with 1\n'
                      'passed ', output, re.S)
+    assert 'without a start-up snapshot' not in output
 
 
 def test_container_settings_do_not_change_a_run(hardened):
