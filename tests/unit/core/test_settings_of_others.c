@@ -265,3 +265,20 @@ TEST_IN(three_voters, blank_voter_does_not_remember_itself)
     exchange();
     assert_int_equal(remembered()->voter[N1], 0);
 }
+
+TEST_IN(three_voters, only_an_old_voter_costs_the_wait_for_an_old_lease)
+{
+    c->lease.since_0_3 = true;
+    config.old_lease_ttl = S(300);
+    exchange();
+    begin_restart(N2);
+    exchange();
+    exchange();
+    assert_int_equal(c->lease.others.longest, 2 * config.lease_ttl);
+    start();
+    c->lease.since_0_3 = true;
+    member[N2].has_settings = false;
+    for (int i = 0; i < 3; i++)
+        exchange();
+    assert_int_equal(c->lease.others.longest, S(300));
+}
