@@ -19,4 +19,5 @@ finding:
   scenario: ratis
   property: recovery
   message: >-
-    waited 122 s after the last fault, and the final read of n1 still fails: "not the leader"
+    waited 122 s after the last fault, and replicas_catch_up does not hold: n1 does not have n3
+    among its `voters`
