@@ -27,7 +27,7 @@ static void try_control(char *data, size_t size)
     assert(seen == (size_t)count);
 }
 
-/* An accepted request gets whole replies with its sequence number; only the last is NLMSG_DONE. */
+/* An accepted request gets whole replies with its sequence number; NLMSG_DONE ends a list. */
 static void try_netlink(struct sv_node *node, struct sv_io io)
 {
     struct sv_socket *s = sv_socket_new(node, &sv_netlink, AF_NETLINK, SOCK_DGRAM);
@@ -38,7 +38,8 @@ static void try_netlink(struct sv_node *node, struct sv_io io)
         const struct nlmsghdr *reply = (const struct nlmsghdr *)m->data;
         assert(reply->nlmsg_len == m->size);
         assert(reply->nlmsg_seq == ((const struct nlmsghdr *)io.data)->nlmsg_seq);
-        assert((reply->nlmsg_type == NLMSG_DONE) == !STAILQ_NEXT(m, in_queue));
+        const bool ends_list = (reply->nlmsg_flags & NLM_F_MULTI) && !STAILQ_NEXT(m, in_queue);
+        assert((reply->nlmsg_type == NLMSG_DONE) == ends_list);
     }
 }
 
