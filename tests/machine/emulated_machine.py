@@ -24,7 +24,7 @@ class Machine:
         # The clock counts instructions, so neither emulation nor a busy host causes a timeout.
         self.qemu = subprocess.Popen([
             'setpriv', '--pdeathsig', 'KILL', 'qemu-system-x86_64', '-accel', 'tcg', '-nic', 'none',
-            '-icount', 'shift=0', '-cpu', 'Westmere,+rdrand,+xsave', '-m', '3G', '-nodefaults',
+            '-icount', 'shift=0', '-cpu', 'Westmere,+rdrand', '-m', '3G', '-nodefaults',
             '-display', 'none', '-serial', f'file:{self.console}', '-serial', 'stdio', '-snapshot',
             '-drive', 'file=disk,format=raw,if=virtio',
             '-drive', f'file={share}.img,format=raw,if=virtio',

@@ -22,12 +22,15 @@ long sv_set_registers(pid_t real_id, const struct sv_registers *r)
 long sv_save_extended_registers(pid_t real_id, struct iovec *saved)
 {
     *saved = (struct iovec){sv_alloc(XSTATE_MAX), XSTATE_MAX};
-    return ptrace(PTRACE_GETREGSET, real_id, NT_X86_XSTATE, saved);
+    const long result = ptrace(PTRACE_GETREGSET, real_id, NT_X86_XSTATE, saved);
+    const bool lacks_xsave = result != 0 && errno == ENODEV; /* as QEMU's default processor does */
+    return lacks_xsave ? ptrace(PTRACE_GETREGSET, real_id, NT_PRFPREG, saved) : result;
 }
 
 long sv_restore_extended_registers(pid_t real_id, const struct iovec *saved)
 {
-    return ptrace(PTRACE_SETREGSET, real_id, NT_X86_XSTATE, saved);
+    const bool has_xsave = saved->iov_len > sizeof(struct user_fpregs_struct);
+    return ptrace(PTRACE_SETREGSET, real_id, has_xsave ? NT_X86_XSTATE : NT_PRFPREG, saved);
 }
 
 uint64_t sv_hash_registers(const struct sv_thread *t)
