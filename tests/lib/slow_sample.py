@@ -42,6 +42,8 @@ def choose(names: Iterable[str], costs: dict[str, float], seed: str) -> list[str
     chosen, left = [], float(BUDGET_SECONDS)
     for function in rng.sample(list(groups), len(groups)):
         cases, cost = groups[function], max(costs.get(function, UNMEASURED_SECONDS), 1)
+        if cost > left:
+            continue
         count = int(min(len(cases), max(FUNCTION_SECONDS // cost, 1), left // cost))
         chosen += rng.sample(cases, count)
         left -= count * cost
