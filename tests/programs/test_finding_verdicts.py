@@ -216,6 +216,6 @@ class Tutorial(Campaign):
             self.assertGreater(known["count"], 0)
         server = self.folder / "payments.py"
         server.write_text(server.read_text().replace("= EXTRA", "= OFF"))
-        report = self.night(1, "--known", "known", "--runs", 100, "--first", "--shrink-time", 0)
+        report = self.night(1, "--known", "known", "--runs", 500, "--first", "--shrink-time", 0)
         self.assertTrue(report["known"][0]["still_fails"])
         self.assertIn("sqlite3", report["findings"][0]["text"])
