@@ -139,7 +139,8 @@ test('last', find_program('true'), suite: 'release')
 
 
 def test_samples_fit_their_budget_and_reach_every_test_that_does():
-    costs = {'huge': float('inf'), 'large': 230, 'a.py::many': 2, **{f'usual{n}': 50 for n in range(9)}}
+    costs = {'huge': float('inf'), 'large': 230, 'a.py::many': 2,
+             **{f'usual{n}': 50 for n in range(9)}}
     names = {*costs, 'new', *(f'a.py::many[{n}]' for n in range(99))} - {'a.py::many'}
     samples = [choose(names, costs, str(commit)) for commit in range(200)]
     assert samples[0] == choose(sorted(names), costs, '0')

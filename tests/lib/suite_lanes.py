@@ -165,7 +165,8 @@ def run_parts(build: Path, parts: set[str], only: Sequence[str] = ()) -> list[Re
     lanes = [Lane(name, build, parts, only) for name in ('tests', 'realtime')]
     with ThreadPoolExecutor() as pool:
         try:
-            results = sum(pool.map(lambda lane: lane.run_meson() + lane.run_pytest(), lanes), [])
+            results: list[Result] = sum(
+                pool.map(lambda lane: lane.run_meson() + lane.run_pytest(), lanes), [])
         finally:
             for lane in lanes:
                 lane.stop()
