@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include <assert.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -8,6 +9,8 @@ int main(void)
 {
     for (FILE *log = fopen("/tmp/log", "w");; fflush(log)) {
         sleep(1);
-        fprintf(log, "%d\n", 60 / (5 - ++counter));
+        counter++;
+        assert(counter < 5);
+        fprintf(log, "%d\n", 5 - counter);
     }
 }
