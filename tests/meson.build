@@ -6,6 +6,7 @@
 #   slow        only in tools/test --all
 #   release     only in tools/test --release, one at a time and in the order below
 #   sample      a part of a slow test, so not in tools/test --all
+#   conda       needs micromamba, without which .ci/run does not choose it
 #   lint        only in tools/test --lint, which .ci/run calls
 #   tooling     installs packages or makes another build, so `meson test` needs --setup=all for it
 # Test names must be unique. Python modules need no entry: pytest finds them.
@@ -94,17 +95,17 @@ tooling_tests = {
   'monitoring': [['slow', 'realtime'], '../tools/test-monitoring', []],
   'services': [['slow', 'realtime'], '../tools/test-services', []],
   'power-loss-stores': [['slow'], '../tools/test-power-loss', []],
-  'redis-8': [['slow', 'realtime'], '../tools/test-servers', 'redis'],
-  'valkey': [['slow', 'realtime'], '../tools/test-servers', 'valkey'],
+  'redis-8': [['slow', 'realtime', 'conda'], '../tools/test-servers', 'redis'],
+  'valkey': [['slow', 'realtime', 'conda'], '../tools/test-servers', 'valkey'],
   'upgrade': [['slow', 'realtime'], '../tools/upgrade', []],
-  'kubernetes': [['slow', 'realtime'], '../tools/test-kubernetes', []],
+  'kubernetes': [['slow', 'realtime', 'conda'], '../tools/test-kubernetes', []],
   'lint-c': ['lint', '../tools/tidy', []],
   'lint-scripts': ['lint', '../tools/lint-scripts', []],
 }
 if has_supervisor
   tooling_tests += {
     'slurm': ['slow', '../tools/test-slurm', []],
-    'runtimes': ['slow', '../tools/test-runtimes', []],
+    'runtimes': [['slow', 'conda'], '../tools/test-runtimes', []],
     'sanitized-programs': ['slow', '../tools/test-sanitizers', '--all'],
     'framework-bugs': ['slow', '../tools/known-bugs', '--framework'],
     'framework-coverage': ['slow', '../tools/coverage', '--framework'],

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Chooses a few minutes of the slow tests. The same committed sources get the same tests."""
 import random
+import shutil
 import statistics
 import subprocess
 import sys
@@ -59,4 +60,6 @@ def slow_sample(build: Path) -> list[str]:
         costs = dict(zip(words[::2], map(float, words[1::2]), strict=True))
     except ValueError as error:
         sys.exit(f'{COSTS}: each line must have a test and its seconds: {error}')
-    return choose([*meson_tests(build, {'slow'}), *slow_python_tests()], costs, tree)
+    tests = meson_tests(build, {'slow'})
+    return [name for name in choose([*tests, *slow_python_tests()], costs, tree)
+            if 'conda' not in tests.get(name, ()) or shutil.which('micromamba')]
