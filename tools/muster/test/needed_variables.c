@@ -8,6 +8,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#ifndef __linux__
+extern char **environ;
+#endif
+
 #define SEEDS 3 /* without a variable, a seed may mean another run */
 
 struct bisection {

@@ -19,6 +19,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#ifndef __linux__
+extern char **environ;
+#endif
+
 #define SHOWN_MAX 8
 
 /* In the archive, the name and the content follow it. */
