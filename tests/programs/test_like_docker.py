@@ -276,6 +276,16 @@ class Files(ContainerCase):
         self.convert(db=sh("fallocate -l 8192 /t/a && echo up" + WAIT, tmpfs=["/t:size=8k"]))
         self.assertEqual(self.up(CRASH), ["up"] * 2)
 
+    def test_a_tmpfs_takes_its_mode_from_the_current_image(self):
+        for mode in 0o770, 0o750:
+            self.image({"t": directory(mode=mode)}, name=f"{mode:o}.tar")
+        lines = self.lines(
+            "stat -c %a /t",
+            {"image": "./770.tar", "like_docker": True, "mounts": {"/t": {"tmpfs": True}}},
+            {"configs": {"v2": {"image": "./750.tar"}}},
+            timeline=[{"at": "1s", "stop": "n1"}, {"at": "2s", "restart": "n1", "config": "v2"}])
+        self.assertEqual(lines, ["770", "750"])
+
     def test_bad_keys_are_explained(self):
         for keys, message in [
                 ({"group_add": "a"}, "a list of names"), ({"unset_env": ["A=1"]}, "takes names"),

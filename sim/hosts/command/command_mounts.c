@@ -27,7 +27,8 @@ const struct muster_field muster_service_mount_fields[] = {
           INTO(muster_service_mount, is_read_only)),
     FIELD("size_kib", NUMBER, "the capacity of a tmpfs", INTO(muster_service_mount, size_kib),
           .least = 1, .otherwise = "unlimited"),
-    FIELD("mode", SCALAR, "the octal permissions of a tmpfs", .otherwise = "1777"),
+    FIELD("mode", SCALAR, "the octal permissions of a tmpfs",
+          .otherwise = "1777; with 'like_docker', that of the image's directory"),
     {0},
 };
 

@@ -116,15 +116,6 @@ static const char *volume_of(const struct native_node *n, const char *name, stru
               : name;
 }
 
-/* As `mode` in struct muster_supervisor_source. */
-static uint32_t tmpfs_mode(const struct native_node *n, const struct muster_service_mount *mount)
-{
-    if (mount->mode >= 0)
-        return S_IFDIR | (uint32_t)mount->mode;
-    const bool has_owner = mount->uid || mount->gid;
-    return mount->is_tmpfs && has_owner && !n->config->image.is_like_docker ? S_IFDIR | 01777 : 0;
-}
-
 static bool add_mount(struct native_node *n, const struct muster_service_mount *mount,
                       const char *directory, const struct native_view *view,
                       struct muster_memory *m)
@@ -145,6 +136,7 @@ static bool add_mount(struct native_node *n, const struct muster_service_mount *
     while (path[1] && path[strlen(path) - 1] == '/')
         path = parent_of(path, m);
     const char *volume = mount->volume ? volume_of(n, mount->volume, m) : NULL;
+    const uint32_t mode = mount->mode < 0 ? 0 : S_IFDIR | (uint32_t)mount->mode;
     const struct muster_supervisor_source source = {.kind = kind,
                                                     .host = mount->host ? real : NULL,
                                                     .volume = volume,
@@ -152,7 +144,7 @@ static bool add_mount(struct native_node *n, const struct muster_service_mount *
                                                     .uid = mount->uid,
                                                     .gid = mount->gid,
                                                     .is_read_only = mount->is_read_only,
-                                                    .mode = tmpfs_mode(n, mount),
+                                                    .mode = mode,
                                                     .size = (uint64_t)mount->size_kib << 10};
     const int error = muster_supervisor_mount((int)n->index, path, &source);
     if (error)

@@ -287,17 +287,22 @@ int muster_supervisor_make_directory(int node, const char *path)
     return 0;
 }
 
-/* Docker gives a tmpfs the mode of the image's directory that it hides, but not its owner. */
-static mode_t default_tmpfs_mode(struct sv_node *n, const char *path, const char *source)
+/* Docker gives a tmpfs the mode of the image's directory that it hides, but not its owner.
+ * Returns 0 if there are no permissions to record. */
+static mode_t default_tmpfs_mode(struct sv_node *n, const char *path, const char *source,
+                                 struct sv_owner owner)
 {
-    struct stat hidden;
-    for (const struct sv_mount *m = n->mounts; m; m = m->next)
-        if (m->kind == MOUNT_MEMORY && strcmp(m->source, source) == 0)
-            return m->mode;
+    if (!n->container.is_like_docker)
+        return owner.uid || owner.gid ? S_IFDIR | 01777 : 0;
+    const struct sv_mount *old = n->mounts; /* a lookup would create it with its former mode */
+    while (old && !(old->kind == MOUNT_MEMORY && strcmp(old->source, source) == 0))
+        old = old->next;
     sv_make_parents(n, path);
-    const struct sv_place point = sv_find(n, path, true);
-    const bool is_in_image = point.mount == n->mounts && S_ISDIR(point.mode) &&
-                             lstat(sv_source_path(n->mounts, point.name), &hidden) == 0;
+    const char *name = old ? old->name : sv_find(n, path, true).name;
+    struct stat hidden;
+    const bool is_in_image = name[0] && sv_mount_of(n, sv_parent_of(name)) == n->mounts &&
+                             lstat(sv_source_path(n->mounts, name), &hidden) == 0 &&
+                             S_ISDIR(hidden.st_mode);
     return S_IFDIR | (is_in_image ? hidden.st_mode & ALLPERMS : 01777);
 }
 
@@ -324,8 +329,8 @@ static int mount_at(struct sv_node *n, const char *path, const struct muster_sup
         kind = MOUNT_MEMORY;
         source = sv_format("%s/.memory-%d/%016lx", sv.directory, n->index,
                            sv_hash(0, path, strlen(path)));
-        if (!mode && n->container.is_like_docker)
-            mode = default_tmpfs_mode(n, path, source);
+        if (!mode)
+            mode = default_tmpfs_mode(n, path, source, owner);
         sv_tmpfs_create(n, &(struct sv_mount){.source = source, .owner = owner, .mode = mode});
     }
     sv_make_parents(n, path);
