@@ -49,6 +49,17 @@ def test_both_kinds_of_home_are_the_users(project, tmp_path_factory, monkeypatch
     assert said.splitlines()[:2] == ['mine', pwd.getpwuid(os.geteuid()).pw_dir]
 
 
+def test_a_user_without_an_account_has_the_home_of_the_variable(tmp_path):
+    stranger = 'unshare', '--map-user=54321', '--map-group=54321'
+    if subprocess.call([*stranger, 'true']) != 0:
+        pytest.skip('not applicable: no user namespaces')
+    said = subprocess.check_output(
+        [*stranger, os.environ['MUSTER'], 'test', '--seed', '1', '--', 'sh', '-c',
+         'getent passwd `id -u` | cut -d: -f6'],
+        cwd=tmp_path, env={**os.environ, 'HOME': str(tmp_path)}, text=True)
+    assert said.splitlines()[0] == str(tmp_path)
+
+
 def test_timestamps_differ_by_a_microsecond(project):
     once(project, PYTHON, '-c', 'from datetime import datetime as d\n'
                                 'assert len({d.now() for _ in range(99)}) == 99')
