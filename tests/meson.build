@@ -3,7 +3,7 @@
 # conformance, wrap, install, live (real processes) and admin. These decide when a test runs:
 #   realtime    mostly sleeps, so tools/test runs several at once, beside the other tests
 #   ci, browser, sanitizers   the parts of .ci/run that tools/test leaves out
-#   slow        only in tools/test --all
+#   slow        in tools/test --all and --release; .ci/run takes a few
 #   release     only in tools/test --release, one at a time and in the order below
 #   sample      a part of a slow test, so not in tools/test --all
 #   conda       needs micromamba, without which .ci/run does not choose it
