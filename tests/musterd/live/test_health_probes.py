@@ -292,7 +292,8 @@ def test_failover(folder, mode):
 
 
 @pytest.mark.tooling
-def test_measurements(folder):
+def test_measurements(folder, monkeypatch):
+    monkeypatch.delenv('MALLOC_PERTURB_')  # filling allocations makes unused pages resident
     with cluster(folder, 'node') as members:
         m = running(members)
         clock = ~m.process.pid << 3 | 2  # as from clock_getcpuclockid(3)
