@@ -138,7 +138,8 @@ def test_membership_is_verified(edit, message, tmp_path):
     path.write_text(json.dumps({**json.loads(path.read_text()), "parameters": {"request": request},
                                 "workload": {"vary": False, "until": "3s"}}))
     env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
-    done = call(1 if message else 0, MUSTER, "run", path, env=env, cwd=tmp_path)
+    code = 2 if "voters" in edit else 1 if message else 0  # liveness, safety, pass
+    done = call(code, MUSTER, "run", path, env=env, cwd=tmp_path)
     output = " ".join((done.stdout + done.stderr).split())
     assert message in output if message else "goal 'voter_removed_and_added'" not in output
 
