@@ -118,7 +118,8 @@ add_test_setup('all')
 test('gate', find_program('sh'), args: ['-c', '. ./gate'], suite: 'release')
 test('last', find_program('true'), suite: 'release')
 ''')
-    tree.write('@pytest.mark.slow\n' + PASSES + 'def test_short(): assert False\n')
+    tree.write('@pytest.mark.slow\n@pytest.mark.xdist_group("g")\n' + PASSES +
+               'def test_short(): assert False\n')
     tree.run(0, 'sh', '-ec', 'meson setup build; git init; git add -A; '
              'git -c user.name=test -c user.email=test@localhost commit -m start')
 
@@ -131,6 +132,8 @@ test('last', find_program('true'), suite: 'release')
     steps, output = check(1, 'echo no root; exit 77', 'slow')
     assert steps == ['tests/musterd/test_new.py', 'gate', 'last']
     assert '1 failed, first gate (no root)' in output and output.endswith('\n2 passed, 1 failed\n')
+    costs, = tree.root.glob('build/release-check/*/*.seconds')
+    assert costs.read_text().split()[0] == 'tests/musterd/test_new.py::test_good'
     steps, output = check(0, 'true', 'slow')
     assert steps == ['gate'] and output.endswith('\n3 passed, 0 failed\n')
     (tree.root / 'new.c').touch()

@@ -62,6 +62,7 @@ def meson_results(line: bytes) -> list[Result]:
 
 def pytest_result(case: ElementTree.Element) -> Result:
     name = '::'.join([case.get('classname', ''), case.get('name', '')])
+    name = re.sub(r'@[\w-]+$', '', name)  # xdist appends the group
     if parts := re.fullmatch(r'(.*?\.test_\w+)(?:\.(\w+))?::(.*)', name):  # as pytest takes it
         name = '::'.join(filter(None, [parts[1].replace('.', '/') + '.py', parts[2], parts[3]]))
     seconds = float(case.get('time', 0))
