@@ -10,7 +10,7 @@
 #define NAMED(constant) .number = (constant), .name = #constant
 
 /* Besides these, each level of options is a scope. */
-enum { FAMILY = INT_MIN, TYPE, IP_PROTOCOL, NETLINK_PROTOCOL, LEVEL, REQUEST };
+enum { FAMILY = INT_MIN, TYPE, INET_PROTOCOL, NETLINK_PROTOCOL, LEVEL, REQUEST };
 
 static const struct constant {
     int scope, number;
@@ -28,10 +28,10 @@ static const struct constant {
     {TYPE, NAMED(SOCK_DGRAM)},
     {TYPE, NAMED(SOCK_RAW)},
     {TYPE, NAMED(SOCK_SEQPACKET)},
-    {IP_PROTOCOL, NAMED(IPPROTO_ICMP)},
-    {IP_PROTOCOL, NAMED(IPPROTO_ICMPV6)},
-    {IP_PROTOCOL, NAMED(IPPROTO_UDPLITE)},
-    {IP_PROTOCOL, NAMED(IPPROTO_RAW)},
+    {INET_PROTOCOL, NAMED(IPPROTO_ICMP)},
+    {INET_PROTOCOL, NAMED(IPPROTO_ICMPV6)},
+    {INET_PROTOCOL, NAMED(IPPROTO_UDPLITE)},
+    {INET_PROTOCOL, NAMED(IPPROTO_RAW)},
     {NETLINK_PROTOCOL, NAMED(NETLINK_GENERIC)},
     {NETLINK_PROTOCOL, NAMED(NETLINK_NETFILTER)},
     {NETLINK_PROTOCOL, NAMED(NETLINK_KOBJECT_UEVENT)},
@@ -67,7 +67,7 @@ static const struct constant {
     {SOL_TCP, NAMED(TCP_MD5SIG)},
     {SOL_TCP, NAMED(TCP_REPAIR)},
     {SOL_UDP, NAMED(UDP_CORK)},
-    {IP_PROTOCOL, NAMED(IPPROTO_SCTP), .is_probe = true},
+    {INET_PROTOCOL, NAMED(IPPROTO_SCTP), .is_probe = true},
     {NETLINK_PROTOCOL, NAMED(NETLINK_AUDIT), .is_probe = true},
     {NETLINK_PROTOCOL, NAMED(NETLINK_SOCK_DIAG), .is_probe = true},
     {REQUEST, NAMED(SIOCETHTOOL), .is_probe = true},
@@ -105,7 +105,7 @@ long sv_refuse_socket(const struct sv_thread *t, int family, int type, int proto
 {
     const bool has_family = family == AF_INET || family == AF_INET6 || family == AF_NETLINK;
     struct constant c =
-        find(family == AF_NETLINK ? NETLINK_PROTOCOL : IP_PROTOCOL, protocol, "protocol");
+        find(family == AF_NETLINK ? NETLINK_PROTOCOL : INET_PROTOCOL, protocol, "protocol");
     c.name = sv_format("%s, %s and %s", find(FAMILY, family, "family").name,
                        find(TYPE, type, "type").name, c.name);
     return refuse(t, c, has_family ? EPROTONOSUPPORT : EAFNOSUPPORT);
