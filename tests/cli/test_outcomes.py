@@ -73,7 +73,7 @@ class Outcomes(ScriptCase):
         self.said("run x.yaml --junit r.xml")
         self.assertIn("x.yaml:1:1: warning: nothing was checked",
                       ElementTree.parse(self.path("r.xml")).findtext("testsuite/system-err"))
-        self.said(re.search(r"reproduce: \S+ (.*)", self.said("run x.yaml --strict", 2))[1], 2)
+        self.said(re.search(r"reproduce: .* (run .*)", self.said("run x.yaml --strict", 2))[1], 2)
         self.model("assert(me)", "always: [script_runs]")
         self.said("run x.yaml --strict")
         self.said("fuzz x.yaml --runs 2")

@@ -4,6 +4,7 @@
 import json
 import os
 import re
+import shlex
 import signal
 import subprocess
 from pathlib import Path
@@ -116,8 +117,8 @@ class Shards(Case):
 
     def test_the_slurm_script_reports_what_an_earlier_attempt_found(self):
         script = re.search(r"^#SBATCH.*?(?=\n```)", PAGE, re.M | re.S)[0]
-        script = script.replace("exec muster", PROGRAMS["trouble"]).replace("--time 8h", '"$@"')
-        script = script.replace("--nodes 3", "speak.yaml")
+        script = script.replace("exec muster", shlex.quote(PROGRAMS["trouble"]))
+        script = script.replace("--nodes 3", "speak.yaml").replace("--time 8h", '"$@"')
         for runs in "1", "0":
             done = subprocess.run(["sh", "-c", script, "sh", "--runs", runs], cwd=self.dir,
                                   env={**os.environ, "SLURM_ARRAY_TASK_ID": "2"})

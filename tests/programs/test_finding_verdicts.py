@@ -102,7 +102,7 @@ class Edits(Campaign):
         self.muster(0, "run", "findings", "--seeds", "1..4", "-j1")
         said = self.muster(1, "run", "findings", "-j1", "--trace-dir", "t", "--trace-failures",
                            "--junit", "r.xml", "--html", "r.html")
-        self.assertRegex(said, r"(?s)similar ones fail.*reproduce: \S+ run findings/\S+\n")
+        self.assertRegex(said, r"(?s)similar ones fail.*reproduce: [^\n]+ run findings/\S+\n")
         self.assertEqual(ElementTree.parse(self.folder / "r.xml").getroot().get("failures"), "1")
         self.muster(0, "shrink", *self.folder.glob("t/*.jsonl"), "-j1", "-o", "small.yaml")
         self.rerun(1)
