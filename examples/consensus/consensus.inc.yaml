@@ -178,9 +178,14 @@ cluster:
       return repeats[e.member] < 100, e.member .. " has installed the same snapshot 100 times"
     end)
 
-    local since, sends  -- from the first final request, which waits for the end of all faults
+    -- It counts from the first final request, which waits for the end of all faults. A loop can keep
+    -- a fault with `until_progress` from ending, so with one it waits only 10 s for the others.
+    local since, sends, last_fault, awaits_progress
     always("no_message_loop", function(e)
-      if e.event == "op_invoke" and not since and cjson.decode(e.data).final then
+      if e.event == "fired" or e.event == "ended" then last_fault = e.at end
+      if e.event == "fired" and e.data:find("until_progress") then awaits_progress = true end
+      if not since and (awaits_progress and e.at - last_fault > 10000 or
+                        e.event == "op_invoke" and cjson.decode(e.data).final) then
         since, sends = e.at, 0
       end
       if e.event ~= "net.sent" or not since then return end

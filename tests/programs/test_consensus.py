@@ -17,6 +17,8 @@ Bug = namedtuple("Bug", "library name found_by faults report search_terms")
 BUGS = [Bug(library, name, *cells.split(" | ")) for library in LIBRARIES
         for name, cells in re.findall(r"^\| \[(\w+)]\(reproductions/\S+\) \| (.*) \|$",
                                       (SUITE / library / "README.md").read_text(), re.M)]
+ONE_STAYS_AWAY = {"duration": "20s",
+                  "timeline": [{"at": "2s", "crash": "n3", "until_progress": True}]}
 
 pytestmark = pytest.mark.xdist_group("consensus")  # the tests share their builds
 
@@ -145,14 +147,16 @@ def test_membership_is_verified(edit, message, tmp_path):
 
 
 @pytest.mark.ci
-@pytest.mark.parametrize("start, code", [(8, 1), (2, 0)])
-def test_a_flood_of_messages_fails_only_after_the_faults(start, code, tmp_path):
+@pytest.mark.parametrize("start, code, more", [
+    (8, 1, {}), (2, 0, {}), (14, 1, ONE_STAYS_AWAY), (8, 0, ONE_STAYS_AWAY)])
+def test_a_flood_of_messages_fails_only_after_the_faults(start, code, more, tmp_path):
     (tmp_path / "flood.pl").write_text(f"""use Socket; sleep {start};
         socket S, AF_INET, SOCK_DGRAM, 0; $to = pack_sockaddr_in(9, inet_aton("n2"));
         send S, "x", 0, $to for 1..20000""")
     path = filtered_library(tmp_path, "[ $(uname -n) = n1 ] && perl flood.pl & exec NODE")
     path /= "scenario.yaml"
-    path.write_text(json.dumps({**json.loads(path.read_text()), "workload": {"until": "5s"}}))
+    path.write_text(json.dumps({**json.loads(path.read_text()), "workload": {"until": "5s"},
+                                **more}))
     env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
     done = call(code, MUSTER, "run", path, env=env, cwd=tmp_path)
     assert ("no_message_loop" in done.stdout) == bool(code)
