@@ -23,7 +23,7 @@ static void check_map(const struct sv_elf *file)
         if (p->flags & POINT_ENTRY)
             assert(sv_frame_rule_at(file, p->address).cfa.base < FRAME_BASES);
     }
-    free((void *)m.count);
+    sv_code_map_release(&m);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

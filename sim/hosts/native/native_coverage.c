@@ -18,7 +18,6 @@
 
 #include <dirent.h>
 #include <string.h>
-#include <sys/mman.h>
 
 #define NODE_HOOK "coverage.cjs"
 
@@ -122,7 +121,7 @@ static void write_binary(FILE *out, const char *file, struct muster_memory *m)
         write_points(out, &map, name, hits, REACHED_AFTER_FAULT);
         (void)fclose(hits);
     }
-    munmap((void *)map.count, map.size);
+    sv_code_map_release(&map);
 }
 
 static bool write_lcov(FILE *out)

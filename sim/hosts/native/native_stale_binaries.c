@@ -40,17 +40,19 @@ static bool is_newer(const char *path, struct timespec than)
 static const char *find_newer_source(const struct binary *b)
 {
     const struct sv_code_map map = sv_code_map_of(b->path, false);
+    const char *newer = NULL;
     uint32_t previous = 0;
-    for (uint32_t i = 1; i < map.count->functions; i++) {
+    for (uint32_t i = 1; i < map.count->functions && !newer; i++) {
         const struct sv_code_function *f = &map.functions[i];
         const char *file = map.text + f->file;
         if (!f->is_user || f->is_dependency || f->file == previous || strstr(file, "/usr/include/"))
             continue;
         previous = f->file;
         if (is_newer(in_directory(b->directory, file, b->memory), b->built))
-            return file;
+            newer = muster_memory_copy(b->memory, file, strlen(file));
     }
-    return NULL;
+    sv_code_map_release(&map);
+    return newer;
 }
 
 /* ---- Cargo, which names a binary deps/TARGET-HASH and keeps those with earlier hashes ---- */

@@ -75,11 +75,20 @@ bool sv_code_map_load(struct sv_code_map *m, const char *path)
     if (block == MAP_FAILED)
         return false;
     m->count = block;
+    m->is_mapped = true;
     sv_code_map_lay_out(m);
     if (m->count->format == SV_CODE_FORMAT && m->size == size)
         return true;
     munmap(block, size);
     return false;
+}
+
+void sv_code_map_release(const struct sv_code_map *m)
+{
+    if (m->is_mapped)
+        munmap((void *)m->count, m->size);
+    else
+        free((void *)m->count);
 }
 
 bool sv_code_map_save(const struct sv_code_map *m, const char *path)
@@ -137,7 +146,7 @@ struct sv_code_map sv_code_map_of(const char *path, bool is_runtime)
         if (cached && m.count->points >= CACHED_POINTS_MIN) {
             prepare_cache(directory);
             if (sv_code_map_save(&m, cached) && sv_code_map_load(&saved, cached)) {
-                free((void *)m.count); /* workers share the file's pages */
+                sv_code_map_release(&m); /* workers share the file's pages */
                 m = saved;
             }
         }

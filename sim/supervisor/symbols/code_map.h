@@ -57,6 +57,7 @@ struct sv_code_map {
     const struct sv_code_place *places; /* likewise */
     const char *text;
     size_t size; /* of the block */
+    bool is_mapped;
 };
 
 #define SV_CODE_FORMAT 6 /* raise it when the same binary gets another map */
@@ -67,17 +68,18 @@ struct sv_code_frame {
 };
 
 /* Read a file, with its debug file unless that is zeroed. Of a language's runtime, only symbols are
- * read. free(map.count) releases the result. */
+ * read. */
 struct sv_code_map sv_code_map_build(const struct sv_elf *file, const struct sv_elf *debug,
                                      bool is_runtime);
 /* Set the other members of a map from `count`. */
 void sv_code_map_lay_out(struct sv_code_map *m);
-/* Map a saved one; munmap(m->count, m->size) releases it. False: it is missing or incomplete. */
+/* Map a saved one. False: it is missing or incomplete. */
 bool sv_code_map_load(struct sv_code_map *m, const char *path);
 bool sv_code_map_save(const struct sv_code_map *m, const char *path); /* atomically */
-/* The map of the file at a real path, from $XDG_CACHE_HOME/muster/symbols if it is there. It is
- * never released. */
+/* The map of the file at a real path, from $XDG_CACHE_HOME/muster/symbols if it is there. */
 struct sv_code_map sv_code_map_of(const char *path, bool is_runtime);
+/* Release a map from any of these functions. */
+void sv_code_map_release(const struct sv_code_map *m);
 
 /* The index of the first point at or after an address, or their count. */
 uint32_t sv_code_point_from(const struct sv_code_map *m, uint64_t address);
