@@ -143,6 +143,7 @@ class Commands(VirtualCase):
                                        r" *first: .*exit.*\n *second: .*printed")
 
     def test_records_kept_for_a_rerun_take_no_memory(self):
+        self.environment["ASAN_OPTIONS"] = os.getenv("ASAN_OPTIONS", "") + ":quarantine_size_mb=0"
         peaks = []
         for lines in (1, 2000):
             self.write(f"yes $(printf %09999d) | head -{lines}; touch {lines}; "

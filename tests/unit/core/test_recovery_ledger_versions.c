@@ -187,7 +187,7 @@ TEST_AFTER(set_up_options, a_late_withdrawal_frees_cooldown_and_limits_but_local
 TEST_AFTER(set_up_options, a_late_version_that_withdraws_nothing_leaves_the_cooldown)
 {
     static const char *const late[] = {PREPARED, "damaged", WITHDRAWN " damaged",
-                                       "ended 1 safe_mode 0 open 0" NO_LIMIT};
+                                       ("ended 1 safe_mode 0 open 0" NO_LIMIT)};
     inherit(LATER, PREPARED, 0);
     for (size_t i = 0; i < sizeof late / sizeof *late; i++) {
         correct(LATER + S(9), late[i]);

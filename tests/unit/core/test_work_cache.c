@@ -57,7 +57,7 @@ TEST(result_does_not_depend_on_earlier_texts)
         "A 4 8 cafe - 0 0;18000000000abc n1 y a x all of it", /* … and texts that look so */
         "A 4 8 cafe n;3 0 0;18000000000abc n1 y a x all of it",
         "A 4 8 cafe n\t3 0 0;18000000000abc n1 y a x all of it",
-        "O 0 0 0 - 0 0;18000000000abd n2 n b x " RUNNING,
+        ("O 0 0 0 - 0 0;18000000000abd n2 n b x " RUNNING),
         "R 3 7 beef n2 12 0;18000000000abc n10 y a x all of it",
         "R 3 7 beef n2 12 0;18000000000abd n2 y a x ;18000000000abc n1 y a x all of it",
         "R 3 7 beef n2 12 7;18000000000abc n1 y a x all of it", /* refused, of the same size */

@@ -44,7 +44,7 @@ static const char *const lines[] = {
     "EVALSHA|" NOTHING "|0",
     "SCRIPT|LOAD|return 2",
     "EVALSHA|7f923f79fe76194c868d7e1d0820de36700eb649|0",
-    "SCRIPT|EXISTS|" NOTHING,
+    ("SCRIPT|EXISTS|" NOTHING),
     "WATCH|a",
     "UNWATCH",
     "EXEC",
