@@ -135,6 +135,8 @@ static void put_heading(const struct search *s, struct head *h, struct muster_me
     put_line(h, "From %s, seed %" PRIu64 ": nodes %u -> %u, entries %u -> %u.", s->request->path,
              s->request->seed, (unsigned)n->nodes_before, (unsigned)n->nodes,
              (unsigned)n->entries_before, (unsigned)n->entries);
+    if (s->goal.expectation && !s->goal.needs_fault && n->entries > 0)
+        put_line(h, "All entries stay, because the expectation may demand a reaction to them.");
     char rate[MUSTER_RATE_TEXT_SIZE];
     muster_rate_describe(&s->rate, rate);
     if (rate[0])

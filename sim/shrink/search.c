@@ -473,6 +473,23 @@ static bool shrink_hang(struct search *s, struct muster_memory *m)
     return false;
 }
 
+/* False if no step is safe. An expectation must fail by itself, and hold without faults: otherwise
+ * it may demand a reaction to one, and would fail for a correct system once that is gone. */
+static bool prepare_steps(struct search *s, struct muster_memory *m)
+{
+    const struct muster_doc *root = muster_doc_copy(s->best.root, NULL, 0, m);
+    const uint32_t warnings = s->goal.warnings;
+    if (!remove_irrelevant_keys(s, m) && s->goal.expectation)
+        return false;
+    if (!s->goal.is_free)
+        run_first_control(s);
+    if (!s->goal.expectation || s->goal.needs_fault)
+        return true;
+    if (s->goal.warnings > warnings) /* the other expectations use a name */
+        (void)take(s, root, s->request->seed, false);
+    return false;
+}
+
 int muster_shrink(const struct muster_shrink_request *request, struct muster_memory *memory,
                   struct muster_shrink_result *ret)
 {
@@ -484,11 +501,7 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
     *ret = (struct muster_shrink_result){.seed = request->seed};
     if (fails) {
         s->bounds = shrink_bounds_of(s, &own);
-        /* With several expectations, the search goes on only if the failed one still fails alone.
-         */
-        bool more = remove_irrelevant_keys(s, &own) || !s->goal.expectation;
-        if (more && !s->goal.is_free)
-            run_first_control(s);
+        const bool more = prepare_steps(s, &own);
         const bool is_slow = shrink_runs_programs(muster_doc_get(s->best.root, "cluster"));
         if (more && !(is_slow && shrink_hang(s, &own)))
             run_rounds(s, is_slow, &own);

@@ -29,8 +29,8 @@
  * - a key that gives the members more memory or larger files must stay;
  * - for expectations, no more processes may be down or cut off than in the first run, the same must
  *   be seen instead ("the leader is n2" does not become "there is no leader"), the same decides who
- *   leads, the voters or Redis, and without any entry of the timeline the expectation must hold, if
- *   it did in the first scenario.
+ *   leads, the voters or Redis, and without any entry of the timeline the expectation must hold. If
+ *   it did not in the first scenario, that is not shrunk.
  */
 #ifndef MUSTER_SIM_SHRINK_SEARCH_H
 #define MUSTER_SIM_SHRINK_SEARCH_H

@@ -98,6 +98,19 @@ expect: [{at: 100s, leader: old}]
         self.write("less.yaml", small.replace(entries[0], "  - {at: 30s, name: leader, as: old}"))
         self.run_("run", "less.yaml", program="muster")
 
+    def test_an_expected_reaction_keeps_its_cause_and_passes_after_the_fix(self):
+        for name, other in ("", ""), (", as: old", ", {at: 140s, leader: {not: old}}"):
+            entries, small = self.shrunk("late", f"""duration: 150s
+cluster: {{nodes: 3, config: {{lease_ttl: 30s}}}}
+timeline: [{{at: 80s, crash: leader{name}}}]
+expect: [{{after: 80s, by: 95s, event: leader_elected}}{other}]
+""")
+            self.assertEqual(len(entries), 1, small)
+            self.assertIn("All entries stay", small)
+            self.write("late.yaml", self.read("late.yaml").replace("ttl: 30s", "ttl: 10s"))
+            self.run_("run", "--strict", "late-shrunk.yaml", program="muster")
+            os.remove(self.path("late-shrunk.yaml"))
+
     def test_another_leader_does_not_become_none(self):
         small = self.shrunk("third", """duration: 60s
 cluster: {nodes: 3}

@@ -261,7 +261,7 @@ TEST(of_expectations_the_one_that_failed_is_kept)
                     "  - {by: 250s, leader: none}\n");
     assert_has(&f, "expect:\n  - {by: 200s, event: crash, at_least: 1}\n");
     assert_has_not(&f, "leader");
-    assert_has_not(&f, "timeline");
+    assert_has(&f, "entries 2 -> 2"); /* either may be meant to cause the crash */
     assert_fails_as(&f, "expect");
     done(&f);
 }
