@@ -20,10 +20,10 @@ exports = custom_target(output: 'libmuster.exports', input: public_headers, capt
 version_parts = meson.project_version().split('.')
 abi_version = version_parts[0] == '0' ? '0.' + version_parts[1] : version_parts[0]
 if host_machine.system() == 'darwin'
-  export_args = ['-Wl,-exported_symbols_list,' + exports.full_path()]
+  export_args = ['-Wl,-exported_symbols_list', '-Xlinker', exports.full_path()]
   shared_name = 'libmuster.' + abi_version + '.dylib'
 else
-  export_args = ['-Wl,--version-script=' + exports.full_path()]
+  export_args = ['-Xlinker', '--version-script=' + exports.full_path()] # -Wl splits at commas
   export_args += cc.get_supported_link_arguments('-Wl,-Bsymbolic-functions')
   shared_name = 'libmuster.so.' + abi_version
 endif
