@@ -6,6 +6,7 @@
 
 struct process {
     bool is_full;
+    bool has_started;
     bool is_disturbed; /* its disk has had a fault, so it may have no space at the next start */
     bool lacks_room;   /* it has started with such a disk, or the disk was replaced */
 };
@@ -17,6 +18,12 @@ HANDLER(on_disk_fault, struct process, p)
         p->is_full = what == MUSTER_DISK_FAULT_FULL && r->disk_fault.on;
     p->is_disturbed = true;
     p->lacks_room |= r->time == 0 || muster_check_damages_disk(r);
+}
+
+HANDLER(on_start, struct process, p)
+{
+    p->lacks_room |= p->is_full && !p->has_started;
+    p->has_started = true;
 }
 
 HANDLER_DOES(on_crash, struct process, p, p->lacks_room |= r->crash.disk == DISK_LOST)
@@ -33,6 +40,7 @@ HANDLER(on_disk, const struct process, p)
 }
 
 static const struct muster_on on[] = {
+    {INPUT(START), on_start},
     {INPUT(DISK), on_disk},
     {EVENT(DISK_FAULT), on_disk_fault},
     {EVENT(CRASH), on_crash},
