@@ -10,11 +10,15 @@
 struct process {
     muster_dur length;   /* of another member's unreleased lease in the last record read; 0: none */
     muster_time lost_at; /* own clock: polls have shown no record since; 0: the last one did */
+    uint64_t stored;     /* highest epoch that it has read from its disk */
+    bool has_polled;
+    bool may_have_run; /* its disk was not both new and working at the start */
 };
 
 struct campaign {
     uint64_t attempt; /* 0: its record has been seen */
-    uint64_t known;   /* highest epoch that the candidate knew */
+    uint64_t known;   /* highest epoch that the candidate knew, or should have */
+    bool may_found;   /* it may take an empty store for a new cluster */
 };
 
 struct state {
@@ -51,12 +55,34 @@ static void see_grant(struct muster_world *w, struct muster_pair granted)
         c->attempt = 0;
         if (granted.epoch != 1 && granted.epoch <= c->known + EPOCHS_SKIPPED)
             return;
+        if (granted.epoch == 1 && !c->may_found)
+            return;
         if (c->known < s->restarted)
             break_assumption(w);
         else
             s->restarted = granted.epoch;
     }
 }
+
+/* A candidate's own word is no excuse: a bug may have made it forget what its disk has told it. */
+HANDLER(on_disk, struct process, p)
+{
+    struct muster_voter_state state;
+    struct muster_durable_view memory;
+    if (p->has_polled || config_of(w, r)->release_0_1 || muster_world_voters(w) == 1 ||
+        !muster_electorate_trusts_store(muster_world_place(w, r->process), config_of(w, r)))
+        return;
+    if (r->status != MUSTER_STATUS_OK) {
+        p->may_have_run = true;
+    } else if (muster_check_read_state(r, &state)) {
+        p->stored = state.known;
+    } else if (r->in_disk.operation == MUSTER_DISK_READ && r->in_disk.file == MUSTER_MEMORY_FILE) {
+        muster_durable_parse(&memory, r->data, MUSTER_MEMORY_PLACE);
+        p->may_have_run |= memory.record[0].size > 0;
+    }
+}
+
+HANDLER_DOES(on_poll, struct process, p, p->has_polled |= (r->tag & 0xff) == MUSTER_ASK_POLL)
 
 HANDLER(on_store_fault, void, none)
 {
@@ -89,7 +115,8 @@ HANDLER(on_campaign, struct process, p)
 {
     const struct muster_config *c = config_of(w, r);
     struct state *s = muster_shared(w);
-    *RING_ADD(&s->campaigns) = (struct campaign){r->campaign.attempt, r->campaign.epoch};
+    const uint64_t known = r->campaign.epoch > p->stored ? r->campaign.epoch : p->stored;
+    *RING_ADD(&s->campaigns) = (struct campaign){r->campaign.attempt, known, !p->may_have_run};
     if (p->length == 0 || p->lost_at == 0 || c->release_0_1 || muster_world_voters(w) == 1 ||
         !muster_electorate_trusts_store(muster_world_place(w, r->process), c))
         return;
@@ -107,7 +134,8 @@ HANDLER(on_acquired, struct process, p)
 
 static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},        {NOTE(CAMPAIGN), on_campaign},  {NOTE(ACQUIRED), on_acquired},
-    {EVENT(RESTART), muster_forget}, {EVENT(STORE), on_store_fault}, {0},
+    {EVENT(RESTART), muster_forget}, {EVENT(STORE), on_store_fault}, {INPUT(DISK), on_disk},
+    {EFFECT(REQUEST), on_poll},      {0},
 };
 static const uint8_t tags[] = {MUSTER_ASK_POLL, 0};
 
