@@ -1,7 +1,7 @@
 # The command line as a library, for programs with processes of their own, and ours.
 stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'bridges', 'changed-authority',
-  'changing-leaders', 'claims', 'detector', 'electorate', 'far-candidate', 'far-store',
-  'forgetful-store',
+  'changing-leaders', 'claims', 'detector', 'electorate', 'emptied-store', 'far-candidate',
+  'far-store', 'forgetful-store',
   'forgotten-lease', 'founding', 'handover', 'hour-and-a-half', 'joining-voter', 'lasting-faults',
   'lasting-storm', 'leaving-voter', 'legacy-twins', 'limits', 'lone-member', 'long-actions',
   'long-attempts', 'lost-disk', 'lost-journal', 'lowered-lease', 'migration', 'mixed-leases',
@@ -9,7 +9,7 @@ stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'bridges', 'ch
   'raised-lease', 'replaced-voter', 'restored-record',
   'several-at-once', 'slow-work', 'smaller-electorate',
   'stalls', 'storms', 'stuck-leader', 'trusted-lease', 'trusted-operator', 'trusted-store',
-  'twin', 'unhealthy-node', 'unhealthy-program',
+  'twin', 'unhealthy-node', 'unhealthy-program', 'unseen-authority',
   'upgrade', 'votes', 'wider-drift', 'without-vote', 'work', 'work-load', 'zones']
 stock_files = []
 foreach name : stock_names
