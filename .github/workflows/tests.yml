@@ -13,11 +13,17 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix: # the whole release check could exceed the time limit
+        parts: >-
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
+          && '["push"]' || '["short ci browser sanitizers lint", "slow", "release"]') }}
     container:
       image: debian:12
       options: --privileged --init # tests mount file systems, and leave orphans to reap
     env:
-      IS_RELEASE: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+      IS_RELEASE: ${{ matrix.parts != 'push' }}
     steps:
       - run: apt-get update && apt-get upgrade -y && apt-get install -y git ca-certificates bzip2
       - uses: actions/checkout@v4
@@ -28,11 +34,11 @@ jobs:
       - if: env.IS_RELEASE == 'true'
         uses: mamba-org/setup-micromamba@v2
       - if: env.IS_RELEASE == 'true'
-        run: tools/test --release
+        run: tools/test --release ${{ matrix.parts }}
       - if: always()
         uses: actions/upload-artifact@v4
         with:
-          name: logs
+          name: logs of ${{ matrix.parts }}
           path: |
             build/meson-logs
             build/release-check
