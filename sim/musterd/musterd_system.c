@@ -86,7 +86,10 @@ static struct muster_shrink_constraints shrink_constraints(const struct muster_s
         trusting += muster_config_trusts_store(s->configs[i], s->voters);
     /* Whether Redis is the authority for some members, and whether it is for all. */
     const uint8_t authority = (trusting > 0 ? 1 : 0) | (trusting == s->config_count ? 2 : 0);
-    return (struct muster_shrink_constraints){is_old_at_odds(s), authority};
+    /* With `consistent_store` assumed, a loss that no member can detect counts as a failure. */
+    const bool blames_losses = trusting > 0 && (s->assumptions & MUSTER_ASSUME_STORE);
+    const uint8_t known_limits = (is_old_at_odds(s) ? 1 : 0) | (blames_losses ? 2 : 0);
+    return (struct muster_shrink_constraints){known_limits, authority};
 }
 
 /* Layouts list every field but pointers and caches (core/base/layout.h). */

@@ -19,6 +19,7 @@
  *
  * - a clock may not exceed `max_clock_drift_ppm` while `drift` is assumed, unless it did before;
  * - Redis may not become the authority because fewer than three voters are left;
+ * - while Redis is the authority, `consistent_store: false` must stay;
  * - a link that was slow for some time may not stay slow;
  * - `muster lint` may not have more warnings than before;
  * - for liveness properties, a restart with the next electorate and a voter_init must stay, because
