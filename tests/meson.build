@@ -116,7 +116,7 @@ tooling_tests += {
   'coverage-floors': ['release', '../tools/coverage', []],
   'all-known-bugs': ['release', '../tools/known-bugs', []],
   'fuzzed-known-bugs': ['release', '../tools/known-bugs', ['--full', '--rounds=1', '--every=12',
-    '--cpu-seconds=120']],
+    '--cpu-seconds=300']],
   'explored-known-bugs': ['release', 'known-bugs/find-by-exploring', []],
   'shrunk-known-bugs': ['release', 'shrink/shrink-known-bugs', '--every=12'],
   'fuzzed-parsers': ['release', '../tools/fuzz', '10'],
