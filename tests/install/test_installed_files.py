@@ -95,14 +95,15 @@ class Project(unittest.TestCase):
     def test_a_program_for_version_0_1_0_shrinks_a_scenario(self):
         pathlib.Path('fails.yaml').write_text(
             'version: 1\nname: fails\nduration: 60s\ncluster: {nodes: 3}\n'
-            'timeline: [{at: 1s, pause: n1, for: 1s}]\nexpect: [{at: 59s, leader: none}]\n')
+            'timeline: [{at: 1s, pause: n1, for: 1s}, {at: 58s, crash: leader}]\n'
+            'expect: [{at: 59s, leader: any}]\n')
         for options in (['-I', ROOT, *static_flags()], flags('--cflags', '--libs')):
             run('cc', '-std=c11', *STRICT, '-o', 'old', ROOT / 'tests/install/first_release.c',
                 *options)
             before, after = run('./old', 'fails.yaml').split('=====\n')
             self.assertIn('pause: n1', before)
             self.assertNotIn('pause: n1', after)
-            self.assertIn('leader: none', after)
+            self.assertIn('leader: any', after)
 
     def test_a_changed_copy_of_the_raft_properties_replaces_the_original(self):
         source = (PREFIX / 'share/muster/examples/raft_properties.c').read_text(encoding='utf-8')
