@@ -40,6 +40,11 @@ jobs() {
     nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2
 }
 
+# Print the commit of each release, oldest first.
+release_commits() {
+    cut -d ' ' -f 2 "$tools/../tests/released/releases.txt"
+}
+
 # Become the Python that Debian's packages are for, which may not be the first in PATH.
 system_python() {
     [ ! -x /usr/bin/python3 ] || exec /usr/bin/python3 "$@"
