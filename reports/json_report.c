@@ -178,14 +178,14 @@ static void put_warnings(struct place *p, const struct muster_report_scenario *s
     close_piece(p, ']');
 }
 
-static void put_dropped(struct place *p, const struct muster_report_scenario *s)
+static void put_texts(struct place *p, const char *key, const char *const *texts)
 {
-    if (!s->dropped || !s->dropped[0])
+    if (!texts || !texts[0])
         return;
-    begin_piece(p, "dropped");
+    begin_piece(p, key);
     open_piece(p, '[');
-    for (const char *const *name = s->dropped; *name; name++)
-        put_text(p, NULL, *name);
+    for (const char *const *text = texts; *text; text++)
+        put_text(p, NULL, *text);
     close_piece(p, ']');
 }
 
@@ -219,7 +219,8 @@ static void put_scenario(struct place *p, const struct muster_report_scenario *s
     if (total.runs > 0)
         put_numbers(p, s, NO_RUN);
     put_warnings(p, s);
-    put_dropped(p, s);
+    put_texts(p, "dropped", s->dropped);
+    put_texts(p, "notes", s->notes);
     begin_piece(p, "runs");
     open_piece(p, '[');
     for (uint64_t i = 0; s->runs && i <= s->seed_last - s->seed_first; i++)

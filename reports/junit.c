@@ -149,7 +149,7 @@ static void print_tally(FILE *out, const struct tally *t)
 
 static void print_warnings(FILE *out, const struct muster_report_scenario *s)
 {
-    if (s->warning_count == 0)
+    if (s->warning_count == 0 && !(s->notes && s->notes[0]))
         return;
     fputs("    <system-err>", out);
     for (uint32_t i = 0; i < s->warning_count; i++) {
@@ -159,6 +159,11 @@ static void print_warnings(FILE *out, const struct muster_report_scenario *s)
             fprintf(out, ":%" PRIu32 ":%" PRIu32 ": ", w->line, w->column);
         fputs("warning: ", out);
         print_text(out, w->text, false);
+        fputc('\n', out);
+    }
+    for (const char *const *note = s->notes; note && *note; note++) {
+        fputs("note: ", out);
+        print_text(out, *note, false);
         fputc('\n', out);
     }
     fputs("</system-err>\n", out);

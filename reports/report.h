@@ -81,6 +81,7 @@ struct muster_report_scenario {
     uint32_t warning_count;
     const char *case_name; /* of its only run in JUnit XML; null: runs are named by their seeds */
     const char *const *dropped; /* the checks that are off, ending with null; may be null */
+    const char *const *notes;   /* likewise: messages that change no verdict */
 };
 
 struct muster_report_suite {

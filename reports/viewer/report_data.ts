@@ -172,6 +172,7 @@ export interface ScenarioResult {
     defends?: string;
     nodes: number;
     not_run: number;
+    notes?: string[];
     warnings?: { text: string; file: string; line: number }[];
     runs: SeedResult[];
 }

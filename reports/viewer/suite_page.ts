@@ -67,6 +67,8 @@ function scenarioBody(report: ReportData, index: number): HTMLElement {
         body.append(element('p', 'faint', scenario.defends));
     if (scenario.error)
         body.append(element('p', 'warning', scenario.error));
+    for (const text of scenario.notes ?? [])
+        body.append(element('p', 'warning', `Note: ${text}`));
     for (const { text, file, line } of scenario.warnings ?? [])
         body.append(element('p', 'warning', text, ' ',
                             element('span', 'faint', line ? `${file}:${String(line)}` : file)));
@@ -120,6 +122,7 @@ function scenarioLine(report: ReportData, scenario: ScenarioResult, index: numbe
         if (line.childElementCount === 1)
             line.append(scenarioBody(report, index));
     });
+    line.open = Boolean(report.campaign && scenario.notes?.length);
     return line;
 }
 

@@ -100,7 +100,7 @@ void musterd_lint_custom_build(const struct muster_scenario *s, struct muster_di
     for (uint32_t i = 0; i < s->config_count; i++)
         unused = ((const struct muster_config *)s->configs[i])->policy ? NULL : unused;
     if (unused)
-        muster_complain(d, MUSTER_SEVERITY_WARNING, file,
+        muster_complain(d, MUSTER_SEVERITY_NOTE, file,
                         "this program's policy is not tested; add 'policy: {name: %s}' to the "
                         "config",
                         unused->name);

@@ -3,8 +3,10 @@
 #include "sim/world/goals.h"
 
 #include "sim/world/limit_reached.h"
+#include "sim/world/redaction.h"
 #include "sim/world/world_inside.h"
 
+#include <stdarg.h>
 #include <stdio.h>
 
 static void set_text(struct muster_goal *g, const char *text)
@@ -17,7 +19,8 @@ static void set_text(struct muster_goal *g, const char *text)
     memcpy(g->text + kept, "…", sizeof "…");
 }
 
-static void declare(struct muster_world *w, const char *text, bool reached, bool is_pattern)
+static void declare(struct muster_world *w, const char *text, bool reached,
+                    enum muster_goal_kind kind)
 {
     struct muster_digest digest = {0};
     struct muster_goal **g = &w->goals;
@@ -27,11 +30,12 @@ static void declare(struct muster_world *w, const char *text, bool reached, bool
         count++;
     if (!*g) {
         if (count == MUSTER_GOALS_MAX || !(*g = muster_arena_take(w->arena, sizeof **g))) {
-            muster_limit_reached(w, "no room for more than %u coverage goals", (unsigned)count);
+            if (kind != MUSTER_GOAL_NOTE)
+                muster_limit_reached(w, "no room for more than %u coverage goals", count);
             return;
         }
         (*g)->hash = digest.hash | 1;
-        (*g)->is_pattern = is_pattern;
+        (*g)->kind = (uint8_t)kind;
         set_text(*g, text);
     }
     (*g)->reached |= reached;
@@ -39,12 +43,23 @@ static void declare(struct muster_world *w, const char *text, bool reached, bool
 
 void muster_goal(struct muster_world *w, const char *text, bool reached)
 {
-    declare(w, text, reached, false);
+    declare(w, text, reached, MUSTER_GOAL_CONDITION);
 }
 
 void muster_pattern_goal(struct muster_world *w, const char *text, bool has_matched)
 {
-    declare(w, text, has_matched, true);
+    declare(w, text, has_matched, MUSTER_GOAL_PATTERN);
+}
+
+void muster_remark(struct muster_world *w, bool is_refuted, const char *format, ...)
+{
+    char text[1024];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    muster_redact_text(w->scenario->redaction, text); /* before a secret can be cut in half */
+    declare(w, text, is_refuted, MUSTER_GOAL_NOTE);
 }
 
 const struct muster_goal *muster_world_goals(const struct muster_world *w)
@@ -61,13 +76,14 @@ static void add_goal(struct muster_goals *all, const struct muster_goal *g)
             memcpy(slot->text, g->text, sizeof slot->text);
         else if (hash != g->hash)
             continue;
-        if (g->is_pattern)
-            __atomic_store_n(&slot->is_pattern, true, __ATOMIC_RELAXED);
+        if (g->kind != MUSTER_GOAL_CONDITION)
+            __atomic_store_n(&slot->kind, g->kind, __ATOMIC_RELAXED);
         if (g->reached)
             __atomic_store_n(&slot->reached, true, __ATOMIC_RELAXED);
         return;
     }
-    all->overflowed = true;
+    if (g->kind != MUSTER_GOAL_NOTE)
+        all->overflowed = true;
 }
 
 void muster_goals_add(struct muster_goals *all, const struct muster_arena *a)

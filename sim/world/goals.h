@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Coverage goals: conditions that at least one of many runs should reach. A goal is identified by
- * its text, and does not affect the verdict or hash of a run. */
+ * its text, and does not affect the verdict or hash of a run.
+ *
+ * A note for the user is such a goal, too: it is shown unless some run refutes it. Use one for
+ * anything that may be wrong about a correct scenario, because a warning fails `--strict`. */
 #ifndef MUSTER_SIM_WORLD_GOALS_H
 #define MUSTER_SIM_WORLD_GOALS_H
 
@@ -8,18 +11,27 @@
 
 #define MUSTER_GOALS_MAX 1024
 
+enum muster_goal_kind {
+    MUSTER_GOAL_CONDITION,
+    MUSTER_GOAL_PATTERN, /* that a pattern for a program's output matches */
+    MUSTER_GOAL_NOTE,    /* `reached` means refuted */
+};
+
 struct muster_goal {
     struct muster_goal *next;
     uint64_t hash; /* of the whole text; never 0 */
     bool reached;
-    bool is_pattern; /* that a pattern for a program's output matches */
-    char text[175]; /* a longer one ends in "…" */
+    uint8_t kind;   /* enum muster_goal_kind */
+    char text[238]; /* a longer one ends in "…" */
 };
 
 /* Declare a goal, and record whether it is reached now. The text is copied. More than
  * MUSTER_GOALS_MAX goals end the run with a resource limit. */
 void muster_goal(struct muster_world *w, const char *text, bool reached);
 void muster_pattern_goal(struct muster_world *w, const char *text, bool has_matched);
+/* Declare a note, and whether this run refutes it. It never ends the run, and adds no record. */
+void muster_remark(struct muster_world *w, bool is_refuted, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 /* The goals of a run so far, as a list in its arena. */
 const struct muster_goal *muster_world_goals(const struct muster_world *w);
 

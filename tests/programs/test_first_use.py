@@ -263,13 +263,13 @@ def test_commands_that_bypass_the_server(project):
                                    {'command': LIST.split()}])
 def test_a_server_without_requests_was_not_tested(project, command, ready):
     file = scenario(project, app={'ready': ready}, eventually=['services_recover'])
-    assert 'nothing was tested' in project.passes(*command, file)
-    project.fails(*command, file, '--strict')
+    assert 'note: nothing was tested' in project.passes(*command, file, '--strict')
 
 
 def test_a_request_or_a_check_is_a_test(project):
-    project.passes('run', '--strict', scenario(project, **{'finally': [{'run': ['true']}]}))
-    project.passes('run', '--strict', scenario(project, app={
+    assert 'note:' not in project.passes('run', scenario(project, **{
+        'finally': [{'run': ['true']}]}))
+    assert 'note:' not in project.passes('run', scenario(project, app={
         'run': ['sh', '-c', f'perl item_server.pl & sleep 1; {LIST}; wait']}))
 
 

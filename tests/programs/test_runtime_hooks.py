@@ -110,7 +110,7 @@ def test_a_method_that_cannot_be_rewritten_runs_and_is_named(project):
                   'i++;\n' * 4000 + 'System.exit(i - 4000); } }')
     tool('javac', QUICK, project.path / 'Big.java')
     write(project, ['java', 'Big'], test=True)
-    assert 'class Big has no stalls' in ' '.join(project.passes('run', 's.yaml').split())
+    assert 'class Big has no stalls' in project.passes('run', 's.yaml', '--strict')
 
 
 def test_rewritten_classes_pass_the_verifier(project, java):
@@ -167,7 +167,7 @@ def test_a_deadlocked_java_server_fails(project, java):
     write(project, [*java, 'timed'])
     project.passes('run', 's.yaml')
     write(project, ['java', '-Xrs', 'Ledger', 'deadlock'])
-    assert '-Xrs hides' in project.fails('run', 's.yaml', '--strict')
+    assert 'note: -Xrs hides' in project.passes('run', 's.yaml', '--strict')
 
 
 def test_a_stop_hides_no_deadlock_and_no_output(project, java):

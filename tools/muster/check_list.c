@@ -107,6 +107,14 @@ static void print_off(FILE *out, const struct muster_check *first, const char *n
     fputc('\n', out);
 }
 
+void muster_checks_print_notes(FILE *out, const struct muster_check_list *list, const char *name)
+{
+    for (const struct muster_check *c = list->first; c; c = c->next)
+        if (c->state == MUSTER_CHECK_NOTE)
+            muster_inert_printf(out, "%s%s note: %s\n", name ? name : "", name ? ":" : " ",
+                                c->reason);
+}
+
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name)
 {
     if (name)
@@ -120,6 +128,7 @@ void muster_checks_print(FILE *out, const struct muster_check_list *list, const 
         if (same == c)
             print_off(out, c, name);
     }
+    muster_checks_print_notes(out, list, name);
 }
 
 void muster_checks_write(FILE *out, const struct muster_check_list *list)
@@ -137,29 +146,49 @@ void muster_checks_write(FILE *out, const struct muster_check_list *list)
     muster_checks_write_off(out, list);
 }
 
-const char *const *muster_checks_off(const struct muster_check_list *list, struct muster_memory *m)
+static const char *const *texts_of(const struct muster_check_list *list,
+                                   enum muster_check_state state, struct muster_memory *m)
 {
     size_t count = 0;
     for (const struct muster_check *c = list->first; c; c = c->next)
-        count += c->state == MUSTER_CHECK_OFF;
-    const char **names = muster_memory_take(m, (count + 1) * sizeof *names), **next = names;
-    for (const struct muster_check *c = list->first; c; c = c->next)
-        if (c->state == MUSTER_CHECK_OFF)
-            *next++ = muster_memory_copy(m, c->name, strlen(c->name));
-    return names;
+        count += c->state == state;
+    const char **texts = muster_memory_take(m, (count + 1) * sizeof *texts), **next = texts;
+    for (const struct muster_check *c = list->first; c; c = c->next) {
+        const char *text = state == MUSTER_CHECK_NOTE ? c->reason : c->name;
+        if (c->state == state)
+            *next++ = muster_memory_copy(m, text, strlen(text));
+    }
+    return texts;
+}
+
+const char *const *muster_checks_off(const struct muster_check_list *list, struct muster_memory *m)
+{
+    return texts_of(list, MUSTER_CHECK_OFF, m);
+}
+
+const char *const *muster_checks_notes(const struct muster_check_list *list,
+                                       struct muster_memory *m)
+{
+    return texts_of(list, MUSTER_CHECK_NOTE, m);
+}
+
+static void write_texts(FILE *out, const char *key, const char *const *texts)
+{
+    fprintf(out, "\"%s\": [", key);
+    for (size_t i = 0; texts[i]; i++) {
+        fputs(i > 0 ? ", " : "", out);
+        muster_json_text(out, texts[i]);
+    }
+    fputc(']', out);
 }
 
 void muster_checks_write_off(FILE *out, const struct muster_check_list *list)
 {
-    uint32_t off = 0;
-    fputs("\"dropped\": [", out);
-    for (const struct muster_check *c = list->first; c; c = c->next) {
-        if (c->state != MUSTER_CHECK_OFF)
-            continue;
-        fputs(off++ > 0 ? ", " : "", out);
-        muster_json_text(out, c->name);
-    }
-    fputc(']', out);
+    struct muster_memory m = {0};
+    write_texts(out, "dropped", muster_checks_off(list, &m));
+    fputs(", ", out);
+    write_texts(out, "notes", muster_checks_notes(list, &m));
+    muster_memory_free(&m);
 }
 
 void muster_checks_free(struct muster_check_list *list)

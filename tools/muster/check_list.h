@@ -35,7 +35,12 @@ struct muster_check_runs {
     bool has_late_crashes;                 /* which run without `expect` */
 };
 
-enum muster_check_state { MUSTER_CHECK_EXERCISED, MUSTER_CHECK_UNEXERCISED, MUSTER_CHECK_OFF };
+enum muster_check_state {
+    MUSTER_CHECK_EXERCISED,
+    MUSTER_CHECK_UNEXERCISED,
+    MUSTER_CHECK_OFF,
+    MUSTER_CHECK_NOTE, /* may apply to a correct scenario, so it changes no exit code */
+};
 
 struct muster_check {
     struct muster_check *next;
@@ -70,13 +75,18 @@ void muster_checks_collect(struct muster_check_list *list, const struct muster_c
 const struct muster_check *muster_checks_judge(struct muster_check_list *list,
                                                const struct muster_check_runs *runs,
                                                struct muster_warnings *warnings);
-/* Print the counts of a search, and what is off. name: of the scenario; null indents instead. */
+/* Print the counts of a search, what is off, and the notes. name: of the scenario; null indents
+ * instead. */
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name);
+void muster_checks_print_notes(FILE *out, const struct muster_check_list *list, const char *name);
 /* The names of those that are off, ending with null. They are copies in *m. */
 const char *const *muster_checks_off(const struct muster_check_list *list, struct muster_memory *m);
-/* Write them as the key "dropped" of a JSON object. */
+/* Likewise, the texts of the notes. */
+const char *const *muster_checks_notes(const struct muster_check_list *list,
+                                       struct muster_memory *m);
+/* Write both as the keys "dropped" and "notes" of a JSON object. */
 void muster_checks_write_off(FILE *out, const struct muster_check_list *list);
-/* Write the keys "exercised" and "dropped" of a JSON object. */
+/* Likewise, with the key "exercised". */
 void muster_checks_write(FILE *out, const struct muster_check_list *list);
 void muster_checks_free(struct muster_check_list *list);
 

@@ -116,6 +116,22 @@ static void add_unused_tolerance(const struct rows *x)
             "which needs a leader or workload, and a node that stays away (`until_progress`)");
 }
 
+/* A workload or `finally` implies `recovery`, but only its key asks for it. Returns whether the
+ * property needs no other row. */
+static bool add_if_recovery_is_moot(const struct rows *x, uint32_t i)
+{
+    const char *name = muster_recovery_property.name;
+    if (x->is_search || x->runs->has_failed)
+        return false;
+    if (x->tally->failed_as_expected)
+        add(x, MUSTER_CHECK_OFF, name, "because the expected failure ends the run");
+    else if (!muster_field_value(x->s->root, name) && x->tally->reason[i][0])
+        add(x, MUSTER_CHECK_OFF, name, "because %s", x->tally->reason[i]);
+    else
+        return false;
+    return true;
+}
+
 static void add_property(const struct rows *x, uint32_t i)
 {
     const struct muster_property *p = x->s->properties[i].property;
@@ -125,6 +141,8 @@ static void add_property(const struct rows *x, uint32_t i)
     if (p == &muster_majority_property && !in_any_run && !is_expected(x, i))
         add_unused_tolerance(x);
     if (add_if_off(x, i) || (!is_exercised && !is_expected(x, i)))
+        return;
+    if (p == &muster_recovery_property && !is_exercised && add_if_recovery_is_moot(x, i))
         return;
     struct muster_check *c =
         is_exercised ? add(x, MUSTER_CHECK_EXERCISED, p->name, "exercised")
@@ -280,11 +298,9 @@ static void add_must_reach(const struct rows *x)
 static void add_idle_servers(const struct rows *x)
 {
     if (!x->runs->has_failed)
-        add(x, MUSTER_CHECK_UNEXERCISED, "workload", "nothing was tested: %s",
-            x->s->workload ? "`write` and `read` sent no request; if they use a program's files, "
-                             "name its node under `clients`"
-                           : "no request reached a server, and the scenario has no checks; add a "
-                             "`workload`")
+        add(x, MUSTER_CHECK_UNEXERCISED, "workload",
+            "nothing was tested: `write` and `read` sent no request; if they use a program's "
+            "files, name its node under `clients`")
             ->entry = "`muster docs durability` shows how";
 }
 
@@ -294,7 +310,11 @@ static void add_goals(const struct rows *x)
 {
     const struct muster_goals *all = &x->tally->goals;
     for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
-        const bool is_pattern = g->is_pattern;
+        const bool is_pattern = g->kind == MUSTER_GOAL_PATTERN;
+        if (g->kind == MUSTER_GOAL_NOTE) {
+            add(x, MUSTER_CHECK_NOTE, "note", "%s", g->text);
+            continue;
+        }
         if (!is_pattern && !x->is_search && (x->runs->has_failed || x->is_finding))
             continue;
         if (strcmp(g->text, SERVICE_REQUEST_GOAL) == 0) {

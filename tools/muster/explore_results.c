@@ -197,6 +197,7 @@ static int write_reports(struct muster_explore_results *x, const struct muster_r
                               ? x->warnings.at[0].text
                               : "the search was incomplete or had an error; see its output";
     }
+    rows[0].notes = muster_checks_notes(&x->checks, &x->checks.memory);
     rows[0].warnings = x->warnings.at;
     rows[0].warning_count = x->warnings.count;
     return muster_results_report(x->shared,

@@ -163,6 +163,10 @@ static const struct muster_field fields[] = {
     FIELD("child_crash", WORD, "in virtual time: whether a child's fatal signal causes a warning",
           INTO(muster_service_config, warns_of_children), .words = child_crashes,
           BY_VERSION("warn", "ignore")),
+    FIELD("may_abort", TEXT,
+          "with a restart: SIGABRT is no bug within a second of a line that matches this pattern",
+          .example = "'lost the lease'"),
+    FIELD("may_abort", BOOLEAN, "… or `true`: SIGABRT is never one"),
     FIELD("restart", TEXT, "a Docker restart policy: `no`, `always` or `on-failure[:COUNT]`",
           .pattern = "no|always|unless-stopped|on-failure(:[0-9]+)?"),
     FIELD("server", BOOLEAN, "with `restart`: the program must keep running",
@@ -256,6 +260,19 @@ static const char *load_pattern(const struct muster_doc *mapping, const char *ke
     muster_refuse(d, node->mark,
                   "'%.60s' is no POSIX extended regular expression: %s", pattern, compiled.error);
     return NULL;
+}
+
+static void load_may_abort(struct muster_service_config *c, const struct muster_doc *mapping,
+                           struct muster_diagnostics *d)
+{
+    const struct muster_doc *value = muster_field_value(mapping, "may_abort");
+    if (!value)
+        return;
+    struct muster_diagnostics ignored = {0};
+    if (value->quoted || muster_doc_boolean(value, &c->may_abort.always, &ignored) != 0)
+        c->may_abort.after = load_pattern(mapping, "may_abort", d);
+    if (!muster_field_value(mapping, "restart") && !c->restart_after)
+        muster_refuse(d, value->key_mark, "'may_abort' needs a restart; add restart: always");
 }
 
 bool muster_service_command_check(const struct muster_doc *list, struct muster_diagnostics *d)
@@ -474,6 +491,7 @@ static void load_program(struct muster_service_config *c, const struct muster_do
         use_version_2_defaults(c);
     muster_fields_check(&(struct muster_field_tables){{fields, more}}, mapping, d);
     muster_fields_load(fields, mapping, c, d);
+    load_may_abort(c, mapping, d);
     muster_fields_load(more, mapping, c, d);
     load_run(c, mapping, m, d);
     c->setup = load_command(mapping, "setup", m, d);

@@ -25,8 +25,7 @@ void service_matches_declare(const struct service_matches *m, struct muster_worl
 /* Where the pattern of such a goal is written. For any other goal, the start of the scenario. */
 struct muster_mark service_matches_locate(const struct muster_scenario *s, const char *goal);
 
-/* The goal of a scenario that has servers, but no checks or workload of its own, and of one whose
- * `write` and `read` run on idle nodes. */
+/* The goal of a scenario whose `write` and `read` run on idle nodes. */
 #define SERVICE_REQUEST_GOAL "a request reaches a server"
 
 #endif

@@ -6,7 +6,11 @@
 #include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/command/pattern.h"
 
+#include <signal.h>
+#include <sys/wait.h>
+
 #define BUILT_IN_PATTERNS 4
+#define ABORT_DELAY_MAX   MUSTER_SECOND
 #define STUCK_AFTER       MUSTER_SECOND
 #define BUFFER_UNIT       1024 /* divides the size of every common output buffer */
 
@@ -56,12 +60,20 @@ void service_matcher_open(struct service_matcher *m, const struct muster_service
         for (uint32_t i = 0; process->note_names[i]; i++)
             if (strcmp(process->note_names[i], e->key) == 0 && !muster_doc_is_null(e))
                 add(m, e->text, MUSTER_NOTE_CUSTOM + i);
+    m->may_abort_until = config->may_abort.always ? MUSTER_NEVER : 0;
+    if (!config->may_abort.after)
+        return;
+    m->abort_notice = muster_memory_take(&m->memory, sizeof *m->abort_notice);
+    if (!muster_pattern_compile(m->abort_notice, config->may_abort.after))
+        muster_memory_short();
 }
 
 void service_matcher_close(struct service_matcher *m)
 {
     for (uint32_t i = 0; i < m->count; i++)
         muster_pattern_free(&m->pattern[i].compiled);
+    if (m->abort_notice)
+        muster_pattern_free(m->abort_notice);
     for (size_t i = 0; i < SERVICE_UNFINISHED_MAX; i++)
         muster_memory_free(&m->stream[i].memory);
     muster_memory_free(&m->memory);
@@ -262,10 +274,23 @@ void service_matcher_read(struct service_matcher *m, struct service_line line, s
     for (uint32_t i = 0; i < m->count && !s->withholds; i++)
         if (m->pattern[i].known > 0)
             m->warning = PREMATURE;
+    if (m->abort_notice && line.stream > 0 && muster_pattern_first(m->abort_notice, line.text))
+        m->may_abort_until = line.time + ABORT_DELAY_MAX;
     s->since = line.time;
     s->finished += line.is_unfinished ? 0 : size + 1;
     muster_memory_free(&s->memory);
     s->unfinished = line.is_unfinished ? muster_memory_copy(&s->memory, line.text, size) : NULL;
+}
+
+int service_matcher_status(const struct service_matcher *m, int status,
+                           const struct muster_world *w)
+{
+    const bool has_aborted = WIFSIGNALED(status) ? WTERMSIG(status) == SIGABRT
+                                                 : WEXITSTATUS(status) == 128 + SIGABRT;
+    /* A pause or a stall may come between the line and the abort. */
+    const muster_time until =
+        muster_time_max(m->may_abort_until, muster_world_calm_since(w) + ABORT_DELAY_MAX);
+    return has_aborted && m->may_abort_until > 0 && muster_world_now(w) < until ? 1 << 8 : status;
 }
 
 static bool is_stuck(const struct service_stream *s, muster_time now)

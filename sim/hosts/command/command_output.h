@@ -33,6 +33,8 @@ struct service_matcher {
         muster_time since; /* when it came */
         bool withholds;    /* it has a match that more text could change */
     } stream[SERVICE_UNFINISHED_MAX];
+    struct muster_pattern *abort_notice; /* of `may_abort`; null: none */
+    muster_time may_abort_until;         /* 0: it has not announced that */
     const char *warning; /* about the line that was read last, for service_warn; null: none */
     bool is_ambiguous;   /* SERVICE_AMBIGUOUS has happened; the caller clears this */
 };
@@ -51,6 +53,11 @@ bool service_matcher_is_stuck(const struct service_matcher *m, muster_time now);
 /* At the end of the run, report such matches, unless a full buffer seems to have cut the line. */
 void service_matcher_flush(struct service_matcher *m, muster_time now, service_found found,
                            void *cookie);
+
+/* The wait status of a program that has just exited, with an ordinary error in place of a SIGABRT
+ * that `may_abort` allows. */
+int service_matcher_status(const struct service_matcher *m, int status,
+                           const struct muster_world *w);
 
 /* A leader_elected or leader_lost note. */
 struct muster_record service_leader_record(bool leads, uint64_t term);

@@ -2,6 +2,7 @@
 /* See command_verdicts.h. */
 #include "sim/hosts/command/command_verdicts.h"
 
+#include "sim/world/goals.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/overtime.h"
 
@@ -88,6 +89,9 @@ static void report_fatal_exit(struct muster_world *w, uint32_t node, int status)
     (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it",
                    muster_world_name(w, node), service_fatal_signal(status),
                    muster_service_config_of(w, node)->restart_after ? "_after" : "");
+    if (strcmp(service_fatal_signal(status), "SIGABRT") == 0)
+        muster_remark(w, false, "if a node aborts on purpose, write `may_abort: PATTERN` with the "
+                                "line that it prints first");
     if (w->scenario->recovery == MUSTER_RECOVERY_REQUIRED &&
         muster_doc_get(w->scenario->root, "recovery"))
         overtime_defer(w, &muster_service_runs, text);

@@ -12,6 +12,7 @@
 #include "sim/scenario/finding_key.h"
 #include "sim/supervisor/code/start_arguments.h"
 #include "sim/supervisor/node_files.h"
+#include "sim/world/goals.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -174,7 +175,7 @@ static void prepare(struct native_node *n, int pid, long version, bool covers,
     if (mentions(&options, "SharedArchiveFile") || mentions(&options, "AOTCache"))
         muster_supervisor_show_jar_times((int)n->index);
     if (mentions(&options, "-Xrs") || mentions(&options, "+ReduceSignalUsage"))
-        service_warn(n->run->world, "-Xrs hides a JVM's deadlocks from muster; remove it");
+        muster_remark(n->run->world, false, "-Xrs hides a JVM's deadlocks from muster; remove it");
     /* A finding of 0.5.0 may need the schedule that it had without our flags. */
     const bool tunes = need != ALWAYS || !muster_finding_is_old(n->run->scenario->root);
     if (need != ALWAYS)

@@ -9,6 +9,7 @@
 #include "sim/hosts/native/native_lifecycle.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/supervisor/containers.h"
+#include "sim/world/goals.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -117,8 +118,9 @@ static void on_side_match(void *cookie, const struct muster_record *r)
     if (r->kind >= MUSTER_EVENT_NOTE + MUSTER_SERVICE_EVENT)
         on_match(n, r);
     else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_JOB_DONE && !native_final_check(n))
-        service_warn(n->run->world, "a command's line matches `acts`, but only the jobs of a "
-                                    "node's own program are checked");
+        muster_remark(n->run->world, false,
+                      "a command's line matches `acts`, but only the jobs of a node's own program "
+                      "are checked");
 }
 
 static void record_line(struct native_node *n, const char *line, size_t size, uint64_t flags)
@@ -270,6 +272,7 @@ static void schedule_restart(struct native_node *n, int status)
     const bool has_served = n->now.is_ready && !native_quits_early(n);
     (void)snprintf(n->last_exit, sizeof n->last_exit, "%s%s", child_end(status, how),
                    n->now.quote.text);
+    status = service_matcher_status(&n->matcher, status, n->run->world);
     native_exec_interrupt(n);
     n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
     muster_outside_advance(n->run->world, native_now());

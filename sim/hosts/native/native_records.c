@@ -6,6 +6,7 @@
 #include "sim/hosts/native/native_coverage.h"
 #include "sim/hosts/native/native_failpoints.h"
 #include "sim/hosts/native/native_workload.h"
+#include "sim/world/goals.h"
 #include "sim/world/mistakes.h"
 
 #include <inttypes.h>
@@ -47,6 +48,12 @@ void native_warn(struct native_node *n, const char *text)
     (void)snprintf(cause, sizeof cause, "%.*s", (int)strcspn(text, ";"), text);
     native_note(n, MUSTER_SERVICE_WARNING, text);
     (void)mistake_add(n->run->world, MUSTER_MISTAKE_UNSUPPORTED, cause, 0);
+}
+
+static void remark(struct native_node *n, const char *text)
+{
+    native_note(n, MUSTER_SERVICE_WARNING, text);
+    muster_remark(n->run->world, false, "%s", text);
 }
 
 void native_record_obstacles(struct native_node *n)
@@ -152,6 +159,8 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
         native_stalled(&run->node[e->node], e);
     else if (e->kind == MUSTER_SV_WARNED)
         native_warn(&run->node[e->node < 0 ? 0 : e->node], e->data);
+    else if (e->kind == MUSTER_SV_NOTED)
+        remark(&run->node[e->node], e->data);
     else if (e->kind == MUSTER_SV_BUSY) /* no mistake by itself, but it may explain a failure */
         native_note(&run->node[e->node], MUSTER_SERVICE_WARNING, e->data);
     else if (e->kind == MUSTER_SV_EXECUTED)
@@ -159,5 +168,7 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     else if (e->kind == MUSTER_SV_EXITED && e->process.id == e->process.program)
         native_ended(run, e->node, e->process.program, e->process.status);
     else if (e->kind == MUSTER_SV_EXITED && e->process.program == run->node[e->node].now.program)
-        service_child_exit(run->world, (uint32_t)e->node, e->process.status);
+        service_child_exit(run->world, (uint32_t)e->node,
+                           service_matcher_status(&run->node[e->node].matcher, e->process.status,
+                                                  run->world));
 }

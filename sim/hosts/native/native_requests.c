@@ -74,6 +74,10 @@ void native_requests_finish(struct native_run *run)
     for (uint32_t p = 0; p < run->scenario->members; p++)
         has_server |= run->node[p].config->ready.port > 0 ||
                       muster_supervisor_listener((int)p, 0, &any);
-    if (has_server || run->saw_request)
+    if (has_remote_clients(run))
         muster_goal(run->world, SERVICE_REQUEST_GOAL, run->saw_request);
+    else if (has_server || run->saw_request)
+        muster_remark(run->world, run->saw_request,
+                      "nothing was tested but start-up: no request reached a server, and the "
+                      "scenario has no checks; `muster docs durability` shows how to add them");
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A workload command that works without faults must work again after them. If it has not succeeded
- * since the last fault, it is retried after the final checks. One that works on all its nodes must
- * do so on each again; any other may depend on a role, such as the leader's, so one node suffices.
+ * since the last fault, it is retried after the final checks. One that works on all its nodes at
+ * one time must do so on each again; any other may depend on a role, such as the leader's, so one
+ * node suffices.
  *
  * A command may also stop succeeding by design, as when stock runs out, and that can coincide with
  * a fault. So before a run fails, a control run without the faults must show that it would not.
@@ -53,8 +54,25 @@ static bool is_open(const struct native_run *run, const struct command_record *c
     return run->saw_fault && !c->is_spent && !has_recovered(run, c);
 }
 
+static bool works_everywhere_now(const struct native_run *run, uint32_t command)
+{
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        const struct command_record *c = record_of(run, command, p);
+        if (run->scenario->workload->commands[command].runs_on[p] &&
+            (c->failure[0] || !has_recovered(run, c)))
+            return false;
+    }
+    return true;
+}
+
+/* The control run usually shows whether successes on several nodes came from a failover. It cannot
+ * if the timeline runs commands, since it would promote a standby beside a healthy primary. */
 static bool has_worked_everywhere(const struct native_run *run, uint32_t command)
 {
+    for (uint32_t i = 0; i < run->scenario->entry_count; i++)
+        if (run->scenario->timeline[i].verb == MUSTER_DO_EXEC &&
+            !total_of(run, command)->was_simultaneous)
+            return false;
     for (uint32_t p = 0; p < run->scenario->members; p++)
         if (run->scenario->workload->commands[command].runs_on[p] &&
             record_of(run, command, p)->successes == 0)
@@ -104,6 +122,8 @@ void native_retries_note(struct native_run *run, const struct native_worker *x, 
     c->began = muster_time_max(c->began, problem ? 0 : started);
     add_result(run, record_of(run, x->command, x->node), started, problem);
     add_result(run, total_of(run, x->command), started, problem);
+    if (works_everywhere_now(run, x->command))
+        total_of(run, x->command)->was_simultaneous = true;
     native_retries_tick(run);
 }
 

@@ -50,6 +50,7 @@ struct command_record {
     uint32_t retry_successes;
     bool is_spent;            /* it has begun to fail, with no fault since that success */
     bool is_intermittent;     /* it has succeeded after such a failure, so those mean nothing */
+    bool was_simultaneous;    /* it has worked on all its nodes, with no fault in between */
     char failure[400];        /* the latest; empty: none since that success */
 };
 

@@ -316,6 +316,7 @@ static void ended(void *self, uint32_t p, int status)
         end_life(m);
     } else if (restart_after > 0) {
         muster_outside_advance(s->run->world, run_now(s->run));
+        status = service_matcher_status(&m->matcher, status, s->run->world);
         muster_outside_died(s->run->world, p);
         service_incarnation_exit(&m->incarnations, s->run->world, p, status, true);
         m->life.restart_at = run_now(s->run) + restart_after;

@@ -103,7 +103,9 @@ long sv_hook_serve(struct sv_thread *t)
         take_stack(t);
         break;
     case HOOK_WARN:
-        sv_warn(t->node, text = peek_text(t));
+        text = peek_text(t);
+        sv_notify((struct muster_supervisor_event){
+            .kind = MUSTER_SV_NOTED, .node = t->node->index, .data = text, .size = strlen(text)});
         break;
     default:
         return -EINVAL;

@@ -205,8 +205,16 @@ static void add_error(struct rows *rows, int code, const char *problem)
                                                    : "the campaign had an error; see its output"};
 }
 
-static void make_rows(const struct muster_fuzz *x, int code, struct rows *rows)
+/* Give the last row the notes of a scenario. */
+static void add_notes(struct rows *rows, const struct muster_fuzz_command *c, uint32_t frame)
 {
+    if (c->checks && frame < c->campaign.frame_count)
+        rows->at[rows->count - 1].notes = muster_checks_notes(&c->checks[frame], &rows->memory);
+}
+
+static void make_rows(const struct muster_fuzz_command *c, int code, struct rows *rows)
+{
+    const struct muster_fuzz *x = &c->campaign;
     const size_t most = (size_t)x->finding_count + x->known_count + x->frame_count + 1;
     int explained = 0;
     rows->at = muster_memory_take(&rows->memory, most * sizeof *rows->at);
@@ -219,6 +227,7 @@ static void make_rows(const struct muster_fuzz *x, int code, struct rows *rows)
                 f->count, (struct muster_report_run){
                     .seed = f->seed, .code = f->code, .done = true, .failure = failure_of(x, f)});
         name_case(rows, f->symptom);
+        add_notes(rows, c, f->frame);
     }
     for (uint32_t i = 0; i < x->known_count; i++) {
         if (x->known[i].count == 0)
@@ -233,6 +242,7 @@ static void make_rows(const struct muster_fuzz *x, int code, struct rows *rows)
             continue;
         const struct muster_report_run run = {.seed = x->request.first, .done = t->exercised};
         add_row(rows, x->frames[i].name, "fuzzing", "", t->runs, run);
+        add_notes(rows, c, i);
     }
     if (code != explained)
         add_error(rows, code, x->problem);
@@ -244,7 +254,7 @@ int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
     const char *json = c->shared.json;
     struct rows rows = {0};
     int error = json ? write_json(c, json, code) : 0;
-    make_rows(x, code, &rows);
+    make_rows(c, code, &rows);
     rows.at[0].warnings = c->warnings.at;
     rows.at[0].warning_count = c->warnings.count;
     const struct muster_search_results results = {

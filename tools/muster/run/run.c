@@ -203,6 +203,7 @@ static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list 
     }
     muster_all_seeds_check(&x->scenarios[i], runs, checks, &e->warnings, request);
     x->scenarios[i].dropped = muster_checks_off(checks, &x->check_names);
+    x->scenarios[i].notes = muster_checks_notes(checks, &x->check_names);
     const bool measures = !x->request.shared.strict && (x->request.stats ||
                                                         x->request.shared.changes[1]);
     muster_warnings_report(e, &x->scenarios[i], measures);
@@ -232,6 +233,8 @@ static void print_scenario(struct run *x, uint32_t i)
             muster_report_numbers(x->out, s);
         if (total.code == MUSTER_REPORT_PASSED)
             muster_checks_print(x->out, &checks, NULL);
+        else
+            muster_checks_print_notes(x->out, &checks, NULL);
         muster_report_failures(x->out, s, x->color);
         if (x->request.verbose && total.code == MUSTER_REPORT_PASSED)
             print_story(x, i);
