@@ -116,22 +116,6 @@ static void add_unused_tolerance(const struct rows *x)
             "which needs a leader or workload, and a node that stays away (`until_progress`)");
 }
 
-/* A workload or `finally` implies `recovery`, but only its key asks for it. Returns whether the
- * property needs no other row. */
-static bool add_if_recovery_is_moot(const struct rows *x, uint32_t i)
-{
-    const char *name = muster_recovery_property.name;
-    if (x->is_search || x->runs->has_failed)
-        return false;
-    if (x->tally->failed_as_expected)
-        add(x, MUSTER_CHECK_OFF, name, "because the expected failure ends the run");
-    else if (!muster_field_value(x->s->root, name) && x->tally->reason[i][0])
-        add(x, MUSTER_CHECK_OFF, name, "because %s", x->tally->reason[i]);
-    else
-        return false;
-    return true;
-}
-
 static void add_property(const struct rows *x, uint32_t i)
 {
     const struct muster_property *p = x->s->properties[i].property;
@@ -142,8 +126,10 @@ static void add_property(const struct rows *x, uint32_t i)
         add_unused_tolerance(x);
     if (add_if_off(x, i) || (!is_exercised && !is_expected(x, i)))
         return;
-    if (p == &muster_recovery_property && !is_exercised && add_if_recovery_is_moot(x, i))
+    if (p == &muster_recovery_property && !is_exercised && x->tally->failed_as_expected) {
+        add(x, MUSTER_CHECK_OFF, p->name, "because the expected failure ends the run");
         return;
+    }
     struct muster_check *c =
         is_exercised ? add(x, MUSTER_CHECK_EXERCISED, p->name, "exercised")
         : reason[0]  ? add(x, MUSTER_CHECK_UNEXERCISED, p->name, "`%s` could not be checked: %s",
