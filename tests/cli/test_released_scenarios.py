@@ -7,35 +7,26 @@ import functools
 import json
 import re
 import subprocess
-import tomllib
 
 import pytest
 
 from build_directory import ROOT, built
+from releases import CORRECTIONS, RELEASES, extract
 
 pytestmark = [pytest.mark.ci, pytest.mark.xdist_group('released-scenarios')]
 
-RELEASES = {'0.1.0': '0eb3c12', '0.2.0': '9b143341', '0.3.0': '224409d9', '0.4.0': '7af9b797',
-            '0.5.0': '10ccba05'}
 # Meson runs today's version of each directory with all its seeds.
 SUITES = {'scenarios': 'tools/muster', 'tests/findings': 'tools/muster',
           'examples/scenarios': 'examples/token_ring',
           'examples/raft/scenarios': 'examples/raft/raft'}
-CORRECTIONS = tomllib.loads((ROOT / 'tests/released/corrections.toml').read_text())
 CORRECTED = {(release, row['path']): row
              for row in CORRECTIONS['scenario'] for release in row['releases']}
 
 
 @pytest.fixture(scope='module')
 def trees(tmp_path_factory):
-    result = {}
-    for release, commit in RELEASES.items():
-        if subprocess.call(['git', '-C', ROOT, 'cat-file', '-e', commit]) != 0:
-            pytest.skip(f'not applicable: this checkout lacks the history of {release}')
-        result[release] = tmp_path_factory.mktemp(release)
-        archive = subprocess.check_output(['git', '-C', ROOT, 'archive', commit, *SUITES])
-        subprocess.run(['tar', '-xC', result[release]], input=archive, check=True)
-    return result
+    return {release: extract(release, tmp_path_factory.mktemp(release), *SUITES)
+            for release in RELEASES}
 
 
 @functools.cache
@@ -94,7 +85,8 @@ def test_only_the_corrected_result_fails(trees, release, path):
 
 
 def test_every_failure_names_its_wrong_result():
-    names = [row['wrong_results'] for row in CORRECTIONS['scenario']]
+    names = [row['wrong_results'] for kind in ('scenario', 'program', 'combination')
+             for row in CORRECTIONS.get(kind, ())]
     assert all(names) and set().union(*names) == set(CORRECTIONS['wrong_results'])
 
 

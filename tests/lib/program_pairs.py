@@ -18,8 +18,8 @@ def pair_names() -> list[str]:
     return sorted(path.parent.name for path in PAIRS.glob('*/scenario.yaml'))
 
 
-def header_of(name: str) -> dict[str, str]:
-    text = (PAIRS / name / 'faults.yaml').read_text()
+def header_of(name: str, pairs: Path = PAIRS) -> dict[str, str]:
+    text = (pairs / name / 'faults.yaml').read_text()
     header = dict(re.findall(r'^# ([a-z ]+): (.+)', text, re.MULTILINE))
     assert 'failure' in header and set(header) <= HEADER_KEYS, name
     return header
@@ -37,12 +37,12 @@ def build_image(project: Project) -> None:
 class Pair(Project):
     """A copy of a pair's directory. It starts out buggy."""
 
-    def __init__(self, name: str, path: Path) -> None:
+    def __init__(self, name: str, path: Path, pairs: Path = PAIRS) -> None:
         super().__init__(path)
-        self.failure = header_of(name)['failure']
-        self.sources = [path / file.name for file in (PAIRS / name).iterdir() if file.is_file()]
-        shutil.copytree(PAIRS / name, path, dirs_exist_ok=True)
-        shutil.copy(PAIRS / 'Pair.pm', path)
+        self.failure = header_of(name, pairs)['failure']
+        self.sources = [path / file.name for file in (pairs / name).iterdir() if file.is_file()]
+        shutil.copytree(pairs / name, path, dirs_exist_ok=True)
+        shutil.copy(pairs / 'Pair.pm', path)
         self.build()
 
     def build(self) -> None:

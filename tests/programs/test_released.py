@@ -75,8 +75,9 @@ class Release04(StoredData, RealCase):
                              rf"identical .* {records} records")
 
 
-class Release05(StoredData, RealCase):
-    release, model_trace = "0.5.0", "36 records  0ac70faeb249dc66"
+class SinceRelease05(StoredData):
+    model_trace = "36 records  0ac70faeb249dc66"
+    core_trace = lines_reached = None
 
     @pytest.mark.ci
     def test_a_finding_follows_its_origin(self):
@@ -130,14 +131,19 @@ class Release05(StoredData, RealCase):
             return sorted(re.findall(r"(?m)^(?:FN)?DA:.*", (self.folder / "lcov.info").read_text()))
 
         before = lines()
-        self.assertIn("15 only after a fault, 2 never", self.muster(
+        self.assertIn(self.lines_reached, self.muster(
             1, "fuzz", "model.yaml", "--runs", 0, "--merge", "shards", "--code-coverage", "."))
         self.assertEqual(lines(), before)
 
     def test_a_scenario_of_the_core_passes_and_its_trace_replays(self):
         self.muster(0, "run", "failover.yaml", "--seeds", "1..5", "--strict")
         self.assertRegex(self.muster(0, "replay", "failover.jsonl"),
-                         "identical .* 5006 records  dc42ae64cb511a69")
+                         f"identical .* {self.core_trace}")
+
+
+class Release05(SinceRelease05, RealCase):
+    release, core_trace = "0.5.0", "5006 records  dc42ae64cb511a69"
+    lines_reached = "15 only after a fault, 2 never"
 
     def test_recordings_replay_from_the_start_and_from_snapshots(self):
         for orchestrator in "recovery", "enhanced":
@@ -147,6 +153,11 @@ class Release05(StoredData, RealCase):
                 self.assertRegex(self.muster(0, "replay", part),
                                  "identical as far as" if part.name == "n2.jsonl" else "^identical")
             self.muster(0, "report", *parts, "-o", "report.html")
+
+
+class Release06(SinceRelease05, RealCase):
+    release, core_trace = "0.6.0", "5324 records  e8c6d937790c5f85"
+    lines_reached = "15 lines reached without faults"
 
 
 class Scenarios(RealCase):

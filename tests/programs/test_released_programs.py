@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Each release's examples of real programs, and the fixed half of its pairs, pass `--strict`."""
+import os
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from build_directory import ROOT, built
+from program_pairs import Pair
+from releases import CORRECTIONS, RELEASES, extract, files_of
+
+pytestmark = pytest.mark.ci
+
+NOT_SCENARIOS = r'\.inc\.yaml|^examples/(config|policy|service/locks)/'
+NEED_DOWNLOADS = r'^examples/(published|consensus|service/javascript)/'
+NEED_SERVERS = r'^examples/(servers|transactions|kubernetes)/'
+# These failed in their release, too. The examples show a failure on purpose.
+FAILING = {
+    'redis-py': 'one_leader', 'reconfigure': 'finally', 'wrong-address': 'never became ready',
+    **dict.fromkeys(['at-a-line', 'at-a-sync', 'mid-transfer'], 'the accounts hold 99'),
+    'countdown': 'Assertion `counter < 5',
+    'transactions-partial-commit': '1 warning: no run reached the goal'}
+CORRECTED = {(release, row['path']): row['failure']
+             for row in CORRECTIONS.get('program', ()) for release in row['releases']}
+
+
+def examples():
+    for release, commit in RELEASES.items():
+        found = subprocess.run(['git', '-C', ROOT, 'grep', '-lE', 'process: *command|^include',
+                                commit, '--', 'examples/*.yaml', ':!examples/*raft/*'],
+                               text=True, capture_output=True).stdout
+        for path in re.findall(r':(.+)', found):
+            is_slow = re.search(NEED_SERVERS, path) or release == '0.2.0'  # it has only real time
+            if not re.search(f'{NOT_SCENARIOS}|{NEED_DOWNLOADS}', path):
+                yield pytest.param(release, path, marks=pytest.mark.slow if is_slow else [])
+
+
+def pairs():
+    return [(release, path) for release in RELEASES for path in files_of(release, 'tests/verdicts')
+            if path.endswith('/faults.yaml')]
+
+
+def or_skip(cases):
+    reason = 'not applicable: this checkout lacks the history of the releases'
+    return list(cases) or [pytest.param('', '', marks=pytest.mark.skip(reason=reason))]
+
+
+def judge(project, failure, *words):
+    if failure:
+        assert failure in project.exits((1, 2), 'run', '--strict', *words)
+    else:
+        project.passes('run', '--strict', *words)
+
+
+@pytest.mark.parametrize('release, path', or_skip(examples()))
+def test_example(project, monkeypatch, release, path):
+    extract(release, project.path, 'examples')
+    for source in project.glob(str(Path(path).with_suffix('.c'))):
+        project.compile(source, source.with_suffix(''))
+    monkeypatch.setenv('PATH', built('tools'), prepend=os.pathsep)
+    judge(project, CORRECTED.get((release, path)) or FAILING.get(Path(path).stem), path,
+          '--seed', 1)
+
+
+@pytest.mark.parametrize('release, path', or_skip(pairs()))
+def test_fixed_program(project, tmp_path, release, path):
+    source = (extract(release, tmp_path, 'tests/verdicts') / path).parent
+    pair = Pair(source.name, project.path, source.parent)
+    pair.fix()
+    judge(pair, CORRECTED.get((release, path)) or FAILING.get(source.name), 'faults.yaml')
