@@ -10,6 +10,7 @@ import unittest.mock
 import pytest
 
 from build_directory import BUILD, built, has_option, has_target, introspect
+from slow_sample import NIGHTLY, read_costs
 from user_project import Project
 
 NOT_APPLICABLE = 'not applicable: '  # starts the reason of a skip that no package would prevent
@@ -50,7 +51,7 @@ def pytest_configure(config):
     except OSError:
         raise pytest.UsageError(f'{BUILD} is not a build directory: run tools/test, '
                                 'or set MUSTER_TEST_BUILD') from None
-    compiler = program['target_sources'][0]['compiler']
+    compiler = [word for word in program['target_sources'][0]['compiler'] if 'ccache' not in word]
     cache = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
     config.add_cleanup(cache.cleanup)
     os.environ.update({name: built(path) for name, path in PROGRAMS.items()},
@@ -87,6 +88,15 @@ def pair(request, project):
     """Takes the name of a directory in tests/verdicts as an indirect parameter."""
     from program_pairs import Pair  # its imports need the environment of pytest_configure
     return Pair(request.param, project.path)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection_modifyitems(items):
+    """This comes before `-m` selects tests, and before xdist changes their names."""
+    nightly = read_costs(NIGHTLY)
+    for item in items:
+        if item.nodeid in nightly:
+            item.add_marker('nightly')
 
 
 def obstacles(item):

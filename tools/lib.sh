@@ -45,6 +45,14 @@ release_commits() {
     cut -d ' ' -f 2 "$tools/../tests/released/releases.txt"
 }
 
+# Print the path of a marker that stands for a check and all its inputs, which come on stdin. The
+# caller creates it once the check has passed, and skips the check while it exists.
+marker_for_input() (
+    markers=${XDG_CACHE_HOME:-$HOME/.cache}/muster-lint
+    mkdir -p "$markers"
+    echo "$markers/$(sha256sum | cut -c 1-32)"
+)
+
 # Become the Python that Debian's packages are for, which may not be the first in PATH.
 system_python() {
     [ ! -x /usr/bin/python3 ] || exec /usr/bin/python3 "$@"

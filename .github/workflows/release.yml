@@ -8,6 +8,9 @@ on:
 permissions:
   contents: read
 jobs:
+  tests:
+    uses: ./.github/workflows/tests.yml
+    with: {parts: '["short browser", "ci", "nightly", "sanitizers", "lint", "some-slow"]'}
   build:
     strategy:
       fail-fast: false
@@ -45,7 +48,7 @@ jobs:
           if-no-files-found: error
   draft:
     if: github.ref_type == 'tag'
-    needs: build
+    needs: [build, tests]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

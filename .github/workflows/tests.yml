@@ -1,44 +1,66 @@
 # SPDX-License-Identifier: Apache-2.0
-# Runs .ci/run for each push and pull request, and the release check once a week.
+# Runs the parts of .ci/run in parallel for each change, the part `nightly` every night, and the
+# release check once a week or on demand.
 name: tests
 on:
   push:
+    branches: [main] # other branches run as pull requests, and tags through release.yml
   pull_request:
   schedule:
+    - cron: '17 2 * * 0-5'
     - cron: '17 2 * * 6'
   workflow_dispatch:
+  workflow_call:
+    inputs:
+      parts: {type: string, required: true, description: a JSON list of arguments for .ci/run}
 permissions:
   contents: read
+concurrency:
+  group: tests-${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: true
 jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
       fail-fast: false
-      matrix: # the whole release check could exceed the time limit
+      matrix: # a final I/N is a shard of the part `slow`
         parts: >-
-          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["push"]' || '["short ci browser sanitizers lint", "slow", "release"]') }}
+          ${{ fromJSON(inputs.parts
+          || github.event.schedule == '17 2 * * 0-5' && '["nightly"]'
+          || (github.event_name == 'push' || github.event_name == 'pull_request')
+          && '["short browser", "ci", "sanitizers", "lint", "some-slow"]'
+          || '["--release short ci browser sanitizers lint", "--release release",
+          "--release slow 1/3", "--release slow 2/3", "--release slow 3/3"]') }}
     container:
       image: debian:12
       options: --privileged --init # tests mount file systems, and leave orphans to reap
-    env:
-      IS_RELEASE: ${{ matrix.parts != 'push' }}
     steps:
-      - run: apt-get update && apt-get upgrade -y && apt-get install -y git ca-certificates bzip2
+      - run: apt-get update && apt-get upgrade -y && apt-get install -y git ca-certificates bzip2 ccache
       - uses: actions/checkout@v4
         with: {persist-credentials: false, fetch-depth: 0} # tests read earlier releases
       - run: chown -R root .
-      - if: env.IS_RELEASE == 'false'
-        run: .ci/run
-      - if: env.IS_RELEASE == 'true'
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/ccache
+            ~/.cache/muster-lint
+          key: build-${{ matrix.parts }}-${{ github.sha }}
+          restore-keys: |
+            build-${{ matrix.parts }}-
+            build-
+      - if: startsWith(matrix.parts, '--release')
         uses: mamba-org/setup-micromamba@v2
-      - if: env.IS_RELEASE == 'true'
-        run: tools/test --release ${{ matrix.parts }}
+      - env:
+          PARTS: ${{ matrix.parts }}
+          CCACHE_MAXSIZE: 500M
+        run: |
+          case $PARTS in */*) export MUSTER_TEST_SHARD="${PARTS##* }" PARTS="${PARTS% *}" ;; esac
+          echo "$PARTS" | xargs .ci/run
       - if: always()
         uses: actions/upload-artifact@v4
         with:
-          name: logs of ${{ matrix.parts }}
+          name: logs-${{ strategy.job-index }}
           path: |
             build/meson-logs
             build/release-check

@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -13,7 +14,7 @@ from typing import NamedTuple
 from slow_sample import format_costs, slow_python_tests
 from suite_lanes import ROOT, having, meson_tests, print_summary, run_parts
 
-WHOLE_PARTS = ('short', 'lint', 'ci', 'browser', 'sanitizers')  # each is one step
+WHOLE_PARTS = ('short', 'lint', 'ci', 'nightly', 'browser', 'sanitizers')  # each is one step
 
 
 class Step(NamedTuple):
@@ -46,8 +47,13 @@ def list_steps(build: Path, parts: set[str]) -> list[Step]:
     steps = [Step(part) for part in WHOLE_PARTS if part in parts]
     if 'slow' in parts:
         steps += sorted({Step('slow', name.partition('::')[0]) for name in slow_python_tests()})
-    return steps + [Step(part, name) for part in ('slow', 'release') if part in parts
-                    for name in meson_tests(build, {part})]
+    steps += [Step(part, name) for part in ('slow', 'release') if part in parts
+              for name in meson_tests(build, {part})]
+    shard = re.fullmatch(r'([1-9]\d*)/(\d+)', os.getenv('MUSTER_TEST_SHARD') or '1/1')
+    if not shard or int(shard[1]) > int(shard[2]):
+        sys.exit('MUSTER_TEST_SHARD must have the form I/N, such as 2/3')
+    slow = [step for step in steps if step.part == 'slow'][int(shard[1]) - 1::int(shard[2])]
+    return [step for step in steps if step.part != 'slow' or step in slow]
 
 
 def run_step(build: Path, step: Step, log: Path) -> Outcome:

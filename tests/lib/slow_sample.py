@@ -14,11 +14,21 @@ BUDGET_SECONDS = 240  # of all chosen tests together; a longer test is never cho
 FUNCTION_SECONDS = 30  # for the parameters of one function, of which it takes at least one
 UNMEASURED_SECONDS = 60
 COSTS = ROOT / 'tests/slow-seconds.txt'
+NIGHTLY = ROOT / 'tests/nightly-seconds.txt'  # single cases, which this takes out of the part `ci`
+
+
+def read_costs(path: Path) -> dict[str, float]:
+    lines = path.read_text().splitlines() if path.exists() else []
+    try:
+        return {name: float(seconds) for name, seconds in (line.rsplit(' ', 1) for line in lines)}
+    except ValueError as error:
+        sys.exit(f'{path}: each line must have a test and its seconds: {error}')
 
 
 def slow_python_tests() -> list[str]:
     done = subprocess.run([sys.executable, '-m', 'pytest', '--collect-only', '-q', '-m',
-                           'slow and not tooling'], cwd=ROOT, text=True, capture_output=True)
+                           '(slow or nightly) and not tooling'],
+                          cwd=ROOT, text=True, capture_output=True)
     if done.returncode not in (0, PYTEST_EMPTY):
         sys.exit(f'cannot list the slow tests:\n{done.stdout}{done.stderr}')
     return [line for line in done.stdout.partition('\n\n')[0].splitlines() if '.py::' in line]
@@ -42,7 +52,9 @@ def choose(names: Iterable[str], costs: dict[str, float], seed: str) -> list[str
     rng, groups = random.Random(seed), by_function(names)
     chosen, left = [], float(BUDGET_SECONDS)
     for function in rng.sample(list(groups), len(groups)):
-        cases, cost = groups[function], max(costs.get(function, UNMEASURED_SECONDS), 1)
+        cases = groups[function]
+        usual = costs.get(function, UNMEASURED_SECONDS)
+        cost = max(statistics.mean(costs.get(case, usual) for case in cases), 1)
         if cost > left:
             continue
         count = int(min(len(cases), max(FUNCTION_SECONDS // cost, 1), left // cost))
@@ -55,11 +67,7 @@ def slow_sample(build: Path) -> list[str]:
     """Names for `run_parts`. All copies that are not Git clones get the same ones."""
     tree = subprocess.run('git rev-parse HEAD:', shell=True, cwd=ROOT, text=True,
                           capture_output=True).stdout
-    words = COSTS.read_text().split()
-    try:
-        costs = dict(zip(words[::2], map(float, words[1::2]), strict=True))
-    except ValueError as error:
-        sys.exit(f'{COSTS}: each line must have a test and its seconds: {error}')
+    costs = read_costs(COSTS) | read_costs(NIGHTLY)
     tests = meson_tests(build, {'slow'})
     return [name for name in choose([*tests, *slow_python_tests()], costs, tree)
             if 'conda' not in tests.get(name, ()) or shutil.which('micromamba')]

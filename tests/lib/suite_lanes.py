@@ -22,8 +22,9 @@ PROCESSORS = (len(os.sched_getaffinity(0)) if hasattr(os, 'sched_getaffinity')
 REAL_TIME_JOBS = 6
 LOG_LINES = 200  # of each stream of a failed test
 # A Meson test belongs to the first of these that is among its suites, or else to the last.
-PARTS = ('lint', 'release', 'slow', 'sanitizers', 'browser', 'ci', 'short')
-MARKERS = {'short': 'not ci and not slow', 'ci': 'ci and not slow', 'slow': 'slow'}
+PARTS = ('lint', 'release', 'slow', 'nightly', 'sanitizers', 'browser', 'ci', 'short')
+MARKERS = {'short': 'not ci and not slow', 'ci': 'ci and not slow and not nightly',
+           'nightly': 'nightly', 'slow': 'slow or nightly'}
 PYTEST_EMPTY = 5
 PYTEST_ALL_SKIPPED = 77
 PROGRESS = re.compile(r' *\d+/\d+ |.*\[ *\d+%\]$')
