@@ -67,6 +67,9 @@ struct muster_process {
     /* The same for the data of a message. Null: no message has a member's index or name in it. */
     void (*digest_renamed_message)(uint64_t type, struct muster_bytes data, const uint32_t *renamed,
                                    struct muster_digest *d);
+    /* Go on with another config, which outlives it. The command MUSTER_VERB_RELOAD follows. May be
+     * null: a scenario cannot use `reload`. */
+    void (*reconfigure)(void *self, const void *config);
 };
 
 /* A member of a muster cluster (core/node/node.h); its config is struct muster_node_config,

@@ -114,6 +114,7 @@ enum muster_health_failover {
 };
 
 struct muster_enhanced_config;
+struct muster_labels;
 struct muster_policy;
 
 #define MUSTER_POLICY_SETTINGS_MAX 256 /* bytes */
@@ -165,6 +166,7 @@ struct muster_config {
     uint64_t policy_settings[MUSTER_POLICY_SETTINGS_MAX / sizeof(uint64_t)];
     bool witness;        /* votes, but never campaigns */
     bool restore_record; /* a leader that the voters back writes its lost record again (R20) */
+    const struct muster_labels *labels; /* recovery/labels.h; outlive the node; may be null */
 };
 
 static inline bool muster_config_fails_over(const struct muster_config *c)

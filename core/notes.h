@@ -198,7 +198,13 @@ extern "C" {
     X(ANOMALY_FORWARDED, anomaly_forwarded, (decision, severity, confidence, subject),             \
       "the leader has decided on another member's anomaly (text: its type, and why)")              \
     X(RECORD_RESTORED, record_restored, (epoch, HEX(attempt)),                                     \
-      "Redis lost the leader record, and the leader has written it again")
+      "Redis lost the leader record, and the leader has written it again")                         \
+    X(POLICY_ACCEPTED, policy_accepted, (NONE),                                                    \
+      "the policy has accepted an operator's request or message (text)")                           \
+    X(POLICY_REFUSED, policy_refused, (by_policy),                                                 \
+      "an operator's request or message was refused (text: the command, and why)")                 \
+    X(POLICY_STORED, policy_stored, (NONE),                                                        \
+      "the ledger durably holds the policy's state after all accepted commands")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */

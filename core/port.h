@@ -107,6 +107,9 @@ enum muster_verb {
     MUSTER_VERB_VOTER_INIT,   /* a voter without a valid state may get a new one: "floor=N" */
     MUSTER_VERB_WORK, /* submit a work item: "id=ID action=NAME idempotent=yes|no parameters…" */
     MUSTER_VERB_OPERATION, /* perform an operation of the workload: JSON (sim/operation.h) */
+    MUSTER_VERB_REQUEST,   /* ask the policy for an action: "<action> member=NAME [text=…]" */
+    MUSTER_VERB_TELL,      /* send the policy a message: "<message> [member=NAME] [text=…]" */
+    MUSTER_VERB_RELOAD,    /* the simulator has given the process another config: its name */
 };
 
 /* Flags of START. */
@@ -121,6 +124,8 @@ enum muster_verb {
 #define MUSTER_START_0_5 UINT64_C(16)
 /* And without this one, as version 0.5.0 did. */
 #define MUSTER_START_0_6 UINT64_C(32)
+/* And without this one, as version 0.6.0 did. */
+#define MUSTER_START_0_7 UINT64_C(64)
 /* For replays: the bits from this one on are the number of the scenario's config, from 0. */
 #define MUSTER_START_CONFIG_SHIFT 8
 

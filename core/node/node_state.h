@@ -36,6 +36,7 @@ struct muster_node {
     struct muster_ledger_version inherited_version; /* of that ledger */
     bool since_0_3;                                 /* MUSTER_START_0_3 */
     bool since_0_5;                                 /* MUSTER_START_0_5 */
+    bool since_0_7;                                 /* MUSTER_START_0_7 */
     bool as_0_1;                                    /* no MUSTER_START_SETTINGS */
     muster_time drain_by;
     struct muster_standing standing; /* a cache, valid while `standing_known` is set */

@@ -219,6 +219,18 @@ static void forget_prepared(struct muster_intents *intents, const struct muster_
     intents->withdrawn = true;
 }
 
+/* The policy has changed its state for this grant, so its history must show the cancellation. */
+static void add_cancelled_grant(struct muster_intents *intents, muster_time now,
+                                const struct muster_history_record *r)
+{
+    const struct muster_recent_run run = {.ended = muster_recent_clock(&intents->recent, now),
+                                          .action = r->action,
+                                          .subject = r->subject,
+                                          .result = MUSTER_RESULT_CANCELLED,
+                                          .never_started = true};
+    muster_recent_add(&intents->recent, run, r->epoch);
+}
+
 /* The one terminal record of the intent. */
 static void finish(struct muster_intents *intents, struct muster_turn *t, struct muster_run *run,
                    uint64_t result, struct muster_end *ret_end)
@@ -244,6 +256,8 @@ static void finish(struct muster_intents *intents, struct muster_turn *t, struct
         intents->local_version++;
     if (is_cluster(intents, run) && run->state != MUSTER_RUN_PREPARED && keeps_recent_runs(intents))
         add_recent_run(&intents->recent, t->now, r, r->result);
+    else if (r->cause == MUSTER_CAUSE_POLICY && !t->authority->as_0_6)
+        add_cancelled_grant(intents, t->now, r);
     muster_history_add(&intents->history, r);
     memset(run, 0, sizeof *run);
     muster_history_save(&intents->history, intents->cfg, intents->place, t->now, t->out);

@@ -323,7 +323,9 @@ void muster_intents_inherit(struct muster_intents *intents, const struct muster_
     if (intents->policy)
         inherit_policy_state(intents, t, text);
     if (keeps_recent_runs(intents)) {
-        muster_recent_inherit(&intents->recent, names_of(intents), t->now, text, passed);
+        struct muster_recent_names names = names_of(intents);
+        names.as_0_6 = t->authority->as_0_6;
+        muster_recent_inherit(&intents->recent, names, t->now, text, passed);
         intents->recent.epoch = t->authority->epoch;
     }
 }

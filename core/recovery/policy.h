@@ -25,9 +25,11 @@ struct muster_policy_run {
     uint32_t member; /* index into the situation's `members` */
     bool running;
     /* MUSTER_RESULT_UNKNOWN while it runs, and if its leader was lost before it stored a result.
-     * A run with any result may have had an effect. */
+     * A run with any result may have had an effect, unless it `never_started`. */
     enum muster_result result;
     muster_dur ago; /* since its end; 0 while it runs. A failover can lower it. */
+    /* It was granted, and ended as MUSTER_RESULT_CANCELLED before its start, at no cooldown. */
+    bool never_started;
 };
 
 struct muster_policy_member {
@@ -67,7 +69,8 @@ struct muster_situation {
  * ASCII characters; may be null.
  *
  * True: granted. A majority of the voters stores the new state, and only then does the action
- * start. If the leader is lost in between, the state may count an action that never ran.
+ * start. It may be cancelled before that, so a grant does not mean that it ran. Every decision that
+ * sees the new state also sees the run in `history`, and eventually its result.
  * False: a rule such as a cooldown stops it, one of the policy's actions is running for that
  * member, or this decision already has its one grant. */
 bool muster_policy_request(struct muster_situation *s, uint32_t action, uint32_t member,

@@ -105,6 +105,15 @@ static void list_members(struct draft *d, const struct muster_sight *sight)
     }
 }
 
+/* A cancelled grant hides the real run before it. */
+static bool is_hidden(const struct muster_recent_runs *recent, const struct muster_recent_run *run)
+{
+    for (const struct muster_recent_run *newer = recent->at; newer < run; newer++)
+        if (newer->never_started && newer->action == run->action && newer->subject == run->subject)
+            return true;
+    return false;
+}
+
 static void list_history(struct draft *d)
 {
     const struct muster_recent_runs recent = muster_intents_recent(d->intents, d->turn->now);
@@ -114,14 +123,15 @@ static void list_history(struct draft *d)
     d->situation.history_span = muster_time_since(now, recent.horizon);
     for (const struct muster_recent_run *r = recent.at; r < recent.at + recent.count; r++) {
         const uint8_t *action = memchr(d->action, r->action, d->action_count);
-        if (!action)
+        if (!action || is_hidden(&recent, r))
             continue;
         const struct muster_policy_run run = {
             .action = (uint32_t)(action - d->action),
             .member = r->subject,
             .running = muster_intents_runs(d->intents, r->action, r->subject) != 0,
             .result = (enum muster_result)r->result,
-            .ago = muster_time_since(now, r->ended)};
+            .ago = muster_time_since(now, r->ended),
+            .never_started = r->never_started};
         d->history[d->situation.history_count++] = run;
         if (d->members[run.member].last.action == MUSTER_NO_ACTION)
             d->members[run.member].last = run;

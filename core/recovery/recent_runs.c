@@ -22,10 +22,12 @@ uint32_t muster_member_by_hash(const struct muster_place *place, uint64_t hash)
 
 /* ---- the table ---- */
 
-static uint32_t find_run(const struct muster_recent_runs *r, uint32_t action, uint32_t subject)
+static uint32_t find_run(const struct muster_recent_runs *r, uint32_t action, uint32_t subject,
+                         bool never_started)
 {
     uint32_t i = 0;
-    while (i < r->count && (r->at[i].action != action || r->at[i].subject != subject))
+    while (i < r->count && (r->at[i].action != action || r->at[i].subject != subject ||
+                            r->at[i].never_started != never_started))
         i++;
     return i;
 }
@@ -33,9 +35,20 @@ static uint32_t find_run(const struct muster_recent_runs *r, uint32_t action, ui
 /* Count a run for its cooldown only, because later leaders may have superseded its result. */
 static void add_superseded(struct muster_recent_runs *r, struct muster_recent_run run)
 {
-    const uint32_t i = find_run(r, run.action, run.subject);
+    if (run.never_started)
+        return;
+    const uint32_t i = find_run(r, run.action, run.subject, false);
     muster_time *ended = i < r->count ? &r->at[i].ended : &r->horizon;
     *ended = muster_time_max(*ended, run.ended);
+}
+
+/* Does nothing if index is r->count. */
+static void remove_run(struct muster_recent_runs *r, uint32_t index)
+{
+    if (index == r->count)
+        return;
+    r->count--;
+    memmove(r->at + index, r->at + index + 1, (r->count - index) * sizeof *r->at);
 }
 
 void muster_recent_add(struct muster_recent_runs *r, struct muster_recent_run run, uint64_t epoch)
@@ -45,18 +58,22 @@ void muster_recent_add(struct muster_recent_runs *r, struct muster_recent_run ru
         add_superseded(r, run);
         return;
     }
-    uint32_t replaced = find_run(r, run.action, run.subject);
-    if (replaced == MUSTER_RECENT_RUNS_MAX)
-        r->horizon = muster_time_max(r->horizon, r->at[--replaced].ended);
-    r->count += replaced == r->count;
-    memmove(r->at + 1, r->at, replaced * sizeof *r->at);
+    remove_run(r, find_run(r, run.action, run.subject, true));
+    if (!run.never_started)
+        remove_run(r, find_run(r, run.action, run.subject, false));
+    if (r->count == MUSTER_RECENT_RUNS_MAX) {
+        r->count--;
+        r->horizon = muster_time_max(r->horizon, r->at[r->count].ended);
+    }
+    memmove(r->at + 1, r->at, r->count * sizeof *r->at);
+    r->count++;
     r->at[0] = run;
 }
 
 muster_dur muster_recent_age(const struct muster_recent_runs *r, muster_time now, uint32_t action,
                              uint32_t subject)
 {
-    const uint32_t i = find_run(r, action, subject);
+    const uint32_t i = find_run(r, action, subject, false);
     return muster_time_since(muster_recent_clock(r, now),
                              i < r->count ? r->at[i].ended : r->horizon);
 }
@@ -83,7 +100,7 @@ void muster_recent_write(const struct muster_recent_runs *r, struct muster_recen
     for (const struct muster_recent_run *run = r->at; run < r->at + count; run++) {
         add_hex(t, ":", muster_name_hash(names.cfg->action[run->action].name));
         add_hex(t, ".", muster_name_hash(names.place->names[run->subject]));
-        add_hex(t, ".", run->result);
+        add_hex(t, run->never_started ? ".0" : ".", run->result);
         add_hex(t, ".", muster_time_since(time, run->ended) / MUSTER_MILLISECOND);
     }
     muster_text_add_number(t, " ", time / MUSTER_MILLISECOND);
@@ -125,8 +142,11 @@ static bool read_runs(struct muster_recent_runs *r, struct muster_recent_names n
     r->horizon = end_of(written, age, MUSTER_RESULT_UNKNOWN, passed);
     while (rest.size > 0) {
         if (!take_hex(&rest, '.', UINT32_MAX, &action_hash) ||
-            !take_hex(&rest, '.', UINT32_MAX, &member_hash) ||
-            !take_hex(&rest, '.', MUSTER_RESULT_UNKNOWN, &result) ||
+            !take_hex(&rest, '.', UINT32_MAX, &member_hash))
+            return false;
+        const bool never_started =
+            !names.as_0_6 && rest.size > 1 && rest.at[0] == '0' && rest.at[1] != '.';
+        if (!take_hex(&rest, '.', MUSTER_RESULT_UNKNOWN, &result) ||
             !take_hex(&rest, ':', written, &age))
             return false;
         const muster_time ended = end_of(written, age, result, passed);
@@ -140,7 +160,7 @@ static bool read_runs(struct muster_recent_runs *r, struct muster_recent_names n
             r->horizon = muster_time_max(r->horizon, ended);
         else
             r->at[r->count++] = (struct muster_recent_run){ended, (uint8_t)action, (uint8_t)member,
-                                                           (uint8_t)result};
+                                                           (uint8_t)result, never_started};
     }
     return true;
 }

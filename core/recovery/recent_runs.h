@@ -11,7 +11,10 @@
  *   @runs:<age of the horizon>{:<action>.<member>.<result>.<age>} <cluster time>
  *
  * Times are in ms, and numbers before the blank are hexadecimal. Names are hashed, because members
- * may list them in different orders. */
+ * may list them in different orders.
+ *
+ * A policy's grant that was cancelled before its start has an entry beside the last real run, which
+ * alone counts for the cooldown. Its result has a leading 0, so 0.6.0 reads it as a real run. */
 #ifndef MUSTER_CORE_RECOVERY_RECENT_RUNS_H
 #define MUSTER_CORE_RECOVERY_RECENT_RUNS_H
 
@@ -27,6 +30,7 @@ struct muster_recent_run {
     muster_time ended;
     uint8_t action, subject;
     uint8_t result; /* enum muster_result */
+    bool never_started;
 };
 
 /* Empty and complete when zeroed. */
@@ -42,6 +46,7 @@ struct muster_recent_runs {
 struct muster_recent_names {
     const struct muster_recovery_config *cfg;
     const struct muster_place *place;
+    bool as_0_6; /* read every run as started */
 };
 
 static inline uint32_t muster_name_hash(const char *name)

@@ -53,6 +53,7 @@ static const struct muster_layout muster_history_layout =
 
 static const struct muster_layout muster_recent_run_layout =
     MUSTER_LAYOUT(struct muster_recent_run, KEPT(struct muster_recent_run, ended, subject),
+                  KEPT(struct muster_recent_run, never_started),
                   INDEX(struct muster_recent_run, action, MUSTER_ACTIONS_MAX - 1),
                   INDEX(struct muster_recent_run, result, MUSTER_RESULT_UNKNOWN));
 

@@ -175,7 +175,8 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(waits_for_deadline) X(vote_kept) X(votes_heard) X(worse_storm_blocks) X(stranger_named) \
     X(subscription_watched) X(past_votes_ignored) \
     X(twin_leaves_lock) X(health_failover_kept) X(claim_once) X(policy_is_sound) \
-    X(policy_state_kept) X(anomalies_forwarded)
+    X(policy_state_kept) X(anomalies_forwarded) X(grants_have_outcomes) \
+    X(policy_state_inherited) X(unknown_not_retried)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(voters_back_leader) \

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a new leader continues from the policy's state, or knows that it is lost. */
-#include "core/node/node_state.h"
-#include "core/recovery/basic_state.h"
-#include "sim/musterd/check/check.h"
+#include "sim/musterd/check/recovery/policy_memory.h"
 
 struct process {
     uint64_t changed;              /* number of its last state, in the order of all changes */
@@ -17,9 +15,8 @@ struct cluster {
 
 static const struct muster_policy_state *state_of(const struct muster_world *w, uint32_t process)
 {
-    const struct muster_node *n = muster_world_state(w, process);
-    const struct muster_basic_recovery *r = n && n->started ? n->orchestrator : NULL;
-    return r ? &r->intents.policy_state : NULL; /* a real daemon's memory is not here */
+    const struct muster_intents *intents = intents_of(w, process);
+    return intents ? &intents->policy_state : NULL;
 }
 
 HANDLER(on_state, struct process, p)
