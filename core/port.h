@@ -107,8 +107,8 @@ enum muster_verb {
     MUSTER_VERB_VOTER_INIT,   /* a voter without a valid state may get a new one: "floor=N" */
     MUSTER_VERB_WORK, /* submit a work item: "id=ID action=NAME idempotent=yes|no parameters…" */
     MUSTER_VERB_OPERATION, /* perform an operation of the workload: JSON (sim/operation.h) */
-    MUSTER_VERB_REQUEST,   /* ask the policy for an action: "<action> member=NAME [text=…]" */
-    MUSTER_VERB_TELL,      /* send the policy a message: "<message> [member=NAME] [text=…]" */
+    MUSTER_VERB_REQUEST,   /* ask the policy for an action: "<action> <member> [reason…]" */
+    MUSTER_VERB_TELL,      /* send the policy a message: "<message> [member] [text…]" */
     MUSTER_VERB_RELOAD,    /* the simulator has given the process another config: its name */
 };
 

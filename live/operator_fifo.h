@@ -29,6 +29,8 @@
     X(PAUSE, "pause")                                                                              \
     X(RESUME, "resume")                                                                            \
     X(VOTER_INIT, "voter_init")                                                                    \
+    X(REQUEST, "request")                                                                          \
+    X(TELL, "tell")                                                                                \
     X(WORK, "work")
 
 struct muster_live_tell;

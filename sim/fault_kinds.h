@@ -75,7 +75,10 @@ extern "C" {
     X(DNS, "dns")                                                                                  \
     X(STALL, "stall")                                                                              \
     X(ANSWER, "answer")                                                                            \
-    X(SHORT_READS, "short_reads")
+    X(SHORT_READS, "short_reads")                                                                  \
+    X(REQUEST, "request")                                                                          \
+    X(TELL, "tell")                                                                                \
+    X(RELOAD, "reload")
 
 enum muster_fault {
 #define X(id, name) MUSTER_FAULT_##id,
@@ -87,8 +90,10 @@ enum muster_fault {
 /* A set of kinds, with a bit for each. Structs overlay its first 64 bits with a uint64_t. */
 #if defined(__SIZEOF_INT128__) && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
 __extension__ typedef unsigned __int128 muster_fault_set __attribute__((aligned(8)));
+#elif defined(__BITINT_MAXWIDTH__) && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
+__extension__ typedef unsigned _BitInt(128) muster_fault_set;
 #else
-typedef uint64_t muster_fault_set;
+#error "the simulator needs a little-endian target with __int128 or _BitInt(128)"
 #endif
 static_assert(MUSTER_FAULT_COUNT <= 8 * sizeof(muster_fault_set), "a set has a bit for each kind");
 

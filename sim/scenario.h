@@ -194,7 +194,10 @@ enum muster_dns_fault { MUSTER_DNS_SLOW, MUSTER_DNS_FAIL, MUSTER_DNS_STALE, MUST
     X(DNS, dns)                                                                                    \
     X(STALL, stall)                                                                                \
     X(ANSWER, answer)                                                                              \
-    X(SHORT_READS, short_reads)
+    X(SHORT_READS, short_reads)                                                                    \
+    X(REQUEST, request)                                                                            \
+    X(TELL, tell)                                                                                  \
+    X(RELOAD, reload)
 
 enum muster_verb_kind {
 #define X(id, name) MUSTER_DO_##id,
@@ -212,6 +215,7 @@ struct muster_order {
     enum muster_verb verb;
     const char *text, *more; /* as the verb needs them; may be null */
     const char *type;        /* type of an anomaly; with `count`, ".1", ".2", … are appended */
+    struct muster_selection member; /* of `request` and `tell`; may be empty */
 };
 
 struct muster_event_filter;
@@ -241,7 +245,7 @@ struct muster_entry {
             uint32_t electorate; /* 0: unchanged; else 1 + enum muster_scenario_electorate */
             uint32_t config;     /* 0: unchanged; else 1 + index of the config */
             bool bootstrap;      /* it may found the cluster, as all members may at time 0 */
-        } restart;
+        } restart; /* and reload */
         struct {
             uint32_t disk;
             uint32_t keeps_metadata; /* `keeps`: 0 random, 1 metadata */

@@ -12,6 +12,7 @@ config_sources += files(
   'enhanced_write.c',
   'file_kind.c',
   'include.c',
+  'label_config.c',
   'legacy_keys.c',
   'member_names.c',
   'merge.c',

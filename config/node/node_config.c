@@ -7,6 +7,7 @@
 #include "config/node/enhanced_fields.h"
 #include "config/node/enhanced_parts.h"
 #include "config/node/legacy_keys.h"
+#include "config/node/label_config.h"
 #include "config/node/policy_config.h"
 #include "config/node/time_advice.h"
 #include "core/base/config_fields.h"
@@ -68,6 +69,7 @@ int muster_node_config_fits(const struct muster_config *core, const char *const 
     uint32_t errors = d->errors;
     const struct muster_doc *blast = muster_doc_get(mapping, "blast_radius");
     const struct muster_doc *node = muster_doc_get(blast, "min_healthy");
+    muster_labels_check_members(core, names, members, mapping, d);
     muster_policy_check_members(core, names, members, mapping, d);
     if (!core->enhanced)
         return d->errors == errors ? 0 : MUSTER_E_INVALID;
@@ -214,6 +216,7 @@ int muster_node_config_load(struct muster_node_config *c, const struct muster_do
         load_enhanced(&e, mapping, &chosen);
     else
         load_basic(&e, mapping, &c->intents);
+    muster_labels_load(&c->core, &c->labels, mapping, d);
     muster_policy_config_check(&c->core, mapping, d);
     return d->errors == errors ? 0 : MUSTER_E_INVALID;
 }

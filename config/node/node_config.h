@@ -5,12 +5,14 @@
 
 #include "config/node/core_config.h"
 #include "core/anomalies/enhanced_config.h"
+#include "core/recovery/labels.h"
 
 /* Not to be moved or copied once it is loaded: core points to what stands behind it. */
 struct muster_node_config {
     struct muster_config core; /* .enhanced: null for the basic orchestrator */
     struct muster_enhanced_config enhanced;
     struct muster_intents_options intents; /* of the basic one, when core.intents says so */
+    struct muster_labels labels;           /* when core.labels says so */
 };
 
 /* Fill *c from a mapping (null: nothing) with the keys of core/base/config_fields.c and

@@ -3,7 +3,9 @@
 #include "config/process.h"
 
 #include "config/node/node_config.h"
-#include "core/node/node.h"
+#include "config/yaml/memory.h"
+#include "core/node/node_state.h"
+#include "core/node/reconfigure.h"
 
 static int load(void *config, const struct muster_doc *mapping, struct muster_diagnostics *d)
 {
@@ -45,6 +47,26 @@ static const char *read_state(void *self, struct muster_bytes text, char *room, 
     return muster_node_read_state(self, text, room, size_);
 }
 
+/* The steps of the daemon's reload, within the same memory. */
+static void reconfigure(void *self, const void *config)
+{
+    struct muster_node *n = self;
+    const struct muster_config before = n->cfg;
+    const struct muster_place place = n->place;
+    struct muster_memory memory = {0};
+    char wrong[64];
+    struct muster_text state = muster_text_in(NULL, 0);
+    muster_node_write_state(n, &state);
+    state = muster_text_in(muster_memory_take(&memory, state.length + 1), state.length + 1);
+    muster_node_write_state(n, &state);
+    memset(n, 0, size(config, &place));
+    init(n, config, &place);
+    const char *unread = read_state(n, muster_text_written(&state), wrong, sizeof wrong);
+    assert(!unread);
+    muster_node_adapt(n, &before);
+    muster_memory_free(&memory);
+}
+
 static uint64_t disk_room(const void *config, uint32_t file)
 {
     return muster_node_disk_room(config, file);
@@ -65,4 +87,5 @@ const struct muster_process muster_process_node = {
     .write_state = write_state,
     .read_state = read_state,
     .disk_room = disk_room,
+    .reconfigure = reconfigure,
 };

@@ -8,6 +8,7 @@
 #include "core/node/node.h"
 #include "core/node/status_exchange.h"
 #include "core/recovery/action_names.h"
+#include "core/recovery/labels.h"
 
 #define ANY_VERSION UINT64_MAX
 
@@ -231,10 +232,29 @@ static void write_string(const char *key, const char *text, struct muster_text *
     muster_text_add(t, "\"");
 }
 
+static void write_labels(const struct muster_config *c, struct muster_text *t)
+{
+    muster_field_write_key(t, "labels");
+    muster_text_add(t, "{");
+    for (uint32_t i = 0; i < c->labels->count; i++) {
+        const struct muster_member_labels *own = &c->labels->at[i];
+        muster_text_add(t, i > 0 ? ", '" : "'");
+        muster_text_add(t, own->member);
+        muster_text_add(t, "': {");
+        for (uint32_t k = 0; c->policy->labels[k]; k++)
+            if (own->value[k][0])
+                write_string(c->policy->labels[k], own->value[k], t);
+        muster_text_add(t, "}");
+    }
+    muster_text_add(t, "}");
+}
+
 void muster_policy_config_write(const struct muster_config *c, struct muster_text *t)
 {
     if (!c->policy)
         return;
+    if (c->labels)
+        write_labels(c, t);
     muster_field_write_key(t, "policy");
     muster_text_add(t, "{");
     write_string("name", c->policy->name, t);

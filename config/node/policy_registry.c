@@ -4,6 +4,7 @@
 
 #include "config/node/action_fields.h"
 #include "core/node/node.h"
+#include "core/recovery/policy_commands.h"
 
 #include <stdio.h>
 
@@ -39,6 +40,50 @@ static bool check_names(const struct muster_policy *p, const char *const *names)
                 return refuse(p, *name, "is listed twice");
     }
     return true;
+}
+
+/* ---- numbers, labels and commands ---- */
+
+static bool check_numbers(const struct muster_policy *p)
+{
+    const char *names[MUSTER_HEALTH_NUMBERS_MAX + 1] = {NULL};
+    for (uint32_t i = 0; p->numbers && p->numbers[i].name; i++) {
+        if (i == MUSTER_HEALTH_NUMBERS_MAX)
+            return refuse(p, NULL, "has more than 8 `numbers`");
+        names[i] = p->numbers[i].name;
+        if (p->numbers[i].fuzz_max > MUSTER_INTEGER_MAX)
+            return refuse(p, names[i], "needs a `fuzz_max` of at most MUSTER_INTEGER_MAX");
+    }
+    return check_names(p, names);
+}
+
+static bool check_labels(const struct muster_policy *p)
+{
+    for (uint32_t i = 0; p->labels && p->labels[i]; i++)
+        if (i == MUSTER_POLICY_LABELS_MAX)
+            return refuse(p, NULL, "has more than 4 `labels`");
+    return check_names(p, p->labels);
+}
+
+static bool check_commands(const struct muster_policy *p)
+{
+    const char *names[ACTIONS_MAX + 1] = {NULL};
+    for (uint32_t i = 0; p->messages && p->messages[i].name; i++) {
+        if (i == ACTIONS_MAX)
+            return refuse(p, NULL, "has more than 29 `messages`");
+        names[i] = p->messages[i].name;
+    }
+    for (const char *const *name = p->requests; name && *name; name++)
+        if (!muster_policy_reserves(p, muster_text_bytes(*name)))
+            return refuse(p, *name, "is in `requests`, but not in `actions`");
+    return check_names(p, names) && check_names(p, p->requests);
+}
+
+static bool check_inputs(const struct muster_policy *p)
+{
+    if (!p->decide && (p->numbers || p->labels || p->requests || p->messages))
+        return refuse(p, NULL, "has numbers, labels or commands, which only `decide` can use");
+    return check_numbers(p) && check_labels(p) && check_commands(p);
 }
 
 /* ---- settings and state ---- */
@@ -157,7 +202,7 @@ bool muster_policy_register(const struct muster_policy *policy)
     if (!policy->decide && (policy->state || policy->member_state))
         return refuse(policy, NULL, "has a state, which only `decide` can use");
     if (!check_names(policy, policy->actions) || !check_names(policy, policy->anomalies) ||
-        !check_fields(policy, policy->settings, setting_problem) ||
+        !check_fields(policy, policy->settings, setting_problem) || !check_inputs(policy) ||
         !check_fields(policy, policy->state, state_problem) ||
         !check_fields(policy, policy->member_state, state_problem) ||
         (policy->parts && !check_parts(policy)))

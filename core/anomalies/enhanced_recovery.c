@@ -253,9 +253,7 @@ static void acknowledge(struct muster_enhanced_recovery *e, struct muster_turn *
 static void event(void *self, struct muster_turn *t, uint64_t verb, struct muster_bytes text)
 {
     struct muster_enhanced_recovery *e = self;
-    if (verb == MUSTER_VERB_TRIGGER)
-        muster_basic_recovery_trigger(&e->base, t, text);
-    else if (verb == MUSTER_VERB_ANOMALY)
+    if (verb == MUSTER_VERB_ANOMALY)
         chain_report(e, t, text);
     else if (verb == MUSTER_VERB_PHASE)
         orders_enter_phase(e, t, text);
@@ -263,6 +261,8 @@ static void event(void *self, struct muster_turn *t, uint64_t verb, struct muste
         orders_set_dry_run(e, t, text);
     else if (verb == MUSTER_VERB_ACKNOWLEDGE)
         acknowledge(e, t);
+    else
+        muster_basic_recovery_command(&e->base, t, verb, text);
 }
 
 /* An action succeeded at its target, whether it has helped or not: safe mode has begun. */

@@ -158,6 +158,8 @@ const struct muster_field muster_config_fields[] = {
     FIELD("cooldowns", SECONDS, "the same as `cooldown` of the action",
           .form = MUSTER_FIELD_BY_NAME, .names = MUSTER_ACTION_NAME,
           .example = "{safe_mode: 300s}"),
+    FIELD("labels", ANY, "by member, the labels that the policy reads",
+          .example = "{n1: {zone: a}}"),
     FIELD("policy", ANY, "`name` and settings of a recovery policy that is built into the program",
           .example = "{name: careful}"),
     FIELD("logging", IDLE, "has no effect"),

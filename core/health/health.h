@@ -6,6 +6,7 @@
  *   circuit=CLOSED|OPEN|HALF_OPEN|UNKNOWN open_s=N
  *   retry=STABLE|ELEVATED|CRITICAL|UNKNOWN failures_1h=N
  *   fallback=PRIMARY|HEURISTIC|SAFE accuracy_ppm=N component.NAME=STATUS
+ *   number.NAME=N (for a policy: recovery/policy_numbers.h)
  *   anomalies=? (the source lists anomalies with values that are not understood)
  * A value that is missing is UNKNOWN, as one that says so. So is a value that the text gives and
  * that is none of these; then the whole member is unknown, because nobody knows what its source

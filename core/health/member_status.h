@@ -14,6 +14,15 @@ extern "C" {
 #define MUSTER_ANOMALIES_MAX 16         /* active at a time, on one member */
 #define MUSTER_NOT_REPORTED  UINT32_MAX /* a severity or confidence that the report left out */
 
+#define MUSTER_HEALTH_NUMBERS_MAX 8 /* that a policy reads */
+#define MUSTER_NUMBERS_TEXT_MAX   (MUSTER_HEALTH_NUMBERS_MAX * 64)
+
+/* A named number of a health sample. */
+struct muster_health_number {
+    bool known;     /* false: the member is silent, or its sample has no valid value */
+    uint64_t value; /* up to MUSTER_INTEGER_MAX; 0 unless known */
+};
+
 enum muster_member_health {
     MUSTER_IS_UNKNOWN, /* its health source gives no usable answer, or it is too early to tell */
     MUSTER_IS_HEALTHY,
@@ -40,6 +49,8 @@ struct muster_member_status {
     struct muster_health health; /* all unknown if the member is silent */
     uint32_t anomaly_count;
     struct muster_active_anomaly anomaly[MUSTER_ANOMALIES_MAX];
+    char numbers[MUSTER_NUMBERS_TEXT_MAX]; /* the sample's tokens that its policy reads */
+    muster_dur published_ago;              /* at most; MUSTER_NEVER: it has no fresh record */
 };
 
 #ifdef __cplusplus

@@ -7,6 +7,7 @@
 #include "core/lease/electorate.h"
 #include "core/node/node_state.h"
 #include "core/node/status_exchange.h"
+#include "core/recovery/policy_numbers.h"
 
 #include <assert.h>
 
@@ -146,6 +147,9 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
         m->cannot_promise = m->is_voter && !r->trusts_store && view_of(n) &&
                             view_of(n)->disk_fails && view_of(n)->disk_fails(n->coordinator, i);
         m->is_unchecked = is_unchecked(n, r, m);
+        if (n->cfg.policy)
+            muster_policy_read_numbers(
+                n->cfg.policy, muster_text_bytes(muster_status_numbers(n->status, i)), m->numbers);
     }
 }
 

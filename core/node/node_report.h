@@ -27,6 +27,7 @@ struct muster_member_report {
     bool policy_differs;
     bool cannot_promise; /* a voter whose disk rejects writes, under `authority: voters` */
     bool is_unchecked;   /* it has no health sample, and its role needs none */
+    struct muster_health_number numbers[MUSTER_HEALTH_NUMBERS_MAX]; /* those of the policy */
 };
 
 struct muster_action_report {

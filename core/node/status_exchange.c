@@ -5,6 +5,8 @@
 #include "core/anomalies/anomalies_layouts.h"
 #include "core/notes.h"
 #include "core/records/store_key.h"
+#include "core/recovery/labels.h"
+#include "core/recovery/policy_numbers.h"
 
 #define KEYS_PER_READ 32 /* so that the longest records still fit into one reply */
 #define REPORTS_MAX   4  /* differences per sample, which bounds the effects of a call */
@@ -66,6 +68,7 @@ static struct muster_status_head own_head(const struct muster_status_exchange *x
         memcpy(head.policy, c->policy->name, strlen(c->policy->name) + 1);
         head.policy_version = c->policy->version;
         head.policy_settings = muster_crc32c(0, c->policy_settings, sizeof c->policy_settings);
+        head.policy_labels = c->labels ? c->labels->checksum : 0;
     }
     return head;
 }
@@ -236,6 +239,18 @@ static void take_report(struct muster_status_exchange *x, const struct muster_in
                              a->severity_ppm, a->confidence_ppm, a->recurrence);
 }
 
+static void take_numbers(struct muster_status_exchange *x, const struct muster_input *in)
+{
+    const struct muster_policy *policy = x->cfg->policy;
+    struct muster_flat_reader r = muster_flat_reader_of(in->data);
+    struct muster_flat_value sample = {0};
+    if (!policy || !policy->numbers)
+        return;
+    if (in->status == MUSTER_STATUS_OK)
+        (void)muster_flat_next(&r, &sample);
+    muster_policy_filter_numbers(policy, sample.bytes, x->status[x->place->index].numbers);
+}
+
 void muster_status_handle(struct muster_status_exchange *x, const struct muster_input *in,
                           struct muster_effects *out)
 {
@@ -246,6 +261,8 @@ void muster_status_handle(struct muster_status_exchange *x, const struct muster_
         x->write_tag = 0;
     } else if (in->kind == MUSTER_IN_REPLY && in->tag == x->read_tag) {
         take_records(x, in, out);
+    } else if (in->kind == MUSTER_IN_REPLY && (uint8_t)in->tag == MUSTER_TAG_SAMPLE) {
+        take_numbers(x, in);
     } else if (in->kind == MUSTER_IN_COMMAND && in->command.verb == MUSTER_VERB_ANOMALY &&
                muster_config_anomaly_lifetime(x->cfg) > 0) {
         take_report(x, in, out);
@@ -253,6 +270,11 @@ void muster_status_handle(struct muster_status_exchange *x, const struct muster_
 }
 
 /* ---- the status of each member ---- */
+
+const char *muster_status_numbers(const struct muster_status_exchange *x, uint32_t member)
+{
+    return x->status[member].numbers;
+}
 
 static enum muster_member_health classify(const struct muster_health *h)
 {
@@ -277,7 +299,10 @@ static void update_member(struct muster_status_exchange *x, muster_time now,
         !has_record && x->hears_since > 0 && now - x->hears_since > fresh_for(x, i);
     if (i == x->place->index)
         m->health = *sight->own;
+    m->published_ago = i == x->place->index ? 0 : now - p->written_after;
     if (!has_record) {
+        m->published_ago = MUSTER_NEVER;
+        memset(m->numbers, 0, sizeof m->numbers);
         muster_status_age(m, 0, 0);
         muster_health_unknown(&m->health);
         if (has_heartbeat)
@@ -314,6 +339,8 @@ static void describe_difference(const struct muster_status_head *own,
         muster_text_add(t, " at ");
     } else if (own->policy_settings != other->policy_settings) {
         muster_text_add(t, "the settings under policy differ at ");
+    } else if (own->policy_labels != other->policy_labels) {
+        muster_text_add(t, "labels differ at ");
     } else if (!its) {
         muster_text_add(t, "forward_anomalies or system_failed is on here and off at ");
     } else {

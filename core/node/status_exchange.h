@@ -33,9 +33,11 @@ size_t muster_status_size(const struct muster_place *place);
 void muster_status_init(struct muster_status_exchange *x, const struct muster_config *cfg,
                         const struct muster_place *place);
 
-/* Show it any input. It takes START, reports of anomalies and the replies to its own requests. */
+/* Show it any input. It takes START, anomalies, health samples and replies to its own requests. */
 void muster_status_handle(struct muster_status_exchange *x, const struct muster_input *in,
                           struct muster_effects *out);
+/* A member's numbers, as tokens of a health text. Valid until the next call into x. */
+const char *muster_status_numbers(const struct muster_status_exchange *x, uint32_t member);
 /* A health sample has come: publish it, and report members whose policy differs. Returns the status
  * of all members by index, which is valid until the next call into x. */
 const struct muster_member_status *muster_status_sampled(struct muster_status_exchange *x,

@@ -7,7 +7,7 @@
 const struct muster_layout muster_status_head_layout =
     MUSTER_LAYOUT(struct muster_status_head,
                   KEPT(struct muster_status_head, life, sequence, policy, policy_version,
-                       policy_settings),
+                       policy_settings, policy_labels),
                   INDEX(struct muster_status_head, heartbeat_every, MUSTER_INTEGER_MAX));
 
 static const struct muster_layout muster_active_anomaly_layout =
@@ -17,6 +17,8 @@ static const struct muster_layout muster_active_anomaly_layout =
 
 const struct muster_layout muster_member_status_layout =
     MUSTER_LAYOUT(struct muster_member_status, KEPT(struct muster_member_status, status_for),
+                  KEPT(struct muster_member_status, numbers),
+                  LEFT_OUT(struct muster_member_status, published_ago),
                   INDEX(struct muster_member_status, status, MUSTER_IS_SILENT),
                   INDEX(struct muster_member_status, anomaly_count, MUSTER_ANOMALIES_MAX),
                   PART(struct muster_member_status, health, muster_health_layout),
@@ -56,6 +58,7 @@ bool muster_status_parse(struct muster_bytes text, struct muster_status_head *re
 {
     char wrong_word[1];
     const struct muster_state parts = parts_of(ret_head, ret_status);
+    ret_status->published_ago = MUSTER_NEVER;
     if (muster_state_read(&parts, text, wrong_word, sizeof wrong_word))
         return false;
     for (uint32_t i = 0; i < ret_status->anomaly_count; i++)

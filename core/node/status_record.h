@@ -11,7 +11,8 @@
 
 /* Escaping can triple the length of a string. */
 #define MUSTER_STATUS_TEXT_MAX                                                                     \
-    (1024 + MUSTER_ANOMALIES_MAX * (256 + 3 * (MUSTER_NAME_MAX + MUSTER_METADATA_MAX)))
+    (1024 + MUSTER_NUMBERS_TEXT_MAX +                                                              \
+     MUSTER_ANOMALIES_MAX * (256 + 3 * (MUSTER_NAME_MAX + MUSTER_METADATA_MAX)))
 
 struct muster_status_head {
     uint64_t life;     /* lower half of the member's incarnation */
@@ -20,6 +21,7 @@ struct muster_status_head {
     char policy[MUSTER_NAME_MAX + 1]; /* empty: none */
     uint32_t policy_version;
     uint32_t policy_settings; /* a checksum */
+    uint32_t policy_labels;   /* likewise; 0 without labels */
 };
 
 extern const struct muster_layout muster_status_head_layout, muster_member_status_layout;

@@ -3,6 +3,7 @@
 #include "core/recovery/basic_recovery.h"
 
 #include "core/recovery/action_names.h"
+#include "core/recovery/policy_commands.h"
 #include "core/recovery/policy_decision.h"
 #include "core/recovery/recovery_layouts.h"
 
@@ -27,6 +28,7 @@ void muster_basic_recovery_use_policy(struct muster_basic_recovery *r,
 {
     r->intents.policy = muster_deciding_policy(cfg);
     r->intents.policy_settings = cfg->policy_settings;
+    r->intents.labels = cfg->labels;
 }
 
 bool muster_basic_recovery_poll(void *self, muster_time now)
@@ -164,6 +166,8 @@ static bool is_free(struct muster_basic_recovery *r, const struct muster_turn *t
 void muster_basic_recovery_look_again(struct muster_basic_recovery *r, const struct muster_turn *t)
 {
     bool any = false;
+    if (!muster_policy_inbox_is_empty(&r->intents.inbox))
+        muster_policy_advance_commands(&r->intents, t);
     if (t->authority->as_0_1) /* it waited for the next poll, and its recordings must replay */
         return;
     /* A new leader has its epoch, and the ledger, while it still seals its targets. */
@@ -210,8 +214,9 @@ void muster_basic_recovery_trigger(struct muster_basic_recovery *r, struct muste
                                    struct muster_bytes text)
 {
     char reason[MUSTER_HISTORY_TEXT_MAX + 1];
+    const struct muster_bytes name = muster_text_token(&text);
     struct muster_trigger trigger = {
-        .action = muster_action_find(r->cfg, muster_text_token(&text)),
+        .action = muster_action_find(r->cfg, name),
         .subject = r->place->index,
         .is_true = true,
         .cause = MUSTER_CAUSE_MANUAL,
@@ -220,7 +225,19 @@ void muster_basic_recovery_trigger(struct muster_basic_recovery *r, struct muste
     for (; text.size > 0 && *text.at == ' '; text.size--)
         text.at++;
     muster_history_copy_reason(reason, text);
+    if (muster_policy_reserves(r->intents.policy, name))
+        trigger.remedy = "`request` in place of `trigger`: only the policy starts this action";
     muster_intents_consider_manual(&r->intents, t, &trigger);
+}
+
+void muster_basic_recovery_command(struct muster_basic_recovery *r, struct muster_turn *t,
+                                   uint64_t verb, struct muster_bytes text)
+{
+    const bool is_for_policy = verb == MUSTER_VERB_REQUEST || verb == MUSTER_VERB_TELL;
+    if (verb == MUSTER_VERB_TRIGGER)
+        muster_basic_recovery_trigger(r, t, text);
+    else if (is_for_policy && muster_policy_take_command(&r->intents, t, verb, text))
+        r->next_poll = muster_time_add(t->now, 1);
 }
 
 /* ---- the table ---- */
@@ -279,13 +296,13 @@ bool muster_basic_recovery_rests(void *self, muster_time now)
 {
     struct muster_basic_recovery *r = self;
     return !r->is_blocked && r->again_at == MUSTER_NEVER && muster_intents_rests(&r->intents) &&
+           muster_policy_inbox_is_empty(&r->intents.inbox) &&
            muster_intents_have_told_all(&r->intents, now);
 }
 
 static void event(void *self, struct muster_turn *t, uint64_t verb, struct muster_bytes text)
 {
-    if (verb == MUSTER_VERB_TRIGGER)
-        muster_basic_recovery_trigger(self, t, text);
+    muster_basic_recovery_command(self, t, verb, text);
 }
 
 /* After a success of safe_mode the fallback mode is SAFE. */

@@ -31,6 +31,9 @@ void muster_basic_recovery_use_policy(struct muster_basic_recovery *r,
  * every rule. 31 printable characters of the reason are kept. */
 void muster_basic_recovery_trigger(struct muster_basic_recovery *r, struct muster_turn *t,
                                    struct muster_bytes text);
+/* A trigger, or a request or message to the policy. Other verbs are ignored. */
+void muster_basic_recovery_command(struct muster_basic_recovery *r, struct muster_turn *t,
+                                   uint64_t verb, struct muster_bytes text);
 
 /* ---- entries of its table (orchestrator.h) ----
  *

@@ -76,7 +76,7 @@ enum muster_result muster_intents_consider_manual(struct muster_intents *intents
                                                   const struct muster_trigger *trigger)
 {
     struct muster_why_not why = {0, MUSTER_RESULT_CONDITION_NOT_MET, trigger->subject};
-    if (trigger->action < intents->cfg->action_count)
+    if (trigger->action < intents->cfg->action_count && !trigger->remedy)
         why = intents_ask_rules(intents, t, trigger);
     if (why.result == MUSTER_RESULT_SUCCESS) {
         intents_start(intents, t, trigger);

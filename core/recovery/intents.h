@@ -108,6 +108,16 @@ struct muster_assumed_runs {
     struct muster_limits limits;       /* the same */
 };
 
+#define MUSTER_COMMAND_LINE_MAX                                                                    \
+    (MUSTER_NAME_MAX + 1 + MUSTER_NODE_NAME_MAX + 1 + MUSTER_COMMAND_TEXT_MAX)
+
+/* The commands to a policy that are not finished (policy_commands.h). */
+struct muster_policy_inbox {
+    uint64_t verb; /* of the one that waits for a decision; 0: none does */
+    char line[MUSTER_COMMAND_LINE_MAX + 1];
+    uint64_t epoch, version; /* of the ledger that accepted ones wait for; version 0: none do */
+};
+
 /* Part of its orchestrator's block. Queries and tests read the fields; only intents write them, but
  * for `restrictions` and the policy, which the orchestrator sets. */
 struct muster_intents {
@@ -117,6 +127,7 @@ struct muster_intents {
     struct muster_restrictions restrictions;
     const struct muster_policy *policy; /* null: the built-in thresholds decide */
     const void *policy_settings;
+    const struct muster_labels *labels; /* may be null */
 
     uint64_t next_intent;
     bool news;      /* the ledger must be written anew */
@@ -138,6 +149,7 @@ struct muster_intents {
     struct muster_history history;
     struct muster_recent_runs recent; /* only kept for a policy, or for cooldowns per member */
     struct muster_policy_state policy_state;
+    struct muster_policy_inbox inbox;
 };
 
 /* One action at a time, retried at once, no limits, nothing verified, all history kept. */
@@ -173,7 +185,7 @@ enum muster_result muster_intents_consider(struct muster_intents *intents, struc
                                            const struct muster_trigger *trigger,
                                            struct muster_why_not *block);
 /* The same for an operator's trigger: what stops it is noted and recorded each time. An action that
- * the config does not have is CONDITION_NOT_MET. */
+ * the config does not have is CONDITION_NOT_MET, and so is a trigger with a `remedy`. */
 enum muster_result muster_intents_consider_manual(struct muster_intents *intents,
                                                   struct muster_turn *t,
                                                   const struct muster_trigger *trigger);

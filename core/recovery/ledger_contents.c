@@ -188,6 +188,8 @@ void muster_intents_entrusted(struct muster_intents *intents, uint64_t version)
     intents->news = intents->withdrawn = false;
     if (intents->unstored == NEXT_LEDGER_VERSION)
         intents->unstored = version;
+    if (intents->inbox.version == NEXT_LEDGER_VERSION)
+        intents->inbox.version = version;
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
         if (intents->run[i].ledger_version == NEXT_LEDGER_VERSION)
             intents->run[i].ledger_version = version;

@@ -18,6 +18,11 @@ extern "C" {
 
 #define MUSTER_POLICY_STATE_MAX 64 /* bytes of your struct for the cluster, or for a member */
 #define MUSTER_NO_ACTION        UINT32_MAX
+#define MUSTER_NO_MESSAGE       UINT32_MAX
+#define MUSTER_NO_MEMBER        UINT32_MAX
+
+#define MUSTER_POLICY_LABELS_MAX 4
+#define MUSTER_COMMAND_TEXT_MAX  255 /* bytes of an operator's text, or of a refusal */
 
 /* A run of one of the policy's actions, under any leader. An operator may have triggered it. */
 struct muster_policy_run {
@@ -32,6 +37,13 @@ struct muster_policy_run {
     bool never_started;
 };
 
+/* A member's part in elections. */
+enum muster_member_role {
+    MUSTER_MEMBER_VOTER,
+    MUSTER_MEMBER_NON_VOTER,
+    MUSTER_MEMBER_WITNESS, /* one that the leader has never heard from counts as a voter */
+};
+
 struct muster_policy_member {
     const char *name;
     enum muster_member_health status;
@@ -42,6 +54,20 @@ struct muster_policy_member {
     /* Its newest run in `history`. Without one: MUSTER_NO_ACTION, and MUSTER_NEVER ago. */
     struct muster_policy_run last;
     void *state; /* your struct for `member_state`, which the decision may change */
+    enum muster_member_role role;
+    const char *const *labels; /* by index into the policy's `labels`; "" if the config has none */
+    const struct muster_health_number *numbers; /* by index into the policy's `numbers` */
+    /* The member published `health` and `numbers` at most this long ago; MUSTER_NEVER if it has
+     * not. Its health source may have measured them one probe interval earlier. */
+    muster_dur published_ago;
+};
+
+/* An operator's request for an action, or message. Its names are valid. */
+struct muster_policy_command {
+    uint32_t action;  /* index into the policy's `actions`; MUSTER_NO_ACTION for a message */
+    uint32_t message; /* index into the policy's `messages`; MUSTER_NO_MESSAGE for a request */
+    uint32_t member;  /* index into `members`; MUSTER_NO_MEMBER for a message without one */
+    const char *text; /* the reason of a request, or the text of a message; may be "" */
 };
 
 /* Everything that a decision may depend on. Pointers and member indices hold for one call only. */
@@ -63,6 +89,9 @@ struct muster_situation {
      * without this policy wrote it. Put safe values into the state, then set this to false. A
      * decision that requests an action and leaves it true is invalid. */
     bool state_lost;
+    /* Usually null. Exactly one decision sees each command, and refuses it unless it calls
+     * muster_policy_accept, or is granted the requested action for that member. */
+    const struct muster_policy_command *command;
 };
 
 /* Request an action for a member, from `decide`. reason: for the log and the history, which keep 31
@@ -79,6 +108,25 @@ bool muster_policy_request(struct muster_situation *s, uint32_t action, uint32_t
  * bytes, or null. Both strings are copied. */
 bool muster_policy_request_with(struct muster_situation *s, uint32_t action, uint32_t member,
                                 const char *reason, const char *params);
+
+/* Answer s->command, from `decide`; without a command the decision is invalid. The last answer
+ * counts. The operator learns of an acceptance once the new state is stored. A refusal undoes
+ * nothing else of the decision. why: is copied; beyond MUSTER_COMMAND_TEXT_MAX it ends in "...". */
+void muster_policy_accept(struct muster_situation *s);
+void muster_policy_refuse(struct muster_situation *s, const char *why);
+
+/* A key under `numbers` in each member's health. */
+struct muster_policy_number {
+    const char *name;
+    uint64_t fuzz_max; /* the fuzzer reports values from 0 to this; 0: it leaves the number alone */
+};
+
+/* `musterctl tell NAME [MEMBER] [TEXT]` */
+struct muster_policy_message {
+    const char *name;
+    bool has_member; /* it must name a member */
+    bool has_text;   /* it may have a text */
+};
 
 struct muster_parts;
 
@@ -102,6 +150,14 @@ struct muster_policy {
     void (*decide)(struct muster_situation *s);
     /* Whole parts to replace (core/node/node.h). An orchestrator excludes `decide`. */
     const struct muster_parts *parts;
+    /* At most MUSTER_HEALTH_NUMBERS_MAX, and then {0}. */
+    const struct muster_policy_number *numbers;
+    /* Keys of each member under `labels` in the config; at most MUSTER_POLICY_LABELS_MAX. */
+    const char *const *labels;
+    /* Those of `actions` that an operator may request. With this list, even an empty one,
+     * `musterctl trigger` cannot run any of `actions` behind the policy's back. */
+    const char *const *requests;
+    const struct muster_policy_message *messages; /* ends with {0} */
 };
 
 /* Make a policy available to all configs of this program. Call it before either main function.

@@ -4,6 +4,9 @@
 
 #include "core/notes.h"
 #include "core/recovery/action_names.h"
+#include "core/recovery/labels.h"
+#include "core/recovery/policy_commands.h"
+#include "core/recovery/policy_numbers.h"
 
 #define STATE_NOTE_MAX 1024
 
@@ -20,6 +23,8 @@ struct decision {
     uint8_t granted; /* the member */
     char params[MUSTER_PARAMS_MAX + 1];
     struct request request[MUSTER_MEMBERS_MAX]; /* the granted one, else the first refused one */
+    bool is_accepted;                           /* the command */
+    char refusal[MUSTER_COMMAND_TEXT_MAX + 1];  /* the policy's own words; may be empty */
 };
 
 struct draft {
@@ -33,6 +38,9 @@ struct draft {
     struct muster_policy_run history[MUSTER_RECENT_RUNS_MAX];
     struct muster_policy_member members[MUSTER_MEMBERS_MAX];
     struct muster_policy_values values;
+    const char *labels[MUSTER_MEMBERS_MAX][MUSTER_POLICY_LABELS_MAX];
+    struct muster_health_number numbers[MUSTER_MEMBERS_MAX][MUSTER_HEALTH_NUMBERS_MAX];
+    struct muster_policy_command command;
 };
 
 /* ---- requests ---- */
@@ -76,6 +84,8 @@ bool muster_policy_request_with(struct muster_situation *s, uint32_t action, uin
     if (!x->has_grant)
         return false;
     x->granted = (uint8_t)member;
+    if (s->command && s->command->action == action && s->command->member == member)
+        muster_policy_accept(s);
     if (params)
         memcpy(x->params, params, strlen(params) + 1);
     return true;
@@ -87,7 +97,50 @@ bool muster_policy_request(struct muster_situation *s, uint32_t action, uint32_t
     return muster_policy_request_with(s, action, member, reason, NULL);
 }
 
+/* ---- answers ---- */
+
+static void answer(struct muster_situation *s, bool is_accepted, const char *why)
+{
+    struct draft *d = (struct draft *)s;
+    char *refusal = d->decision->refusal;
+    struct muster_text text = muster_text_in(refusal, sizeof d->decision->refusal);
+    if (!s->command)
+        d->fault = "it accepts or refuses a command, although `command` is null";
+    d->decision->is_accepted = is_accepted;
+    muster_text_add(&text, why ? why : "");
+    if (muster_text_is_cut(&text))
+        memset(refusal + MUSTER_COMMAND_TEXT_MAX - 3, '.', 3);
+}
+
+void muster_policy_accept(struct muster_situation *s)
+{
+    answer(s, true, NULL);
+}
+
+void muster_policy_refuse(struct muster_situation *s, const char *why)
+{
+    answer(s, false, why);
+}
+
 /* ---- the situation ---- */
+
+static enum muster_member_role role_of(const struct muster_place *place,
+                                       const struct muster_sight *sight, uint32_t member)
+{
+    if (member != place->index && sight->member[member].is_witness)
+        return MUSTER_MEMBER_WITNESS;
+    return member < place->voters ? MUSTER_MEMBER_VOTER : MUSTER_MEMBER_NON_VOTER;
+}
+
+static void list_labels(const struct muster_labels *all, const char *member, const char **ret)
+{
+    const struct muster_member_labels *own = NULL;
+    for (uint32_t i = 0; all && i < all->count && !own; i++)
+        if (strcmp(all->at[i].member, member) == 0)
+            own = &all->at[i];
+    for (uint32_t i = 0; i < MUSTER_POLICY_LABELS_MAX; i++)
+        ret[i] = own ? own->value[i] : "";
+}
 
 static void list_members(struct draft *d, const struct muster_sight *sight)
 {
@@ -101,7 +154,14 @@ static void list_members(struct draft *d, const struct muster_sight *sight)
             .anomalies = known->anomaly,
             .anomaly_count = known->anomaly_count,
             .last = {MUSTER_NO_ACTION, i, false, MUSTER_RESULT_UNKNOWN, MUSTER_NEVER},
-            .state = d->values.member[i]};
+            .state = d->values.member[i],
+            .role = role_of(d->intents->place, sight, i),
+            .labels = d->labels[i],
+            .numbers = d->numbers[i],
+            .published_ago = known->published_ago};
+        list_labels(d->intents->labels, d->members[i].name, d->labels[i]);
+        muster_policy_read_numbers(d->intents->policy, muster_text_bytes(known->numbers),
+                                   d->numbers[i]);
     }
 }
 
@@ -161,6 +221,8 @@ static const char *draft(const struct muster_intents *intents, const struct must
                                             .history = d.history,
                                             .state = d.values.cluster,
                                             .state_lost = intents->policy_state.is_lost};
+    if (muster_policy_waiting_command(intents, &d.command))
+        d.situation.command = &d.command;
     list_members(&d, sight);
     list_history(&d);
     p->decide(&d.situation);
@@ -206,6 +268,39 @@ static void consider(struct muster_intents *intents, struct muster_turn *t,
     assert(starts == (x->has_grant && x->granted == member)); /* as the policy was told */
 }
 
+/* Explain a refusal that the policy has not explained, by the first request that a rule stopped. */
+static void explain_refusal(const struct muster_intents *intents, const struct muster_turn *t,
+                            const struct decision *x, struct muster_text *why)
+{
+    muster_text_add(why, "the policy has not accepted it");
+    for (uint32_t i = 0; i < intents->place->count && !x->has_grant; i++) {
+        const struct request *r = &x->request[i];
+        if (!r->is_made)
+            continue;
+        const uint64_t rule = muster_intents_ask(intents, t, r->action, i).result;
+        muster_text_add(why, "; ");
+        muster_text_add(why, intents->cfg->action[r->action].name);
+        muster_text_add(why, " needs ");
+        muster_text_add(why, muster_intents_remedy(intents, t, r->action, rule));
+        return;
+    }
+}
+
+static void answer_command(struct muster_intents *intents, const struct muster_turn *t,
+                           const struct decision *x)
+{
+    char room[MUSTER_COMMAND_TEXT_MAX + 1];
+    struct muster_text why = muster_text_in(room, sizeof room);
+    if (x->is_accepted) {
+        muster_policy_accept_command(intents, t);
+        return;
+    }
+    muster_text_add(&why, x->refusal);
+    if (why.length == 0)
+        explain_refusal(intents, t, x, &why);
+    muster_policy_refuse_command(intents, t, room, true);
+}
+
 void muster_policy_decide(struct muster_intents *intents, struct muster_turn *t,
                           const struct muster_sight *sight, struct muster_why_not *blocks)
 {
@@ -217,8 +312,12 @@ void muster_policy_decide(struct muster_intents *intents, struct muster_turn *t,
                 "variables, clocks or random numbers";
     if (fault) {
         muster_put_note_text(t->out, MUSTER_NOTE_POLICY_FAULT, fault, 0);
+        if (intents->inbox.verb != 0)
+            muster_policy_refuse_command(intents, t, "the policy's decision was invalid", false);
         return;
     }
+    if (intents->inbox.verb != 0)
+        answer_command(intents, t, &first);
     /* The new state and the prepared action go into the same version of the ledger. The grant comes
      * last, because it changes what the rules say. */
     change_state(intents, t, &first.state);

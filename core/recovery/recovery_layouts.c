@@ -66,10 +66,14 @@ static const struct muster_layout muster_recent_runs_layout =
 static const struct muster_layout muster_policy_state_layout =
     MUSTER_LAYOUT(struct muster_policy_state, KEPT(struct muster_policy_state, is_lost, text));
 
+static const struct muster_layout muster_policy_inbox_layout =
+    MUSTER_LAYOUT(struct muster_policy_inbox,
+                  KEPT(struct muster_policy_inbox, verb, line, epoch, version));
+
 static const struct muster_layout muster_intents_layout =
     MUSTER_LAYOUT(struct muster_intents,
                   LEFT_OUT(struct muster_intents, cfg, place, options, is_empty),
-                  LEFT_OUT(struct muster_intents, policy, policy_settings),
+                  LEFT_OUT(struct muster_intents, policy, policy_settings, labels),
                   KEPT(struct muster_intents, next_intent, news, withdrawn, unstored_epoch,
                        unstored, local_version, cooling, counts),
                   PART(struct muster_intents, restrictions, muster_restrictions_layout),
@@ -82,6 +86,7 @@ static const struct muster_layout muster_intents_layout =
                   PART(struct muster_intents, latest, muster_why_not_layout),
                   PART(struct muster_intents, recent, muster_recent_runs_layout),
                   PART(struct muster_intents, policy_state, muster_policy_state_layout),
+                  PART(struct muster_intents, inbox, muster_policy_inbox_layout),
                   PART(struct muster_intents, history, muster_history_layout));
 
 const struct muster_layout muster_basic_recovery_layout =

@@ -38,7 +38,9 @@
     X(ACKNOWLEDGE, "acknowledge")                                                                  \
     X(VOTER_INIT, "voter-init")                                                                    \
     X(RELOAD, "reload")                                                                            \
-    X(LOG_LEVEL, "log-level")
+    X(LOG_LEVEL, "log-level")                                                                      \
+    X(REQUEST, "request")                                                                          \
+    X(TELL, "tell")
 
 enum admin_route {
 #define X(id, name) ADMIN_##id,

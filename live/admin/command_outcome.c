@@ -90,6 +90,28 @@ static void follow_trigger(struct admin_command *c, const struct note *n)
     }
 }
 
+static void follow_policy_command(struct admin_command *c, const struct note *n)
+{
+    const bool is_accepted = c->awaits_voters;
+    if (!c->awaited)
+        c->awaited = "the policy has not decided yet";
+    if (n->kind == MUSTER_NOTE_POLICY_REFUSED && !is_accepted && !n->is_other) {
+        if (c->report->lease_until == 0 && c->report->leader[0])
+            refuse_for_leadership(c, n, MUSTER_REFUSAL_NOT_LEADER);
+        else
+            admin_command_end(c, ADMIN_REFUSED, "%s", n->text);
+    } else if (n->kind == MUSTER_NOTE_POLICY_ACCEPTED) {
+        c->awaits_voters = true;
+        c->awaited = "the policy has accepted it, and its state is not stored yet";
+    } else if (n->kind == MUSTER_NOTE_POLICY_STORED && is_accepted) {
+        admin_command_end(c, ADMIN_DONE, "the policy has accepted '%s'", c->request->text);
+    } else if (n->kind == MUSTER_NOTE_LEADER_LOST && is_accepted) {
+        admin_command_end(c, ADMIN_FAILED,
+                          "the policy accepted it, but the leadership ended before its state was "
+                          "known to be stored; see the status of the next leader");
+    }
+}
+
 static void follow_anomaly(struct admin_command *c, const struct note *n)
 {
     if (n->kind == MUSTER_NOTE_ANOMALY && n->is_direct)
@@ -246,6 +268,8 @@ static const struct {
     [ADMIN_DRY_RUN] = {MUSTER_VERB_DRY_RUN, follow_orders, true},
     [ADMIN_ACKNOWLEDGE] = {MUSTER_VERB_ACKNOWLEDGE, follow_acknowledge, true},
     [ADMIN_VOTER_INIT] = {MUSTER_VERB_VOTER_INIT, follow_voter_init},
+    [ADMIN_REQUEST] = {MUSTER_VERB_REQUEST, follow_policy_command},
+    [ADMIN_TELL] = {MUSTER_VERB_TELL, follow_policy_command},
 };
 
 /* ---- before the member gets a command ---- */

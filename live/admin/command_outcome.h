@@ -27,7 +27,7 @@ struct admin_command {
     uint32_t action;     /* trigger */
     uint64_t intent;     /* trigger, claim */
     uint64_t epoch;      /* switchover: of the leadership that has ended; 0: it lasts */
-    bool awaits_disk, awaits_voters; /* phase, dry run */
+    bool awaits_disk, awaits_voters; /* phase, dry run, request, tell */
     const char *warning;             /* is added to the message; may be null */
 };
 

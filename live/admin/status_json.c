@@ -178,6 +178,15 @@ static json_t *policy_state(const struct muster_node_report *r)
     return answer;
 }
 
+/* The numbers of a member, as the policy would see them here. */
+static json_t *policy_numbers(const struct muster_policy *p, const struct muster_member_report *m)
+{
+    json_t *answer = json_object();
+    for (uint32_t i = 0; p->numbers[i].name; i++)
+        put(answer, p->numbers[i].name, admin_json_count(m->numbers[i].value, m->numbers[i].known));
+    return answer;
+}
+
 static json_t *policy(const struct admin_snapshot *s)
 {
     const struct muster_node_report *r = &s->report;
@@ -191,6 +200,10 @@ static json_t *policy(const struct admin_snapshot *s)
         if (m->policy_differs)
             (void)json_array_append_new(differing, admin_json_text(m->name));
     put(answer, "differs_at", differing);
+    json_t *numbers = json_object();
+    for (uint32_t i = 0; i < r->member_count && r->policy.policy->numbers; i++)
+        put(numbers, r->members[i].name, policy_numbers(r->policy.policy, &r->members[i]));
+    put(answer, "numbers", numbers);
     put(answer, "state", r->policy.knows_state ? policy_state(r) : json_null());
     return answer;
 }

@@ -4,6 +4,7 @@
 
 #include "config/diagnostics.h"
 #include "config/yaml/saved_text.h"
+#include "core/recovery/policy_numbers.h"
 #include "live/saved_json.h"
 
 #include <stdio.h>
@@ -74,7 +75,8 @@ static const struct field {
 #define FIELDS (sizeof fields / sizeof fields[0])
 
 static const char *const root_keys[] = {"system",   "circuit_breaker", "retry",     "fallback",
-                                        "accuracy", "components",      "anomalies", NULL};
+                                        "accuracy", "components",      "anomalies", "numbers",
+                                        NULL};
 static const char *const anomaly_keys[] = {"anomaly_type",     "severity_score", "confidence",
                                            "recurrence_count", "metadata",       NULL};
 
@@ -371,6 +373,36 @@ static void add_components(struct translation *t, json_t *components)
     add_untold_components(t->out);
 }
 
+/* ---- named numbers ---- */
+
+/* Only a policy reads them, so a bad one is left out, and does not make the member unknown. */
+static void add_numbers(struct translation *t, json_t *numbers)
+{
+    const char *name;
+    json_t *value;
+    if (numbers && !json_is_object(numbers) && !json_is_null(numbers))
+        complain_of_value(t, "numbers", NULL, numbers, "an object");
+    json_object_foreach(numbers, name, value)
+    {
+        char told[NAME_ROOM];
+        double number;
+        const size_t length = t->out->length;
+        if (!copy_name(name, told)) {
+            complain(t, "numbers", told, "is left out: no policy can have that name");
+        } else if (read_number(value, COUNT_MAX, &number) && number == (double)(uint64_t)number) {
+            begin_token(t->out, MUSTER_NUMBER_PREFIX);
+            muster_text_add(t->out, name);
+            muster_text_add_number(t->out, "=", (uint64_t)number);
+        } else if (!json_is_null(value)) {
+            complain_of_value(t, "numbers", told, value, "a whole number from 0 to 2^53 - 1");
+        }
+        if (muster_text_is_cut(t->out)) {
+            cut_back(t->out, length);
+            complain(t, "numbers", told, "is left out: there are too many");
+        }
+    }
+}
+
 /* ---- anomalies ---- */
 
 /* Say that a value is not what it should be. The member is unknown then, as with other values. */
@@ -490,6 +522,7 @@ static int translate(struct translation *t, json_t *root)
     if (muster_text_is_cut(t->out))
         return MUSTER_E_INVALID;
     add_components(t, find(root, "components"));
+    add_numbers(t, find(root, "numbers"));
     tell_untold(t);
     return 0;
 }

@@ -7,7 +7,8 @@ const struct muster_system *const muster_default_system = &musterd_system;
 
 const struct plan_generators *plan_generators_of(const struct muster_system *system)
 {
-    static const struct plan_generators musterd = {musterd_draw_cluster, plan_add_stories};
+    static const struct plan_generators musterd = {musterd_draw_cluster, plan_add_stories,
+                                                   musterd_draw_policy_input};
     return system == &musterd_system ? &musterd : NULL;
 }
 

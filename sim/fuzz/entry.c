@@ -327,6 +327,10 @@ static bool write_order(struct muster_plan_entry *e, const struct muster_plan *p
                          MAP("work", FORMAT("id", "w%u", number), WORD("action", "cache_purge"),
                              WORD("idempotent", odd ? "true" : "false")),
                          WORD("on", who));
+    case MUSTER_FAULT_REQUEST:
+    case MUSTER_FAULT_TELL:
+    case MUSTER_FAULT_RELOAD:
+        return false; /* only the system knows their words */
     case MUSTER_FAULT_RESET_SILENT:
         return ENTRY_SET(e, WORD("reset", who), WORD("silent", "true"),
                          WORD("connection", odd ? "subscription" : NULL));
@@ -357,6 +361,9 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
     const muster_fault_set of_links = FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK);
     if (plan_is_guided(f) && (of_links >> e->fault & 1)) /* only between ends that are in use */
         return entry_hit(e, p, f, draw_index(f, r), MUSTER_NOBODY, r);
+    const struct plan_generators *own = plan_generators_of(f->system);
+    if (own && own->entry(e, f, r))
+        return true;
     switch (e->fault) {
     case MUSTER_FAULT_CRASH: { /* a power failure or, with `cached`, a crash of the process alone */
         const char *who = draw_who(f, r);

@@ -71,9 +71,7 @@ static struct victims read_link(const struct muster_plan_frame *f, const char *l
 static struct victims victims_of(const struct muster_plan_entry *e,
                                  const struct muster_plan_frame *f)
 {
-    const muster_fault_set harmless =
-        STORE_FAULTS | PLAN_COMMANDS | FAULT(EXEC) | FAULT(RESTART) | FAULT(DISK_DUMP) |
-        FAULT(SHORT_READS);
+    const muster_fault_set harmless = ~faults_with(FAULT_HARMS);
     struct victims v = {0};
     if ((harmless >> e->fault & 1) || entry_says(e, "dns", "move"))
         return v;

@@ -4,8 +4,7 @@
 
 #include "sim/scenario/config_choices.h"
 
-#define NOT_FOR_PROGRAMS                                                                           \
-    (FAULT(TWIN) | FAULT(HEALTH) | FAULT(TARGET) | FAULT(TARGET_UNFENCED) | PLAN_COMMANDS)
+#define NOT_FOR_PROGRAMS faults_with(FAULT_FOR_MODELS | FAULT_FOR_OPERATORS)
 
 static void add_exclusions(const struct muster_fuzz_profile *from, struct muster_left_out *to)
 {

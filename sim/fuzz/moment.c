@@ -3,17 +3,9 @@
  * fault does most harm. */
 #include "sim/fuzz/plan_inside.h"
 
-/* The faults that last for some time. `health` may last or not. */
-static const muster_fault_set lasting =
-    TAKES_DOWN | FAULT(PAUSE) | FAULT(SLOW) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) |
-    FAULT(LINK) | FAULT(CLOCK_DRIFT) | FAULT(TARGET) | FAULT(TARGET_UNFENCED) | FAULT(STORE_CRASH) |
-    FAULT(STORE_FAILOVER) | FAULT(STORE_ANSWER) | FAULT(STORE_SLOW) | FAULT(STORE_STALE_ADDRESS) |
-    FAULT(DISK_FULL) | FAULT(DISK_ERROR) | FAULT(DISK_SLOW) | FAULT(DISK_READ_ONLY) |
-    FAULT(PROGRAM) | FAULT(STORE_SET) | FAULT(DNS) | FAULT(STALL) | STREAM_FAULTS;
-
 bool plan_fault_lasts(uint32_t fault)
 {
-    return lasting >> fault & 1;
+    return faults_with(FAULT_LASTS) >> fault & 1;
 }
 
 /* Events during which a member is in the middle of an operation. */

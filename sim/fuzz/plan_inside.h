@@ -7,6 +7,7 @@
 #define MUSTER_SIM_FUZZ_PLAN_INSIDE_H
 
 #include "sim/fuzz/plan.h"
+#include "sim/scenario/fault_traits.h"
 #include "sim/hosts.h"
 #include "sim/scenario/document_parts.h"
 
@@ -30,7 +31,7 @@ enum { PLAN_ASSUMPTIONS = 0 MUSTER_ASSUMPTIONS(X) }; /* all assumptions */
     (FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK) | FAULT(RESET) | FAULT(RESET_SILENT))
 /* Only a host of real programs adds these to its fuzz profile. */
 #define STREAM_FAULTS  (FAULT(ANSWER) | FAULT(SHORT_READS))
-#define PROGRAM_FAULTS (FAULT(DNS) | FAULT(STALL) | FAULT(EXEC) | STREAM_FAULTS)
+#define PROGRAM_FAULTS faults_with(FAULT_FOR_PROGRAMS)
 #define STORE_FAULTS (FAULT(CLOCK_STORE) MUSTER_STORE_FAULTS(PLAN_STORE_BIT))
 #define DISK_FAULTS  (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) MUSTER_DISK_FAULTS(PLAN_DISK_BIT))
 
@@ -256,9 +257,8 @@ bool plan_is_tail(const struct muster_plan *p, const struct muster_plan_entry *e
 
 /* Operator commands, which a system has to ask for in its fuzz profile. */
 #define PLAN_ENHANCED_FAULTS (FAULT(ANOMALY) | FAULT(PHASE) | FAULT(DRY_RUN) | FAULT(ACKNOWLEDGE))
-#define PLAN_COMMANDS                                                                              \
-    (PLAN_ENHANCED_FAULTS | FAULT(TRIGGER) | FAULT(STEP_DOWN) | FAULT(SWITCHOVER) |                \
-     FAULT(PAUSE_RECOVERY) | FAULT(VOTER_INIT) | FAULT(WORK) | FAULT(PROGRAM))
+#define PLAN_POLICY_FAULTS   (FAULT(REQUEST) | FAULT(TELL) | FAULT(RELOAD))
+#define PLAN_COMMANDS        faults_with(FAULT_FOR_OPERATORS)
 
 /* Faults that do nothing with so many Redis replicas. changes: there are several configs. */
 muster_fault_set plan_senseless(uint32_t replicas, bool changes);
@@ -282,6 +282,10 @@ struct plan_generators {
     /* Add the fault patterns that the plan allows. */
     void (*patterns)(struct muster_plan *p, const struct muster_plan_frame *f,
                      const struct muster_plan_frame *aimed, struct muster_random *r);
+    /* As entry_draw_what, for an entry whose words only the system knows: one of
+     * PLAN_POLICY_FAULTS, or sometimes `health`. */
+    bool (*entry)(struct muster_plan_entry *e, const struct muster_plan_frame *f,
+                  struct muster_random *r);
 };
 /* Null for a system without any. */
 const struct plan_generators *plan_generators_of(const struct muster_system *system);

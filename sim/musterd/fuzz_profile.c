@@ -51,7 +51,7 @@ void musterd_exclude_faults(struct muster_fuzz_profile *p, bool trusted, bool ol
 
 static muster_fault_set accepted_commands(const struct muster_config *c)
 {
-    muster_fault_set set = PLAN_COMMANDS;
+    muster_fault_set set = PLAN_COMMANDS & ~PLAN_POLICY_FAULTS;
     if (!c->enhanced)
         set &= ~PLAN_ENHANCED_FAULTS;
     else if (!c->enhanced->intents.bounded)
@@ -97,12 +97,13 @@ static const muster_fault_set simulated_only =
     FAULT(CRASH_TORN) | FAULT(SLOW) | FAULT(TWIN) | FAULT(CLOCK_DRIFT) | FAULT(CLOCK_STEP) |
     FAULT(CLOCK_WALL) | FAULT(CLOCK_STORE) | FAULT(TARGET_UNFENCED) | FAULT(COMMAND) |
     FAULT(DISK_FULL) | FAULT(DISK_ERROR) | FAULT(DISK_SLOW) | FAULT(DISK_ROT) | FAULT(DISK_LOST) |
-    FAULT(DISK_GOOD) | FAULT(DISK_DUMP) | FAULT(DISK_RESTORE) | FAULT(DISK_READ_ONLY);
+    FAULT(DISK_GOOD) | FAULT(DISK_DUMP) | FAULT(DISK_RESTORE) | FAULT(DISK_READ_ONLY) |
+    FAULT(RELOAD);
 
 void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *p)
 {
     const struct muster_config *first = s->config;
-    p->kinds |= accepted_commands(first);
+    p->kinds |= accepted_commands(first) | musterd_policy_faults(s);
     if (muster_runs_daemons(s))
         p->kinds &= ~simulated_only;
     p->pace = first->renew_every;

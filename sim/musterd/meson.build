@@ -8,7 +8,10 @@ sim_sources += files(
   'fuzz_profile.c',
   'musterd_system.c',
   'order_verbs.c',
+  'policy_inputs.c',
+  'policy_verbs.c',
   'program_verb.c',
   'random_cluster.c',
+  'reload_verb.c',
   'work_verb.c',
 )

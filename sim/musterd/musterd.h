@@ -15,7 +15,18 @@ const struct muster_config *own_config(const struct muster_scenario *s);
 const struct muster_enhanced_config *warn_of_basic(const struct muster_scenario *s, uint32_t entry,
                                                    struct muster_diagnostics *d);
 
+/* policy_verbs.c: warn about named numbers that no policy of the scenario reads. */
+void musterd_lint_numbers(const struct muster_scenario *s, struct muster_diagnostics *d);
+/* reload_verb.c: whether a simulated member can reload from one config to another, by index. */
+bool musterd_can_reload(const struct muster_scenario *s, uint32_t from, uint32_t to);
+
 /* ---- fuzzing ---- */
+
+/* policy_inputs.c: those of PLAN_POLICY_FAULTS that the policy of the first config takes. */
+muster_fault_set musterd_policy_faults(const struct muster_scenario *s);
+/* As `entry` in struct plan_generators. Without a policy it draws no random number. */
+bool musterd_draw_policy_input(struct muster_plan_entry *e, const struct muster_plan_frame *f,
+                               struct muster_random *r);
 
 void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *p);
 /* Exclude the faults that a cluster does not promise to survive. trusted: the leases of some member

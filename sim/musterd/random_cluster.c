@@ -98,7 +98,7 @@ void musterd_draw_cluster(struct muster_plan *p, const struct muster_plan_frame 
     draw_store(p, &o, trusted, r);
     p->possible =
         f->bounds.kinds & ~plan_senseless(p->replicas, change) & ~plan_excluded(&profile);
-    p->possible &= ~(FAULT(ACKNOWLEDGE) | FAULT(PROGRAM) | PROGRAM_FAULTS);
+    p->possible &= ~(FAULT(ACKNOWLEDGE) | FAULT(PROGRAM) | PROGRAM_FAULTS | PLAN_POLICY_FAULTS);
     if (!one_in(r, 3))
         p->possible &= ~FAULT(WORK);
     if (!one_in(r, 4))

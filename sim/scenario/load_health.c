@@ -64,6 +64,8 @@ const struct muster_field muster_health_fields[] = {
           .words = muster_system_words),
     FIELD("components", MAPPING, "the same", .form = MUSTER_FIELD_BY_NAME,
           .fields = component_fields),
+    FIELD("numbers", SCALAR, "a whole number or `UNKNOWN` for each name that a policy reads",
+          .form = MUSTER_FIELD_BY_NAME, .example = "{lag: 5}"),
     {0},
 };
 
@@ -157,6 +159,28 @@ static void load_component(struct loader *l, const struct muster_doc *one,
         COMPLAIN(l, one->key_mark, TOO_MANY, one->key);
 }
 
+static void put_number(struct loader *l, struct muster_mark mark, const char *name, uint64_t value,
+                       struct muster_health_state *s)
+{
+    if (!health_state_put_number(s, name, value))
+        COMPLAIN(l, mark, "more than %d numbers; '%s' is one too many", HEALTH_NUMBERS_MAX, name);
+}
+
+static void load_numbers(struct loader *l, const struct muster_doc *numbers,
+                         struct muster_health_state *s)
+{
+    s->numbers_mark = numbers->mark;
+    for (const struct muster_doc *one = numbers->first; one; one = one->next) {
+        uint64_t value = HEALTH_ABSENT;
+        const bool is_unknown =
+            muster_doc_is_null(one) || (one->text && strcmp(one->text, "UNKNOWN") == 0);
+        if (!is_component(one->key))
+            COMPLAIN(l, one->key_mark, "'%.40s' is not the name of a number", one->key);
+        else if (is_unknown || muster_doc_integer(one, 0, MUSTER_INTEGER_MAX, &value, l->d) == 0)
+            put_number(l, one->key_mark, one->key, value, s);
+    }
+}
+
 static void load_state(struct loader *l, const struct muster_doc *mapping,
                        struct muster_health_state *s)
 {
@@ -177,6 +201,8 @@ static void load_state(struct loader *l, const struct muster_doc *mapping,
         load_failures(l, node, s);
     if ((node = muster_field_value(mapping, "retry")))
         load_retry(l, node, s);
+    if ((node = muster_field_part(muster_health_fields, mapping, "numbers", l->d)))
+        load_numbers(l, node, s);
     node = muster_field_part(muster_health_fields, mapping, "components", l->d);
     for (const struct muster_doc *one = node ? node->first : NULL; one; one = one->next)
         if (!muster_doc_is_null(one))
@@ -295,6 +321,8 @@ static void apply_change(struct loader *l, const struct health_change *change,
     for (uint32_t i = 0; i < sets->components; i++)
         if (!health_state_put(s, sets->component[i].name, sets->component[i].status))
             COMPLAIN(l, change->mark, TOO_MANY, sets->component[i].name);
+    for (uint32_t i = 0; i < sets->numbers; i++)
+        put_number(l, change->mark, sets->number[i].name, sets->number[i].value, s);
     if (!health_state_write(s, text))
         COMPLAIN(l, change->mark, "too much health to say: more than %d bytes",
                  MUSTER_HEALTH_TEXT_MAX - 1);

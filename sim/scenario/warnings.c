@@ -111,6 +111,8 @@ static bool is_spoken_of(const struct muster_scenario *s, uint32_t binding)
             there = there || selections_overlap(&e->store.stay, &one);
         if (e->verb == MUSTER_DO_SWITCHOVER)
             there = there || selections_overlap(&e->switchover.to, &one);
+        if (e->verb == MUSTER_DO_REQUEST || e->verb == MUSTER_DO_TELL)
+            there = there || selections_overlap(&e->order.member, &one);
         if (of || there)
             return true;
     }

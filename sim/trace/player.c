@@ -8,6 +8,7 @@
 #include "sim/trace/checkpoints.h"
 #include "sim/trace/player.h"
 
+#include "sim/world/config_names.h"
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -302,6 +303,11 @@ static int replay_input(struct muster_player *x, const struct muster_record *r)
     p->compared = is_compared(x, r);
     x->inputs++;
     x->input = r;
+    const uint32_t reloaded = config_reloaded_by(x->scenario, &in);
+    if (reloaded != MUSTER_ANY) {
+        p->config = x->scenario->configs[reloaded];
+        table->reconfigure(p->self, p->config);
+    }
     table->handle(p->self, &in, p->out);
     x->input = NULL;
     return 0;

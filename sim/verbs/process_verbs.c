@@ -162,23 +162,11 @@ static uint32_t read_restart(struct loader *l, const struct muster_doc *node,
 {
     const struct muster_scenario *s = l->s;
     const struct muster_doc *electorate = muster_field_value(node, "electorate");
-    const struct muster_doc *config = muster_field_value(node, "config");
-    char name[32] = "";
     muster_fields_load(restart_fields, node, e, l->d);
     if (electorate && !s->has_next)
         COMPLAIN(l, electorate->key_mark,
                  "there is one electorate; give the scenario cluster: {next: [n1, n2, n4]}");
-    if (config && muster_doc_text(config, name, sizeof name, l->d) == 0) {
-        for (uint32_t i = 1; i < s->config_count; i++)
-            if (strcmp(s->config_names[i], name) == 0)
-                e->restart.config = 1 + i;
-        if (strcmp(name, "first") == 0)
-            e->restart.config = 1;
-        if (e->restart.config == 0)
-            COMPLAIN(l, config->mark,
-                     "there is no config '%s'; give the scenario cluster: {configs: {%s: {…}}}",
-                     name, name);
-    }
+    e->restart.config = take_config(l, node);
     return read_subjects(l, node, value, e);
 }
 

@@ -2,6 +2,8 @@
 /* See verb_helpers.h. */
 #include "sim/verbs/verb_helpers.h"
 
+#include "sim/world/config_names.h"
+
 #include <stdio.h>
 
 #define TEXT_MAX 255
@@ -38,6 +40,21 @@ const char *take_line(struct loader *l, const struct muster_doc *node, const cha
     if (!node || muster_doc_text(node, text, sizeof text, l->d) != 0)
         return otherwise;
     return node->text;
+}
+
+uint32_t take_config(struct loader *l, const struct muster_doc *node)
+{
+    const struct muster_doc *config = muster_field_value(node, "config");
+    char name[32] = "";
+    if (!config || muster_doc_text(config, name, sizeof name, l->d) != 0)
+        return 0;
+    const uint32_t index = config_named(l->s, muster_text_bytes(name));
+    if (index != MUSTER_ANY)
+        return 1 + index;
+    COMPLAIN(l, config->mark,
+             "there is no config '%s'; give the scenario cluster: {configs: {%s: {…}}}", name,
+             name);
+    return 0;
 }
 
 bool has_before(const struct muster_scenario *s, uint32_t entry, enum muster_verb_kind verb)

@@ -24,6 +24,8 @@ void take_subjects(struct loader *l, const struct muster_doc *node, const char *
 void take_owners(struct loader *l, const struct muster_doc *node, struct muster_entry *e);
 /* A text of at most 255 bytes; `otherwise` where there is none, or a longer one. */
 const char *take_line(struct loader *l, const struct muster_doc *node, const char *otherwise);
+/* 1 + the index of the config under the key `config`; 0 without one, or after an error. */
+uint32_t take_config(struct loader *l, const struct muster_doc *node);
 
 /* Whether an entry with this verb can come before another. */
 bool has_before(const struct muster_scenario *s, uint32_t entry, enum muster_verb_kind verb);

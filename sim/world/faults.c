@@ -82,6 +82,8 @@ const struct muster_selector *entry_unmatched(struct muster_world *w, const stru
         one = find_unmatched(w, &e->ends[i], MUSTER_HITS_ANY);
     if (!one && e->verb == MUSTER_DO_STORE)
         one = find_unmatched(w, &e->store.stay, MUSTER_HITS_ANY);
+    if (!one && (e->verb == MUSTER_DO_REQUEST || e->verb == MUSTER_DO_TELL))
+        one = find_unmatched(w, &e->order.member, MUSTER_HITS_ANY);
     if (!one && e->verb == MUSTER_DO_SWITCHOVER)
         one = find_unmatched(w, &e->switchover.to, MUSTER_HITS_ANY);
     return one;

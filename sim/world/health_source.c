@@ -23,7 +23,9 @@ static bool derive_state(const struct layer *list, struct muster_health_state *s
     bool fits = true;
     *s = muster_healthy_state;
     for (const struct layer *l = list; l; l = l->above) {
-        if (l->sets.name)
+        if (l->sets.parameter == HEALTH_NUMBER)
+            fits &= health_state_put_number(s, l->sets.name, l->sets.value);
+        else if (l->sets.name)
             fits &= health_state_put(s, l->sets.name, l->sets.value);
         else
             s->value[l->sets.parameter] = l->sets.value;
@@ -77,6 +79,10 @@ void health_change(struct muster_world *w, uint32_t member,
         layers_add(w, layers, e,
                    (struct setting){HEALTH_COMPONENT, change->component[i].status, HEALTH_ABSENT,
                                     change->component[i].name});
+    for (uint32_t i = 0; i < change->numbers; i++)
+        layers_add(w, layers, e,
+                   (struct setting){HEALTH_NUMBER, change->number[i].value, HEALTH_ABSENT,
+                                    change->number[i].name});
     update_health(w, member);
     record_health(w, member);
 }
@@ -87,7 +93,7 @@ void health_restore(struct muster_world *w, uint32_t member, const struct muster
     if (e)
         layers_remove(w, layers, e);
     else
-        layers_clear(w, layers, LAYERS_ALL);
+        layers_clear(w, layers, LAYERS_ALL & ~LAYER_BIT(HEALTH_NUMBER));
     if (update_health(w, member) || !*layers)
         record_health(w, member);
 }

@@ -39,6 +39,20 @@ bool health_state_put(struct muster_health_state *s, const char *name, uint64_t 
     return true;
 }
 
+bool health_state_put_number(struct muster_health_state *s, const char *name, uint64_t value)
+{
+    uint32_t i = 0;
+    while (i < s->numbers && strcmp(s->number[i].name, name) != 0)
+        i++;
+    if (i == HEALTH_NUMBERS_MAX)
+        return false;
+    if (i == s->numbers)
+        s->numbers++;
+    s->number[i].name = name;
+    s->number[i].value = value;
+    return true;
+}
+
 static uint64_t count_components(const struct muster_health_state *s, uint64_t given,
                                  uint64_t status)
 {
@@ -74,6 +88,12 @@ bool health_state_write(const struct muster_health_state *s, char text[MUSTER_HE
     for (uint32_t i = 0; i < s->components; i++) {
         add_word(&t, " component.", s->component[i].name);
         add_word(&t, "=", muster_system_words[s->component[i].status]);
+    }
+    for (uint32_t i = 0; i < s->numbers; i++) {
+        if (s->number[i].value == HEALTH_ABSENT)
+            continue;
+        add_word(&t, " number.", s->number[i].name);
+        muster_text_add_number(&t, "=", s->number[i].value);
     }
     return !muster_text_is_cut(&t);
 }

@@ -6,6 +6,7 @@
 #include "sim/scenario.h"
 
 #define HEALTH_COMPONENTS_MAX 8
+#define HEALTH_NUMBERS_MAX    8
 #define HEALTH_UNCHANGED      UINT64_MAX       /* in a change: it keeps its value */
 #define HEALTH_ABSENT         (UINT64_MAX - 1) /* it is not reported, or is derived from others */
 
@@ -21,6 +22,7 @@ enum health_parameter {
     HEALTH_FALLBACK,
     HEALTH_ACCURACY,
     HEALTH_COMPONENT, /* one for each name */
+    HEALTH_NUMBER,    /* likewise */
 };
 
 struct muster_health_state {
@@ -31,6 +33,13 @@ struct muster_health_state {
     } component[HEALTH_COMPONENTS_MAX];
     uint32_t components;
     bool resets; /* in a change: all earlier components are removed */
+    /* Named numbers are measurements, not illnesses: neither a reset nor a cure changes them. */
+    struct {
+        const char *name;
+        uint64_t value; /* may be HEALTH_ABSENT */
+    } number[HEALTH_NUMBERS_MAX];
+    uint32_t numbers;
+    struct muster_mark numbers_mark; /* in a change */
 };
 
 extern const struct muster_health_state muster_healthy_state;
@@ -41,6 +50,8 @@ extern const char *const muster_system_words[],
 /* Set a component's status, or remove it with HEALTH_ABSENT. The name is borrowed. False if there
  * are too many. */
 bool health_state_put(struct muster_health_state *s, const char *name, uint64_t status);
+/* Set a named number. The name is borrowed. False if there are too many. */
+bool health_state_put_number(struct muster_health_state *s, const char *name, uint64_t value);
 /* Write a state without HEALTH_UNCHANGED values. False if it does not fit. */
 bool health_state_write(const struct muster_health_state *s, char text[MUSTER_HEALTH_TEXT_MAX]);
 

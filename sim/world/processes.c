@@ -2,6 +2,7 @@
 /* Runs the processes: delivers inputs, carries out effects, starts and stops them. */
 #include "core/health/health.h"
 #include "sim/history/op_recorder.h"
+#include "sim/world/config_names.h"
 #include "sim/world/disk_operations.h"
 #include "sim/world/emit.h"
 #include "sim/world/entry_effects.h"
@@ -348,6 +349,11 @@ void process_event(struct muster_world *w, uint32_t slot)
                               .tag = e->tag,
                               .data = {e->data, e->size}};
     memcpy(in.arg, e->arg, sizeof in.arg);
+    const uint32_t reloaded = config_reloaded_by(w->scenario, &in);
+    if (reloaded != MUSTER_ANY && !w->outside) {
+        x->config = reloaded;
+        w->scenario->process->reconfigure(x->self, w->scenario->configs[reloaded]);
+    }
     deliver(w, x, p, &in, e->message, e->cause);
     world_release(w, slot);
     if (starts && x->running) {

@@ -86,7 +86,7 @@ void ctl_show_members(const struct ctl_survey *s, const json_t *answer)
 }
 
 /* "n2: restarts 3, drained true". Times are the only fractions, and are ages. */
-static void show_policy_fields(const char *owner, json_t *fields)
+static void show_policy_fields(const char *owner, json_t *fields, const char *for_null)
 {
     char room[4096];
     struct muster_text t = muster_text_in(room, sizeof room);
@@ -104,7 +104,7 @@ static void show_policy_fields(const char *owner, json_t *fields)
         else
             muster_text_add(&t, json_is_string(value) ? json_string_value(value)
                                 : json_is_real(value) ? seconds
-                                : json_is_null(value) ? "never"
+                                : json_is_null(value) ? for_null
                                 : json_is_true(value) ? "true"
                                                       : "false");
     }
@@ -123,9 +123,11 @@ static void show_policy(const json_t *policy)
             is_true(state, "lost") ? ", STATE LOST" : "");
     for (size_t i = 0; (name = json_string_value(json_array_get(differing, i))); i++)
         ctl_say("          DIFFERS at %s", name);
-    show_policy_fields("cluster", json_object_get(state, "cluster"));
+    show_policy_fields("cluster", json_object_get(state, "cluster"), "never");
     json_object_foreach (json_object_get(state, "members"), name, fields)
-        show_policy_fields(name, fields);
+        show_policy_fields(name, fields, "never");
+    json_object_foreach (json_object_get(policy, "numbers"), name, fields)
+        show_policy_fields(name, fields, "unknown");
 }
 
 void ctl_show_status(const struct ctl_survey *s, const json_t *answer)

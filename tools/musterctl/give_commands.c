@@ -33,6 +33,13 @@ static const struct command commands[] = {
     {"pause", "[REASON]", THE_LEADER, 0, {{"reason", THE_REST}}},
     {"resume", "", THE_LEADER},
     {"trigger", "ACTION [REASON]", THE_LEADER, 1, {{"action", A_WORD}, {"reason", THE_REST}}},
+    {"request",
+     "ACTION MEMBER [REASON]",
+     THE_LEADER,
+     2,
+     {{"action", A_WORD}, {"member", A_WORD}, {"reason", THE_REST}}},
+    /* Only the policy knows whether the text begins with a member. */
+    {"tell", "MESSAGE [MEMBER] [TEXT]", THE_LEADER, 1, {{"message", A_WORD}, {"text", THE_REST}}},
     {"work",
      "ID ACTION [PARAMETERS]",
      THE_LEADER,

@@ -29,6 +29,8 @@ static const char usage[] =
     "  pause [REASON]          block new cluster recovery actions under any leader\n"
     "  resume                  end the pause\n"
     "  trigger ACTION [REASON]  run an action, and wait for its end\n"
+    "  request ACTION MEMBER [REASON]  ask the policy for an action\n"
+    "  tell MESSAGE [MEMBER] [TEXT]  send the policy a message\n"
     "  work ID ACTION [TEXT]   submit a work item; --idempotent\n\n"
     "commands for all members that are asked:\n"
     "  phase NAME              enter a mission phase\n"

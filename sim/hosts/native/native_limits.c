@@ -6,19 +6,14 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/service_limits.h"
+#include "sim/scenario/fault_traits.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/system.h"
 
 #define FAULT MUSTER_FAULT_SET
 
-#define X(id, name, what) | FAULT(STORE_##id)
-static const muster_fault_set supported =
-    FAULT(NONE) | FAULT(CRASH) | FAULT(CRASH_LOST) | FAULT(RESTART) | FAULT(STOP) | FAULT(PAUSE) |
-    FAULT(STALL) | FAULT(ANSWER) | FAULT(SHORT_READS) |
-    FAULT(SLOW) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(HEAL) | FAULT(LINK) |
-    FAULT(RESET) | FAULT(RESET_SILENT) | FAULT(CLOCK_DRIFT) | FAULT(CLOCK_STEP) |
-    FAULT(CLOCK_WALL) | FAULT(CLOCK_STORE) | FAULT(EXEC) | FAULT(DNS) MUSTER_STORE_FAULTS(X);
-#undef X
+#define SUPPORTED faults_with(FAULT_FOR_ALL | FAULT_FOR_PROGRAMS)
+
 #define X(id, name, what) | FAULT(DISK_##id)
 static const muster_fault_set disk_faults = FAULT(CRASH_TORN) MUSTER_DISK_FAULTS(X);
 #undef X
@@ -37,7 +32,8 @@ void native_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_pro
     const bool has_list = muster_doc_get(muster_doc_get(s->root, "fuzz"), "faults");
     const muster_fault_set wanted = FAULT(CRASH_TORN) | FAULT(DISK_SLOW) | s->fuzz.often_kinds;
     const muster_fault_set of_disks = has_list ? disk_faults : disk_faults & wanted;
-    profile->kinds &= supported | (s->disk_model == MUSTER_MODEL_DURABLE ? 0 : of_disks);
+    profile->kinds &=
+        (SUPPORTED & ~disk_faults) | (s->disk_model == MUSTER_MODEL_DURABLE ? 0 : of_disks);
 }
 
 /* A fault that waits for a bookkeeping note would hardly ever fire. */
@@ -61,7 +57,7 @@ static void check_fault(const struct muster_scenario *s, uint32_t fault, struct 
     if ((disk_faults >> fault & 1) && s->disk_model == MUSTER_MODEL_DURABLE)
         muster_refuse(d, mark, "the fault '%s' needs a simulated disk; " DISK_OPT_IN,
                       muster_fault_names[fault]);
-    if (!((supported | disk_faults) >> fault & 1))
+    if (!(SUPPORTED >> fault & 1))
         muster_refuse(d, mark, "the fault '%s' cannot be injected into an unmodified program",
                       muster_fault_names[fault]);
 }

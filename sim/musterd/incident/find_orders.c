@@ -54,6 +54,22 @@ static const char *write_work(struct evidence *e, const char *text)
                              : "");
 }
 
+/* rest: the words after the name of the action or message. */
+static const char *write_policy_command(struct evidence *e, uint64_t verb, struct muster_bytes name,
+                                        struct muster_bytes rest)
+{
+    const bool is_request = verb == MUSTER_VERB_REQUEST;
+    const char *keys =
+        evidence_text(e, "%s: %s", is_request ? "request" : "tell", evidence_quote(e, name));
+    if (is_request)
+        keys = evidence_text(e, "%s, member: %s", keys,
+                             evidence_quote(e, muster_text_token(&rest)));
+    if (rest.size == 0)
+        return keys;
+    return evidence_text(e, "%s, %s: %s", keys, is_request ? "reason" : "text",
+                         evidence_quote(e, rest));
+}
+
 /* The verb of an entry that names who is told with `on`; null: the order has none of these. */
 static const char *write_verb(struct evidence *e, uint64_t verb, const char *text)
 {
@@ -68,6 +84,8 @@ static const char *write_verb(struct evidence *e, uint64_t verb, const char *tex
         return strcmp(text, "on") == 0 ? "dry_run: true" : "dry_run: false";
     if (verb == MUSTER_VERB_PAUSE || verb == MUSTER_VERB_RESUME)
         return verb == MUSTER_VERB_PAUSE ? "pause_recovery: true" : "pause_recovery: false";
+    if (verb == MUSTER_VERB_REQUEST || verb == MUSTER_VERB_TELL)
+        return write_policy_command(e, verb, first, rest);
     if (verb == MUSTER_VERB_ANOMALY)
         return write_anomaly(e, text);
     return verb == MUSTER_VERB_WORK ? write_work(e, text) : NULL;

@@ -118,13 +118,16 @@ static json_t *part_of(json_t *root, const char *part)
 
 static void add_token(json_t *root, const char *key, const char *value)
 {
-    static const char component[] = "component.";
+    static const char component[] = "component.", number[] = "number.";
     for (size_t i = 0; i < sizeof health_keys / sizeof *health_keys; i++)
         if (strcmp(key, health_keys[i].token) == 0)
             (void)json_object_set_new(part_of(root, health_keys[i].part), health_keys[i].name,
                                       json_string(value));
     if (strcmp(key, "accuracy_ppm") == 0)
         (void)json_object_set_new(root, "accuracy", json_real(strtod(value, NULL) / MUSTER_PPM));
+    if (strncmp(key, number, sizeof number - 1) == 0)
+        (void)json_object_set_new(part_of(root, "numbers"), key + sizeof number - 1,
+                                  json_string(value));
     if (strncmp(key, component, sizeof component - 1) == 0)
         (void)json_object_set_new(part_of(root, "components"), key + sizeof component - 1,
                                   json_string(value));

@@ -46,6 +46,9 @@ const char *why_not_daemons(const struct muster_scenario *s)
         if (c->duty.has_program || c->duty.has_on_change)
             return "the programs of `while_leading` and `on_change` need `--clock virtual`";
     }
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (s->timeline[i].verb == MUSTER_DO_RELOAD)
+            return "`reload` needs simulated members";
     if (musterd_has_claims(s))
         return "the callers of its claims need simulated members";
     if (muster_doc_get(s->root, "disk"))

@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* An operator's requests and messages to a policy: see policy_commands.h. */
+#include "core/recovery/policy_commands.h"
+
+#include "core/base/name_list.h"
+#include "core/notes.h"
+#include "core/recovery/intents_inside.h"
+
+#define REFUSAL_MAX 1024
+
+/* ---- parsing ---- */
+
+static uint32_t find_action(const char *const *names, struct muster_bytes name)
+{
+    for (uint32_t i = 0; names && names[i]; i++)
+        if (muster_text_equal(name, names[i]))
+            return i;
+    return MUSTER_NO_ACTION;
+}
+
+static void add_choice(struct muster_text *why, uint32_t index, const char *name)
+{
+    muster_text_add(why, index == 0 ? "; it takes " : ", ");
+    muster_text_add(why, name);
+}
+
+static uint32_t parse_request(const struct muster_policy *p, struct muster_bytes name,
+                              struct muster_text *why)
+{
+    if (find_action(p->requests, name) != MUSTER_NO_ACTION)
+        return find_action(p->actions, name);
+    muster_text_add(why, "the policy takes no such request");
+    for (uint32_t i = 0; p->requests && p->requests[i]; i++)
+        add_choice(why, i, p->requests[i]);
+    return MUSTER_NO_ACTION;
+}
+
+static uint32_t parse_message(const struct muster_policy *p, struct muster_bytes name,
+                              struct muster_text *why)
+{
+    uint32_t count = 0;
+    for (; p->messages && p->messages[count].name; count++)
+        if (muster_text_equal(name, p->messages[count].name))
+            return count;
+    muster_text_add(why, "the policy takes no such message");
+    for (uint32_t i = 0; i < count; i++)
+        add_choice(why, i, p->messages[i].name);
+    return MUSTER_NO_MESSAGE;
+}
+
+/* Returns why the operands are invalid, or null. rest: the end of a string. */
+static const char *parse_operands(const struct muster_policy_message *form,
+                                  const struct muster_place *place, const char *rest,
+                                  struct muster_policy_command *command)
+{
+    if (form->has_member) {
+        struct muster_bytes words = muster_text_bytes(rest);
+        const struct muster_bytes name = muster_text_token(&words);
+        const struct muster_names members = {place->names, place->count};
+        command->member = muster_names_find(&members, name);
+        if (command->member == MUSTER_NAME_NONE)
+            return name.size == 0 ? "it needs a member" : "no member has that name";
+        rest += strlen(rest) - words.size;
+    }
+    while (*rest == ' ')
+        rest++;
+    command->text = rest;
+    if (*rest && !form->has_text)
+        return form->has_member ? "it takes no text" : "it takes no member or text";
+    return strlen(rest) > MUSTER_COMMAND_TEXT_MAX ? "its text has over 255 bytes" : NULL;
+}
+
+bool muster_policy_parse_command(const struct muster_policy *p, const struct muster_place *place,
+                                 uint64_t verb, const char *line,
+                                 struct muster_policy_command *ret_command,
+                                 struct muster_text *why)
+{
+    static const struct muster_policy_message request = {.has_member = true, .has_text = true};
+    struct muster_policy_command c = {MUSTER_NO_ACTION, MUSTER_NO_MESSAGE, MUSTER_NO_MEMBER, ""};
+    struct muster_bytes rest = muster_text_bytes(line);
+    const struct muster_bytes name = muster_text_token(&rest);
+    if (verb == MUSTER_VERB_REQUEST)
+        c.action = parse_request(p, name, why);
+    else
+        c.message = parse_message(p, name, why);
+    if (c.action == MUSTER_NO_ACTION && c.message == MUSTER_NO_MESSAGE)
+        return false;
+    const struct muster_policy_message *form =
+        verb == MUSTER_VERB_REQUEST ? &request : &p->messages[c.message];
+    const char *problem = parse_operands(form, place, line + strlen(line) - rest.size, &c);
+    if (problem)
+        muster_text_add(why, problem);
+    *ret_command = c;
+    return !problem;
+}
+
+bool muster_policy_reserves(const struct muster_policy *p, struct muster_bytes action)
+{
+    return p && p->requests && find_action(p->actions, action) != MUSTER_NO_ACTION;
+}
+
+/* ---- the inbox ---- */
+
+static void note_refusal(const struct muster_turn *t, const char *line, const char *why,
+                         bool by_policy)
+{
+    char room[MUSTER_COMMAND_LINE_MAX + sizeof ": " + REFUSAL_MAX];
+    struct muster_text text = muster_text_in(room, sizeof room);
+    muster_text_add(&text, line);
+    muster_text_add(&text, ": ");
+    muster_text_add(&text, why);
+    muster_put_note_text(t->out, MUSTER_NOTE_POLICY_REFUSED, room, by_policy);
+}
+
+/* Why no decision will come; null if one will. */
+static const char *find_obstacle(const struct muster_intents *intents, const struct muster_turn *t)
+{
+    if (!t->authority->leads)
+        return "this member is not the acting leader";
+    if (!intents->policy)
+        return "the config has no policy that decides";
+    if (t->authority->draining)
+        return "this member is shutting down";
+    return intents->cfg->enabled ? NULL : "the config has `enabled: false`";
+}
+
+bool muster_policy_take_command(struct muster_intents *intents, const struct muster_turn *t,
+                                uint64_t verb, struct muster_bytes text)
+{
+    char line[sizeof intents->inbox.line] = "", invalid[REFUSAL_MAX];
+    struct muster_text copy = muster_text_in(line, sizeof line);
+    struct muster_text why = muster_text_in(invalid, sizeof invalid);
+    struct muster_policy_command command;
+    muster_text_add_bytes(&copy, text);
+    const char *refusal = muster_text_is_cut(&copy) ? "it is too long" : find_obstacle(intents, t);
+    if (!refusal &&
+        !muster_policy_parse_command(intents->policy, intents->place, verb, line, &command, &why))
+        refusal = invalid;
+    if (!refusal && intents->inbox.verb != 0)
+        refusal = "another command is being decided; try again";
+    if (refusal) {
+        note_refusal(t, line, refusal, false);
+        return false;
+    }
+    intents->inbox.verb = verb;
+    memcpy(intents->inbox.line, line, sizeof line);
+    return true;
+}
+
+bool muster_policy_waiting_command(const struct muster_intents *intents,
+                                   struct muster_policy_command *ret_command)
+{
+    const struct muster_policy_inbox *inbox = &intents->inbox;
+    struct muster_text unused = muster_text_in(NULL, 0);
+    return inbox->verb != 0 &&
+           muster_policy_parse_command(intents->policy, intents->place, inbox->verb, inbox->line,
+                                       ret_command, &unused);
+}
+
+static void remove_command(struct muster_policy_inbox *inbox)
+{
+    assert(inbox->verb != 0);
+    inbox->verb = 0;
+    memset(inbox->line, 0, sizeof inbox->line);
+}
+
+void muster_policy_accept_command(struct muster_intents *intents, const struct muster_turn *t)
+{
+    muster_put_note_text(t->out, MUSTER_NOTE_POLICY_ACCEPTED, intents->inbox.line, 0);
+    remove_command(&intents->inbox);
+    intents->inbox.epoch = t->authority->epoch;
+    intents->inbox.version = NEXT_LEDGER_VERSION;
+    intents->news = true; /* even an unchanged state may not be stored yet */
+}
+
+void muster_policy_refuse_command(struct muster_intents *intents, const struct muster_turn *t,
+                                  const char *why, bool by_policy)
+{
+    note_refusal(t, intents->inbox.line, why, by_policy);
+    remove_command(&intents->inbox);
+}
+
+void muster_policy_advance_commands(struct muster_intents *intents, const struct muster_turn *t)
+{
+    struct muster_policy_inbox *inbox = &intents->inbox;
+    const struct muster_authority *a = t->authority;
+    const char *obstacle = find_obstacle(intents, t);
+    if (inbox->verb != 0 && obstacle)
+        muster_policy_refuse_command(intents, t, obstacle, false);
+    if (inbox->version == 0 || inbox->epoch != a->epoch || (a->holds && a->held < inbox->version))
+        return;
+    inbox->version = 0;
+    muster_put_note(t->out, MUSTER_NOTE_POLICY_STORED, 0);
+}
