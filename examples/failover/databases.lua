@@ -7,7 +7,7 @@ local promoted, stopped = {}, {}
 local reports_writable = {}
 always("one_writable", function(e)
   if e.event == "health_set" then
-    reports_writable[e.node] = e.data:find("number.writable=1", 1, true) and true
+    reports_writable[e.member] = e.data:find("number.writable=1", 1, true) and true
   elseif e.event == "target_ended" and e.action == "fence" and e.result == "success" then
     promoted[e.subject], stopped[e.subject] = nil, true
   elseif e.event == "policy_accepted" and e.data:match("^rejoin ") then
@@ -35,8 +35,8 @@ end
 always("least_lag", function(e)
   if e.event == "health_set" then
     local is_ill = not e.data:find("system=HEALTHY failed=0", 1, true)
-    health[e.node] = {at = e.at, position = tonumber(e.data:match("number.position=(%d+)") or ""),
-                      is_ill = is_ill, was_ill = is_ill or (health[e.node] or {}).was_ill}
+    health[e.member] = {at = e.at, position = tonumber(e.data:match("number.position=(%d+)") or ""),
+                      is_ill = is_ill, was_ill = is_ill or (health[e.member] or {}).was_ill}
   elseif e.event == "action_ended" and e.action == "fence" and e.result == "success" then
     was_fenced[e.subject], fenced_at = true, e.at
   elseif e.event == "action_prepared" and e.data:find("least lag") and fenced_at then
