@@ -2,6 +2,7 @@
 /* The daemon: hosts one member, writes its log, history and recording, and handles signals. */
 #include "live/daemon.h"
 
+#include "core/health/witness_health.h"
 #include "core/anomalies/enhanced_state.h"
 #include "core/base/effect_ids.h"
 #include "core/flat.h"
@@ -188,6 +189,8 @@ static bool open_all(struct daemon *d)
                                                .state = c->state,
                                                .health = c->health[0] ? c->health : NULL,
                                                .health_options = &c->health_options,
+                                               .fixed_health =
+                                                   c->core.witness ? MUSTER_WITNESS_HEALTH : NULL,
                                                .anomalies =
                                                    muster_config_anomaly_lifetime(&c->core),
                                                .actions = &c->actions,

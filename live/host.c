@@ -2,6 +2,7 @@
 /* Runs a process on a real machine: hands in inputs, emits records, carries out effects. */
 #include "live/host.h"
 
+#include "core/flat.h"
 #include "live/health/health_file.h"
 #include "live/reason_limit.h"
 #include "live/tap.h"
@@ -25,6 +26,7 @@ struct muster_live_host {
     struct muster_live_store *store;
     struct muster_live_disk *disk;
     struct muster_live_health *health;
+    uint8_t fixed_sample[MUSTER_FLAT_HEAD + 64];
     struct muster_live_executor *executor;
     struct muster_live_duty *duty;
     struct muster_live_tap *tap; /* null, except under `muster run --real` */
@@ -118,12 +120,24 @@ static struct muster_input *owe_input(struct muster_live_host *h, const struct m
     return in;
 }
 
+static void owe_fixed_health(struct muster_live_host *h, const struct muster_effect *e)
+{
+    struct muster_flat_writer w = muster_flat_writer_in(h->fixed_sample, sizeof h->fixed_sample);
+    muster_flat_text(&w, MUSTER_FLAT_BULK, h->o.fixed_health);
+    assert(!w.full);
+    struct muster_input *in = owe_input(h, e, MUSTER_IN_REPLY, MUSTER_STATUS_OK);
+    in->reply.endpoint = MUSTER_ENDPOINT_HEALTH;
+    in->data = muster_flat_written(&w);
+}
+
 static void start_request(struct muster_live_host *h, const struct muster_effect *e)
 {
     if (e->request.endpoint == MUSTER_ENDPOINT_STORE && h->store)
         muster_live_store_request(h->store, e->tag, e->data, e->request.timeout);
     else if (e->request.endpoint == MUSTER_ENDPOINT_HEALTH && h->health)
         muster_live_health_request(h->health, e->tag, e->request.timeout);
+    else if (e->request.endpoint == MUSTER_ENDPOINT_HEALTH && h->o.fixed_health)
+        owe_fixed_health(h, e);
     else
         owe_input(h, e, MUSTER_IN_REPLY, MUSTER_STATUS_REFUSED)->reply.endpoint =
             e->request.endpoint;

@@ -42,6 +42,7 @@ struct muster_live_host_options {
     /* Called when the process has noted STOPPED, its last output. */
     void (*stopped)(void *cookie);
     void *cookie;
+    const char *fixed_health; /* without `health`: a constant sample, under 64 bytes; or null */
 };
 
 /* Create the process and its ports; nothing runs yet. Null, with an explanation in `text`, if the

@@ -110,6 +110,9 @@ struct muster_system {
     /* Why a property does not apply to a loaded scenario, as a clause; null if it applies. Such a
      * property is not checked, and is listed as off with this reason. */
     const char *(*why_off)(const struct muster_scenario *s, const struct muster_property *p);
+
+    /* The health text of a node until the scenario sets its health; null: fully healthy. */
+    const char *(*default_health)(const void *config);
 };
 
 /* Register hooks, before muster_main or any scenario is loaded. *system must outlive all scenarios.

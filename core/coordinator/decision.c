@@ -7,7 +7,7 @@
 uint32_t decision_collect_votes(const struct muster_redis_coordinator *c, muster_time now,
                                 struct muster_vote vote[MUSTER_VOTERS_MAX])
 {
-    uint32_t voters = 0;
+    uint32_t voters = 0, abstaining = 0;
     for (uint32_t i = 0; i < c->place->voters; i++) {
         if (!muster_electorate_has(c->place, MUSTER_ELECTORATE_NOW, i))
             continue;
@@ -22,7 +22,11 @@ uint32_t decision_collect_votes(const struct muster_redis_coordinator *c, muster
         else if (counts)
             *v = (struct muster_vote){true, (enum muster_circuit_state)r->circuit,
                                       (enum muster_fallback_mode)r->mode};
+        if (v->fresh && v->circuit == MUSTER_CIRCUIT_UNKNOWN && muster_redis_is_witness(c, i))
+            abstaining |= 1U << (voters - 1);
     }
+    if (abstaining != 0 && c->lease.since_0_7)
+        muster_votes_follow(vote, voters, abstaining);
     return voters;
 }
 

@@ -49,3 +49,28 @@ struct muster_decision muster_votes_decide(const struct muster_vote *vote, uint3
     d.strength_ppm = (uint32_t)((uint64_t)weaker * MUSTER_PPM / voters);
     return d;
 }
+
+static uint32_t majority_answer(const uint32_t count[ANSWERS], uint32_t voting)
+{
+    uint32_t votes;
+    const uint32_t answer = most(count, &votes);
+    return 2 * votes > voting ? answer : 0;
+}
+
+void muster_votes_follow(struct muster_vote *vote, uint32_t voters, uint32_t abstaining)
+{
+    uint32_t circuit[ANSWERS] = {0}, mode[ANSWERS] = {0}, voting = 0;
+    for (uint32_t i = 0; i < voters; i++) {
+        if (!vote[i].fresh || (abstaining >> i & 1))
+            continue;
+        voting++;
+        circuit[vote[i].circuit]++;
+        mode[vote[i].mode]++;
+    }
+    for (uint32_t i = 0; i < voters; i++) {
+        if (!(abstaining >> i & 1))
+            continue;
+        vote[i].circuit = (enum muster_circuit_state)majority_answer(circuit, voting);
+        vote[i].mode = (enum muster_fallback_mode)majority_answer(mode, voting);
+    }
+}

@@ -36,4 +36,8 @@ struct muster_decision {
 struct muster_decision muster_votes_decide(const struct muster_vote *vote, uint32_t voters,
                                            uint32_t threshold_ppm);
 
+/* Give each vote in `abstaining` (a bit per index) the answers of more than half of the other fresh
+ * votes, or UNKNOWN. It then completes a quorum, but breaks no tie. */
+void muster_votes_follow(struct muster_vote *vote, uint32_t voters, uint32_t abstaining);
+
 #endif

@@ -244,11 +244,11 @@ muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt
 muster_dur muster_lease_longest(const struct muster_lease *l);
 /* When this voter may promise again (R5). */
 muster_time muster_lease_wait_end(const struct muster_lease *l);
-/* True if that wait surely lasts until this time: it is never shorter than the own lease_ttl. Much
- * cheaper than muster_lease_wait_end. False says nothing. */
+/* True if that wait surely lasts until this time: only a witness's is shorter than the own
+ * lease_ttl. Much cheaper than muster_lease_wait_end. False says nothing. */
 static inline bool muster_lease_waits_until(const struct muster_lease *l, muster_time t)
 {
-    return !l->voter.released && !l->trusts_store &&
+    return !l->voter.released && !l->trusts_store && !l->cfg->witness &&
            muster_time_since(t, l->voter.wait_from) <= l->cfg->lease_ttl;
 }
 

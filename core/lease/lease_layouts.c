@@ -67,7 +67,7 @@ const struct muster_layout muster_lease_layout =
     MUSTER_LAYOUT(struct muster_lease, LEFT_OUT(struct muster_lease, cfg, place),
                   KEPT(struct muster_lease, trusts_store, shares_settings, state, known, active,
                        draining, is_stuck, is_kept, publish, wake, since_0_3, since_0_5, since_0_6,
-                       prompt),
+                       since_0_7, prompt),
                   PART(struct muster_lease, incarnation, muster_incarnation_layout),
                   PART(struct muster_lease, pair, muster_pair_layout),
                   PART(struct muster_lease, pause, muster_pause_layout),

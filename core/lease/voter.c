@@ -19,6 +19,15 @@ muster_dur muster_lease_longest(const struct muster_lease *l)
     return muster_time_max(own, length);
 }
 
+/* A witness asks for no lease, so its own lease_ttl counts only until it backs a stated one. */
+static muster_dur awaited_length(const struct muster_lease *l)
+{
+    const muster_dur stated = muster_attempt_length(l->voter.durable.attempt);
+    if (l->cfg->witness && l->since_0_7 && l->voter.fit && stated > 0)
+        return muster_time_max(stated, l->voter.durable.length);
+    return muster_lease_longest(l);
+}
+
 /* R5: the promised lease has ended, by the own clock. It is counted from the last promise, the last
  * new echo or the start, unless the lease is known to be released. Where the store is the authority
  * nobody has promised anything. */
@@ -26,7 +35,7 @@ muster_time muster_lease_wait_end(const struct muster_lease *l)
 {
     return l->voter.released || l->trusts_store
                ? l->voter.wait_from
-               : muster_time_add(l->voter.wait_from, lease_stretched(l, muster_lease_longest(l)));
+               : muster_time_add(l->voter.wait_from, lease_stretched(l, awaited_length(l)));
 }
 
 bool lease_may_promise(const struct muster_lease *l, muster_time now)

@@ -98,6 +98,8 @@ bool muster_lease_admit(struct muster_lease *l, muster_time now, const struct mu
     muster_lease_form_first(l, stated);
     if (joins)
         l->voter.next.attempt = v->leader.pair.attempt;
+    if (joins && l->cfg->witness && l->since_0_7)
+        l->voter.next.length = 0; /* it has waited out all earlier leases */
     return true;
 }
 

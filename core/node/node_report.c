@@ -4,6 +4,7 @@
 
 #include "core/anomalies/enhanced_state.h"
 #include "core/base/configured.h"
+#include "core/health/witness_health.h"
 #include "core/lease/electorate.h"
 #include "core/node/node_state.h"
 #include "core/node/status_exchange.h"
@@ -121,6 +122,8 @@ static bool is_unchecked(const struct muster_node *n, const struct muster_node_r
 {
     const bool is_standby =
         n->cfg.health_failover == MUSTER_FAILOVER_PROGRAM && strcmp(r->leader, m->name) != 0;
+    if (m->is_witness && m->failed_components == 0 && m->score_ppm == MUSTER_WITNESS_HEALTH_SCORE)
+        return true;
     return (m->is_witness || is_standby) && m->failed_components == MUSTER_COUNT_UNKNOWN &&
            m->score_ppm == MUSTER_PPM / 2;
 }

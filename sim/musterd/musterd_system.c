@@ -4,6 +4,7 @@
 #include "config/node/core_config.h"
 #include "config/node/node_config.h"
 #include "core/base/layout.h"
+#include "core/health/witness_health.h"
 #include "core/node/node_state.h"
 #include "sim/musterd/check/check.h"
 #include "sim/musterd/check/parsed_records.h"
@@ -51,6 +52,11 @@ static const char *action_name(const void *config, uint32_t index)
 {
     const struct muster_config *c = config;
     return index < c->recovery.action_count ? c->recovery.action[index].name : NULL;
+}
+
+static const char *default_health(const void *config)
+{
+    return ((const struct muster_config *)config)->witness ? MUSTER_WITNESS_HEALTH : NULL;
 }
 
 static void explain_no_leader(const void *config, muster_time now, struct muster_text *t)
@@ -139,6 +145,7 @@ const struct muster_system musterd_system = {
     .shrink_constraints = shrink_constraints,
     .mark_state = mark_state,
     .why_off = musterd_why_off,
+    .default_health = default_health,
 };
 
 /* A renamed core may have actions that its config lacks, so it gets no hook that would refuse them

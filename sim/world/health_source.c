@@ -98,10 +98,17 @@ void health_restore(struct muster_world *w, uint32_t member, const struct muster
         record_health(w, member);
 }
 
+static const char *default_text(const struct muster_world *w, uint32_t member)
+{
+    const void *config = muster_world_config_of(w, member);
+    const char *text = w->system->default_health ? w->system->default_health(config) : NULL;
+    return text ? text : HEALTHY_TEXT;
+}
+
 void health_report(struct muster_world *w, uint32_t member, char *text, size_t room)
 {
     const struct process *x = &w->process[member];
-    const char *health = x->health ? x->health : HEALTHY_TEXT;
+    const char *health = x->health ? x->health : default_text(w, member);
     const size_t size = strlen(health);
     assert(size < room);
     layers_observe(w, x->health_layers, LAYERS_ALL, 0);

@@ -66,6 +66,20 @@ static const char *with_stub(struct real_run *run, const char *config, const cha
                     (int)(at - config), config, key, key, at + strlen(placeholder));
 }
 
+static bool may_set_health(const struct muster_scenario *s, uint32_t member)
+{
+    for (uint32_t i = 0; i < s->health_count; i++)
+        if (s->health[i].member == member)
+            return true;
+    for (const struct muster_entry *e = s->timeline; e < s->timeline + s->entry_count; e++) {
+        const struct muster_selector *who =
+            e->verb == MUSTER_DO_HEALTH ? &e->who.at[0].selector : NULL;
+        if (who && (who->kind != MUSTER_SELECT_MEMBER || who->index == member))
+            return true;
+    }
+    return false;
+}
+
 void write_daemon_config(struct real_run *run, uint32_t p, bool may_found)
 {
     const struct muster_scenario *s = run->scenario;
@@ -83,8 +97,9 @@ void write_daemon_config(struct real_run *run, uint32_t p, bool may_found)
     if (!c.local)
         muster_text_add(&t, run_text(run, "], voters: %u, store: {host: 127.0.0.1, port: %u}",
                                      s->voters, run->member[p].store_port[0]));
-    muster_text_add(&t, ", state: " DAEMON_STATE ", health: {file: " HEALTH_FILE "}"
-                        ", log: {level: error}");
+    muster_text_add(&t, ", state: " DAEMON_STATE ", log: {level: error}");
+    if (!c.witness || muster_config_fails_over(&c) || may_set_health(s, p))
+        muster_text_add(&t, ", health: {file: " HEALTH_FILE "}");
     add_actions(run, &t, &c);
     muster_text_add(&t, "}\n");
     assert(!muster_text_is_cut(&t));

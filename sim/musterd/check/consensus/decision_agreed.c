@@ -20,6 +20,7 @@ struct vote {
 struct voter {
     RING(struct vote, 32) votes;
     muster_time circuit[ANSWERS], mode[ANSWERS];
+    bool was_witness;
 };
 
 /* How many voters had said each answer when a decision was made, and how many had to. */
@@ -39,6 +40,7 @@ HANDLER(on_request, struct voter, v)
 {
     const uint64_t ask = r->tag & 0xff;
     if (ask == MUSTER_ASK_RECORD) {
+        v->was_witness |= config_of(w, r)->witness;
         const struct muster_member_record *said = muster_check_heartbeat(w, r);
         if (said && said->circuit < ANSWERS && said->mode < ANSWERS)
             *RING_ADD(&v->votes) = (struct vote){r->message, said->circuit, said->mode};
@@ -104,9 +106,11 @@ HANDLER(on_decided, void, own)
         const struct voter *v = muster_state_of(w, i);
         if (!muster_electorate_has(place, MUSTER_ELECTORATE_NOW, i))
             continue;
+        const bool abstains =
+            v->was_witness && was_said(v->circuit[MUSTER_CIRCUIT_UNKNOWN], r->time, c);
         for (uint32_t a = 0; a < ANSWERS; a++) {
-            d->circuit[a] += i == r->process || was_said(v->circuit[a], r->time, c);
-            d->mode[a] += i == r->process || was_said(v->mode[a], r->time, c);
+            d->circuit[a] += i == r->process || abstains || was_said(v->circuit[a], r->time, c);
+            d->mode[a] += i == r->process || abstains || was_said(v->mode[a], r->time, c);
         }
     }
 }
@@ -198,7 +202,7 @@ const struct muster_property muster_check_decision_agreed = {
         "member uses its own view. UNKNOWN agrees with nothing, not even another UNKNOWN. Checked "
         "against the votes that Redis received or restored in the last heartbeats before the "
         "decision. A violation means that a plurality was taken for a majority, or silence for "
-        "consent.",
+        "consent. A witness without health counts for any answer.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_clustered,
