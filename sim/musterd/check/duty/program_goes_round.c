@@ -32,6 +32,8 @@ HANDLER(on_handover, const struct voter, v)
 {
     const uint64_t harmful = VERBS_THAT_DELAY | VERB(PARTITION) | VERB(DISK);
     const uint32_t voters = muster_world_voters(w);
+    if (muster_text_equal(r->data, name_of(w, r)))
+        return; /* a re-election (R19) */
     if (r->cause == v->order || (*(const uint64_t *)muster_shared(w) & harmful) ||
         !muster_check_is_near(w, r->process, config_of(w, r)))
         return;
