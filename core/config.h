@@ -209,8 +209,8 @@ static inline bool muster_config_risks_two_leaders(const struct muster_config *c
            c->wire != MUSTER_WIRE_ASTRA;
 }
 #define MUSTER_TWO_VOTERS_WARNING                                                                  \
-    "two voters can both lead if Redis splits or loses writes; add a third with 'witness: true', " \
-    "or accept that with 'authority: store'"
+    "two voters can both lead if Redis splits or loses writes; add a third with 'witness: true' "  \
+    "(in a running cluster, through 'electorate'), or accept that with 'authority: store'"
 
 /* The smallest safe margin (R6): ceil(2 rho ttl / (1 + rho)) + 2 ms + stop_time. */
 muster_dur muster_config_margin_min(muster_dur lease_ttl, uint32_t drift_ppm, muster_dur stop_time);

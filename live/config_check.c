@@ -115,6 +115,58 @@ static void check_state(struct check *c, const struct muster_live_config *config
         muster_live_disk_close(disk);
 }
 
+/* A running daemon does not disturb this: it overwrites only the older of two copies. */
+static bool read_voter_state(const char *state, struct muster_voter_state *ret_state)
+{
+    char path[MUSTER_LIVE_PATH_MAX + sizeof "/slots"];
+    uint8_t file[2 * MUSTER_VOTER_STATE_PLACE];
+    (void)snprintf(path, sizeof path, "%s/slots", state);
+    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
+    if (fd < 0)
+        return false;
+    const ssize_t size = pread(fd, file, sizeof file, 0);
+    (void)close(fd);
+    return size > 0 &&
+           muster_voter_state_decode(ret_state, (struct muster_bytes){file, (size_t)size}) == 0;
+}
+
+static void advise_on_voters(const struct muster_voter_state *s, struct muster_text *t)
+{
+    const uint64_t generation = s->generation > 0 ? s->generation : 1;
+    if (generation > 1 && s->settled != generation) {
+        muster_text_add_number(t, "the change to generation ", generation);
+        muster_text_add(t, " is not complete; keep its 'members' and 'electorate' until this "
+                           "member logs electorate_settled");
+    } else {
+        muster_text_add_number(t, "it belongs to other voters, of generation ", generation);
+        muster_text_add_number(t, "; to change them, give every member 'electorate: {generation: ",
+                               generation + 1);
+        muster_text_add(t, ", previous: [THE OLD VOTERS]}' (muster docs deployment)");
+    }
+}
+
+/* Under `authority: store`, no vote depends on the state. */
+static void check_voters(struct check *c, const struct muster_live_config *config)
+{
+    const struct muster_config *core = &config->core;
+    const struct muster_place *place = &config->place;
+    struct muster_voter_state s;
+    if (core->local || core->wire == MUSTER_WIRE_ASTRA || place->index >= place->voters ||
+        muster_electorate_trusts_store(place, core) || !read_voter_state(config->state, &s))
+        return;
+    const bool is_ours = s.cluster == muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START,
+                                                              core->cluster, strlen(core->cluster));
+    if (is_ours && muster_electorate_match_state(place, &s) != MUSTER_VOTER_STATE_FOREIGN)
+        return;
+    struct muster_text t = muster_text_in(c->text, sizeof c->text);
+    muster_text_add(&t, "this member could not vote with its state: ");
+    if (is_ours)
+        advise_on_voters(&s, &t);
+    else
+        muster_text_add(&t, "it belongs to another 'cluster'");
+    print_result(c, false, "voters", config->state, c->text);
+}
+
 static void check_health(struct check *c, const struct muster_live_config *config)
 {
     const struct muster_live_sink sink = {c, on_answer, on_say};
@@ -271,6 +323,7 @@ int muster_daemon_check(const struct muster_live_config *config, FILE *out)
     if (uv_loop_init(&c.loop) != 0)
         return MUSTER_DAEMON_INTERNAL;
     check_state(&c, config);
+    check_voters(&c, config);
     if (config->health[0])
         check_health(&c, config);
     const bool is_for_actions = config->health[0] && !muster_config_fails_over(&config->core) &&

@@ -110,6 +110,10 @@ static void restore(struct muster_redis_coordinator *c, muster_time now, struct 
         c->adopts = true;
     } else if ((c->bootstrap && c->disk_is_new) || c->settings.is_blank) {
         return;
+    } else if (c->place->index < c->place->voters && c->found_is_ours && l->since_0_7) {
+        muster_put_note_text(out, MUSTER_NOTE_VOTER_UNFIT,
+                             "the state on disk belongs to other voters: restore 'members', or "
+                             "state the change under 'electorate' (muster docs deployment)", 0);
     } else if (c->place->index < c->place->voters) {
         muster_effects_note(out, MUSTER_NOTE_VOTER_UNFIT, (const uint64_t[4]){0},
                             "the disk has no valid state of this cluster and its voters: an "
