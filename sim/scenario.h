@@ -45,6 +45,7 @@ enum muster_select_kind {
     MUSTER_SELECT_ANY,      /* one running member, chosen at random */
     MUSTER_SELECT_FOLLOWER, /* one running member that does not say it leads, chosen at random */
     MUSTER_SELECT_GROUP,    /* index */
+    MUSTER_SELECT_SUBJECT,  /* of the action that fires the entry, or else of the latest one */
 };
 struct muster_selector {
     enum muster_select_kind kind;
@@ -538,6 +539,7 @@ struct muster_scenario {
 
     const struct muster_tolerance *tolerance; /* `tolerates`; null: the key is missing */
     bool is_impatient; /* set by a search: see overtime_is_overdue */
+    bool selects_subject; /* an entry or expectation has that selector */
 };
 
 /* The index of a member's group, up to and including group_count. */

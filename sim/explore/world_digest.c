@@ -246,6 +246,8 @@ static void digest_process(struct muster_digest *d, const struct muster_world *w
                  x->wake == MUSTER_NEVER ? 0 : x->wake_delay, ahead(now, x->programs.wake));
     if (x->lease.drift_ppm != 0 || x->wall.drift_ppm != 0) /* rounding depends on the time */
         DIGEST_WORDS(d, now - x->lease.base_true, now - x->wall.base_true);
+    if (x->harms > 0)
+        DIGEST_WORDS(d, x->harms);
     if (x->health_layers)
         digest_memory(d, x->health, strlen(x->health));
     digest_layers(d, x->health_layers);
@@ -339,6 +341,8 @@ static void digest_timeline(struct muster_digest *d, const struct muster_world *
     DIGEST_WORDS(d, w->sides, w->store_group, w->active_faults);
     digest_memory(d, w->side, w->process_capacity * sizeof *w->side);
     digest_memory(d, w->binding, s->binding_count * sizeof *w->binding);
+    if (s->selects_subject)
+        DIGEST_WORDS(d, w->labels.subject);
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct entry_state *e = &w->entry[i];
         DIGEST_WORDS(d, e->triggered, e->active, e->rounds);

@@ -13,7 +13,7 @@ static const struct {
     {"leader", MUSTER_SELECT_LEADER},     {"followers", MUSTER_SELECT_FOLLOWERS},
     {"all", MUSTER_SELECT_ALL},           {"minority", MUSTER_SELECT_MINORITY},
     {"majority", MUSTER_SELECT_MAJORITY}, {"any", MUSTER_SELECT_ANY},
-    {"follower", MUSTER_SELECT_FOLLOWER},
+    {"follower", MUSTER_SELECT_FOLLOWER}, {"subject", MUSTER_SELECT_SUBJECT},
 };
 #define WORDS (sizeof words / sizeof words[0])
 
@@ -84,8 +84,10 @@ static bool find_word(const char *name, struct muster_selector *ret_one)
 
 bool find_selector(struct loader *l, const char *name, struct muster_selector *ret_one)
 {
-    return find_among(l->s, l->binding, l->bindings, name, ret_one) ||
-           (find_target(l, name) == MUSTER_ANY && find_word(name, ret_one));
+    const bool found = find_among(l->s, l->binding, l->bindings, name, ret_one) ||
+                       (find_target(l, name) == MUSTER_ANY && find_word(name, ret_one));
+    l->s->selects_subject |= found && ret_one->kind == MUSTER_SELECT_SUBJECT;
+    return found;
 }
 
 bool find_loaded_selector(const struct muster_scenario *s, const char *name,

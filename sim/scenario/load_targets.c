@@ -5,6 +5,7 @@
 #include <string.h>
 
 static const char *const results[] = {"success", "fail", "hang", NULL};
+static const char *const harmed[] = {"none", "subject", NULL};
 static const char *const busy[] = {"never", "for_other_leaders", "always", NULL};
 
 #define TARGET_FIELDS                                                                              \
@@ -15,6 +16,8 @@ static const char *const busy[] = {"never", "for_other_leaders", "always", NULL}
         FIELD("takes", TIME, "how long an effect runs", .otherwise = "100ms"),                     \
         FIELD("heals", TEXT, "the node whose health a success repairs, or `subject`",              \
               .otherwise = "`none`"),                                                              \
+        FIELD("recovers_in", TIME, "with `harms`: how long the harm outlasts an action",           \
+              INTO(muster_target_config, recovers_in), .most = TIME_MAX),                          \
         FIELD("fences", BOOLEAN, "rejects earlier epochs",                                         \
               INTO(muster_target_config, fences), .usual = true),                                  \
         FIELD("deduplicates", BOOLEAN, "runs each attempt only once",                              \
@@ -30,6 +33,8 @@ const struct muster_field muster_target_fields[] = {TARGET_FIELDS, {0}};
 /* In a timeline `for` is of the entry. */
 const struct muster_field muster_targets_fields[] = {
     TARGET_FIELDS,
+    FIELD("harms", WORD, "whose `system` is FAILED while an action runs, as during a restart",
+          INTO(muster_target_config, harms), .words = harmed),
     FIELD("for", TIME, "with `result: hang`: how long an effect hangs", .otherwise = "permanently"),
     {0},
 };
@@ -59,7 +64,10 @@ void load_target(struct loader *l, const struct muster_doc *mapping, struct must
         else
             COMPLAIN(l, runs->mark, "'%s' is no name of an action", t->runs);
     }
-    muster_fields_load(muster_target_fields, mapping, t, l->d);
+    muster_fields_load(muster_targets_fields, mapping, t, l->d);
+    const struct muster_doc *recovers_in = muster_field_value(mapping, "recovers_in");
+    if (recovers_in && !t->harms)
+        COMPLAIN(l, recovers_in->key_mark, "'recovers_in' needs 'harms: subject' under 'targets'");
     bool hangs = t->result == MUSTER_TARGET_HANG;
     if (hangs && muster_doc_get(mapping, "result"))
         t->takes = MUSTER_NEVER;

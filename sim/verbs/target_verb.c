@@ -2,9 +2,11 @@
 /* target: how what actions act on behaves from now on. */
 #include "sim/verbs/verb_helpers.h"
 
-enum target_parameter { RUNS, RESULT, TAKES, HEALS, FENCES, DEDUPLICATES, BUSY, PARAMETERS };
+enum target_parameter {
+    RUNS, RESULT, TAKES, HEALS, FENCES, DEDUPLICATES, BUSY, RECOVERS_IN, PARAMETERS
+};
 static const char *const keys[PARAMETERS] = {"runs",   "result",       "takes", "heals",
-                                             "fences", "deduplicates", "busy"};
+                                             "fences", "deduplicates", "busy",  "recovers_in"};
 
 static uint32_t read_target(struct loader *l, const struct muster_doc *node,
                             const struct muster_doc *value, struct muster_entry *e)
@@ -41,7 +43,7 @@ static uint64_t value_of(const struct muster_target_config *c, uint32_t paramete
     /* A name does not fit into a layer, so compare hashes. */
     const uint64_t runs = muster_random_named(0, c->runs, 0).state;
     const uint64_t values[PARAMETERS] = {runs,      c->result,       c->takes, c->heals,
-                                         c->fences, c->deduplicates, c->busy};
+                                         c->fences, c->deduplicates, c->busy,  c->recovers_in};
     return values[parameter];
 }
 
@@ -65,6 +67,7 @@ static void update_target(struct muster_world *w, uint32_t target)
     c->fences = source_of(w, target, FENCES)->fences;
     c->deduplicates = source_of(w, target, DEDUPLICATES)->deduplicates;
     c->busy = source_of(w, target, BUSY)->busy;
+    c->recovers_in = source_of(w, target, RECOVERS_IN)->recovers_in;
 }
 
 static bool change_target(struct muster_world *w, const struct muster_entry *e,

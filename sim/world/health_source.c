@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The health sources: each member has one, whose text changes at the times in the scenario. */
+#include "sim/world/action_harm.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/health_state.h"
 #include "sim/world/network.h"
@@ -40,6 +41,8 @@ static bool update_health(struct muster_world *w, uint32_t member)
     struct muster_health_state s;
     char text[MUSTER_HEALTH_TEXT_MAX];
     const bool fits = derive_state(x->health_layers, &s);
+    if (x->harms > 0)
+        s.value[HEALTH_SYSTEM] = HEALTH_IS_FAILED;
     if (!health_state_write(&s, text) || !fits)
         world_full(w, MUSTER_FULL_HEALTH, member, HEALTH_COMPONENTS_MAX);
     const bool changes = strcmp(text, x->health ? x->health : HEALTHY_TEXT) != 0;
@@ -59,6 +62,25 @@ static bool update_health(struct muster_world *w, uint32_t member)
 static void record_health(struct muster_world *w, uint32_t member)
 {
     world_say(w, MUSTER_EVENT_HEALTH_SET, (uint16_t)member, 0, 0, 0, 0, w->process[member].health);
+}
+
+void health_refresh(struct muster_world *w, uint32_t member)
+{
+    if (update_health(w, member))
+        record_health(w, member);
+}
+
+bool health_is_impaired(const struct muster_world *w, uint32_t member)
+{
+    struct muster_health_state s;
+    (void)derive_state(w->process[member].health_layers, &s);
+    for (uint32_t i = 0; i < HEALTH_COMPONENT; i++)
+        if (i != HEALTH_TOTAL && s.value[i] != 0 && s.value[i] != HEALTH_ABSENT)
+            return true;
+    for (uint32_t i = 0; i < s.components; i++)
+        if (s.component[i].status != 0)
+            return true;
+    return false;
 }
 
 void health_change(struct muster_world *w, uint32_t member,

@@ -6,7 +6,6 @@
 
 #include <string.h>
 
-enum { DEGRADED = 1, FAILED = 2 };
 const char *const muster_system_words[] = {"HEALTHY", "DEGRADED", "FAILED", "UNKNOWN", NULL};
 const char *const muster_circuit_words[] = {"CLOSED", "OPEN", "HALF_OPEN", "UNKNOWN", NULL};
 const char *const muster_retry_words[] = {"STABLE", "ELEVATED", "CRITICAL", "UNKNOWN", NULL};
@@ -73,8 +72,9 @@ bool health_state_write(const struct muster_health_state *s, char text[MUSTER_HE
     const uint64_t *v = s->value;
     struct muster_text t = muster_text_in(text, MUSTER_HEALTH_TEXT_MAX);
     add_word(&t, "system=", muster_system_words[v[HEALTH_SYSTEM]]);
-    muster_text_add_number(&t, " failed=", count_components(s, v[HEALTH_FAILED], FAILED));
-    muster_text_add_number(&t, " degraded=", count_components(s, v[HEALTH_DEGRADED], DEGRADED));
+    muster_text_add_number(&t, " failed=", count_components(s, v[HEALTH_FAILED], HEALTH_IS_FAILED));
+    muster_text_add_number(&t, " degraded=",
+                           count_components(s, v[HEALTH_DEGRADED], HEALTH_IS_DEGRADED));
     muster_text_add_number(&t, " total=",
                            v[HEALTH_TOTAL] > s->components ? v[HEALTH_TOTAL] : s->components);
     add_word(&t, " circuit=", muster_circuit_words[v[HEALTH_CIRCUIT]]);

@@ -10,6 +10,8 @@
 #define HEALTH_UNCHANGED      UINT64_MAX       /* in a change: it keeps its value */
 #define HEALTH_ABSENT         (UINT64_MAX - 1) /* it is not reported, or is derived from others */
 
+enum { HEALTH_IS_DEGRADED = 1, HEALTH_IS_FAILED = 2 }; /* indexes of muster_system_words */
+
 enum health_parameter {
     HEALTH_SYSTEM,
     HEALTH_FAILED,

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Event loop, clocks, network, disks, store link, targets, faults.
 sim_sources += files(
+  'action_harm.c',
   'action_labels.c',
   'ask_property.c',
   'audience.c',

@@ -41,6 +41,7 @@ static enum source source_of(const struct event *e)
     case EV_LUCK:
     case EV_WORKLOAD:
     case EV_HEALTH:
+    case EV_HARM:
     case EV_START:
     case EV_GUARD:
     case EV_FAULT_END:

@@ -63,6 +63,8 @@ bool select_matches(struct muster_world *w, const struct muster_selector *s, uin
         return true;
     case MUSTER_SELECT_NAMED:
         return w->binding[s->index] == p;
+    case MUSTER_SELECT_SUBJECT:
+        return w->labels.subject == 1 + p;
     case MUSTER_SELECT_GROUP:
         return p - w->scenario->groups[s->index].first < w->scenario->groups[s->index].count;
     case MUSTER_SELECT_MINORITY:

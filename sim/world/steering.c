@@ -88,6 +88,7 @@ static enum muster_step_kind kind_of(const struct event *e)
     case EV_LUCK:
     case EV_WORKLOAD:
     case EV_HEALTH:
+    case EV_HARM:
     case EV_START:
     case EV_EXPECT:
         break;

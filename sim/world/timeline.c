@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fires the entries of the timeline, at a time or on an event, and ends them. */
 #include "sim/verb.h"
+#include "sim/world/action_labels.h"
 #include "sim/world/calm.h"
 #include "sim/world/event_filter.h"
 #include "sim/world/outside.h"
@@ -11,13 +12,14 @@
 #include <stdio.h>
 
 /* cause: number of the record that fires the entry; 0: its time has come. */
-static void schedule_entry(struct muster_world *w, uint32_t entry, muster_time t,
-                           enum event_type type, uint64_t cause)
+static struct event *schedule_entry(struct muster_world *w, uint32_t entry, muster_time t,
+                                    enum event_type type, uint64_t cause)
 {
     uint32_t slot = world_event(w, type, MUSTER_NOBODY);
     world_at(w, slot)->tag = entry;
     world_at(w, slot)->cause = cause;
     world_push(w, t, MUSTER_CLASS_FAULT, slot);
+    return world_at(w, slot);
 }
 
 /* When an entry with `at` fires for the first time. */
@@ -77,19 +79,33 @@ void timeline_on_record(struct muster_world *w, const struct muster_record *r)
             (w->entry[i].matches < e->nth && ++w->entry[i].matches < e->nth))
             continue;
         w->entry[i].triggered = true;
-        schedule_entry(w, i, w->now + e->delay, EV_ENTRY, r->number);
+        struct event *due = schedule_entry(w, i, w->now + e->delay, EV_ENTRY, r->number);
+        if (s->selects_subject && action_subject_of(w, r) != MUSTER_ANY)
+            due->arg[0] = 1 + action_subject_of(w, r);
     }
 }
 
-void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause)
+/* subject: 1 + that of the action which has fired the entry; 0: there is none. */
+static bool begin_for(struct muster_world *w, uint32_t entry, uint32_t subject)
 {
+    const uint32_t latest = w->labels.subject;
+    w->labels.subject = subject > 0 ? subject : latest;
+    const bool found = fault_begin(w, entry);
+    w->labels.subject = latest;
+    return found;
+}
+
+void timeline_fire(struct muster_world *w, const struct event *due)
+{
+    const uint32_t entry = (uint32_t)due->tag, subject = (uint32_t)due->arg[0];
+    const uint64_t cause = due->cause;
     const struct muster_entry *e = &w->scenario->timeline[entry];
     struct entry_state *state = &w->entry[entry];
     if (overtime_has_begun(w))
         return;
     state->postponed = w->now < w->quiet_until;
     if (state->postponed) {
-        schedule_entry(w, entry, w->quiet_until, EV_ENTRY, cause);
+        schedule_entry(w, entry, w->quiet_until, EV_ENTRY, cause)->arg[0] = subject;
         return;
     }
     state->undone = false;
@@ -107,9 +123,9 @@ void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause)
     else if (e->verb != MUSTER_DO_WORK && e->verb != MUSTER_DO_NAME)
         w->calm_since = muster_time_max(w->calm_since, w->now);
     if (++state->rounds < e->count)
-        schedule_entry(w, entry, w->now + e->every, EV_ENTRY, cause);
+        schedule_entry(w, entry, w->now + e->every, EV_ENTRY, cause)->arg[0] = subject;
     w->because = state->record;
-    bool found = fault_begin(w, entry);
+    bool found = begin_for(w, entry, subject);
     w->because = 0;
     if (!found) {
         if (e->optional)

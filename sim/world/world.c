@@ -2,6 +2,7 @@
 /* The event loop of a world: creates it, runs events and emits records. */
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
+#include "sim/world/action_harm.h"
 #include "sim/world/action_labels.h"
 #include "sim/world/emit.h"
 #include "sim/world/entry_reach.h"
@@ -107,6 +108,8 @@ void world_keep_facts(struct muster_world *w, struct muster_record *r)
         update_claim(w, r);
     if (muster_event_has_action(r->kind) || r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION)
         action_labels_apply(w, r);
+    if (r->action)
+        action_harm_on_record(w, r);
     if (w->interest[kind_index(r->kind)] & INTEREST_NUMBERS)
         numbers_on_record(w, r);
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED ||
@@ -411,7 +414,7 @@ __attribute__((always_inline)) static inline void dispatch(struct muster_world *
         action_end(w, slot);
         return;
     case EV_ENTRY:
-        timeline_fire(w, (uint32_t)e->tag, e->cause);
+        timeline_fire(w, e);
         break;
     case EV_ENTRY_END:
         timeline_end(w, (uint32_t)e->tag);
@@ -424,6 +427,9 @@ __attribute__((always_inline)) static inline void dispatch(struct muster_world *
         break;
     case EV_HEALTH:
         health_change(w, (uint32_t)e->arg[0], &w->scenario->health_changes[e->tag], NULL);
+        break;
+    case EV_HARM:
+        action_harm_apply(w, e);
         break;
     case EV_START:
         if (e->incarnation == w->process[e->tag].incarnation)

@@ -55,6 +55,7 @@ enum event_type {
     EV_FAULT_END,   /* the `for` of a fault of `luck` ends (steering.h) */
     EV_LUCK,        /* another seed decides from now on (sim/luck.h) */
     EV_WORKLOAD,    /* a client is due for an operation, or one times out (sim/history) */
+    EV_HARM,        /* an action begins or ceases to harm its subject (action_harm.h) */
 };
 
 /* A scheduled event. The slot in the queue is its index. Its data is a buffer of the pool. It takes
@@ -185,6 +186,7 @@ struct process {
     /* health source; a twin uses that of its member */
     struct layer *health_layers;    /* enum health_parameter */
     char *health;                   /* MUSTER_HEALTH_TEXT_MAX bytes; null: HEALTHY_TEXT */
+    uint32_t harms;                 /* actions that make its system FAILED */
     muster_time circuit_open_since; /* MUSTER_NEVER: it is not open */
 };
 
@@ -271,6 +273,7 @@ struct muster_world {
     struct action_labels { /* action_labels.h */
         struct attempt_label *open, *unused;
         struct muster_action_label of_note;
+        uint32_t subject; /* 1 + the member that the selector `subject` means; 0: none */
     } labels;
     uint32_t binding[MUSTER_BINDINGS_MAX]; /* by index of an `as` name: a process, or MUSTER_ANY */
     uint8_t *side; /* by process: its side in the last partition; 255: none */
@@ -437,8 +440,7 @@ bool timeline_create(struct muster_world *w);
 void timeline_schedule(struct muster_world *w, muster_time from, muster_time until);
 void timeline_on_record(struct muster_world *w,
                         const struct muster_record *r); /* fires entries with `when` */
-/* cause: number of the record that fires it; 0: its time has come. */
-void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause);
+void timeline_fire(struct muster_world *w, const struct event *due); /* EV_ENTRY */
 void timeline_end(struct muster_world *w, uint32_t entry);
 void timeline_finish(struct muster_world *w); /* reports entries that never fired */
 #define SELECTION_MAX MUSTER_PROCESSES_MAX

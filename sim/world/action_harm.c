@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See action_harm.h. */
+#include "sim/world/action_harm.h"
+
+#include "sim/world/action_labels.h"
+
+/* Through the queue, because no record may be emitted in the middle of another. */
+static void schedule(struct muster_world *w, uint32_t member, bool begins, muster_dur delay,
+                     uint64_t cause)
+{
+    const uint32_t slot = world_event(w, EV_HARM, MUSTER_NOBODY);
+    struct event *e = world_at(w, slot);
+    e->tag = member;
+    e->arg[0] = begins;
+    e->cause = cause;
+    world_push(w, muster_time_add(w->now, delay), MUSTER_CLASS_FAULT, slot);
+}
+
+void action_harm_on_record(struct muster_world *w, const struct muster_record *r)
+{
+    const uint32_t subject = action_subject_of(w, r);
+    if (subject == MUSTER_ANY || r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_SKIPPED)
+        return;
+    w->labels.subject = 1 + subject;
+    const bool begins = r->kind == MUSTER_EVENT_TARGET_STARTED;
+    if (!begins && r->kind != MUSTER_EVENT_TARGET_ENDED)
+        return;
+    const uint64_t target = begins ? r->target_started.target : r->target_ended.target;
+    assert(target < w->target_count);
+    const struct muster_target_config *c = &w->target[target].config;
+    if (c->harms)
+        schedule(w, subject, begins, begins ? 0 : c->recovers_in, r->number);
+}
+
+void action_harm_apply(struct muster_world *w, const struct event *e)
+{
+    struct process *x = &w->process[e->tag];
+    if (e->arg[0])
+        x->harms++;
+    else if (x->harms > 0)
+        x->harms--;
+    w->because = e->cause;
+    health_refresh(w, (uint32_t)e->tag);
+    w->because = 0;
+}
