@@ -150,6 +150,23 @@ static bool check_fields(const struct muster_policy *p, const struct muster_fiel
     return true;
 }
 
+static bool has_key(const struct muster_field *f, const char *key)
+{
+    while (f && f->key && strcmp(f->key, key) != 0)
+        f++;
+    return f && f->key;
+}
+
+static bool check_unfinished(const struct muster_policy *p)
+{
+    if (p->unfinished && !p->decide)
+        return refuse(p, NULL, "has `unfinished`, which needs `decide`");
+    for (const char *const *key = p->unfinished; key && *key; key++)
+        if (!has_key(p->state, *key) && !has_key(p->member_state, *key))
+            return refuse(p, *key, "is in `unfinished`, but not in `state` or `member_state`");
+    return true;
+}
+
 /* ---- replaced parts ---- */
 
 #define NEEDS(callback) !k->callback ? #callback:
@@ -204,7 +221,7 @@ bool muster_policy_register(const struct muster_policy *policy)
     if (!check_names(policy, policy->actions) || !check_names(policy, policy->anomalies) ||
         !check_fields(policy, policy->settings, setting_problem) || !check_inputs(policy) ||
         !check_fields(policy, policy->state, state_problem) ||
-        !check_fields(policy, policy->member_state, state_problem) ||
+        !check_fields(policy, policy->member_state, state_problem) || !check_unfinished(policy) ||
         (policy->parts && !check_parts(policy)))
         return false;
     registered[count] = policy;

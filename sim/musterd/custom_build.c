@@ -75,12 +75,17 @@ static const char *why_off_with(const struct muster_config *c, struct muster_par
     if ((muster_deciding_policy(c) || (o && o->cycle != usual.orchestrator->cycle)) &&
         is_among(p, of_thresholds))
         return "the policy replaces the built-in thresholds";
+    if (p == P(policy_settles) && muster_deciding_policy(c) && !c->policy->unfinished)
+        return "the policy does not declare which of its state is `.unfinished` work";
     return NULL;
 }
 
 const char *musterd_why_off(const struct muster_scenario *s, const struct muster_property *p)
 {
     const char *why = NULL;
+    if (p == P(policy_settles) && s->recovery == MUSTER_RECOVERY_WAIVED &&
+        muster_deciding_policy(s->config))
+        return "`recovery` is false";
     for (uint32_t i = 0; i < s->config_count && !why; i++)
         why = why_off_with(s->configs[i], parts_of(s, s->configs[i]), p);
     return why;

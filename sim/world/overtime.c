@@ -62,6 +62,17 @@ void overtime_await(struct muster_world *w, struct recovery_condition *c)
     w->overtime->conditions = c;
 }
 
+void overtime_watch(struct muster_world *w, bool (*keeps_watching)(struct muster_world *w))
+{
+    if (!w->overtime)
+        w->overtime = muster_world_allocate(w, sizeof *w->overtime);
+    if (!w->overtime)
+        return; /* the run has failed for lack of memory */
+    assert(!w->overtime->keeps_watching || w->overtime->watcher == w->judging);
+    w->overtime->keeps_watching = keeps_watching;
+    w->overtime->watcher = w->judging;
+}
+
 bool overtime_has_condition(const struct muster_world *w)
 {
     const struct recovery_condition *c = w->overtime->conditions;
@@ -285,7 +296,17 @@ static bool awaits_progress(struct muster_world *w)
         if (c->is_recovery && w->recorder) /* this repeats the final operations */
             muster_workload_check_recovery(w, &(struct recovery_status){RECOVERY_STUCK});
     }
+    x->was_late |= waits;
     return waits;
+}
+
+static bool is_watched(struct muster_world *w)
+{
+    if (!w->overtime->keeps_watching || w->scenario->luck_count > 0 ||
+        w->now < w->scenario->duration)
+        return false;
+    w->judging = w->overtime->watcher;
+    return w->overtime->keeps_watching(w);
 }
 
 bool overtime_extend(struct muster_world *w)
@@ -303,7 +324,8 @@ bool overtime_extend(struct muster_world *w)
     if (x->stage == OVERTIME_CHECKING)
         final_checks_advance(w);
     if (x->stage == OVERTIME_NOT_RECOVERED || x->stage == OVERTIME_CHECK_FAILED ||
-        ((x->stage == OVERTIME_PASSED || x->stage == OVERTIME_RULED_OUT) && !awaits_progress(w)))
+        ((x->stage == OVERTIME_PASSED || x->stage == OVERTIME_RULED_OUT) && !awaits_progress(w) &&
+         !is_watched(w)))
         return false;
     w->end += STEP;
     return true;
@@ -336,8 +358,7 @@ void overtime_finish(struct muster_world *w)
     if (x->deferred.property)
         violate(w, x->deferred.property, x->deferred.text);
     /* The author may have meant `duration` as a deadline. */
-    if (!w->failed && !x->is_demanded && !w->scenario->lenient && x->last_step > 0 &&
-        w->now > x->last_step)
+    if (!w->failed && !x->is_demanded && !w->scenario->lenient && x->was_late)
         (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
                           "a liveness property held only after `duration`; `recovery: true` "
                           "allows that, and `false` forbids it", 0);

@@ -6,7 +6,8 @@
  *   1. the nodes, `recovers_when` and the final operations of a history;
  *   2. the commands under `finally`;
  *   3. `eventually`, and workload commands that must succeed again. They come last so that waiting
- *      for them does not change what `finally` sees.
+ *      for them does not change what `finally` sees;
+ *   4. a property that has its own patience (overtime_watch).
  *
  * A scenario that demands recovery has it probed. Any other only waits for what is visibly open at
  * `duration`. This is one mechanism with final_checks.c, and with the final reads of workload.c,
@@ -100,6 +101,9 @@ struct overtime {
     } deferred;
     struct majority_wait majority;
     bool gave_up_early; /* see overtime_is_overdue */
+    bool was_late;      /* step 3 had to wait */
+    bool (*keeps_watching)(struct muster_world *w); /* step 4; may be null */
+    uint32_t watcher;                               /* the property that this belongs to */
 };
 
 extern const struct muster_property muster_recovery_property, muster_finally_property;
@@ -115,6 +119,9 @@ bool overtime_extend(struct muster_world *w);
 /* Makes the run wait for a condition of the property being judged, which keeps it current in the
  * world's arena. Does nothing if it waits already, or if the run has no overtime. */
 void overtime_await(struct muster_world *w, struct recovery_condition *c);
+/* Makes any run go on for as long as a function of the property being judged returns true. Only
+ * one property may do so. */
+void overtime_watch(struct muster_world *w, bool (*keeps_watching)(struct muster_world *w));
 /* Whether the scenario has a `recovers_when`. */
 bool overtime_has_condition(const struct muster_world *w);
 /* Why a correct system may fail to recover in this run; null: it must recover. */

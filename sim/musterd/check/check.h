@@ -181,7 +181,7 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(voters_back_leader) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \
-    X(work_ends) X(campaign_repeated)
+    X(work_ends) X(campaign_repeated) X(policy_settles)
 /* clang-format on */
 
 #define X(name) extern const struct muster_property muster_check_##name;

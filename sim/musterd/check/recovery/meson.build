@@ -25,6 +25,7 @@ sim_sources += files(
   'pause_kept.c',
   'policy_is_sound.c',
   'policy_state_inherited.c',
+  'policy_settles.c',
   'policy_state_kept.c',
   'storm_is_real.c',
   'storm_noticed.c',
