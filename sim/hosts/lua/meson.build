@@ -4,6 +4,7 @@ sim_sources += files(
   'basic_calls.c',
   'event_arguments.c',
   'event_table.c',
+  'ignored_events.c',
   'lua_host.c',
   'machine.c',
   'member_calls.c',

@@ -2,6 +2,7 @@
 /* See property_filters.h. */
 #include "sim/hosts/lua/property_filters.h"
 
+#include "sim/hosts/lua/ignored_events.h"
 #include "sim/hosts/lua/mentioned_events.h"
 #include "sim/redis/call.h"
 #include "sim/scenario/scenario_inside.h"
@@ -167,6 +168,18 @@ static void subscribe(void *cookie, const char *text)
             x->all->mentioned[kind] |= script_string_mentions(text, muster_event_type(kind)->name);
 }
 
+/* A built-in event has a prefix if the script declares one of the same name. */
+static void subscribe_by_name(void *cookie, const char *text)
+{
+    static const char prefix[] = "muster.";
+    const struct mentions *x = cookie;
+    const char *name = strstr(text, prefix) == text ? text + strlen(prefix) : text;
+    for (uint16_t kind = 1; kind < (uint16_t)FIRST_CUSTOM; kind++) {
+        const struct muster_event_type *type = muster_event_type(kind);
+        x->all->mentioned[kind] |= type && strcmp(type->name, name) == 0;
+    }
+}
+
 /* Whether the script has `.event == "NAME"` or `~=`. A constant alone may be a field's name. */
 static bool is_compared(const struct muster_scenario *s, const char *name)
 {
@@ -212,8 +225,12 @@ struct property_filters property_filters_read(lua_State *l, struct muster_world 
         set_goal(w, i, false);
     }
     lua_pop(l, 1);
+    const bool is_condition = muster_world_judging(w)->class == MUSTER_LIVENESS;
+    all.ignores_others = all.count == 0 && script_ignores_unnamed_events(l, is_condition);
     if (all.count > 0)
         script_function_strings(l, false, warn_if_filtered_out, &(struct mentions){w, &all});
+    else if (all.ignores_others)
+        script_function_strings(l, false, subscribe_by_name, &(struct mentions){w, &all});
     else if (w->host->records_activity)
         script_function_strings(l, true, subscribe, &(struct mentions){w, &all});
     return all;
@@ -222,8 +239,9 @@ struct property_filters property_filters_read(lua_State *l, struct muster_world 
 bool property_filters_admit(struct property_filters *filters, struct muster_world *w,
                             const struct muster_record *r)
 {
-    bool admitted =
-        filters->count == 0 && (!muster_event_is_activity(r->kind) || filters->mentioned[r->kind]);
+    const bool needs_mention =
+        filters->ignores_others ? r->kind < FIRST_CUSTOM : muster_event_is_activity(r->kind);
+    bool admitted = filters->count == 0 && (!needs_mention || filters->mentioned[r->kind]);
     for (uint32_t i = 0; i < filters->count; i++) {
         struct property_filter *f = &filters->at[i];
         event_path_watch(&f->path, w, &f->rest, r, f->kinds[r->kind]);
