@@ -69,7 +69,7 @@ static void start(struct muster_redis_coordinator *c, const struct muster_input 
     if (c->lease.trusts_store)
         muster_put_note(out, MUSTER_NOTE_AUTHORITY_STORE, voters);
     if (c->lease.since_0_6 && muster_config_risks_two_leaders(c->cfg, voters))
-        muster_put_note_text(out, MUSTER_NOTE_TWO_VOTERS, MUSTER_TWO_VOTERS_WARNING, 0);
+        muster_put_note_text(out, MUSTER_NOTE_TWO_VOTERS, muster_two_voters_text(c), 0);
     else if (voters == 2) /* two voters tolerate no failure (R8) */
         muster_put_note(out, MUSTER_NOTE_TWO_VOTERS, 0);
     redis_disk_advance(c, in->now, out);

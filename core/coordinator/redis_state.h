@@ -243,4 +243,13 @@ static inline bool muster_redis_is_witness(const struct muster_redis_coordinator
                                       (c->settings.of[i].uses & MUSTER_USES_WITNESS);
 }
 
+/* A recording of version 0.6.0 has that version's words. */
+static inline const char *muster_two_voters_text(const struct muster_redis_coordinator *c)
+{
+    return c->lease.since_0_7
+               ? MUSTER_TWO_VOTERS_WARNING
+               : "two voters can both lead if Redis splits or loses writes; add a third with "
+                 "'witness: true', or accept that with 'authority: store'";
+}
+
 #endif
