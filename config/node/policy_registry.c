@@ -4,6 +4,7 @@
 
 #include "config/node/action_fields.h"
 #include "core/node/node.h"
+#include "core/recovery/unfinished_work.h"
 #include "core/recovery/policy_commands.h"
 
 #include <stdio.h>
@@ -150,11 +151,13 @@ static bool check_fields(const struct muster_policy *p, const struct muster_fiel
     return true;
 }
 
-static bool has_key(const struct muster_field *f, const char *key)
+static bool can_be_unfinished(const struct muster_field *fields, const char *item)
 {
-    while (f && f->key && strcmp(f->key, key) != 0)
-        f++;
-    return f && f->key;
+    for (const struct muster_field *f = fields; f && f->key; f++)
+        for (uint64_t v = 0; f->type == MUSTER_FIELD_WORD ? f->words[v] != NULL : v <= 1; v++)
+            if (muster_unfinished_covers(item, f, v))
+                return true;
+    return false;
 }
 
 static bool check_unfinished(const struct muster_policy *p)
@@ -162,7 +165,7 @@ static bool check_unfinished(const struct muster_policy *p)
     if (p->unfinished && !p->decide)
         return refuse(p, NULL, "has `unfinished`, which needs `decide`");
     for (const char *const *key = p->unfinished; key && *key; key++)
-        if (!has_key(p->state, *key) && !has_key(p->member_state, *key))
+        if (!can_be_unfinished(p->state, *key) && !can_be_unfinished(p->member_state, *key))
             return refuse(p, *key, "is in `unfinished`, but not in `state` or `member_state`");
     return true;
 }

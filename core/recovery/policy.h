@@ -158,9 +158,9 @@ struct muster_policy {
      * `musterctl trigger` cannot run any of `actions` behind the policy's back. */
     const char *const *requests;
     const struct muster_policy_message *messages; /* ends with {0} */
-    /* The keys in `state` and `member_state` that mean unfinished work unless they are 0; may be
-     * empty. The simulator then demands that, once the faults are over, they return to 0 and
-     * actions stop (`muster explain policy_settles`). Null: that is not checked. */
+    /* The keys in `state` and `member_state` that mean unfinished work unless they are 0, or
+     * "key=word" for one value of a WORD; may be empty. The simulator then demands that, once the
+     * faults are over, this work ends and actions stop (policy_settles). Null: not checked. */
     const char *const *unfinished;
 };
 

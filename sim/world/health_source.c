@@ -80,6 +80,9 @@ bool health_is_impaired(const struct muster_world *w, uint32_t member)
     for (uint32_t i = 0; i < s.components; i++)
         if (s.component[i].status != 0)
             return true;
+    for (uint32_t i = 0; i < s.numbers; i++)
+        if (s.number[i].value == HEALTH_ABSENT)
+            return true;
     return false;
 }
 

@@ -4,6 +4,7 @@
 #include "core/node/status_exchange.h"
 #include "core/recovery/action_names.h"
 #include "core/recovery/basic_state.h"
+#include "core/recovery/unfinished_work.h"
 #include "sim/musterd/check/check.h"
 #include "sim/world/action_harm.h"
 #include "sim/world/action_labels.h"
@@ -94,12 +95,12 @@ static void list_fields(const struct muster_policy *p, const struct muster_field
 {
     for (const struct muster_field *f = fields; f && f->key; f++) {
         for (const char *const *key = p->unfinished; *key; key++) {
-            if (strcmp(*key, f->key) != 0 || muster_field_get(f, values) == 0)
+            if (!muster_unfinished_covers(*key, f, muster_field_get(f, values)))
                 continue;
             muster_text_add(t, t->length > 0 ? ", " : "");
             muster_text_add(t, owner);
             muster_text_add(t, ".");
-            muster_text_add(t, f->key);
+            muster_text_add(t, *key);
         }
     }
 }
@@ -265,8 +266,7 @@ static const struct muster_on on[] = {
 const struct muster_property muster_check_policy_settles = {
     .name = "policy_settles",
     .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
-    .rule = "once the faults are over, a policy's `unfinished` state returns to 0 and its actions "
-            "stop",
+    .rule = "once the faults are over, a policy's `unfinished` work ends and its actions stop",
     .explain =
         "Checked if the policy declares `.unfinished`. The run continues after `duration` until no "
         "work is left, and no action has followed the last cooldown. It fails after four times "
