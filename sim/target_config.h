@@ -30,6 +30,8 @@ enum muster_target_busy {
 
 #define MUSTER_HEALS_SUBJECT (UINT32_MAX - 1) /* the member that the action is for */
 
+struct muster_health_state;
+
 struct muster_target_config {
     char name[MUSTER_NAME_MAX + 1];
     char runs[MUSTER_NAME_MAX + 1]; /* the action that this target serves; `default`: all others */
@@ -40,6 +42,7 @@ struct muster_target_config {
     enum muster_target_busy busy;
     uint32_t harms;         /* 1: an action's subject is FAILED while it runs … */
     muster_dur recovers_in; /* … and for so long after it */
+    const struct muster_health_state *sets; /* of the subject, by a success; may be null */
 };
 
 #ifdef __cplusplus

@@ -16,7 +16,8 @@ static bool clocks_are_equal(const struct muster_scenario *s)
 static bool has_healing_target(const struct muster_scenario *s)
 {
     for (uint32_t i = 0; i < s->target_count; i++)
-        if (s->target[i].heals != MUSTER_ANY || s->target[i].harms || s->selects_subject)
+        if (s->target[i].heals != MUSTER_ANY || s->target[i].harms || s->target[i].sets ||
+            s->selects_subject)
             return true;
     return false;
 }

@@ -141,4 +141,6 @@ void musterd_lint_numbers(const struct muster_scenario *s, struct muster_diagnos
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (s->timeline[i].verb == MUSTER_DO_HEALTH)
             warn_of_numbers(s->timeline[i].health.change, read, d);
+    for (uint32_t i = 0; i < s->target_count; i++)
+        warn_of_numbers(s->target[i].sets, read, d);
 }

@@ -35,6 +35,8 @@ const struct muster_field muster_targets_fields[] = {
     TARGET_FIELDS,
     FIELD("harms", WORD, "whose `system` is FAILED while an action runs, as during a restart",
           INTO(muster_target_config, harms), .words = harmed),
+    FIELD("sets", MAPPING, "what a success changes in its subject's health, as under `health`",
+          .fields = muster_health_fields, .example = "{numbers: {writable: 1}}"),
     FIELD("for", TIME, "with `result: hang`: how long an effect hangs", .otherwise = "permanently"),
     {0},
 };
@@ -98,6 +100,18 @@ static void load_hang(struct loader *l, const struct muster_doc *mapping,
         muster_doc_duration(lasts, 1, TIME_MAX, false, &t->takes, l->d);
 }
 
+static void load_sets(struct loader *l, const struct muster_doc *mapping,
+                      struct muster_target_config *t)
+{
+    const struct muster_doc *sets = muster_field_value(mapping, "sets");
+    if (!sets)
+        return;
+    const char **text = muster_memory_take(&l->memory, sizeof *text);
+    t->sets = add_health_change(l, 0, true, MUSTER_ANY, sets, text);
+    if (muster_field_value(sets, "at"))
+        COMPLAIN(l, sets->mark, "'sets' takes no 'at': it applies when an action succeeds");
+}
+
 static bool is_name_free(struct loader *l, const struct muster_doc *one)
 {
     struct muster_endpoint_ref endpoint;
@@ -150,6 +164,7 @@ void load_targets(struct loader *l, const struct muster_doc *root)
                      t->name);
         load_target(l, one, t);
         load_hang(l, one, t);
+        load_sets(l, one, t);
         for (uint32_t i = 0; i < l->s->target_count; i++) {
             if (strcmp(l->s->target[i].runs, t->runs) == 0 && t->runs[0])
                 COMPLAIN(l, one->mark, "action '%s' is run by target '%s' already", t->runs,

@@ -43,3 +43,13 @@ void action_harm_apply(struct muster_world *w, const struct event *e)
     health_refresh(w, (uint32_t)e->tag);
     w->because = 0;
 }
+
+void action_take_effect(struct muster_world *w, uint32_t target, uint32_t subject)
+{
+    const struct muster_target_config *c = &w->target[target].config;
+    const uint32_t healed = c->heals == MUSTER_HEALS_SUBJECT ? subject : c->heals;
+    if (healed != MUSTER_ANY)
+        health_restore(w, healed, NULL);
+    if (c->sets && subject != MUSTER_ANY)
+        health_change(w, subject, c->sets, NULL);
+}

@@ -11,6 +11,9 @@
 void action_harm_on_record(struct muster_world *w, const struct muster_record *r);
 void action_harm_apply(struct muster_world *w, const struct event *e); /* EV_HARM */
 
+/* An action has succeeded: apply `heals` and `sets`. subject: may be MUSTER_ANY. */
+void action_take_effect(struct muster_world *w, uint32_t target, uint32_t subject);
+
 /* ---- health_source.c ---- */
 
 /* Derive a member's health again, and record it if it has changed. */

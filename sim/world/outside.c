@@ -2,6 +2,7 @@
 /* A world whose members run outside of it: see outside.h. */
 #include "sim/world/outside.h"
 
+#include "sim/world/action_harm.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/history_lines.h"
 #include "sim/world/network.h"
@@ -128,10 +129,10 @@ void muster_outside_restart(struct muster_world *w, uint32_t process)
         process_start(w, process);
 }
 
-void muster_outside_heal(struct muster_world *w, uint32_t member)
+void muster_outside_succeeded(struct muster_world *w, uint32_t target, uint32_t subject)
 {
     if (!w->failed)
-        health_restore(w, member, NULL);
+        action_take_effect(w, target, subject);
 }
 
 void muster_outside_fail(struct muster_world *w, enum muster_failure_cause cause,

@@ -41,8 +41,8 @@ void muster_outside_mirror(struct muster_world *w, uint32_t process, const struc
 /* A running member has died by itself; a member that is down is started again. */
 void muster_outside_died(struct muster_world *w, uint32_t process);
 void muster_outside_restart(struct muster_world *w, uint32_t process);
-/* A target has made a member healthy. */
-void muster_outside_heal(struct muster_world *w, uint32_t member);
+/* An action has succeeded, which may change health. subject: may be MUSTER_ANY. */
+void muster_outside_succeeded(struct muster_world *w, uint32_t target, uint32_t subject);
 /* End the run as failed, unless it has failed already. `property` must outlive the world. */
 void muster_outside_fail(struct muster_world *w, enum muster_failure_cause cause,
                          const char *property, const char *text);

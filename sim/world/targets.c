@@ -12,6 +12,7 @@
 #include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "sim/system.h"
+#include "sim/world/action_harm.h"
 #include "sim/world/action_labels.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/limit_reached.h"
@@ -471,10 +472,8 @@ void action_end(struct muster_world *w, uint32_t slot)
                                   .cause = e->cause,
                                   .arg = {e->tag, result, e->arg[1], e->other}};
         uint64_t number = world_emit(w, &r);
-        const uint32_t healed =
-            t->config.heals == MUSTER_HEALS_SUBJECT ? action_subject_of(w, &r) : t->config.heals;
-        if (result == MUSTER_RESULT_SUCCESS && healed != MUSTER_ANY)
-            health_restore(w, healed, NULL);
+        if (result == MUSTER_RESULT_SUCCESS)
+            action_take_effect(w, e->other, action_subject_of(w, &r));
         send_result(w, e, result, t->highest, number);
     }
     world_release(w, slot);

@@ -180,9 +180,8 @@ muster_time targets_tend(struct targets *t)
             continue;
         }
         end_attempt(t, a, fails ? MUSTER_RESULT_FAILED : MUSTER_RESULT_SUCCESS);
-        const uint32_t healed = config->heals == MUSTER_HEALS_SUBJECT ? a->subject : config->heals;
-        if (!fails && healed != MUSTER_ANY)
-            muster_outside_heal(t->run->world, healed);
+        if (!fails)
+            muster_outside_succeeded(t->run->world, a->target, a->subject);
     }
     return next;
 }
