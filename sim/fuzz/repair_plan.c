@@ -128,7 +128,8 @@ static void check_own(struct muster_plan_entry *e)
 /* Of three or more voters, one that is named may stay down for good. All others are restarted. */
 static void limit_crashes_for_good(struct muster_plan *p)
 {
-    static const char *const roles[] = {"leader", "follower", "followers", "any", "all", NULL};
+    static const char *const roles[] = {"leader", "follower", "followers", "any",
+                                        "all",    "subject",  NULL};
     const struct muster_plan_entry *gone = NULL;
     for (uint32_t i = 0; i < p->count; i++) {
         struct muster_plan_entry *e = &p->entry[i];
