@@ -20,11 +20,12 @@ static void repair(struct muster_situation *s, uint32_t i)
         return;
     bool done = m->last.result == MUSTER_RESULT_SUCCESS;
     done |= m->last.result == MUSTER_RESULT_UNKNOWN; /* BUG: delete this line */
+    const bool is_out = m->last.action == RESTART || (m->last.action == DRAIN && done);
     if (m->last.action == UNDRAIN && done)
         node->drained = false;
     else if (m->status == MUSTER_IS_HEALTHY)
         muster_policy_request(s, UNDRAIN, i, "healthy again");
-    else if (m->last.action == DRAIN && !done)
+    else if (!is_out)
         muster_policy_request(s, DRAIN, i, "not known to be drained");
     else if (m->status == MUSTER_IS_FAILED)
         muster_policy_request(s, RESTART, i, "still failed");
@@ -60,5 +61,6 @@ const struct muster_policy drain_policy = {
     .member_state = (const struct muster_field[]){
         FIELD("drained", BOOLEAN, "it may be out of service", INTO(node, drained)),
         {0}},
+    .unfinished = (const char *const[]){"drained", NULL},
     .decide = decide,
 };
