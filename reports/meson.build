@@ -3,7 +3,7 @@ zlib_dep = dependency('zlib')
 story_source = files('story/causes.c', 'story/fault_words.c', 'story/follow.c',
   'story/clues.c', 'story/run_phases.c', 'story/sentences.c',
   'story/client_operations.c', 'story/partitions.c', 'story/spans.c', 'story/story_lines.c',
-  'story/tell.c', 'story/activity_words.c')
+  'story/tell.c', 'story/activity_words.c', 'story/recovery_steps.c')
 reports_lib = static_library('muster-reports', html_frame_source, story_source,
   files('comparison.c', 'coverage_report.c', 'duration.c', 'export/edn.c', 'export/flat_words.c',
   'export/full_lines.c', 'export/mermaid.c', 'export/packet_file.c', 'export/perfetto.c',

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the story of a run as JSON: see run_json.h. */
 #include "reports/run_json.h"
+#include "config/node/core_config.h"
 #include "reports/json_text.h"
 #include "reports/logs/wording.h"
 #include "reports/story/clues.h"
@@ -368,6 +369,20 @@ static void put_settings(FILE *out, const struct muster_trace *t)
     fputc('}', out);
 }
 
+static void put_default_settings(FILE *out, const struct muster_trace *t)
+{
+    char room[8192];
+    struct muster_text text = muster_text_in(room, sizeof room);
+    struct muster_config defaults;
+    if (!t->process || strcmp(t->process, "muster") != 0)
+        return;
+    muster_config_defaults(&defaults);
+    muster_config_finish(&defaults);
+    muster_core_config_write(&defaults, &text);
+    assert(!muster_text_is_cut(&text));
+    put_text(out, "default_settings", room);
+}
+
 static void put_clues(FILE *out, const struct muster_trace *t)
 {
     struct muster_memory m = {0};
@@ -402,6 +417,7 @@ void muster_run_json_all(FILE *out, const struct muster_run_json *r)
     put_failure(out, r);
     put_text(out, "command", r->command);
     put_settings(out, s->trace);
+    put_default_settings(out, s->trace);
     put_time(out, "began", s->began);
     put_time(out, "ended", s->ended);
     put_time(out, "shown", s->shown);

@@ -15,7 +15,7 @@
 #define STORE      MUSTER_PROCESSES_MAX /* as a participant */
 #define DEPTH      24                   /* records of one chain of causes */
 #define FEW        8 /* participants, up to which members without a step of their own are added */
-#define CAUSES_MAX (MUSTER_STEPS_MAX * DEPTH)
+#define CAUSES_MAX (MUSTER_STEPS_ROOM * DEPTH)
 
 /* A record that is an arrow or a note. */
 struct step {

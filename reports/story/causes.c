@@ -540,6 +540,8 @@ void explain_run(struct teller *t)
         s->mood = MUSTER_MOOD_PLAIN;
         s->title = tell(t, "As the scenario expects: %s", s->title);
     }
+    if (!s->topic) /* two leaders at once have nothing to do with recovery */
+        add_recovery_steps(t, !trace->complete || trace->property);
     qsort(s->step, s->step_count, sizeof *s->step, compare_steps);
     for (uint32_t i = 0; i < s->step_count; i++) {
         struct muster_told told;

@@ -296,6 +296,19 @@ static bool is_ill(const struct muster_doc *v)
     return false;
 }
 
+static const char *health_words(struct teller *t, const struct fault *f, const char *who,
+                                bool several)
+{
+    const struct muster_doc *change = f->value->children == 1 ? f->value->first : NULL;
+    const struct muster_doc *system = muster_doc_get(change, "system");
+    const char *state = is_ill(f->value)                    ? "unhealthy"
+                        : system                            ? system->text
+                        : muster_doc_get(change, "healthy") ? "healthy"
+                                                            : NULL;
+    return state ? tell(t, "%s %s %s", who, several ? "become" : "becomes", state)
+                 : tell(t, "the health of %s changes", who);
+}
+
 static const char *clock_words(struct teller *t, const struct fault *f, const char *who)
 {
     const char *step = text_at(f, "step"), *drift = text_at(f, "drift");
@@ -429,8 +442,7 @@ const char *fault_words(struct teller *t, const struct fault *f)
     if (strcmp(f->verb, "clock") == 0)
         return clock_words(t, f, n > 0 ? who : "the store");
     if (strcmp(f->verb, "health") == 0)
-        return is_ill(f->value) ? tell(t, "%s %s ill", who, n > 1 ? "fall" : "falls")
-                                : tell(t, "the health of %s changes", who);
+        return health_words(t, f, who, n > 1);
     if (strcmp(f->verb, "disk") == 0)
         return disk_words(t, f, n > 0 ? who : "somebody", n > 1);
     if (strcmp(f->verb, "reset") == 0 && n > 0)

@@ -230,11 +230,11 @@ static void on_health(struct scan *f, const struct muster_record *r)
 {
     struct member *m = &f->member[r->process];
     close_span(f, &m->ill, r->time);
-    if (r->health.class == MUSTER_HEALTH_HEALTHY && r->health.failed == 0)
+    if (is_good_health(r))
         return;
-    const char *words = r->health.failed > 0 ? tell(f->t, "%llu components failed",
-                                                    (unsigned long long)r->health.failed)
-                                             : "ill";
+    const char *words = "unhealthy";
+    if (r->health.failed > 0 && r->health.failed != MUSTER_COUNT_UNKNOWN)
+        words = tell(f->t, "%llu components failed", (unsigned long long)r->health.failed);
     m->ill = open_span(f, MUSTER_SPAN_ILL, MUSTER_LANE_OF_MEMBER(r->process), r, words);
 }
 

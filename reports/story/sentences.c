@@ -3,6 +3,8 @@
 #include "config/yaml/inert_text.h"
 #include "core/base/text.h"
 #include "core/flat.h"
+#include "core/health/health.h"
+#include "core/health/witness_health.h"
 #include "reports/printable.h"
 #include "reports/story/teller.h"
 #include "sim/world/call_stack.h"
@@ -37,11 +39,11 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     IN(MESSAGE) = {MUSTER_TRAFFIC, "{p} receives from {from}: {message}"},
     IN(DISK) = {MUSTER_TRAFFIC, "the disk has answered {p}"},
     IN(ACTION) = {MUSTER_TRAFFIC, "{p} learns how its action ended: {result}"},
-    IN(COMMAND) = {MUSTER_DETAIL, "{p} gets an order: {data}"},
+    IN(COMMAND) = {MUSTER_DETAIL, "{p} receives a command: {data}"},
     OUT(SEND) = {MUSTER_TRAFFIC, "{p} sends to {to}: {message}"},
     OUT(DISK) = {MUSTER_TRAFFIC, "{p} {operation} its disk"},
     OUT(ACTION) = {MUSTER_TRAFFIC, "{p} hands an action to the executor"},
-    OUT(CANCEL) = {MUSTER_DETAIL, "{p} gives a running action up"},
+    OUT(CANCEL) = {MUSTER_DETAIL, "{p} cancels a running action"},
 
     WORLD(STATE) = {MUSTER_DETAIL, "the recording of {p} begins"},
     WORLD(CRASH) = {MUSTER_HEADLINE, "{p} crashes"},
@@ -83,14 +85,14 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(STARTED) = {MUSTER_TRAFFIC, "{p} has started"},
     NOTE(JOINED) = {MUSTER_DETAIL, "{p} joins the cluster"},
     NOTE(DUPLICATE_ID) = {MUSTER_HEADLINE, "{p} refuses to run: a second process has its name"},
-    NOTE(BOOTSTRAPPED) = {MUSTER_DETAIL, "{p} has its first state on disk"},
+    NOTE(BOOTSTRAPPED) = {MUSTER_DETAIL, "{p} initializes its voter state"},
     NOTE(BOOTSTRAP_REFUSED) = {MUSTER_NOTABLE, "{p} has lost its state, and does not vote"},
     NOTE(VOTER_UNFIT) = {MUSTER_NOTABLE, "{p} does not vote: it has no valid state on disk"},
     NOTE(PROMISED) = {MUSTER_DETAIL, "{p} votes for epoch {epoch}"},
     NOTE(PROMISE_FAILED) = {MUSTER_NOTABLE, "{p} cannot vote: its disk does not take it"},
     NOTE(CAMPAIGN) = {MUSTER_NOTABLE, "{p} asks for the lead"},
     NOTE(ACQUIRED) = {MUSTER_DETAIL, "the store names {p} as the next leader"},
-    NOTE(ATTEMPT_RELEASED) = {MUSTER_DETAIL, "{p} gives its attempt to lead up"},
+    NOTE(ATTEMPT_RELEASED) = {MUSTER_DETAIL, "{p} abandons its campaign"},
     NOTE(LEADER_ELECTED) = {MUSTER_HEADLINE, "{p} leads"},
     NOTE(LEASE_EXTENDED) = {MUSTER_TRAFFIC, "{p} renews its lease"},
     NOTE(LEADER_LOST) = {MUSTER_HEADLINE, "{p} leads no more: {reason}"},
@@ -103,11 +105,11 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(STORE_BACK) = {MUSTER_NOTABLE, "{p} reaches the store again"},
     NOTE(CONSENSUS) = {MUSTER_TRAFFIC, "{p} counts the votes on the cluster's health"},
     NOTE(CONSENSUS_APPLIED) = {MUSTER_TRAFFIC, "{p} takes the cluster's decision over"},
-    NOTE(MEMBER_LIVE) = {MUSTER_DETAIL, "{p} hears from {member}"},
-    NOTE(MEMBER_SUSPECT) = {MUSTER_DETAIL, "{p} misses {member}"},
-    NOTE(MEMBER_GONE) = {MUSTER_NOTABLE, "{p} takes {member} for gone"},
-    NOTE(HEALTH) = {MUSTER_NOTABLE, "the health of {p}: {class}, {failed} components failed"},
-    NOTE(FALLBACK) = {MUSTER_NOTABLE, "{p} works in mode {mode}: {data}"},
+    NOTE(MEMBER_LIVE) = {MUSTER_DETAIL, "{p} marks {member} as up"},
+    NOTE(MEMBER_SUSPECT) = {MUSTER_DETAIL, "{p} misses heartbeats of {member}"},
+    NOTE(MEMBER_GONE) = {MUSTER_NOTABLE, "{p} marks {member} as down"},
+    NOTE(HEALTH) = {MUSTER_NOTABLE, "{p} is {class}; failed components: {failed}"},
+    NOTE(FALLBACK) = {MUSTER_NOTABLE, "{p} enters {mode} mode: {data}"},
     NOTE(ACTION_STARTED) = {MUSTER_HEADLINE, "{p} starts {action} for {subject}: {data}"},
     NOTE(ACTION_PREPARED) = {MUSTER_NOTABLE, "{p} prepares {action} for {subject}: {data}"},
     NOTE(ACTION_ENDED) = {MUSTER_HEADLINE, "{action} of {p} has ended: {result}"},
@@ -128,7 +130,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(STUCK) = {MUSTER_HEADLINE, "{p} cannot act: {data}"},
     NOTE(ELIGIBILITY) = {MUSTER_DETAIL, "{p} publishes its health as {data}"},
     NOTE(UNHEALTHY) = {MUSTER_HEADLINE, "{p} is unhealthy: {data}"},
-    NOTE(POLICY_STATE) = {MUSTER_HEADLINE, "{p}'s policy state: {data}"},
+    NOTE(POLICY_STATE) = {MUSTER_HEADLINE, "{p} sets the policy's state: {data}"},
     NOTE(POLICY_ACCEPTED) = {MUSTER_HEADLINE, "{p} accepts the operator's command: {data}"},
     NOTE(POLICY_REFUSED) = {MUSTER_HEADLINE, "{p} refuses the operator's command {data}"},
     NOTE(POLICY_STORED) = {MUSTER_DETAIL, "{p} has stored the operator's command"},
@@ -160,7 +162,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(WIRE_SETTLED) = {MUSTER_NOTABLE, "{p} leaves the legacy wire"},
     NOTE(ORIGIN_LOCK) = {MUSTER_DETAIL, "{p} takes or loses the legacy lock"},
     NOTE(LEDGER_DURABLE) = {MUSTER_TRAFFIC, "a majority keeps the list of actions of {p}"},
-    NOTE(LEDGER_INHERITED) = {MUSTER_NOTABLE, "{p} takes the list of actions of the leader before"},
+    NOTE(LEDGER_INHERITED) = {MUSTER_NOTABLE, "{p} inherits the action history"},
     NOTE(ORDERS_KEPT) = {MUSTER_DETAIL, "{p} keeps its orders on disk"},
     NOTE(ORDERS_HELD) = {MUSTER_DETAIL, "a majority keeps the orders of {p}"},
     NOTE(ORDERS_LOST) = {MUSTER_NOTABLE, "{p} cannot read its orders: it only records actions"},
@@ -215,7 +217,7 @@ static const char *const results[MUSTER_RESULT_COUNT] = {
     [MUSTER_RESULT_SKIPPED_NO_QUORUM] = "too few members have voted",
     [MUSTER_RESULT_SKIPPED_STORE_LOST] = "the store is out of reach",
     [MUSTER_RESULT_SKIPPED_PAUSED] = "recovery is paused",
-    [MUSTER_RESULT_SKIPPED_BLAST_RADIUS] = "too many members are ill",
+    [MUSTER_RESULT_SKIPPED_BLAST_RADIUS] = "too many members are unhealthy",
     [MUSTER_RESULT_SKIPPED_DISABLED] = "it is disabled",
     [MUSTER_RESULT_CONDITION_NOT_MET] = "its condition is not met",
     [MUSTER_RESULT_SKIPPED_CIRCUIT_OPEN] = "its circuit is open",
@@ -543,13 +545,31 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
     }
 }
 
+bool is_good_health(const struct muster_record *r)
+{
+    const bool is_witness = r->health.score == MUSTER_WITNESS_HEALTH_SCORE &&
+                            r->health.circuit == MUSTER_CIRCUIT_UNKNOWN;
+    return r->health.failed == 0 && (r->health.class == MUSTER_HEALTH_HEALTHY || is_witness);
+}
+
+/* Every start has these: good health, the first mode, and scripts that Redis does not have yet. */
+static bool is_routine(const struct muster_record *r)
+{
+    struct muster_bytes text = r->data;
+    if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STORE_ERROR)
+        return muster_text_equal(muster_text_token(&text), "NOSCRIPT");
+    if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_FALLBACK)
+        return r->fallback.from == MUSTER_MODE_UNKNOWN && r->fallback.mode == MUSTER_MODE_PRIMARY;
+    return r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_HEALTH && is_good_health(r);
+}
+
 void muster_story_told(const struct muster_story *s, size_t record, struct muster_told *ret)
 {
     const struct muster_record *r = muster_trace_at(s->trace, record);
     struct teller *t = s->teller;
     struct muster_memory *lasting = t->memory, passing = {0};
     ret->lane = lane_of(t, r);
-    ret->weight = muster_story_weight(r->kind);
+    ret->weight = is_routine(r) ? MUSTER_DETAIL : muster_story_weight(r->kind);
     t->memory = &passing; /* parts of the sentence are not kept */
     tell_record(t, r, ret->words, sizeof ret->words);
     t->memory = lasting;

@@ -71,7 +71,8 @@ struct muster_step {
     bool hot;                 /* here it went wrong */
     bool is_evidence;         /* the failure consists of it; other steps are context */
 };
-#define MUSTER_STEPS_MAX 7
+#define MUSTER_STEPS_MAX  7  /* of faults, elections and evidence */
+#define MUSTER_STEPS_ROOM 14 /* with those of recovery */
 
 /* A client operation. */
 struct muster_story_operation {
@@ -120,9 +121,10 @@ struct muster_story {
     uint32_t lane_count;
     struct muster_span *span; /* ordered by lane, then by time */
     size_t span_count;
-    struct muster_step step[MUSTER_STEPS_MAX]; /* ordered by time */
+    struct muster_step step[MUSTER_STEPS_ROOM]; /* ordered by time */
     uint32_t step_count;
     size_t steps_left_out; /* how many more faults and elections came behind them */
+    size_t recovery_left_out; /* actions and decisions that have no step */
     /* Ordered by id. Of a long history, only those in and near the conflict, or the last ones. */
     struct muster_story_operation *operation;
     size_t operation_count, operations_in_all;

@@ -25,7 +25,7 @@ static const struct ink {
     bool labelled; /* its words are written into it where there is room */
 } inks[] = {
     {MUSTER_SPAN_UP, "─", "2", "up", false},
-    {MUSTER_SPAN_ILL, "~", "33", "ill", false},
+    {MUSTER_SPAN_ILL, "~", "33", "unhealthy", false},
     {MUSTER_SPAN_CUT_OFF, "┄", "33", "cut off", true},
     {MUSTER_SPAN_SLOW, "╌", "33", "slow", true},
     {MUSTER_SPAN_LEADS, "█", "34", "leads", false},
@@ -365,6 +365,9 @@ static void print_steps(const struct canvas *c)
     if (s->steps_left_out > 0)
         fprintf(c->out, INDENT "%11s  … and %zu more faults and elections\n", "",
                 s->steps_left_out);
+    if (s->recovery_left_out > 0)
+        fprintf(c->out, INDENT "%11s  … and %zu other actions and decisions\n", "",
+                s->recovery_left_out);
 }
 
 /* Print a text in lines of this width, and an empty line behind it. */

@@ -117,6 +117,8 @@ const char *disk_fault_words(uint64_t fault);
 const struct muster_doc *read_mapping(struct teller *t, struct muster_bytes text);
 /* sentences.c: the result of an action in words. */
 const char *result_words(uint64_t result);
+/* Whether a `health` record shows nothing wrong. */
+bool is_good_health(const struct muster_record *r);
 /* client_operations.c: find them; describe one by its record, as in "read k1 → 3". */
 void find_operations(struct teller *t);
 const char *operation_words(struct teller *t, const struct muster_record *r, const char **ret_key);
@@ -128,6 +130,8 @@ void append_activity(struct teller *t, struct muster_text *text, const struct mu
 void add_spans(struct teller *t);
 /* run_phases.c: after follow_records. */
 void find_phases(struct teller *t);
+/* recovery_steps.c: fill the remaining steps with the first actions, or of a failure the last. */
+void add_recovery_steps(struct teller *t, bool failed);
 /* causes.c: the title, the reason, and the steps. */
 void explain_run(struct teller *t);
 

@@ -141,7 +141,7 @@ function describeRun(run: Run): HTMLElement[] {
         parts.push(section('Legend', signs));
     if (data.command)
         parts.push(section('Reproduce', element('pre', '', data.command)));
-    const settings = settingsList(data.settings ?? {});
+    const settings = settingsList(data.settings ?? {}, data.default_settings);
     if (settings)
         parts.push(section('Settings', settings));
     if (data.programs)

@@ -79,7 +79,9 @@ function drawEvents(picture: Picture, records: Int32Array): void {
         const x = scale.x(run.time[record]);
         const next = nextOf.get(row.top) ?? scale.right;
         const y = row.top + row.height / 2 + Math.min(17, row.height / 2 - 7);
-        pen.fill('faint', x, y, 1, run.weight[record] > 1 ? 6 : 3);
+        /* A minor tick stands above the words of an earlier event. */
+        const isMinor = run.weight[record] <= 1;
+        pen.fill('faint', x, isMinor ? y - 5 : y, 1, isMinor ? 3 : 6);
         if (run.weight[record] > 1 && next - x > 60 && !run.told.has(record) && !run.data.programs)
             pen.text(wordsInLane(run, record, row.name), x + 4, y + 5, next - x - 8,
                      { color: 'faint', small: true, halo: true });

@@ -128,7 +128,7 @@ const storeKnows: Draw = (pen, box, span) => {
     const top = box.row.top + STORE_TOP + STORE_STRIP + 3;
     pen.fill('store', box.x, top, box.width, 15);
     const words = span.words ?? '';
-    const long = `knows as leader: ${words}`;
+    const long = `leader record: ${words}`;
     pen.text(pen.widthOf(long, { small: true }) < box.width - PAD ? long : words, box.x + PAD,
              top + 8, box.width - PAD, { color: 'on-store', small: true });
 };

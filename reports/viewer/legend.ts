@@ -15,7 +15,7 @@ const SIGNS: [what: string, words: string][] = [
     ['cut_off', 'partitioned from others'],
     ['message_lost', 'a lost message'],
     ['message_delayed', 'a delayed message'],
-    ['ill', 'ill'],
+    ['ill', 'unhealthy'],
     ['store_down', 'Redis is down'],
     ['store_empty', 'Redis lost all data'],
     ['action_never_ran', 'an action that never ran'],

@@ -126,6 +126,7 @@ export interface RunData extends RunHead {
     phases: { name: string; from: number; to: number }[]; /* from the run's beginning */
     lanes: Lane[];
     settings?: Record<string, string>; /* by config: a mapping in YAML's flow style */
+    default_settings?: string; /* likewise */
     spans: Span[];
     steps: Step[];
     unusual?: number[]; /* the records of log lines whose wording a fault-free run never prints */

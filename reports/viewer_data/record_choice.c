@@ -15,6 +15,13 @@
 #define WEIGHTY_MAX 80000
 #define LOST_MAX    (RECORDS_MAX - LAST - WEIGHTY_MAX - MUSTER_STEPS_MAX * (2 * AROUND_STEP + 1))
 
+/* Further steps share the same number of records. */
+static size_t around_step(const struct muster_story *s)
+{
+    return s->step_count <= MUSTER_STEPS_MAX ? AROUND_STEP
+                                             : AROUND_STEP * MUSTER_STEPS_MAX / s->step_count - 1;
+}
+
 /* A trace names only the first few lost items, so the history is checked again. It parses with
  * just one of the two models, because their functions differ. */
 static void find_lost_items(struct muster_record_choice *c)
@@ -84,8 +91,9 @@ static void choose_earlier(struct muster_record_choice *c, const struct muster_s
     if (!choose_by_weight(c, MUSTER_DETAIL, end) && !choose_by_weight(c, MUSTER_NOTABLE, end))
         choose_by_weight(c, MUSTER_HEADLINE, end);
     for (uint32_t k = 0; k < s->step_count; k++) {
-        const size_t step = s->step[k].record, first = step > AROUND_STEP ? step - AROUND_STEP : 0;
-        for (size_t i = first; i <= step + AROUND_STEP && i < end; i++)
+        const size_t step = s->step[k].record;
+        const size_t first = step > around_step(s) ? step - around_step(s) : 0;
+        for (size_t i = first; i <= step + around_step(s) && i < end; i++)
             c->at[c->count++].index = i;
     }
     const size_t most = c->count + (c->is_lost ? LOST_MAX : 0);
