@@ -4,6 +4,7 @@ runner_sources = files(
   'atomic_file.c',
   'changed_files.c',
   'crash_points.c',
+  'crash_site.c',
   'differing_call.c',
   'divergence.c',
   'explore_workers.c',
