@@ -24,6 +24,7 @@ config_sources += files(
   'policies.c',
   'policy_config.c',
   'policy_registry.c',
+  'self_test_policy.c',
   'reload_rules.c',
   'retry_fields.c',
   'time_advice.c',

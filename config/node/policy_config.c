@@ -27,6 +27,9 @@ static const struct muster_policy *find_policy(const char *name, uint64_t versio
         if (strcmp((*p)->name, name) == 0 && (version == ANY_VERSION || version == (*p)->version) &&
             (!found || (*p)->version > found->version))
             found = *p;
+    if (!found && strcmp(name, muster_self_test_policy.name) == 0 &&
+        (version == ANY_VERSION || version == muster_self_test_policy.version))
+        return &muster_self_test_policy;
     return found;
 }
 

@@ -8,4 +8,7 @@
 /* In the order of registration; ends with null. */
 const struct muster_policy *const *muster_registered_policies(void);
 
+/* Every program has this one, unless it registers another of its name. It is for tests. */
+extern const struct muster_policy muster_self_test_policy;
+
 #endif
