@@ -40,8 +40,8 @@ struct muster_target_config {
     uint32_t heals;            /* member that a success makes healthy; MUSTER_ANY: none */
     bool fences, deduplicates; /* default true */
     enum muster_target_busy busy;
-    uint32_t harms;         /* 1: an action's subject is FAILED while it runs … */
-    muster_dur recovers_in; /* … and for so long after it */
+    uint32_t harms;                      /* 1: an action's subject is FAILED while it runs … */
+    muster_dur recovers_in, recovers_by; /* … and afterwards, for a time in this range */
     const struct muster_health_state *sets; /* of the subject, by a success; may be null */
 };
 

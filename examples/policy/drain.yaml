@@ -26,7 +26,7 @@ cluster:
     end)
 targets:
   balancer: {runs: default, takes: 3s}
-  machines: {runs: restart, takes: 5s, heals: subject, harms: subject, recovers_in: 8s}
+  machines: {runs: restart, takes: 5s, heals: subject, harms: subject, recovers_in: 2s..12s}
 timeline:
   - {at: 40s, health: {n2: {system: FAILED}, n3: {system: FAILED}}}
 expect:

@@ -16,8 +16,9 @@ static const char *const busy[] = {"never", "for_other_leaders", "always", NULL}
         FIELD("takes", TIME, "how long an effect runs", .otherwise = "100ms"),                     \
         FIELD("heals", TEXT, "the node whose health a success repairs, or `subject`",              \
               .otherwise = "`none`"),                                                              \
-        FIELD("recovers_in", TIME, "with `harms`: how long the harm outlasts an action",           \
-              INTO(muster_target_config, recovers_in), .most = TIME_MAX),                          \
+        FIELD("recovers_in", RANGE,                                                                \
+              "with `harms`: how long the harm outlasts an action; a range is sampled per node",   \
+              .otherwise = "0s"),                                                                  \
         FIELD("fences", BOOLEAN, "rejects earlier epochs",                                         \
               INTO(muster_target_config, fences), .usual = true),                                  \
         FIELD("deduplicates", BOOLEAN, "runs each attempt only once",                              \
@@ -70,6 +71,8 @@ void load_target(struct loader *l, const struct muster_doc *mapping, struct must
     const struct muster_doc *recovers_in = muster_field_value(mapping, "recovers_in");
     if (recovers_in && !t->harms)
         COMPLAIN(l, recovers_in->key_mark, "'recovers_in' needs 'harms: subject' under 'targets'");
+    else if (recovers_in)
+        (void)load_times(l, recovers_in, TIME_MAX, &t->recovers_in, &t->recovers_by);
     bool hangs = t->result == MUSTER_TARGET_HANG;
     if (hangs && muster_doc_get(mapping, "result"))
         t->takes = MUSTER_NEVER;

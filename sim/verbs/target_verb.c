@@ -42,8 +42,9 @@ static uint64_t value_of(const struct muster_target_config *c, uint32_t paramete
 {
     /* A name does not fit into a layer, so compare hashes. */
     const uint64_t runs = muster_random_named(0, c->runs, 0).state;
+    const uint64_t recovery = muster_random_named(c->recovers_in, "", c->recovers_by).state;
     const uint64_t values[PARAMETERS] = {runs,      c->result,       c->takes, c->heals,
-                                         c->fences, c->deduplicates, c->busy,  c->recovers_in};
+                                         c->fences, c->deduplicates, c->busy,  recovery};
     return values[parameter];
 }
 
@@ -68,6 +69,7 @@ static void update_target(struct muster_world *w, uint32_t target)
     c->deduplicates = source_of(w, target, DEDUPLICATES)->deduplicates;
     c->busy = source_of(w, target, BUSY)->busy;
     c->recovers_in = source_of(w, target, RECOVERS_IN)->recovers_in;
+    c->recovers_by = source_of(w, target, RECOVERS_IN)->recovers_by;
 }
 
 static bool change_target(struct muster_world *w, const struct muster_entry *e,

@@ -16,6 +16,14 @@ static void schedule(struct muster_world *w, uint32_t member, bool begins, muste
     world_push(w, muster_time_add(w->now, delay), MUSTER_CLASS_FAULT, slot);
 }
 
+/* The same for each action of a run, so that a slow node stays slow. */
+static muster_dur recovery_time(const struct muster_world *w, const struct muster_target_config *c,
+                                uint32_t member)
+{
+    struct muster_random r = muster_random_named(w->seed, c->name, member);
+    return muster_random_between(&r, c->recovers_in, c->recovers_by);
+}
+
 void action_harm_on_record(struct muster_world *w, const struct muster_record *r)
 {
     const uint32_t subject = action_subject_of(w, r);
@@ -29,7 +37,7 @@ void action_harm_on_record(struct muster_world *w, const struct muster_record *r
     assert(target < w->target_count);
     const struct muster_target_config *c = &w->target[target].config;
     if (c->harms)
-        schedule(w, subject, begins, begins ? 0 : c->recovers_in, r->number);
+        schedule(w, subject, begins, begins ? 0 : recovery_time(w, c, subject), r->number);
 }
 
 void action_harm_apply(struct muster_world *w, const struct event *e)

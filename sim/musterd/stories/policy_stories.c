@@ -149,7 +149,7 @@ static struct muster_plan_entry *vary_times(struct aim *x)
     if (!t)
         return NULL;
     const bool of_harm = t->harms && !one_in(x->r, 3);
-    const muster_dur usual = muster_time_min(of_harm ? t->recovers_in : t->takes, x->p->calm);
+    const muster_dur usual = muster_time_min(of_harm ? t->recovers_by : t->takes, x->p->calm);
     const muster_dur most = 4 * muster_time_max(usual, x->p->pace);
     const muster_dur length = draw_length(x->r, most / 16, most);
     aim_before_start(x);

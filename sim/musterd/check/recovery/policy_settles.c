@@ -61,7 +61,7 @@ HANDLER(on_target_ended, void, own)
     const struct muster_target_config *target = &w->target[r->target_ended.target].config;
     const muster_dur cooldown =
         c->action[muster_action_find(c, muster_text_bytes(r->action->name))].cooldown;
-    const muster_dur pause = muster_time_max(cooldown, target->recovers_in);
+    const muster_dur pause = muster_time_max(cooldown, target->recovers_by);
     x->cooled = muster_time_max(x->cooled, muster_time_add(r->time, pause));
     struct member *m = muster_state_of(w, subject);
     m->awaits_cure = (target->heals == MUSTER_HEALS_SUBJECT || target->heals == subject) &&
@@ -175,7 +175,7 @@ static muster_dur patience(const struct muster_world *w, const struct muster_con
 {
     muster_dur slowest = 0, round = longest_setting(c);
     for (const struct target *t = w->target; t < w->target + w->target_count; t++)
-        slowest = muster_time_max(slowest, muster_time_add(t->config.takes, t->config.recovers_in));
+        slowest = muster_time_max(slowest, muster_time_add(t->config.takes, t->config.recovers_by));
     for (const char *const *name = c->policy->actions; *name; name++) {
         const uint32_t i = muster_action_find(&c->recovery, muster_text_bytes(*name));
         const muster_dur step = muster_time_add(c->recovery.action[i].cooldown, slowest);
