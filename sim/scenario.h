@@ -62,8 +62,7 @@ struct muster_selection {
     uint32_t count;
 };
 
-/* The latency of a packet: random in [min, max]. With probability tail_ppm up to tail_max is added.
- */
+/* The latency of a packet: random in [min, max], plus up to tail_max with probability tail_ppm. */
 struct muster_latency {
     muster_dur min, max;
     uint32_t tail_ppm;
@@ -588,8 +587,7 @@ const struct muster_doc *muster_scenario_resolve(const char *path, struct muster
                                                  struct muster_memory *memory,
                                                  struct muster_diagnostics *d);
 
-/* The assumptions (MUSTER_ASSUME_*) that the scenario's faults break, even if it does not drop
- * them. */
+/* The assumptions (MUSTER_ASSUME_*) that the scenario's faults break, dropped or not. */
 uint32_t muster_scenario_breaks(const struct muster_scenario *s);
 
 /* Add warnings, such as a fault that affects no traffic or an entry that can never fire. */

@@ -2,8 +2,6 @@
 /* Ends a process that hangs. A timer ticks once a second. Counting ticks instead of reading a clock
  * avoids false alarms after the machine has slept or the program was stopped. */
 #include "sim/runner/watchdog.h"
-#include "config/node/policy_registry.h"
-#include "sim/runner/crash_site.h"
 #include "sim/runner/outcome.h"
 #include "sim/world.h"
 
@@ -83,8 +81,6 @@ void muster_watchdog_shorten(void)
 static void start_watching(void)
 {
     const struct sigaction action = {.sa_handler = tick, .sa_flags = SA_RESTART};
-    if (muster_registered_policies()[0])
-        muster_crash_site_watch();
     watched.ticks = 0;
     sigaction(SIGALRM, &action, NULL);
     set_timer(1);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the subcommand that the command line names. */
+#include "config/node/policy_registry.h"
 #include "reports/report.h"
+#include "sim/runner/crash_site.h"
 #include "sim/scenario/document_parts.h"
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/lost_reader.h"
@@ -228,5 +230,7 @@ int muster_main_with(int argc, char **argv, const struct muster_registry *regist
 int muster_main(int argc, char **argv, const struct muster_registry *registry)
 {
     static const struct muster_command *const none = NULL;
+    if (muster_registered_policies()[0])
+        muster_crash_site_watch();
     return muster_main_with(argc, argv, registry, &none);
 }
