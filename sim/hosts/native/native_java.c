@@ -16,6 +16,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum need { ALWAYS, WITH_AGENT, WITH_STALLS };
@@ -80,6 +81,25 @@ static bool mentions(const struct options *o, const char *text)
     return text && o->text.used > 0 && memmem(o->text.at, o->text.used, text, strlen(text));
 }
 
+/* Add the text of each @FILE and -XX:VMOptionsFile=FILE among the arguments. */
+static void collect_option_files(struct options *o, int node, int pid)
+{
+    static const char flag[] = "-XX:VMOptionsFile=";
+    const char *const *argument = (const void *)o->arguments.at;
+    for (size_t i = 0; i < o->arguments.used / sizeof *argument; i++) {
+        const bool is_flag = strncmp(argument[i], flag, strlen(flag)) == 0;
+        if (!is_flag && argument[i][0] != '@')
+            continue;
+        const struct muster_supervisor_file file =
+            muster_supervisor_find_file(node, pid, argument[i] + (is_flag ? strlen(flag) : 1));
+        char *text =
+            S_ISREG(file.mode) ? muster_tool_read(fopen(file.real, "re"), o->memory) : NULL;
+        for (const char *line; (line = strsep(&text, "\n"));)
+            if (line[strspn(line, " \t")] != '#')
+                muster_buffer_append(&o->text, line, strlen(line) + 1);
+    }
+}
+
 /* The feature release of the JVM with this launcher, such as 17; 0 if it is no JVM. */
 static long version_of(const char *launcher, struct muster_memory *m)
 {
@@ -117,7 +137,7 @@ static bool allows_archive(const struct options *o)
     static const char *const obstacles[] = {
         /* The user has chosen, or may have. */
         "-Xshare", "SharedArchive", "ArchiveClasses", "LoadedClassList", "-XX:AOT", "-XX:Flags",
-        "VMOptionsFile",
+        "VMOptionsFile", "DynamicDumpInfo",
         /* The JVM would reject it, and not fall back to its own. */
         "-XX:-UseCompressed", "UseZGC", "CompactObjectHeaders", "ObjectAlignment",
         "-Xbootclasspath", "--module", "-module-path", "--patch-module", "--limit-modules",
@@ -161,16 +181,40 @@ static bool is_build_tool(const struct options *options)
            mentions(options, "org.gradle.appname") || mentions(options, "org.gradle.launcher");
 }
 
+/* The option with which the JVM may write a class archive, or null. It then refuses our agent. */
+static const char *find_dump_option(const struct options *o)
+{
+    static const char *const all[] = {
+        "-Xshare:dump",       "-XX:ArchiveClassesAtExit", "-XX:+AutoCreateSharedArchive",
+        "-XX:AOTCacheOutput", "-XX:AOTMode=record",       "-XX:+RecordDynamicDumpInfo",
+        "-XX:AOTMode=create", NULL};
+    const char *const *option = all;
+    while (*option && !mentions(o, *option))
+        option++;
+    return *option;
+}
+
+static void note_missing_agent(struct native_node *n, const char *option, struct muster_memory *m)
+{
+    const char *text = muster_tool_format(
+        m, "a JVM with %s has no stalls, failpoints or coverage; remove it to get them", option);
+    native_note(n, MUSTER_SERVICE_WARNING, text);
+    muster_remark(n->run->world, false, "%s", text);
+}
+
 static void prepare(struct native_node *n, int pid, long version, bool covers,
                     struct muster_memory *m)
 {
     struct options options = {m};
     muster_supervisor_visit_start((int)n->index, pid, collect_options, &options);
+    collect_option_files(&options, (int)n->index, pid);
     enum need need = covers || native_names_code(n->run->scenario) ? WITH_AGENT : ALWAYS;
     if (n->config->is_test || native_stalls_in_code(n->run->scenario))
         need = WITH_STALLS;
-    if (is_build_tool(&options) || mentions(&options, "-Xshare:dump") ||
-        mentions(&options, "ArchiveClassesAtExit"))
+    const char *dump = find_dump_option(&options);
+    if (dump && need != ALWAYS && !is_build_tool(&options))
+        note_missing_agent(n, dump, m);
+    if (dump || is_build_tool(&options))
         need = ALWAYS;
     if (mentions(&options, "SharedArchiveFile") || mentions(&options, "AOTCache"))
         muster_supervisor_show_jar_times((int)n->index);

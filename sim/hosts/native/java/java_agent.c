@@ -103,7 +103,8 @@ static void on_class(jvm_env self, jvm_env jni, long redefined, long loader, con
 {
     static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
     const enum origin origin =
-        !loader || redefined || !name || java_is_runtime(name) ? JDK : origin_of(jni, domain);
+        !loader || !name || java_is_runtime(name) ? JDK : origin_of(jni, domain);
+    (void)redefined; /* a retransformation starts from the class without our probes */
     if (origin == JDK)
         return;
     pthread_mutex_lock(&lock);
@@ -166,27 +167,40 @@ static bool define_probe_class(jvm_env jni)
     return false;
 }
 
+typedef void (*callback)(void);
+
+/* Other agents must see a class as it is in its file: JaCoCo identifies it by a checksum. The JVM
+ * calls environments that can retransform after all others, in the order of their creation. */
+static bool transform_last(jvm_env jni)
+{
+    static const uint32_t capabilities[4] = {[CAN_RETRANSFORM / 32] = 1U << CAN_RETRANSFORM % 32};
+    const callback callbacks[] = {[CLASS_FILE_LOAD_HOOK - VM_INIT] = (callback)on_class};
+    jvm_env vm, last;
+    if ((int)JVM(jni, GetJavaVM, &vm) != 0 || (int)JVM(vm, GetEnv, &last, JVMTI_VERSION_1) != 0)
+        return false;
+    JVM(last, AddCapabilities, capabilities);
+    JVM(last, SetEventCallbacks, callbacks, sizeof callbacks);
+    return (int)JVM(last, SetEventNotificationMode, 1, CLASS_FILE_LOAD_HOOK, NULL) == 0;
+}
+
 static void on_start(jvm_env self, jvm_env jni, long thread)
 {
     static const char refusal[] = "this JVM has no stalls, failpoints or coverage; use OpenJDK";
     (void)thread;
-    if (!define_probe_class(jni)) {
+    if (!define_probe_class(jni) || !transform_last(jni)) {
         (void)ask_supervisor(HOOK_WARN, (uintptr_t)refusal, strlen(refusal));
         return;
     }
     (void)ask_supervisor(HOOK_ATTACH, (uintptr_t)marks, (uintptr_t)&reached);
-    JVM(self, SetEventNotificationMode, 1, CLASS_FILE_LOAD_HOOK, NULL);
     JVM(self, SetEventNotificationMode, 1, NATIVE_METHOD_BIND, NULL);
 }
 
 EXPORTED int Agent_OnLoad(jvm_env vm, const char *options, void *reserved);
 int Agent_OnLoad(jvm_env vm, const char *options, void *reserved)
 {
-    typedef void (*callback)(void);
     static const uint32_t capabilities[4] = {1U << CAN_GET_SOURCE_FILE | 1U << CAN_GET_LINES |
                                              1U << CAN_SEE_NATIVE_BINDS};
     const callback callbacks[] = {(callback)on_start,
-                                  [CLASS_FILE_LOAD_HOOK - VM_INIT] = (callback)on_class,
                                   [NATIVE_METHOD_BIND - VM_INIT] = (callback)java_on_bind};
     (void)reserved;
     if (jvmti || (int)JVM(vm, GetEnv, &jvmti, JVMTI_VERSION_1) != 0)

@@ -20,7 +20,7 @@ enum jni_function {
     DefineClass = 5, FindClass, ExceptionClear = 17, DeleteLocalRef = 23, GetObjectClass = 31,
     GetFieldID = 94, GetObjectField, GetStaticFieldID = 144, GetStaticObjectField,
     SetStaticObjectField = 154, SetStaticLongField = 160, GetStringUTFChars = 169,
-    ReleaseStringUTFChars,
+    ReleaseStringUTFChars, GetJavaVM = 219,
 };
 enum jvmti_function {
     SetEventNotificationMode = 1, Allocate = 45, Deallocate, GetClassSignature,
@@ -28,7 +28,9 @@ enum jvmti_function {
     GetStackTrace = 103, SetEventCallbacks = 121, AddCapabilities = 141,
 };
 enum jvmti_event { VM_INIT = 50, CLASS_FILE_LOAD_HOOK = 54, NATIVE_METHOD_BIND = 67 };
-enum jvmti_capability { CAN_GET_SOURCE_FILE = 11, CAN_GET_LINES, CAN_SEE_NATIVE_BINDS = 30 };
+enum jvmti_capability {
+    CAN_GET_SOURCE_FILE = 11, CAN_GET_LINES, CAN_SEE_NATIVE_BINDS = 30, CAN_RETRANSFORM = 37,
+};
 
 extern jvm_env jvmti;
 
