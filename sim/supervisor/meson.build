@@ -78,6 +78,7 @@ if has_supervisor
     'net/dns_server.c',
     'net/host_names.c',
     'net/http_proxy.c',
+    'net/http_stream.c',
     'net/net_events.c',
     'net/net_interfaces.c',
     'net/net_ip.c',

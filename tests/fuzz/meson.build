@@ -40,6 +40,7 @@ endif
 if has_supervisor
   fuzz_targets += {'elf_summary': supervisor_dep, 'jar_file': jar_reader_dep}
   fuzz_targets += {'socket_messages': supervisor_dep, 'dns_query': supervisor_dep}
+  fuzz_targets += {'http_stream': supervisor_dep}
 endif
 if has_images
   fuzz_targets += {'image_files': [images_dep, supervisor_dep]}

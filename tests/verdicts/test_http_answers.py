@@ -79,3 +79,54 @@ exit("all three")"""
                   'fuzz: {proxied: [api], faults: [answer, reset], from: 1s}')
     assert 'all three' in project.fails('fuzz', 's.yaml', '--runs=20', '--shrink-time=0',
                                         '--fail-fast')
+
+
+RAW_SERVER = """import socket, sys, time
+connection = socket.create_server(("", 80)).accept()[0]
+def send(data):
+    for i in range(0, len(data), %(piece)d):
+        connection.sendall(data[i:i + %(piece)d]); time.sleep(.001)
+stream = connection.makefile("rb")
+for _ in range(2):
+    head = stream.read(len(%(head)r))
+    if head: send(%(early)r)
+    print("server read", len(head + stream.read(len(%(body)r))), flush=True)
+    if head: send(%(late)r)
+time.sleep(99)"""
+RAW_CLIENT = """import socket, time
+time.sleep(.1)
+connection = socket.create_connection(("api", 80))
+for _ in range(2):
+    for data in %(head)r, %(body)r:
+        for i in range(0, len(data), %(piece)d):
+            connection.sendall(data[i:i + %(piece)d]); time.sleep(.001)
+        time.sleep(1)
+    print("client read", connection.recv(999).hex(), flush=True)
+connection.close()
+time.sleep(99)"""
+LENGTH = b'POST / HTTP/1.1\r\ncontent-length: 18\r\n\r\n', b'GET / HTTP/1.1\r\n\r\n'
+CHUNKS = (b'PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n12\r\n',
+          LENGTH[1] + b'\r\n0\r\nSum: 1\r\n\r\n')
+INTERIM = b'HTTP/1.1 102 Processing\r\n\r\nHTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n'
+FINAL = b'HTTP/1.1 204 No Content\r\n\r\n'
+
+
+@pytest.mark.parametrize('piece', [1, 999])
+@pytest.mark.parametrize('status, message, early, late', [
+    (503, LENGTH, b'', FINAL), (503, CHUNKS, b'', FINAL), (504, LENGTH, INTERIM, FINAL),
+    (504, CHUNKS, INTERIM + FINAL, b'')], ids=['length', 'chunks', 'interim', 'early'])
+def test_an_answer_does_not_depend_on_writes(project, piece, status, message, early, late):
+    """The second of two requests gets it. Both have a body that looks like a request."""
+    values = {'piece': piece, 'head': message[0], 'body': message[1], 'early': early, 'late': late}
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 1, 'duration': '6s',
+        'timeline': [{'at': '1800ms', 'answer': 'api', 'error': status}],
+        'cluster': {'process': 'command', 'groups': {
+            'api': {'run': ['python3', '-c', RAW_SERVER % values]},
+            'client': {'run': ['python3', '-c', RAW_CLIENT % values], 'after': ['api']}}}})
+    log = project.passes('logs', 's.yaml')
+    size = str(len(b''.join(message)))
+    assert re.findall(r'server read (\d+)', log) == [size, size if status == 504 else '0']
+    first, second = map(bytes.fromhex, re.findall(r'client read (\w+)', log))
+    assert first == early + late
+    assert second.startswith(early.removesuffix(FINAL) + b'HTTP/1.1 %d' % status)

@@ -5,6 +5,7 @@
 #define MUSTER_SIM_HOSTS_NATIVE_SOCKET_STATE_H
 
 #include "sim/supervisor/supervisor_state.h"
+#include "sim/supervisor/net/http_stream.h"
 
 #include <netinet/in.h>
 #include <sys/socket.h>
@@ -66,11 +67,15 @@ enum sv_socket_state { FRESH, LISTENING, CONNECTING, ACCEPTING, CONNECTED, DISCO
 
 /* What http_proxy.c knows of one end of a connection. Zeroed at first. */
 struct sv_http {
-    enum { HTTP_UNKNOWN, HTTP_PLAIN, HTTP_TLS, HTTP_2, HTTP_OTHER } protocol; /* the client's */
-    uint64_t received;  /* by the client, when it began its last request */
-    int status;         /* that the server's end answers; 0: none */
-    uint64_t from;      /* the sequence number of that request */
-    bool has_answered;  /* so the server no longer sees the client's data, and the reverse */
+    struct sv_http_stream written;
+    /* Of a client: */
+    bool has_requested;
+    uint64_t received; /* when it began its last request */
+    int pending;       /* the status for that request, until it is known to be one; 0: none */
+    /* Of a server: */
+    int status;        /* that its end answers; 0: none */
+    uint64_t from;     /* the sequence number of that request */
+    bool has_answered; /* so the client no longer sees the server's data */
 };
 
 /* Sequence numbers count bytes from 0; FIN counts as one. */
@@ -296,7 +301,7 @@ long sv_socket_ioctl(struct sv_thread *t, struct sv_socket *s);
 
 /* ---- http_proxy.c ---- */
 
-/* A program writes data that is not empty. Returns whether the proxy discards it. */
+/* A program writes data that is not empty. Returns whether the proxy has dealt with it. */
 bool sv_proxy_takes_output(struct sv_socket *s, const char *data, size_t size);
 /* The next bytes of a stream have arrived. Returns how many of them the program gets. */
 size_t sv_proxy_admits(const struct sv_socket *s, size_t size);
