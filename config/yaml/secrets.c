@@ -32,6 +32,20 @@ static bool starts_with(const char *at, const char *end, const char *prefix)
 
 /* ---- keys ---- */
 
+static bool is_secret_key(const char *word)
+{
+    static const char *const whole[] = {"pass", "pwd", "auth", "authorization", "bearer", NULL};
+    static const char *const parts[] = {"secret",  "token",  "credential", "passphrase",
+                                        "api_key", "apikey", "private_key", NULL};
+    for (const char *const *name = whole; *name; name++)
+        if (strcmp(word, *name) == 0)
+            return true;
+    for (const char *const *name = parts; *name; name++)
+        if (strstr(word, *name))
+            return true;
+    return muster_suggest(word, parts) != NULL;
+}
+
 /* Short names are common words, so they count only before ':' or '='. */
 static bool names_password(const char *at, const char *end, bool is_key)
 {
@@ -41,8 +55,7 @@ static bool names_password(const char *at, const char *end, bool is_key)
         word[i] = (char)(at[i] >= 'A' && at[i] <= 'Z' ? at[i] - 'A' + 'a' : at[i]);
     if (strstr(word, "file"))
         return false;
-    if (is_key && (strcmp(word, "pass") == 0 || strcmp(word, "pwd") == 0 ||
-                   strcmp(word, "auth") == 0 || strstr(word, "secret")))
+    if (is_key && is_secret_key(word))
         return true;
     return strstr(word, "passw") || (strlen(word) > 6 && muster_suggest(word, names));
 }

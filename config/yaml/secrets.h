@@ -14,7 +14,7 @@ struct muster_secret {
 };
 
 /* The first secret in a line: the login of a URL, or the value of a key or option that is named
- * like a password, even if misspelled. A bare ${NAME} is not a secret. */
+ * like a password or token, even if misspelled. A bare ${NAME} is not a secret. */
 struct muster_secret muster_secret_find(const char *at, const char *end);
 
 /* Copy a message, masking secrets in its 'quoted' parts; with `masks_all`, those parts entirely. */
