@@ -205,3 +205,14 @@ class Compose(ImageCase):
         self.mock("docker", '[ "$2" = version ] || { echo a has no image >&2; exit 1; }')
         self.assertIn("a has no image", self.muster(65, "new", "--compose", "c.json"))
         self.assertFalse((self.folder / "scenario.yaml").exists())
+
+
+def test_a_service_of_a_provider_is_left_out(project):
+    database = {'database': {'provider': {'type': 'cloud'}}}
+    app = {'app': {'image': 'app:1', 'depends_on': {'database': {'condition': 'service_started'}}}}
+    project.write('compose.json', json.dumps({'services': database}))
+    assert 'runs a container' in project.exits([65], 'new', '--compose', 'compose.json', 's.yaml')
+    project.write('compose.json', json.dumps({'services': app | database}))
+    said = project.muster('new', '--compose', 'compose.json', 's.yaml').output
+    assert "comes from a 'provider', and is left out" in said
+    project.passes('lint', 's.yaml')

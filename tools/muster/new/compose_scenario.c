@@ -102,7 +102,10 @@ static void write_service(struct compose *c, const char *name, json_t *keys)
 {
     struct compose_service s = {.c = c, .name = name, .keys = keys};
     if (compose_replicas(keys) < 1) {
-        compose_warn(&s, TEXT(c, "%s has no replicas, and is left out", name));
+        compose_warn(&s, json_object_get(keys, "provider")
+                             ? TEXT(c, "%s comes from a 'provider', and is left out; add a group "
+                                       "that stands in for it", name)
+                             : TEXT(c, "%s has no replicas, and is left out", name));
         return;
     }
     s.rest = json_deep_copy(keys);

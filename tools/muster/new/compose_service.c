@@ -163,6 +163,8 @@ json_int_t compose_replicas(const json_t *service)
 {
     const json_t *count = json_object_get(json_object_get(service, "deploy"), "replicas");
     count = count ? count : json_object_get(service, "scale");
+    if (json_is_object(json_object_get(service, "provider"))) /* Compose starts no container */
+        return 0;
     return json_is_integer(count) ? json_integer_value(count) : 1;
 }
 

@@ -62,7 +62,11 @@ static const char *parse(struct compose *c, const char *text)
         if (raw_key(c, service))
             return TEXT(c, "'%s' of service '%s' is not normalized", raw_key(c, service), name);
     }
-    return json_object_size(services) ? NULL : "it has no services; do they need COMPOSE_PROFILES?";
+    json_object_foreach (services, name, service)
+        if (compose_replicas(service) > 0)
+            return NULL;
+    return json_object_size(services) ? "none of its services runs a container"
+                                      : "it has no services; do they need COMPOSE_PROFILES?";
 }
 
 static void pass_on(const char *messages)
