@@ -5,13 +5,12 @@
 #include "config/yaml/memory.h"
 #include "reports/html_frame.h"
 #include "reports/shown_path.h"
+#include "sim/runner/atomic_file.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 #include <zlib.h>
 
 #define GZIP_WINDOW (15 + 16) /* zlib: the largest window, and a header of gzip */
@@ -45,7 +44,7 @@ static void flush(struct muster_html *h)
 
 struct muster_html *muster_html_create(const char *path)
 {
-    FILE *out = strcmp(path, "-") == 0 ? stdout : fopen(path, "we");
+    FILE *out = strcmp(path, "-") == 0 ? stdout : muster_output_begin(path);
     if (!out)
         return NULL;
     struct muster_html *h = muster_memory_need(sizeof *h);
@@ -129,13 +128,6 @@ size_t muster_html_end(struct muster_html *h, const char *name)
     return size;
 }
 
-static void delete_file(const char *path)
-{
-    struct stat st;
-    if (lstat(path, &st) == 0 && S_ISREG(st.st_mode))
-        unlink(path);
-}
-
 static void (*add_common_parts)(struct muster_html *h);
 
 void muster_html_add_to_all(void (*add)(struct muster_html *h))
@@ -150,11 +142,9 @@ int muster_html_close(struct muster_html *h)
     assert(!h->part);
     write_all(h, muster_html_after, muster_html_after_size);
     errno = 0;
-    bool bad = h->out == stdout ? fflush(stdout) != 0 : fclose(h->out) != 0;
+    bool bad = h->out == stdout ? fflush(stdout) != 0 : !muster_output_finish(h->out, h->path);
     if (bad && !h->error)
         h->error = errno ? errno : EIO;
-    if (h->error && h->out != stdout)
-        delete_file(h->path);
     int error = h->error;
     free(h->path);
     free(h);

@@ -3,6 +3,8 @@
 #include "sim/runner/atomic_file.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <libgen.h>
 #include <limits.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -42,14 +44,64 @@ void muster_make_parents(const char *path)
     }
 }
 
-bool muster_atomic_write(const char *path, const char *text)
+/* A container may have been given just this file. */
+static bool is_mount_point(const char *path)
 {
-    struct stat status;
-    muster_make_parents(path);
-    const bool is_special = lstat(path, &status) == 0 && !S_ISREG(status.st_mode);
-    FILE *out = is_special ? fopen(path, "we") : muster_atomic_open(path);
+#ifdef STATX_ATTR_MOUNT_ROOT
+    struct statx status;
+    return statx(AT_FDCWD, path, 0, 0, &status) == 0 &&
+           (status.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
+#else
+    (void)path;
+    return false;
+#endif
+}
+
+bool muster_output_is_replaceable(const char *path)
+{
+    char copy[DRAFT_SIZE];
+    struct stat file;
+    if (lstat(path, &file) != 0)
+        return true;
+    snprintf(copy, sizeof copy, "%s", path);
+    return S_ISREG(file.st_mode) && file.st_nlink == 1 && file.st_uid == geteuid() &&
+           access(path, W_OK) == 0 && access(dirname(copy), W_OK) == 0 && !is_mount_point(path);
+}
+
+FILE *muster_output_begin(const char *path)
+{
+    struct stat earlier;
+    if (!muster_output_is_replaceable(path))
+        return fopen(path, "we");
+    FILE *out = muster_atomic_open(path);
+    if (out && stat(path, &earlier) == 0)
+        (void)fchmod(fileno(out), earlier.st_mode & 0777);
+    return out;
+}
+
+bool muster_output_finish(FILE *out, const char *path)
+{
+    struct stat written, named;
     if (!out)
         return false;
-    const bool is_written = fputs(text, out) >= 0;
-    return is_special ? fclose(out) == 0 && is_written : muster_atomic_commit(out, path, false);
+    const int error = ferror(out) ? errno : 0;
+    const bool is_in_place = fstat(fileno(out), &written) == 0 && stat(path, &named) == 0 &&
+                             written.st_dev == named.st_dev && written.st_ino == named.st_ino;
+    errno = error;
+    if (!is_in_place)
+        return muster_atomic_commit(out, path, false);
+    const bool has_failed = ferror(out) != 0;
+    if (fclose(out) == 0 && !has_failed)
+        return true;
+    errno = errno ? errno : EIO;
+    return false;
+}
+
+bool muster_atomic_write(const char *path, const char *text)
+{
+    muster_make_parents(path);
+    FILE *out = muster_output_begin(path);
+    if (out)
+        (void)fputs(text, out);
+    return muster_output_finish(out, path);
 }

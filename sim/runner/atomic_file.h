@@ -13,9 +13,17 @@ FILE *muster_atomic_open(const char *path);
  * or any write has failed; the old file is then unchanged, and no temporary file is left. */
 bool muster_atomic_commit(FILE *out, const char *path, bool sync);
 
+/* Whether a rename would change only the contents at a path. Not so for a link, a device, a mount
+ * point, or a file of another user. */
+bool muster_output_is_replaceable(const char *path);
+/* The same two steps for a path that the user has chosen. The file keeps its mode, and one that is
+ * not replaceable is written in place. */
+FILE *muster_output_begin(const char *path);
+bool muster_output_finish(FILE *out, const char *path);
+
 /* Create the directories up to the last slash of a path. If that fails, so does writing there. */
 void muster_make_parents(const char *path);
-/* Write a whole file, with its directories. A link or a device is written through instead. */
+/* Write a whole file, with its directories, as muster_output_begin does. */
 bool muster_atomic_write(const char *path, const char *text);
 
 #endif

@@ -2,6 +2,7 @@
 /* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
  * failures. */
 #include "sim/runner/fuzz.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/host_capacity.h"
 #include "sim/runner/snapshots.h"
 #include "sim/world/merge_mistakes.h"
@@ -17,6 +18,9 @@
 /* The default time may allow only a few runs of real programs, so their campaign is extended. */
 #define EXTENDED_RUNS 100
 #define EXTENDED_TIME (600 * MUSTER_SECOND)
+
+/* The work before the first new input counts beyond this, so that a tiny budget still searches. */
+#define FREE_START (MUSTER_SECOND / 2)
 
 bool muster_fuzz_has_real_programs(const struct muster_fuzz *x)
 {
@@ -203,6 +207,7 @@ bool muster_fuzz_is_over(const struct muster_fuzz *x)
         muster_fuzz_is_extended(x) && x->runs < EXTENDED_RUNS && x->finding_count == 0;
     const muster_dur time = needs_more ? EXTENDED_TIME : r->time;
     return muster_fuzz_has_first_failure(x) ||
+           (x->draws && x->assigned > 0 && muster_budget_overrun() > FREE_START) ||
            (x->draws && time > 0 && muster_runner_now() - x->started >= time) ||
            (x->draws && r->cpu_time > 0 && muster_fuzz_cpu(x) >= r->cpu_time);
 }

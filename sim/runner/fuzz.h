@@ -21,6 +21,7 @@
 #include "sim/runner/finding_file.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/run_profile.h"
+#include "sim/runner/shard_checks.h"
 #include "sim/runner/shard_state.h"
 #include "sim/shrink/known_finding.h"
 
@@ -168,7 +169,7 @@ struct muster_fuzz_finding {
 struct muster_fuzz_shrinker {
     /* From the parent: */
     _Atomic uint32_t jobs;
-    _Atomic muster_dur others_cpu; /* its muster_jobs_cpu() */
+    muster_dur search_cpu; /* of the campaign so far, without shrinking */
     /* From the worker: */
     _Atomic muster_dur cpu;
     struct muster_shrink_pool progress; /* a copy, only for display */
@@ -185,6 +186,7 @@ struct muster_fuzz {
     struct muster_plan_frame *frames;
     struct muster_turns *turns;     /* of each frame */
     struct muster_check_tally **tallies; /* likewise, in shared memory; may be null */
+    struct muster_shard_checks *elsewhere; /* with those: of other shards, or earlier attempts */
     uint32_t frame_count;
     muster_message_sink say;
     struct muster_known_finding *known; /* failures like these are only counted there */
@@ -230,6 +232,7 @@ struct muster_fuzz {
     muster_time started;
     muster_time shrinks_until; /* all findings of an extended campaign; 0: not set */
     muster_dur cpu_before; /* muster_jobs_cpu() at `started` */
+    muster_dur shrink_cpu; /* of the findings that are settled */
     uint64_t runs, events, failed, invalid;
     uint64_t left_out;                       /* number of files that could not be used … */
     char left_out_first[512];                /* … and a message about the first */
@@ -250,6 +253,11 @@ struct muster_fuzz {
 /* Run a campaign: first the files in `paths`, then new inputs. The caller has set the first
  * group of fields and zeroed the rest. The results are in *x; nothing needs to be freed. */
 enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *paths, size_t count);
+
+/* fuzz_resume.c: add the checks in the state file of a shard to x->elsewhere. */
+void muster_fuzz_add_checks(struct muster_fuzz *x, const char *path);
+/* The sum of those and the campaign's own, for a frame that has a tally. */
+struct muster_shard_checks muster_fuzz_all_checks(const struct muster_fuzz *x, uint32_t frame);
 
 /* fuzz_inputs.c: allocate and free what a campaign learns. */
 void muster_fuzz_open_inputs(struct muster_fuzz *x);

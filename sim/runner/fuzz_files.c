@@ -2,6 +2,7 @@
 /* Writes the files of a campaign: corpus, findings, and the number of the next input. */
 #include "core/base/text.h"
 #include "sim/runner/atomic_file.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/fuzz.h"
 #include "sim/scenario/origin.h"
@@ -13,7 +14,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define PATH_SIZE 512
+#define PATH_SIZE     512
+#define NOTED_OVERRUN (2 * MUSTER_SECOND)
 
 static int write_file(const struct muster_fuzz *x, const char *path, const char *text)
 {
@@ -291,12 +293,26 @@ static void settle(struct muster_fuzz *x, struct muster_fuzz_finding *f,
     f->same = f->shrunk[0] && !f->known && !x->frames[f->frame].adapts ? find_same(x, f) : 0;
 }
 
+static void note_overrun(const struct muster_fuzz *x, const char *path, muster_dur took)
+{
+    const muster_dur limit = x->request.shrink_time;
+    if (path[0] && limit > 0 && took > limit + limit / 2 + NOTED_OVERRUN)
+        x->say("note: '%s' took %" PRIu64 " s, more than '--shrink-time' allows, because its first "
+               "run, its confirmation and its trace are never cut short",
+               path, took / MUSTER_SECOND);
+}
+
 int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f)
 {
     struct muster_memory m = {0};
     int error = 0;
     if (!f->path[0])
         return 0;
+    if (x->settled > 0 && x->draws && muster_budget_left() == 0) {
+        x->say("note: no time was left to confirm and shrink '%s'", f->path);
+        return 0;
+    }
+    const muster_time began = muster_runner_now();
     struct muster_finding_file *file = file_of(x, x->queue, &m);
     file->path = f->path;
     settle(x, f, file);
@@ -310,6 +326,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
         if (!muster_cause_traits(f->cause).is_slow && !muster_interrupted && !f->unrepeatable)
             x->found(file);
     }
+    note_overrun(x, f->path, muster_runner_now() - began);
     muster_memory_free(&m);
     return error;
 }

@@ -3,6 +3,10 @@
  * shard. */
 #include "sim/runner/fuzz.h"
 
+#include "sim/runner/atomic_file.h"
+#include "sim/runner/budget.h"
+#include "sim/runner/external_tool.h"
+
 #include <errno.h>
 #include <inttypes.h>
 #include <unistd.h>
@@ -18,6 +22,57 @@ struct muster_shard_state muster_fuzz_identity(const struct muster_fuzz *x)
         s.scenarios += muster_crc32c(0, x->frames[i].name, strlen(x->frames[i].name));
     return s;
 }
+
+/* ---- what has been exercised ---- */
+
+static bool has_tally(const struct muster_fuzz *x, uint32_t frame)
+{
+    return frame < x->frame_count && x->tallies && x->tallies[frame];
+}
+
+static uint32_t count_namesakes_before(const struct muster_fuzz *x, uint32_t frame)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < frame; i++)
+        count += strcmp(x->frames[i].name, x->frames[frame].name) == 0;
+    return count;
+}
+
+void muster_fuzz_add_checks(struct muster_fuzz *x, const char *path)
+{
+    struct muster_memory m = {0};
+    const char *text = muster_tool_read(fopen(path, "re"), &m);
+    for (uint32_t i = 0; text && has_tally(x, i); i++) {
+        x->elsewhere[i].tally = x->tallies[i];
+        muster_shard_checks_add(&x->elsewhere[i], count_namesakes_before(x, i), text);
+    }
+    muster_memory_free(&m);
+}
+
+struct muster_shard_checks muster_fuzz_all_checks(const struct muster_fuzz *x, uint32_t frame)
+{
+    struct muster_shard_checks sum = x->elsewhere[frame];
+    sum.tally = x->tallies[frame];
+    sum.runs += x->turns[frame].runs;
+    sum.could_fail |= x->turns[frame].exercised;
+    sum.had_effect |= x->tally.idle_runs < x->tally.runs;
+    for (uint32_t i = 0; i < MUSTER_JUDGED_MAX; i++)
+        sum.checked[i] += x->turns[frame].checked[i];
+    return sum;
+}
+
+static bool write_state(const struct muster_fuzz *x, const char *path,
+                        const struct muster_shard_state *s)
+{
+    FILE *out = muster_atomic_open(path);
+    for (uint32_t i = 0; out && has_tally(x, i); i++) {
+        const struct muster_shard_checks sum = muster_fuzz_all_checks(x, i);
+        muster_shard_checks_write(out, &sum, count_namesakes_before(x, i));
+    }
+    return muster_shard_state_commit(out, path, s);
+}
+
+/* ---- the position ---- */
 
 /* A limit of 0 is none, so one that is used up becomes 1. */
 static uint64_t rest_of(uint64_t limit, uint64_t spent)
@@ -35,6 +90,7 @@ static void continue_attempt(struct muster_fuzz *x, const struct muster_shard_st
     r->runs = rest_of(r->runs, saved->spent_runs);
     r->time = rest_of(r->time, saved->spent_ns);
     r->cpu_time = rest_of(r->cpu_time, saved->spent_cpu_ns);
+    muster_budget_set(r->is_default_time ? 0 : r->time, r->cpu_time);
     x->say("shard %" PRIu64 "/%" PRIu64 " resumes after %" PRIu64 " runs and %" PRIu64
            " s, with the rest of its budget",
            saved->shard, saved->shards, saved->spent_runs, saved->spent_ns / MUSTER_SECOND);
@@ -52,6 +108,7 @@ static void resume_shard(struct muster_fuzz *x)
     } else if (!saved.finished && saved.scenarios == x->resumed.scenarios &&
                saved.limits == x->resumed.limits) {
         continue_attempt(x, &saved);
+        muster_fuzz_add_checks(x, path);
     } else if (x->next > x->request.first && x->next + saved.shards > saved.next) {
         /* The corpus continues after those inputs, so they still count. */
         x->resumed.runs = saved.runs;
@@ -103,7 +160,7 @@ void muster_fuzz_save_position(struct muster_fuzz *x, bool is_finished)
     s.finished = is_finished;
     s.exit_code = is_finished ? (uint64_t)x->code : 0;
     muster_shard_state_path(x->request.out, &s, path);
-    if (muster_shard_state_write(path, &s))
+    if (write_state(x, path, &s))
         return;
     x->say("cannot write '%s': %s", path, strerror(errno));
     x->code = muster_report_graver(x->code, MUSTER_EXIT_IO);
@@ -117,6 +174,6 @@ void muster_fuzz_save_refusal(const struct muster_fuzz *x, int code)
     if (!x->request.is_shard || !muster_shard_state_read(path, &s))
         return; /* the merge will miss it */
     s.exit_code = (uint64_t)code;
-    if (!muster_shard_state_write(path, &s))
+    if (!write_state(x, path, &s))
         x->say("cannot write '%s': %s", path, strerror(errno));
 }

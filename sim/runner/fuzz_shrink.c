@@ -2,13 +2,16 @@
 /* Shrinks the findings of `muster fuzz` before they are written. */
 #include "sim/runner/fuzz.h"
 
+#include "sim/runner/budget.h"
+
 /* The budget for a finding: a few seconds of one processor for three members. Counted in runs and
  * events, so that findings do not depend on the machine; the time limit is for runs that never end.
  */
+#define RUNS_MIN   5 /* with the one that confirms it, and the one for its trace */
 #define RUNS_MAX   2000
 #define EVENTS_MAX UINT64_C(20000000)
 #define TIME_MAX   (60 * MUSTER_SECOND)
-/* How long a campaign may continue after its time limit to shrink its last findings. */
+/* How long a campaign may continue after its default time to shrink its last findings. */
 #define TIME_OVER (10 * MUSTER_SECOND)
 
 static muster_time deadline(const struct muster_fuzz *x)
@@ -20,7 +23,13 @@ static muster_time deadline(const struct muster_fuzz *x)
         return x->shrinks_until;
     if (x->request.is_default_time && x->request.shrink_time > 0)
         return at;
-    return x->draws && x->request.time > 0 && last < at ? last : at;
+    return x->draws && x->request.is_default_time && last < at ? last : at;
+}
+
+/* The mean so far, in CPU time. */
+static muster_dur run_cost(const struct muster_fuzz *x)
+{
+    return x->draws && x->runs > 0 ? x->shrinker->search_cpu / x->runs : 0;
 }
 
 struct shrinking {
@@ -33,10 +42,7 @@ static void exchange_with_parent(const struct muster_shrink_pool *pool)
 {
     const struct shrinking *s = pool->cookie;
     const struct muster_fuzz *x = s->fuzz;
-    const muster_dur limit = x->cpu_before + x->request.cpu_time + TIME_OVER;
     s->pool->jobs = x->shrinker->jobs;
-    if (x->draws && x->request.cpu_time > 0)
-        s->pool->cpu_deadline = 1 + muster_time_since(limit, x->shrinker->others_cpu);
     x->shrinker->cpu = muster_jobs_cpu();
     x->shrinker->progress = *pool;
 }
@@ -44,7 +50,12 @@ static void exchange_with_parent(const struct muster_shrink_pool *pool)
 bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file *file)
 {
     const bool timed = x->request.shrink_time > 0;
+    if (muster_budget_left() <= RUNS_MIN * run_cost(x)) {
+        x->say("note: no time was left to shrink '%s'; `muster shrink` does that", file->path);
+        return false;
+    }
     struct muster_shrink_pool pool = {.on_run = exchange_with_parent,
+                                      .is_punctual = timed,
                                       .runs_max = timed ? 0 : RUNS_MAX,
                                       .events_max = timed ? 0 : EVENTS_MAX};
     pool.deadline = deadline(x);

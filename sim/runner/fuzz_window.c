@@ -3,7 +3,10 @@
  * the search and the shrinking of one finding at a time. */
 #include "sim/runner/fuzz.h"
 
+#include "sim/runner/budget.h"
+
 #include <assert.h>
+#include <inttypes.h>
 
 /* A wide window keeps more workers busy, but delays what the fuzzer learns. So it grows with the
  * campaign. It must not depend on the number of workers. */
@@ -17,6 +20,7 @@
 #define JOBS_PER_SHRINK  8   /* shrinking speculates, so the search makes better use of workers */
 #define SAVED_EVERY      (MUSTER_SECOND / 2)
 #define SAVED_IDLE_EVERY (10 * MUSTER_SECOND)
+#define RUN_OVERRUN      (3 * MUSTER_SECOND / 2) /* of the budget, for the runs in progress */
 
 enum task { TASK_RUN, TASK_SHRINK }; /* as the `scenario` of a range */
 
@@ -84,17 +88,12 @@ static uint32_t jobs_to_shrink(const struct muster_fuzz *x)
     return can_search(x) ? 1 + (x->request.jobs - 1) / JOBS_PER_SHRINK : x->request.jobs;
 }
 
-static void inform_shrinker(struct muster_fuzz *x)
-{
-    x->shrinker->jobs = jobs_to_shrink(x);
-    x->shrinker->others_cpu = muster_jobs_cpu();
-}
-
 static struct muster_jobs_range begin_shrinking(struct muster_fuzz *x)
 {
     muster_fuzz_save_position(x, false);
     memset(x->shrinker, 0, sizeof *x->shrinker);
-    inform_shrinker(x);
+    x->shrinker->jobs = jobs_to_shrink(x);
+    x->shrinker->search_cpu = muster_time_since(muster_fuzz_cpu(x), x->shrink_cpu);
     x->is_shrinking = true;
     x->generation++;
     return (struct muster_jobs_range){TASK_SHRINK, x->settled, x->settled};
@@ -139,9 +138,31 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     } else {
         if (result->code != MUSTER_REPORT_PASSED)
             x->say("cannot shrink '%s': %s", x->findings[x->settled].path, result->text);
+        x->shrink_cpu += x->shrinker->cpu;
         muster_fuzz_finish_finding(x);
     }
     slide(x);
+}
+
+/* A campaign finishes its first run. A model's runs are short, unless one hangs, which is a bug. */
+static bool abandons(void *cookie, const struct muster_jobs_range *range)
+{
+    struct muster_fuzz *x = cookie;
+    const uint32_t slot = slot_of(range->first);
+    if (range->scenario != TASK_RUN || !x->draws || range->first == 0 ||
+        !x->frames[x->frame_of[slot]].real_programs || muster_budget_overrun() < RUN_OVERRUN)
+        return false;
+    x->say("note: the time was up during input %" PRIu64 ", which has no verdict",
+           x->plans[slot].seed);
+    return true;
+}
+
+/* Failures may wait in the window behind a run that was abandoned. */
+static void merge_late_failures(struct muster_fuzz *x)
+{
+    for (uint64_t i = x->merged; i < x->assigned && !muster_fuzz_has_first_failure(x); i++)
+        if (x->done[slot_of(i)] && x->results[slot_of(i)].code != MUSTER_REPORT_PASSED)
+            muster_fuzz_merge(x, slot_of(i));
 }
 
 static void tick(void *cookie)
@@ -151,7 +172,7 @@ static void tick(void *cookie)
     if (muster_runner_now() - x->noted >= interval)
         muster_fuzz_save_position(x, false);
     if (x->is_shrinking)
-        inform_shrinker(x);
+        x->shrinker->jobs = jobs_to_shrink(x);
     const bool only_shrinks = x->is_shrinking && x->shrinker->jobs == x->request.jobs;
     if (x->progress)
         x->progress(x, only_shrinks ? &x->shrinker->progress : NULL);
@@ -167,11 +188,14 @@ enum muster_jobs_end muster_fuzz_run_window(struct muster_fuzz *x)
                                      .done = on_result,
                                      .tick = tick,
                                      .next = next_task,
+                                     .abandons = abandons,
                                      .generation = &x->generation};
     assert(x->entered == 0 && !x->queue);
     slide(x);
     const enum muster_jobs_end end =
         muster_interrupted ? MUSTER_JOBS_INTERRUPTED : muster_jobs_run(&jobs);
+    if (end == MUSTER_JOBS_DONE)
+        merge_late_failures(x);
     while (x->is_shrinking || muster_fuzz_settle_findings(x))
         muster_fuzz_finish_finding(x);
     if (x->draws && x->merged < x->entered)

@@ -98,7 +98,7 @@ static _Noreturn void run_ranges(const struct muster_jobs *j, int socket)
     struct muster_run_result result;
     memset(&result, 0, sizeof result);
     if (!j->open(j->cookie))
-        exit(MUSTER_EXIT_INTERNAL);
+        muster_memory_short();
     while (muster_subprocess_receive(socket, &range, sizeof range)) {
         for (uint64_t seed = range.first;; seed++) {
             result.scenario = range.scenario;
@@ -235,7 +235,8 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
         snprintf(result->text, sizeof result->text, "the code under test died of %s%s%s", death,
                  said[0] ? ": " : "", said);
     if (muster_memory_shortage && *muster_memory_shortage && WIFEXITED(status))
-        muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine", "the host lacks memory");
+        muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine",
+                               "the host lacks memory; check `ulimit -v` and `ulimit -d`");
     if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXFSZ)
         muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine",
                                "a file exceeds the host's size limit; raise `ulimit -f`");
@@ -300,6 +301,19 @@ static void dismiss(struct worker *w)
     reap(w);
     print_stderr(w);
     close(w->said);
+}
+
+static void abandon_unwanted(struct pool *p)
+{
+    for (struct worker *w = p->worker; w < p->worker + p->jobs->workers; w++) {
+        if (!w->busy || !p->jobs->abandons(p->jobs->cookie, &w->left))
+            continue;
+        const pid_t pid = w->pid;
+        kill(pid, SIGTERM);
+        dismiss(w);
+        muster_snapshots_abandon(pid);
+        w->busy = false;
+    }
 }
 
 /* Hand out ranges. Returns the number of busy workers, or -1 if none could be started. */
@@ -389,6 +403,8 @@ static enum muster_jobs_end run_loop(struct pool *p)
         for (uint32_t i = 0; i < p->jobs->workers; i++)
             if (fd[i].revents && !receive(p, &p->worker[i]))
                 return MUSTER_JOBS_FAILED;
+        if (p->jobs->abandons)
+            abandon_unwanted(p);
     }
 }
 

@@ -40,7 +40,7 @@ struct muster_jobs {
     size_t count;
     muster_message_sink say;
     void *cookie;
-    /* In a worker, once, before any run. False: the worker cannot run anything. */
+    /* In a worker, once, before any run. False: it lacks the memory to run anything. */
     bool (*open)(void *cookie);
     /* In a worker: run one seed. result->scenario is set. */
     void (*work)(void *cookie, uint64_t seed, struct muster_run_result *result);
@@ -60,6 +60,9 @@ struct muster_jobs {
     /* A worker sees the parent's memory as of its fork. One that was forked before this number
      * last changed is replaced before it gets more work. May be null. */
     const uint64_t *generation;
+    /* In the parent, many times a second, with what is left of a range in progress. True ends its
+     * worker, and those seeds get no result. May be null. */
+    bool (*abandons)(void *cookie, const struct muster_jobs_range *range);
 };
 
 enum muster_jobs_end { MUSTER_JOBS_DONE, MUSTER_JOBS_INTERRUPTED, MUSTER_JOBS_FAILED };

@@ -2,6 +2,7 @@
 # Worker processes and fuzzing campaigns.
 runner_sources = files(
   'atomic_file.c',
+  'budget.c',
   'changed_files.c',
   'crash_points.c',
   'crash_site.c',
@@ -30,6 +31,7 @@ runner_sources = files(
   'outside_state.c',
   'run_profile.c',
   'run_scenario.c',
+  'shard_checks.c',
   'shard_state.c',
   'shrink_pool.c',
   'shrink_snapshots.c',

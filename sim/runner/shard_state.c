@@ -5,14 +5,14 @@
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
 #include "sim/runner/atomic_file.h"
+#include "sim/runner/external_tool.h"
 
 #include <dirent.h>
 #include <fnmatch.h>
 #include <inttypes.h>
 #include <string.h>
 
-#define FILE_MAX 4096
-#define FIELDS   (sizeof fields / sizeof *fields)
+#define FIELDS (sizeof fields / sizeof *fields)
 #define ROW(name, most) {#name " ", offsetof(struct muster_shard_state, name), most}
 
 static const struct {
@@ -63,13 +63,11 @@ bool muster_shard_state_parse(const char *text, size_t size, struct muster_shard
 
 bool muster_shard_state_read(const char *path, struct muster_shard_state *ret)
 {
-    char text[FILE_MAX];
-    FILE *in = fopen(path, "re");
-    if (!in)
-        return false;
-    const size_t size = fread(text, 1, sizeof text, in);
-    (void)fclose(in);
-    return size < sizeof text && muster_shard_state_parse(text, size, ret);
+    struct muster_memory m = {0};
+    const char *text = muster_tool_read(fopen(path, "re"), &m);
+    const bool is_valid = text && muster_shard_state_parse(text, strlen(text), ret);
+    muster_memory_free(&m);
+    return is_valid;
 }
 
 bool muster_shard_state_beside(const char *finding, struct muster_shard_state *ret)
@@ -100,9 +98,8 @@ void muster_shard_state_path(const char *directory, const struct muster_shard_st
              s->shards);
 }
 
-bool muster_shard_state_write(const char *path, const struct muster_shard_state *s)
+bool muster_shard_state_commit(FILE *out, const char *path, const struct muster_shard_state *s)
 {
-    FILE *out = muster_atomic_open(path);
     for (uint32_t i = 0; out && i < FIELDS; i++) {
         uint64_t value;
         memcpy(&value, (const char *)s + fields[i].offset, sizeof value);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The file in which a shard records its progress, for its own restart and for the merge. It lies
- * among the findings, as shard-I-of-N.txt, and has a name and a number on each line. */
+ * among the findings, as shard-I-of-N.txt, and has a name and a number on each line, after the
+ * lines of shard_checks.h. */
 #ifndef MUSTER_SIM_RUNNER_SHARD_STATE_H
 #define MUSTER_SIM_RUNNER_SHARD_STATE_H
 
@@ -8,6 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #define MUSTER_SHARDS_MAX          1000000
 #define MUSTER_SHARD_STATE_PATTERN "shard-*-of-*.txt"
@@ -33,7 +35,8 @@ bool muster_shard_state_beside(const char *finding, struct muster_shard_state *r
 
 void muster_shard_state_path(const char *directory, const struct muster_shard_state *s,
                              char path[static PATH_MAX]);
-/* Replace the file atomically. False, with errno, if that fails. */
-bool muster_shard_state_write(const char *path, const struct muster_shard_state *s);
+/* Append the state to a stream from muster_atomic_open, which may be null, and replace the file.
+ * False, with errno, if that fails. */
+bool muster_shard_state_commit(FILE *out, const char *path, const struct muster_shard_state *s);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the tries of a search in workers. */
 #include "sim/runner/shrink_pool.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/shrink_snapshots.h"
 #include "sim/runner/watchdog.h"
@@ -11,11 +12,45 @@
 
 #define SHARED (MUSTER_SHRINK_BATCH_MAX * sizeof(struct muster_shrink_outcome))
 
+#define RESERVED_RUNS 3 /* to confirm a finding, and to write and read its trace */
+
+/* Until the nearest limit that the user has set, or MUSTER_NEVER. */
+static muster_dur time_left(const struct muster_shrink_pool *p)
+{
+    muster_dur left = muster_budget_left();
+    if (p->is_punctual && p->deadline != MUSTER_NEVER)
+        left = muster_time_min(
+            left, muster_time_since(p->deadline + p->sample_time, muster_runner_now()));
+    if (p->is_punctual && p->cpu_deadline > 0)
+        left = muster_time_min(
+            left, muster_time_since(p->cpu_deadline + p->sample_time, muster_budget_own_cpu()));
+    return left;
+}
+
+/* The first run shows what the last ones will cost. */
+static void plan_time(struct muster_shrink_pool *p, muster_dur left_before, muster_time began)
+{
+    const muster_dur left = time_left(p);
+    const muster_dur cost =
+        muster_time_min(muster_time_since(left_before, left), muster_runner_now() - began);
+    p->reserve = 1 + RESERVED_RUNS * cost;
+    p->sample_share = muster_time_min(muster_time_since(left, p->reserve) / 3, p->sample_time);
+}
+
+static bool is_out_of_time(void *cookie, const struct muster_jobs_range *range)
+{
+    struct muster_shrink_pool *p = cookie;
+    (void)range;
+    p->is_late = p->is_late || time_left(p) < p->reserve;
+    return p->is_late;
+}
+
 static bool is_over(void *cookie)
 {
     struct muster_shrink_pool *p = cookie;
     p->interrupted = p->interrupted || muster_interrupted || (p->stop && *p->stop);
-    return p->interrupted || p->failed ||
+    return p->interrupted || p->failed || p->is_late ||
+           time_left(p) < p->reserve + (p->is_sampling ? 0 : p->sample_share) ||
            muster_time_since(muster_runner_now(), p->overtime) >= p->deadline ||
            (p->cpu_deadline > 0 && muster_jobs_cpu() >= p->cpu_deadline + p->overtime);
 }
@@ -57,7 +92,8 @@ static void run_try(void *cookie, uint64_t seed, struct muster_run_result *resul
 static bool is_needed(void *cookie, const struct muster_jobs_range *range)
 {
     struct muster_shrink_pool *p = cookie;
-    return !p->failed && range->scenario < p->found && (p->count == 1 || !is_over(p));
+    return !p->failed && range->scenario < p->found &&
+           !(p->count == 1 ? is_out_of_time(p, range) : is_over(p));
 }
 
 static void on_result(void *cookie, const struct muster_run_result *result)
@@ -112,8 +148,13 @@ static uint32_t run_batch(void *cookie, const struct muster_shrink_try *tries, u
         .work = run_try,
         .wanted = is_needed,
         .done = on_result,
+        .abandons = is_out_of_time,
     };
+    const muster_dur left = time_left(p);
+    const muster_time began = muster_runner_now();
     enum muster_jobs_end end = muster_jobs_run(&jobs);
+    if (p->reserve == 0)
+        plan_time(p, left, began);
     p->interrupted = p->interrupted || end == MUSTER_JOBS_INTERRUPTED;
     p->failed = p->failed || end == MUSTER_JOBS_FAILED;
     *runs += p->runs;
@@ -153,6 +194,8 @@ const struct muster_shrink_ops *muster_shrink_pool_open(struct muster_shrink_poo
 {
     if (!p->say)
         p->say = warnx;
+    p->reserve = p->sample_share = 0;
+    p->is_late = false;
     p->outcomes = muster_subprocess_share(SHARED);
     if (!p->outcomes) {
         p->say("out of memory");

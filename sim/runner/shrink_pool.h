@@ -46,6 +46,12 @@ struct muster_shrink_pool {
     /* Private. */
     muster_dur overtime;
     bool done[MUSTER_SHRINK_BATCH_MAX];
+    /* Set by the caller: all work must end by the deadlines plus sample_time, with time to confirm
+     * the result. Then any try but the first may be stopped or left out, and is not counted. */
+    bool is_punctual;
+    /* Private. */
+    bool is_late;
+    muster_dur reserve, sample_share; /* of the time that is left; 0 before the first batch */
 };
 
 /* Open a pool. The caller has set its fields; the rest is zero. Returns the table for

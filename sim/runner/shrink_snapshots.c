@@ -85,12 +85,14 @@ static bool violates(const void *property, const struct muster_shrink_outcome *o
     return muster_shrink_fails(o) && strcmp(o->property, property) == 0;
 }
 
+/* Also true if there was no time for the run. */
 static bool fails_again(struct muster_shrink_pool *p, const struct muster_shrink_result *r)
 {
     const struct muster_shrink_try try = {
         .text = r->text, .size = r->size, .seed = r->seed, .limits = MUSTER_SHRINK_ANY};
     struct muster_shrink_outcome unused;
-    return p->ops.run(p, &try, 1, violates, r->outcome.property, &unused, &(uint64_t){0}) == 0;
+    uint64_t runs = 0;
+    return p->ops.run(p, &try, 1, violates, r->outcome.property, &unused, &runs) == 0 || runs == 0;
 }
 
 int muster_shrink_with_snapshots(struct muster_shrink_pool *p,

@@ -23,6 +23,7 @@ struct keeper {
     pid_t pid;
     int socket;
     _Atomic bool is_taken; /* by a worker; permanently if that or the keeper has died */
+    _Atomic pid_t borrower; /* that worker; 0: none */
     _Atomic uint64_t key, until, last_use, cpu;
     _Atomic uint64_t base_key, base_until; /* of the keeper's own snapshot; may be the same */
     _Atomic int64_t credit; /* the real time which that took, less that for later ones */
@@ -277,6 +278,7 @@ static struct keeper *borrow(const struct muster_snapshot_job *job)
         k = k->key == key ? k : prefer_base(k, base_key);
         if (atomic_exchange(&k->is_taken, true))
             continue;
+        k->borrower = getpid();
         k->key = key;
         k->until = until;
         k->base_key = base_key;
@@ -307,6 +309,7 @@ static bool run_in_keeper(const struct muster_snapshot_job *job, void *result)
     }
     if (has_run)
         memcpy(result, k->data, job->size);
+    k->borrower = 0;
     k->is_taken = false;
     return has_run;
 }
@@ -403,6 +406,13 @@ void muster_snapshots_close(void)
         muster_subprocess_wait(k->pid);
     muster_subprocess_unshare(keepers, keepers->size);
     keepers = NULL;
+}
+
+void muster_snapshots_abandon(pid_t worker)
+{
+    for (uint32_t i = 0; keepers && i < keepers->count; i++)
+        if (keepers->at[i].borrower == worker)
+            kill(keepers->at[i].pid, SIGKILL);
 }
 
 muster_dur muster_snapshots_cpu(void)

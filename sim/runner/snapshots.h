@@ -26,6 +26,8 @@ bool muster_snapshots_open(uint32_t workers, const struct muster_registry *regis
 void muster_snapshots_close(void);
 /* Print why scenarios have begun to run from scratch. Closing does so, too. */
 void muster_snapshots_report(void);
+/* End the run that a keeper does for a worker that has been ended, and with it the keeper. */
+void muster_snapshots_abandon(pid_t worker);
 /* The CPU time of the keepers in ns; 0 in other processes, and once they are closed. */
 muster_dur muster_snapshots_cpu(void);
 /* How many runs have started from a snapshot. */

@@ -33,6 +33,13 @@ pid_t muster_subprocess_fork(bool quiet)
     return pid;
 }
 
+/* Under `ulimit -t`, the kernel sends the watchdog's signal, which would count as a hang. */
+static void on_cpu_limit(int number)
+{
+    (void)number;
+    raise(SIGKILL);
+}
+
 pid_t muster_subprocess_fork_worker(int *ret_socket)
 {
     const pid_t parent = getpid();
@@ -53,6 +60,7 @@ pid_t muster_subprocess_fork_worker(int *ret_socket)
     if (getppid() != parent)
         exit(MUSTER_EXIT_INTERNAL); /* the parent has ended already */
     signal(SIGINT, SIG_IGN);
+    signal(SIGXCPU, on_cpu_limit);
     return 0;
 }
 

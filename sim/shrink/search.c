@@ -132,7 +132,7 @@ static uint32_t run_batch(struct search *s, struct muster_shrink_outcome *o)
     uint32_t index[MUSTER_SHRINK_BATCH_MAX], count = 0;
     const struct muster_shrink_ops *ops = s->request->ops;
     s->over = s->over || ops->over(ops->cookie);
-    if (s->over && s->count > 1)
+    if (s->over && (s->count > 1 || s->is_in_rounds))
         return s->count;
     for (uint32_t i = 0; i < s->count; i++) {
         if (was_tried(s, &s->batch[i].try))
@@ -154,7 +154,8 @@ static bool is_unexcused(const void *cookie, const struct muster_shrink_outcome 
     return muster_shrink_fails(o) && strcmp(o->property, goal->excused) != 0;
 }
 
-/* The control run. If it fails, *o says how. Most steps change only faults, and share one. */
+/* The control run. If it fails, *o says how; if there is no time for it, it fails without a
+ * property. Most steps change only faults, and share one. */
 static bool fails_without_faults(struct search *s, const struct candidate *c,
                                  struct muster_shrink_outcome *o)
 {
@@ -164,9 +165,11 @@ static bool fails_without_faults(struct search *s, const struct candidate *c,
     const struct muster_doc *root = shrink_without_faults(s, c->root, &m);
     struct muster_shrink_try try = {.seed = c->try.seed, .limits = MUSTER_SHRINK_ANY};
     try.text = muster_document_write(root, &style, &m, &try.size);
-    bool fails =
-        hash_of(&try) != s->passed_without_faults &&
-        ops->run(ops->cookie, &try, 1, is_unexcused, &s->goal, o, &s->stats.runs) == 0;
+    const uint64_t runs = s->stats.runs;
+    memset(o->property, 0, sizeof o->property);
+    bool fails = hash_of(&try) != s->passed_without_faults &&
+                 (ops->run(ops->cookie, &try, 1, is_unexcused, &s->goal, o, &s->stats.runs) == 0 ||
+                  (s->stats.runs == runs && ops->over(ops->cookie)));
     if (!fails)
         s->passed_without_faults = hash_of(&try);
     muster_memory_free(&m);
@@ -439,10 +442,12 @@ static void run_first_control(struct search *s)
 static void run_rounds(struct search *s, bool is_slow, struct muster_memory *m)
 {
     bool more = true;
+    s->is_in_rounds = true;
     if (is_slow)
         keep_stages(s, m);
     for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
         more = is_slow ? few_steps(s) : round_of_steps(s);
+    s->is_in_rounds = false;
 }
 
 /* Whether the goal is met by this scenario, which then is the best one. */

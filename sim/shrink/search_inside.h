@@ -62,6 +62,7 @@ struct search {
     uint32_t count; /* tries in the batch */
     struct muster_shrink_stats stats;
     bool over;
+    bool is_in_rounds; /* whose tries are all optional */
     uint64_t passed_without_faults;        /* hash of the latest such try */
     uint64_t failed_try[FAILED_TRIES_MAX]; /* their hashes; 0: unused */
     /* For real programs: the scenario before and after entries were first removed; else null. */

@@ -109,3 +109,11 @@ void sv_check_host_limits(const struct sv_thread *t, long result)
         inherits_limit(t, RLIMIT_NPROC, own_limit(RLIMIT_NPROC).rlim_cur))
         refuse(t, -result, "raise 'ulimit -u' or the container's limits, or lower '--jobs'");
 }
+
+void sv_check_host_cpu_limit(const struct sv_thread *t)
+{
+    const rlim_t most = own_limit(RLIMIT_CPU).rlim_cur;
+    if (most != RLIM_INFINITY && inherits_limit(t, RLIMIT_CPU, most))
+        sv_fail_with(t, EAGAIN, "a process has used all the CPU time that the host allows; raise "
+                                "'ulimit -t'");
+}

@@ -16,5 +16,7 @@ void sv_check_host_space(const struct sv_thread *t, long number, const uint64_t 
                          long result);
 /* Check the result that the program is about to get. */
 void sv_check_host_limits(const struct sv_thread *t, long result);
+/* Likewise, when the kernel sends SIGXCPU. */
+void sv_check_host_cpu_limit(const struct sv_thread *t);
 
 #endif

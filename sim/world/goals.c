@@ -67,7 +67,7 @@ const struct muster_goal *muster_world_goals(const struct muster_world *w)
     return w->goals;
 }
 
-static void add_goal(struct muster_goals *all, const struct muster_goal *g)
+void muster_goals_add_one(struct muster_goals *all, const struct muster_goal *g)
 {
     for (struct muster_goal *slot = all->at; slot < all->at + MUSTER_GOALS_MAX; slot++) {
         uint64_t hash = __atomic_load_n(&slot->hash, __ATOMIC_RELAXED);
@@ -90,7 +90,7 @@ void muster_goals_add(struct muster_goals *all, const struct muster_arena *a)
 {
     const struct muster_world *w = (const void *)a->base;
     for (const struct muster_goal *g = w->goals; g; g = g->next)
-        add_goal(all, g);
+        muster_goals_add_one(all, g);
 }
 
 const struct muster_goal *muster_goals_next_missed(const struct muster_goals *all,

@@ -43,6 +43,7 @@ struct muster_goals {
 
 /* Add the goals of the world in an arena. Several processes may add to one set in shared memory. */
 void muster_goals_add(struct muster_goals *all, const struct muster_arena *a);
+void muster_goals_add_one(struct muster_goals *all, const struct muster_goal *g);
 /* The next goal in alphabetical order that no run has reached, or null. Start with null. */
 const struct muster_goal *muster_goals_next_missed(const struct muster_goals *all,
                                                    const struct muster_goal *previous);

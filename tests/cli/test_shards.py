@@ -24,7 +24,7 @@ class Shards(Case):
     def state(self, number):
         path = Path(self.path(f"out/{number}/found/shard-{number}-of-4.txt"))
         lines = path.read_text().splitlines() if path.exists() else []
-        return {name: int(value) for name, value in map(str.split, lines)}
+        return {name: int(value) for name, value, *more in map(str.split, lines) if not more}
 
     def edit_state(self, number, **changes):
         self.write(f"out/{number}/found/shard-{number}-of-4.txt", "".join(

@@ -2,6 +2,7 @@
 /* Finds scenarios in folders, in an order that does not depend on the file system. */
 #include "tools/muster/paths.h"
 #include "reports/report.h"
+#include "sim/runner/atomic_file.h"
 #include "tools/muster/options.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
@@ -229,7 +230,7 @@ bool muster_is_same_file(const char *a, const char *b)
 
 FILE *muster_output_open(const char *path)
 {
-    FILE *out = strcmp(path, "-") == 0 ? stdout : fopen(path, "we");
+    FILE *out = strcmp(path, "-") == 0 ? stdout : muster_output_begin(path);
     if (!out)
         muster_options_say("cannot write '%s': %s", path, strerror(errno));
     return out;
@@ -239,10 +240,8 @@ int muster_output_close(FILE *out, const char *path)
 {
     if (out == stdout)
         return 0; /* muster_main checks standard output */
-    errno = 0;
-    bool bad = ferror(out) != 0;
-    if (fclose(out) == 0 && !bad)
+    if (muster_output_finish(out, path))
         return 0;
-    muster_options_say("cannot write '%s': %s", path, errno ? strerror(errno) : "write error");
+    muster_options_say("cannot write '%s': %s", path, strerror(errno));
     return MUSTER_EXIT_IO;
 }

@@ -27,7 +27,8 @@ bool muster_is_same_file(const char *a, const char *b);
 
 /* Open a file for writing; "-" is standard output. Null after a message. */
 FILE *muster_output_open(const char *path);
-/* Close it. Returns 0, or an exit code after a message if any write has failed. */
+/* Close it. Returns 0, or an exit code after a message if any write has failed. An earlier file is
+ * then intact, if it was replaceable (sim/runner/atomic_file.h). */
 int muster_output_close(FILE *out, const char *path);
 
 #endif

@@ -4,6 +4,7 @@
 #include "reports/logs/excerpt.h"
 #include "reports/story/clues.h"
 #include "sim/hosts/command/command_process.h"
+#include "sim/runner/finding_file.h"
 #include "tools/muster/repeat_run.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/subprocess.h"
@@ -16,10 +17,14 @@
 #include "tools/muster/trace_file.h"
 
 #include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define STORY_RECORDS_MAX 1000000 /* of a longer run without a trace file no story is told */
 #define PAYLOAD_KEPT      1024    /* bytes, in a trace that must fit in memory */
+#define FINDING_TRACE_MIB 64
+#define EXIT_CUT          99 /* of a child whose trace has reached its limit */
 
 struct repetition {
     const struct muster_scenario *scenario;
@@ -28,6 +33,7 @@ struct repetition {
     bool in_memory;                     /* it is no file: keep it short */
     bool compact;
     muster_time until; /* the first record after this time is the last */
+    uint64_t limit;    /* in bytes; 0: none */
 };
 
 /* Delete a trace that could not be written: half a trace looks like a run that was cut off. */
@@ -47,12 +53,13 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     struct repetition *x = cookie;
     if (!x->writer)
         return;
+    const bool is_cut = x->limit > 0 && muster_trace_writer_size(x->writer) >= x->limit;
     muster_trace_record(x->writer, w, r);
     if (muster_trace_writer_flush(x->writer) != 0 ||
         (x->in_memory && r->number > STORY_RECORDS_MAX))
         drop_trace(x);
-    if (r->time > x->until)
-        _exit(0); /* guards clean up, as after an interrupt */
+    if (is_cut || r->time > x->until)
+        _exit(is_cut ? EXIT_CUT : 0); /* guards clean up, as after an interrupt */
 }
 
 static _Noreturn void run_child(struct repetition *x, uint64_t seed)
@@ -61,6 +68,8 @@ static _Noreturn void run_child(struct repetition *x, uint64_t seed)
     struct muster_verdict v;
     muster_watchdog_shorten(); /* a run that hangs now has hung before */
     x->writer = muster_trace_create_as(x->trace, x->scenario, seed, x->compact);
+    if (x->writer && x->limit > 0)
+        muster_trace_writer_limit(x->writer, x->limit);
     if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) == 0 &&
         muster_runner_once(&arena, x->scenario, seed, on_record, x, &v) && x->writer &&
         muster_trace_close(x->writer, &v) != 0)
@@ -134,14 +143,30 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
     return text;
 }
 
+/* Nobody has asked for the trace beside a finding, so its size is limited. False if it was cut. */
+static bool write_trace(struct repetition x, uint64_t seed)
+{
+    struct muster_memory m = {0};
+    if (strcmp(x.trace, muster_finding_trace_path(x.scenario->path, &m)) == 0)
+        x.limit = (uint64_t)FINDING_TRACE_MIB << 20;
+    muster_memory_free(&m);
+    const int status = muster_subprocess_wait(start_repetition(x, seed));
+    if (x.limit == 0 || !WIFEXITED(status) || WEXITSTATUS(status) != EXIT_CUT)
+        return true;
+    muster_options_say("note: '%s' stops at %d MiB, before the failure; `muster run %s` with "
+                       "'--html' or '--trace-dir' shows the whole run",
+                       x.trace, FINDING_TRACE_MIB, x.scenario->path);
+    return false;
+}
+
 char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
                         bool compact, const struct muster_story_look *look)
 {
     static struct muster_diagnostics ignored;
     const struct repetition x = {
         .scenario = s, .trace = trace, .compact = compact, .until = MUSTER_NEVER};
-    if (trace)
-        muster_subprocess_wait(start_repetition(x, seed));
+    if (trace && !write_trace(x, seed))
+        trace = NULL;
     if (!look)
         return NULL;
     return draw_story(s,

@@ -126,6 +126,11 @@ static int check_property(const struct muster_options *o, struct run_search *x,
                                 x->property);
 }
 
+static muster_dur shortest_limit(const struct run_search *x)
+{
+    return x->shared.cpu_time ? muster_time_min(x->time, x->shared.cpu_time) : x->time;
+}
+
 /* Load the scenario once, to report every error in the file. */
 static int open_scenario(const struct muster_options *o, struct run_search *x)
 {
@@ -150,7 +155,7 @@ static int open_scenario(const struct muster_options *o, struct run_search *x)
         x->time =
             muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS ? TIME_DEFAULT : TIME_PROGRAMS;
     if (!(muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS))
-        x->pool.sample_time = x->time / SAMPLING;
+        x->pool.sample_time = shortest_limit(x) / SAMPLING;
     if (muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME) ||
         !muster_clock_applies(s, x->shared.clock) || muster_outputs_spare(o, s) != 0 ||
         (x->property && check_property(o, x, s) != 0))
@@ -372,6 +377,7 @@ static int run_search(struct run_search *x)
     muster_shrink_pool_close(&x->pool);
     if (code)
         return code;
+    x->pool.is_punctual = x->pool.sample_time > 0 && (x->shared.time || x->shared.cpu_time);
     if (x->shared.cpu_time)
         x->pool.cpu_deadline = muster_jobs_cpu() + search_time(x, x->shared.cpu_time);
     if (x->shared.time || !x->shared.cpu_time)

@@ -2,6 +2,7 @@
 /* See written_run.h. */
 #include "tools/muster/written_run.h"
 
+#include "sim/runner/budget.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/world/merge_mistakes.h"
 #include "tools/muster/options.h"
@@ -86,7 +87,7 @@ static bool next_seed(void *cookie, uint32_t busy, struct muster_jobs_range *ran
     struct seeds *x = cookie;
     (void)busy;
     if (x->started > x->last - x->first || x->run->failure.code != 0 ||
-        (x->started > 0 && muster_runner_now() >= x->deadline))
+        (x->started > 0 && (muster_runner_now() >= x->deadline || muster_budget_is_half_spent())))
         return false;
     const uint64_t seed = x->first + x->started++;
     *range = (struct muster_jobs_range){.first = seed, .last = seed};

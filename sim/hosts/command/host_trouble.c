@@ -4,6 +4,8 @@
 
 #include "sim/world/world_inside.h"
 
+#include <string.h>
+#include <sys/resource.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -20,10 +22,34 @@ static bool is_full(const char *directory)
            (disk.f_files > 0 && disk.f_favail == 0);
 }
 
+static bool is_limited(int resource)
+{
+    struct rlimit limit;
+    return getrlimit(resource, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY;
+}
+
+/* Programs inherit our limits, and allocate unseen. So only their last words tell of a refusal. */
+static bool has_hit_memory_limit(const struct muster_world *w)
+{
+    static const char *const phrases[] = {
+        "out of memory",     "MemoryError",         "not allocate",   "failed to allocate",
+        "memory allocation", "insufficient memory", "bad_alloc",      "memory exhausted",
+        "not reserve",       "failed to reserve",   "failed to map",  "hs_err_pid",
+        "start new thread",  "pthread_create",      "Fatal process OOM"};
+    if (!w->failed || !(is_limited(RLIMIT_AS) || is_limited(RLIMIT_DATA)))
+        return false;
+    for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
+        if (strcasestr(w->verdict.text, phrases[i]))
+            return true;
+    return false;
+}
+
 void host_trouble_check(struct muster_world *w, const char *directory, const char *error)
 {
     if (!error && is_full(directory))
         error = "the host's temporary directory is full; free some space in $TMPDIR or /tmp";
+    if (!error && has_hit_memory_limit(w))
+        error = "a program lacks memory under the host's limit; raise `ulimit -v` and `ulimit -d`";
     if (!error)
         return;
     w->failed = false;

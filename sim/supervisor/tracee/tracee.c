@@ -125,6 +125,8 @@ static int filter_signal(struct sv_thread *t, int number)
         (number == SIGSEGV && info.si_code == SI_KERNEL) || (number == SIGILL && info.si_code > 0);
     if (is_refused_instruction && sv_emulate_instruction(t))
         return 0;
+    if (number == SIGXCPU && info.si_code == SI_KERNEL)
+        sv_check_host_cpu_limit(t);
     if (number == SIGXFSZ && info.si_code == SI_USER) /* its last write has caused it */
         return number;
     if (info.si_code > 0 && number != SIGCHLD)

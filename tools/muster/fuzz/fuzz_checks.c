@@ -43,7 +43,8 @@ enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c)
     c->written = calloc(c->suite.count, sizeof *c->written);
     c->checks = calloc(c->suite.count, sizeof *c->checks);
     x->tallies = calloc(c->suite.count, sizeof *x->tallies);
-    if (!c->written || !c->checks || !x->tallies)
+    x->elsewhere = calloc(c->suite.count, sizeof *x->elsewhere);
+    if (!c->written || !c->checks || !x->tallies || !x->elsewhere)
         muster_memory_short();
     for (uint32_t i = 0, frame = 0; i < c->suite.count && end == MUSTER_JOBS_DONE; i++) {
         const struct muster_written_request request = {
@@ -78,6 +79,7 @@ void muster_fuzz_close_checks(struct muster_fuzz_command *c)
     free(c->written);
     free(c->checks);
     free(c->campaign.tallies);
+    free(c->campaign.elsewhere);
 }
 
 /* ---- warnings and the exit code ---- */
@@ -152,33 +154,69 @@ static void judge_written(struct muster_fuzz_command *c, uint32_t i)
     free(command);
 }
 
-static bool has_searched(const struct muster_fuzz *x)
+static bool leaves_verdict_to_merge(const struct muster_fuzz *x)
 {
-    return x->runs > 0 && !(x->request.stops_at_first && x->failed > 0);
+    return x->request.shards > 1;
+}
+
+static bool has_searched(const struct muster_fuzz_command *c, uint32_t frame)
+{
+    const struct muster_fuzz *x = &c->campaign;
+    if (x->runs > 0 || c->shard_count == 0)
+        return x->runs > 0 && !(x->request.stops_at_first && x->failed > 0);
+    for (size_t i = 0; i < c->shard_count; i++)
+        if (c->shards[i].finding_code > 0) /* which may have ended it early */
+            return false;
+    return x->elsewhere[frame].sources == c->shard_count;
+}
+
+static void note_unjudged(const struct muster_fuzz_command *c, uint32_t frame)
+{
+    const struct muster_fuzz *x = &c->campaign;
+    const char *name = x->frames[frame].scenario->name;
+    if (x->runs == 0 && x->elsewhere[frame].sources < c->shard_count)
+        muster_options_say("note: %s: cannot tell what the shards have exercised, because some "
+                           "ran another version of it or of muster", name);
+    if (!leaves_verdict_to_merge(x) || !has_searched(c, frame) || c->quiet)
+        return;
+    for (const struct muster_check *check = c->checks[frame].first; check; check = check->next)
+        if (check->warns || check->fails)
+            muster_options_say("note: %s: in this shard, %s; '--merge' judges all shards together",
+                               name, check->reason);
+}
+
+static bool has_only_idle_faults(const struct muster_fuzz_command *c)
+{
+    const struct muster_fuzz *x = &c->campaign;
+    if (count_scenarios(c) == 0 || !x->tallies[0])
+        return x->tally.runs > 0 && x->tally.idle_runs == x->tally.runs;
+    return !leaves_verdict_to_merge(x) && has_searched(c, 0) &&
+           x->tally.runs + x->elsewhere[0].runs > 0 && !muster_fuzz_all_checks(x, 0).had_effect;
 }
 
 static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool would_pass)
 {
     const struct muster_scenario *s = c->campaign.frames[frame].scenario;
-    const struct muster_turns *t = &c->campaign.turns[frame];
+    const struct muster_shard_checks sum = muster_fuzz_all_checks(&c->campaign, frame);
     const struct muster_written_run *written = c->written;
-    while (written->tally != c->campaign.tallies[frame])
+    while (written->tally != sum.tally)
         written++;
     struct muster_check_runs runs = {.scope = MUSTER_CHECKS_OF_FUZZING,
                                      .tally = written->tally,
-                                     .count = t->runs,
-                                     .is_complete = has_searched(&c->campaign),
+                                     .count = sum.runs,
                                      .has_failed = !would_pass || written->failure.code != 0,
                                      .lacks_own_seeds = written->lacks_seeds,
-                                     .is_idle = !t->exercised,
+                                     .is_idle = !sum.could_fail,
                                      .is_resumed = c->campaign.resumed.runs > 0};
-    memcpy(runs.exercised, t->checked, sizeof runs.exercised);
-    if (t->runs == 0 && runs.is_complete)
+    memcpy(runs.exercised, sum.checked, sizeof runs.exercised);
+    runs.is_complete = has_searched(c, frame) && !leaves_verdict_to_merge(&c->campaign);
+    if (sum.runs == 0 && runs.is_complete)
         muster_fuzz_warn(c, "%s got no run; raise '--runs' or '--time'", s->name);
-    runs.is_complete &= t->runs > 0;
+    runs.is_complete &= sum.runs > 0;
     const struct muster_check *failed = muster_checks_judge(&c->checks[frame], &runs, &c->warnings);
     if (failed)
         fail(c, "%s%s: %s", s->name, muster_cause_traits(failed->fails).note, failed->reason);
+    note_unjudged(c, frame);
 }
 
 /* A scenario that expects a failure is not fuzzed, so its own seeds must show that. */
@@ -211,7 +249,7 @@ static void add_lint_warnings(struct muster_fuzz_command *c, const struct muster
 void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
 {
     struct muster_fuzz *x = &c->campaign;
-    const bool would_pass = x->runs > 0 && x->failed == 0 && is_complete;
+    const bool would_pass = x->runs + c->shard_count > 0 && x->failed == 0 && is_complete;
     /* Under --strict the campaign's have failed their runs, and may be known findings. */
     struct muster_mistakes mistakes = {0};
     if (!c->shared.strict)
@@ -229,10 +267,10 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
         muster_fuzz_warn(c, "%s", muster_mistake_describe(&mistakes.at[i], text, sizeof text));
     for (uint32_t i = 0; i < count_scenarios(c) && x->tallies[i]; i++)
         judge_scenario(c, i, would_pass);
-    if (would_pass && x->tally.runs > 0 && x->tally.idle_runs == x->tally.runs)
+    if (would_pass && has_only_idle_faults(c))
         muster_fuzz_warn(c, "no added fault had an effect; allow other kinds under `fuzz`, or add "
                             "a workload");
-    if (would_pass && x->invalid >= x->runs)
+    if (would_pass && x->runs > 0 && x->invalid >= x->runs)
         x->code = muster_report_graver(x->code, MUSTER_EXIT_INVALID);
     if (c->shared.strict && c->warnings.count > 0 && x->code == 0)
         fail(c, "strict: %s", c->warnings.at[0].text);
@@ -243,7 +281,7 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
 void muster_fuzz_print_checks(const struct muster_fuzz_command *c)
 {
     for (uint32_t i = 0; i < count_scenarios(c); i++)
-        if (c->campaign.turns[i].runs > 0)
+        if (c->campaign.turns[i].runs + c->campaign.elsewhere[i].runs > 0)
             muster_checks_print(stdout, &c->checks[i], c->campaign.frames[i].scenario->name);
 }
 
@@ -254,7 +292,7 @@ void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c)
         fputs(i > 0 ? ",\n  " : "\n  ", out);
         fputs("{\"name\": ", out);
         muster_json_text(out, c->campaign.frames[i].scenario->name);
-        fprintf(out, ", \"runs\": %" PRIu64 ", ", c->campaign.turns[i].runs);
+        fprintf(out, ", \"runs\": %" PRIu64 ", ", muster_fuzz_all_checks(&c->campaign, i).runs);
         muster_checks_write(out, &c->checks[i]);
         fputc('}', out);
     }

@@ -4,6 +4,8 @@
 
 #include "config/yaml/inert_text.h"
 #include "reports/coverage_report.h"
+#include "sim/runner/atomic_file.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/outside_state.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/search_keys.h"
@@ -202,10 +204,41 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
 
 /* ---- before and after ---- */
 
-/* Reports are emptied, so that a killed campaign leaves none of an earlier one. */
-static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_command *c)
+/* A killed campaign must not leave the report of an earlier one as its own. */
+static int hide_earlier_report(const char *path, const char *hidden)
+{
+    FILE *out = muster_output_open(path);
+    if (out && muster_output_is_replaceable(path))
+        (void)rename(path, hidden);
+    return out ? muster_output_close(out, path) : MUSTER_EXIT_IO;
+}
+
+/* It returns if no new one could be written. */
+static int settle_earlier_report(const char *path, const char *hidden)
+{
+    struct stat report;
+    if (stat(path, &report) == 0 && report.st_size > 0)
+        (void)unlink(hidden);
+    else if (muster_output_is_replaceable(path))
+        (void)rename(hidden, path);
+    return 0;
+}
+
+static int visit_reports(const struct muster_fuzz_command *c,
+                         int (*visit)(const char *path, const char *hidden))
 {
     const char *const reports[] = {c->shared.json, c->shared.junit, c->shared.html};
+    struct muster_memory m = {0};
+    int code = 0;
+    for (size_t i = 0; i < sizeof reports / sizeof *reports && code == 0; i++)
+        if (reports[i] && strcmp(reports[i], "-") != 0)
+            code = visit(reports[i], muster_text_joined(reports[i], ".earlier.tmp", &m));
+    muster_memory_free(&m);
+    return code;
+}
+
+static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_command *c)
+{
     int code = muster_shared_options_start(o, &c->shared);
     for (uint32_t i = 0; i < c->suite.count && code == 0; i++)
         code = muster_outputs_spare(o, c->suite.at[i].scenario);
@@ -217,14 +250,7 @@ static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_co
                                                : MUSTER_EXIT_INTERNAL);
         free(none);
     }
-    for (size_t i = 0; i < sizeof reports / sizeof *reports; i++) {
-        if (!reports[i] || strcmp(reports[i], "-") == 0)
-            continue;
-        FILE *out = muster_output_open(reports[i]);
-        code = muster_report_graver(code,
-                                    out ? muster_output_close(out, reports[i]) : MUSTER_EXIT_IO);
-    }
-    return code;
+    return code ? code : visit_reports(c, hide_earlier_report);
 }
 
 static int load_known(struct muster_fuzz_command *c)
@@ -286,6 +312,7 @@ static int prepare(const struct muster_options *o, struct muster_fuzz_command *c
 static int run_campaign(struct muster_fuzz_command *c)
 {
     struct muster_fuzz *x = &c->campaign;
+    muster_budget_set(x->request.is_default_time ? 0 : x->request.time, x->request.cpu_time);
     look_for_outside_state(c);
     x->progress = c->quiet ? NULL : muster_search_progress_fuzz;
     muster_catch_interrupts();
@@ -320,6 +347,9 @@ static int run_and_report(const struct muster_options *o, struct muster_fuzz_com
     const int code = problem ? problem : run_campaign(c);
     muster_results_release_output(reserved);
     const int error = problem ? 0 : muster_fuzz_write_reports(c, code);
+    (void)visit_reports(c, settle_earlier_report);
+    muster_budget_close(muster_options_say, "the first runs, stored inputs, and the confirmation "
+                                            "and reports of a finding");
     return error ? muster_report_graver(code, error) : code;
 }
 

@@ -94,21 +94,30 @@ static void warn_of_lost_findings(struct muster_fuzz_command *c, const char *sta
                          s->shard, s->shards, directory, count > 0 ? some : "none");
 }
 
+/* A copy of a directory has done no more runs. */
+static void add_shard(struct muster_fuzz_command *c, const char *path,
+                      const struct muster_shard_state *s)
+{
+    warn_of_lost_findings(c, path, s);
+    for (size_t i = 0; i < c->shard_count; i++)
+        if (compare(&c->shards[i], s) == 0)
+            return;
+    c->shards[c->shard_count++] = *s;
+    muster_fuzz_add_checks(&c->campaign, path);
+}
+
 static void read_states(struct muster_fuzz_command *c)
 {
-    size_t count = 0;
     c->shards = muster_memory_need((c->shard_files.count + 1) * sizeof *c->shards);
     for (size_t i = 0; i < c->shard_files.count; i++) {
-        if (muster_shard_state_read(c->shard_files.at[i], &c->shards[count]))
-            warn_of_lost_findings(c, c->shard_files.at[i], &c->shards[count++]);
+        struct muster_shard_state s;
+        if (muster_shard_state_read(c->shard_files.at[i], &s))
+            add_shard(c, c->shard_files.at[i], &s);
         else
             muster_fuzz_warn(c, "'%s' is damaged, so its runs are not counted",
                              c->shard_files.at[i]);
     }
-    qsort(c->shards, count, sizeof *c->shards, compare);
-    for (size_t i = 0; i < count; i++) /* a copy of a directory has done no more runs */
-        if (i == 0 || compare(&c->shards[i - 1], &c->shards[i]) != 0)
-            c->shards[c->shard_count++] = c->shards[i];
+    qsort(c->shards, c->shard_count, sizeof *c->shards, compare);
 }
 
 static void warn_of_gap(struct muster_fuzz_command *c, uint64_t first, uint64_t last, uint64_t of)

@@ -273,11 +273,11 @@ static bool copy_bytes(FILE *in, FILE *out, uint64_t size)
 static bool extract(FILE *in, uint64_t size, const char *path)
 {
     muster_make_parents(path);
-    FILE *out = fopen(path, "we");
+    FILE *out = muster_output_begin(path);
     if (!out)
         return false;
     const bool is_copied = copy_bytes(in, out, size);
-    return fclose(out) == 0 && is_copied;
+    return muster_output_finish(out, path) && is_copied;
 }
 
 int test_files_save(struct test_search *x)

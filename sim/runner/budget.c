@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See budget.h. */
+#include "sim/runner/budget.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define GRACE_MIN      (5 * MUSTER_SECOND)
+#define MEASURED_EVERY (200 * MUSTER_MILLISECOND)
+#define FIRST_TIME     14 /* the fields utime, stime, cutime and cstime of /proc/PID/stat */
+#define LAST_TIME      17
+
+enum clock { REAL, CPU, CLOCKS };
+
+static struct {
+    pid_t owner; /* 0: there is no budget */
+    muster_dur limit[CLOCKS], start[CLOCKS];
+    muster_dur cpu; /* the latest measurement … */
+    muster_time next_measurement;
+    muster_dur owner_cpu; /* … and the owner's count of finished runs, for systems without /proc */
+} budget;
+
+/* ---- CPU time, including that of runs in progress ---- */
+
+static char *read_line(const char *path)
+{
+    char *line = NULL;
+    FILE *in = fopen(path, "re");
+    if (!in)
+        return NULL;
+    const bool has_line = getline(&line, &(size_t){0}, in) > 0;
+    (void)fclose(in);
+    if (has_line)
+        return line;
+    free(line);
+    return NULL;
+}
+
+static uint64_t ticks_of_process(long pid)
+{
+    char path[64];
+    uint64_t ticks = 0;
+    (void)snprintf(path, sizeof path, "/proc/%ld/stat", pid);
+    char *line = read_line(path);
+    const char *at = line ? strrchr(line, ')') : NULL; /* the end of the second field */
+    for (int field = 3; at && field <= LAST_TIME; field++) {
+        at = strchr(at + 1, ' ');
+        if (at && field >= FIRST_TIME)
+            ticks += strtoull(at, NULL, 10);
+    }
+    free(line);
+    return ticks;
+}
+
+/* A parent is read first, so a child that it reaps meanwhile is not counted twice. The child of
+ * another thread than the main one counts once it has ended. */
+static uint64_t ticks_of_tree(long pid)
+{
+    char path[96];
+    uint64_t ticks = ticks_of_process(pid);
+    (void)snprintf(path, sizeof path, "/proc/%ld/task/%ld/children", pid, pid);
+    char *children = read_line(path), *rest = children;
+    for (long child; rest && (child = strtol(rest, &rest, 10)) > 0;)
+        ticks += ticks_of_tree(child);
+    free(children);
+    return ticks;
+}
+
+static muster_dur cpu_of_tree(pid_t root)
+{
+    return ticks_of_tree(root) * (MUSTER_SECOND / (muster_dur)sysconf(_SC_CLK_TCK));
+}
+
+muster_dur muster_budget_own_cpu(void)
+{
+    return muster_time_max(muster_jobs_cpu(), cpu_of_tree(getpid()));
+}
+
+static muster_dur measure_cpu(void)
+{
+    muster_dur finished = muster_jobs_cpu();
+    if (getpid() == budget.owner)
+        budget.owner_cpu = finished;
+    else
+        finished += budget.owner_cpu;
+    return muster_time_max(finished, cpu_of_tree(budget.owner));
+}
+
+static muster_dur spent(enum clock clock)
+{
+    const muster_time now = muster_runner_now();
+    if (clock == CPU && now >= budget.next_measurement) {
+        budget.cpu = muster_time_max(budget.cpu, measure_cpu());
+        budget.next_measurement = now + MEASURED_EVERY;
+    }
+    return muster_time_since(clock == CPU ? budget.cpu : now, budget.start[clock]);
+}
+
+/* ---- limits ---- */
+
+static muster_dur grace(enum clock clock)
+{
+    return muster_time_max(budget.limit[clock] / 10, GRACE_MIN);
+}
+
+void muster_budget_set(muster_dur time, muster_dur cpu_time)
+{
+    budget.limit[REAL] = time == MUSTER_NEVER ? 0 : time;
+    budget.limit[CPU] = cpu_time == MUSTER_NEVER ? 0 : cpu_time;
+    if (budget.owner || (budget.limit[REAL] == 0 && budget.limit[CPU] == 0))
+        return;
+    budget.owner = getpid();
+    budget.start[REAL] = muster_runner_now();
+    budget.start[CPU] = measure_cpu();
+}
+
+void muster_budget_close(muster_message_sink say, const char *work)
+{
+    for (enum clock clock = 0; clock < CLOCKS; clock++) {
+        const muster_dur limit = budget.limit[clock];
+        if (limit > 0 && muster_time_since(spent(clock), limit) > grace(clock))
+            say("note: this took %" PRIu64 " s more than '%s', because %s are never cut short",
+                (spent(clock) - limit) / MUSTER_SECOND, clock == CPU ? "--cpu-time" : "--time",
+                work);
+    }
+    memset(&budget, 0, sizeof budget);
+}
+
+bool muster_budget_is_half_spent(void)
+{
+    for (enum clock clock = 0; clock < CLOCKS; clock++)
+        if (budget.limit[clock] > 0 && spent(clock) >= budget.limit[clock] / 2)
+            return true;
+    return false;
+}
+
+muster_dur muster_budget_overrun(void)
+{
+    muster_dur most = 0;
+    for (enum clock clock = 0; clock < CLOCKS; clock++)
+        if (budget.limit[clock] > 0)
+            most = muster_time_max(most, muster_time_since(spent(clock), budget.limit[clock]));
+    return most;
+}
+
+/* A third of the grace is kept for the reports, and for errors of estimates. */
+muster_dur muster_budget_left(void)
+{
+    muster_dur least = MUSTER_NEVER;
+    for (enum clock clock = 0; clock < CLOCKS; clock++) {
+        const muster_dur end = muster_time_add(budget.limit[clock], grace(clock) / 3 * 2);
+        if (budget.limit[clock] > 0)
+            least = muster_time_min(least, muster_time_since(end, spent(clock)));
+    }
+    return least;
+}

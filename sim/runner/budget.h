@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The limits that `--time` and `--cpu-time` set for a whole command. A search ends at the limit.
+ * Its last findings may take a tenth more, or five seconds if that is longer.
+ *
+ * A command has one budget, which the processes that it forks share. Each duration is that of the
+ * clock, real or CPU, that is nearer its limit. */
+#ifndef MUSTER_SIM_RUNNER_BUDGET_H
+#define MUSTER_SIM_RUNNER_BUDGET_H
+
+#include "sim/runner/jobs.h"
+
+/* Set the limits; 0 and MUSTER_NEVER are none. The clocks run from the first call that has one. */
+void muster_budget_set(muster_dur time, muster_dur cpu_time);
+/* Say if the command has exceeded its budget, and remove that. work: what could not be stopped. */
+void muster_budget_close(muster_message_sink say, const char *work);
+
+/* Like muster_jobs_cpu, but with the runs in progress. It is slow, and may drop after a kill. */
+muster_dur muster_budget_own_cpu(void);
+
+bool muster_budget_is_half_spent(void);
+/* How far a limit is exceeded; 0 if none is. */
+muster_dur muster_budget_overrun(void);
+/* What is left for findings; MUSTER_NEVER without limits. */
+muster_dur muster_budget_left(void);
+
+#endif
