@@ -12,6 +12,8 @@ static void check(const struct service_exit_quote *q)
     char identity[MUSTER_IDENTITY_SIZE];
     service_exit_identity(q, "timed out", identity);
     assert(!identity[0] || strstr(identity, "; timed out")); /* it is never cut */
+    assert(test_totals_find_gap(&q->tests.totals, 0) ||
+           test_totals_sum(&q->tests.totals).failed == 0);
     assert(memchr(q->text, 0, sizeof q->text) && !strpbrk(q->text, "\033\r\n"));
     assert(service_tests_failed(&q->tests) == (strstr(q->text, "; failed test: ") == q->text));
 }

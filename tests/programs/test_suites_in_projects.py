@@ -166,7 +166,7 @@ def test_a_race_is_found_beside_a_broken_test(project):
     ('fail A; exit 2', 1), ('fail A; kill -SEGV $$', 1),
     ('fail A; sleep 1; echo panic: x; exit 1', 1)])
 def test_an_ignored_test_excuses_nothing_else(project, script, code):
-    config = {'run': ['sh', '-c', 'fail() { echo "--- FAIL: Test$1 (0s)"; }; ' + script],
+    config = {'run': ['sh', '-c', 'fail() { echo "--- FAIL: Test$1 (0s)"; echo FAIL; }; ' + script],
               'ignored_tests': ['TestA']}
     for keys, expected in ({'test': True}, code), ({}, 65):
         project.write('s.yaml', {'version': 2, 'duration': '9s', 'seeds': 2, 'cluster': {
@@ -212,19 +212,25 @@ def test_stalls_and_coverage_py_work_together(project, tracer):
 
 # ---- stale binaries ----
 
-def test_a_finding_does_not_pass_before_a_rebuild(project):
+def test_a_finding_does_not_pass_before_a_rebuild(project, monkeypatch):
     def build(source):
         project.write('x.c', source)
         project.compile('x.c', 'x', '-pthread')
 
+    monkeypatch.setenv('XDG_CACHE_HOME', str(project.path / 'cache'))
     build(LOCK_ORDER)
     project.fails('test', '--', './x')
     project.write('x.c', 'the fix')
     assert 'stale' in project.exits([1], 'run', 'findings')
     build(LOCK_ORDER.replace('FIXED = 0', 'FIXED = 1'))
     project.passes('run', 'findings', '--strict')
+    fixed = project.read('x.c')
     project.write('x.c', LOCK_ORDER)
-    assert re.search(r'x\.c\s+is\s+newer', project.exits([2], 'run', 'findings', '--seed', 1))
+    assert re.search(r'x\.c\s+has\s+changed', project.exits([2], 'run', 'findings', '--seed', 1))
+    project.write('x.c', fixed)  # as a checkout does
+    assert 'newer' not in project.passes('run', 'findings', '--strict', '--seed', 1)
+    shutil.rmtree(project.path / 'cache')
+    assert 'x.c is newer' in project.passes('run', 'findings', '--strict', '--seed', 1)
 
 
 @pytest.mark.slow

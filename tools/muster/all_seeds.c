@@ -4,6 +4,7 @@
 
 #include "sim/hosts.h"
 #include "sim/hosts/command/test_support.h"
+#include "tools/muster/options.h"
 
 static void fail_all(struct muster_report_scenario *s, struct muster_run_result *result,
                      struct muster_failure_request request)
@@ -56,7 +57,10 @@ void muster_all_seeds_check_binary(struct muster_report_scenario *s,
     struct muster_run_result result = {0};
     struct muster_report_total total;
     struct muster_memory m = {0};
-    const char *problem = tests ? tests->find_stale_binary(scenario, &m) : NULL;
+    const char *doubt = NULL;
+    const char *problem = tests ? tests->find_stale_binary(scenario, &doubt, &m) : NULL;
+    if (doubt && !problem)
+        muster_options_say("note: %s: %s", scenario->name, doubt);
     if (problem) {
         muster_report_sum(s, &total);
         muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "finding", problem);

@@ -86,6 +86,8 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
         fail(w, status == SERVICE_NOT_EXECUTED ? broken : MUSTER_CAUSE_VIOLATION, "%s%s'%s' %s%s",
              child.last, child.last[0] ? " (" : "", words[0], child_end(status, how),
              child.last[0] ? ")" : "");
+    else
+        (void)service_demand_tests(w, &quote, "`check`");
 }
 
 void run_checker(struct muster_world *w, const char *trace)

@@ -21,6 +21,8 @@ struct service_exit_quote {
     struct service_junit junit; /* a report among the lines */
     muster_time report_until;   /* like test_until, for tests.identity */
     bool has_later_error;       /* which may be the cause of the exit */
+    uint32_t unexplained;       /* 1 + the index of a test whose message is due; 0: none */
+    bool in_diagnostics;        /* of TAP, before their key `error` */
 };
 
 /* Take a line of output, printed at `now`. */

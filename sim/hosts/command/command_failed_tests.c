@@ -59,12 +59,12 @@ bool service_tests_failed(const struct service_tests *all)
     return false;
 }
 
-/* A Go test fails along with its subtest, "NAME/SUBTEST", which says more. */
+/* A Go test fails along with its subtest, "NAME/SUBTEST", which says more. Node's do, too. */
 static bool has_failed_subtest(const struct service_tests *all, const struct service_test *parent)
 {
     for (const struct service_test *t = all->at; t < all->at + all->count; t++) {
         const char *rest = service_text_after(t->name, parent->name);
-        if (t->has_failed && rest && *rest == '/')
+        if (t->has_failed && rest && (*rest == '/' || service_text_after(rest, " > ")))
             return true;
     }
     return false;

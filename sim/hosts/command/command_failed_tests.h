@@ -4,6 +4,7 @@
 #define MUSTER_SIM_HOSTS_COMMAND_COMMAND_FAILED_TESTS_H
 
 #include "sim/hosts/command/test_identity.h"
+#include "sim/hosts/command/test_totals.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -24,6 +25,7 @@ struct service_tests {
     struct service_test at[SERVICE_TESTS_MAX + 1]; /* the last one stands for all that do not fit */
     uint32_t count;
     struct test_identity identity;
+    struct test_totals totals;
 };
 
 /* Find or add a test. This may displace one that has not failed, and invalidates other pointers. */

@@ -132,15 +132,21 @@ static void end_failure(struct service_junit *j, struct service_tests *tests)
     const bool has_message = j->message[0] && strcmp(j->message, "Failed") != 0; /* as for Go */
     if (!test->has_failed)
         explain(test, has_message ? j->message : j->body);
-    test->has_failed = true;
+    test->has_failed = j->has_failed = true;
+    tests->identity.named++;
 }
 
 static void end_element(struct service_junit *j, struct service_tests *tests)
 {
     if (j->element == FAILURE && j->in_failure)
         end_failure(j, tests);
-    if (j->element == CASE)
+    if (j->element == CASE) {
+        tests->totals.xml.ran += !j->is_skipped;
+        tests->totals.xml.failed += j->has_failed;
+        j->is_skipped = j->has_failed = false;
         j->name[0] = j->class_name[0] = 0;
+    }
+    tests->totals.xml.reports += j->element == SUITE && j->depth == 1;
     j->depth -= j->element == SUITE && j->depth > 0;
     j->in_failure &= j->element == OTHER;
     j->element = OTHER;
@@ -153,6 +159,7 @@ static void end_tag_name(struct service_junit *j, struct service_tests *tests)
                  : strcmp(name, "testcase") == 0                              ? CASE
                  : strcmp(name, "failure") == 0 || strcmp(name, "error") == 0 ? FAILURE
                                                                               : OTHER;
+    j->is_skipped |= strcmp(j->word, "skipped") == 0;
     if (name > j->word) {
         end_element(j, tests);
     } else if (j->element == FAILURE) {

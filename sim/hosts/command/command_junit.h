@@ -15,6 +15,7 @@ struct service_junit {
     char quote;     /* around the current attribute value */
     char recent[2]; /* the previous two bytes */
     bool in_failure;
+    bool is_skipped, has_failed; /* the current test case */
     char word[16], entity[12]; /* a name in a tag; a reference from its "&" on */
     char class_name[SERVICE_TEST_NAME_SIZE], name[SERVICE_TEST_NAME_SIZE];
     char message[SERVICE_JUNIT_TEXT_SIZE], body[SERVICE_JUNIT_TEXT_SIZE];
@@ -22,7 +23,7 @@ struct service_junit {
     bool has_line;                      /* it is complete */
 };
 
-/* Add each test case with a <failure> or <error> to *tests. */
+/* Add each test case with a <failure> or <error> to *tests, and count all in its totals. */
 void service_junit_add(struct service_junit *j, struct service_tests *tests, const char *bytes,
                        size_t size);
 

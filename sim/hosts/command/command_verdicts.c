@@ -42,6 +42,19 @@ void service_identify(struct muster_world *w, const struct muster_property *p,
     world_identify(w, p, identity);
 }
 
+bool service_demand_tests(struct muster_world *w, const struct service_exit_quote *quote,
+                          const char *subject)
+{
+    char text[sizeof((struct muster_goal *)0)->text];
+    const struct test_counts counts = test_totals_sum(&quote->tests.totals);
+    if (counts.reports == 0)
+        return true;
+    (void)snprintf(text, sizeof text, "%s ran no test: all were skipped, or none was found",
+                   subject);
+    muster_pattern_goal(w, text, counts.ran > 0);
+    return counts.ran > 0;
+}
+
 static uint64_t count_faults(const struct muster_world *w)
 {
     uint64_t count = 0;

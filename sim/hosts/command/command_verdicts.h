@@ -55,5 +55,9 @@ void service_not_executed(struct muster_world *w, uint32_t node, const char *pro
 /* Give the failed tests of a program that has ended to world_identify. how: such as "timed out". */
 void service_identify(struct muster_world *w, const struct muster_property *p,
                       const struct service_exit_quote *quote, const char *how);
+/* A check has succeeded. If it is a test runner, it gets a warning unless it runs a test in some
+ * run. subject: names it in that. False if it has run none now. */
+bool service_demand_tests(struct muster_world *w, const struct service_exit_quote *quote,
+                          const char *subject);
 
 #endif

@@ -47,14 +47,10 @@ static void make_space(struct test_identity *x)
     x->count--;
 }
 
-void test_identity_enter(struct test_identity *x, const char *name, bool has_failed)
+static void enter(struct test_identity *x, const char *name, bool has_failed)
 {
     const uint32_t hash = add_hash(0, name);
     uint32_t i = 0;
-    if (has_failed && x->ignores && x->ignores(x->cookie, name)) {
-        x->has_ignored = true;
-        has_failed = false;
-    }
     while (i < x->count && x->at[i].name_hash != hash)
         i++;
     if (i == x->count) {
@@ -66,6 +62,21 @@ void test_identity_enter(struct test_identity *x, const char *name, bool has_fai
     }
     x->at[i].has_failed |= has_failed;
     x->current = i + 1;
+}
+
+void test_identity_enter_nested(struct test_identity *x, const char *name, const char *short_name)
+{
+    const bool is_ignored = x->ignores && x->ignores(x->cookie, name, short_name);
+    x->has_ignored |= is_ignored;
+    enter(x, is_ignored ? name : short_name, !is_ignored);
+}
+
+void test_identity_enter(struct test_identity *x, const char *name, bool has_failed)
+{
+    if (has_failed)
+        test_identity_enter_nested(x, name, name);
+    else
+        enter(x, name, false);
 }
 
 /* ---- stack frames ---- */

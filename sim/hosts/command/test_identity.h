@@ -31,18 +31,29 @@ struct test_identity {
     uint32_t count;
     uint32_t current; /* 1 + the index of the test that frames belong to; 0: none */
     struct test_digest rest;
-    /* Is asked about each failed test; true leaves it out. May be null. */
-    bool (*ignores)(const void *cookie, const char *name);
+    /* Is asked about each failed test; true leaves it out. May be null. short_name: the same, or
+     * without its suites. */
+    bool (*ignores)(const void *cookie, const char *name, const char *short_name);
     const void *cookie;
     bool has_ignored;
+    uint64_t named; /* reports of failed tests, ignored or not */
+    /* For a quote: the test of Mocha or Node that the last line has reported as failed, or "". */
+    char reported[2 * TEST_IDENTITY_NAME_SIZE];
     /* Private to test_runners.c. */
     uint8_t section;
     bool has_details;                    /* so a final list of names would only repeat them */
     char title[TEST_IDENTITY_NAME_SIZE]; /* that goes on in the next line */
+    char suites[2 * TEST_IDENTITY_NAME_SIZE]; /* of Node that are open, a line for each */
+    struct nested_test {
+        uint32_t line_hash; /* of its result, which Node repeats without the suites; 0: unused */
+        char suites[TEST_IDENTITY_NAME_SIZE];
+    } nested[TEST_IDENTITY_KEPT];
 };
 
 /* Find or add a test, and make it the current one. */
 void test_identity_enter(struct test_identity *x, const char *name, bool has_failed);
+/* Likewise for a failed test whose identity lacks its suites, as in stored findings. */
+void test_identity_enter_nested(struct test_identity *x, const char *name, const char *short_name);
 /* If a line is a stack frame in the user's code, add it to the current test and return true. */
 bool test_identity_add_frame(struct test_identity *x, const char *line);
 /* Append "NAME at FILE:LINE; …", or nothing if no test has failed. Returns false if one of them

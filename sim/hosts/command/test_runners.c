@@ -2,6 +2,7 @@
 /* Finds where each test runner begins and ends its report of a test: see test_identity.h. */
 #include "sim/hosts/command/test_identity.h"
 
+#include "core/base/crc32c.h"
 #include "sim/hosts/command/command_excerpt.h"
 
 #include <stdio.h>
@@ -29,6 +30,25 @@ static bool enter(struct test_identity *x, const char *name, const char *end, bo
     char copy[NAME_SIZE];
     (void)snprintf(copy, sizeof copy, "%.*s", end ? (int)(end - name) : NAME_SIZE - 1, name);
     test_identity_enter(x, copy, has_failed);
+    x->named += has_failed;
+    return true;
+}
+
+/* suites: a line for each. The name is "SUITE > SUITE > TEST". Returns true. */
+static bool enter_in_suites(struct test_identity *x, const char *suites, const char *name,
+                            const char *end)
+{
+    char whole[NAME_SIZE];
+    size_t used = 0;
+    _Static_assert(NAME_SIZE > 3 * sizeof x->suites, "the suites fit");
+    for (const char *stop; (stop = strchr(suites, '\n')); suites = stop + 1)
+        used += (size_t)snprintf(whole + used, sizeof whole - used, "%.*s > ", (int)(stop - suites),
+                                 suites);
+    (void)snprintf(whole + used, sizeof whole - used, "%.*s", end ? (int)(end - name) : NAME_SIZE,
+                   name);
+    test_identity_enter_nested(x, whole, whole + used);
+    service_text_append(x->reported, sizeof x->reported, whole);
+    x->named++;
     return true;
 }
 
@@ -46,6 +66,16 @@ static const char *after_number(const char *text, const char *separator)
     return digits > 0 ? service_text_after(text + digits, separator) : NULL;
 }
 
+/* Of "ID - MESSAGE"; null without a message. Only an id's parameters may contain " - ". */
+static const char *end_of_pytest_id(const char *id)
+{
+    const char *dash = strstr(id, " - "), *bracket = strchr(id, '[');
+    if (!dash || !bracket || bracket > dash)
+        return dash;
+    const char *end = strstr(bracket, "] - ");
+    return end ? end + 1 : NULL;
+}
+
 static bool read_pytest(struct test_identity *x, const char *line)
 {
     const char *title = line + strspn(line, "=_"), *id;
@@ -55,7 +85,7 @@ static bool read_pytest(struct test_identity *x, const char *line)
         return begin_section(x, x->has_details ? ANYWHERE : PYTEST_SUMMARY);
     if (x->section == PYTEST_SUMMARY &&
         ((id = service_text_after(line, "FAILED ")) || (id = service_text_after(line, "ERROR "))))
-        return enter(x, id, strstr(id + strcspn(id, strchr(id, '[') ? "]" : " "), " - "), true);
+        return enter(x, id, end_of_pytest_id(id), true);
     if (x->section != PYTEST_FAILURES)
         return false;
     if (line[0] == '=' && (strstr(line, "= PASSES =") || strstr(line, " failed")))
@@ -153,25 +183,91 @@ static bool read_mocha(struct test_identity *x, const char *line, const char *te
     service_text_append(name, sizeof name, start ? "" : text);
     x->title[0] = 0;
     if (text[strlen(text) - 1] == ':')
-        return enter(x, name, strrchr(name, ':'), true);
+        return enter_in_suites(x, "", name, strrchr(name, ':'));
     service_text_append(x->title, sizeof x->title, name);
     service_text_append(x->title, sizeof x->title, " ");
     return true;
 }
 
-/* The reporters `spec` and `tap`. */
-static bool read_node(struct test_identity *x, const char *line, const char *text)
+/* ---- node --test ---- */
+
+/* Keep so many of the open suites. Returns whether there were more. */
+static bool close_suites(struct test_identity *x, size_t depth)
 {
-    const char *name = service_text_after(line, "✖ ");
-    if (name && strcmp(name, "failing tests:") == 0)
-        return begin_section(x, NODE_FAILURES);
-    if (name && x->section == NODE_FAILURES)
-        return enter(x, name, strstr(name, "ms)") ? strrchr(name, ' ') : NULL, true);
-    if (x->current && strcmp(text, "failureType: 'subtestsFailed'") == 0)
-        x->at[x->current - 1].has_failed = x->at[x->current - 1].first[0] != 0;
-    name = after_number(service_text_after(text, "not ok "), " - ");
-    return name && enter(x, name, NULL, true);
+    char *at = x->suites;
+    for (; depth > 0 && strchr(at, '\n'); depth--)
+        at = strchr(at, '\n') + 1;
+    const bool had_more = *at != 0;
+    *at = 0;
+    return had_more;
 }
+
+static void open_suite(struct test_identity *x, size_t depth, const char *name)
+{
+    (void)close_suites(x, depth);
+    const size_t used = strlen(x->suites);
+    (void)snprintf(x->suites + used, sizeof x->suites - used, "%s\n", name);
+}
+
+static struct nested_test *find_nested(struct test_identity *x, uint32_t line_hash)
+{
+    for (struct nested_test *t = x->nested; t < x->nested + TEST_IDENTITY_KEPT; t++)
+        if (t->line_hash == line_hash)
+            return t;
+    return NULL;
+}
+
+/* The reporter `spec` prints a tree of all tests, and then the failed ones with their errors. */
+static bool read_node_spec(struct test_identity *x, const char *line, const char *text)
+{
+    const size_t depth = (size_t)(text - line) / 2;
+    const char *suite = service_text_after(text, "▶ "), *name = service_text_after(text, "✖ ");
+    if (suite && !strstr(suite, "ms)"))
+        open_suite(x, depth, suite);
+    else if (suite || service_text_after(text, "✔ "))
+        (void)close_suites(x, depth);
+    if (!name)
+        return false;
+    if (strcmp(name, "failing tests:") == 0)
+        return begin_section(x, NODE_FAILURES);
+    if (strstr(name, "ms) # ")) /* it is marked as unfinished, and may fail */
+        return begin_section(x, x->section);
+    const uint32_t hash = muster_crc32c(0, name, strlen(name)) | 1;
+    if (x->section == NODE_FAILURES && text == line) {
+        struct nested_test *t = find_nested(x, hash);
+        if (t)
+            t->line_hash = 0;
+        return enter_in_suites(x, t ? t->suites : "", name,
+                               strstr(name, "ms)") ? strrchr(name, ' ') : NULL);
+    }
+    struct nested_test *unused = find_nested(x, 0);
+    if (close_suites(x, depth)) {
+        x->named++; /* a parent, which the totals count and the list omits */
+    } else if (unused) {
+        *unused = (struct nested_test){.line_hash = hash};
+        memcpy(unused->suites, x->suites, strnlen(x->suites, sizeof unused->suites - 1));
+    }
+    return false;
+}
+
+static bool read_tap(struct test_identity *x, const char *line, const char *text)
+{
+    const size_t depth = (size_t)(text - line) / 4;
+    const char *name = service_text_after(text, "# Subtest: ");
+    if (name)
+        open_suite(x, depth, name);
+    if (x->current && strcmp(text, "failureType: 'subtestsFailed'") == 0)
+        x->at[x->current - 1].has_failed &= x->at[x->current - 1].first[0] != 0;
+    name = after_number(service_text_after(text, "not ok "), " - ");
+    if (!name)
+        return false;
+    if (strcasestr(name, " # todo") || strcasestr(name, " # skip"))
+        return begin_section(x, x->section);
+    (void)close_suites(x, depth);
+    return enter_in_suites(x, x->suites, name, NULL);
+}
+
+/* ---- all ---- */
 
 static bool ends_report(const char *text)
 {
@@ -188,6 +284,7 @@ static bool ends_report(const char *text)
 bool test_identity_read(struct test_identity *x, const char *line)
 {
     const char *text = line + strspn(line, " \t");
+    x->reported[0] = 0;
     if (!text[0])
         return false;
     /* These two quote what the tests have printed. */
@@ -197,7 +294,7 @@ bool test_identity_read(struct test_identity *x, const char *line)
         return read_cargo(x, line);
     if (read_pytest(x, line) || read_unittest(x, line) || read_go(x, line) || read_cargo(x, line) ||
         read_junit(x, line, text) || read_jest_or_vitest(x, line) || read_mocha(x, line, text) ||
-        read_node(x, line, text))
+        read_node_spec(x, line, text) || read_tap(x, line, text))
         return true;
     if (x->current && ends_report(text))
         x->current = 0;

@@ -20,13 +20,17 @@ struct muster_test_observer {
     void (*explained)(void *cookie);
     /* The run is over. open_file: reads the regular file at the path of an event, or gives null. */
     void (*ended)(void *cookie, FILE *(*open_file)(int node, const char *path));
+    /* It has succeeded, but its runner has found no test, or skipped all. */
+    void (*ran_nothing)(void *cookie);
 };
 
 struct muster_test_support {
     /* Applies to later runs of this process, which it must outlive; null: none. */
     void (*observe)(const struct muster_test_observer *observer);
-    /* Why a test binary of the scenario is out of date, with the remedy, in *m; or null. */
-    const char *(*find_stale_binary)(const struct muster_scenario *s, struct muster_memory *m);
+    /* Why a test binary of the scenario is out of date, with the remedy, in *m; or null.
+     * *ret_doubt: likewise, if only times suggest it. Records the sources of current binaries. */
+    const char *(*find_stale_binary)(const struct muster_scenario *s, const char **ret_doubt,
+                                     struct muster_memory *m);
 };
 
 #endif

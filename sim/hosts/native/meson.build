@@ -70,6 +70,7 @@ native_lib = static_library('muster-native', python_hooks, node_hook, java_agent
     'native_restarts.c',
     'native_retries.c',
     'native_stale_binaries.c',
+    'build_record.c',
     'native_stalls.c',
     'native_start_order.c',
     'native_test_nodes.c',

@@ -66,6 +66,15 @@ static void record(struct native_node *n, uint16_t kind, const struct muster_ent
     (void)native_record(n, r);
 }
 
+static void count_tests(struct native_node *n, struct native_command *c)
+{
+    char command[SHOWN_SIZE], subject[2 * SHOWN_SIZE];
+    (void)snprintf(subject, sizeof subject, "final check %td, %s,",
+                   1 + (c->entry - n->run->scenario->finals), describe(n, c->entry, command));
+    native_test_reports_quote(n, c->program, &c->quote);
+    (void)service_demand_tests(n->run->world, &c->quote, subject);
+}
+
 /* Record the result and free the slot. problem: null if it has succeeded. */
 static void conclude(struct native_node *n, struct native_command *c, const char *problem)
 {
@@ -87,6 +96,8 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     }
     struct native_worker *worker = native_worker_of(n->run, e);
     if (final_check_is(n->run->world, e)) {
+        if (!problem)
+            count_tests(n, c);
         final_check_ended(n->run->world, n->index, problem ? text : NULL);
     } else if (worker) {
         native_retries_note(n->run, worker, c->started, problem ? text : NULL);

@@ -297,6 +297,8 @@ void native_ended(void *self, int node, int program, int status)
         n->now.channel.is_pending = false;
     else
         native_test_reports_quote(n, program, &n->now.quote);
+    if (status == 0 && !sets_up)
+        native_test_count(n, program);
     if (status != 0 && native_test_excuses(n, status))
         status = 0;
     if (n->now.kill_at && service_is_fatal(status) && !native_disk_excuses(n, status)) {

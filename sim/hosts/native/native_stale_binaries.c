@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds test binaries that no longer match their project. Like make, it goes by modification
- * times. */
+/* Finds test binaries that no longer match their project. A source that is not newer than the
+ * binary is taken to be its own, and recorded. A newer one is compared with that record, because a
+ * checkout renews all times. */
 #include "sim/hosts/native/native_test_nodes.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/native/build_record.h"
 #include "sim/runner/external_tool.h"
 #include "sim/supervisor/symbols/code_map.h"
 
@@ -21,6 +23,8 @@ struct binary {
     const char *directory, *path; /* the working directory, and the file on the host */
     struct timespec built;
     struct muster_memory *memory;
+    struct build_record record;
+    const char *changed, *newer; /* the first source that differs, and that may; null: none */
 };
 
 static const char *in_directory(const char *directory, const char *path, struct muster_memory *m)
@@ -36,23 +40,37 @@ static bool is_newer(const char *path, struct timespec than)
                                              : st.st_mtim.tv_nsec > than.tv_nsec);
 }
 
+static void check_source(struct binary *b, const char *directory, const char *file)
+{
+    const char *path = in_directory(directory, file, b->memory);
+    if (!is_newer(path, b->built)) {
+        if (access(path, R_OK) == 0)
+            build_record_add(&b->record, path);
+        return;
+    }
+    const enum source_state state = build_record_compare(&b->record, path);
+    if (state == SOURCE_CHANGED && !b->changed)
+        b->changed = muster_memory_copy(b->memory, file, strlen(file));
+    if (state == SOURCE_UNKNOWN && !b->newer)
+        b->newer = muster_memory_copy(b->memory, file, strlen(file));
+}
+
 /* Build tools do not watch dependencies and system headers, so a rebuild might not help there. */
-static const char *find_newer_source(const struct binary *b)
+static void check_named_sources(struct binary *b)
 {
     const struct sv_code_map map = sv_code_map_of(b->path, false);
-    const char *newer = NULL;
-    uint32_t previous = 0;
-    for (uint32_t i = 1; i < map.count->functions && !newer; i++) {
+    struct muster_buffer seen = {0};
+    for (uint32_t i = 1; i < map.count->functions; i++) {
         const struct sv_code_function *f = &map.functions[i];
         const char *file = map.text + f->file;
-        if (!f->is_user || f->is_dependency || f->file == previous || strstr(file, "/usr/include/"))
+        if (!f->is_user || f->is_dependency || strstr(file, "/usr/include/") ||
+            (seen.used > 0 && memmem(seen.at, seen.used, &file, sizeof file)))
             continue;
-        previous = f->file;
-        if (is_newer(in_directory(b->directory, file, b->memory), b->built))
-            newer = muster_memory_copy(b->memory, file, strlen(file));
+        muster_buffer_append(&seen, &file, sizeof file);
+        check_source(b, b->directory, file);
     }
+    free(seen.at);
     sv_code_map_release(&map);
-    return newer;
 }
 
 /* ---- Cargo, which names a binary deps/TARGET-HASH and keeps those with earlier hashes ---- */
@@ -66,16 +84,14 @@ static char *cargo_sources(const char *binary, struct muster_memory *m)
 }
 
 /* This needs no debug information. Paths are relative to the workspace, a parent directory. */
-static const char *find_newer_cargo_source(const struct binary *b)
+static void check_cargo_sources(struct binary *b)
 {
     char *list = cargo_sources(b->path, b->memory);
     char *root = muster_tool_format(b->memory, "%s", b->directory);
     while (root[0] && access(in_directory(root, "Cargo.lock", b->memory), F_OK) != 0)
         *strrchr(root, '/') = 0;
     for (const char *file; (file = strsep(&list, " "));)
-        if (is_newer(in_directory(root, file, b->memory), b->built))
-            return file;
-    return NULL;
+        check_source(b, root, file);
 }
 
 /* A program, its tests and its library's tests share one name. Their root files differ, and the
@@ -113,7 +129,8 @@ static const char *find_cargo_successor(const struct binary *b)
 
 /* ---- commands ---- */
 
-static const char *check_word(const char *directory, const char *word, struct muster_memory *m)
+static const char *check_word(const char *directory, const char *word, const char **ret_doubt,
+                              struct muster_memory *m)
 {
     struct binary b = {directory, in_directory(directory, word, m), .memory = m};
     struct stat status;
@@ -126,24 +143,34 @@ static const char *check_word(const char *directory, const char *word, struct mu
     if (successor)
         return muster_tool_format(m, "the test binary %s is stale: Cargo has since built %s; put "
                                      "that name under `run`", muster_path_name(word), successor);
-    const char *source = is_cargo ? find_newer_cargo_source(&b) : NULL;
-    source = source ? source : find_newer_source(&b);
-    return source ? muster_tool_format(m, "the test binary %s is stale: %s is newer; rebuild it",
-                                       muster_path_name(word), source)
-                  : NULL;
+    b.record = build_record_open(b.path, m);
+    if (is_cargo)
+        check_cargo_sources(&b);
+    check_named_sources(&b);
+    build_record_close(&b.record);
+    if (b.changed)
+        return muster_tool_format(m, "the test binary %s is stale: %s has changed; rebuild it",
+                                  muster_path_name(word), b.changed);
+    if (b.newer)
+        *ret_doubt = muster_tool_format(m, "%s is newer than the test binary %s; if it has "
+                                           "changed, rebuild that",
+                                        b.newer, muster_path_name(word));
+    return NULL;
 }
 
-const char *native_find_stale_binary(const struct muster_scenario *s, struct muster_memory *m)
+const char *native_find_stale_binary(const struct muster_scenario *s, const char **ret_doubt,
+                                     struct muster_memory *m)
 {
     const struct muster_service_config *c;
     const char *problem = NULL;
     char directory[PATH_MAX];
+    *ret_doubt = NULL;
     for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++) {
         if (!c->is_test || c->image.name ||
             !realpath(muster_service_directory(c, &c->run, m), directory))
             continue;
         for (const char *const *word = c->run.word; *word && !problem; word++)
-            problem = check_word(directory, *word, m); /* it may follow `env` or `timeout` */
+            problem = check_word(directory, *word, ret_doubt, m); /* it may follow `env` */
     }
     return problem;
 }

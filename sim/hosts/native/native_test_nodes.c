@@ -34,13 +34,17 @@ static void report_begin(int64_t at)
     observer->began(observer->cookie, (muster_time)at);
 }
 
-static bool is_ignored(const void *list, const char *test)
+/* Findings of 0.6.0 lack Node's suites, and may have pytest's message after its id. */
+static bool is_ignored(const void *list, const char *test, const char *short_name)
 {
     if (observer)
         observer->failed(observer->cookie, test);
-    for (const struct muster_doc *name = muster_doc_child(list, 0); name; name = name->next)
-        if (strcmp(name->text, test) == 0)
+    for (const struct muster_doc *name = muster_doc_child(list, 0); name; name = name->next) {
+        const char *rest = service_text_after(name->text, test);
+        if ((rest && !rest[0]) || strcmp(name->text, short_name) == 0 ||
+            (rest && strstr(test, ".py::") && service_text_after(rest, " - ")))
             return true;
+    }
     return false;
 }
 
@@ -101,13 +105,18 @@ bool native_test_excuses(struct native_node *n, int status)
     char names[MUSTER_IDENTITY_SIZE];
     struct muster_text others = muster_text_in(names, sizeof names);
     (void)test_identity_write(tests, &others);
-    const bool is_explained = WIFEXITED(status) && !q->has_later_error &&
+    const char *gap = test_totals_find_gap(&q->tests.totals, tests->named);
+    const bool is_explained = WIFEXITED(status) && !q->has_later_error && !gap &&
                               test_identity_explains_exit(tests, WEXITSTATUS(status));
     if (observer && is_explained && others.length > 0)
         observer->explained(observer->cookie);
     if (!tests->has_ignored || q->has_later_error)
         return false;
     q->text[0] = 0;
+    if (others.length == 0 && gap) {
+        service_text_append(q->text, sizeof q->text, "; apart from its ignored tests: ");
+        service_text_append(q->text, sizeof q->text, gap);
+    }
     if (others.length == 0)
         return is_explained;
     service_text_append(q->text, sizeof q->text, "; failed test: ");
@@ -119,6 +128,15 @@ void native_test_close(void)
 {
     if (observer)
         observer->ended(observer->cookie, muster_supervisor_open_file);
+}
+
+void native_test_count(struct native_node *n, int program)
+{
+    if (!n->config->is_test)
+        return;
+    native_test_reports_quote(n, program, &n->now.quote);
+    if (!service_demand_tests(n->run->world, &n->now.quote, n->name) && observer)
+        observer->ran_nothing(observer->cookie);
 }
 
 void native_test_passed(const struct native_node *n)

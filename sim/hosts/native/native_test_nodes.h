@@ -17,12 +17,15 @@ bool native_test_excuses(struct native_node *n, int status);
 /* Call this before the supervisor closes. */
 void native_test_close(void);
 /* native_stale_binaries.c: as `find_stale_binary` in struct muster_test_support. */
-const char *native_find_stale_binary(const struct muster_scenario *s, struct muster_memory *m);
+const char *native_find_stale_binary(const struct muster_scenario *s, const char **ret_doubt,
+                                     struct muster_memory *m);
 
 /* Add the caller's variables, as a shell would pass them on. */
 void native_test_inherit(struct service_environment *e);
 /* The node's program has exited with 0. */
 void native_test_passed(const struct native_node *n);
+/* A node's program has exited with 0. If it is a suite, demand that it has run a test. */
+void native_test_count(struct native_node *n, int program);
 /* Fail the run if a test waits, and nothing can happen any more. Returns whether it did. */
 bool native_test_find_deadlock(struct native_run *run);
 /* The run has reached its end: fail it if the node has a test that still runs. */

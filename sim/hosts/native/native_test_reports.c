@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads the JUnit reports of a command that has failed. They are found by its file events, so no
+/* Reads the JUnit reports of a command that has ended. They are found by its file events, so no
  * key has to name them, and a stale report is never read. */
 #include "sim/hosts/native/native_lifecycle.h"
 
@@ -38,8 +38,9 @@ void native_test_reports_quote(const struct native_node *n, int program,
                                struct service_exit_quote *quote)
 {
     char bytes[4096];
-    if (service_tests_failed(&quote->tests))
-        return;
+    /* Names from the output are kept, because stored findings have those. */
+    struct service_tests counted = {0};
+    struct service_tests *tests = service_tests_failed(&quote->tests) ? &counted : &quote->tests;
     for (const struct native_report_file *f = n->now.reports; f; f = f->next) {
         struct service_junit report = {0};
         FILE *in =
@@ -47,8 +48,11 @@ void native_test_reports_quote(const struct native_node *n, int program,
         if (!in)
             continue;
         for (size_t size; (size = fread(bytes, 1, sizeof bytes, in)) > 0;)
-            service_junit_add(&report, &quote->tests, bytes, size);
+            service_junit_add(&report, tests, bytes, size);
         (void)fclose(in);
     }
-    service_exit_quote_tests(quote);
+    if (tests == &quote->tests)
+        service_exit_quote_tests(quote);
+    else if (counted.totals.xml.reports > 0)
+        quote->tests.totals.xml = counted.totals.xml;
 }

@@ -32,15 +32,15 @@ static bool has_verdict(const struct muster_run_result *result)
     return muster_cause_is_failed_check(result->cause) && result->cause != MUSTER_CAUSE_CRASH;
 }
 
-/* `go test` deletes such a binary. `go test -c` builds it in the working directory instead. */
-static bool is_temporary(const char *program)
+bool test_is_temporary(const char *program)
 {
     return strstr(program, "/go-build") && muster_ends_with(program, ".test");
 }
 
 static const char *lasting_program(const char *program, struct muster_memory *m)
 {
-    return is_temporary(program) ? muster_text_joined("./", muster_path_name(program), m) : program;
+    return test_is_temporary(program) ? muster_text_joined("./", muster_path_name(program), m)
+                                      : program;
 }
 
 /* ---- reporting ---- */
@@ -85,7 +85,7 @@ static const char *keep_failure(struct test_search *x, const struct test_case *c
         muster_failure_make(result, &(struct muster_failure_request){.program = "", .path = ""});
     if (!out || !run->failure)
         muster_memory_short();
-    if (is_temporary(x->request.command[0])) {
+    if (test_is_temporary(x->request.command[0])) {
         fputs("cd ", out);
         muster_options_print_quoted(out, x->directory);
         fputs(" && go test -c && ", out);
@@ -222,7 +222,7 @@ static bool shrink(struct test_search *x, const struct test_case *c,
 static bool save(const struct test_search *x, struct muster_finding_file *f)
 {
     const char *program = x->request.command[0];
-    for (const char *at; is_temporary(program) && (at = strstr(f->text, program));)
+    for (const char *at; test_is_temporary(program) && (at = strstr(f->text, program));)
         f->text = muster_tool_format(f->memory, "%.*s%s%s", (int)(at - f->text), f->text,
                                      lasting_program(program, f->memory), at + strlen(program));
     return muster_finding_save(f) == 0;

@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "reports/logs/wording.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/nearby_stalls.h"
 #include "sim/runner/snapshots.h"
@@ -283,7 +284,7 @@ static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
     struct batch *b = cookie;
     (void)range;
     b->is_over |= muster_jobs_cpu() - b->cpu_before >= b->search->cpu_left ||
-                  muster_runner_now() >= b->deadline;
+                  muster_runner_now() >= b->deadline || muster_budget_left() == 0;
     return !b->is_over;
 }
 

@@ -48,6 +48,11 @@ static void on_explained(void *cookie)
     f->search->news->is_explained = fflush(f->failed) == 0;
 }
 
+static void on_ran_nothing(void *cookie)
+{
+    ((struct first_run *)cookie)->search->news->ran_nothing = true;
+}
+
 static void on_ended(void *cookie, FILE *(*open_file)(int node, const char *path))
 {
     struct first_run *f = cookie;
@@ -85,8 +90,8 @@ static const struct muster_doc *list_names(char *text, struct muster_memory *m)
 static bool run_observed(struct test_search *x, uint64_t seed, struct first_run *f,
                          struct muster_run_result *result)
 {
-    const struct muster_test_observer observer = {f,         on_launched,  on_began,
-                                                  on_failed, on_explained, on_ended};
+    const struct muster_test_observer observer = {
+        f, on_launched, on_began, on_failed, on_explained, on_ended, on_ran_nothing};
     const struct test_audience shown = {stdout, stderr, on_record, f}, silent = {0};
     const struct muster_doc *root = test_scenario(x, x->cases, seed, &x->memory);
     struct muster_scenario *s = test_load(x, root);
@@ -97,6 +102,8 @@ static bool run_observed(struct test_search *x, uint64_t seed, struct first_run 
                                                f->notes ? &shown : &silent, result);
     if (support)
         support->observe(NULL);
+    if (support && f->notes && !test_is_temporary(x->request.command[0])) /* record its sources */
+        (void)support->find_stale_binary(s, &(const char *){NULL}, &x->memory);
     muster_scenario_free(s);
     result->seed = seed;
     return has_run;

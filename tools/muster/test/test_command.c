@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "sim/runner/budget.h"
 #include "sim/world/merge_mistakes.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/output_checks.h"
@@ -21,6 +22,7 @@
 #define TIMEOUT_MARGIN (120 * MUSTER_SECOND)
 #define PATIENCE_MIN   (10 * MUSTER_SECOND)
 #define SLOWDOWN_MAX   10 /* of a run by its breakpoints */
+#define NO_TEST        "it ran no test: all were skipped, or none was found"
 
 /* The unreported failure with the lowest seed, or null. */
 static struct test_case *next_failure(const struct test_search *x)
@@ -54,6 +56,8 @@ static int search(struct test_search *x, const struct muster_run_result *first)
             TIMEOUT_FACTOR * first->simulated / MUSTER_SECOND * MUSTER_SECOND + TIMEOUT_MARGIN;
     if (budget != MUSTER_NEVER)
         x->patience = budget + PATIENCE_MIN + SLOWDOWN_MAX * first->wall;
+    if (q->has_time)
+        muster_budget_set(q->shared.time, q->shared.cpu_time);
     x->workers = count_workers(x, first->wall);
     test_add_cases(x);
     while (!muster_interrupted && (code != TEST_EXIT_FAILED || x->request.keeps_going)) {
@@ -77,7 +81,8 @@ static void search_other_tests(struct test_search *x, struct muster_run_result *
     if (can_go_on && !x->request.keeps_going)
         fputs("  to search the other tests for races, pass --keep-going\n", stderr);
     if (!can_go_on && x->request.keeps_going)
-        fputs("  cannot keep going: the command did not end with a report of failed tests\n",
+        fputs("  cannot keep going: the command did not end with a report of failed tests, and\n"
+              "  totals that count no other failure\n",
               stderr);
     if (!can_go_on || !x->request.keeps_going)
         return;
@@ -114,7 +119,9 @@ static void print_pass(const struct test_search *x, muster_dur simulated)
     else if (fewest != UINT64_MAX)
         fprintf(stderr, "  %u of %u tests also ran alone, each with at least %" PRIu64 " %s\n",
                 alone, (unsigned)x->case_count - 1, fewest, fewest == 1 ? "seed" : "seeds");
-    if (stalls == 0 && x->runs > 0)
+    if (x->news->ran_nothing)
+        fputs("  warning: " NO_TEST "\n", stderr);
+    else if (stalls == 0 && x->runs > 0)
         fputs("  no thread was stalled, so this pass says little about races; stalls need several\n"
               "  threads that run Go, Java, Python, or C, C++ or Rust with debug information\n",
               stderr);
@@ -132,6 +139,8 @@ static bool fails_strictly(const struct test_search *x, struct muster_run_result
         why = "no thread was stalled, so a pass says little about races";
     if (first->mistakes.count > 0)
         why = muster_mistake_describe(&first->mistakes.at[0], text, sizeof text);
+    if (x->news->ran_nothing)
+        why = NO_TEST;
     if (why)
         muster_run_result_fail(first, MUSTER_CAUSE_UNMET, "strict", why);
     return why != NULL;
@@ -225,6 +234,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         muster_memory_short();
     muster_catch_interrupts();
     code = run_command(o, &x);
+    muster_budget_close(muster_options_say, "a seed's run and the report of a failure");
     if (x.collected)
         (void)fclose(x.collected);
     muster_subprocess_unshare(x.news, sizeof *x.news);

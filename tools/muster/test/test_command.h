@@ -17,7 +17,7 @@ struct test_request {
     char *const *command; /* ends with null */
     struct muster_shared_options shared; /* times of the search; MUSTER_NEVER: no limit */
     uint64_t seed_first, seed_last;      /* of the search */
-    bool is_one_seed, keeps_going, starts_afresh, has_jobs;
+    bool is_one_seed, keeps_going, starts_afresh, has_jobs, has_time;
     muster_dur timeout;  /* 0: not given */
     muster_dur max_stall;
     const char *findings;
@@ -36,6 +36,7 @@ struct test_case {
 
 /* What workers tell their parent, in shared memory. */
 struct test_news {
+    bool ran_nothing; /* by the totals of the first run */
     _Atomic uint64_t stalls; /* in all runs */
     bool may_have_clues;     /* a run that was shown has met a refusal, or made a lookup */
     /* Of the run without stalls: */
@@ -155,5 +156,7 @@ int test_report_strict(struct test_search *x, const struct muster_run_result *re
                        struct muster_report_run *run);
 /* Shrink, show and save the failure of a case. Returns the exit code; 0: it does not count. */
 int test_explain(struct test_search *x, struct test_case *c);
+/* `go test` deletes such a binary. `go test -c` builds it in the working directory instead. */
+bool test_is_temporary(const char *program);
 
 #endif

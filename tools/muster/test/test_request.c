@@ -68,19 +68,19 @@ int test_request_read(struct muster_options *o, struct test_request *r)
                                        "'muster run'");
     if (i == MUSTER_OPTION_WRONG || muster_search_options_read(o, r, &r->shared) != 0)
         return MUSTER_EXIT_USAGE;
-    const bool has_time = r->shared.time || r->shared.cpu_time;
+    r->has_time = r->shared.time || r->shared.cpu_time;
     r->command = o->argv + words.at - 1;
     r->is_one_seed = muster_options_has(o, "--seed");
     r->has_jobs = muster_options_has(o, "--jobs");
     if (r->shared.seeded && r->shared.seed_first == 0)
         return muster_options_usage(o, "expected seeds from 1 on");
-    if (r->is_one_seed && has_time)
+    if (r->is_one_seed && r->has_time)
         return muster_options_usage(o, "'--seed' excludes '--time' and '--cpu-time'");
     if (muster_reports_take_output(&r->shared) || strcmp(r->findings, "-") == 0 ||
         (r->collect && strcmp(r->collect, "-") == 0))
         return muster_options_usage(o, "expected a path; standard output belongs to the command");
     r->seed_first = r->shared.seed_first;
     if (!r->is_one_seed)
-        set_budget(r, has_time || r->shared.seeded);
+        set_budget(r, r->has_time || r->shared.seeded);
     return muster_shared_options_start(o, &r->shared);
 }
