@@ -274,6 +274,42 @@ paths:
               properties:
                 floor: {type: integer, minimum: 0, description: Above every epoch that a target knows}
       responses: *outcomes
+  /request:
+    post:
+      operationId: request
+      summary: Ask the policy for an action; done when it has accepted, and its state is stored
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [action, member]
+              properties:
+                action: {type: string, maxLength: 31}
+                member: {type: string, maxLength: 63}
+                reason: {type: string, maxLength: 255}
+      responses: *outcomes
+  /tell:
+    post:
+      operationId: tell
+      summary: Send the policy a message; done when it has accepted, and its state is stored
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [message]
+              properties:
+                message: {type: string, maxLength: 31}
+                member: {type: string, maxLength: 63}
+                text: {type: string, maxLength: 255}
+      responses: *outcomes
   /reload:
     post:
       operationId: reload
@@ -419,12 +455,13 @@ components:
         policy:
           type: [object, "null"]
           description: The custom policy that the config selects.
-          required: [name, version, faults, differs_at, state]
+          required: [name, version, faults, differs_at, numbers, state]
           properties:
             name: {type: string}
             version: {type: integer}
             faults: {type: integer, description: Dropped decisions since the start.}
             differs_at: {type: array, items: {type: string}}
+            numbers: {type: object, description: "By member and name; null if unknown."}
             state:
               type: [object, "null"]
               description: Its fields by key. A time is an age in seconds, or null if unset.

@@ -11,7 +11,7 @@
 
 /* Escaping can triple the length of a string. */
 #define MUSTER_STATUS_TEXT_MAX                                                                     \
-    (1024 + MUSTER_NUMBERS_TEXT_MAX +                                                              \
+    (1024 + 3 * MUSTER_NUMBERS_TEXT_MAX +                                                          \
      MUSTER_ANOMALIES_MAX * (256 + 3 * (MUSTER_NAME_MAX + MUSTER_METADATA_MAX)))
 
 struct muster_status_head {

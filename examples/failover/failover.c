@@ -210,5 +210,7 @@ const struct muster_policy failover_policy = {
               .words = (const char *const[]){"standby", "stray", "following", "promoting",
                                              "primary", "fencing", "fenced", NULL}),
         {0}},
+    .unfinished = (const char *const[]){"fenced_at", "stage=fencing", "stage=promoting",
+                                        "stage=stray", "stage=following", NULL},
     .decide = decide,
 };

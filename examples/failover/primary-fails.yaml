@@ -5,7 +5,9 @@ cluster:
   config: {include: failover-settings.yaml}
   script: require 'databases'
 targets:
-  databases: {runs: default, takes: 2s}
+  power: {runs: fence, takes: 2s, heals: subject, sets: {numbers: {writable: 0}}}  # back read-only
+  promotion: {runs: promote, takes: 2s, sets: {numbers: {writable: 1}}}
+  replication: {runs: default, takes: 2s}
 health:
   n1: [{at: 0s, numbers: {writable: 1, position: 500}}]
   n2: [{at: 0s, numbers: {writable: 0, position: 400}}]

@@ -33,7 +33,12 @@ static bool changes_only_recovery(const struct muster_config *next,
     struct muster_config rest = *next;
     memcpy(rest.policy_settings, running->policy_settings, sizeof rest.policy_settings);
     rest.labels = running->labels;
-    rest.recovery = running->recovery;
+    rest.recovery.poll_interval = running->recovery.poll_interval;
+    for (uint32_t i = 0; i < rest.recovery.action_count; i++) {
+        rest.recovery.action[i].cooldown = running->recovery.action[i].cooldown;
+        rest.recovery.action[i].timeout = running->recovery.action[i].timeout;
+        rest.recovery.action[i].max_retries = running->recovery.action[i].max_retries;
+    }
     const bool same = strcmp(text_of(&rest, &memory), text_of(running, &memory)) == 0;
     muster_memory_free(&memory);
     return same;
@@ -66,8 +71,8 @@ static const char *why_no_reload(const struct muster_scenario *s, uint32_t from,
     if (muster_reload_check(next, running, s->members, d) != 0)
         return d->at[0].text;
     if (!changes_only_recovery(next, running))
-        return "a simulated reload can change only the policy's settings, labels and actions;"
-               " use 'stop' and 'restart'";
+        return "a simulated reload can change only the policy's settings, labels, poll_interval, "
+               "cooldowns, timeouts and retries; use 'stop' and 'restart'";
     return NULL;
 }
 

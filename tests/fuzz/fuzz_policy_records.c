@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A member's status record, and the policy's entries in a ledger: whatever is accepted can be
- * written again, and then reads the same. */
+ * written again, and then reads the same. Also named numbers and operators' commands. */
 #include "core/node/status_record.h"
+#include "core/recovery/policy_commands.h"
+#include "core/recovery/policy_numbers.h"
 #include "core/recovery/policy_state.h"
 #include "core/recovery/recent_runs.h"
 #include "tests/fuzz/fuzz_target.h"
@@ -61,11 +63,40 @@ static void check_state(struct muster_bytes ledger)
     assert(is_kept && memcmp(&values, &again, sizeof values) == 0);
 }
 
+static const struct muster_policy steered = {
+    .actions = (const char *const[]){"a", NULL},
+    .requests = (const char *const[]){"a", NULL},
+    .messages = (const struct muster_policy_message[]){{"a", true, true}, {"b"}, {0}},
+    .numbers = (const struct muster_policy_number[]){{"a"}, {0}}};
+
+static void check_numbers(struct muster_bytes health)
+{
+    struct muster_health_number number, again;
+    muster_policy_read_numbers(&steered, health, &number);
+    muster_policy_filter_numbers(&steered, health, room);
+    muster_policy_read_numbers(&steered, muster_text_bytes(room), &again);
+    assert(again.known == number.known && again.value == number.value);
+}
+
+static void check_command(uint64_t verb, struct muster_bytes text)
+{
+    struct muster_text line = muster_text_in(room, sizeof room), why = muster_text_in(NULL, 0);
+    struct muster_policy_command c;
+    muster_text_add_bytes(&line, text);
+    const bool is_valid = muster_policy_parse_command(&steered, &place, verb, room, &c, &why);
+    assert(is_valid == (why.length == 0));
+    assert(!is_valid || strlen(c.text) <= MUSTER_COMMAND_TEXT_MAX);
+    assert(!is_valid || (c.member < place.count) == (c.message != 1));
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct muster_bytes text = {data, size};
     check_status(text);
     check_runs(text);
     check_state(text);
+    check_numbers(text);
+    check_command(MUSTER_VERB_REQUEST, text);
+    check_command(MUSTER_VERB_TELL, text);
     return 0;
 }

@@ -157,6 +157,7 @@ unit_programs = {
       'outside_parts',
       'phase',
       'phase_defaults',
+      'policy_commands',
       'policy_records',
       'policy_registry',
       'random',

@@ -4,8 +4,10 @@
 #include "sim/musterd/incident/findings.h"
 
 #include "core/health/health.h"
+#include "core/recovery/policy_numbers.h"
 
 #define COMPONENTS_MAX 8 /* that a scenario can name for a member */
+#define CHANGES_MAX    50 /* of one member's named numbers */
 
 static const char *const systems[] = {[MUSTER_SYSTEM_UNKNOWN] = "UNKNOWN",
                                       [MUSTER_SYSTEM_HEALTHY] = "HEALTHY",
@@ -125,8 +127,61 @@ static void find_of_member(struct findings *f, uint16_t member)
     }
 }
 
+/* ---- named numbers ---- */
+
+/* "lag: 5, load: UNKNOWN"; empty if the member's policy reads no numbers. */
+static const char *write_numbers(struct evidence *e, const struct sighting *s)
+{
+    const struct muster_policy *p = evidence_config(e, s->life)->policy;
+    struct muster_health_number numbers[MUSTER_HEALTH_NUMBERS_MAX];
+    const char *text = "";
+    if (!p || !p->numbers)
+        return text;
+    muster_policy_read_numbers(p, muster_text_bytes(s->health.text), numbers);
+    for (uint32_t i = 0; p->numbers[i].name; i++) {
+        const char *value = evidence_text(e, "%llu", (unsigned long long)numbers[i].value);
+        text = evidence_text(e, "%s%s%s: %s", text, i > 0 ? ", " : "", p->numbers[i].name,
+                             numbers[i].known ? value : "UNKNOWN");
+    }
+    return text;
+}
+
+static void add_numbers(struct findings *f, const struct sighting *s, const char **present)
+{
+    struct evidence *e = f->e;
+    const char *name = e->names[s->member], *numbers = write_numbers(e, s);
+    if (!*numbers || strcmp(numbers, *present) == 0)
+        return;
+    *present = numbers;
+    findings_add_instant(f, muster_time_max(s->at, f->begin),
+                         evidence_text(e, "health: {%s: {numbers: {%s}}}", name, numbers),
+                         evidence_text(e, "The health source of %s says so at %s.", name,
+                                       evidence_time(e, s->at, false)));
+}
+
+/* Numbers can move with every sample, so only the last values of each period get an entry. */
+static void find_numbers(struct findings *f, uint16_t member)
+{
+    struct evidence *e = f->e;
+    const muster_dur period = muster_time_since(f->end, f->begin) / CHANGES_MAX + 1;
+    const struct sighting *last = NULL;
+    const char *present = "";
+    for (size_t i = 0; i < e->seen.count && e->seen.at[i].at < f->end; i++) {
+        const struct sighting *s = &e->seen.at[i];
+        if (s->kind != SEEN_HEALTH || s->member != member)
+            continue;
+        if (last && s->at > f->begin && last->at / period != s->at / period)
+            add_numbers(f, last, &present);
+        last = s;
+    }
+    if (last)
+        add_numbers(f, last, &present);
+}
+
 void find_health(struct findings *f)
 {
-    for (uint32_t member = 0; member < f->e->members; member++)
+    for (uint32_t member = 0; member < f->e->members; member++) {
         find_of_member(f, (uint16_t)member);
+        find_numbers(f, (uint16_t)member);
+    }
 }

@@ -13,5 +13,6 @@ if live_dep.found()
     link_with: test_policies, dependencies: musterd_dep)
 endif
 test('policy-scenarios', policy_sim, suite: 'sim', workdir: meson.project_source_root(),
-  args: ['run', 'tests/musterd/policy/scenarios', '--check-determinism', '--jobs', '1'],
+  args: ['run', 'tests/musterd/policy/scenarios', 'examples/failover/primary-fails.yaml',
+    '--check-determinism', '--jobs', '1'],
   timeout: 120)

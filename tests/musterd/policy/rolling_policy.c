@@ -135,5 +135,6 @@ const struct muster_policy rolling_policy = {
         FIELD("stage", WORD, "its progress", INTO(node, stage),
               .words = (const char *const[]){"done", "due", "restarting", NULL}),
         {0}},
+    .unfinished = (const char *const[]){"stage", NULL},
     .decide = decide,
 };

@@ -7,80 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from build_directory import built
-from cluster import SHORT_TIMES, Cluster
 from live_checks import TOOLS, wait
+from policy_cluster import CONFIG, DAEMON, DRAIN, PolicyCluster, replay
 
 pytestmark = [pytest.mark.ci, pytest.mark.realtime, pytest.mark.needs('musterd', 'musterctl')]
-
-DAEMON, SIMULATOR = (built('tests/musterd/policy/policy_' + name) for name in ('daemon', 'sim'))
-ACTION = '''#!/bin/sh
-cd "$(dirname "$0")"
-echo "$MUSTER_ACTION $MUSTER_SUBJECT" >>actions
-while [ -e "hold-$MUSTER_ACTION" ]; do sleep 0.05; done
-'''
-CONFIG = '''
-node: {node}
-members: [n1, n2, n3]
-bootstrap: true
-state: {node}
-store: {{host: 127.0.0.1, port: {port}, password: secret}}
-health: {{file: {node}.json}}
-actions: {{default: [./act]}}
-recording: {node}.jsonl
-stop_time: 50ms
-poll_interval: 200ms
-'''
-DRAIN = '''policy: {name: drain, grace: 0s}
-cooldowns: {drain: 200ms, restart: 500ms, undrain: 200ms}
-'''
-
-
-class PolicyCluster(Cluster):
-    def __init__(self, folder):
-        super().__init__(folder, {**TOOLS, 'musterd': DAEMON},
-                         environment={'PATH': built('tools') + ':/usr/bin:/bin'})
-        self.path = Path(folder)
-        (self.path / 'act').write_text(ACTION)
-        (self.path / 'act').chmod(0o755)
-        (self.path / 'actions').touch()
-
-    def start(self, keys, *names, program=DAEMON):
-        for name in names or self.daemons:
-            text = CONFIG.format(node=name, port=self.master.port) + SHORT_TIMES + keys
-            Path(self.daemons[name].config).write_text(text)
-            self.daemons[name].musterd = program
-            self.daemons[name].start()
-
-    def actions(self):
-        return (self.path / 'actions').read_text().splitlines()
-
-    def logged(self, event, text=''):
-        return [e for e in list(self.events) if e['event'] == event and text in e.get('text', '')]
-
-    def status(self, name, *options):
-        return subprocess.run([TOOLS['musterctl'], '--api', self.path / name, 'status', *options],
-                              capture_output=True, text=True, check=False).stdout
-
-    def drained(self):
-        """According to the leader; None while there is none, or its state is lost."""
-        answer = self.status(self.leader() or 'n1', '--json')
-        state = json.loads(answer)['policy']['state'] if answer else None
-        if state and not state['lost']:
-            return [name for name, fields in state['members'].items() if fields['drained']]
-
-    def stop_and_replay(self):
-        assert [daemon.stop() for daemon in self.daemons.values()] == [0, 0, 0]
-        recordings = sorted(self.path.glob('n*.jsonl*'))
-        done = replay(SIMULATOR, *recordings)
-        assert done.returncode == 0 and done.stdout.count('identical') == len(recordings) >= 3
-
-
-def replay(program, *paths):
-    done = subprocess.run([program, 'replay', *paths], text=True, check=False,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    print(done.stdout)
-    return done
 
 
 @pytest.fixture
@@ -148,6 +78,49 @@ def test_rolling_upgrade_from_the_stock_daemon(cluster, options):
     assert wait(lambda: cluster.drained() == ['n2'], 40)
     assert {'undrain n1', 'undrain n3'} <= set(cluster.actions())  # the state was lost, not empty
     assert wait(lambda: 'DIFFERS' not in cluster.status('n1'))
+    cluster.stop_and_replay()
+
+
+def test_an_operator_steers_the_policy(cluster):
+    def answers(words, code, text):
+        """A busy machine can depose the leader at any time."""
+        def ask():
+            answer = cluster.control(wait(cluster.leader, 40), *words.split())
+            return 'lead' not in answer[1] and answer
+        answer = wait(ask, 40)
+        assert answer[0] == code and text in answer[1]
+
+    cluster.start('policy: {name: rolling, soak: 0s}\ncooldowns: {restart: 100ms}\n'
+                  'labels: {n1: {zone: a}, n2: {zone: b}, n3: {zone: a}}\n')
+    answers('request restart n2 new kernel', 0, "accepted 'restart n2 new kernel'")
+    assert wait(cluster.actions, 40) == ['restart n2']
+    answers('request restart n1', 1, 'another zone is restarting')
+    answers('request restart n9', 1, 'no member has that name')
+    answers('tell strat', 1, 'it takes start, abort, skip')
+    answers('tell start n1', 1, 'it takes no member or text')
+    answers('tell skip n1', 1, 'has not accepted it')
+    answers('trigger restart', 1, '`request` in place of `trigger`')
+    follower = next(name for name in cluster.daemons if name != cluster.leader())
+    assert 'lead' in cluster.control(follower, 'tell', 'abort')[1]
+    cluster.daemons[follower].order('tell abort by the FIFO')
+    assert wait(lambda: cluster.logged('policy_refused', 'abort by the FIFO'))
+
+    for daemon in cluster.daemons.values():
+        daemon.set(labels='{n1: {zone: b}, n2: {zone: b}, n3: {zone: a}}')
+        assert cluster.control(daemon.name, 'reload')[0] == 0
+        assert wait(lambda: cluster.logged('setting_differs', 'labels differ'))
+    answers('request restart n1', 0, 'accepted')
+    cluster.stop_and_replay()
+
+
+def test_status_shows_the_numbers_and_the_log_names_a_bad_one(cluster):
+    for name, position in ('n1', 2**53 - 1), ('n2', 0.5), ('n3', '7'):
+        (cluster.path / f'{name}.json').write_text(json.dumps(
+            {'status': 'UP', 'numbers': {'position': position, 'writable': 0, 'other': 1}}))
+    cluster.start('policy: {name: failover}\n')
+    for line in (f'n1: position {2**53 - 1}', 'n2: position unknown', 'n3: position 7'):
+        assert wait(lambda: line + ', writable 0' in cluster.status('n1'), 40)
+    assert cluster.logged('health_unknown', 'numbers.position is 0.5, not a whole number')
     cluster.stop_and_replay()
 
 

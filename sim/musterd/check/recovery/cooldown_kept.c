@@ -42,6 +42,21 @@ static bool is_per_member(const struct muster_world *w, uint64_t action)
     return false;
 }
 
+/* The action as in the config with its shortest cooldown, which a reload or restart may select. */
+static const struct muster_action_config *with_shortest_cooldown(const struct muster_world *w,
+                                                                 uint64_t action)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    const struct muster_action_config *found = &muster_check_config(w)->recovery.action[action];
+    for (uint32_t i = 1; i < s->config_count; i++) {
+        const struct muster_config *c = s->configs[i];
+        const struct muster_action_config *other = &c->recovery.action[action];
+        if (other->cooldown < found->cooldown && strcmp(other->name, found->name) == 0)
+            found = other;
+    }
+    return found;
+}
+
 /* Nobody knows when the actions end that a former leader had under way: they may run on. */
 HANDLER(on_elected, void, own)
 {
@@ -85,7 +100,7 @@ HANDLER(on_started, struct process, p)
     muster_check_replace(&p->started, 0, r->action_started.intent);
     if (which >= c->action_count)
         return;
-    const struct muster_action_config *action = &c->action[which];
+    const struct muster_action_config *action = with_shortest_cooldown(w, which);
     if (r->action_started.epoch > 0)
         judge_cluster(w, r, action);
     if (p->ended[which] == 0 || is_per_member(w, which))

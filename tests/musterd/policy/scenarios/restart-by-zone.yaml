@@ -28,7 +28,7 @@ cluster:
       end
     end)
 targets:
-  machines: {runs: restart, takes: 3s, heals: subject}
+  machines: {runs: restart, takes: 3s, heals: subject, harms: subject, recovers_in: 3s}
 timeline:
   - {at: 30s, reload: all, config: next}
 expect:

@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Numbers, labels, operator commands and reloads in scenarios and the fuzzer."""
+import json
+import shutil
+
+import pytest
+
+from build_directory import ROOT, built
+
+ROLLING = {'policy': {'name': 'rolling'}, 'poll_interval': '2s', 'cooldowns': {'restart': '1s'},
+           'labels': {'n1': {'zone': 'a'}, 'n2': {'zone': 'b'}, 'n3': {'zone': 'a'}}}
+
+
+@pytest.fixture
+def custom(project):
+    project.program = built('tests/musterd/policy/policy_sim')
+    shutil.copytree(ROOT / 'examples/failover', project.path, dirs_exist_ok=True)
+    return project
+
+
+def rolling(*timeline, config=(), other=None, **cluster):
+    cluster['config'] = {**ROLLING, **dict(config)}
+    if other:
+        cluster['configs'] = {'other': other}
+    return {'version': 2, 'duration': '2m', 'cluster': cluster, 'timeline': list(timeline)}
+
+
+def failover(*timeline):
+    return {'version': 2, 'include': 'primary-fails.yaml', 'timeline': list(timeline)}
+
+
+def at(second, **keys):
+    return {'at': f'{second}s', **keys}
+
+
+def run(project, scenario):
+    """The actions and answers of a run that passes and replays, in order."""
+    project.passes('run', project.write('s.yaml', scenario), '--seed', 1, '--trace-dir', 't')
+    trace, = project.glob('t/*.jsonl')
+    assert 'identical' in project.passes('replay', trace)
+    records = map(json.loads, project.read(trace).splitlines())
+    return [f'{r["action"]} {r["subject"]}' if r['k'] == 'target_started' else r['k'][7:]
+            for r in records if r.get('k') in ('target_started', 'policy_refused', 'policy_stored')]
+
+
+def test_the_position_after_the_fence_counts(custom):
+    assert run(custom, failover(
+        at(1, health={'n3': {'numbers': {'position': 300}}}),
+        {'when': 'target_ended', 'action': 'fence',
+         'health': {'n3': {'numbers': {'position': 500}}}})) == [
+        'fence n1', 'promote n3', 'follow n2']
+
+
+def test_a_silent_standby_needs_the_operator(custom):
+    story = run(custom, failover(
+        at(30, crash='n2', **{'for': '90s'}), at(100, request='promote', member='n1'),
+        at(101, request='promote', member='n3'), at(140, tell='rejoin', member='n2'),
+        at(141, health={'n1': {'healthy': True, 'numbers': {'writable': 0}}}),
+        at(160, tell='rejoin', member='n1'), at(165, request='fence', member='n3'))
+        | {'duration': '4m'})
+    assert story[:11] == ['fence n1', 'refused', 'stored', 'promote n3', 'follow n2', 'refused',
+                          'stored', 'follow n1', 'stored', 'fence n3', 'promote n1']
+
+
+@pytest.mark.parametrize('orchestrator', ['recovery', 'enhanced'])
+def test_a_stored_message_outlives_all_members(custom, orchestrator):
+    assert run(custom, rolling(
+        at(30, pause_recovery=True), at(31, tell='start'),
+        {'when': 'policy_stored', 'crash': 'all', 'for': '1s'}, at(60, tell='skip', member='n1'),
+        at(61, pause_recovery=False), config={'orchestrator': orchestrator})) == [
+        'stored', 'stored', 'restart n2', 'restart n3']
+
+
+def test_a_member_without_redis_takes_commands(custom):
+    config = {'coordinator': {'type': 'local'}, 'labels': {}}
+    assert run(custom, rolling(at(5, tell='start'), config=config, nodes=1)) == [
+        'stored', 'restart n1']
+
+
+@pytest.mark.parametrize('zone, order', [('a', '132'), ('b', '123')])
+def test_a_reload_changes_settings_and_labels(custom, zone, order):
+    other = {'policy': {'revision': 1}, 'labels': {'n1': {'zone': zone}}}
+    scenario = rolling(at(30, reload='leader', config='other'),
+                       {'when': 'action_prepared', 'reload': 'all'}, other=other)
+    assert run(custom, scenario) == [f'restart n{n}' for n in order]
+
+
+def test_a_reload_shortens_a_running_cooldown(custom):
+    scenario = rolling(at(30, tell='start'), at(50, reload='all', config='other'),
+                       config={'cooldowns': {'restart': '1h'}},
+                       other={'cooldowns': {'restart': '1s'}})
+    assert run(custom, scenario)[1:] == ['restart n1', 'restart n3', 'restart n2']
+
+
+def test_differing_labels_are_reported(custom):
+    run(custom, rolling(at(30, reload='n3', config='other'),
+                        other={'labels': {'n1': {'zone': 'b'}, 'n2': {'zone': 'a'}}}))
+    assert 'labels differ at n3' in custom.read(*custom.glob('t/*.jsonl'))
+
+
+def test_a_witness_is_not_restarted_and_keeps_its_config(custom):
+    assert run(custom, rolling(
+        at(0, crash='n3'), at(0, restart='n3', config='other', bootstrap=True),
+        at(30, reload='all', config='first'), at(50, tell='start'), other={'witness': True})) == [
+        'stored', 'restart n1', 'restart n2']
+
+
+@pytest.mark.parametrize('scenario, message', [
+    (rolling(at(30, tell='strat')), 'it takes start, abort, skip'),
+    (rolling(at(30, tell='skip')), 'it needs a member'),
+    (rolling(at(30, request='safe_mode', member='n1')), 'no such request'),
+    (rolling(at(30, request='restart', member='all')), 'is one member'),
+    (rolling(at(30, reload='all', config='next')), "no config 'next'"),
+    (rolling(at(30, reload='all', config='other'), other={'witness': True}), "'witness' cannot"),
+    (rolling(at(30, reload='all', config='other'), other={'lease_ttl': '20s'}), 'can change only'),
+    (rolling(config={'labels': {'n1': {'zonr': 'a'}}}), "did you mean 'zone'"),
+    (rolling(config={'labels': {'n4': {'zone': 'a'}}}), 'not a member'),
+    (rolling(config={'labels': {'n1': {'zone': 'a' * 64}}}), '63'),
+    (rolling(config={'policy': {'name': 'drain'}}), "'labels' have no effect"),
+    (failover(at(9, health={'n1': {'numbers': {'postion': 1}}})), "did you mean 'position'"),
+    (failover(at(9, health={'n1': {'numbers': {'position': 0.5}}})), '0.5')])
+def test_a_mistake_is_named(custom, scenario, message):
+    code, output = custom.muster('run', custom.write('s.yaml', scenario), '--strict')
+    assert code != 0 and message in output
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('kind', ['request', 'tell', 'reload'])
+def test_the_fuzzer_steers_and_its_finding_passes_on_the_fix(custom, kind):
+    """Nothing is restarted until the policy is steered."""
+    script = 'always("idle", function(e) return e.event ~= "target_started", "a restart" end)'
+    scenario = rolling(script=script, other={'policy': {'revision': 1}})
+    custom.write('s.yaml', scenario | {'fuzz': {'faults': [kind, 'pause']}})
+    assert 'a restart' in custom.fails('fuzz', 's.yaml', '--runs', 200, '--fail-fast')
+    finding, = custom.glob('findings/*.yaml')
+    assert f'{kind}: ' in custom.read(finding) and 'pause: ' not in custom.read(finding)
+    custom.fails('run', finding)
+    custom.passes('run', finding, '--with', 'enabled=false')
+
+
+@pytest.mark.ci
+def test_the_fuzzer_varies_only_the_numbers_that_it_may(custom):
+    script = """always("steady", function(e)
+      if e.event ~= "health_set" then return end
+      assert(not e.data:find("writable"))
+      return not e.data:find("position=1000"), "the highest position"
+    end)"""
+    custom.write('s.yaml', {'version': 2, 'duration': '1m', 'fuzz': {'faults': ['health']},
+                            'cluster': {'config': {'policy': {'name': 'failover'}},
+                                        'script': script}})
+    output = custom.fails('fuzz', 's.yaml', '--runs', 100)
+    assert 'the highest position' in output and '1 distinct failure' in output
+
+
+def test_an_incident_has_the_numbers_and_commands(custom):
+    run(custom, failover(at(30, request='fence', member='n1', reason='new disk'),
+                         at(90, tell='rejoin', member='n2')))
+    custom.passes('new', '--recording', *custom.glob('t/*.jsonl'), 'incident.yaml')
+    assert all(text in custom.read('incident.yaml') for text in ('position: 450', 'new disk'))
+    custom.passes('run', 'incident.yaml')
