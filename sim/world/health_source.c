@@ -104,11 +104,14 @@ void health_change(struct muster_world *w, uint32_t member,
         layers_add(w, layers, e,
                    (struct setting){HEALTH_COMPONENT, change->component[i].status, HEALTH_ABSENT,
                                     change->component[i].name});
+    /* A number has no healthy value to return to, so a permanent one becomes the baseline. */
+    const bool is_baseline = e && change->numbers > 0 && entry_end(w, e) == MUSTER_NEVER;
     for (uint32_t i = 0; i < change->numbers; i++)
-        layers_add(w, layers, e,
+        layers_add(w, layers, is_baseline ? NULL : e,
                    (struct setting){HEALTH_NUMBER, change->number[i].value, HEALTH_ABSENT,
                                     change->number[i].name});
-    update_health(w, member);
+    if (update_health(w, member) && is_baseline)
+        entry_acted(w, entry_number(w, e));
     record_health(w, member);
 }
 

@@ -51,6 +51,12 @@ def test_the_position_after_the_fence_counts(custom):
         'fence n1', 'promote n3', 'follow n2']
 
 
+def test_a_number_returns_to_its_last_permanent_value(custom):
+    assert 'promote n3' in run(custom, failover(
+        at(1, health={'n3': {'numbers': {'position': 460}}}),
+        at(9, health={'n3': {'numbers': {'position': 'UNKNOWN'}}}, **{'for': '10s'})))
+
+
 def test_a_silent_standby_needs_the_operator(custom):
     story = run(custom, failover(
         at(30, crash='n2', **{'for': '90s'}), at(100, request='promote', member='n1'),
@@ -89,7 +95,7 @@ def test_a_reload_shortens_a_running_cooldown(custom):
     scenario = rolling(at(30, tell='start'), at(50, reload='all', config='other'),
                        config={'cooldowns': {'restart': '1h'}},
                        other={'cooldowns': {'restart': '1s'}})
-    assert run(custom, scenario)[1:] == ['restart n1', 'restart n3', 'restart n2']
+    assert run(custom, scenario)[1:] == ['restart n1', 'restart n2', 'restart n3']
 
 
 def test_differing_labels_are_reported(custom):
