@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Twelve bugs for three policies, each as one replacement in the policy's source.
+
+The list was written before any of them was run. Do not adjust a bug so that it is found."""
+from pathlib import Path
+from typing import NamedTuple
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+class Policy(NamedTuple):
+    name: str
+    source: str
+    scenario: str
+
+    def correct_text(self) -> str:
+        lines = (ROOT / self.source).read_text().splitlines(keepends=True)
+        return ''.join(line for line in lines if 'BUG' not in line)
+
+
+class Bug(NamedTuple):
+    policy: Policy
+    name: str
+    kind: str
+    old: str
+    new: str
+
+    def text(self) -> str:
+        correct = self.policy.correct_text()
+        if correct.count(self.old) != 1:
+            raise ValueError(f'{self.name} no longer applies to {self.policy.source}')
+        return correct.replace(self.old, self.new)
+
+
+DRAIN = Policy('drain', 'examples/policy/drain.c', 'examples/policy/drain.yaml')
+FAILOVER = Policy('failover', 'examples/failover/failover.c',
+                  'examples/failover/primary-fails.yaml')
+ROLLING = Policy('rolling', 'tests/musterd/policy/rolling_policy.c',
+                 'tests/musterd/policy/scenarios/restart-by-zone.yaml')
+POLICIES = [DRAIN, FAILOVER, ROLLING]
+
+BUGS = [
+    Bug(DRAIN, 'restarts-after-a-failed-undrain', 'safety',
+        'else if (!is_out)', 'else if (!is_out && m->last.action == DRAIN)'),
+    Bug(DRAIN, 'forgets-a-silent-member', 'safety',
+        'busy |= node->drained;',
+        'busy |= node->drained && s->members[i].status != MUSTER_IS_SILENT;'),
+    Bug(DRAIN, 'awaits-a-timed-out-action', 'hang',
+        'if (m->last.running)',
+        'if (m->last.running || m->last.result == MUSTER_RESULT_TIMED_OUT)'),
+    Bug(DRAIN, 'undrains-before-it-is-healthy', 'oscillation',
+        'else if (m->status == MUSTER_IS_HEALTHY)',
+        'else if (m->status == MUSTER_IS_HEALTHY || (m->last.action == RESTART && done))'),
+    Bug(FAILOVER, 'trusts-a-timed-out-fence', 'safety',
+        '== FENCING && succeeded',
+        '== FENCING && (succeeded || s->members[i].last.result == MUSTER_RESULT_TIMED_OUT)'),
+    Bug(FAILOVER, 'promotes-another-after-a-failure', 'safety',
+        'promote(s, i, "not known to be promoted");',
+        '{ if (!m->last.running) { *stage(s, i) = STANDBY; '
+        '((struct cluster *)s->state)->fenced_at = s->now; } }'),
+    Bug(FAILOVER, 'ignores-a-silent-standby', 'safety',
+        '!is_standby(s, i) || m->status == MUSTER_IS_FAILED',
+        '!is_standby(s, i) || m->status >= MUSTER_IS_FAILED'),
+    Bug(FAILOVER, 'never-repeats-follow', 'hang',
+        'succeeded ? STANDBY : STRAY', 'succeeded ? STANDBY : FOLLOWING'),
+    Bug(ROLLING, 'request-skips-the-zone-check', 'safety',
+        'c->action == RESTART && is_other_zone_restarting(s, c->member)', 'false'),
+    Bug(ROLLING, 'abort-forgets-running-restarts', 'safety',
+        'move_all(s, DUE, DONE);', 'move_all(s, DUE, DONE); move_all(s, RESTARTING, DONE);'),
+    Bug(ROLLING, 'repeats-only-failed-restarts', 'safety',
+        'm->last.result != MUSTER_RESULT_SUCCESS', 'm->last.result == MUSTER_RESULT_FAILED'),
+    Bug(ROLLING, 'restarts-a-starting-member', 'storm',
+        'm->last.result != MUSTER_RESULT_SUCCESS',
+        'm->last.result != MUSTER_RESULT_SUCCESS || (has_soaked && m->status == MUSTER_IS_FAILED)'),
+]

@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Builds a simulator with one policy, against a build directory."""
+import subprocess
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+MAIN = """
+#include "sim/process.h"
+int main(int argc, char **argv)
+{
+    return muster_policy_register(&NAME_policy) ? muster_main(argc, argv, NULL) : 1;
+}
+"""
+
+
+def build_simulator(build: Path, program: Path, name: str, text: str) -> Path:
+    """`text` is C that defines NAME_policy. It is saved beside the program, which is returned."""
+    source = program.with_suffix('.c')
+    source.write_text(text.replace('#include "core/banned.h"', '') + MAIN.replace('NAME', name))
+    libraries = subprocess.check_output(
+        ['pkg-config', '--libs', 'yaml-0.1', 'lua5.1', 'jansson', 'zlib'], text=True).split()
+    subprocess.run(['cc', '-O2', '-g', '-I', ROOT, '-o', program, source,
+                    build / 'tools/libmuster.a', *libraries, '-lm'], check=True)
+    return program
