@@ -129,3 +129,35 @@ def test_check_explains_the_keys(cluster, keys, code, message):
     cluster.write('n3', SERVICE + keys)
     done = run(TOOLS['musterd'], '--config', cluster.daemons['n3'].config, '--check')
     assert done.returncode == code and message in done.stdout
+
+
+@pytest.mark.parametrize('cluster', [3], indirect=True)
+def test_adding_a_witness_as_advised_keeps_a_leader(cluster):
+    host = 'work_items: 1\n' + SHORT_TIMES
+    change = 'electorate: {generation: 2, previous: [n1, n2]}\n'
+
+    def check(name, keys):
+        cluster.write(name, keys)
+        return run(TOOLS['musterd'], '--config', cluster.daemons[name].config, '--check')
+
+    for name in 'n1', 'n2':
+        cluster.write(name, host)
+        config = Path(cluster.daemons[name].config)
+        config.write_text(config.read_text().replace(', n3]', ']'))
+        cluster.daemons[name].start()
+    leader = wait(cluster.leader, 60)
+    order = ['n2' if leader == 'n1' else 'n1', leader]
+    for name in order:
+        assert wait(lambda: check(name, host).returncode != 0)
+        assert 'electorate: {generation: 2' in check(name, host).stdout
+    assert "another 'cluster'" in check(leader, host + change + 'cluster: other\n').stdout
+
+    assert check('n3', 'witness: true\n' + SHORT_TIMES + change).returncode == 0
+    cluster.daemons['n3'].start()
+    for name in order:
+        assert check(name, host + change).returncode == 0
+        assert cluster.daemons[name].stop() == 0
+        cluster.daemons[name].start()
+    assert wait(lambda: cluster.count('electorate_settled') >= 3, 60)
+    cluster.await_spare(1)
+    assert cluster.count('voter_unfit') == 0
