@@ -83,11 +83,16 @@ static size_t list_items(struct teller *t, struct item **ret_items)
     return count;
 }
 
-static void add_new_step(struct muster_story *s, struct muster_step step)
+/* The record may be a step already, as evidence. */
+static void put_step(struct muster_story *s, struct muster_step step)
 {
-    for (uint32_t i = 0; i < s->step_count; i++)
-        if (s->step[i].record == step.record)
-            return;
+    for (struct muster_step *old = s->step; old < s->step + s->step_count; old++) {
+        if (old->record != step.record)
+            continue;
+        old->words = step.words;
+        old->more = step.more;
+        return;
+    }
     assert(s->step_count < MUSTER_STEPS_ROOM);
     s->step[s->step_count++] = step;
 }
@@ -99,7 +104,7 @@ void add_recovery_steps(struct teller *t, bool failed)
     const size_t count = list_items(t, &items), room = MUSTER_STEPS_ROOM - s->step_count;
     const size_t shown = count < room ? count : room, first = failed ? count - shown : 0;
     for (size_t i = first; i < first + shown; i++)
-        add_new_step(s, items[i].job ? action_step(t, items[i].job, items[i].decision)
-                                     : decision_step(t, items[i].decision));
+        put_step(s, items[i].job ? action_step(t, items[i].job, items[i].decision)
+                                 : decision_step(t, items[i].decision));
     s->recovery_left_out = count - shown;
 }
