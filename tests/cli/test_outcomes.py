@@ -185,7 +185,7 @@ class NothingLeftOut(ScriptCase):
     def test_health_takes_a_role(self):
         self.write("x.yaml", "version: 1\nseeds: 1..3\nduration: 40s\n"
                              "timeline: [{at: 30s, health: {leader: {system: FAILED}}}]\n")
-        self.assertRegex(self.said("run x.yaml -v"), r"(n\d) leads\n.*\1 falls ill")
+        self.assertRegex(self.said("run x.yaml -v"), r"(n\d) leads\n.*\1 becomes unhealthy")
 
     def test_charts_have_the_times_of_the_scenario(self):
         self.write("x.yaml", "version: 1\nduration: 9s\ncluster: {start: 2s}\n"

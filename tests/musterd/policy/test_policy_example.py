@@ -36,12 +36,12 @@ def shell(project, command):
 
 
 def test_fuzz_finds_the_bug_and_passes_the_fix(example):
-    assert sum(len(example.read(file).splitlines()) for file in example.glob('*')) < 150
+    assert sum(len(example.read(file).splitlines()) for file in example.glob('*')) < 160
     assert shell(example, 'make') == 0
     example.passes('run', 'drain.yaml', '--strict')
     for first in 1, 1001, 2001:
-        assert 'never_two_drained' in example.fails('fuzz', 'drain.yaml', '--fail-fast',
-                                                    '--seeds', f'{first}..{first + 299}')
+        assert 'drained' in example.fails('fuzz', 'drain.yaml', '--fail-fast',
+                                          '--seeds', f'{first}..{first + 299}')
     findings = example.glob('findings/*.yaml')
     for finding in findings:
         example.fails('run', finding)

@@ -1,0 +1,168 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Actions that change health, the selector `subject`, settling, and the summary of a recovery."""
+import json
+import re
+
+import pytest
+
+from build_directory import BUILD, ROOT, built
+from policy_program import build_simulator
+
+GUIDE = ROOT / 'examples/policy/drain.yaml'
+FIXED = re.sub('.*BUG.*\n', '', (ROOT / 'examples/policy/drain.c').read_text())
+REPAIR = ROOT / 'scenarios/policy/repair.inc.yaml'
+HANGS = ('if (m->last.running)', 'if (m->last.running || m->last.result == MUSTER_RESULT_UNKNOWN)')
+TRUSTS_TIMEOUTS = ('== MUSTER_RESULT_SUCCESS;',
+                   '== MUSTER_RESULT_SUCCESS || m->last.result == MUSTER_RESULT_TIMED_OUT;')
+LOST_UNDRAIN = {'when': 'target_started', 'action': 'undrain', 'subject': 'n3', 'crash': 'leader',
+                'for': '20s'}
+
+
+def compiles(test):
+    return pytest.mark.ci(pytest.mark.uninstrumented('b_sanitize', 'b_coverage')(test))
+
+
+def use_policy(project, old='', new=''):
+    """The guide's repaired policy, with one replacement."""
+    assert old in FIXED
+    project.program = build_simulator(BUILD, project.path / 'sim', 'drain', FIXED.replace(old, new))
+
+
+def extend(project, base, *timeline, **keys):
+    """Adds to a scenario, without its expectations."""
+    text = re.sub(r'expect:\n(  - .*\n)+', '', base.read_text())
+    project.write('base.yaml', text.replace('include: ', f'include: {base.parent}/'))
+    return project.write('s.yaml', {'include': 'base.yaml', 'seeds': 1,
+                                    'timeline': timeline, **keys})
+
+
+def flat(output):
+    return ' '.join(output.split())
+
+
+def records(project, path, kind, seed=1):
+    project.passes('run', path, '--strict', '--seed', seed, '--trace-dir', f't{seed}')
+    lines = map(json.loads, project.read(*project.glob(f't{seed}/*.jsonl')).splitlines())
+    return [line for line in lines if line.get('k') == kind]
+
+
+def health_changes(project, target, seed=1):
+    """Of one action at 20 s that takes 4 s: the second of each change, and the new status."""
+    path = project.write('s.yaml', {
+        'version': 2, 'duration': '60s', 'cluster': {'nodes': 3},
+        'targets': {'t': {'runs': 'default', 'takes': '4s', **target}},
+        'timeline': [{'at': '20s', 'trigger': 'safe_mode'}]})
+    return [(r['t'] // 10**9, re.search(r'system=(\w+)', json.dumps(r))[1])
+            for r in records(project, path, 'health_set', seed)]
+
+
+@pytest.mark.parametrize('target, changes', [
+    ({}, []),
+    ({'harms': 'subject'}, [(20, 'FAILED'), (24, 'HEALTHY')]),
+    ({'harms': 'subject', 'recovers_in': '9s', 'heals': 'subject'},
+     [(20, 'FAILED'), (24, 'FAILED'), (33, 'HEALTHY')]),
+    ({'harms': 'subject', 'result': 'hang'}, [(20, 'FAILED'), (24, 'HEALTHY')]),
+    ({'sets': {'system': 'DEGRADED'}}, [(24, 'DEGRADED')]),
+    ({'sets': {'system': 'DEGRADED'}, 'result': 'fail'}, [])])
+def test_action_changes_the_health_of_its_subject(project, target, changes):
+    assert health_changes(project, target) == changes
+
+
+def test_recovery_time_is_sampled(project):
+    target = {'harms': 'subject', 'recovers_in': '5s..25s'}
+    ends = {health_changes(project, target, seed)[-1][0] for seed in range(1, 6)}
+    assert len(ends) > 1 and all(29 <= end <= 49 for end in ends)
+
+
+def test_recovery_time_needs_harm(project):
+    path = extend(project, REPAIR, {'at': '1s', 'target': 'balancer', 'recovers_in': '1s'})
+    assert "needs 'harms: subject'" in project.exits((65,), 'run', path)
+
+
+def test_subject_is_that_of_the_firing_action_or_else_the_latest(project):
+    project.passes('run', extend(
+        project, REPAIR,
+        {'at': '70s', 'health': {'n3': {'system': 'FAILED'}}},
+        {'when': 'target_started', 'then': '60s', 'pause': 'subject', 'for': '1s'},
+        {'at': '120s', 'crash': 'subject', 'for': '1s'},
+        expect=[{'event': 'pause', 'of': 'n2'}, {'event': 'crash', 'of': 'n3'}]))
+    early = extend(project, REPAIR, {'at': '20s', 'crash': 'subject'})
+    assert 'nothing matches' in project.fails('run', early)
+
+
+@pytest.fixture
+def guide(project):
+    project.program = built('tests/musterd/policy/policy_sim')
+    return project
+
+
+def test_restart_storm_fails(guide):
+    path = extend(guide, GUIDE, {'at': '60s', 'health': {'n3': {'healthy': True}}},
+                  targets={'machines': {'recovers_in': '30s'}})
+    assert re.search('still acts .* most recently restart for n2', flat(guide.fails('run', path)))
+
+
+def test_run_waits_for_unfinished_work(guide):
+    guide.passes('run', '--strict',
+                 extend(guide, GUIDE, duration='55s', eventually=['policy_settles']))
+
+
+@pytest.mark.parametrize('fault', [
+    {'pause_recovery': True}, {'crash': 'n2'}, {'target': 'balancer', 'result': 'fail'},
+    {'partition': [['n2'], ['store']]}, {'health': {'n2': {'system': 'DEGRADED'}}}])
+def test_fault_that_never_ends_excuses_the_policy(guide, fault):
+    entry = {'when': 'target_ended', 'action': 'restart', 'then': '1ms', **fault}
+    guide.passes('run', extend(guide, GUIDE, entry))
+    named = extend(guide, GUIDE, entry, eventually=['policy_settles'])
+    assert 'exercised' in guide.fails('run', named)
+
+
+def test_output_says_that_settling_is_not_checked(guide):
+    output = guide.passes('run', guide.write('s.yaml', {
+        'version': 2, 'duration': '30s', 'cluster': {'config': {'policy': {'name': 'budget'}}}}))
+    assert '`policy_settles`, because the policy does not declare' in flat(output)
+
+
+@compiles
+def test_hanging_policy_fails_unless_recovery_is_waived(project):
+    use_policy(project, *HANGS)
+    output = project.fails('run', extend(project, GUIDE, LOST_UNDRAIN))
+    assert 'unfinished work (n3.drained)' in flat(output)
+    output = project.passes('run', extend(project, GUIDE, LOST_UNDRAIN, recovery=False))
+    assert '`policy_settles`' in output
+
+
+@compiles
+def test_misspelled_unfinished_key_is_refused(project):
+    use_policy(project, '{"drained", NULL}', '{"draned", NULL}')
+    assert "'draned' is in `unfinished`" in project.fails('run', GUIDE)
+
+
+@compiles
+@pytest.mark.parametrize('bug, failure', [
+    (HANGS, 'policy_settles'), (TRUSTS_TIMEOUTS, 'drained')])
+def test_fuzzer_finds_the_bug_and_the_finding_passes_on_the_fix(project, bug, failure):
+    use_policy(project, *bug)
+    project.fails('fuzz', GUIDE, '--runs', 200, '--fail-fast')
+    finding, = project.glob(f'findings/*{failure}*.yaml')
+    project.fails('run', finding)
+    use_policy(project)
+    project.passes('run', '--strict', finding)
+
+
+@compiles
+def test_summary_names_the_earlier_action_and_its_result(project):
+    use_policy(project, *TRUSTS_TIMEOUTS)
+    hang = {'at': '40s', 'for': '20s', 'target': 'balancer', 'result': 'hang'}
+    output = project.fails('run', extend(project, GUIDE, hang))
+    assert re.search(r'runs drain for n2: timed out .*state n2.drained=true', output)
+
+
+@compiles
+@pytest.mark.parametrize('code', ['*(volatile int *)s->command = 1;',
+                                  'if (__builtin_strlen((const char *)s->command) == 7) return;'])
+def test_crash_in_decide_names_its_line(project, code):
+    old = 'if (m->last.running)'
+    use_policy(project, old, code + old)
+    line = FIXED[:FIXED.index(old)].count('\n') + 1
+    assert f'in repair at sim.c:{line}' in flat(project.fails('run', GUIDE))
