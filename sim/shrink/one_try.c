@@ -9,6 +9,7 @@
 #include "sim/system.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
+#include "sim/world/private_traits.h"
 #include "sim/world/run_order.h"
 #include "sim/world/stall_places.h"
 
@@ -227,6 +228,7 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
     o->is_property = index < s->property_count;
     o->traits = o->is_property ? s->properties[index].property->traits : 0;
     /* The user's own rule may hold only with the config and the targets as they are written. */
+    o->knows_its_limits &= !(o->traits & MUSTER_NEEDS_ITS_CONFIG);
     for (const struct muster_property *const *p = s->rules; p && *p; p++)
         o->knows_its_limits &= strcmp((*p)->name, o->property) != 0;
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&

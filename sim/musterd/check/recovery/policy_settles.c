@@ -10,6 +10,7 @@
 #include "sim/world/action_labels.h"
 #include "sim/world/calm.h"
 #include "sim/world/overtime.h"
+#include "sim/world/private_traits.h"
 
 #define WAIT_MAX  (MUSTER_SECOND * 6 * 3600) /* a policy that may need longer is not blamed */
 #define WORK_ROOM 128
@@ -265,7 +266,7 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_policy_settles = {
     .name = "policy_settles",
-    .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
+    .traits = MUSTER_HOLDS_IN_SHORTER_RUN | MUSTER_NEEDS_ITS_CONFIG,
     .rule = "once the faults are over, a policy's `unfinished` work ends and its actions stop",
     .explain =
         "Checked if the policy declares `.unfinished`. The run continues after `duration` until no "

@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Traits of built-in properties, beside enum muster_property_trait. */
+#ifndef MUSTER_SIM_WORLD_PRIVATE_TRAITS_H
+#define MUSTER_SIM_WORLD_PRIVATE_TRAITS_H
+
+/* It checks the user's code, which may be correct only with the scenario's config and targets. */
+#define MUSTER_NEEDS_ITS_CONFIG 128
+
+#endif
