@@ -3,6 +3,7 @@
 #include "core/base/text.h"
 
 #include "core/base/digits.h"
+#include "core/base/little_endian.h"
 
 #include <assert.h>
 #include <string.h>
@@ -134,12 +135,25 @@ static bool is_blank(uint8_t c)
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 
+/* Skips eight bytes at a time, to the first that is at most ' ', or to the last few. */
+static size_t skip_plain(struct muster_bytes text, size_t at)
+{
+    const uint64_t each = UINT64_C(0x0101010101010101);
+    for (; text.size - at >= sizeof each; at += sizeof each) {
+        const uint64_t word = muster_word_get(text.at + at);
+        const uint64_t low = (word - each * (' ' + 1)) & ~word & each * 0x80;
+        if (low != 0)
+            return at + (size_t)__builtin_ctzll(low) / 8;
+    }
+    return at;
+}
+
 struct muster_bytes muster_text_token(struct muster_bytes *rest)
 {
     size_t start = 0;
     while (start < rest->size && is_blank(rest->at[start]))
         start++;
-    size_t end = start;
+    size_t end = skip_plain(*rest, start);
     while (end < rest->size && !is_blank(rest->at[end]))
         end++;
     struct muster_bytes token = {rest->at, 0};

@@ -167,7 +167,8 @@ void settings_compare(struct muster_redis_coordinator *c, uint32_t i, bool is_ol
         report_authority(c, i, out);
     if (s->hold_history != c->cfg->hold_history)
         report_history(c, i, out);
-    if (!report_uses(c, i, out) && s->trusts_store == c->lease.trusts_store &&
+    const bool conflicts = conflicts_with(c, i) != 0 && report_uses(c, i, out);
+    if (!conflicts && s->trusts_store == c->lease.trusts_store &&
         s->hold_history == c->cfg->hold_history)
         report_agreement(c, i, out);
 }

@@ -15,7 +15,11 @@ void muster_basic_recovery_init(struct muster_basic_recovery *r,
                                 const struct muster_intents_options *options, uint64_t intent_base)
 {
     assert(place->count <= MUSTER_MEMBERS_MAX);
-    memset(r, 0, sizeof *r);
+    /* The intents are most of it, and clear themselves. */
+    const size_t intents_at = offsetof(struct muster_basic_recovery, intents);
+    const size_t rest_at = intents_at + sizeof r->intents;
+    memset(r, 0, intents_at);
+    memset((uint8_t *)r + rest_at, 0, sizeof *r - rest_at);
     r->cfg = cfg;
     r->place = place;
     r->again_at = MUSTER_NEVER;
