@@ -20,7 +20,8 @@ struct member {
 };
 
 struct cluster {
-    muster_time cooled;      /* when the last cooldown or harm ends, or a leader was elected */
+    muster_time ended[MUSTER_ACTIONS_MAX]; /* by index in the policy; 0: it has not run */
+    muster_time changed;     /* when the last harm ends, or a leader was elected */
     muster_time calm;        /* the start of the fault-free period that … */
     uint64_t starts;         /* … has seen so many actions start */
     uint64_t action, member; /* of the last one */
@@ -31,12 +32,25 @@ enum progress { PROGRESS_OPEN, PROGRESS_EXCUSED, PROGRESS_SETTLED, PROGRESS_STUC
 
 /* ---- actions ---- */
 
+/* The index of a record's action in the policy, or MUSTER_NO_ACTION. */
+static uint32_t action_of(const struct muster_world *w, const struct muster_record *r)
+{
+    const char *const *names = config_of(w, r)->policy->actions;
+    for (uint32_t i = 0; r->action && names[i]; i++)
+        if (strcmp(names[i], r->action->name) == 0)
+            return i;
+    return MUSTER_NO_ACTION;
+}
+
 static bool is_of_policy(const struct muster_world *w, const struct muster_record *r)
 {
-    for (const char *const *name = config_of(w, r)->policy->actions; r->action && *name; name++)
-        if (strcmp(*name, r->action->name) == 0)
-            return true;
-    return false;
+    return action_of(w, r) != MUSTER_NO_ACTION;
+}
+
+static muster_dur cooldown_of(const struct muster_config *c, uint32_t action)
+{
+    const struct muster_bytes name = muster_text_bytes(c->policy->actions[action]);
+    return c->recovery.action[muster_action_find(&c->recovery, name)].cooldown;
 }
 
 HANDLER(on_started, void, own)
@@ -58,12 +72,9 @@ HANDLER(on_target_ended, void, own)
     const uint32_t subject = action_subject_of(w, r);
     if (!is_of_policy(w, r) || subject == MUSTER_ANY)
         return;
-    const struct muster_recovery_config *c = &config_of(w, r)->recovery;
     const struct muster_target_config *target = &w->target[r->target_ended.target].config;
-    const muster_dur cooldown =
-        c->action[muster_action_find(c, muster_text_bytes(r->action->name))].cooldown;
-    const muster_dur pause = muster_time_max(cooldown, target->recovers_by);
-    x->cooled = muster_time_max(x->cooled, muster_time_add(r->time, pause));
+    x->ended[action_of(w, r)] = r->time;
+    x->changed = muster_time_max(x->changed, muster_time_add(r->time, target->recovers_by));
     struct member *m = muster_state_of(w, subject);
     m->awaits_cure = (target->heals == MUSTER_HEALS_SUBJECT || target->heals == subject) &&
                      r->target_ended.result != MUSTER_RESULT_SUCCESS;
@@ -177,9 +188,8 @@ static muster_dur patience(const struct muster_world *w, const struct muster_con
     muster_dur slowest = 0, round = longest_setting(c);
     for (const struct target *t = w->target; t < w->target + w->target_count; t++)
         slowest = muster_time_max(slowest, muster_time_add(t->config.takes, t->config.recovers_by));
-    for (const char *const *name = c->policy->actions; *name; name++) {
-        const uint32_t i = muster_action_find(&c->recovery, muster_text_bytes(*name));
-        const muster_dur step = muster_time_add(c->recovery.action[i].cooldown, slowest);
+    for (uint32_t i = 0; c->policy->actions[i]; i++) {
+        const muster_dur step = muster_time_add(cooldown_of(c, i), slowest);
         round += muster_time_min(step, WAIT_MAX) + time_to_react(c);
     }
     const muster_dur anomalies = c->policy->anomalies ? muster_config_anomaly_lifetime(c) : 0;
@@ -191,7 +201,10 @@ static bool is_idle(const struct muster_world *w, uint32_t leader)
 {
     const struct cluster *x = muster_shared(w);
     const struct muster_config *c = muster_check_config_of(w, leader);
-    const muster_time since = muster_time_max(x->cooled, muster_world_calm_since(w));
+    muster_time since = muster_time_max(x->changed, muster_world_calm_since(w));
+    for (uint32_t i = 0; c->policy->actions[i]; i++)
+        if (x->ended[i] > 0)
+            since = muster_time_max(since, muster_time_add(x->ended[i], cooldown_of(c, i)));
     const muster_dur grace = muster_time_min(longest_setting(c), w->scenario->duration);
     return muster_time_since(w->now, since) >= grace + time_to_react(c) &&
            !has_open_action(w, leader);
@@ -226,7 +239,7 @@ static bool keeps_watching(struct muster_world *w)
 HANDLER(on_elected, void, own)
 {
     struct cluster *x = muster_shared(w);
-    x->cooled = muster_time_max(x->cooled, r->time);
+    x->changed = muster_time_max(x->changed, r->time);
     overtime_watch(w, keeps_watching);
 }
 
