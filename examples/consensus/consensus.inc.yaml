@@ -270,7 +270,8 @@ workload:
       end
     end
     local function generate(id, is_new_leader, context)
-      -- A majority must commit. Transfers to the absent node could rightly keep it from that.
+      -- A majority must commit and read. Transfers to the absent node could rightly keep it from that.
+      if context.late and id % 5 == 0 then return {f = "read", key = "k1"} end
       if context.late then return {f = "write", key = "k1", value = id} end
       local chosen = ${request}
       if chosen then return chosen end

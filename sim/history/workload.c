@@ -9,6 +9,7 @@
 
 #define BACKOFF_DIVISOR 16
 #define SOLE_KIND_MIN   16 /* so many operations of one kind in a row are no accident */
+#define FAILED_READS_MIN 8 /* fewer may all have gone to an absent node */
 #define KINDS_MAX       16 /* of operations, among which the commonest is sought */
 #define FINALS_INTERVAL (30 * MUSTER_SECOND)
 #define PROMPT_GOAL     "the event of workload.when ends the pause of a client"
@@ -201,15 +202,45 @@ static const char *commonest_update(const struct muster_op_history *h)
     return best->f;
 }
 
-/* A generator that sends only one kind during the wait has chosen what counts. Otherwise null. */
+static bool is_read(const struct muster_op *op)
+{
+    return strcmp(op->f, "read") == 0;
+}
+
+/* A generator that sends only one kind of update during the wait has chosen what counts. Otherwise
+ * null. */
 static const char *sole_update(const struct muster_op_history *h, muster_time since)
 {
-    const char *f = "read";
+    const char *f = NULL;
     uint32_t count = 0;
-    for (uint32_t i = h->count; i-- > 0 && h->op[i].began >= since; f = h->op[i].f)
+    for (uint32_t i = h->count; i-- > 0 && h->op[i].began >= since;) {
+        if (is_read(&h->op[i]))
+            continue;
         if (count++ > 0 && strcmp(h->op[i].f, f) != 0)
             return NULL;
-    return count >= SOLE_KIND_MIN && strcmp(f, "read") != 0 ? f : NULL;
+        f = h->op[i].f;
+    }
+    return count >= SOLE_KIND_MIN ? f : NULL;
+}
+
+enum workload_reads muster_workload_reads(const struct muster_world *w, muster_time since)
+{
+    const struct muster_op_history *h = &w->recorder->history;
+    uint32_t reads = 0, failures = 0, updates = 0;
+    bool has_updated = false;
+    for (const struct muster_op *op = h->op; op < h->op + h->count; op++) {
+        reads += is_read(op);
+        if (op->began < since)
+            continue;
+        if (is_read(op) && op->type == MUSTER_OP_OK)
+            return READS_FINE;
+        has_updated |= op->type == MUSTER_OP_OK;
+        failures += has_updated && is_read(op) && op->type != MUSTER_OP_INVOKE;
+        updates = is_read(op) ? 0 : updates + 1;
+    }
+    if (failures >= FAILED_READS_MIN)
+        return READS_FAIL;
+    return reads == 0 || (failures == 0 && updates >= SOLE_KIND_MIN) ? READS_FINE : READS_UNTRIED;
 }
 
 bool muster_workload_has_progressed(const struct muster_world *w, muster_time since)

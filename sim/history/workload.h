@@ -66,5 +66,12 @@ void muster_workload_continue(struct muster_world *w);
 /* Whether an operation that began at or after this time has succeeded. It must be of the kind that
  * succeeded most often, apart from reads, which a node may serve alone. */
 bool muster_workload_has_progressed(const struct muster_world *w, muster_time since);
+enum workload_reads {
+    READS_FINE,    /* one has succeeded, or the workload sends none */
+    READS_UNTRIED, /* too few have ended to tell */
+    READS_FAIL,    /* although updates succeed */
+};
+/* Of those that began at or after this time. */
+enum workload_reads muster_workload_reads(const struct muster_world *w, muster_time since);
 
 #endif

@@ -163,6 +163,7 @@ static bool has_leader(const struct muster_world *w, uint32_t group, struct must
 
 struct progress {
     bool is_observable;
+    bool awaits_reads;
     const char *lack; /* a clause; null: there is progress */
 };
 
@@ -234,8 +235,12 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
             require(&x, has_leader(w, muster_group_of(s, p), away), "no other node leads");
         has_client |= is_present && load && load->is_client[p];
     }
-    if (has_client)
+    if (has_client) {
+        const enum workload_reads reads = muster_workload_reads(w, since);
         require(&x, muster_workload_has_progressed(w, since), "no client makes progress");
+        require(&x, reads != READS_FAIL, "every read fails");
+        x.awaits_reads = reads == READS_UNTRIED && w->now < since + overtime_patience(s) / 2;
+    }
     if (load)
         require_commands(&x, w, away, since);
     return x;
@@ -282,7 +287,7 @@ static bool judge(struct muster_world *w)
         (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
                           "`tolerates` checks nothing here; report a leader, or add a workload on "
                           "the other nodes", 0);
-    if (progress.lack && !overtime_is_overdue(w, w->calm_since))
+    if (progress.lack ? !overtime_is_overdue(w, w->calm_since) : progress.awaits_reads)
         return false;
     x->majority.was_demanded = progress.is_observable;
     if (progress.lack)

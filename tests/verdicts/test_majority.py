@@ -15,7 +15,8 @@ while true do
   local op, peers = workload.next(), 0
   sleep(600)
   for from, at in pairs(heard) do peers = peers + (from ~= me and at > now() - 500 and 1 or 0) end
-  if op.f == "read" or peers >= config.needs then workload.ok(op) else workload.fail(op) end
+  local needs = op.f == "read" and (config.read_needs or 0) or config.needs
+  if peers >= needs then workload.ok(op) else workload.fail(op) end
 end'''
 LOAD = '''return {step = function() return true end, final = {{f = "write"}},
   generate = function() return {f = math.random(3) == 1 and "write" or "read"} end}'''
@@ -39,6 +40,16 @@ def test_reads_are_no_progress(project, fault):
     assert 'with n3 away, and no client' in ' '.join(project.fails('run', 's.yaml').split())
     write(project, [fault], {'needs': 1}, eventually=['majority_works'])
     project.passes('run', 's.yaml')
+
+
+def test_reads_must_work_too(project):
+    write(project, [DOWN], {'needs': 1, 'read_needs': 2})
+    assert 'every read fails' in ' '.join(project.fails('run', 's.yaml').split())
+    project.passes('shrink', 's.yaml', '-o', 'small.yaml')
+    project.fails('run', 'small.yaml')
+    project.passes('run', 'small.yaml', '--with', 'read_needs=0')
+    write(project, [DOWN], {'needs': 1, 'read_needs': 1})
+    project.passes('run', 's.yaml', '--strict')
 
 
 def test_a_leader_that_hears_nobody_must_be_replaced(project):
