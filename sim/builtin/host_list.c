@@ -5,7 +5,8 @@
 
 /* C state machines and wrapped libraries need nothing beyond their struct muster_process. */
 static const struct muster_host state_machines = {.capabilities = MUSTER_HOST_SIMULATED,
-                                                  .load = muster_script_load_rules};
+                                                  .load = muster_script_load_rules,
+                                                  .lint = rule_names_lint};
 
 const struct muster_host *const muster_hosts[] = {&muster_host_lua, &muster_host_command, NULL};
 

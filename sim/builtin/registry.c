@@ -6,13 +6,14 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/musterd/check/check.h"
+#include "sim/world/forbidden_events.h"
 #include "sim/world/overtime.h"
 
 #define X(name)     &muster_check_##name,
 #define SCRIPT_RUNS &muster_script_runs,
 #define RULE(name)  &muster_history_properties[MUSTER_RULE_##name],
 #define ITEMS       RULE(NO_LOST) RULE(NO_DUPLICATE) RULE(NO_UNEXPECTED)
-#define HISTORY     RULE(LINEARIZABLE) ITEMS RULE(ISOLATION)
+#define HISTORY     RULE(LINEARIZABLE) ITEMS RULE(ISOLATION) &muster_no_forbidden_event,
 #define AT_THE_END  &muster_recovery_property, &muster_finally_property, &muster_workload_runs,
 #define PROGRESS    &muster_clients_progress, &muster_majority_property, AT_THE_END
 const struct muster_property *const muster_builtin_properties[] = {

@@ -39,19 +39,3 @@ void check_action(struct loader *l, const struct muster_doc *node, const char *m
     }
     complain_unknown(l, node, "action", all);
 }
-
-void check_compared_actions(struct loader *l, const char *script, struct muster_mark mark)
-{
-    for (const char *at = script; (at = strstr(at, ".action")) != NULL;) {
-        at += strlen(".action");
-        at += strspn(at, " ");
-        const bool compares = strspn(at, "=~") == 2;
-        at += strspn(at, " =~");
-        if (!compares || (*at != '"' && *at != '\''))
-            continue;
-        const char *name = muster_memory_copy(&l->memory, at + 1, strcspn(at + 1, "\"'\n"));
-        if (!may_run_action(l->s, name))
-            muster_complain(l->d, MUSTER_SEVERITY_WARNING, mark,
-                            "a property tests for the action '%.60s', which no config has", name);
-    }
-}

@@ -2,62 +2,10 @@
 /* Warns about expectations that cannot fail, or that mean less than they seem to. */
 #include "sim/scenario/scenario_inside.h"
 
+#include "sim/world/event_names.h"
+
 #define WARN(...) muster_complain(d, MUSTER_SEVERITY_WARNING, x->mark, __VA_ARGS__)
 #define NOTE(id)  (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
-
-static bool can_occur(const struct muster_scenario *s, uint16_t kind)
-{
-    const struct muster_host *host = muster_host_of(s);
-    switch (kind) {
-    case MUSTER_EVENT_CUT: /* only in files */
-    case MUSTER_EVENT_STATE:
-    case MUSTER_EVENT_PROPERTY_PRINT:
-    case MUSTER_EVENT_DISK_DONE:
-    case MUSTER_EVENT_FINAL_STARTED: /* after every expectation has ended */
-    case MUSTER_EVENT_FINAL_SUCCEEDED:
-    case MUSTER_EVENT_FINAL_FAILED:
-        return false;
-    case MUSTER_EVENT_EXEC_STARTED:
-    case MUSTER_EVENT_EXEC_SUCCEEDED:
-    case MUSTER_EVENT_EXEC_FAILED:
-    case MUSTER_EVENT_WORKLOAD_STARTED:
-    case MUSTER_EVENT_WORKLOAD_SUCCEEDED:
-    case MUSTER_EVENT_WORKLOAD_FAILED:
-    case MUSTER_EVENT_FAULTS_PAUSED:
-    case MUSTER_EVENT_OBSTACLE:
-        return host->exec != NULL;
-    case MUSTER_EVENT_THREAD_STALLED:
-    case MUSTER_EVENT_THREAD_RESUMED:
-        return host->stall != NULL;
-    case MUSTER_EVENT_DISK_REFUSED:
-    case MUSTER_EVENT_DISK_DAMAGED:
-        return s->disk_model != MUSTER_MODEL_DURABLE;
-    case MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND:
-    case MUSTER_EVENT_INPUT + MUSTER_IN_MESSAGE:
-    case MUSTER_EVENT_LOST:
-        return muster_system_of(s) != muster_default_system &&
-               (!host->emits || host->emits(s, MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND));
-    case MUSTER_EVENT_INPUT + MUSTER_IN_DISK:
-    case MUSTER_EVENT_DURABLE:
-        return can_occur(s, MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK);
-    case MUSTER_EVENT_INPUT + MUSTER_IN_ACTION:
-        return can_occur(s, MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION);
-    case MUSTER_EVENT_KEY_EXPIRED:
-        return host->records_expiry;
-    case MUSTER_EVENT_TARGET_SEALED:
-        return !host->emits || host->emits(s, NOTE(ACTION_STARTED));
-    case MUSTER_EVENT_INPUT + MUSTER_IN_PROGRAM:
-    case MUSTER_EVENT_PROGRAM_UP:
-    case MUSTER_EVENT_PROGRAM_TERM:
-    case MUSTER_EVENT_PROGRAM_DOWN:
-        return !host->emits || host->emits(s, MUSTER_EVENT_EFFECT + MUSTER_OUT_PROGRAM);
-    default:
-        break;
-    }
-    const bool is_effect = kind >= MUSTER_EVENT_EFFECT && kind < MUSTER_EVENT_WORLD;
-    const bool is_note = kind >= MUSTER_EVENT_NOTE && kind < NOTE(CUSTOM);
-    return !host->emits || !(is_effect || is_note) || host->emits(s, kind);
-}
 
 static bool has_no_node(uint16_t kind)
 {
@@ -129,7 +77,7 @@ void lint_expectation(const struct muster_scenario *s, const struct muster_expec
                   : selects(x, MUSTER_SELECT_ALL) || selects(x, MUSTER_SELECT_LEADER);
     if (x->timing == MUSTER_EXPECT_BY && x->at == 0)
         WARN("at time 0 nothing has happened yet");
-    else if (event != 0 && !can_occur(s, event))
+    else if (event != 0 && !scenario_event_can_occur(s, event))
         WARN("this expectation depends on the event '%s', which this process never emits",
              muster_event_type(event)->name);
     else if (x->kind == MUSTER_EXPECT_LEADER && any_leader)

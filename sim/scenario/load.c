@@ -111,6 +111,8 @@ const struct muster_field muster_scenario_fields[] = {
           .fields = muster_expect_fields),
     FIELD("always", TEXT, "safety properties that must have been exercised",
           .form = MUSTER_FIELD_LIST),
+    FIELD("never", TEXT, "events that must not occur, even under the faults of a search",
+          .form = MUSTER_FIELD_LIST, .example = "[crash]"),
     FIELD("eventually", TEXT, "liveness properties", .form = MUSTER_FIELD_LIST),
     FIELD("finally", MAPPING, "commands that must succeed once the system has recovered",
           .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),

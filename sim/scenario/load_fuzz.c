@@ -48,6 +48,9 @@ const struct muster_field muster_fuzz_fields[] = {
     FIELD("surroundings", BOOLEAN,
           "network, clocks, disk and assumptions are sampled, too, except with `daemons`",
           INTO(muster_fuzz_bounds, surroundings)),
+    FIELD("try_checks", BOOLEAN,
+          "two runs before a campaign show whether programs' final checks and history can fail",
+          .otherwise = "true"),
     FIELD("config", ANY,
           "keys of `cluster.config` that are sampled, each from a range or a list of values",
           .example = "{election: 100ms..1s, pre_vote: [true, false]}"),
@@ -212,6 +215,8 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *fuzz = muster_field_part(muster_scenario_fields, root, "fuzz", l->d);
     if (fuzz) {
         muster_fields_load(muster_fuzz_fields, fuzz, b, l->d);
+        if (muster_field_value(fuzz, "try_checks"))
+            (void)muster_doc_boolean(muster_field_value(fuzz, "try_checks"), &(bool){true}, l->d);
         load_kinds(l, fuzz);
         check_at_once(l, fuzz);
         load_nodes(l, fuzz);

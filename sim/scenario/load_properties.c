@@ -4,6 +4,8 @@
 #include "sim/history/workload.h"
 #include "sim/scenario/scenario_inside.h"
 #include "sim/scenario/search_keys.h"
+#include "sim/world/event_names.h"
+#include "sim/world/forbidden_events.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
 
@@ -239,6 +241,20 @@ static void use_final_checks(struct loader *l, const struct muster_doc *root,
         use(l, all, &muster_workload_runs)->named = true;
 }
 
+static void use_forbidden_events(struct loader *l, const struct muster_doc *root,
+                                 struct muster_property_use *all)
+{
+    const struct muster_doc *list = muster_field_part(muster_scenario_fields, root, "never", l->d);
+    for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next) {
+        const uint16_t kind = load_event(l, one);
+        if (l->d->errors == 0 && !scenario_event_reaches_properties(l->s, kind))
+            muster_complain(l->d, MUSTER_SEVERITY_WARNING, one->mark,
+                            "'never' cannot fail for '%s', which this process never emits",
+                            one->text);
+        use(l, all, &muster_no_forbidden_event);
+    }
+}
+
 static void check_must_reach(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *list =
@@ -255,7 +271,7 @@ static void check_must_reach(struct loader *l, const struct muster_doc *root)
 
 void load_properties(struct loader *l, const struct muster_doc *root)
 {
-    const size_t implied = MUSTER_HISTORY_RULES + 4; /* a registry need not list these */
+    const size_t implied = MUSTER_HISTORY_RULES + 5; /* a registry need not list these */
     struct muster_property_use *all =
         muster_memory_take(&l->memory, (count_properties(l) + implied) * sizeof *all);
     l->s->properties = all;
@@ -263,6 +279,7 @@ void load_properties(struct loader *l, const struct muster_doc *root)
         warn_of_shadowing(l, root);
     use_defaults(l, all);
     load_list(l, root, "always", MUSTER_SAFETY, all);
+    use_forbidden_events(l, root, all);
     use_model(l, all);
     load_list(l, root, "eventually", MUSTER_LIVENESS, all);
     load_assumptions(l, root);

@@ -117,11 +117,6 @@ void load_script(struct loader *l, const struct muster_doc *cluster)
         COMPLAIN(l, cluster->mark, "a Lua file has more than 2 MiB; split it into modules");
     else
         host->load(l->s, &text, &l->memory, l->d);
-    if (!script || l->d->errors > 0)
-        return;
-    check_compared_actions(l, text.text, script->key_mark);
-    for (const struct muster_script_module *one = text.modules; one; one = one->next)
-        check_compared_actions(l, one->text, script->key_mark);
 }
 
 /* ---- a scenario that needs no other file ---- */

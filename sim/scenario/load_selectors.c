@@ -3,6 +3,7 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "core/base/text.h"
+#include "sim/world/event_names.h"
 
 #include <string.h>
 
@@ -222,12 +223,8 @@ uint16_t load_event(struct loader *l, const struct muster_doc *node)
     if (muster_doc_expect(node, MUSTER_NODE_SCALAR, "the name of an event, such as leader_elected",
                           l->d) != 0)
         return 0;
-    uint16_t kind = muster_event_by_name(node->text);
+    const uint16_t kind = scenario_event_kind(l->s, node->text);
     const char *const *own = l->s->process ? l->s->process->note_names : NULL;
-    for (uint16_t i = 0; own && own[i]; i++) { /* its own names take precedence */
-        if (strcmp(own[i], node->text) == 0)
-            kind = (uint16_t)(MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM + i);
-    }
     if (kind != 0)
         return kind;
     const char *near = own ? muster_suggest(node->text, own) : NULL;

@@ -133,8 +133,6 @@ bool may_run_action(const struct muster_scenario *s, const char *action);
 /* Complain of an action that the system cannot know.
  * more: one further word that will do; may be null. */
 void check_action(struct loader *l, const struct muster_doc *node, const char *more);
-/* Warn of `.action == "NAME"` in Lua code, if there is no such action. */
-void check_compared_actions(struct loader *l, const char *script, struct muster_mark mark);
 
 /* load_targets.c */
 void load_targets(struct loader *l, const struct muster_doc *root);

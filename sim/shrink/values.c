@@ -74,7 +74,7 @@ static void collect(struct walk *w, const struct muster_doc *node)
 static void collect_removable(struct walk *w, const struct muster_doc *root)
 {
     static const char *const kept[] = {"version",    "always",   "eventually", "expect",
-                                       "events_max", "workload", "trace_payloads",
+                                       "events_max", "workload", "trace_payloads", "never",
                                        "finally",    "recovery", "strict", "tolerates", NULL};
     w->count = 0;
     for (const struct muster_doc *child = root->first; child; child = child->next) {

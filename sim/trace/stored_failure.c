@@ -18,6 +18,7 @@ static const struct muster_stored_failure built_in[] = {
     {"isolation", VIOLATION(HISTORY), "Transactions violated their isolation level"},
     {"service_runs", VIOLATION(OTHER), "A program failed"},
     {"assertions_hold", VIOLATION(OTHER), "An assertion failed"},
+    {"no_forbidden_event", VIOLATION(OTHER), "A forbidden event occurred"},
     {"no_livelock", VIOLATION(OTHER), .rule = "virtual time goes on"},
     {"recovery", MUSTER_CAUSE_UNMET, .title = "The system did not recover"},
     {"majority_works", MUSTER_CAUSE_UNMET, .title = "The remaining nodes made no progress"},

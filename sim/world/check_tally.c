@@ -2,6 +2,7 @@
 /* See check_tally.h. */
 #include "sim/world/check_tally.h"
 
+#include "sim/world/event_names.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
 #include "sim/world/vacuity.h"
@@ -55,6 +56,22 @@ static void add_checks(struct muster_check_tally *t, const struct muster_world *
         t->waivers |= w->overtime->waivers;
 }
 
+/* A search drops `expect`, since `count: 0` may be meant for the written timeline alone. An event
+ * that this timeline has too, in another window or on another node, cannot go under `never`. */
+static void add_unexpected_events(struct muster_check_tally *t, const struct muster_world *w,
+                                  bool is_as_written)
+{
+    for (uint32_t i = 0; i < t->scenario->expect_count; i++) {
+        const struct muster_expectation *x = &t->scenario->expect[i];
+        if (x->kind != MUSTER_EXPECT_EVENT || x->max > 0 || !muster_world_has_emitted(w, x->event))
+            continue;
+        const char *name = scenario_event_name(t->scenario, x->event);
+        muster_goals_remark(&t->goals, MUSTER_GOAL_NOTE, is_as_written,
+                            "the event '%s' occurred under added faults, to which `count: 0` does "
+                            "not apply; to make that a failure, write `never: [%s]`", name, name);
+    }
+}
+
 void muster_check_tally_add(struct muster_check_tally *t, const struct muster_arena *a)
 {
     const struct muster_world *w = (const void *)a->base;
@@ -66,6 +83,7 @@ void muster_check_tally_add(struct muster_check_tally *t, const struct muster_ar
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (w->entry[i].has_matched)
             __atomic_fetch_or(&t->deeds[i], MUSTER_ENTRY_MATCHED, __ATOMIC_RELAXED);
+    add_unexpected_events(t, w, true);
     muster_vacuity_add(a, t->deeds + s->entry_count);
     if (w->verdict.expected_failure)
         t->failed_as_expected = true;
@@ -100,6 +118,7 @@ void muster_check_tally_add_variant(struct muster_check_tally *t, const struct m
     struct muster_memory m = {0};
     uint8_t *deeds = NULL;
     add_checks(t, w);
+    add_unexpected_events(t, w, false);
     for (uint32_t i = 0; i < t->scenario->entry_count; i++) {
         if (t->deeds[i] & MUSTER_ENTRY_MATCHED &&
             muster_entry_took_effect(t->scenario, i, t->deeds[i]))

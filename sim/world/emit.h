@@ -19,6 +19,7 @@ __attribute__((always_inline)) static inline uint64_t emit_record(struct muster_
     const struct property_call *calls = audience_calls(w, a, r);
     r->number = ++w->numbers;
     r->time = w->now;
+    w->has_emitted[r->kind % EMITTED_KINDS] = true;
     w->hash = muster_record_hash(w->hash, r);
     if (interest & INTEREST_FACTS)
         world_keep_facts(w, r);

@@ -62,6 +62,11 @@ void muster_remark(struct muster_world *w, bool is_refuted, const char *format, 
     declare(w, text, is_refuted, MUSTER_GOAL_NOTE);
 }
 
+bool muster_world_has_emitted(const struct muster_world *w, uint16_t kind)
+{
+    return w->has_emitted[kind % EMITTED_KINDS];
+}
+
 const struct muster_goal *muster_world_goals(const struct muster_world *w)
 {
     return w->goals;
@@ -82,7 +87,7 @@ void muster_goals_add_one(struct muster_goals *all, const struct muster_goal *g)
             __atomic_store_n(&slot->reached, true, __ATOMIC_RELAXED);
         return;
     }
-    if (g->kind != MUSTER_GOAL_NOTE)
+    if (g->kind < MUSTER_GOAL_NOTE)
         all->overflowed = true;
 }
 
@@ -91,6 +96,22 @@ void muster_goals_add(struct muster_goals *all, const struct muster_arena *a)
     const struct muster_world *w = (const void *)a->base;
     for (const struct muster_goal *g = w->goals; g; g = g->next)
         muster_goals_add_one(all, g);
+}
+
+void muster_goals_remark(struct muster_goals *all, enum muster_goal_kind kind, bool is_refuted,
+                         const char *format, ...)
+{
+    struct muster_digest digest = {0};
+    char text[1024];
+    va_list arguments;
+    assert(kind >= MUSTER_GOAL_NOTE);
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    muster_digest_bytes(&digest, text, strlen(text));
+    struct muster_goal g = {.hash = digest.hash | 1, .reached = is_refuted, .kind = (uint8_t)kind};
+    set_text(&g, text);
+    muster_goals_add_one(all, &g);
 }
 
 const struct muster_goal *muster_goals_next_missed(const struct muster_goals *all,

@@ -15,6 +15,7 @@ enum muster_goal_kind {
     MUSTER_GOAL_CONDITION,
     MUSTER_GOAL_PATTERN, /* that a pattern for a program's output matches */
     MUSTER_GOAL_NOTE,    /* `reached` means refuted */
+    MUSTER_GOAL_FACT,    /* a note that raises no doubt */
 };
 
 struct muster_goal {
@@ -32,6 +33,8 @@ void muster_pattern_goal(struct muster_world *w, const char *text, bool has_matc
 /* Declare a note, and whether this run refutes it. It never ends the run, and adds no record. */
 void muster_remark(struct muster_world *w, bool is_refuted, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* Whether the run has had a record of this kind so far. */
+bool muster_world_has_emitted(const struct muster_world *w, uint16_t kind);
 /* The goals of a run so far, as a list in its arena. */
 const struct muster_goal *muster_world_goals(const struct muster_world *w);
 
@@ -44,6 +47,9 @@ struct muster_goals {
 /* Add the goals of the world in an arena. Several processes may add to one set in shared memory. */
 void muster_goals_add(struct muster_goals *all, const struct muster_arena *a);
 void muster_goals_add_one(struct muster_goals *all, const struct muster_goal *g);
+/* Add a note or fact that no single run declares. */
+void muster_goals_remark(struct muster_goals *all, enum muster_goal_kind kind, bool is_refuted,
+                         const char *format, ...) __attribute__((format(printf, 4, 5)));
 /* The next goal in alphabetical order that no run has reached, or null. Start with null. */
 const struct muster_goal *muster_goals_next_missed(const struct muster_goals *all,
                                                    const struct muster_goal *previous);

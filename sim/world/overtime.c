@@ -267,7 +267,8 @@ static void await_recovery(struct muster_world *w)
         return;
     check_system(w, &status);
     const char *excuse = status.is_inexcusable ? NULL : lasting ? lasting : overtime_excuse(w);
-    if (status.level == RECOVERY_DONE)
+    if (status.level == RECOVERY_DONE ||
+        (final_checks_are_on_trial(w) && w->now >= calm + overtime_patience(s) / IMPATIENCE))
         x->stage = OVERTIME_CHECKING;
     else if (w->now >= muster_time_max(calm, s->duration) + overtime_patience(s) ||
              (excuse ? s->final_count == 0

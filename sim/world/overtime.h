@@ -147,6 +147,9 @@ const char *overtime_unexercised(const struct muster_world *w, const struct must
 
 /* Start the next attempt if it is due, or leave the stage OVERTIME_CHECKING. */
 void final_checks_advance(struct muster_world *w);
+/* Whether the run only shows which checks can fail, as their `optional` says. Each then runs, even
+ * if the system is broken or another has failed. */
+bool final_checks_are_on_trial(const struct muster_world *w);
 /* Whether the host's `exec` was given this entry for a final check. */
 bool final_check_is(const struct muster_world *w, const struct muster_entry *e);
 /* The host reports the end of an attempt. problem: null if it has succeeded. */

@@ -24,6 +24,7 @@
 #include <string.h>
 
 #define WATCHED_KINDS      256 /* all custom notes share the last index */
+#define EMITTED_KINDS      1024 /* a power of two above MUSTER_EVENT_KINDS */
 #define REQUESTS_MAX       32  /* outstanding requests of one process */
 #define RUNS_MAX           24  /* running actions, work items and seals of one process */
 #define TWINS_MAX          (MUSTER_PROCESSES_MAX - MUSTER_MEMBERS_MAX)
@@ -292,6 +293,7 @@ struct muster_world {
     struct judges watch[WATCHED_KINDS]; /* by kind: the properties that need it */
     struct audience *audience;       /* of the world's own records; the first of all (audience.h) */
     uint8_t interest[WATCHED_KINDS]; /* by kind: enum interest */
+    bool has_emitted[EMITTED_KINDS];
     struct counting counting;
     struct muster_goal *goals; /* goals.h */
     const struct muster_system *system;

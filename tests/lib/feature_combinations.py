@@ -59,6 +59,7 @@ SINGLES: dict[str, Keys] = {
         'timeline': [{'at': '1s', 'exec': 'n1', 'run': ['echo', 'job n1']}]},
         config(acts={'output': 'job (.+)'})),
     'run blocking-pop': model('always("ok", function() return true end) redis("BLPOP", "q", 1)'),
+    'run misspelled-event': model('always("ok", function(e) return e.event ~= "crahs" end)'),
     'run unused-key': PROGRAM | {'store': {'lag': '1s'}},
     'lax-fuzz abort': merged(PROGRAM, config(restart='always', env={'FENCE': 'kill -ABRT $$'})),
     'run repair-step': merged(PROGRAM, {

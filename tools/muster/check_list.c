@@ -111,8 +111,8 @@ void muster_checks_print_notes(FILE *out, const struct muster_check_list *list, 
 {
     for (const struct muster_check *c = list->first; c; c = c->next)
         if (c->state == MUSTER_CHECK_NOTE)
-            muster_inert_printf(out, "%s%s note: %s\n", name ? name : "", name ? ":" : " ",
-                                c->reason);
+            muster_inert_printf(out, "%s%s %s%s\n", name ? name : "", name ? ":" : " ",
+                                c->is_fact ? "" : "note: ", c->reason);
 }
 
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name)

@@ -52,6 +52,7 @@ struct muster_check {
     struct muster_mark mark;
     const char *entry; /* what stands at the mark, or advice; may be null */
     bool is_item;      /* of `timeline` or `expect` */
+    bool is_fact;      /* a note that raises no doubt */
     bool is_counted;   /* a property whose `runs` a search reports … */
     bool is_minor;     /* … but only in JSON */
     uint64_t runs;

@@ -9,6 +9,7 @@
 #include "sim/history/workload.h"
 #include "sim/hosts.h"
 #include "sim/hosts/command/command_matches.h"
+#include "sim/runner/external_tool.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
@@ -297,8 +298,8 @@ static void add_goals(const struct rows *x)
     const struct muster_goals *all = &x->tally->goals;
     for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
         const bool is_pattern = g->kind == MUSTER_GOAL_PATTERN;
-        if (g->kind == MUSTER_GOAL_NOTE) {
-            add(x, MUSTER_CHECK_NOTE, "note", "%s", g->text);
+        if (g->kind >= MUSTER_GOAL_NOTE) {
+            add(x, MUSTER_CHECK_NOTE, "note", "%s", g->text)->is_fact = g->kind == MUSTER_GOAL_FACT;
             continue;
         }
         if (!is_pattern && !x->is_search && (x->runs->has_failed || x->is_finding))
@@ -399,6 +400,20 @@ static void add_requested_kinds(const struct rows *x, const char *key)
     }
 }
 
+/* A group that was added after `fuzz.nodes` is easily forgotten. Idle nodes are spared by habit. */
+static void add_spared_nodes(const struct rows *x)
+{
+    const struct muster_scenario *s = x->s;
+    const char *names = "";
+    for (uint32_t p = 0; p < s->members; p++)
+        if (!muster_member_set_has(s->fuzz.named, p) &&
+            !(muster_service_is_virtual(s) &&
+              muster_service_group_config(s, muster_group_of(s, p))->is_idle))
+            names = muster_tool_format(&x->list->memory, "%s %s", names, s->names[p]);
+    if (names[0])
+        add(x, MUSTER_CHECK_NOTE, "nodes", "`fuzz.nodes` spares%s", names)->is_fact = true;
+}
+
 void muster_checks_collect(struct muster_check_list *list, const struct muster_check_runs *runs)
 {
     const struct muster_scenario *s = runs->tally->scenario;
@@ -426,6 +441,7 @@ void muster_checks_collect(struct muster_check_list *list, const struct muster_c
     if (runs->scope == MUSTER_CHECKS_OF_FUZZING) {
         add_requested_kinds(&x, "faults");
         add_requested_kinds(&x, "often");
+        add_spared_nodes(&x);
     }
     if (x.is_search && runs->lacks_own_seeds && !runs->has_failed)
         add(&x, MUSTER_CHECK_OFF, "seeds", "of which only some ran as written");

@@ -2,12 +2,16 @@
 /* See written_run.h. */
 #include "tools/muster/written_run.h"
 
+#include "sim/hosts/command/command_process.h"
 #include "sim/runner/budget.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/world/merge_mistakes.h"
+#include "sim/world/redaction.h"
 #include "tools/muster/options.h"
 
 #include <string.h>
+
+#define SAMPLES 3
 
 struct seeds {
     struct muster_written_run *run;
@@ -15,6 +19,8 @@ struct seeds {
     struct muster_runner runner;
     uint64_t first, last, started;
     muster_time deadline;
+    uint32_t job_count; /* in a worker, like their names */
+    char jobs[160];
 };
 
 /* Options such as --with are among the sources, like those of the search. Null after a message. */
@@ -70,10 +76,31 @@ static bool is_known(struct seeds *x, const struct muster_run_result *failure)
     return searched.code != 0 && r->is_known(r->cookie, r->scenario, &searched);
 }
 
+/* A pattern that captures a timestamp or a request id never sees the same job twice. */
+static void sample_job(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    struct seeds *x = cookie;
+    char name[512];
+    if (r->kind != MUSTER_EVENT_NOTE + MUSTER_SERVICE_JOB_DONE || r->data.size == 0 ||
+        x->job_count++ >= SAMPLES)
+        return;
+    const size_t used = strlen(x->jobs);
+    (void)snprintf(name, sizeof name, "%.*s", (int)r->data.size, (const char *)r->data.at);
+    muster_redact_text(muster_world_scenario(w)->redaction, name);
+    (void)snprintf(x->jobs + used, sizeof x->jobs - used, "%s'%.44s%s'", used > 0 ? ", " : "", name,
+                   strlen(name) > 44 ? "…" : "");
+}
+
 static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
 {
     struct seeds *x = cookie;
+    const bool samples = seed == x->first && muster_service_is_virtual(x->run->scenario);
+    x->runner.watch = samples ? sample_job : NULL;
+    x->runner.watch_cookie = x;
     muster_runner_run(&x->runner, x->run->scenario, seed, NULL, result);
+    if (samples && x->job_count > 0)
+        muster_goals_remark(&x->run->tally->goals, MUSTER_GOAL_FACT, false,
+                            "`acts` captured %s; a repeated job must have the same name", x->jobs);
     if (result->cause == MUSTER_CAUSE_UNEXERCISED || result->cause == MUSTER_CAUSE_TIMELINE)
         run_leniently(x, seed, result);
     if (result->code != 0 && x->request->is_known && is_known(x, result))

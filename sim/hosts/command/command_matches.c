@@ -3,6 +3,7 @@
 #include "sim/hosts/command/command_matches.h"
 
 #include "config/yaml/fields.h"
+#include "sim/world/forbidden_events.h"
 #include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
 
@@ -98,7 +99,7 @@ static bool is_forbidden(const struct muster_scenario *s, uint32_t note)
             e->event == MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM + note)
             return true;
     }
-    return false;
+    return muster_event_is_forbidden(s, (uint16_t)(MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM + note));
 }
 
 void service_matches_declare(const struct service_matches *m, struct muster_world *w)

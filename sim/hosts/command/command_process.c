@@ -272,6 +272,7 @@ const struct muster_host muster_host_command = {
     .group_keys = &muster_service_group_keys,
     .embed_files = muster_service_embed_files,
     .load = load_properties,
+    .lint = rule_names_lint,
     .configure = muster_service_configure,
     .pin_paths = muster_service_pin_paths,
     .properties = properties,

@@ -5,6 +5,7 @@
 #include "sim/check/handlers.h"
 #include "sim/history/history_properties.h"
 #include "sim/history/workload.h"
+#include "sim/world/forbidden_events.h"
 #include "sim/world/overtime.h"
 
 const struct muster_service_config *service_config_of(const struct muster_scenario *s)
@@ -23,7 +24,7 @@ static bool can_judge_service(const struct muster_scenario *s,
         if (property == &muster_history_properties[i])
             return true;
     return property == &muster_check_one_leader || property == &muster_clients_progress ||
-           property == &muster_majority_property ||
+           property == &muster_majority_property || property == &muster_no_forbidden_event ||
            property == &muster_recovery_property || property == &muster_finally_property ||
            property == &muster_workload_runs;
 }

@@ -13,6 +13,10 @@
 #define FIRST_CUSTOM   (MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM)
 #define FIRST_DECLARED (MUSTER_EVENT_NOTE + MUSTER_SCRIPT_EVENT)
 
+const char *const script_event_fields[] = {
+    "event",  "at",   "member",   "action",     "subject", "data", "target_name",
+    "thread", "path", "old_path", "connection", "offset",  NULL};
+
 /* A built-in event gets a prefix if the script has declared one of the same name. */
 static void push_name(lua_State *l, const char *const *custom, const struct muster_record *r)
 {

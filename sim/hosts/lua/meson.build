@@ -2,6 +2,7 @@
 # Members that are Lua scripts.
 sim_sources += files(
   'basic_calls.c',
+  'bytecode.c',
   'event_arguments.c',
   'event_table.c',
   'ignored_events.c',
@@ -9,6 +10,8 @@ sim_sources += files(
   'machine.c',
   'member_calls.c',
   'node_variables.c',
+  'rule_name_checks.c',
+  'rule_names.c',
   'script_config.c',
   'mentioned_events.c',
   'property_filters.c',

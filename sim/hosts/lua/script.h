@@ -29,6 +29,7 @@ struct muster_lua_script {
     struct muster_process process;                 /* `lua` with the names of the events */
     const struct muster_property *const *property; /* those it declares; ends with null */
     const int *property_line;                      /* where the function of each is defined */
+    const struct rule_name *names;                 /* that they use: see rule_names.h */
     bool receives;                                 /* it mentions receive(), so it needs an inbox */
 };
 
@@ -88,6 +89,9 @@ void muster_script_variables(const void *self, struct muster_text *t);
 int muster_script_line(const void *self, uint64_t tag);
 /* Whether the act() with this tag was given a token argument, even 0 or nil. */
 bool muster_script_has_token(const void *self, uint64_t tag);
+
+/* Warn of names in properties that cannot occur. The scenario need not have a script. */
+void rule_names_lint(const struct muster_scenario *s, struct muster_diagnostics *d);
 
 /* script_warnings.c */
 void lint_script(const struct muster_scenario *s, struct muster_diagnostics *d);

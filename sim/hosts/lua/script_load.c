@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* From the text of a script to what members run: its code, and the names that it declares. */
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/lua/rule_names.h"
 #include "sim/hosts/lua/script_properties.h"
 #include "sim/hosts/lua/script_top.h"
 
@@ -160,6 +161,7 @@ static int take_names(lua_State *l)
     s->property = script_properties(names, copy_names(l, x->memory, SCRIPT_KINDS, NULL, NAMES_MAX),
                                     x->memory);
     s->property_line = find_property_lines(l, x->memory);
+    s->names = rule_names_find(l, s, x->text, x->memory);
     return 0;
 }
 

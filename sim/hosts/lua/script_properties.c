@@ -5,6 +5,7 @@
 #include "sim/hosts/lua/event_table.h"
 #include "sim/hosts/lua/node_variables.h"
 #include "sim/hosts/lua/property_filters.h"
+#include "sim/hosts/lua/rule_names.h"
 #include "sim/hosts/lua/script_top.h"
 #include "sim/hosts/lua/value_text.h"
 #include "sim/world/goals.h"
@@ -38,6 +39,7 @@ struct judge {
     bool listed[MUSTER_PROCESSES_MAX]; /* which nodes that has */
     struct recovery_condition truth;   /* of every kind but `always` */
     struct property_filters filters;
+    uint64_t actions; /* see rule_action_bits */
     uint32_t captured_count;
     struct captured captured[CAPTURED_MAX];
     _Alignas(16) uint8_t memory[];
@@ -281,6 +283,8 @@ static void evaluate(struct judge *j, struct muster_world *w, const struct muste
     struct question q = {.r = r, .take = take};
     if (w->failed)
         return;
+    if (r && r->action)
+        j->actions |= rule_action_bits(w, r);
     const bool is_prepared = prepare(j, w);
     if (is_prepared && r && !property_filters_admit(&j->filters, w, r))
         return;
@@ -291,6 +295,7 @@ static void evaluate(struct judge *j, struct muster_world *w, const struct muste
         w->verdict.failed_record = r->number; /* not a line that the property has printed since */
     if (!r) {
         warn_of_own_copies(j);
+        rule_names_finish(w, j->actions);
         property_filters_finish(&j->filters, w);
     }
 }

@@ -139,6 +139,7 @@ void lint_script(const struct muster_scenario *s, struct muster_diagnostics *d)
                             *script = muster_doc_get(cluster, "script");
     /* The script of `--process` need not know the scenario's keys. */
     const bool replaced = process_is_replaced(&s->sources);
+    rule_names_lint(s, d);
     if (!script || script->kind != MUSTER_NODE_SCALAR)
         return;
     for (const struct muster_doc *one = config ? config->first : NULL; one; one = one->next) {

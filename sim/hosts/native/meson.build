@@ -66,6 +66,7 @@ native_lib = static_library('muster-native', python_hooks, node_hook, java_agent
     'native_records.c',
     'native_recovery.c',
     'native_redis.c',
+    'native_replies.c',
     'native_requests.c',
     'native_restarts.c',
     'native_retries.c',

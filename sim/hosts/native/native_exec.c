@@ -6,6 +6,7 @@
 
 #include "config/yaml/path_beside.h"
 #include "sim/hosts/command/child.h"
+#include "sim/hosts/native/native_replies.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -95,6 +96,8 @@ static void conclude(struct native_node *n, struct native_command *c, const char
         record(n, MUSTER_EVENT_EXEC_SUCCEEDED, e, describe(n, e, command));
     }
     struct native_worker *worker = native_worker_of(n->run, e);
+    if (!problem && (worker || final_check_is(n->run->world, e)))
+        native_replies_note_success(n->run, c, describe(n, e, command));
     if (final_check_is(n->run->world, e)) {
         if (!problem)
             count_tests(n, c);

@@ -10,6 +10,7 @@
 #include "sim/hosts/native/native_failpoints.h"
 #include "sim/hosts/native/native_java.h"
 #include "sim/hosts/native/native_place_stalls.h"
+#include "sim/hosts/native/native_replies.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/hosts/native/native_workload.h"
 #include "sim/luck.h"
@@ -309,6 +310,7 @@ static void close_run(void *self)
     if (w->now == w->end && run->workload)
         native_workload_finish(run);
     native_requests_finish(run);
+    native_replies_finish(run);
     service_matches_declare(&run->leaders.matches, w);
     if (is_complete)
         native_deadlocks_finish(run);

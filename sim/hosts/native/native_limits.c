@@ -6,6 +6,7 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/service_limits.h"
+#include "sim/hosts/lua/script.h"
 #include "sim/scenario/fault_traits.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/system.h"
@@ -140,6 +141,7 @@ void native_lint(const struct muster_scenario *s, struct muster_diagnostics *d)
     const struct muster_doc *disk = muster_field_value(s->root, "disk");
     const struct muster_doc *timeline = muster_field_value(s->root, "timeline");
     const bool is_durable = s->disk_model == MUSTER_MODEL_DURABLE;
+    rule_names_lint(s, d);
     if (is_durable && (muster_doc_get(disk, "sync") || muster_doc_get(disk, "tail")))
         muster_complain(d, MUSTER_SEVERITY_WARNING, disk->key_mark,
                         "'disk' has no effect on programs without a crash model; " DISK_OPT_IN);

@@ -5,6 +5,7 @@
 #include "config/yaml/path_beside.h"
 #include "sim/hosts/native/native_coverage.h"
 #include "sim/hosts/native/native_failpoints.h"
+#include "sim/hosts/native/native_replies.h"
 #include "sim/hosts/native/native_workload.h"
 #include "sim/world/goals.h"
 #include "sim/world/mistakes.h"
@@ -147,6 +148,7 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     else
         native_record_activity(run, e);
     native_requests_see(run, e);
+    native_replies_see(run, e);
     native_items_see(run, e);
     if (e->kind == MUSTER_SV_PRINTED)
         native_printed(run, e->node, e->output.program, e->output.stream, e->data, e->size);

@@ -27,10 +27,14 @@ enum native_phase {
 };
 
 /* The command of an `exec` entry. */
+#define NATIVE_COMMAND_CONNECTIONS 8
+
 struct native_command {
     const struct muster_entry *entry; /* null: the slot is free */
     int program;                      /* 0: it has yet to start */
     muster_time started;
+    uint64_t connections[NATIVE_COMMAND_CONNECTIONS]; /* on which it has recently sent */
+    uint32_t status;                                  /* the lowest of its HTTP replies; 0: none */
     struct service_exit_quote quote;
 };
 
@@ -149,6 +153,7 @@ struct native_run {
     struct native_redis *redis;
     struct native_move *moves;
     struct native_failpoint *failpoints;
+    struct native_evidence *evidence; /* of native_replies.c */
     struct native_workload *workload; /* null: the run has no workload commands */
     struct muster_buffer files;       /* an identifier of each file whose hash is recorded */
     struct muster_buffer requests;    /* see native_maelstrom.c */

@@ -9,6 +9,7 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/must_reach.h"
+#include "tools/muster/check_trials.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/repeat_run.h"
 
@@ -58,6 +59,8 @@ enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c)
             end = muster_written_run(&c->written[i], &request);
         else /* it only merges or lists */
             c->written[i].tally = muster_check_tally_open(request.scenario);
+        if (end == MUSTER_JOBS_DONE)
+            end = muster_check_trials_run(&c->written[i], x->registry);
         if (c->written[i].failure.code != 0)
             muster_options_say("%s fails without added faults; see why with `muster run`",
                                request.scenario->name);

@@ -1,0 +1,201 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A check that checks nothing gets a message, and the corrected check gets none. A warning fails
+`--strict` in every command. A note changes no exit code, and reaches every report."""
+import json
+
+import pytest
+
+from generated_scenarios import chance, config, generate, lua, merged, searches
+from program_pairs import PAIRS
+
+pytestmark = pytest.mark.ci
+
+FUZZ = ('fuzz', '--runs', 4, '--shrink-time', 0)
+# Answers with the number of earlier requests, and after a restart with the status $AGAIN.
+SERVER = r'''use IO::Socket::INET; $SIG{PIPE} = 'IGNORE';
+$status = -e '/ran' && $ENV{AGAIN} || $ENV{STATUS} || 200; mkdir '/ran'; system 'sync';
+$s = IO::Socket::INET->new(LocalPort => 80, Listen => 9, ReuseAddr => 1);
+while (1) {
+    $c = $s->accept or next;
+    while (<$c>) { /^\r$/ or next; print $c "HTTP/1.0 $status X\r\n\r\n", $count++; last }
+    close $c;
+}'''
+
+
+def service(project, *changes):
+    project.write('server.pl', SERVER)
+    keys = {'version': 2, 'seeds': 2, 'duration': '4s',
+            'fuzz': {'faults': ['pause'], 'nodes': ['app']},
+            'workload': {'commands': [{'on': 'client', 'run': ['curl', '-s', 'app'],
+                                       'every': '1s', 'concurrency': 1}]},
+            'cluster': {'process': 'command', 'groups': {
+                'app': {'run': ['perl', 'server.pl'], 'ready': {'port': 80}},
+                'client': {'idle': True}}}}
+    for change in changes:
+        keys = merged(keys, change)
+    return project.write('s.yaml', keys)
+
+
+def app(**keys):
+    return {'cluster': {'groups': {'app': keys}}}
+
+
+def final(script, on='client'):
+    return {'finally': [{'on': on, 'run': ['sh', '-c', script]}]}
+
+
+def noted(project, text, *command):
+    output = project.passes(*command, '--strict', '--json', 'r.json', '--junit', 'r.xml')
+    report = json.loads(project.read('r.json'))
+    notes = (report['scenarios'] if command[0] == 'fuzz' else report)[0].get('notes', [])
+    assert (text in output) == (text in ' '.join(notes)) == (text in project.read('r.xml'))
+    return text in output
+
+
+# ---- trials ----
+
+def test_each_final_check_is_tried(project):
+    output = project.passes(*FUZZ, '--strict', service(
+        project, final('[ "$(curl -s app)" -gt 1 ]'), final('test -d /', on='app'),
+        final('curl -s app'), final('curl -s app; echo done')))
+    lines = [line.partition(') ')[2].partition(';')[0]
+             for line in output.replace('$(curl -s app)', '').splitlines() if 'final check' in line]
+    assert lines == [
+        'noticed lost disks, and noticed stopped servers',
+        'missed lost disks, and could not run with stopped servers, so it may be unable to fail',
+        'missed lost disks, and noticed stopped servers',
+        'missed lost disks, and missed stopped servers, so it may be unable to fail']
+
+
+def test_trials_are_notes_and_can_be_turned_off(project):
+    assert noted(project, 'unable to fail', *FUZZ, service(project, final('true')))
+    assert not noted(project, 'final check', *FUZZ,
+                     service(project, final('true'), {'fuzz': {'try_checks': False}}))
+
+
+@pytest.mark.parametrize('missing', ['ok', 'fail'])
+def test_a_history_must_notice_lost_disks(project, missing):
+    project.write('Pair.pm', (PAIRS / 'Pair.pm').read_text())
+    project.write('client.pl', '''require './Pair.pm';
+        print "ready\\n";
+        while (next_operation()) {
+            save('value', $value) if $f eq 'write';
+            answer(-e 'value' ? ('ok', load('value')) : ($ARGV[0], 'null'));
+        }''')
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 2, 'duration': '4s', 'fuzz': {'faults': ['pause']},
+        'workload': {'model': 'register', 'clients': 'all', 'operations': {'read': 1, 'write': 1}},
+        'cluster': {'process': 'command', 'nodes': 1, 'config': {
+            'run': ['perl', 'client.pl', missing], 'ready': {'output': 'ready'}}}})
+    assert noted(project, 'history missed' if missing == 'fail' else 'history noticed',
+                 *FUZZ, 's.yaml')
+
+
+# ---- evidence ----
+
+@pytest.mark.parametrize('command', [('run',), FUZZ])
+@pytest.mark.parametrize('env, text', [({'AGAIN': 500}, 'only server errors (HTTP 500)'),
+                                       ({'STATUS': 404}, 'HTTP 4xx')])
+def test_success_on_http_errors(project, command, env, text):
+    crash = {'timeline': [{'at': '2s', 'crash': 'app', 'for': '200ms'}]}
+    assert noted(project, text, *command, service(project, crash, app(env=env)))
+    assert not noted(project, 'HTTP', *command, service(project, crash))
+
+
+def test_errors_during_a_fault_are_no_slip(project):
+    assert not noted(project, 'HTTP', 'run', service(project, {
+        'timeline': [{'at': '0s', 'answer': 'app', 'error': 503, 'for': '3s'}]}))
+
+
+def test_a_campaign_names_spared_nodes_and_shows_jobs(project):
+    ledger = {'run': ['sh', '-c', 'for i in 1 2 3 4; do echo paid "<$i>"; done; exec sleep 999'],
+              'acts': {'output': 'paid (.*)'}}
+    output = project.passes(*FUZZ, '--strict', service(
+        project, {'cluster': {'groups': {'ledger': ledger}}}))
+    assert '`fuzz.nodes` spares ledger\n' in output
+    assert "`acts` captured '<1>', '<2>', '<3>'" in output
+    assert 'spares' not in project.passes(*FUZZ, service(project))
+
+
+# ---- forbidden events ----
+
+@pytest.mark.parametrize('kind', ['core', 'c', 'lua', 'program'])
+def test_never_holds_in_every_command(project, kind):
+    keys = generate(project, kind, chance(kind))
+    keys['timeline'] = [{'at': '500ms', 'pause': 'n1', 'for': '10ms'}]
+    for command in ('run',), *searches(kind):
+        project.write('s.yaml', keys | {'never': ['pause']})
+        assert 'the forbidden event pause occurred on n1' in project.fails(*command, 's.yaml')
+        project.write('s.yaml', keys | {'never': ['clock']})
+        project.passes(*command, 's.yaml')
+    project.write('s.yaml', keys | {'never': ['puase']})
+    assert "did you mean 'pause'" in project.exits([65], 'run', 's.yaml')
+
+
+@pytest.mark.parametrize('again', ['echo corrupt', 'true'])
+def test_a_search_says_when_an_unexpected_event_occurs(project, again):
+    project.write('s.yaml', merged(
+        generate(project, 'program', chance(1)) | {'fuzz': {'faults': ['kill'], 'from': '1s'}},
+        config(env={'AGAIN': again}, events={'corrupt': 'corrupt'})
+        | {'expect': [{'event': 'corrupt', 'count': 0}]}))
+    assert noted(project, 'never: [corrupt]', *FUZZ, 's.yaml') == (again != 'true')
+
+
+# ---- names in Lua ----
+
+def with_rule(project, kind, body, before=''):
+    keys = generate(project, kind, chance(kind))
+    rule = f'{before}\nalways("rule", function(e) {body} return true end)'
+    return project.write('s.yaml', merged(keys, lua(rule)))
+
+
+@pytest.mark.parametrize('kind, body, wrong, right', [
+    ('core', 'if e.event == "NAME" then end', 'target_end', 'target_ended'),
+    ('core', 'if e.NAME == 1 then end', 'reslt', 'result'),
+    ('core', 'if "NAME" ~= e.result then end', 'fail', 'failed'),
+    ('core', 'if e["action"] == "NAME" then end', 'safemode', 'safe_mode'),
+    ('c', 'local name = e.event if e.at > 0 and name == "NAME" then end', 'Pause', 'pause'),
+    ('lua', 'if e.event == "NAME" then end', 'worked', 'work'),
+    ('lua', 'local t = {left = 1} if e.at < 0 and e[1].NAME then end', 'lfet', 'left'),
+    ('program', 'local who = e.NAME', 'node', 'member'),
+    ('program', 'helper(1, e)', 'wrok', 'work')])
+def test_a_name_that_cannot_occur(project, kind, body, wrong, right):
+    helper = 'local function helper(_, x) return x.event == "NAME" end' * ('helper' in body)
+    with_rule(project, kind, body.replace('NAME', wrong), helper.replace('NAME', wrong))
+    for command in ('run',), *searches(kind)[:1 if kind == 'core' else 2]:
+        assert f"did you mean '{right}'" in project.fails(*command, '--strict', 's.yaml')
+    with_rule(project, kind, body.replace('NAME', right), helper.replace('NAME', right))
+    assert "'rule'" not in project.passes('run', 's.yaml')
+
+
+@pytest.mark.parametrize('body', [
+    '--[[ e.action == "gone" ]] local t = {action = "own"} if t.action == "own" then end',
+    'for _, e in ipairs({{own = 1}}) do if e.own and e.event == "own" then end end',
+    'e.own = 1 if e.own then end',
+    'local name = "own" if e.at > 5 then name = e.event end if name == "own" then end',
+    'if (e.action or "none") == "none" then end',
+    'local f = function() return e end if e.event == "end" then end'])
+def test_other_names_are_left_alone(project, body):
+    assert "'rule'" not in project.passes('lint', with_rule(project, 'core', body))
+
+
+def test_a_shared_rule_may_name_an_event_of_another_scenario(project):
+    with_rule(project, 'program', 'if e.event == "wrok" then end')
+    project.write('other.yaml', {'version': 2, 'include': 's.yaml'})
+    assert "note: 'rule' tests for" in project.passes('run', '--strict', 'other.yaml')
+
+
+def test_a_name_that_no_run_of_a_c_process_has(project):
+    for event, is_missing in ('leader_elected', True), ('pause', False):
+        with_rule(project, 'c', f'if e.event == "{event}" then end')
+        assert noted(project, 'which no run had', *FUZZ, 's.yaml') == is_missing
+
+
+def test_an_action_that_no_run_has(project):
+    for action in 'pay', 'payment':
+        project.write('s.yaml', {
+            'version': 2, 'duration': '3s', 'targets': {'bank': {'runs': 'pay'}},
+            'cluster': {'process': 'lua', 'nodes': 1, 'script': (
+                f'always("rule", function(e) if e.action == "{action}" then end return true end) '
+                'while sleep(500) do act("pay") end')}})
+        assert noted(project, 'which no run had', *FUZZ, 's.yaml') == (action != 'pay')

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Shows whether the final checks and the history of real programs can fail at all. In one run the
+ * servers lose their disks after the workload, and in another they are down for the final checks.
+ * A correct check may notice neither, so the results are only notes. */
+#ifndef MUSTER_TOOLS_CHECK_TRIALS_H
+#define MUSTER_TOOLS_CHECK_TRIALS_H
+
+#include "tools/muster/written_run.h"
+
+/* Make the runs that apply to a scenario that has passed as it is written, in a worker process,
+ * and add the results to its tally. */
+enum muster_jobs_end muster_check_trials_run(const struct muster_written_run *written,
+                                             const struct muster_registry *registry);
+
+#endif
