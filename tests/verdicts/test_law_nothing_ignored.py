@@ -39,7 +39,8 @@ UNUSED = {
     'lua': 'file_kib|<recovery: true|<redis: real',  # it has that word, so it may read the key
     # muster cannot know which inputs a C process reads, and which events it emits.
     'c': 'store(?!: {<lag)|n1-n2: |file_kib|health|targets|voter|electorate|expect:|<trigger|'
-         'anomaly|phase|dry_run|acknowledge|step_down|switchover|pause_recovery|<work:|<request|<tell',
+         'anomaly|phase|dry_run|acknowledge|step_down|switchover|pause_recovery|<work:|'
+         '<request|<tell',
     **dict.fromkeys(['program', 'image', 'group'], 'events_max|<recovery: true'),
 }
 # These records only say that a fault or command was issued.
