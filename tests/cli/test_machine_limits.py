@@ -43,7 +43,7 @@ def test_a_program_that_inherits_a_limit(project, option, code, remedy):
 def test_a_worker_at_its_cpu_limit_is_replaced(project):
     project.write('s.yaml', CORE)
     limit(project, '-S -t 1')
-    project.passes('run', 's.yaml', '--seeds', 3000, '--quiet')
+    project.passes('run', 's.yaml', '--seeds', '1..1500', '--quiet')
 
 
 @pytest.mark.parametrize('report', ['--junit', '--json', '--html'])

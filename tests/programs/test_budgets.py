@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """A budget stops work that would take hours. These tests check what is kept, not the clock."""
-import pytest
+import base64
+import gzip
+import json
+import re
 
-pytestmark = pytest.mark.ci
+import pytest
 
 ENDLESS = 'for (;;) { $x++ for 1..1e6; select undef, undef, undef, 0.001 }'
 
@@ -12,6 +15,7 @@ def write(project, code, **keys):
         'process': 'command', 'nodes': 1, 'config': {'run': ['perl', '-e', code]}}})
 
 
+@pytest.mark.ci
 def test_a_run_in_progress_is_stopped(project):
     """Only runs with several pauses are slow, and the first input is not among them."""
     write(project, 'while ($n < 2) { $t = time; sleep 1; $n++ if time - $t > 2 } ' + ENDLESS,
@@ -19,6 +23,7 @@ def test_a_run_in_progress_is_stopped(project):
     assert 'the time was up during input' in project.passes('fuzz', 's.yaml', '--cpu-time', '2s')
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize('words', [('fuzz', '--fail-fast', '--shrink-time', '1s'),
                                    ('shrink', '--cpu-time', '1s', '-o', 'findings/a.yaml')])
 def test_shrinking_stops_a_try_and_keeps_the_finding(project, words):
@@ -31,9 +36,23 @@ def test_shrinking_stops_a_try_and_keeps_the_finding(project, words):
     assert 'broken' in project.fails('run', 'findings', '--seed', 1)
 
 
+@pytest.mark.slow
 def test_the_trace_of_a_finding_is_bounded(project):
     write(project, 'sleep 1; print "\\1" x 900, "\\n" for 1..15000; sleep 1; die "broken"',
           fuzz={'from': '1m'})
     said = project.fails('fuzz', 's.yaml', '--runs', 1, '--shrink-time', 0, '--html', 'r.html')
     [trace] = project.glob('findings/*.jsonl')
     assert 'stops at 64 MiB' in said and trace.stat().st_size >> 20 == 64
+    assert 'DIVERGED' not in project.passes('replay', trace)
+    index = base64.b64decode(re.findall(r'H4sI[\w+/=]+', project.read('r.html'))[-1])
+    assert json.loads(gzip.decompress(index))['runs'][0]['verdict'] == 'violated'
+
+
+@pytest.mark.slow
+def test_a_note_says_that_necessary_runs_have_exceeded_the_limit(project):
+    """`check` runs on the host, in real time."""
+    project.write('s.yaml', {'version': 2, 'seeds': 1, 'duration': '1s', 'cluster': {
+        'process': 'command', 'nodes': 1,
+        'config': {'run': ['sleep', '99'], 'check': ['sh', '-c', 'sleep 2.1']}}})
+    said = project.passes('fuzz', 's.yaml', '--time', '1s')
+    assert "s more than '--time'" in said and '\n1 run,' in said

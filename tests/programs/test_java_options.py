@@ -7,7 +7,7 @@ import pytest
 
 from build_directory import ROOT
 
-pytestmark = [pytest.mark.slow, pytest.mark.skipif(not shutil.which('javac'), reason='needs a JDK')]
+pytestmark = [pytest.mark.ci, pytest.mark.skipif(not shutil.which('javac'), reason='needs a JDK')]
 
 AGENT = """
     package org.jacoco;
@@ -47,7 +47,7 @@ def test_another_agent_sees_the_original_class_and_stalls_work(project, classes,
     said = project.passes('test', '--seed', 1, '--', *command)
     assert said.count('original') == sightings and 'rewritten' not in said
     project.write('s.yaml', {
-        'version': 2, 'duration': '9s', 'seeds': 20,
+        'version': 2, 'duration': '9s', 'seeds': '1..30',
         'timeline': [{'at': '0s', 'stall': 'n1', 'places': 'random', 'by': '10ms'}],
         'cluster': {'process': 'command', 'nodes': 1, 'config': {'run': command, 'test': True}}})
     assert 'lost an update' in ' '.join(project.fails('run', 's.yaml', '--fail-fast').split())

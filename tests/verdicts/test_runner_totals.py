@@ -23,7 +23,7 @@ def run(project, code, output, script='cat output', place='test', **config):
     keys = {'finally': [{'run': command}]} if place == 'finally' else {}
     config |= {'run': command, 'test': True} if place == 'test' else {'run': ['sleep', '99']}
     config |= {'check': command} if place == 'check' else {}
-    project.write('s.yaml', {'version': 2, 'seeds': 2, 'duration': '5s', **keys,
+    project.write('s.yaml', {'version': 2, 'seeds': '1..2', 'duration': '5s', **keys,
                              'cluster': {'process': 'command', 'nodes': 1, 'config': config}})
     return ' '.join(project.exits([code], 'run', 's.yaml', '--strict').split())
 

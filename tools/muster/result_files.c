@@ -3,8 +3,10 @@
 #include "tools/muster/result_files.h"
 
 #include "reports/report_file.h"
+#include "sim/hosts.h"
 #include "sim/runner/external_tool.h"
 #include "tools/muster/paths.h"
+#include "tools/muster/repeat_run.h"
 #include "tools/muster/trace_file.h"
 
 #include <fcntl.h>
@@ -31,6 +33,21 @@ static const struct muster_report_run *traced_failure(const struct muster_report
     return NULL;
 }
 
+/* The trace beside a finding may stop before the failure. Then its run is repeated. */
+static struct muster_trace *whole_trace(const char *path, const struct muster_registry *registry)
+{
+    struct muster_diagnostics unheard = {0};
+    struct muster_trace *t = muster_trace_file_verified(path, &unheard), *whole = NULL;
+    if (!t || t->count == 0 || muster_trace_at(t, t->count - 1)->kind != MUSTER_EVENT_CUT)
+        return t;
+    struct muster_scenario *s = muster_trace_scenario(t, registry, &unheard);
+    if (s && muster_host_prepare(s, &unheard))
+        whole = muster_repeat_trace(s, t->seed, MUSTER_NEVER);
+    muster_scenario_free(s);
+    muster_trace_free(t);
+    return whole;
+}
+
 static int write_html(const char *path, const struct muster_search_results *x)
 {
     struct muster_report_file *file =
@@ -42,9 +59,8 @@ static int write_html(const char *path, const struct muster_search_results *x)
     if (x->search)
         muster_report_file_set_campaign(file, x->runs, x->simulated, x->search);
     for (uint32_t i = 0; i < x->suite.count && muster_report_file_size(file) < HTML_SIZE; i++) {
-        struct muster_diagnostics unheard = {0};
         const struct muster_report_run *r = traced_failure(&x->suite.scenarios[i]);
-        struct muster_trace *t = r ? muster_trace_file_verified(r->failure->trace, &unheard) : NULL;
+        struct muster_trace *t = r ? whole_trace(r->failure->trace, x->registry) : NULL;
         if (t && t->count > 0) {
             const uint32_t run = muster_report_file_add(file, t, r->failure->command, &x->suite, i);
             causes = muster_tool_format(

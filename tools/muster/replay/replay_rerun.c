@@ -24,7 +24,7 @@ static void compare(const struct muster_trace *t, const struct muster_trace *aga
 {
     muster_trace_diff(t, again, divergence);
     const struct muster_record *r = muster_trace_at(t, divergence->number - 1);
-    if (!r && !t->complete)
+    if ((!r || r->kind == MUSTER_EVENT_CUT) && !t->complete)
         divergence->found = false;
     if (divergence->found && strcmp(t->version, again->version) != 0)
         (void)snprintf(divergence->text, sizeof divergence->text,
