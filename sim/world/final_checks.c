@@ -14,11 +14,6 @@ bool final_check_is(const struct muster_world *w, const struct muster_entry *e)
            e == &w->scenario->finals[w->overtime->check.index];
 }
 
-bool final_checks_are_on_trial(const struct muster_world *w)
-{
-    return w->scenario->final_count > 0 && w->scenario->finals[0].optional;
-}
-
 void final_check_ended(struct muster_world *w, uint32_t node, const char *problem)
 {
     struct overtime *x = w->overtime;
@@ -26,7 +21,7 @@ void final_check_ended(struct muster_world *w, uint32_t node, const char *proble
     const muster_time deadline = x->check.began + w->scenario->finals[x->check.index].lasts;
     const muster_dur pause = muster_time_max(PAUSE_MIN, (w->now - x->check.began) / PAUSE_DIVISOR);
     x->check.is_running = false;
-    if (!problem || (final_checks_are_on_trial(w) && w->now >= deadline)) {
+    if (!problem || (x->is_trial && w->now >= deadline)) {
         muster_member_set_add(&x->check.passed, node);
         x->check.began = 0;
     } else if (w->now < deadline) {
@@ -83,7 +78,7 @@ void final_checks_advance(struct muster_world *w)
             attempt(w, e, node);
             return;
         }
-        if (muster_member_set_count(x->check.passed) == 0 && !final_checks_are_on_trial(w)) {
+        if (muster_member_set_count(x->check.passed) == 0 && !x->is_trial) {
             rule_out(x, e);
             return;
         }

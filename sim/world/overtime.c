@@ -16,6 +16,7 @@
 #define TRIAL_PAUSE     MUSTER_SECOND /* each trial copies a Lua state */
 #define PATIENCE_FACTOR 4
 #define PATIENCE_MIN    (120 * MUSTER_SECOND) /* twice the longest of the usual timeouts */
+#define TRIAL_PATIENCE  (30 * MUSTER_SECOND)
 #define IMPATIENCE      12 /* divides the patience */
 #define QUIET_MIN       MUSTER_SECOND /* a program that has just started has had no time to fail */
 
@@ -48,6 +49,8 @@ bool overtime_create(struct muster_world *w)
     w->overtime = muster_arena_take(w->arena, sizeof *w->overtime);
     if (w->overtime)
         *w->overtime = (struct overtime){.first_fault = MUSTER_NEVER, .is_demanded = is_demanded};
+    for (const struct muster_source *one = s->sources.first; one && w->overtime; one = one->next)
+        w->overtime->is_trial |= strcmp(one->path, OVERTIME_TRIAL) == 0;
     return w->overtime;
 }
 
@@ -267,8 +270,9 @@ static void await_recovery(struct muster_world *w)
         return;
     check_system(w, &status);
     const char *excuse = status.is_inexcusable ? NULL : lasting ? lasting : overtime_excuse(w);
-    if (status.level == RECOVERY_DONE ||
-        (final_checks_are_on_trial(w) && w->now >= calm + overtime_patience(s) / IMPATIENCE))
+    if (x->is_trial && status.level != RECOVERY_DONE && w->now < calm + TRIAL_PATIENCE)
+        return;
+    if (x->is_trial || status.level == RECOVERY_DONE)
         x->stage = OVERTIME_CHECKING;
     else if (w->now >= muster_time_max(calm, s->duration) + overtime_patience(s) ||
              (excuse ? s->final_count == 0

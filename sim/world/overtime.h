@@ -22,6 +22,10 @@
 
 #define OVERTIME_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
 
+/* A scenario with a source of this name only shows which checks can fail. Its run waits briefly for
+ * recovery, whatever the faults, and then runs every final check, even after one has failed. */
+#define OVERTIME_TRIAL "--trial"
+
 /* In ascending order of severity. */
 enum recovery_level {
     RECOVERY_DONE,
@@ -100,6 +104,7 @@ struct overtime {
         char text[OVERTIME_TEXT_SIZE];
     } deferred;
     struct majority_wait majority;
+    bool is_trial;      /* see OVERTIME_TRIAL */
     bool gave_up_early; /* see overtime_is_overdue */
     bool was_late;      /* step 3 had to wait */
     bool (*keeps_watching)(struct muster_world *w); /* step 4; may be null */
@@ -147,9 +152,6 @@ const char *overtime_unexercised(const struct muster_world *w, const struct must
 
 /* Start the next attempt if it is due, or leave the stage OVERTIME_CHECKING. */
 void final_checks_advance(struct muster_world *w);
-/* Whether the run only shows which checks can fail, as their `optional` says. Each then runs, even
- * if the system is broken or another has failed. */
-bool final_checks_are_on_trial(const struct muster_world *w);
 /* Whether the host's `exec` was given this entry for a final check. */
 bool final_check_is(const struct muster_world *w, const struct muster_entry *e);
 /* The host reports the end of an attempt. problem: null if it has succeeded. */

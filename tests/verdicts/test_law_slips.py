@@ -91,6 +91,12 @@ def test_a_history_must_notice_lost_disks(project, missing):
                  *FUZZ, 's.yaml')
 
 
+@pytest.mark.parametrize('pair', ['write-read-unsynced-item'], indirect=True)
+def test_a_trial_waits_for_slow_final_reads(pair):
+    pair.fix()
+    assert 'history noticed' in pair.passes(*FUZZ, 'scenario.yaml')
+
+
 # ---- evidence ----
 
 @pytest.mark.parametrize('command', [('run',), FUZZ])

@@ -8,6 +8,7 @@
 #include "sim/runner/budget.h"
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/world/overtime.h"
 #include "tools/muster/options.h"
 
 #include <string.h>
@@ -43,14 +44,29 @@ static bool has_history(const struct muster_scenario *s)
 
 /* ---- the scenario of a trial ---- */
 
+static bool runs_final_check(const struct muster_scenario *s, uint32_t node)
+{
+    for (uint32_t i = 0; i < s->final_count; i++) {
+        for (uint32_t k = 0; k < s->finals[i].who.count; k++) {
+            const struct muster_selector on = s->finals[i].who.at[k].selector;
+            if ((on.kind == MUSTER_SELECT_MEMBER && on.index == node) ||
+                (on.kind == MUSTER_SELECT_GROUP && on.index == muster_group_of(s, node)))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Clients must remember what they were told, so they only count if there is no other program. */
 static struct muster_doc *servers_of(const struct muster_scenario *s, bool with_clients,
                                      struct muster_memory *m)
 {
     struct muster_doc *names = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     for (uint32_t p = 0; p < s->members; p++) {
-        const bool is_client = s->workload && s->workload->is_client[p] && !s->workload->write;
         const struct muster_service_config *c =
             muster_service_group_config(s, muster_group_of(s, p));
+        const bool is_client = (s->workload && s->workload->is_client[p] && !s->workload->write) ||
+                               (runs_final_check(s, p) && !c->ready.is_given);
         if (!c->is_idle && !c->is_test && (with_clients || !is_client))
             muster_doc_append_text(names, NULL, s->names[p], m);
     }
@@ -90,7 +106,7 @@ static const struct muster_doc *timeline_of(struct trials *x, const struct muste
     return timeline;
 }
 
-/* Only the history may end a trial. Each final check runs, whatever those before it have found. */
+/* Only the history may end a trial. Retries cannot help while the servers are down. */
 static void relax(struct muster_scenario *s, enum trial trial, struct muster_memory *m)
 {
     struct muster_entry *finals = muster_memory_take(m, (s->final_count + 1) * sizeof *finals);
@@ -98,7 +114,6 @@ static void relax(struct muster_scenario *s, enum trial trial, struct muster_mem
     uint32_t count = 0;
     for (uint32_t i = 0; i < s->final_count; i++) {
         finals[i] = s->finals[i];
-        finals[i].optional = true;
         finals[i].lasts = trial == TRIAL_DOWN ? 0 : finals[i].lasts;
     }
     for (uint32_t i = 0; i < s->property_count && trial == TRIAL_WIPE; i++)
@@ -127,6 +142,7 @@ static struct muster_scenario *load_trial(struct trials *x)
     muster_doc_append(root, "timeline", timeline_of(x, muster_doc_get(whole, "timeline")), m);
     const char *text = muster_doc_yaml(root, m);
     muster_source_add(&sources, x->s->path, text, strlen(text));
+    muster_source_add(&sources, OVERTIME_TRIAL, "", 0);
     struct muster_scenario *s = muster_scenario_load(x->s->path, &sources, x->registry, ignored);
     muster_sources_free(&sources);
     return s;
