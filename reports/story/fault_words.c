@@ -394,28 +394,30 @@ static const char *address_words(const struct fault *f)
     return strcmp(text_at(f, "address"), "new") == 0 ? " (new address)" : "";
 }
 
+/* What happens to one member, and to several. */
+static const struct {
+    const char *verb, *one, *several;
+} verbs[] = {
+    {"crash", "crashes", "crash"},
+    {"restart", "restarts", "restart"},
+    {"pause", "is paused", "are paused"},
+    {"resume", "continues", "continue"},
+    {"slow", "is slow", "are slow"},
+    {"stall", "has a stalled thread", "have stalled threads"},
+    {"stop", "is stopped", "are stopped"},
+    {"twin", "has a twin: a second process of its name", "have twins"},
+    {"step_down", "is told to step down", "are told to step down"},
+    {"pause_recovery", "is told to pause or resume recovery", "are told to pause recovery"},
+    {"work", "gets a job", "get a job"},
+    {"anomaly", "is told of an anomaly", "are told of an anomaly"},
+    {"phase", "is told of a new phase", "are told of a new phase"},
+    {"dry_run", "is told to begin or end a dry run", "are told to begin or end a dry run"},
+    {"reload", "reloads its config", "reload their config"},
+    {"voter_init", "gets a new state as a voter", "get new states as voters"},
+};
+
 const char *fault_words(struct teller *t, const struct fault *f)
 {
-    /* What happens to one member, and to several. */
-    static const struct {
-        const char *verb, *one, *several;
-    } table[] = {
-        {"crash", "crashes", "crash"},
-        {"restart", "restarts", "restart"},
-        {"pause", "is paused", "are paused"},
-        {"resume", "continues", "continue"},
-        {"slow", "is slow", "are slow"},
-        {"stall", "has a stalled thread", "have stalled threads"},
-        {"stop", "is stopped", "are stopped"},
-        {"twin", "has a twin: a second process of its name", "have twins"},
-        {"step_down", "is told to step down", "are told to step down"},
-        {"pause_recovery", "is told to pause or resume recovery", "are told to pause recovery"},
-        {"work", "gets a job", "get a job"},
-        {"anomaly", "is told of an anomaly", "are told of an anomaly"},
-        {"phase", "is told of a new phase", "are told of a new phase"},
-        {"dry_run", "is told to begin or end a dry run", "are told to begin or end a dry run"},
-        {"voter_init", "gets a new state as a voter", "get new states as voters"},
-    };
     const char *name[MUSTER_MEMBERS_MAX];
     if (!f->value)
         return "something is done to the cluster";
@@ -451,13 +453,16 @@ const char *fault_words(struct teller *t, const struct fault *f)
         return tell(t, "a message to %s is lost", who);
     if (strcmp(f->verb, "name") == 0)
         return tell(t, "%s is named '%s' in this scenario", who, text_at(f, "as"));
+    if (strcmp(f->verb, "request") == 0 || strcmp(f->verb, "tell") == 0)
+        return tell(t, "an operator %s '%s'%s", *f->verb == 'r' ? "requests" : "tells the policy",
+                    value_text(t, f->value), parameters(t, f));
     if (strcmp(f->verb, "switchover") == 0)
         return tell(t, "%s is told to hand the lead over to %s", who,
                     f->value->text ? f->value->text : "another");
-    for (size_t i = 0; i < sizeof table / sizeof *table; i++)
-        if (strcmp(f->verb, table[i].verb) == 0)
+    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
+        if (strcmp(f->verb, verbs[i].verb) == 0)
             return n == 0 ? tell(t, "%s %s: no node is affected", f->verb, who)
-                          : tell(t, "%s %s%s%s", who, n > 1 ? table[i].several : table[i].one,
+                          : tell(t, "%s %s%s%s", who, n > 1 ? verbs[i].several : verbs[i].one,
                                  parameters(t, f), address_words(f));
     return tell(t, "%s%s%s%s%s%s%s", f->verb, f->value->text ? " " : "",
                 f->value->text ? f->value->text : "", n > 0 ? " (" : "", n > 0 ? who : "",

@@ -33,7 +33,6 @@ static bool changes_only_recovery(const struct muster_config *next,
     struct muster_config rest = *next;
     memcpy(rest.policy_settings, running->policy_settings, sizeof rest.policy_settings);
     rest.labels = running->labels;
-    rest.recovery.poll_interval = running->recovery.poll_interval;
     for (uint32_t i = 0; i < rest.recovery.action_count; i++) {
         rest.recovery.action[i].cooldown = running->recovery.action[i].cooldown;
         rest.recovery.action[i].timeout = running->recovery.action[i].timeout;
@@ -71,8 +70,8 @@ static const char *why_no_reload(const struct muster_scenario *s, uint32_t from,
     if (muster_reload_check(next, running, s->members, d) != 0)
         return d->at[0].text;
     if (!changes_only_recovery(next, running))
-        return "a simulated reload can change only the policy's settings, labels, poll_interval, "
-               "cooldowns, timeouts and retries; use 'stop' and 'restart'";
+        return "a simulated reload can change only the policy's settings, labels, cooldowns, "
+               "timeouts and retries; use 'stop' and 'restart'";
     return NULL;
 }
 
@@ -84,12 +83,22 @@ bool musterd_can_reload(const struct muster_scenario *s, uint32_t from, uint32_t
     return can;
 }
 
+/* Merging can reorder the actions, but a member's state refers to them by index. */
+static void align_actions(struct loader *l, uint32_t config)
+{
+    const struct muster_config *first = own_config(l->s);
+    struct muster_node_config *next = l->s->configs[config];
+    if (first && l->d->errors == 0 && next->core.policy == first->policy)
+        (void)muster_reload_keep_actions(next, first, l->d);
+}
+
 static uint32_t read_reload(struct loader *l, const struct muster_doc *node,
                             const struct muster_doc *value, struct muster_entry *e)
 {
     const struct muster_scenario *s = l->s;
     e->restart.config = take_config(l, node);
     const uint32_t to = e->restart.config > 0 ? e->restart.config - 1 : 0;
+    align_actions(l, to);
     const char *why = l->d->errors == 0 ? why_no_reload(s, 0, to, &l->memory) : NULL;
     for (uint32_t from = 1; why && from < s->config_count; from++)
         if (from != to && musterd_can_reload(s, from, to))

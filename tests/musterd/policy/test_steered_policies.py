@@ -98,6 +98,31 @@ def test_a_reload_shortens_a_running_cooldown(custom):
     assert run(custom, scenario)[1:] == ['restart n1', 'restart n2', 'restart n3']
 
 
+def test_a_longer_cooldown_cancels_a_prepared_action(project):
+    project.passes('run', project.write('s.yaml', {
+        'version': 2, 'duration': '2m', 'expect': [{'result': 'cancelled', 'action': 'safe_mode'}],
+        'cluster': {'config': {'cooldowns': {'safe_mode': '3s'}, 'poll_interval': '2s'},
+                    'configs': {'other': {'cooldowns': {'safe_mode': '70s'}}}},
+        'timeline': [at(20, health={'n2': {'failed_components': 3}}),
+                     {'when': 'action_prepared', 'nth': 2, 'reload': 'all', 'config': 'other'}]}))
+
+
+def test_a_reload_lengthens_a_timeout(custom):
+    scenario = rolling(at(20, reload='all', config='other'), at(30, tell='start'),
+                       other={'recovery_actions': {'restart': {'timeout': '1h'}}})
+    assert run(custom, scenario | {'targets': {'t': {'runs': 'restart', 'result': 'hang'}},
+                                   'eventually': ['intents_end'], 'lenient': True}) == [
+        'stored', 'restart n1']
+
+
+def test_a_reloaded_config_may_list_its_actions_in_another_order(custom):
+    scenario = rolling(at(30, trigger='page'), at(35, reload='all', config='other'),
+                       at(40, trigger='page'),
+                       config={'recovery_actions': {'dump': {}, 'page': {}}},
+                       other={'recovery_actions': {'page': {'timeout': '5s'}}})
+    assert [action.split()[0] for action in run(custom, scenario)] == ['page']  # then its cooldown
+
+
 def test_differing_labels_are_reported(custom):
     run(custom, rolling(at(30, reload='n3', config='other'),
                         other={'labels': {'n1': {'zone': 'b'}, 'n2': {'zone': 'a'}}}))

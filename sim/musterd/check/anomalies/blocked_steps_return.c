@@ -196,6 +196,15 @@ HANDLER(on_inherited, struct process, p)
     on_no_longer_owed(p, w, r);
 }
 
+/* A reload can lengthen a cooldown, also without a note. */
+HANDLER(on_reload_or_command, struct process, p)
+{
+    if (r->in_command.verb == MUSTER_VERB_RELOAD)
+        on_no_longer_owed(p, w, r);
+    else
+        on_command(p, w, r);
+}
+
 HANDLER_DOES(on_doubt, void, own, ((struct cluster *)muster_shared(w))->is_in_doubt = true)
 HANDLER_DOES(on_dry_run, void, own,
              ((struct cluster *)muster_shared(w))->is_in_doubt |= r->dry_run.on != 0)
@@ -203,7 +212,7 @@ HANDLER_DOES(on_disk_fault, void, own,
              ((struct cluster *)muster_shared(w))->is_in_doubt |= muster_check_may_damage_ledger(r))
 
 static const struct muster_on on[] = {
-    {INPUT(COMMAND), on_command},
+    {INPUT(COMMAND), on_reload_or_command},
     {NOTE(ANOMALY), on_anomaly},
     {NOTE(ACTION_SKIPPED), on_skipped},
     {NOTE(ACTION_PREPARED), on_prepared},

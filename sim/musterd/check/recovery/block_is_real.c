@@ -328,7 +328,15 @@ HANDLER(on_skipped, struct process, p)
 
 HANDLER_DOES(on_pause_asked, void, own, cluster_of(w, r->process)->may_resume |= !r->pause_asked.on)
 HANDLER_DOES(on_pause_durable, void, own, cluster_of(w, r->process)->may_resume = false)
-HANDLER_DOES(on_command, struct process, p, p->order = r->number)
+
+HANDLER(on_command, struct process, p)
+{
+    p->order = r->number;
+    if (r->in_command.verb == MUSTER_VERB_RELOAD) { /* a longer cooldown also covers past runs */
+        p->cooled = 0;
+        memset(p->until, 0, sizeof p->until);
+    }
+}
 
 HANDLER(on_health_set, struct process, p)
 {

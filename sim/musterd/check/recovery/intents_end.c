@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: every action that was started gets its terminal record in time. */
 #include "sim/musterd/check/orders.h"
+#include "sim/world.h"
 
 /* The attempt that a process has handed out last. */
 struct process {
@@ -75,6 +76,22 @@ static muster_dur time_to_end(const struct muster_config *c, uint64_t action)
     return muster_check_with_drift(c, sum);
 }
 
+/* A reload can combine the timeout of one config with the retries of another. */
+static muster_dur longest_time_to_end(const struct muster_world *w, uint64_t action)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    struct muster_config slowest = *muster_check_config(w);
+    struct muster_action_config *own = &slowest.recovery.action[action];
+    for (uint32_t i = 1; i < s->config_count; i++) {
+        const struct muster_config *c = s->configs[i];
+        const struct muster_action_config *other = &c->recovery.action[action];
+        own->timeout = muster_time_max(own->timeout, other->timeout);
+        if (other->max_retries > own->max_retries)
+            own->max_retries = other->max_retries;
+    }
+    return time_to_end(&slowest, action);
+}
+
 static void end(void *self, struct muster_world *w)
 {
     const struct muster_config *c = muster_check_config(w);
@@ -85,7 +102,7 @@ static void end(void *self, struct muster_world *w)
         const struct muster_open_action *a = &o->open[i % MUSTER_RUNS_MAX];
         if (a->intent == 0 || !a->started || a->action >= c->recovery.action_count ||
             !muster_is_up(w, p) ||
-            now - muster_time_max(a->since, o->up_since) <= time_to_end(c, a->action))
+            now - muster_time_max(a->since, o->up_since) <= longest_time_to_end(w, a->action))
             continue;
         muster_judged(w);
         muster_violated(w,
