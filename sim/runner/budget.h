@@ -9,6 +9,9 @@
 
 #include "sim/runner/jobs.h"
 
+/* To confirm a finding, which may run it twice, and to write and read its trace. */
+#define MUSTER_RESERVED_RUNS 4
+
 /* Set the limits; 0 and MUSTER_NEVER are none. The clocks run from the first call that has one. */
 void muster_budget_set(muster_dur time, muster_dur cpu_time);
 /* Say if the command has exceeded its budget, and remove that. work: what could not be stopped. */

@@ -169,9 +169,9 @@ struct muster_fuzz_finding {
 struct muster_fuzz_shrinker {
     /* From the parent: */
     _Atomic uint32_t jobs;
-    muster_dur search_cpu; /* of the campaign so far, without shrinking */
     /* From the worker: */
     _Atomic muster_dur cpu;
+    _Atomic muster_dur reserve; /* of the budget, to finish the finding */
     struct muster_shrink_pool progress; /* a copy, only for display */
     bool is_done;                       /* the next two are valid */
     int error;
@@ -232,7 +232,7 @@ struct muster_fuzz {
     muster_time started;
     muster_time shrinks_until; /* all findings of an extended campaign; 0: not set */
     muster_dur cpu_before; /* muster_jobs_cpu() at `started` */
-    muster_dur shrink_cpu; /* of the findings that are settled */
+    muster_dur run_cost;   /* in CPU time, from scratch: that of the slowest baseline */
     uint64_t runs, events, failed, invalid;
     uint64_t left_out;                       /* number of files that could not be used … */
     char left_out_first[512];                /* … and a message about the first */

@@ -7,7 +7,6 @@
 /* The budget for a finding: a few seconds of one processor for three members. Counted in runs and
  * events, so that findings do not depend on the machine; the time limit is for runs that never end.
  */
-#define RUNS_MIN   5 /* with the one that confirms it, and the one for its trace */
 #define RUNS_MAX   2000
 #define EVENTS_MAX UINT64_C(20000000)
 #define TIME_MAX   (60 * MUSTER_SECOND)
@@ -26,12 +25,6 @@ static muster_time deadline(const struct muster_fuzz *x)
     return x->draws && x->request.is_default_time && last < at ? last : at;
 }
 
-/* The mean so far, in CPU time. */
-static muster_dur run_cost(const struct muster_fuzz *x)
-{
-    return x->draws && x->runs > 0 ? x->shrinker->search_cpu / x->runs : 0;
-}
-
 struct shrinking {
     const struct muster_fuzz *fuzz;
     struct muster_shrink_pool *pool;
@@ -44,18 +37,20 @@ static void exchange_with_parent(const struct muster_shrink_pool *pool)
     const struct muster_fuzz *x = s->fuzz;
     s->pool->jobs = x->shrinker->jobs;
     x->shrinker->cpu = muster_jobs_cpu();
+    x->shrinker->reserve = muster_time_max(x->shrinker->reserve, pool->reserve);
     x->shrinker->progress = *pool;
 }
 
 bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file *file)
 {
     const bool timed = x->request.shrink_time > 0;
-    if (muster_budget_left() <= RUNS_MIN * run_cost(x)) {
+    if (muster_budget_left() <= (MUSTER_RESERVED_RUNS + 1) * x->run_cost) {
         x->say("note: no time was left to shrink '%s'; `muster shrink` does that", file->path);
         return false;
     }
     struct muster_shrink_pool pool = {.on_run = exchange_with_parent,
                                       .is_punctual = timed,
+                                      .run_cost = x->run_cost,
                                       .runs_max = timed ? 0 : RUNS_MAX,
                                       .events_max = timed ? 0 : EVENTS_MAX};
     pool.deadline = deadline(x);

@@ -80,6 +80,8 @@ static void slide(struct muster_fuzz *x)
 
 static bool can_search(const struct muster_fuzz *x)
 {
+    if (x->is_shrinking && muster_budget_left() < x->shrinker->reserve)
+        return false;
     return x->assigned < x->entered && x->queued < QUEUED_MAX && !muster_fuzz_is_over(x);
 }
 
@@ -93,7 +95,7 @@ static struct muster_jobs_range begin_shrinking(struct muster_fuzz *x)
     muster_fuzz_save_position(x, false);
     memset(x->shrinker, 0, sizeof *x->shrinker);
     x->shrinker->jobs = jobs_to_shrink(x);
-    x->shrinker->search_cpu = muster_time_since(muster_fuzz_cpu(x), x->shrink_cpu);
+    x->shrinker->reserve = MUSTER_RESERVED_RUNS * x->run_cost;
     x->is_shrinking = true;
     x->generation++;
     return (struct muster_jobs_range){TASK_SHRINK, x->settled, x->settled};
@@ -138,7 +140,6 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     } else {
         if (result->code != MUSTER_REPORT_PASSED)
             x->say("cannot shrink '%s': %s", x->findings[x->settled].path, result->text);
-        x->shrink_cpu += x->shrinker->cpu;
         muster_fuzz_finish_finding(x);
     }
     slide(x);
@@ -216,5 +217,8 @@ enum muster_jobs_end muster_fuzz_run_baseline(struct muster_fuzz *x)
                                      .work = work,
                                      .done = keep_result};
     assert(x->learns);
-    return muster_jobs_run(&jobs);
+    const muster_dur before = muster_jobs_cpu();
+    const enum muster_jobs_end end = muster_jobs_run(&jobs);
+    x->run_cost = muster_time_max(x->run_cost, muster_time_since(muster_jobs_cpu(), before));
+    return end;
 }

@@ -12,8 +12,6 @@
 
 #define SHARED (MUSTER_SHRINK_BATCH_MAX * sizeof(struct muster_shrink_outcome))
 
-#define RESERVED_RUNS 3 /* to confirm a finding, and to write and read its trace */
-
 /* Until the nearest limit that the user has set, or MUSTER_NEVER. */
 static muster_dur time_left(const struct muster_shrink_pool *p)
 {
@@ -27,13 +25,13 @@ static muster_dur time_left(const struct muster_shrink_pool *p)
     return left;
 }
 
-/* The first run shows what the last ones will cost. */
+/* The first run shows what the last ones will cost, unless it had a snapshot. */
 static void plan_time(struct muster_shrink_pool *p, muster_dur left_before, muster_time began)
 {
     const muster_dur left = time_left(p);
     const muster_dur cost =
         muster_time_min(muster_time_since(left_before, left), muster_runner_now() - began);
-    p->reserve = 1 + RESERVED_RUNS * cost;
+    p->reserve = 1 + MUSTER_RESERVED_RUNS * muster_time_max(cost, p->run_cost);
     p->sample_share = muster_time_min(muster_time_since(left, p->reserve) / 3, p->sample_time);
 }
 

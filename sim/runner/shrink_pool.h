@@ -49,6 +49,7 @@ struct muster_shrink_pool {
     /* Set by the caller: all work must end by the deadlines plus sample_time, with time to confirm
      * the result. Then any try but the first may be stopped or left out, and is not counted. */
     bool is_punctual;
+    muster_dur run_cost; /* ns that a run from scratch takes at least; may be 0 */
     /* Private. */
     bool is_late;
     muster_dur reserve, sample_share; /* of the time that is left; 0 before the first batch */
