@@ -83,6 +83,14 @@ def test_coverage_counts_the_runs_of_all_workers(example):
     assert calls() > 10 * once > 0
 
 
+def test_failover_example_builds_and_passes(project):
+    project.passes('new', '--example', 'failover', '.')
+    example = Project(project.path / 'failover')
+    example.program = './failover-sim'
+    assert shell(example, 'make CFLAGS="-Wall -Werror" && test -f postgres.sh') == 0
+    example.passes('fuzz', 'primary-fails.yaml', '--runs', 50, '--strict')
+
+
 def test_impure_policy_does_not_compile(example):
     example.write('drain.c', example.read('drain.c').replace('busy = false', 'busy = rand()'))
     assert shell(example, 'make drain.o') != 0
