@@ -93,7 +93,7 @@ __extension__ typedef unsigned __int128 muster_fault_set __attribute__((aligned(
 #elif defined(__BITINT_MAXWIDTH__) && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
 __extension__ typedef unsigned _BitInt(128) muster_fault_set;
 #else
-#error "the simulator needs a little-endian target with __int128 or _BitInt(128)"
+typedef uint64_t muster_fault_set; /* too small, but analyzers without those types can parse it */
 #endif
 static_assert(MUSTER_FAULT_COUNT <= 8 * sizeof(muster_fault_set), "a set has a bit for each kind");
 

@@ -26,6 +26,7 @@ HANDLER(on_state, void, own)
     struct cluster *c = muster_shared(w);
     const struct muster_node *n = muster_world_state(w, r->process);
     const struct muster_intents *intents = intents_of(w, r->process);
+    assert(intents);
     const struct muster_ledger *ledger = n->kind->ledger(n->coordinator);
     struct change *change = RING_ADD(&c->changes);
     *change = (struct change){.number = c->changes.count};
@@ -58,7 +59,9 @@ HANDLER(on_inherited, void, own)
     const struct cluster *c = muster_shared(w);
     if (c->stored == 0 || !is_checked(w, r))
         return;
-    const struct muster_policy_state *s = &intents_of(w, r->process)->policy_state;
+    const struct muster_intents *intents = intents_of(w, r->process);
+    assert(intents);
+    const struct muster_policy_state *s = &intents->policy_state;
     const uint64_t number = muster_check_get(&c->number, muster_name_hash(s->text), 0);
     JUDGE(w, r, s->is_lost || number >= c->stored,
           "continues from a state of its policy that is older than the last stored one");
