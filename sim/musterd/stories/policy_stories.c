@@ -5,7 +5,8 @@
 #include "sim/musterd/stories/story_parts.h"
 
 #define ROUNDS_MAX  3
-#define ENTRIES_MAX (3 + 2 * ROUNDS_MAX)
+#define COMMANDS_MAX 5
+#define ENTRIES_MAX (3 + 2 * ROUNDS_MAX + COMMANDS_MAX)
 #define FAILOVERS                                                                                  \
     (FAULT(CRASH) | FAULT(PAUSE) | FAULT(PARTITION) | FAULT(STEP_DOWN) | FAULT(STOP))
 
@@ -220,6 +221,20 @@ static bool add_mishap(struct aim x)
 
 /* ---- the story ---- */
 
+/* An operator gives several commands in a row, around one action. */
+static void add_commands(struct muster_plan *p, const struct muster_plan_frame *f,
+                         struct muster_entry_trigger moment, struct muster_random *r)
+{
+    const muster_fault_set kinds = p->allowed & (FAULT(REQUEST) | FAULT(TELL));
+    if (!kinds || one_in(r, 2))
+        return;
+    for (uint32_t left = 1 + below(r, COMMANDS_MAX); left > 0; left--) {
+        moment.then += draw_length(r, p->pace / 16, p->pace);
+        if (plan_add_drawn(p, f, draw_bit(r, kinds), r))
+            p->entry[p->count - 1].when = moment;
+    }
+}
+
 /* A member that stays unhealthy would excuse a policy that hangs. */
 static void add_final_recovery(struct muster_plan *p, const struct muster_plan_frame *f)
 {
@@ -244,6 +259,8 @@ void story_interrupted_actions(struct muster_plan *p, const struct muster_plan_f
         const bool has_mishap = !one_in(r, 3) && add_mishap((struct aim){p, f, r, moment});
         if ((p->allowed & FAILOVERS) && is_everybody(f) && (!has_mishap || one_in(r, 3)))
             add_failover(p, f, r)->when = moment;
+        if (rounds == 1)
+            add_commands(p, f, moment, r);
     }
     if (one_in(r, 2))
         add_final_recovery(p, f);
