@@ -28,7 +28,7 @@ cluster:
       end
     end)
 targets:
-  machines: {runs: restart, takes: 3s, heals: subject, harms: subject, recovers_in: 3s}
+  machines: {runs: restart, takes: 3s, heals: subject, harms: subject, recovers_in: 3s..10s}
 timeline:
   - {at: 30s, reload: all, config: next}
 expect:
