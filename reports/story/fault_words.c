@@ -437,6 +437,9 @@ const char *fault_words(struct teller *t, const struct fault *f)
                     *text_at(f, "error") ? text_at(f, "error") : "503");
     if (strcmp(f->verb, "short_reads") == 0)
         return tell(t, "TCP data for %s arrives in pieces", value_text(t, f->value));
+    if (strcmp(f->verb, "target") == 0 && !*text_at(f, "takes") &&
+        (strcmp(text_at(f, "result"), "fail") == 0 || strcmp(text_at(f, "result"), "hang") == 0))
+        return tell(t, "actions on %s %s", value_text(t, f->value), text_at(f, "result"));
     if (strcmp(f->verb, "heal") == 0)
         return "the network is whole again";
     if (strcmp(f->verb, "link") == 0)

@@ -90,7 +90,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(VOTER_UNFIT) = {MUSTER_NOTABLE, "{p} does not vote: it has no valid state on disk"},
     NOTE(PROMISED) = {MUSTER_DETAIL, "{p} votes for epoch {epoch}"},
     NOTE(PROMISE_FAILED) = {MUSTER_NOTABLE, "{p} cannot vote: its disk does not take it"},
-    NOTE(CAMPAIGN) = {MUSTER_NOTABLE, "{p} asks for the lead"},
+    NOTE(CAMPAIGN) = {MUSTER_NOTABLE, "{p} starts an election"},
     NOTE(ACQUIRED) = {MUSTER_DETAIL, "the store names {p} as the next leader"},
     NOTE(ATTEMPT_RELEASED) = {MUSTER_DETAIL, "{p} abandons its campaign"},
     NOTE(LEADER_ELECTED) = {MUSTER_HEADLINE, "{p} leads"},
@@ -108,7 +108,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(MEMBER_LIVE) = {MUSTER_DETAIL, "{p} marks {member} as up"},
     NOTE(MEMBER_SUSPECT) = {MUSTER_DETAIL, "{p} misses heartbeats of {member}"},
     NOTE(MEMBER_GONE) = {MUSTER_NOTABLE, "{p} marks {member} as down"},
-    NOTE(HEALTH) = {MUSTER_NOTABLE, "{p} is {class}; failed components: {failed}"},
+    NOTE(HEALTH) = {MUSTER_NOTABLE, "{p} is unhealthy"},
     NOTE(FALLBACK) = {MUSTER_NOTABLE, "{p} enters {mode} mode: {data}"},
     NOTE(ACTION_STARTED) = {MUSTER_HEADLINE, "{p} starts {action} for {subject}: {data}"},
     NOTE(ACTION_PREPARED) = {MUSTER_NOTABLE, "{p} prepares {action} for {subject}: {data}"},
@@ -523,6 +523,10 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
         append_own_note(t, &text, r);
     } else if (r->kind == MUSTER_EVENT_RESET && r->reset.endpoint == r->process) {
         append_sentence(t, &text, r, "{p} loses its connections");
+    } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_HEALTH) {
+        append_sentence(t, &text, r, is_good_health(r) ? "{p} is healthy" : s->text);
+        if (r->health.failed > 0 && r->health.failed != MUSTER_COUNT_UNKNOWN)
+            append_sentence(t, &text, r, "; failed components: {failed}");
     } else if (s->text) {
         append_sentence(t, &text, r, s->text);
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED && r->data.size > 0)

@@ -180,8 +180,9 @@ function drawSteps({ pen, scale, scene: { run }, layout, spots }: Picture): void
         const number = String(i + 1);
         pen.dot('paper', x, y, STEP_RADIUS + 1.5);
         pen.dot(step.hot ? 'alarm' : 'ink', x, y, STEP_RADIUS);
-        pen.text(number, x - pen.widthOf(number, { bold: true }) / 2, y + 0.5, 20,
-                 { color: step.hot ? 'on-alarm' : 'paper', bold: true });
+        const font = { bold: true, small: number.length > 1 };
+        pen.text(number, x - pen.widthOf(number, font) / 2, y + 0.5, 20,
+                 { color: step.hot ? 'on-alarm' : 'paper', ...font });
         spots.push({ x: x - STEP_RADIUS, width: 2 * STEP_RADIUS, y: y - STEP_RADIUS,
             height: 2 * STEP_RADIUS, record: step.record, words: step.words });
     });
