@@ -20,9 +20,10 @@ OF_THE_MACHINE = {'node', 'members', 'voters', 'state', 'store', 'health', 'acti
 SIMULATED_SEEDS = 40
 TOLERANCE = 0.5e9  # ns
 GENERATED = 24
-IN_CI = {'examples/three/member.yaml', 'generated-0', 'generated-1'}
+IN_CI = {'examples/three/member.yaml', 'generated-0', 'two-hosts'}
 ENHANCED = {'orchestrator': 'enhanced'}
 POLICY = {'policy': {'name': 'self_test'}, 'cooldowns': {'isolate': '5s', 'repair': '5s'}}
+TWO_HOSTS = {**ENHANCED, 'witness': True, 'blast_radius': {'share': '34%'}}
 CHOICES = [
     [{}, {'witness': True}],
     [{}, {'lease_ttl': '6s'}, {'lease_ttl': '9s', 'heartbeat_every': '2s'}],
@@ -85,7 +86,8 @@ def scenario(config):
         timeline.append({'at': '110s', 'for': '2s', 'store': 'crash'})
     if config.pop('witness', False):
         cluster['configs'] = {'witness': {'witness': True, 'while_leading': None}}
-        timeline += [{'at': '0s', 'crash': 'n3'}, {'at': '0s', 'restart': 'n3', 'config': 'witness'}]
+        timeline += [{'at': '0s', 'crash': 'n3'},
+                     {'at': '0s', 'restart': 'n3', 'config': 'witness'}]
     return {'version': 2, 'duration': '190s', 'cluster': cluster, 'timeline': timeline, 'targets': {
         't': {'runs': 'default', 'takes': '1500ms', 'heals': 'subject', 'busy': 'always'}}}
 
@@ -107,7 +109,7 @@ def observe(project, *options):
 
 @pytest.mark.parametrize('config', [
     pytest.param(config, id=name, marks=[] if name in IN_CI else [pytest.mark.slow])
-    for name, config in [*shipped(), *generated()]])
+    for name, config in [*shipped(), *generated(), ('two-hosts', TWO_HOSTS)]])
 def test_daemons_behave_like_the_core(project, config):
     project.write('s.yaml', scenario(config))
     numbers, actions = observe(project, '--seeds', f'1..{SIMULATED_SEEDS}')
