@@ -309,7 +309,9 @@ static void end_always(void *self, struct muster_world *w)
 {
     const struct judge *j = self;
     see_always(self, w, NULL);
-    if (!j->answered && !w->failed && !w->use[w->judging].named)
+    /* A finding names the property that failed. Shrinking may have left the others no events. */
+    const bool is_finding = muster_doc_get(w->scenario->root, "finding") != NULL;
+    if (!j->answered && !w->failed && !w->use[w->judging].named && !is_finding)
         warn(j, MUSTER_MISTAKE_UNEXERCISED);
 }
 
