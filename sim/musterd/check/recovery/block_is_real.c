@@ -3,6 +3,7 @@
  * that. */
 #include "core/anomalies/enhanced_state.h"
 #include "sim/musterd/check/orders.h"
+#include "sim/world.h"
 
 /* An action that was prepared and has neither started nor ended. */
 struct prepared {
@@ -126,22 +127,35 @@ static bool calls_for_action(const struct muster_world *w, uint64_t failed)
            failed >= muster_check_config(w)->recovery.failed_components;
 }
 
-/* A fault that was out of sight, because the health source missed a sample, may wait for the first
- * poll after it is heard of again. */
-HANDLER(on_health, struct process, p)
+/* A fault that was out of sight may wait for the first poll after it is heard of again. */
+static void await_poll(const struct muster_world *w, uint32_t subject)
 {
     const struct muster_config *c = muster_check_slowest_config(w);
+    const muster_time polled = muster_world_now(w) + muster_check_time_to_hear(c) +
+                               muster_check_with_drift(c, c->recovery.poll_interval);
+    for (uint32_t i = 0; i < muster_world_members(w); i++) {
+        muster_time *until = &((struct process *)muster_state_of(w, i))->until[subject];
+        *until = *until == 0 ? 0 : muster_time_max(*until, polled);
+    }
+}
+
+/* The health source may miss a sample. */
+HANDLER(on_health, struct process, p)
+{
     const bool showed_fault = p->shows_fault;
     p->shows_fault = calls_for_action(w, r->health.failed);
     p->is_hidden = !p->shows_fault && (showed_fault || p->is_hidden);
-    if (showed_fault)
+    if (!showed_fault)
+        await_poll(w, r->process);
+}
+
+/* An evicted record is missing until its member's next heartbeat. */
+HANDLER(on_store, void, own)
+{
+    if (r->store.what != MUSTER_STORE_EVICT || !muster_check_config(w))
         return;
-    const muster_time polled = r->time + muster_check_time_to_hear(c) +
-                               muster_check_with_drift(c, c->recovery.poll_interval);
-    for (uint32_t i = 0; i < muster_world_members(w); i++) {
-        muster_time *until = &((struct process *)muster_state_of(w, i))->until[r->process];
-        *until = *until == 0 ? 0 : muster_time_max(*until, polled);
-    }
+    for (uint32_t subject = 0; subject < muster_world_scenario(w)->members; subject++)
+        await_poll(w, subject);
 }
 
 /* Whether a heartbeat of a member is overdue. Its record then no longer counts as fresh, and it may
@@ -370,6 +384,7 @@ static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},
     {EVENT(HEALTH_SET), on_health_set},
     {EVENT(DISK_FAULT), on_disk_fault},
+    {EVENT(STORE), on_store},
     {EVENT(CLOCK), on_clock},
     {EVENT(CRASH), on_new_life},
     {EVENT(RESTART), on_new_life},
@@ -385,8 +400,8 @@ const struct muster_property muster_check_block_is_real = {
         "cooldown does apply if dispatch is uncertain: the leader died, or another leader read "
         "the prepared action. Once no cooldown, pause or other action blocks it, an action must "
         "start within two request_timeout and a second, without waiting for a poll. Only a fault "
-        "that a missed health sample has hidden may wait for the next poll, and the end of a "
-        "pause is not timed while a resume is unacknowledged. Checked against "
+        "that a missed health sample or an eviction has hidden may wait for the next poll, "
+        "and the end of a pause is not timed while a resume is unacknowledged. Checked against "
         "started actions, also at the end of the run, and reported blockers. A violation means "
         "that a prepared action counts as having run, or nothing wakes the orchestrator when a "
         "block ends.",
