@@ -60,7 +60,9 @@ const struct muster_property muster_no_forbidden_event = {
     .name = "no_forbidden_event",
     .rule = "no event under `never` occurs",
     .explain = "Checked whenever a scenario has the key `never`, also under the faults that a "
-               "search adds, and during the wait for recovery.",
+               "search adds, and during the wait for recovery. In contrast, `count: 0` under "
+               "`expect` applies only to the written timeline. To forbid a program's line, make "
+               "it an event under `events`.",
     .class = MUSTER_SAFETY,
     .traits = MUSTER_HOLDS_IN_LONGER_RUN,
     .size = size,

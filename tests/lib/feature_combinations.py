@@ -60,6 +60,7 @@ SINGLES: dict[str, Keys] = {
         config(acts={'output': 'job (.+)'})),
     'run blocking-pop': model('always("ok", function() return true end) redis("BLPOP", "q", 1)'),
     'run misspelled-event': model('always("ok", function(e) return e.event ~= "crahs" end)'),
+    'run no-tests': PROGRAM | {'finally': [{'run': ['printf', r'Ran 0 tests in 0.000s\n\nOK\n']}]},
     'run unused-key': PROGRAM | {'store': {'lag': '1s'}},
     'lax-fuzz abort': merged(PROGRAM, config(restart='always', env={'FENCE': 'kill -ABRT $$'})),
     'run repair-step': merged(PROGRAM, {

@@ -111,9 +111,10 @@ TEST(parts_are_read_back)
     }
 }
 
-TEST(a_report_that_cannot_be_written_is_deleted)
+TEST(a_report_that_cannot_be_written_leaves_no_file)
 {
     struct rlimit old;
+    unlink("report.html"); /* an earlier one would be kept */
     getrlimit(RLIMIT_FSIZE, &old);
     const struct rlimit small = {20000, old.rlim_max};
     signal(SIGXFSZ, SIG_IGN);
