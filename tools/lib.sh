@@ -18,7 +18,7 @@ SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools mount"
 TEST_PACKAGES="$SHORT_TEST_PACKAGES clang patch binutils zsh fish tshark libraft-dev openssl \
 systemd logrotate strace gdb lcov g++ cmake mandoc doxygen python3-redis libfaketime iproute2 \
 e2fsprogs musl-tools curl procps python3-pip python3-coverage gcovr default-jdk-headless \
-libguava-java"
+libguava-java libzstd-dev libacl1-dev liblzma-dev libbz2-dev"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034
