@@ -226,21 +226,27 @@ static const char *sole_update(const struct muster_op_history *h, muster_time si
 enum workload_reads muster_workload_reads(const struct muster_world *w, muster_time since)
 {
     const struct muster_op_history *h = &w->recorder->history;
-    uint32_t reads = 0, failures = 0, updates = 0;
+    uint32_t reads = 0, failures = 0, late_failures = 0, updates = 0;
     bool has_updated = false;
     for (const struct muster_op *op = h->op; op < h->op + h->count; op++) {
         reads += is_read(op);
-        if (op->began < since)
+        if (op->began < w->calm_since)
             continue;
-        if (is_read(op) && op->type == MUSTER_OP_OK)
+        if (is_read(op) && op->type == MUSTER_OP_OK && op->began >= since)
             return READS_FINE;
         has_updated |= op->type == MUSTER_OP_OK;
-        failures += has_updated && is_read(op) && op->type != MUSTER_OP_INVOKE;
+        if (has_updated && is_read(op) && op->type != MUSTER_OP_INVOKE) {
+            failures = op->type == MUSTER_OP_OK ? 0 : failures + 1;
+            late_failures += op->began >= since;
+        }
         updates = is_read(op) ? 0 : updates + 1;
     }
-    if (failures >= FAILED_READS_MIN)
+    if (failures >= FAILED_READS_MIN && late_failures >= FAILED_READS_MIN / 2)
         return READS_FAIL;
-    return reads == 0 || (failures == 0 && updates >= SOLE_KIND_MIN) ? READS_FINE : READS_UNTRIED;
+    /* A generator may stop reading. The rarer its reads were, the longer it takes to tell. */
+    const bool has_stopped = w->recorder->lua && late_failures == 0 && updates >= SOLE_KIND_MIN &&
+                             (uint64_t)updates * reads >= UINT64_C(8) * (h->count - updates);
+    return reads == 0 || has_stopped ? READS_FINE : READS_UNTRIED;
 }
 
 bool muster_workload_has_progressed(const struct muster_world *w, muster_time since)

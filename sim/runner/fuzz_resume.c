@@ -56,7 +56,9 @@ struct muster_shard_checks muster_fuzz_all_checks(const struct muster_fuzz *x, u
     sum.runs += x->turns[frame].runs;
     sum.could_fail |= x->turns[frame].exercised;
     sum.had_effect |= x->tally.idle_runs < x->tally.runs;
-    for (uint32_t i = 0; i < MUSTER_JUDGED_MAX; i++)
+    /* A merge repeats inputs that the shards have already counted. */
+    const bool only_merges = x->runs == 0 && x->elsewhere[frame].runs > 0;
+    for (uint32_t i = 0; i < MUSTER_JUDGED_MAX && !only_merges; i++)
         sum.checked[i] += x->turns[frame].checked[i];
     return sum;
 }

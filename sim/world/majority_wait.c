@@ -3,6 +3,7 @@
 #include "sim/world/majority_wait.h"
 
 #include "sim/world/calm.h"
+#include "sim/world/goals.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -216,6 +217,9 @@ static void require_commands(struct progress *x, struct muster_world *w,
             is_owed |= c->runs_on[p] && !muster_member_set_has(away, p);
         state[i].is_lacking = is_owed && state[i].began < since &&
                               !(has_any_succeeded && is_aimed_at(s, c->entry.exec.words, away));
+        if (is_owed && has_any_succeeded && is_aimed_at(s, c->entry.exec.words, away))
+            muster_remark(w, false, "`tolerates` excused workload command %u, because it names "
+                                    "only nodes that were away", i + 1);
         if (is_owed)
             require(x, !state[i].is_lacking, no_command);
     }
@@ -239,7 +243,10 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
         const enum workload_reads reads = muster_workload_reads(w, since);
         require(&x, muster_workload_has_progressed(w, since), "no client makes progress");
         require(&x, reads != READS_FAIL, "every read fails");
-        x.awaits_reads = reads == READS_UNTRIED && w->now < since + overtime_patience(s) / 2;
+        x.awaits_reads = reads == READS_UNTRIED && w->now < since + overtime_patience(s);
+        if (reads == READS_UNTRIED && !x.awaits_reads && !x.lack)
+            muster_remark(w, false, "no read succeeded while nodes were away, but too few were "
+                                    "sent to judge that");
     }
     if (load)
         require_commands(&x, w, away, since);

@@ -5,6 +5,7 @@
 #include "sim/history/workload.h"
 #include "sim/verb.h"
 #include "sim/world/calm.h"
+#include "sim/world/goals.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/world_inside.h"
 
@@ -358,6 +359,11 @@ void overtime_finish(struct muster_world *w)
     const struct overtime *x = w->overtime;
     if (!x)
         return;
+    /* The expected bug may well be the cause of this, too. */
+    const struct muster_property *expected = w->scenario->expect_failure;
+    if (x->stage == OVERTIME_CHECK_FAILED && expected && expected != &muster_finally_property)
+        muster_remark(w, false, "final check %u failed, which `expect_failure` does not name",
+                      x->check.index + 1);
     if (x->stage == OVERTIME_NOT_RECOVERED)
         violate(w, &muster_recovery_property, x->text);
     if (x->deferred.property)

@@ -33,8 +33,8 @@ class Results(ScriptCase):
         self.check(on_event("return false"), 2, "s.lua:2")
 
     def test_an_error_is_not_the_expected_violation(self):
-        self.check(on_event("return e.x.y"), 1, "s.lua:2: attempt", "expect_failure: p")
-        self.check(on_event("return e.x.y"), more="expect_failure: script_runs")
+        self.check(on_event("return e.path.y"), 1, "s.lua:2: attempt", "expect_failure: p")
+        self.check(on_event("return e.path.y"), more="expect_failure: script_runs")
 
     def test_calls_work_or_raise(self):
         self.check(on_event('return now() == 70, "wrong time"'))

@@ -227,6 +227,8 @@ def test_a_finding_does_not_pass_before_a_rebuild(project, monkeypatch):
     fixed = project.read('x.c')
     project.write('x.c', LOCK_ORDER)
     assert re.search(r'x\.c\s+has\s+changed', project.exits([2], 'run', 'findings', '--seed', 1))
+    subprocess.run(['touch', '-d', '2001-01-01', project.path / 'x.c'], check=True)
+    assert 'stale' in project.exits([2], 'run', 'findings', '--seed', 1)
     project.write('x.c', fixed)  # as a checkout does
     assert 'newer' not in project.passes('run', 'findings', '--strict', '--seed', 1)
     shutil.rmtree(project.path / 'cache')

@@ -36,6 +36,12 @@ def test_a_pause_between_the_line_and_the_abort_does_not_matter(project):
     project.passes('run', '--strict', 's.yaml')
 
 
+def test_a_later_fault_does_not_renew_the_line(project):
+    write(project, 'echo lease; sleep 3; kill -ABRT $$', may_abort='lease')
+    project.write('s.yaml', project.read('s.yaml') + 'timeline: [{at: 3.8s, pause: n1, for: 9ms}]')
+    assert 'SIGABRT' in project.fails('run', 's.yaml')
+
+
 def test_bad_values_are_refused(project):
     assert 'needs a restart' in project.exits(
         [65], 'run', write(project, '', may_abort=True, restart=None))

@@ -101,11 +101,38 @@ def test_a_trial_waits_for_slow_final_reads(pair):
 
 @pytest.mark.parametrize('command', [('run',), FUZZ])
 @pytest.mark.parametrize('env, text', [({'AGAIN': 500}, 'only server errors (HTTP 500)'),
-                                       ({'STATUS': 404}, 'HTTP 4xx')])
+                                       ({'STATUS': 404}, 'HTTP 4xx'),
+                                       ({'STATUS': 308}, 'redirected')])
 def test_success_on_http_errors(project, command, env, text):
     crash = {'timeline': [{'at': '2s', 'crash': 'app', 'for': '200ms'}]}
     assert noted(project, text, *command, service(project, crash, app(env=env)))
     assert not noted(project, 'HTTP', *command, service(project, crash))
+
+
+@pytest.mark.parametrize('slip, right, text', [
+    (final('curl -s app:81 || true'), final('curl -s app || true'), 'connections were refused'),
+    (final('if [[ a = b ]]; then exit 1; fi'), final('[ a = a ]'), 'printed an error'),
+    ({'workload': {'from': '2s'}, 'fuzz': {'until': '2s'}}, {'fuzz': {'until': '2s'}},
+     'before `workload.from`')])
+def test_success_without_evidence(project, slip, right, text):
+    assert text in project.passes(*FUZZ, service(project, slip))
+    assert not noted(project, text, *FUZZ, service(project, right))
+
+
+@pytest.mark.parametrize('pair', ['write-read-unsynced-list'], indirect=True)
+def test_durability_needs_crashes(pair):
+    pair.fix()
+    for fault in 'pause', 'crash':
+        pair.write('s.yaml', {'include': 'scenario.yaml', 'fuzz': {'faults': [fault]}})
+        assert ('no durability' in pair.passes(*FUZZ, 's.yaml')) == (fault == 'pause')
+
+
+@pytest.mark.parametrize('pair', ['store-unsynced-rename'], indirect=True)
+def test_an_expected_failure_does_not_hide_a_final_check(pair):
+    for check in 'true', 'false':
+        pair.write('s.yaml', {'include': 'faults.yaml', 'expect_failure': 'no_lost_items',
+                              'finally': [{'run': [check]}]})
+        assert noted(pair, 'final check 1 failed', 'run', 's.yaml') == (check == 'false')
 
 
 def test_errors_during_a_fault_are_no_slip(project):
@@ -147,11 +174,18 @@ def test_a_search_says_when_an_unexpected_event_occurs(project, again):
     assert noted(project, 'never: [corrupt]', *FUZZ, 's.yaml') == (again != 'true')
 
 
+def test_an_event_that_nothing_uses(project):
+    keys = generate(project, 'program', chance(1)) | {'timeline': []}
+    assert noted(project, 'never: [work]', 'run', project.write('s.yaml', keys))
+    keys['expect'] = [{'event': 'work', 'at_least': 1}]
+    assert not noted(project, 'never: [work]', 'run', project.write('s.yaml', keys))
+
+
 # ---- names in Lua ----
 
 def with_rule(project, kind, body, before=''):
     keys = generate(project, kind, chance(kind))
-    rule = f'{before}\nalways("rule", function(e) {body} return true end)'
+    rule = f'{before}\nalways("rule", function(e, nodes) {body} return true end)'
     return project.write('s.yaml', merged(keys, lua(rule)))
 
 
@@ -163,6 +197,7 @@ def with_rule(project, kind, body, before=''):
     ('c', 'local name = e.event if e.at > 0 and name == "NAME" then end', 'Pause', 'pause'),
     ('lua', 'if e.event == "NAME" then end', 'worked', 'work'),
     ('lua', 'local t = {left = 1} if e.at < 0 and e[1].NAME then end', 'lfet', 'left'),
+    ('lua', 'for _ in NAME(nodes) do end', 'ipairs', 'pairs'),
     ('program', 'local who = e.NAME', 'node', 'member'),
     ('program', 'helper(1, e)', 'wrok', 'work')])
 def test_a_name_that_cannot_occur(project, kind, body, wrong, right):

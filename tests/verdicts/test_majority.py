@@ -52,6 +52,15 @@ def test_reads_must_work_too(project):
     project.passes('run', 's.yaml', '--strict')
 
 
+def test_rare_reads_are_awaited(project):
+    load = LOAD.replace('(3) == 1 and "write" or "read"', '(12) > 1 and "write" or "read"')
+    write(project, [DOWN], {'needs': 1, 'read_needs': 2}, duration='20s',
+          workload={'model': 'lua', 'clients': 'all', 'script': load, 'every': '100ms'})
+    for seed in range(1, 9):
+        output = ' '.join(project.muster('run', 's.yaml', '--seed', seed).output.split())
+        assert 'every read fails' in output or 'note: no read succeeded' in output
+
+
 def test_a_leader_that_hears_nobody_must_be_replaced(project):
     deaf = {'partition': [['n1', 'n2'], ['n3']], 'one_way': True, **HELD}
     write(project, [deaf], {'needs': 1, 'leader': 'n3'})

@@ -414,6 +414,17 @@ static void add_spared_nodes(const struct rows *x)
         add(x, MUSTER_CHECK_NOTE, "nodes", "`fuzz.nodes` spares%s", names)->is_fact = true;
 }
 
+static void add_spared_workload(const struct rows *x)
+{
+    const struct muster_scenario *s = x->s;
+    const muster_fault_set restarts =
+        MUSTER_FAULT_SET(CRASH) | MUSTER_FAULT_SET(CRASH_TORN) | MUSTER_FAULT_SET(STORE_CRASH);
+    if (s->workload && s->fuzz.until > 0 && s->fuzz.until <= s->workload->from)
+        add(x, MUSTER_CHECK_NOTE, "until", "`fuzz.until` ends all faults before `workload.from`");
+    if (s->workload && s->workload->write && !(s->fuzz.kinds & restarts))
+        add(x, MUSTER_CHECK_NOTE, "faults", "`fuzz` allows no crash, so it tests no durability");
+}
+
 void muster_checks_collect(struct muster_check_list *list, const struct muster_check_runs *runs)
 {
     const struct muster_scenario *s = runs->tally->scenario;
@@ -442,6 +453,7 @@ void muster_checks_collect(struct muster_check_list *list, const struct muster_c
         add_requested_kinds(&x, "faults");
         add_requested_kinds(&x, "often");
         add_spared_nodes(&x);
+        add_spared_workload(&x);
     }
     if (x.is_search && runs->lacks_own_seeds && !runs->has_failed)
         add(&x, MUSTER_CHECK_OFF, "seeds", "of which only some ran as written");

@@ -76,19 +76,39 @@ static bool is_in_name(char c)
     return isalnum((unsigned char)c) || c == '_';
 }
 
-/* An included file may offer an event that this scenario has no use for: nothing else names it,
- * and no `check` program reads the trace. */
+static uint32_t count_in(const char *text, const char *name)
+{
+    uint32_t count = 0;
+    for (const char *at = text; (at = strstr(at, name)); at++)
+        count += (at == text || !is_in_name(at[-1])) && !is_in_name(at[strlen(name)]);
+    return count;
+}
+
+/* Nothing but its declaration names an event, and no `check` program reads the trace. */
+static bool is_unused(const struct muster_scenario *s, const struct muster_doc *pattern,
+                      const char *name)
+{
+    uint32_t mentions = 0;
+    for (const struct muster_source *file = s->sources.first; file; file = file->next)
+        mentions += count_in(file->text, name);
+    return mentions == 1 + count_in(pattern->text, name) &&
+           !muster_service_config_at(s, 0)->check.word[0];
+}
+
+/* An included file may offer an event that this scenario has no use for. */
 static bool is_only_offered(const struct muster_scenario *s, const struct muster_doc *pattern,
                             const char *name)
 {
-    const struct muster_service_config *c = muster_service_config_at(s, 0);
-    uint32_t mentions = 0;
-    if (pattern->mark.source == s->root->mark.source || c->check.word[0])
-        return false;
-    for (const struct muster_source *file = s->sources.first; file; file = file->next)
-        for (const char *at = file->text; (at = strstr(at, name)); at++)
-            mentions += (at == file->text || !is_in_name(at[-1])) && !is_in_name(at[strlen(name)]);
-    return mentions == 1;
+    return pattern->mark.source != s->root->mark.source && is_unused(s, pattern, name);
+}
+
+static void note_if_unused(struct muster_world *w, const struct muster_doc *pattern)
+{
+    const struct muster_scenario *s = w->scenario;
+    if (!s->lenient && pattern->mark.source == s->root->mark.source &&
+        is_unused(s, pattern, pattern->key))
+        muster_remark(w, false, "the event '%s' occurred, but no check uses it; `never: [%s]` "
+                                "would forbid it", pattern->key, pattern->key);
 }
 
 static bool is_forbidden(const struct muster_scenario *s, uint32_t note)
@@ -116,6 +136,8 @@ void service_matches_declare(const struct service_matches *m, struct muster_worl
             declare(w, i, "acts", "", has_note(seen, MUSTER_SERVICE_JOB_DONE - MUSTER_NOTE_CUSTOM));
         for (uint32_t note = 0; c->events && names[note]; note++) {
             const struct muster_doc *pattern = muster_field_value(c->events, names[note]);
+            if (pattern && has_note(seen, note))
+                note_if_unused(w, pattern);
             /* A search drops `expect` and merges files, so the goal must count as reached. A
              * finding has the events of a whole scenario, but only the faults of one bug. */
             if (pattern)

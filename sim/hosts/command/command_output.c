@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/command/pattern.h"
+#include "sim/world/world_inside.h"
 
 #include <signal.h>
 #include <sys/wait.h>
@@ -282,15 +283,31 @@ void service_matcher_read(struct service_matcher *m, struct service_line line, s
     s->unfinished = line.is_unfinished ? muster_memory_copy(&s->memory, line.text, size) : NULL;
 }
 
+/* How long the faults so far can have held up a program. */
+static muster_dur longest_delay(const struct muster_world *w)
+{
+    muster_dur sum = 0;
+    for (uint32_t i = 0; i < w->scenario->entry_count; i++) {
+        const struct muster_entry *e = &w->scenario->timeline[i];
+        const bool is_open =
+            e->verb == MUSTER_DO_STALL || (e->verb == MUSTER_DO_PAUSE && !e->lasts);
+        if (w->entry[i].fired)
+            sum = muster_time_add(sum, is_open ? MUSTER_NEVER : e->lasts * w->entry[i].rounds);
+    }
+    return sum;
+}
+
 int service_matcher_status(const struct service_matcher *m, int status,
                            const struct muster_world *w)
 {
     const bool has_aborted = WIFSIGNALED(status) ? WTERMSIG(status) == SIGABRT
                                                  : WEXITSTATUS(status) == 128 + SIGABRT;
-    /* A pause or a stall may come between the line and the abort. */
-    const muster_time until =
-        muster_time_max(m->may_abort_until, muster_world_calm_since(w) + ABORT_DELAY_MAX);
-    return has_aborted && m->may_abort_until > 0 && muster_world_now(w) < until ? 1 << 8 : status;
+    if (!has_aborted || m->may_abort_until == 0)
+        return status;
+    const muster_time delayed =
+        muster_time_min(muster_time_add(m->may_abort_until, longest_delay(w)),
+                        muster_world_calm_since(w) + ABORT_DELAY_MAX);
+    return muster_world_now(w) < muster_time_max(m->may_abort_until, delayed) ? 1 << 8 : status;
 }
 
 static bool is_stuck(const struct service_stream *s, muster_time now)

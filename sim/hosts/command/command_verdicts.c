@@ -102,7 +102,8 @@ static void report_fatal_exit(struct muster_world *w, uint32_t node, int status)
     (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it",
                    muster_world_name(w, node), service_fatal_signal(status),
                    muster_service_config_of(w, node)->restart_after ? "_after" : "");
-    if (strcmp(service_fatal_signal(status), "SIGABRT") == 0)
+    if (strcmp(service_fatal_signal(status), "SIGABRT") == 0 &&
+        !muster_service_config_of(w, node)->may_abort.after)
         muster_remark(w, false, "if a node aborts on purpose, write `may_abort: PATTERN` with the "
                                 "line that it prints first");
     if (w->scenario->recovery == MUSTER_RECOVERY_REQUIRED &&

@@ -20,6 +20,7 @@ enum opcode {
     OP_SETUPVAL = 8,
     OP_SETTABLE = 9,
     OP_SELF = 11,
+    OP_LEN = 20,
     OP_JMP = 22,
     OP_EQ = 23,
     OP_TEST = 26,

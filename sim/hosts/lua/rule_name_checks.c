@@ -241,6 +241,10 @@ void rule_names_lint(const struct muster_scenario *s, struct muster_diagnostics 
             lint_value(&x, n, d);
         else if (n->use == RULE_READS)
             lint_field(&x, n, d);
+        else if (n->use == RULE_LISTS_NODES)
+            muster_complain(d, MUSTER_SEVERITY_WARNING, n->mark,
+                            "'%.40s' takes the nodes for a list, which is always empty; did you "
+                            "mean 'pairs'?", n->property);
         else
             lint_argument(&x, n, d);
         muster_memory_free(&x.memory);

@@ -11,7 +11,7 @@
 #define DEPTH_MAX 3 /* of calls */
 
 struct value {
-    enum { UNKNOWN, EVENT, FIELD, ARGUMENT, STRING, UPVALUE, GLOBAL } kind;
+    enum { UNKNOWN, EVENT, NODES, FIELD, ARGUMENT, STRING, UPVALUE, GLOBAL } kind;
     const char *text; /* of a string, or the name of a field or global */
     uint32_t upvalue;
     uint32_t set_at; /* 1 + the instruction */
@@ -95,6 +95,8 @@ static void follow_call(const struct frame *f, struct instruction i)
     const struct value callee = f->value[i.a];
     const int top = lua_gettop(l);
     if (callee.kind == GLOBAL) {
+        if (strcmp(callee.text, "ipairs") == 0 && operand(f, i.a + 1).kind == NODES)
+            add(f, RULE_LISTS_NODES, "", "");
         lua_pushstring(l, callee.text);
         lua_rawget(l, LUA_GLOBALSINDEX);
     } else if (callee.kind != UPVALUE || !lua_getupvalue(l, -1, (int)callee.upvalue + 1)) {
@@ -136,6 +138,8 @@ static void execute(struct frame *f, struct instruction i)
                (i.opcode < OP_EQ || i.opcode > OP_TEST)) {
         if (i.opcode == OP_CALL || i.opcode == OP_TAILCALL)
             follow_call(f, i);
+        if (i.opcode == OP_LEN && operand(f, i.b).kind == NODES)
+            add(f, RULE_LISTS_NODES, "", "");
         const bool sets_many = i.opcode >= OP_CALL || i.opcode == OP_SELF || i.opcode == OP_LOADNIL;
         set(f, i.a, sets_many ? REGISTERS : i.a, unknown);
     }
@@ -152,6 +156,8 @@ static void scan(struct search *s, uint32_t event_register, uint32_t depth)
         return;
     f.jump_from = muster_memory_take(s->memory, f.code.length * sizeof *f.jump_from);
     f.value[event_register].kind = EVENT;
+    if (depth == 0 && f.code.parameters > 1)
+        f.value[1].kind = NODES;
     for (; f.at < f.code.length; f.at++) {
         for (uint32_t i = 0; f.jump_from[f.at] > 0 && i < REGISTERS; i++)
             if (f.value[i].set_at > f.jump_from[f.at])

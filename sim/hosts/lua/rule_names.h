@@ -12,6 +12,7 @@ enum rule_name_use {
     RULE_WRITES,         /* e.FIELD = … */
     RULE_READS_ARGUMENT, /* e[1].FIELD */
     RULE_COMPARES,       /* e.FIELD == "VALUE" */
+    RULE_LISTS_NODES,    /* ipairs(nodes) or #nodes */
 };
 
 struct rule_name {

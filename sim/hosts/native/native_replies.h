@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Notices a command that succeeds although it gets only HTTP errors, as `curl` does without -f.
- * It may expect them, so that is a note. Replies under TLS or HTTP/2 cannot be read. */
+/* Notices a command that succeeds although it gets only HTTP errors, as `curl` does without -f,
+ * or is always refused, or has an error in its script. It may expect that, so these are notes.
+ * Replies under TLS or HTTP/2 cannot be read. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_REPLIES_H
 #define MUSTER_SIM_HOSTS_NATIVE_NATIVE_REPLIES_H
 

@@ -35,6 +35,7 @@ struct native_command {
     muster_time started;
     uint64_t connections[NATIVE_COMMAND_CONNECTIONS]; /* on which it has recently sent */
     uint32_t status;                                  /* the lowest of its HTTP replies; 0: none */
+    bool has_sent, was_refused, has_script_error;
     struct service_exit_quote quote;
 };
 

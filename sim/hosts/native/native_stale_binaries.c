@@ -32,23 +32,30 @@ static const char *in_directory(const char *directory, const char *path, struct 
     return path[0] == '/' ? path : muster_tool_format(m, "%s/%s", directory, path);
 }
 
+static bool is_later(struct timespec a, struct timespec b)
+{
+    return a.tv_sec != b.tv_sec ? a.tv_sec > b.tv_sec : a.tv_nsec > b.tv_nsec;
+}
+
 static bool is_newer(const char *path, struct timespec than)
 {
     struct stat st;
-    return stat(path, &st) == 0 && S_ISREG(st.st_mode) &&
-           (st.st_mtim.tv_sec != than.tv_sec ? st.st_mtim.tv_sec > than.tv_sec
-                                             : st.st_mtim.tv_nsec > than.tv_nsec);
+    return stat(path, &st) == 0 && S_ISREG(st.st_mode) && is_later(st.st_mtim, than);
 }
 
 static void check_source(struct binary *b, const char *directory, const char *file)
 {
     const char *path = in_directory(directory, file, b->memory);
-    if (!is_newer(path, b->built)) {
-        if (access(path, R_OK) == 0)
-            build_record_add(&b->record, path);
+    struct stat st;
+    if (stat(path, &st) != 0 || !S_ISREG(st.st_mode))
+        return;
+    const enum source_state state = build_record_compare(&b->record, path);
+    /* `cp -p` and tar give other content an old time of modification. */
+    const bool is_replaced = state == SOURCE_CHANGED && is_later(st.st_ctim, b->built);
+    if (!is_later(st.st_mtim, b->built) && !is_replaced) {
+        build_record_add(&b->record, path);
         return;
     }
-    const enum source_state state = build_record_compare(&b->record, path);
     if (state == SOURCE_CHANGED && !b->changed)
         b->changed = muster_memory_copy(b->memory, file, strlen(file));
     if (state == SOURCE_UNKNOWN && !b->newer)
