@@ -26,7 +26,8 @@ MUSTERD = """cluster:
   voters: 3
   next: [n1, n2, n4]
   config: {lease_ttl: 3s, heartbeat_every: 1s, while_leading: [a], on_change: [b]}
-  configs: {other: {lease_ttl: 4s}}
+  configs: {other: {cooldowns: {safe_mode: 1s}}}
+targets: {valve: {runs: safe_mode, takes: 1s, harms: subject}}
 """
 # The smallest entry of each fault, and another value for each key.
 FAULTS = {
@@ -38,6 +39,7 @@ FAULTS = {
     "pause_recovery": {"pause_recovery": "true"}, "anomaly": {"anomaly": "{type: x}"},
     "phase": {"phase": "x"}, "dry_run": {"dry_run": "true"}, "name": {"name": "n1", "as": "y"},
     "work": {"work": "{id: a, action: safe_mode}"}, "voter_init": {"voter_init": "n1", "floor": 1},
+    "request": {"request": "x"}, "tell": {"tell": "x"},
 }
 REQUIRED = {"slow": {"latency": "1ms"}, "answer": {"error": "OOM"}, "evict": {"key": "k"},
             "failover": {"stay": "n2"},
@@ -50,12 +52,13 @@ VALUES = {
     "drift": "9000ppm", "master": 1, "replica": 2, "stay": "n1", "error": "BUSY", "key": "z",
     "value": 7, "runs": "close", "result": "fail", "takes": "1s", "heals": "n1", "fences": "false",
     "busy": "always", "exits_after": "2s", "code": 7, "stops_in": "1ms", "on_change_takes": "1s",
-    "reason": "why", "floor": 9,
+    "reason": "why", "floor": 9, "member": "n2", "text": "y", "recovers_in": "1s",
 }
 # `endpoint` has only one value, and no node here repeats an attempt.
 NOT_COMPARED = {"endpoint", "deduplicates"}
 # Entries without which a fault or key has nothing to act on.
 CONTEXT = {"restart": "{at: 1s, crash: n1}", "resume": "{at: 1s, pause: n1}",
+           "recovers_in": "{at: 6s, trigger: safe_mode}",
            "stops_in": "{at: 5001ms, step_down: leader}",
            "on_change_takes": "{at: 5001ms, step_down: leader}",
            "stale_address": "{at: 6s, store: demote}, {at: 8s, store: reset}"}
@@ -96,7 +99,8 @@ class Keys(Case):
             for key in sorted(set(keys) - NOT_COMPARED):
                 entry = {**usual, "clock": "store"} if (name, key) == ("clock", "master") else usual
                 file = f"{next(iter(entry))}-{name}-{key}"
-                cluster = MUSTERD if not_lua and name != "target" else LUA
+                is_for_lua = not not_lua or (name == "target" and key != "recovers_in")
+                cluster = LUA if is_for_lua else MUSTERD
                 context = [CONTEXT[word] for word in (name, key) if word in CONTEXT]
                 store = "masters: 2" if key == "master" else "replicas: 2"
                 more = f"store: {{{store}}}\n"
@@ -122,10 +126,11 @@ class Keys(Case):
                 file = f"{verb}-{name}-{key}"
                 self.put(file, MUSTERD if not_lua == ["all"] else LUA, {**entry, key: VALUES[key]},
                          more="store: {replicas: 2}\n")
-                wanted[file] = f"'{key}' has no effect with '{verb}"
+                wanted[file] = f"warning: '{key}' has no effect with '{verb}"
             if not_lua == ["all"]:
                 self.put(name, LUA, entry)
-                wanted[name] = f"'{name}' has no effect on a Lua model"
-        output = self.run_("lint", "k", program="muster").stderr
+                wanted[name] = f"warning: '{name}' has no effect on a Lua model"
+        wanted["reload"] = "error: .* this process cannot reload"
+        output = self.run_("lint", "k", program="muster", code=65).stderr
         for file, text in wanted.items():
-            self.assertTrue(re.search(rf"k/{file}.yaml:\d+:\d+: warning: {text}", output), file)
+            self.assertTrue(re.search(rf"k/{file}.yaml:\d+:\d+: {text}", output), file)
