@@ -4,6 +4,7 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "reports/json_text.h"
+#include "sim/runner/budget.h"
 #include "tools/muster/failure.h"
 
 #include <inttypes.h>
@@ -130,7 +131,7 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
             ",\n \"simulated_ns\": %" PRIu64 ", \"wall_ns\": %" PRIu64 ", \"cpu_ns\": %" PRIu64
             ",\n \"findings\": [",
             code, x->runs, x->failed, x->invalid, (unsigned)x->cells, x->kept_count, x->simulated,
-            muster_runner_now() - x->started, muster_jobs_cpu() - x->cpu_before);
+            muster_runner_now() - x->started, muster_budget_own_cpu());
     for (uint32_t i = 0, written = 0; i < x->finding_count; i++) {
         if (!is_distinct(&x->findings[i]))
             continue;
