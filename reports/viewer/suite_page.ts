@@ -57,6 +57,13 @@ function commandOf(scenario: ScenarioResult): string {
             ...scenario.with ? ['--with', scenario.with] : [], '--html report.html'].join(' ');
 }
 
+function messages({ warnings = [], notes = [] }: ScenarioResult): HTMLElement[] {
+    const warned = warnings.map(({ text, file, line }) => element(
+        'p', 'warning', text, ' ',
+        element('span', 'faint', line ? `${file}:${String(line)}` : file)));
+    return [...warned, ...notes.map((text) => element('p', 'warning', `Note: ${text}`))];
+}
+
 /* What a scenario's line opens: numbers, warnings, and each failure with its command. */
 function scenarioBody(report: ReportData, index: number): HTMLElement {
     const scenario = report.suite?.[index];
@@ -67,11 +74,7 @@ function scenarioBody(report: ReportData, index: number): HTMLElement {
         body.append(element('p', 'faint', scenario.defends));
     if (scenario.error)
         body.append(element('p', 'warning', scenario.error));
-    for (const text of scenario.notes ?? [])
-        body.append(element('p', 'warning', `Note: ${text}`));
-    for (const { text, file, line } of scenario.warnings ?? [])
-        body.append(element('p', 'warning', text, ' ',
-                            element('span', 'faint', line ? `${file}:${String(line)}` : file)));
+    body.append(...messages(scenario));
     const links = element('p', 'links');
     report.runs.forEach((run, i) => {
         if (run.of === index)
