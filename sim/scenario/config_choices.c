@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads which keys of a config the fuzzer draws, and makes the config for drawn values. */
 #include "sim/scenario/config_choices.h"
+#include "sim/scenario/initial_config.h"
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/include.h"
@@ -78,6 +79,7 @@ static const struct muster_scenario *reload(const struct muster_scenario *s,
     *copy = *s;
     for (uint32_t i = 0; i < s->config_count; i++) {
         const struct muster_doc *over = i ? muster_field_value(others, s->config_names[i]) : NULL;
+        over = muster_config_overrides(s, over, m);
         const struct muster_doc *doc =
             over ? muster_doc_merge(first, over, NULL, m, unheard) : first;
         void *config = muster_memory_take(m, s->process->config_size + 1);

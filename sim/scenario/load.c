@@ -7,6 +7,7 @@
 #include "config/node/member_names.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
+#include "sim/scenario/initial_config.h"
 #include "sim/scenario/load_finally.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/load_workload.h"
@@ -51,7 +52,7 @@ static const struct muster_field cluster_fields[] = {
     FIELD("config", ANY, "process config; for `muster`, a member's config"),
     FIELD("configs", ANY,
           "named overrides of `config`, for `restart: n1, config: NAME`; `null` restores the "
-          "default",
+          "default. For `muster`, `nodes: [n3]` in one lists the members that start with it",
           .form = MUSTER_FIELD_BY_NAME),
     FIELD("daemons", BOOLEAN, "with `process: muster`: run the real musterd, in virtual time",
           .otherwise = "false"),
@@ -301,6 +302,7 @@ static void load_cluster(struct loader *l, const struct muster_doc *root)
         muster_field_part(muster_scenario_fields, root, "cluster", l->d);
     if (!cluster)
         cluster = &none;
+    l->cluster = cluster;
     l->commands = muster_field_part(cluster_fields, cluster, "commands", l->d);
     load_process(l, cluster);
     load_members(l, cluster);
@@ -415,6 +417,8 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     struct muster_scenario *s = l->s;
     if (root && d->errors == errors)
         check_daemons(l);
+    if (root && d->errors == errors)
+        muster_initial_configs_check(s, d);
     if (root && d->errors == errors && muster_host_of(s)->validate)
         muster_host_of(s)->validate(s, d);
     protect_sources(s, sources, d);

@@ -5,15 +5,38 @@
 
 #include "config/node/include.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/initial_config.h"
 
 #include <string.h>
+
+static bool is_same_message(const struct muster_diagnostic *a, const struct muster_diagnostic *b)
+{
+    return a->mark.source == b->mark.source && a->mark.line == b->mark.line &&
+           a->mark.column == b->mark.column && strcmp(a->text, b->text) == 0;
+}
+
+/* Each named config inherits the keys of the first, and with them its warnings and notes. */
+static void drop_repeats(struct muster_diagnostics *d, uint32_t from)
+{
+    uint32_t kept = from;
+    for (uint32_t i = from; i < d->count; i++) {
+        bool is_repeat = false;
+        for (uint32_t k = 0; k < from; k++)
+            is_repeat |= is_same_message(&d->at[k], &d->at[i]);
+        if (!is_repeat || d->at[i].severity == MUSTER_SEVERITY_ERROR)
+            d->at[kept++] = d->at[i];
+        else if (d->at[i].severity == MUSTER_SEVERITY_WARNING)
+            d->warnings--;
+    }
+    d->count = kept;
+}
 
 static void load_one(struct loader *l, const struct muster_doc *cluster,
                      const struct muster_doc *config, const char *name)
 {
     struct muster_scenario *s = l->s;
     const struct muster_process *process = s->process;
-    uint32_t errors = l->d->errors, index = s->config_count++;
+    uint32_t errors = l->d->errors, messages = l->d->count, index = s->config_count++;
     s->config_names[index] = name;
     if (process->config_size > 0)
         s->configs[index] = muster_memory_take(&l->memory, process->config_size + 1);
@@ -21,6 +44,7 @@ static void load_one(struct loader *l, const struct muster_doc *cluster,
         l->d->errors == errors)
         COMPLAIN(l, config ? config->mark : cluster->mark, "process '%s' refuses its config",
                  process->name);
+    drop_repeats(l->d, messages);
 }
 
 /* Groups name their own programs, so they need no `config`. */
@@ -49,7 +73,8 @@ static void load_others(struct loader *l, const struct muster_doc *cluster,
             load_one(l, cluster, first ? first : &none, one->key);
         } else if (muster_doc_expect(one, MUSTER_NODE_MAPPING, "a mapping such as {lease_ttl: 20s}",
                                      l->d) == 0) {
-            const struct muster_doc *over = reading ? muster_config_include(one, reading) : one;
+            const struct muster_doc *own = muster_config_overrides(l->s, one, &l->memory);
+            const struct muster_doc *over = reading ? muster_config_include(own, reading) : own;
             load_one(l, cluster,
                      muster_doc_merge(first ? first : &none, over, NULL, &l->memory, l->d),
                      one->key);

@@ -14,6 +14,7 @@
 #define TIME_MAX     (100 * 86400 * MUSTER_SECOND) /* a trace's integers end after 104 days */
 
 struct loader {
+    const struct muster_doc *cluster;
     const struct muster_doc *commands; /* `cluster.commands`; may be null */
     struct muster_scenario *s;
     struct muster_memory memory;

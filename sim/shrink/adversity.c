@@ -6,6 +6,7 @@
 #include "sim/shrink/search_inside.h"
 
 #include "sim/scenario/finding_key.h"
+#include "sim/system.h"
 
 #include <string.h>
 
@@ -275,6 +276,11 @@ bool shrink_may_remove_nodes(const struct search *s)
     if (s->goal.code != MUSTER_RUN_SAFETY || s->bounds.own_entries ||
         shrink_runs_programs(muster_doc_get(s->best.root, "cluster")))
         return false;
+    const struct muster_doc *configs =
+        muster_doc_get(muster_doc_get(s->best.root, "cluster"), "configs");
+    for (const struct muster_doc *one = muster_doc_child(configs, 0); one; one = one->next)
+        if (muster_doc_get(one, "nodes")) /* renaming would give the role to another node */
+            return false;
     const bool holds_at_any_size = s->outcome.traits & MUSTER_HOLDS_WITH_FEWER_NODES;
     for (const struct muster_doc *one = first_item(s); one; one = one->next)
         if (holds_at_any_size ? has_any(one, WORDS("disk"))
@@ -310,6 +316,30 @@ static muster_time default_until(const struct search *s)
     return shrink_duration_of(s->best.root, "duration") / 3 * 2;
 }
 
+static bool is_part_of_config_change(const struct search *s, const struct muster_doc *item)
+{
+    for (const struct muster_doc *one = first_item(s); one; one = one->next)
+        if (muster_doc_get(one, "restart") && muster_doc_get(one, "config") &&
+            (one == item || (may_heal(s, one, item) && !muster_doc_get(item, "when"))))
+            return true;
+    return false;
+}
+
+/* A restart with another config gives a member of musterd a role, such as that of a witness, on
+ * which the user's checks may rely. */
+static const struct muster_doc *own_entries(const struct search *s, struct muster_memory *m)
+{
+    const struct muster_doc *listed = muster_finding_own_entries(s->best.root, m);
+    const char *process = text_of(muster_doc_get(s->best.root, "cluster"), "process");
+    if (listed || (process && muster_system_named(process) != muster_default_system))
+        return listed;
+    struct muster_doc *changes = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    for (const struct muster_doc *one = first_item(s); one; one = one->next)
+        if (is_part_of_config_change(s, one))
+            muster_doc_append(changes, NULL, muster_doc_copy(one, NULL, 0, m), m);
+    return changes->first ? changes : NULL;
+}
+
 struct shrink_bounds shrink_bounds_of(const struct search *s, struct muster_memory *m)
 {
     const struct muster_doc *fuzz = muster_doc_get(s->best.root, "fuzz");
@@ -321,6 +351,6 @@ struct shrink_bounds shrink_bounds_of(const struct search *s, struct muster_memo
         .spares_nodes = muster_doc_get(fuzz, "nodes"),
         .has_sampled_surroundings =
             muster_word_is_one_of(text_of(fuzz, "surroundings"), WORDS("true")),
-        .own_entries = s->goal.is_free ? NULL : muster_finding_own_entries(s->best.root, m),
+        .own_entries = s->goal.is_free ? NULL : own_entries(s, m),
     };
 }

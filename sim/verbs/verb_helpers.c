@@ -2,6 +2,7 @@
 /* See verb_helpers.h. */
 #include "sim/verbs/verb_helpers.h"
 
+#include "sim/scenario/document_parts.h"
 #include "sim/world/config_names.h"
 
 #include <stdio.h>
@@ -42,6 +43,16 @@ const char *take_line(struct loader *l, const struct muster_doc *node, const cha
     return node->text;
 }
 
+/* After an error in one config, the loader skips others. */
+static bool is_skipped_config(const struct loader *l, const char *name)
+{
+    const struct muster_doc *cluster = l->cluster;
+    const struct muster_doc *group = muster_doc_child(muster_doc_get(cluster, "groups"), 0);
+    while (group && !muster_doc_get(muster_doc_get(group, "configs"), name))
+        group = group->next;
+    return l->d->errors > 0 && (group || muster_doc_get(muster_doc_get(cluster, "configs"), name));
+}
+
 uint32_t take_config(struct loader *l, const struct muster_doc *node)
 {
     const struct muster_doc *config = muster_field_value(node, "config");
@@ -51,6 +62,8 @@ uint32_t take_config(struct loader *l, const struct muster_doc *node)
     const uint32_t index = config_named(l->s, muster_text_bytes(name));
     if (index != MUSTER_ANY)
         return 1 + index;
+    if (is_skipped_config(l, name))
+        return 0;
     COMPLAIN(l, config->mark,
              "there is no config '%s'; give the scenario cluster: {configs: {%s: {…}}}", name,
              name);

@@ -2,6 +2,7 @@
 /* The event loop of a world: creates it, runs events and emits records. */
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
+#include "sim/scenario/initial_config.h"
 #include "sim/world/action_harm.h"
 #include "sim/world/action_labels.h"
 #include "sim/world/emit.h"
@@ -257,6 +258,7 @@ static bool create_process(struct muster_world *w, uint32_t p, uint32_t member)
     const struct muster_scenario *s = w->scenario;
     memset(x, 0, sizeof *x);
     x->member = member;
+    x->config = muster_initial_config(s, member);
     x->wake = MUSTER_NEVER;
     x->backlog = (struct event_list){NO_SLOT, NO_SLOT};
     x->circuit_open_since = MUSTER_NEVER;

@@ -231,12 +231,23 @@ static json_t *tables(const struct muster_field_tables *keys)
     return schema;
 }
 
-/* The schema of a cluster whose configs have this definition. */
-static json_t *configured_by(const char *name)
+/* The schema of a cluster whose `config` and `configs` have these definitions. */
+static json_t *configured_by(const char *first, const char *named)
 {
-    json_t *reference = json_pack("{s:s+}", "$ref", "#/definitions/", name);
-    return json_pack("{s:{s:O,s:{s:o}}}", "properties", "config", reference, "configs",
-                     "additionalProperties", reference);
+    return json_pack("{s:{s:{s:s+},s:{s:{s:s+}}}}", "properties", "config", "$ref",
+                     "#/definitions/", first, "configs", "additionalProperties", "$ref",
+                     "#/definitions/", named);
+}
+
+static json_t *named_config(void)
+{
+    static const struct muster_field more[] = {
+        FIELD("nodes", TEXT, "the members that start with this config", .form = MUSTER_FIELD_LIST),
+        {0},
+    };
+    json_t *schema = config(false);
+    add_all(schema, more, NULL);
+    return schema;
 }
 
 /* Matches the clusters of a host. An included file may name the process; then the host is known by
@@ -263,7 +274,7 @@ static json_t *selects(const struct muster_host *host, const json_t *usual)
 /* Add a host's keys to `cluster`, and return the condition under which they apply. */
 static json_t *add_host(json_t *cluster, json_t *definitions, const struct muster_host *host)
 {
-    json_t *keys = tables(host->config_keys), *then = configured_by(host->process->name);
+    json_t *keys = tables(host->config_keys), *then = configured_by(host->process->name, host->process->name);
     json_t *condition = selects(host, json_object_get(definitions, "config"));
     if (host->script_suffix) /* a script has keys of its own */
         json_object_set_new(keys, "additionalProperties", any_text(NULL));
@@ -293,7 +304,8 @@ static json_t *scenario(void)
     json_t *is_musterd = with_property("process", json_pack("{s:s}", "const", "muster"));
     json_object_set_new(is_musterd, "not", json_pack("{s:o}", "anyOf", others));
     json_object_set_new(cluster, "if", is_musterd);
-    json_object_set_new(cluster, "then", configured_by("config"));
+    json_object_set_new(definitions, "named_config", named_config());
+    json_object_set_new(cluster, "then", configured_by("config", "named_config"));
     return schema;
 }
 
