@@ -160,13 +160,35 @@ static bool can_be_unfinished(const struct muster_field *fields, const char *ite
     return false;
 }
 
+/* The field that an item such as "stage=fencing" names; null if there is none. */
+static const struct muster_field *field_of_item(const struct muster_field *fields, const char *item)
+{
+    const struct muster_bytes key = {(const uint8_t *)item, strcspn(item, "=")};
+    for (const struct muster_field *f = fields; f && f->key; f++)
+        if (muster_text_equal(key, f->key))
+            return f;
+    return NULL;
+}
+
+static const char *why_never_unfinished(const struct muster_policy *p, const char *item)
+{
+    const struct muster_field *f = field_of_item(p->state, item);
+    f = f ? f : field_of_item(p->member_state, item);
+    if (!f)
+        return "is in `unfinished`, but not in `state` or `member_state`";
+    if (f->type == MUSTER_FIELD_WORD)
+        return "is in `unfinished`, but matches none of the field's `words`";
+    return "is in `unfinished`, but only a WORD takes a value; list the key alone for any value "
+           "but 0, or make the field a WORD";
+}
+
 static bool check_unfinished(const struct muster_policy *p)
 {
     if (p->unfinished && !p->decide)
         return refuse(p, NULL, "has `unfinished`, which needs `decide`");
     for (const char *const *key = p->unfinished; key && *key; key++)
         if (!can_be_unfinished(p->state, *key) && !can_be_unfinished(p->member_state, *key))
-            return refuse(p, *key, "is in `unfinished`, but not in `state` or `member_state`");
+            return refuse(p, *key, why_never_unfinished(p, *key));
     return true;
 }
 

@@ -5,6 +5,7 @@
 #include "sim/world/event_names.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
+#include "sim/world/private_traits.h"
 #include "sim/world/vacuity.h"
 #include "sim/world/world_inside.h"
 
@@ -30,7 +31,8 @@ static void add_properties(struct muster_check_tally *t, const struct muster_wor
         const uint32_t i = own < s->property_count && s->properties[own].property == p
                                ? own
                                : muster_scenario_property_index(s, p->name);
-        if (i == s->property_count || muster_exercised_has(t->exercised, i))
+        if (i == s->property_count ||
+            (muster_exercised_has(t->exercised, i) && !(p->traits & MUSTER_GIVES_EXCUSE)))
             continue;
         const char *reason = muster_unexercised_reason(w, own);
         if (w->use[own].judged > 0 || w->use[own].failed)

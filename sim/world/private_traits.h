@@ -5,5 +5,8 @@
 
 /* It checks the user's code, which may be correct only with the scenario's config and targets. */
 #define MUSTER_NEEDS_ITS_CONFIG 128
+/* Its state begins with a string that says why a run has excused the system, or is empty. Commands
+ * print that reason, and searches its count of runs. */
+#define MUSTER_GIVES_EXCUSE 256
 
 #endif

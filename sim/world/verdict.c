@@ -8,6 +8,7 @@
 #include "sim/world/exercised.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/overtime.h"
+#include "sim/world/private_traits.h"
 #include "sim/world/steering.h"
 #include "sim/world/world_inside.h"
 
@@ -40,6 +41,8 @@ bool steering_finish(struct muster_world *w, muster_time until)
 const char *muster_unexercised_reason(const struct muster_world *w, uint32_t property)
 {
     const struct use *u = &w->use[property];
+    if (u->property->traits & MUSTER_GIVES_EXCUSE)
+        return u->self && *(const char *)u->self ? u->self : NULL;
     return u->property == &muster_workload_runs ? muster_workload_runs_unexercised(u->self)
                                                 : overtime_unexercised(w, u->property);
 }

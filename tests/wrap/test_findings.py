@@ -120,4 +120,4 @@ class First(Stranger):
         self.assertEqual(self.files("3/*.yaml"), [f"3/sane-{number}.yaml"])
         self.assertEqual(self.files("1/*.yaml"), [f"1/sane-{number}.yaml"])
         said = self.call("fuzz", "s.yaml", "--first", "--runs", str(number - 1), code=2)
-        self.assertRegex(said, r"(?s)sane was never exercised.*: 0 failed")
+        self.assertRegex(said, r": no finding, but FAILED: .*sane was never exercised")

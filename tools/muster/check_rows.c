@@ -13,6 +13,7 @@
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
+#include "sim/world/private_traits.h"
 #include "sim/world/redaction.h"
 #include "sim/world/vacuity.h"
 
@@ -125,7 +126,13 @@ static void add_property(const struct rows *x, uint32_t i)
     const char *reason = x->tally->reason[i];
     if (p == &muster_majority_property && !in_any_run && !is_expected(x, i))
         add_unused_tolerance(x);
-    if (add_if_off(x, i) || (!is_exercised && !is_expected(x, i)))
+    if (add_if_off(x, i))
+        return;
+    const bool gives_excuse = p->traits & MUSTER_GIVES_EXCUSE;
+    if (gives_excuse && reason[0] && !is_expected(x, i) && !(x->is_search && is_exercised))
+        add(x, MUSTER_CHECK_OFF, p->name, "%sbecause %s", in_any_run ? "in some runs, " : "",
+            reason);
+    if (!is_exercised && !is_expected(x, i))
         return;
     if (p == &muster_recovery_property && !is_exercised && x->tally->failed_as_expected) {
         add(x, MUSTER_CHECK_OFF, p->name, "because the expected failure ends the run");
@@ -139,7 +146,7 @@ static void add_property(const struct rows *x, uint32_t i)
                            p->name, in_any_run ? " by the search" : "");
     c->runs = x->runs->exercised[i];
     c->is_counted = x->is_search && x->runs->scope != MUSTER_CHECKS_OF_ORDERS;
-    c->is_minor = !is_expected(x, i) && muster_property_is_of_musterd(p);
+    c->is_minor = !is_expected(x, i) && !gives_excuse && muster_property_is_of_musterd(p);
     if (p == &muster_recovery_property)
         c->entry = "end all faults, or list the nodes that must recover under `recovery`";
     c->warns &= x->is_search || !x->runs->has_failed;

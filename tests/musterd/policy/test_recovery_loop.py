@@ -107,14 +107,62 @@ def test_run_waits_for_unfinished_work(guide):
                  extend(guide, GUIDE, duration='55s', eventually=['policy_settles']))
 
 
-@pytest.mark.parametrize('fault', [
-    {'pause_recovery': True}, {'crash': 'n2'}, {'target': 'balancer', 'result': 'fail'},
-    {'partition': [['n2'], ['store']]}, {'health': {'n2': {'system': 'DEGRADED'}}}])
-def test_fault_that_never_ends_excuses_the_policy(guide, fault):
+@pytest.mark.parametrize('fault, reason', [
+    ({'pause_recovery': True}, 'recovery stays paused'), ({'crash': 'n2'}, 'n2 stays down'),
+    ({'target': 'balancer', 'result': 'fail'}, 'a target stays broken'),
+    ({'partition': [['n2'], ['store']]}, 'a fault is still in effect'),
+    ({'health': {'n2': {'system': 'DEGRADED'}}}, 'n2 stays unhealthy; unfinished work: n2.dr')])
+def test_fault_that_never_ends_excuses_the_policy(guide, fault, reason):
     entry = {'when': 'target_ended', 'action': 'restart', 'then': '1ms', **fault}
-    guide.passes('run', extend(guide, GUIDE, entry))
+    output = guide.passes('run', extend(guide, GUIDE, entry))
+    assert f'not checked: `policy_settles`, because {reason}' in flat(output)
     named = extend(guide, GUIDE, entry, eventually=['policy_settles'])
-    assert 'exercised' in guide.fails('run', named)
+    assert f'could not be checked: {reason}' in flat(guide.fails('run', named))
+
+
+def test_fuzzer_counts_the_runs_that_settled(guide):
+    assert re.search(r'policy_settles [1-9]', guide.passes('fuzz', GUIDE, '--runs', 5))
+
+
+def test_last_line_of_a_failed_campaign_says_so(guide):
+    path = extend(guide, GUIDE, expect=[{'event': 'target_started', 'count': 99}])
+    assert 'but FAILED' in guide.fails('fuzz', path, '--runs', 2).splitlines()[-1]
+
+
+# It restarts n2 `times` times, 50 s apart. No setting or state shows that timer.
+SLOW = """
+#include "core/recovery/policy.h"
+struct count { uint32_t n; };
+static void decide(struct muster_situation *s)
+{
+    const struct count *limit = s->settings;
+    struct count *done = s->state;
+    if (done->n < limit->n && (done->n == 0 || s->members[1].last.ago > 50 * MUSTER_SECOND))
+        done->n += muster_policy_request(s, 0, 1, "due");
+}
+const struct muster_policy slow_policy = {
+    .name = "slow", .decide = decide, .actions = (const char *const[]){"restart", NULL},
+    .settings = (const struct muster_field[]){FIELD("times", NUMBER, "x", INTO(count, n)), {0}},
+    .state = (const struct muster_field[]){FIELD("done", NUMBER, "x", INTO(count, n)), {0}},
+    .unfinished = (const char *const[]){NULL}};
+"""
+
+
+@compiles
+@pytest.mark.parametrize('faults', [
+    [], [{'at': '30s', 'health': {'n1': {'system': 'DEGRADED'}}}], [{'at': '30s', 'crash': 'n3'}]])
+def test_slow_repeat_fails_only_if_it_is_endless(project, faults):
+    def scenario(times):
+        config = {'policy': {'name': 'slow', 'times': times}, 'poll_interval': '2s',
+                  'cooldowns': {'restart': '1s'}}
+        return project.write('s.yaml', {
+            'version': 2, 'duration': '110s', 'timeline': faults,
+            'cluster': {'config': config, 'configs': {'w': {'nodes': ['n3'], 'witness': True}}},
+            'targets': {'t': {'runs': 'restart', 'takes': '1s', 'harms': 'subject'}}})
+
+    project.program = build_simulator(BUILD, project.path / 'sim', 'slow', SLOW)
+    assert 'still acts' in project.fails('run', scenario(1000))
+    assert 'policy_settles' not in project.passes('run', '--strict', scenario(7))
 
 
 def test_output_says_that_settling_is_not_checked(guide):
@@ -133,9 +181,10 @@ def test_hanging_policy_fails_unless_recovery_is_waived(project):
 
 
 @compiles
-def test_misspelled_unfinished_key_is_refused(project):
-    use_policy(project, '{"drained", NULL}', '{"draned", NULL}')
-    assert "'draned' is in `unfinished`" in project.fails('run', GUIDE)
+@pytest.mark.parametrize('item, problem', [('draned', 'not in'), ('drained=1', 'only a WORD')])
+def test_wrong_unfinished_item_is_refused(project, item, problem):
+    use_policy(project, '{"drained", NULL}', f'{{"{item}", NULL}}')
+    assert f"'{item}' is in `unfinished`, but {problem}" in project.fails('run', GUIDE)
 
 
 @compiles

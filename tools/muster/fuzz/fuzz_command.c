@@ -194,7 +194,10 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
            x->runs == 1 ? "run" : "runs", simulated, wall);
     if (x->request.corpus)
         printf(", %" PRIu64 " kept in the corpus", x->kept_count);
-    printf(": %" PRIu64 " failed", x->failed);
+    if (x->failed == 0 && x->problem[0])
+        muster_inert_printf(stdout, ": no finding, but FAILED: %s", x->problem);
+    else
+        printf(": %" PRIu64 " failed", x->failed);
     if (x->ways > 0)
         printf(" (%u distinct %s)", (unsigned)x->ways, x->ways == 1 ? "failure" : "failures");
     putchar('\n');

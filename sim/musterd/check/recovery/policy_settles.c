@@ -13,19 +13,31 @@
 #include "sim/world/private_traits.h"
 
 #define WAIT_MAX  (MUSTER_SECOND * 6 * 3600) /* a policy that may need longer is not blamed */
+#define WATCH_MAX (MUSTER_SECOND * 3600)     /* for a repeat, after the last action */
 #define WORK_ROOM 128
+#define STORM_MIN 3 /* needless harms to one member; `patience` allows for two runs */
 
 struct member {
     bool awaits_cure; /* its last action would have healed it, but has not succeeded */
+    bool was_healthy; /* when its last action started */
+    uint32_t harms;   /* successful actions that took it down while healthy, in this calm period */
+    muster_time harmed;
 };
 
 struct cluster {
+    char excuse[320];                      /* first: see MUSTER_GIVES_EXCUSE */
     muster_time ended[MUSTER_ACTIONS_MAX]; /* by index in the policy; 0: it has not run */
     muster_time changed;     /* when the last harm ends, or a leader was elected */
     muster_time calm;        /* the start of the fault-free period that … */
     uint64_t starts;         /* … has seen so many actions start */
     uint64_t action, member; /* of the last one */
+    muster_time acted;       /* when it started */
     bool is_blocked;         /* since then, a rule that needs an operator has refused a request */
+};
+
+/* Two halves of a clause. Zeroed: there is no excuse. */
+struct excuse {
+    const char *subject, *predicate;
 };
 
 enum progress { PROGRESS_OPEN, PROGRESS_EXCUSED, PROGRESS_SETTLED, PROGRESS_STUCK };
@@ -59,6 +71,14 @@ HANDLER(on_started, void, own)
     if (!is_of_policy(w, r))
         return;
     const muster_time calm = muster_world_calm_since(w);
+    for (uint32_t p = 0; p < w->scenario->members; p++) {
+        struct member *m = muster_state_of(w, p);
+        if (x->calm != calm)
+            m->harms = 0;
+        if (p == r->action_started.subject)
+            m->was_healthy = muster_is_up(w, p) && !health_is_impaired(w, p);
+    }
+    x->acted = r->time;
     x->starts = x->calm == calm ? x->starts + 1 : 1;
     x->calm = calm;
     x->action = r->action_started.action;
@@ -78,6 +98,10 @@ HANDLER(on_target_ended, void, own)
     struct member *m = muster_state_of(w, subject);
     m->awaits_cure = (target->heals == MUSTER_HEALS_SUBJECT || target->heals == subject) &&
                      r->target_ended.result != MUSTER_RESULT_SUCCESS;
+    if (target->harms && m->was_healthy && r->target_ended.result == MUSTER_RESULT_SUCCESS) {
+        m->harms++;
+        m->harmed = r->time;
+    }
 }
 
 HANDLER(on_skipped, void, own)
@@ -136,32 +160,67 @@ static bool list_work(const struct muster_world *w, uint32_t leader, char room[W
 
 /* ---- faults that are not over ---- */
 
-static bool has_lasting_fault(const struct muster_world *w)
+static struct excuse find_no_policy(const struct muster_world *w, uint32_t leader)
+{
+    if (w->outside)
+        return (struct excuse){"the run", "uses real daemons"};
+    if (leader == MUSTER_ANY) /* `leader_returns` demands one */
+        return (struct excuse){"the run", "ends without a leader"};
+    if (!muster_to_policies(w, leader))
+        return (struct excuse){muster_world_name(w, leader), "leads without the policy"};
+    return (struct excuse){0};
+}
+
+static struct excuse find_lasting_fault(const struct muster_world *w)
 {
     for (uint32_t p = 0; p < w->scenario->members; p++) {
         const struct muster_observed *o = muster_world_observed(w, p);
-        if (!muster_is_up(w, p) || o->refuses || o->drains || o->pauses)
-            return true;
+        if (!muster_is_up(w, p) && !muster_check_config_of(w, p)->witness)
+            return (struct excuse){muster_world_name(w, p), "stays down"};
+        if (o->refuses || o->drains)
+            return (struct excuse){muster_world_name(w, p), "refuses to run or is shutting down"};
+        if (o->pauses)
+            return (struct excuse){"recovery", "stays paused"};
     }
     for (const struct target *t = w->target; t < w->target + w->target_count; t++)
         if (t->layers || t->config.result != MUSTER_TARGET_SUCCESS)
-            return true;
-    return world_is_disturbed(w) || overtime_is_impaired(w);
+            return (struct excuse){"a target", "stays broken or changed"};
+    if (world_is_disturbed(w) || overtime_is_impaired(w))
+        return (struct excuse){"a fault", "is still in effect at the end"};
+    return (struct excuse){0};
 }
 
-/* A policy may rightly wait for an unhealthy member, unless all that is left is to repeat an action
- * which heals it. */
-static bool has_lasting_illness(const struct muster_world *w)
+/* A policy may rightly wait for a witness, without which one more loss costs the quorum. It may
+ * wait for an unhealthy member, unless all that is left is to repeat an action which heals it. */
+static struct excuse find_reason_to_wait(const struct muster_world *w)
 {
-    uint32_t ill = 0, curable = 0;
+    const struct cluster *x = muster_shared(w);
+    uint32_t ill = 0;
     for (uint32_t p = 0; p < w->scenario->members; p++) {
         const struct member *m = muster_state_of(w, p);
+        if (!muster_is_up(w, p))
+            return (struct excuse){muster_world_name(w, p), "stays down"};
         if (!health_is_impaired(w, p))
             continue;
         ill++;
-        curable += m->awaits_cure && strstr(w->process[p].health, "system=FAILED");
+        if (ill > 1 || !m->awaits_cure || !strstr(w->process[p].health, "system=FAILED"))
+            return (struct excuse){muster_world_name(w, p), "stays unhealthy"};
     }
-    return ill > 1 || ill > curable;
+    if (x->is_blocked)
+        return (struct excuse){"an action", "is disabled, or held back by a dry run, a phase, a "
+                                            "storm or a rate limit"};
+    return (struct excuse){0};
+}
+
+/* No reason to wait is a reason to take a healthy member down again and again. */
+static bool keeps_harming(const struct muster_world *w, muster_time since)
+{
+    for (uint32_t p = 0; p < w->scenario->members; p++) {
+        const struct member *m = muster_state_of(w, p);
+        if (m->harms >= STORM_MIN && m->harmed >= since)
+            return true;
+    }
+    return false;
 }
 
 /* ---- times ---- */
@@ -210,30 +269,50 @@ static bool is_idle(const struct muster_world *w, uint32_t leader)
            !has_open_action(w, leader);
 }
 
+/* A policy can have timers that no setting shows, so one quiet gap proves little. Entries that go
+ * on firing would keep it busy forever. */
+static bool may_repeat(const struct muster_world *w)
+{
+    const struct cluster *x = muster_shared(w);
+    const muster_dur duration = w->scenario->duration;
+    const muster_dur watch = muster_time_min(duration, WATCH_MAX);
+    return x->starts > 0 && w->now < x->acted + watch &&
+           muster_world_calm_since(w) < duration + watch;
+}
+
 /* ---- the verdict ---- */
 
-static enum progress progress_of(const struct muster_world *w)
+/* *ret_excuse is valid with PROGRESS_EXCUSED. */
+static enum progress progress_of(const struct muster_world *w, struct excuse *ret_excuse)
 {
     char work[WORK_ROOM];
     const struct cluster *x = muster_shared(w);
     const uint32_t leader = select_leader(w);
-    if (leader == MUSTER_ANY || !muster_to_policies(w, leader) || w->outside)
-        return PROGRESS_EXCUSED; /* `leader_returns` demands a leader */
+    *ret_excuse = find_no_policy(w, leader);
+    if (ret_excuse->subject)
+        return PROGRESS_EXCUSED;
+    const muster_time calm = muster_world_calm_since(w);
+    const muster_dur allowed = patience(w, muster_check_config_of(w, leader));
     const bool idle = is_idle(w, leader);
-    if (idle && !list_work(w, leader, work))
-        return PROGRESS_SETTLED;
-    const muster_dur waited = muster_time_since(w->now, muster_world_calm_since(w));
-    const bool is_overdue = waited >= patience(w, muster_check_config_of(w, leader));
-    if (has_lasting_fault(w) || ((idle || is_overdue) && (x->is_blocked || has_lasting_illness(w))))
+    if (idle && x->acted < calm + allowed && !list_work(w, leader, work))
+        return may_repeat(w) ? PROGRESS_OPEN : PROGRESS_SETTLED;
+    const bool is_overdue = w->now >= calm + allowed;
+    const bool is_storm = !idle && !x->is_blocked && keeps_harming(w, calm + allowed / 2);
+    *ret_excuse = find_lasting_fault(w);
+    if (!ret_excuse->subject && (idle || is_overdue) && !is_storm)
+        *ret_excuse = find_reason_to_wait(w);
+    if (ret_excuse->subject)
         return PROGRESS_EXCUSED;
     if (is_overdue)
         return PROGRESS_STUCK;
+    *ret_excuse = (struct excuse){"the policy", "may need more than six hours"};
     return w->now < w->scenario->duration + WAIT_MAX ? PROGRESS_OPEN : PROGRESS_EXCUSED;
 }
 
 static bool keeps_watching(struct muster_world *w)
 {
-    return progress_of(w) == PROGRESS_OPEN;
+    struct excuse excuse;
+    return progress_of(w, &excuse) == PROGRESS_OPEN;
 }
 
 HANDLER(on_elected, void, own)
@@ -260,9 +339,34 @@ static void report(struct muster_world *w, uint32_t leader)
                         muster_world_name(w, (uint32_t)x->member));
 }
 
+static void write_excuse(struct muster_world *w, struct excuse excuse)
+{
+    char work[WORK_ROOM];
+    struct cluster *x = muster_shared(w);
+    const uint32_t leader = select_leader(w);
+    bool has_policy = false;
+    for (uint32_t p = 0; p < w->scenario->members; p++)
+        has_policy |= muster_to_policies(w, p);
+    if (!has_policy)
+        return;
+    struct muster_text t = muster_text_in(x->excuse, sizeof x->excuse);
+    muster_text_add(&t, excuse.subject);
+    muster_text_add(&t, " ");
+    muster_text_add(&t, excuse.predicate);
+    if (!find_no_policy(w, leader).subject && list_work(w, leader, work)) {
+        muster_text_add(&t, "; unfinished work: ");
+        muster_text_add(&t, work);
+    }
+}
+
 static void end(void *self, struct muster_world *w)
 {
-    const enum progress progress = progress_of(w);
+    struct excuse excuse;
+    const enum progress progress = progress_of(w, &excuse);
+    if (progress == PROGRESS_OPEN)
+        excuse = (struct excuse){"the run", "ends too early"};
+    if (progress == PROGRESS_OPEN || progress == PROGRESS_EXCUSED)
+        write_excuse(w, excuse);
     if (progress == PROGRESS_SETTLED || progress == PROGRESS_STUCK)
         muster_judged(w);
     if (progress == PROGRESS_STUCK)
@@ -279,15 +383,18 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_policy_settles = {
     .name = "policy_settles",
-    .traits = MUSTER_HOLDS_IN_SHORTER_RUN | MUSTER_NEEDS_ITS_CONFIG,
+    .traits = MUSTER_HOLDS_IN_SHORTER_RUN | MUSTER_NEEDS_ITS_CONFIG | MUSTER_GIVES_EXCUSE,
     .rule = "once the faults are over, a policy's `unfinished` work ends and its actions stop",
     .explain =
         "Checked if the policy declares `.unfinished`. The run continues after `duration` until no "
-        "work is left, and no action has followed the last cooldown. It fails after four times "
+        "work is left, and no action has followed the last cooldown, or started for one "
+        "`duration` (at most an hour). It fails after four times "
         "`duration`, or the time to run each action twice for each member if that is longer. A "
         "fault that never ends excuses the policy: a member that stays down or unhealthy, a broken "
         "target, a pause, a dry run, a storm or a rate limit. The only unhealthy member is no "
-        "excuse if its last action failed and would have healed it. A violation means that the "
+        "excuse if its last action failed and would have healed it. Neither an unhealthy member "
+        "nor a lost witness excuses endless actions that harm a healthy member. The output "
+        "names the excuse. A violation means that the "
         "policy hangs, repeats itself or oscillates.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
