@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks that everything the daemon's config names can be used (`musterd --check`). */
+#include "config/node/label_config.h"
 #include "core/flat.h"
 #include "core/lease/electorate.h"
 #include "live/actions/action.h"
@@ -167,6 +168,15 @@ static void check_voters(struct check *c, const struct muster_live_config *confi
     print_result(c, false, "voters", config->state, c->text);
 }
 
+/* Only its own: a config does not say which other members are witnesses. */
+static void check_labels(const struct check *c, const struct muster_live_config *config)
+{
+    const char *own = config->place.names[config->place.index];
+    const char *label = muster_missing_label(&config->core, own);
+    if (label)
+        print_line(c, "warn", "labels", label, "the policy reads it, but this member lacks it");
+}
+
 static void check_health(struct check *c, const struct muster_live_config *config)
 {
     const struct muster_live_sink sink = {c, on_answer, on_say};
@@ -324,6 +334,7 @@ int muster_daemon_check(const struct muster_live_config *config, FILE *out)
         return MUSTER_DAEMON_INTERNAL;
     check_state(&c, config);
     check_voters(&c, config);
+    check_labels(&c, config);
     if (config->health[0])
         check_health(&c, config);
     const bool is_for_actions = config->health[0] && !muster_config_fails_over(&config->core) &&

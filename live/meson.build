@@ -39,6 +39,7 @@ live_sources = files(
   'health/health_anomalies.c',
   'health/health_file.c',
   'health/health_json.c',
+  'health/health_numbers.c',
   'health/health_probe.c',
   'health/health_request.c',
   'health/health_sample.c',

@@ -90,6 +90,7 @@ void muster_health_fields_load(struct muster_live_config *c, const struct muster
     struct muster_live_health_config *o = &c->health_options;
     muster_fields_default(muster_health_source_fields, o);
     muster_fields_load(muster_health_source_fields, health, o, d);
+    o->policy = c->core.policy;
     o->follows_program = c->core.health_failover == MUSTER_FAILOVER_PROGRAM;
     const struct muster_doc *source = choose_source(o, health, d);
     if (!source)

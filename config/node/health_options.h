@@ -14,6 +14,8 @@ enum muster_health_source {
     MUSTER_HEALTH_FROM_COMMAND,
 };
 
+struct muster_policy;
+
 struct muster_live_health_config {
     enum muster_health_source source;
     muster_dur max_age;                 /* of a file; 0: any. The rest is for probes. */
@@ -22,6 +24,7 @@ struct muster_live_health_config {
     muster_dur interval, timeout;
     uint32_t failure_threshold;
     bool follows_program; /* probe only while the program of `while_leading` runs */
+    const struct muster_policy *policy; /* it reads the named numbers; may be null */
 };
 
 #endif

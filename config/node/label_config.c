@@ -67,3 +67,17 @@ void muster_labels_check_members(const struct muster_config *c, const char *cons
             muster_refuse(d, one->key_mark, "'labels' names '%.70s', which is not a member",
                           one->key);
 }
+
+const char *muster_missing_label(const struct muster_config *c, const char *member)
+{
+    const struct muster_member_labels *own = NULL;
+    if (c->witness || !c->policy || !c->policy->labels)
+        return NULL;
+    for (uint32_t i = 0; c->labels && i < c->labels->count; i++)
+        if (strcmp(c->labels->at[i].member, member) == 0)
+            own = &c->labels->at[i];
+    for (uint32_t i = 0; c->policy->labels[i]; i++)
+        if (!own || !own->value[i][0])
+            return c->policy->labels[i];
+    return NULL;
+}

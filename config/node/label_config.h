@@ -14,5 +14,8 @@ void muster_labels_load(struct muster_config *c, struct muster_labels *labels,
 void muster_labels_check_members(const struct muster_config *c, const char *const *names,
                                  uint32_t count, const struct muster_doc *mapping,
                                  struct muster_diagnostics *d);
+/* The first label that the policy reads and the member with this config lacks; else null. A witness
+ * needs none. */
+const char *muster_missing_label(const struct muster_config *c, const char *member);
 
 #endif

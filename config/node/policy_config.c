@@ -155,14 +155,25 @@ static bool has_default_thresholds(const struct muster_recovery_config *r)
            !r->system_failed;
 }
 
-static void check_deciding(const struct muster_config *c, struct muster_mark mark,
-                           struct muster_diagnostics *d)
+/* Where a key is written, at the top or in a section. Merging keeps the marks of keys. */
+static struct muster_mark mark_of(const struct muster_doc *mapping, const char *key,
+                                  struct muster_mark otherwise)
+{
+    const struct muster_doc *node = muster_doc_get(mapping, key);
+    for (const struct muster_doc *part = mapping->first; part && !node; part = part->next)
+        node = muster_doc_get(part, key);
+    return node ? node->key_mark : otherwise;
+}
+
+static void check_deciding(const struct muster_config *c, const struct muster_doc *mapping,
+                           struct muster_mark mark, struct muster_diagnostics *d)
 {
     if (!has_default_thresholds(&c->recovery))
-        muster_complain(d, MUSTER_SEVERITY_WARNING, mark,
+        muster_complain(d, MUSTER_SEVERITY_WARNING, mark_of(mapping, "thresholds", mark),
                         "'thresholds' have no effect, because the policy decides in their place");
     if (!c->hold_history)
-        muster_refuse(d, mark, "a policy's state and history need 'hold_history: true'");
+        muster_refuse(d, mark_of(mapping, "hold_history", mark),
+                      "a policy's state and history need 'hold_history: true'");
     if (longest_ledger(c) > MUSTER_LEDGER_MAX)
         muster_refuse(d, mark,
                       "the ledger has no room for a policy; configure fewer actions or phases");
@@ -171,7 +182,7 @@ static void check_deciding(const struct muster_config *c, struct muster_mark mar
         while (*own && strcmp(*own, name) != 0)
             own++;
         if (!*own && !c->enhanced && c->work_items == 0 && muster_suggest(name, c->policy->actions))
-            muster_complain(d, MUSTER_SEVERITY_WARNING, mark,
+            muster_complain(d, MUSTER_SEVERITY_WARNING, mark_of(mapping, name, mark),
                             "the policy never requests '%s', did you mean '%s'?", name,
                             muster_suggest(name, c->policy->actions));
     }
@@ -199,7 +210,7 @@ void muster_policy_config_check(const struct muster_config *c, const struct must
         muster_refuse(d, mark, "the orchestrator of this policy needs 'orchestrator: %s'",
                       c->enhanced ? "recovery" : "enhanced");
     if (muster_deciding_policy(c))
-        check_deciding(c, mark, d);
+        check_deciding(c, mapping, mark, d);
 }
 
 void muster_policy_check_members(const struct muster_config *c, const char *const *names,

@@ -4,6 +4,7 @@
 
 #include "core/flat.h"
 #include "live/file_io.h"
+#include "live/health/health_numbers.h"
 #include "live/health/health_probe.h"
 #include "live/memory_or_exit.h"
 
@@ -50,6 +51,7 @@ struct muster_live_health {
     /* Used by libuv's thread while it reads. */
     char path[MUSTER_HEALTH_PATH_MAX + 1];
     muster_dur max_age;
+    const struct muster_policy *policy;
     char why[WHY_MAX]; /* what is wrong; empty: nothing is */
     uint32_t status;   /* enum muster_status */
     uint8_t reply[MUSTER_FLAT_HEAD + MUSTER_LIVE_HEALTH_TEXT_ROOM]; /* valid if status is OK */
@@ -120,6 +122,7 @@ static uint32_t translate(struct muster_live_health *h, struct muster_bytes json
     struct muster_text text = muster_text_in(room, sizeof room);
     if (muster_health_text(json, &text, &h->found, h->why, sizeof h->why) != 0)
         return MUSTER_STATUS_REFUSED;
+    muster_health_check_numbers(h->policy, room, h->why, sizeof h->why);
     set_reply(h, room);
     return MUSTER_STATUS_OK;
 }
@@ -282,6 +285,7 @@ static void read_probe(uv_timer_t *timer)
     h->found = s->anomalies;
     set_reply(h, s->text);
     (void)snprintf(h->why, sizeof h->why, "%s", s->why);
+    muster_health_check_numbers(h->options.policy, s->text, h->why, sizeof h->why);
     on_read(&h->work, 0);
 }
 
@@ -299,6 +303,7 @@ static void read_next(struct muster_live_health *h)
         return;
     }
     h->reading = h->wanted = true;
+    h->policy = h->options.policy;
     h->max_age = h->options.max_age;
     int error = uv_queue_work(h->loop, &h->work, read_health, on_read);
     assert(error == 0); /* fails only without a function to call */

@@ -15,6 +15,8 @@ const struct muster_config *own_config(const struct muster_scenario *s);
 const struct muster_enhanced_config *warn_of_basic(const struct muster_scenario *s, uint32_t entry,
                                                    struct muster_diagnostics *d);
 
+/* policy_verbs.c: note the first member that lacks a label. */
+void musterd_lint_labels(const struct muster_scenario *s, struct muster_diagnostics *d);
 /* policy_verbs.c: warn about named numbers that no policy of the scenario reads. */
 void musterd_lint_numbers(const struct muster_scenario *s, struct muster_diagnostics *d);
 /* reload_verb.c: whether a simulated member can reload from one config to another, by index. */

@@ -28,6 +28,7 @@ static void lint(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
     musterd_lint_custom_build(s, d);
     musterd_lint_numbers(s, d);
+    musterd_lint_labels(s, d);
     if (s->voters == 2 && !muster_config_trusts_store(s->config, s->voters) &&
         !muster_doc_get(s->root, "finding") && /* shrinking has chosen its size */
         !muster_doc_get(muster_doc_get(s->root, "cluster"), "voters"))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What an operator, or a mission, tells processes: trigger, command, phase, dry_run, acknowledge,
  * step_down, switchover, pause_recovery, voter_init. */
+#include "core/recovery/policy_commands.h"
 #include "sim/musterd/musterd.h"
 #include "sim/verbs/verb_helpers.h"
 
@@ -67,11 +68,30 @@ static uint32_t read_trigger(struct loader *l, const struct muster_doc *node,
     return 1;
 }
 
+static void warn_of_trigger(const struct muster_scenario *s, uint32_t entry,
+                            struct muster_diagnostics *d)
+{
+    const struct muster_entry *e = &s->timeline[entry];
+    bool is_reserved = false;
+    /* The fuzzer's inputs are lenient, and may test the refusal. */
+    for (uint32_t i = 0; own_config(s) && !s->lenient && i < s->config_count; i++) {
+        const struct muster_config *c = s->configs[i];
+        if (muster_policy_reserves(c->policy, muster_text_bytes(e->order.text)))
+            is_reserved = true;
+        else if (!c->witness)
+            return;
+    }
+    if (is_reserved)
+        WARN(d, e->mark, "'%.31s' will be refused: only the policy may start it; use 'request'",
+             e->order.text);
+}
+
 const struct muster_timeline_verb muster_verb_trigger = {
     .field = FIELD("trigger", TEXT, "an operator runs this action"),
     .fields = with_reason,
     .tells = MUSTER_VERB_TRIGGER,
     .read = read_trigger,
+    .warn = warn_of_trigger,
     .fault = MUSTER_FAULT_TRIGGER,
     .hits = MUSTER_HITS_RUNNING,
     .act = tell_order,

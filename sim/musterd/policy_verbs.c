@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a scenario gives a policy: the verbs `request` and `tell`, and named numbers. */
+/* What a scenario gives a policy: the verbs `request` and `tell`, labels and named numbers. */
+#include "config/node/label_config.h"
 #include "core/recovery/policy_commands.h"
 #include "sim/musterd/musterd.h"
+#include "sim/scenario/initial_config.h"
 #include "sim/verbs/verb_helpers.h"
 #include "sim/world/health_state.h"
 
@@ -54,9 +56,13 @@ static void warn_of_command(const struct muster_scenario *s, uint32_t entry,
             continue;
         struct muster_policy_command command;
         struct muster_text why = muster_text_in(reason, sizeof reason);
-        if (muster_policy_parse_command(policy_at(s, i), &place, muster_verbs[e->verb]->tells, line,
-                                        &command, &why))
-            return;
+        if (!muster_policy_parse_command(policy_at(s, i), &place, muster_verbs[e->verb]->tells,
+                                         line, &command, &why))
+            continue;
+        if (e->order.member.count > 0 && command.member == MUSTER_NO_MEMBER)
+            WARN(d, e->mark, "'%.31s' takes no member, and would get it as text; remove 'member'",
+                 e->order.text);
+        return;
     }
     if (own_config(s))
         WARN(d, e->mark, "'%.31s' will be refused: %s", e->order.text, reason);
@@ -108,6 +114,36 @@ const struct muster_timeline_verb muster_verb_tell = {
     .hits = MUSTER_HITS_RUNNING,
     .act = give_command,
 };
+
+/* ---- labels ---- */
+
+static bool becomes_witness(const struct muster_scenario *s, uint32_t member)
+{
+    for (const struct muster_entry *e = s->timeline; e < s->timeline + s->entry_count; e++) {
+        if (e->verb != MUSTER_DO_RESTART || e->restart.config == 0)
+            continue;
+        const struct muster_config *c = s->configs[e->restart.config - 1];
+        for (uint32_t i = 0; c->witness && i < e->who.count; i++)
+            if (e->who.at[i].selector.kind == MUSTER_SELECT_MEMBER &&
+                e->who.at[i].selector.index == member)
+                return true;
+    }
+    return false;
+}
+
+void musterd_lint_labels(const struct muster_scenario *s, struct muster_diagnostics *d)
+{
+    for (uint32_t i = 0; i < s->members; i++) {
+        const struct muster_config *c = s->configs[muster_initial_config(s, i)];
+        const char *label = muster_missing_label(c, s->names[i]);
+        if (!label || becomes_witness(s, i))
+            continue;
+        muster_complain(d, MUSTER_SEVERITY_NOTE, (struct muster_mark){s->sources.first, 0, 0},
+                        "the policy reads the label '%s', which %s lacks; add it under 'labels'",
+                        label, s->names[i]);
+        return;
+    }
+}
 
 /* ---- numbers ---- */
 

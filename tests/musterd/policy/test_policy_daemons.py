@@ -153,3 +153,18 @@ def test_check_knows_which_actions_need_commands(cluster, actions, keys, code, m
     done = subprocess.run([DAEMON, '--config', daemon.config, '--check'], env=cluster.environment,
                           text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     assert done.returncode == code and message in done.stdout
+
+
+@pytest.mark.parametrize('policy, numbers, warning', [
+    ('failover', {'postion': 1}, 'numbers.position, which is missing, and ignores numbers.postion'),
+    ('failover', {'position': 1, 'writable': 0, 'load': 3}, None),
+    ('failover', {}, None),
+    ('rolling', {}, 'zone: the policy reads it')])
+def test_check_names_what_the_policy_will_miss(cluster, policy, numbers, warning):
+    config = Path(cluster.daemons['n1'].config)
+    config.write_text(CONFIG.format(node='n1', port=cluster.master.port) +
+                      f'policy: {{name: {policy}}}\n')
+    (config.parent / 'n1.json').write_text(json.dumps({'status': 'UP', 'numbers': numbers}))
+    output = subprocess.check_output([DAEMON, '--config', config, '--check'], text=True,
+                                     env=cluster.environment)
+    assert warning in output if warning else 'the policy reads' not in output

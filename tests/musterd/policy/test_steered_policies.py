@@ -1,14 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Numbers, labels, operator commands and reloads in scenarios and the fuzzer."""
 import json
+import re
 import shutil
 
 import pytest
 
-from build_directory import ROOT, built
+from build_directory import BUILD, ROOT, built
+from policy_program import build_simulator
 
 ROLLING = {'policy': {'name': 'rolling'}, 'poll_interval': '2s', 'cooldowns': {'restart': '1s'},
            'labels': {'n1': {'zone': 'a'}, 'n2': {'zone': 'b'}, 'n3': {'zone': 'a'}}}
+WITNESS = {'nodes': ['n3'], 'witness': True}
 
 
 @pytest.fixture
@@ -136,7 +139,57 @@ def test_a_witness_is_not_restarted_and_keeps_its_config(custom):
         'stored', 'restart n1', 'restart n2']
 
 
+def test_a_member_starts_as_a_witness_and_stays_one(custom):
+    assert run(custom, rolling({**at(20, crash='n3'), 'for': '2s'}, at(50, tell='start'),
+                               other=WITNESS)) == ['stored', 'restart n1', 'restart n2']
+
+
+@pytest.mark.ci
+@pytest.mark.uninstrumented('b_sanitize', 'b_coverage')
+@pytest.mark.parametrize('other, setup', [
+    (WITNESS, []),
+    ({'witness': True}, [at(0, crash='n3'), at(0, restart='n3', config='other')]),
+    ({'witness': True}, [at(1, stop='n3'), at(3, restart='n3', config='other')])])
+def test_a_finding_keeps_the_witness_and_passes_on_the_fix(custom, other, setup):
+    script = """always("spares_n3", function(e)
+      if e.event == "target_started" and e.action == "restart" then return e.subject ~= "n3" end
+    end)"""
+    source = (ROOT / 'tests/musterd/policy/rolling_policy.c').read_text()
+    buggy = source.replace(' && s->members[i].role != MUSTER_MEMBER_WITNESS', '')
+    fixed = custom.program
+    custom.program = build_simulator(BUILD, custom.path / 'sim', 'rolling', buggy)
+    scenario = rolling(*setup, other=other, script=script)
+    custom.write('s.yaml', scenario | {'fuzz': {'faults': ['tell', 'pause']}})
+    custom.fails('fuzz', 's.yaml', '--runs', 200, '--fail-fast')
+    finding, = custom.glob('findings/spares_n3*.yaml')
+    custom.fails('run', finding)
+    custom.program = fixed
+    custom.passes('run', finding, '--strict')
+
+
+@pytest.mark.parametrize('other, is_noted', [(None, True), (WITNESS, False)])
+def test_a_missing_label_is_a_note_except_for_a_witness(custom, other, is_noted):
+    scenario = rolling(config={'labels': {'n1': {'zone': 'a'}, 'n2': {'zone': 'b'}}}, other=other)
+    output = custom.passes('run', '--strict', custom.write('s.yaml', scenario))
+    assert ("'zone', which n3 lacks" in output) == is_noted
+
+
+@pytest.mark.parametrize('typo', ['policy: {saok: 1s}', 'cooldowns: {restrat: 1s}',
+                                  'recovery_actions: {restrat: {cooldown_per: member}}'])
+def test_a_typo_in_the_config_gets_one_message_at_its_place(custom, typo):
+    custom.write('base.yaml', rolling(at(30, reload='all', config='other'),
+                                      other={'policy': {'revision': 1}}))
+    custom.write('s.yaml', f'include: base.yaml\ncluster: {{config: {{{typo}}}}}\n')
+    _, output = custom.muster('run', 's.yaml')
+    assert re.findall(r'(\S+):\d+: (?:error|warning)', output) == ['s.yaml:2']
+
+
 @pytest.mark.parametrize('scenario, message', [
+    (rolling(other={'nodes': ['n4']}), "'n4', which is not a member"),
+    (rolling(other={'nodes': 'n3'}), 'a list such as [n3]'),
+    (rolling(configs={'a': WITNESS, 'b': dict(nodes=['n3'])}), 'already starts with'),
+    (rolling(at(30, tell='abort', member='n1')), 'takes no member'),
+    (rolling(at(30, trigger='restart')), "use 'request'"),
     (rolling(at(30, tell='strat')), 'it takes start, abort, skip'),
     (rolling(at(30, tell='skip')), 'it needs a member'),
     (rolling(at(30, request='safe_mode', member='n1')), 'no such request'),
