@@ -7,7 +7,6 @@
 #include "config/node/member_names.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
-#include "sim/scenario/initial_config.h"
 #include "sim/scenario/load_finally.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/load_workload.h"
@@ -16,6 +15,7 @@
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
 #include "sim/verb.h"
+#include "sim/world/initial_config.h"
 #include "sim/world/redaction.h"
 
 #include <assert.h>

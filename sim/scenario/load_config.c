@@ -5,7 +5,7 @@
 
 #include "config/node/include.h"
 #include "sim/scenario/document_parts.h"
-#include "sim/scenario/initial_config.h"
+#include "sim/world/initial_config.h"
 
 #include <string.h>
 

@@ -12,7 +12,6 @@ sim_sources += files(
   'fuzz_faults.c',
   'finding_key.c',
   'group_changes.c',
-  'initial_config.c',
   'lint_expectations.c',
   'lint_keys.c',
   'load.c',

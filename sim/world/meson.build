@@ -26,6 +26,7 @@ sim_sources += files(
   'health_source.c',
   'health_state.c',
   'history_lines.c',
+  'initial_config.c',
   'layers.c',
   'majority_wait.c',
   'merge_mistakes.c',

@@ -2,12 +2,12 @@
 /* The event loop of a world: creates it, runs events and emits records. */
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
-#include "sim/scenario/initial_config.h"
 #include "sim/world/action_harm.h"
 #include "sim/world/action_labels.h"
 #include "sim/world/emit.h"
 #include "sim/world/entry_reach.h"
 #include "sim/world/health_state.h"
+#include "sim/world/initial_config.h"
 #include "sim/world/network.h"
 #include "sim/world/outside.h"
 #include "sim/world/overtime.h"

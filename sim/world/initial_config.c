@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The configs that members start with: see initial_config.h. */
-#include "sim/scenario/initial_config.h"
+#include "sim/world/initial_config.h"
 
-#include "sim/scenario/document_parts.h"
-#include "sim/scenario/scenario_inside.h"
+#include "config/yaml/document_edit.h"
+#include "config/yaml/fields.h"
+#include "core/base/name_list.h"
+#include "sim/system.h"
 
 #include <string.h>
 
@@ -22,10 +24,12 @@ static const struct muster_doc *nodes_of(const struct muster_scenario *s, uint32
 
 uint32_t muster_initial_config(const struct muster_scenario *s, uint32_t member)
 {
-    for (uint32_t i = 1; i < s->config_count; i++)
-        for (const struct muster_doc *n = muster_doc_child(nodes_of(s, i), 0); n; n = n->next)
+    for (uint32_t i = 1; i < s->config_count; i++) {
+        const struct muster_doc *nodes = nodes_of(s, i);
+        for (const struct muster_doc *n = nodes ? nodes->first : NULL; n; n = n->next)
             if (n->text && strcmp(n->text, s->names[member]) == 0)
                 return i;
+    }
     return 0;
 }
 
@@ -43,8 +47,9 @@ static void check_member(const struct muster_scenario *s, uint32_t config,
 {
     if (muster_doc_expect(name, MUSTER_NODE_SCALAR, "a name", d) != 0)
         return;
-    const uint32_t member = find_member(s, name->text);
-    if (member == MUSTER_ANY)
+    const struct muster_names members = {s->names, s->members};
+    const uint32_t member = muster_names_find(&members, muster_text_bytes(name->text));
+    if (member == MUSTER_NAME_NONE)
         muster_refuse(d, name->mark, "'nodes' names '%.70s', which is not a member", name->text);
     else if (muster_initial_config(s, member) != config)
         muster_refuse(d, name->mark, "%s already starts with the config '%.40s'", name->text,

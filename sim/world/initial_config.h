@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The key `nodes` in one of musterd's `cluster.configs`: the members that start with it. */
-#ifndef MUSTER_SIM_SCENARIO_INITIAL_CONFIG_H
-#define MUSTER_SIM_SCENARIO_INITIAL_CONFIG_H
+#ifndef MUSTER_SIM_WORLD_INITIAL_CONFIG_H
+#define MUSTER_SIM_WORLD_INITIAL_CONFIG_H
 
 #include "config/yaml/memory.h"
 #include "sim/scenario.h"
