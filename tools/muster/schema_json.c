@@ -274,8 +274,8 @@ static json_t *selects(const struct muster_host *host, const json_t *usual)
 /* Add a host's keys to `cluster`, and return the condition under which they apply. */
 static json_t *add_host(json_t *cluster, json_t *definitions, const struct muster_host *host)
 {
-    json_t *keys = tables(host->config_keys), *then =
-                          configured_by(host->process->name, host->process->name);
+    json_t *keys = tables(host->config_keys);
+    json_t *then = configured_by(host->process->name, host->process->name);
     json_t *condition = selects(host, json_object_get(definitions, "config"));
     if (host->script_suffix) /* a script has keys of its own */
         json_object_set_new(keys, "additionalProperties", any_text(NULL));
