@@ -12,3 +12,4 @@ cluster:
                  -c idle_in_transaction_session_timeout=5s
 workload: {model: transactions, isolation: serializable, clients: client, concurrency: 8,
            every: 1ms..20ms}
+recovery: true  # the final reads may outlast `duration`
