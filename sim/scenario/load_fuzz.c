@@ -215,8 +215,9 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *fuzz = muster_field_part(muster_scenario_fields, root, "fuzz", l->d);
     if (fuzz) {
         muster_fields_load(muster_fuzz_fields, fuzz, b, l->d);
+        bool unused;
         if (muster_field_value(fuzz, "try_checks"))
-            (void)muster_doc_boolean(muster_field_value(fuzz, "try_checks"), &(bool){true}, l->d);
+            (void)muster_doc_boolean(muster_field_value(fuzz, "try_checks"), &unused, l->d);
         load_kinds(l, fuzz);
         check_at_once(l, fuzz);
         load_nodes(l, fuzz);

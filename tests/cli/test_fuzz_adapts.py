@@ -114,6 +114,7 @@ class Adapts(ScriptCase):
         hit = re.findall(r"\b(?:pause|crash): (\w+)", "".join(self.texts("c")))
         self.assertEqual(set(hit), {"n2"})
 
+    @pytest.mark.ci
     def test_a_listed_group_stands_for_its_nodes(self):
         self.write("x.yaml", "version: 2\nduration: 10s\nfuzz: {faults: [crash], nodes: [b]}\n"
                    "cluster: {process: command, groups: {a: {nodes: 2, run: [sh, node.sh]},"

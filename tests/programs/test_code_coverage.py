@@ -177,6 +177,7 @@ class Commands(CoverageCase):
         self.muster(None, "explore", "x.yaml", "--jobs", 1, *COVER)
         self.assert_journal("journal.c")
 
+    @pytest.mark.ci
     def test_shards_add_up_and_snapshots_match(self):
         self.build(C)
         self.environment["MUSTER_SNAPSHOTS"] = "check"

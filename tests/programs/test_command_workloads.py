@@ -41,6 +41,7 @@ class Commands(WorkloadCase):
         self.assertGreater(self.seconds("workload.failed")[-1], 4)
         self.assertGreater(self.seconds("workload.succeeded")[-1], 4)
 
+    @pytest.mark.ci
     def test_one_that_never_succeeds_is_not_exercised(self):
         self.load(check("true"), check("echo error: refused; exit 7"), checks=[check("true")],
                   more={"every": "4s"})

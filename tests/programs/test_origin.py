@@ -84,6 +84,7 @@ class Origin(RealCase):
         self.fix("f.yaml", "B: unsafe")
         self.rerun(0)
 
+    @pytest.mark.ci
     def test_a_missing_or_broken_origin_is_reported(self):
         self.find()
         (self.folder / "x.yaml").write_text("cluster: [")

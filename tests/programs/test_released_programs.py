@@ -14,14 +14,15 @@ from releases import CORRECTIONS, RELEASES, extract, files_of
 pytestmark = pytest.mark.ci
 
 NOT_SCENARIOS = r'\.inc\.yaml|^examples/(config|policy|service/locks)/'
-NEED_DOWNLOADS = r'^examples/(published|consensus|service/javascript)/'
-NEED_SERVERS = r'^examples/(servers|transactions|kubernetes)/'
+NEED_DOWNLOADS = r'^examples/(published|consensus|kubernetes|service/javascript)/'
+NEED_SERVERS = r'^examples/(servers|transactions)/'
 # These failed in their release, too. The examples show a failure on purpose.
 FAILING = {
     'redis-py': 'one_leader', 'reconfigure': 'finally', 'wrong-address': 'never became ready',
     **dict.fromkeys(['at-a-line', 'at-a-sync', 'mid-transfer'], 'the accounts hold 99'),
-    'countdown': 'Assertion `counter < 5',
-    'transactions-partial-commit': '1 warning: no run reached the goal'}
+    'countdown': 'Assertion `counter < 5', 'mariadb': 'G-single',
+    **dict.fromkeys(['transactions-partial-commit', 'mariadb-undone-read'],
+                    '1 warning: no run reached the goal')}
 CORRECTED = {(release, row['path']): row['failure']
              for row in CORRECTIONS.get('program', ()) for release in row['releases']}
 
@@ -59,6 +60,8 @@ def test_example(project, monkeypatch, release, path):
     extract(release, project.path, 'examples')
     for source in project.glob(str(Path(path).with_suffix('.c'))):
         project.compile(source, source.with_suffix(''))
+    if path.endswith('/postgres.yaml'):  # in its release, too, the final reads may come too late
+        project.write(path, project.read(path).partition('recovery:')[0] + 'recovery: true')
     monkeypatch.setenv('PATH', built('tools'), prepend=os.pathsep)
     judge(project, CORRECTED.get((release, path)) or FAILING.get(Path(path).stem), path,
           '--seed', 1)

@@ -78,10 +78,10 @@ def test_groups_lead_by_their_keys(project):
     project.passes('run', 's.yaml', '--strict')
 
 
-def test_a_job_of_a_command_gets_a_warning(project):
+def test_a_job_of_a_command_gets_a_note(project):
     write(project, {'a': group(f'echo did 1; {IDLE}', acts={'output': r'did (\d)'})},
           timeline=[{'at': '1s', 'exec': 'a', 'run': ['echo', 'did 1']}])
-    assert 'matches `acts`' in project.fails('run', 's.yaml', '--strict')
+    assert 'matches `acts`' in project.passes('run', 's.yaml', '--strict')
 
 
 @pytest.mark.parametrize('of, slow, window', [

@@ -17,6 +17,8 @@
 #define LENGTH_MAX 64 /* of the part of a name that is compared */
 #define NAME_BYTES "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
+static const uint16_t kinds = MUSTER_EVENT_KINDS;
+
 /* The real names among which one use is looked up. */
 struct names {
     const struct muster_scenario *s;
@@ -67,7 +69,7 @@ static void add_events(struct names *x)
         add(x, muster_text_joined("muster.", *own, &x->memory)); /* one that it hides */
     }
     add(x, "end");
-    for (uint16_t kind = 1; kind < MUSTER_EVENT_KINDS; kind++)
+    for (uint16_t kind = 1; kind < kinds; kind++)
         add(x, scenario_event_name(x->s, kind));
 }
 
@@ -76,7 +78,7 @@ static void add_fields(struct names *x, uint16_t only)
 {
     for (const char *const *field = script_event_fields; *field; field++)
         add(x, *field);
-    for (uint16_t kind = 1; kind < MUSTER_EVENT_KINDS; kind++)
+    for (uint16_t kind = 1; kind < kinds; kind++)
         for (int i = 0; i < 4 && (!only || kind == only); i++)
             add(x, argument_of(x, kind, i));
 }
@@ -84,7 +86,7 @@ static void add_fields(struct names *x, uint16_t only)
 static void add_words(struct names *x, const char *field)
 {
     const struct muster_words none = {0};
-    for (struct muster_record r = {.kind = 1}; r.kind < MUSTER_EVENT_KINDS; r.kind++) {
+    for (struct muster_record r = {.kind = 1}; r.kind < kinds; r.kind++) {
         const struct muster_event_type *type = muster_event_type(r.kind);
         for (int i = 0; type && i < 4; i++)
             for (uint64_t v = 0; v < WORDS_MAX && strcmp(type->arg[i], field) == 0; v++)

@@ -17,7 +17,7 @@ TEST(every_property_says_what_it_is)
         bool is_for_scripts = p == &muster_check_one_leader || p == &muster_script_runs;
         bool is_for_workloads = p->end == muster_history_properties[0].end;
         bool needs_key = strcmp(p->name, "no_forbidden_event") == 0;
-        bool is_default = p->class == MUSTER_SAFETY || p == &muster_check_policy_settles;
+        bool is_default = p->class == MUSTER_SAFETY || strcmp(p->name, "policy_settles") == 0;
         assert_true(p->by_default ==
                     (is_default && !is_for_scripts && !is_for_workloads && !needs_key));
         for (uint32_t q = 0; q < i; q++)
