@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """`workload.commands`, idle nodes, and Antithesis test templates."""
 
+import pytest
+
 from real_case import SECOND
 from test_final_checks import CRASH, IDLE, READY, FinalCase, check
 
