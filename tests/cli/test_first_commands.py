@@ -33,6 +33,7 @@ def checkout(tmp_path):
     return root
 
 
+@pytest.mark.ci
 def test_run_shows_progress_and_totals_and_leaves_a_report(checkout):
     for number in range(101):
         (checkout / f"scenarios/s{number}.yaml").write_text(CALM.replace("1..4", "1..1"))

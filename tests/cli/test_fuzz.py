@@ -234,6 +234,7 @@ always: [blast_radius_kept, voter_waits]
         self.assertIn("warning: base: blast_radius_kept was never exercised", done.stderr)
         self.assertRegex(done.stdout, r"exercised each check:.* blast_radius_kept 0")
 
+    @pytest.mark.ci
     def test_an_interrupt_leaves_whole_files(self):
         child = subprocess.Popen([PROGRAMS["muster"], "fuzz", "--time", "60s", "--corpus", "c",
                                   "-o", "found", "--jobs", "2"], cwd=self.dir, text=True,

@@ -33,6 +33,7 @@ class ActivityCase(VirtualCase):
 
 
 class Triggers(ActivityCase):
+    @pytest.mark.ci
     def test_a_crash_lands_between_truncating_and_writing(self):
         self.write(REWRITE, {"events": {"empty": r"found \[\]"}}, timeline=[TRUNCATED],
                    expect=[{"event": "empty", "count": 1}])

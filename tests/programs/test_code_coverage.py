@@ -171,6 +171,7 @@ class Scripts(CoverageCase):
 
 
 class Commands(CoverageCase):
+    @pytest.mark.ci
     def test_explore(self):
         self.build(C)
         self.write(APP, duration="4s")

@@ -132,6 +132,7 @@ class Templates(WorkloadCase):
         self.template({}, member=IDLE, workload={"template": "none"})
         self.play(0, "--strict")
 
+    @pytest.mark.ci
     def test_the_rules_of_each_prefix(self):
         names = ["first_a", "first_b", "parallel_driver_a", "serial_driver_a", "singleton_driver_a",
                  "anytime_a", "eventually_a", "finally_a"]
@@ -146,6 +147,7 @@ class Templates(WorkloadCase):
             seen.update(first, last, *middle)
         self.assertEqual(seen, set(names))
 
+    @pytest.mark.ci
     def test_a_run_uses_one_template_on_all_its_nodes(self):
         self.template({"a/anytime_a": "sleep 9", "b/anytime_b": "sleep 9"}, nodes=2)
         self.assertEqual({run[-1] for run in self.runs(6)},
@@ -181,6 +183,7 @@ class Templates(WorkloadCase):
         self.assertEqual(self.seconds("ended"), [3, 3, 10])
         self.assertGreater(self.records("workload.started")[-1]["t"], 10 * SECOND)
 
+    @pytest.mark.ci
     def test_a_template_that_cannot_run_does_not_pass(self):
         self.template({"anytime_a": "true"}, member=IDLE)
         self.assertIn("no program reported setup_complete", self.verdict(2))

@@ -95,12 +95,14 @@ def test_usage(words, text):
     assert text in muster(64, 'test', *words.split()).stderr
 
 
+@pytest.mark.ci
 def test_stalls_do_not_add_up_to_a_timeout():
     compile_c(DEADLINE)
     assert re.search(r' \d{3,} stalls', muster(0, 'test', '--seeds', '1..30', '--', './x').stderr)
     assert 'FLAKY' in muster(1, 'test', '--max-stall', '1s', '--', './x').stderr
 
 
+@pytest.mark.ci
 def test_a_finding_is_the_same_for_any_jobs_and_outlives_a_renamed_function():
     compile_c(LOCK_ORDER.read_text())
     muster(0, 'test', '--max-stall', '0', '--seeds', '1..10', '--', './x')
@@ -122,6 +124,7 @@ def test_address_sanitizer_needs_no_option(monkeypatch):
     muster(0, 'test', '--seed', '1', '--', './x')
 
 
+@pytest.mark.ci
 def test_each_test_of_a_go_binary_runs_alone():
     Path('x.test').write_text("""#!/bin/sh
         case $1:$MUSTER_SEED in

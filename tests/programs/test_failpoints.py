@@ -101,6 +101,7 @@ class Failpoints(CodeCase):
                          "function": "append", **CRASH, "for": "100ms"})
         self.assertEqual(self.seconds("crash"), [2, 3, 4, 5])
 
+    @pytest.mark.ci
     def test_a_place_that_matches_nothing_is_an_error_with_suggestions(self):
         self.build(C)
         blank = line_of("journal.c", "cuts") + 4

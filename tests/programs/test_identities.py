@@ -69,6 +69,7 @@ def go_output(names, line=7, value='one'):
                    for name in names)
 
 
+@pytest.mark.ci
 def test_known_tests_excuse_other_values_but_no_other_test_or_assertion(project):
     names = [f'Case{i:02}' for i in range(40)]
     assert 'more tests' in identity_of(project, go_output(names))
@@ -81,6 +82,7 @@ def test_known_tests_excuse_other_values_but_no_other_test_or_assertion(project)
                                                   '--known', 'known')
 
 
+@pytest.mark.ci
 def test_without_a_place_the_message_counts(project):
     output = (SAMPLES / 'pytest-no-traceback').read_text()
     assert identity_of(project, output).endswith('test_orders.py::test_latency; see the message')

@@ -166,6 +166,7 @@ class Scenarios(RealCase):
             {"version": 2, "duration": "3s", "cluster": {"process": "command", **cluster}, **keys}))
         return self.muster(code, "run", "x.yaml", "-j1", *words)
 
+    @pytest.mark.ci
     def test_a_users_property_wins_over_a_built_in_one(self):
         for name in "services_recover", "commands_succeed", "check", "recovery", "finally":
             for code, script in (0, "echo ok; sleep 9"), (2, "sleep 9"):

@@ -85,6 +85,7 @@ class Secrets(RealCase):
         self.muster(0, "logs", "t/crash-1.jsonl", "--unusual")
         return json.loads((self.folder / "r.json").read_text())[0]["runs"][0]["hash"]
 
+    @pytest.mark.ci
     def test_outputs_of_a_run_have_secrets_only_with_payloads(self):
         masked = self.record()
         self.assertEqual(self.leaks(), set())
@@ -157,6 +158,7 @@ class Secrets(RealCase):
             self.assertIn("x.yaml:13:", self.muster(65, "run", "x.yaml", *REPORTS))
         self.assertEqual(self.leaks(), set())
 
+    @pytest.mark.ci
     def test_checks_see_the_real_output(self):
         for time in "virtual", "real":
             self.write("echo got $A; sleep 9", {"time": time, "env": {"A": "ENV_LEAK"},

@@ -96,6 +96,7 @@ WRITER = ('--seeds', '1..3', '--', 'sh', '-ec', '''
     for i in `seq 20`; do echo $i >new/$i; done; mv new html''')
 
 
+@pytest.mark.ci
 def test_reports_are_named_or_collected(project, tmp_path_factory, monkeypatch):
     outside = tmp_path_factory.mktemp('reports')
     monkeypatch.setenv('REPORTS', str(outside))
@@ -212,6 +213,7 @@ def test_stalls_and_coverage_py_work_together(project, tracer):
 
 # ---- stale binaries ----
 
+@pytest.mark.ci
 def test_a_finding_does_not_pass_before_a_rebuild(project, monkeypatch):
     def build(source):
         project.write('x.c', source)

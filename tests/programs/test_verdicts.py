@@ -255,6 +255,7 @@ class Expectations(VerdictCase):
                        timeline=[{"at": "1s", "exec": "n1", "run": [program]}])
             self.assertEqual("could not be executed" in self.play(code), code == 2)
 
+    @pytest.mark.ci
     def test_nor_is_a_program_that_a_shell_does_not_find(self):
         missing = ["sh", "-c", "no-such-program"]
         for time in "virtual", "real":

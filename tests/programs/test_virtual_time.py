@@ -45,6 +45,7 @@ class Commands(VirtualCase):
                    {"leads": {"output": "^elected$", "until": "deposed"}}, 2)
         self.assertIn("one_leader violated", self.play(1))
 
+    @pytest.mark.ci
     def test_a_failure_repeats_and_replays(self):
         self.write(LOCK, LEADS, 2, timeline=[PAUSE])
         self.assertIn("one_leader violated at 12.", self.play(1, "--html", "x.html"))
@@ -75,6 +76,7 @@ class Commands(VirtualCase):
                           self.muster(1, "run", moved / "found" / name, "--fail-fast"))
         self.assertEqual(self.muster(0, "replay", *moved.glob("*/*.jsonl")).count("identical"), 3)
 
+    @pytest.mark.ci
     def test_each_cause_of_a_symptom_gets_a_file(self):
         script = 'eventually("p", function(e) return e.event == "printed" and e.data == "+PONG" '
         self.write("connect; while ask PING; do echo $reply; sleep 3; done; echo lost; idle",
@@ -282,6 +284,7 @@ class Nodes(VirtualCase):
 
 
 class Redis(VirtualCase):
+    @pytest.mark.ci
     def test_faults(self):
         script = 'connect; ask INCR n; sleep 2; connect; ask INCR n && echo "${reply%% *}"'
         for fault, store, line in (
@@ -380,6 +383,7 @@ class Events(VirtualCase):
             self.write(f"echo {line}; idle", {"leads": {"output": "elected", "until": until}}, 2)
             self.assertEqual("matches both" in self.play(code), warns, line)
 
+    @pytest.mark.ci
     def test_an_event_that_never_matches_is_reported(self):
         self.write("echo paid; idle", {"events": {"good": "paid", "typo": "payd"}}, duration="1s",
                    expect=[{"event": "typo", "at_most": 1}])

@@ -335,6 +335,7 @@ class Limits(Case):
             for handle in handles:
                 self.assertTrue(select.select([handle], [], [], 60)[0])
 
+    @pytest.mark.ci
     def test_process_killed_from_outside_is_an_error(self):
         for main, other in ((2, 3), (3, 2)):
             with interactive() as (process, play):

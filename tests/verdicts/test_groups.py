@@ -94,6 +94,7 @@ def test_node_ready_without_ready(project, of, slow, window):
     project.passes('run', 's.yaml', '--strict')
 
 
+@pytest.mark.ci
 def test_a_trigger_skips_setup(project):
     groups = {'a': group(f'[ -e ~/f ] && exit 1; echo >~/f; {IDLE}',
                          setup=['sh', '-c', 'echo >~/g; sleep 1'])}

@@ -113,6 +113,7 @@ def test_a_run_in_which_all_nodes_return_says_so(project):
     assert 'not checked: `majority_works`' in project.passes('run', 's.yaml')
 
 
+@pytest.mark.ci
 def test_a_search_keeps_a_node_away(project):
     write(project, [], {'needs': 2}, tolerates='minority')
     assert 'majority_works' in project.fails('fuzz', 's.yaml', '--runs', 30, '--fail-fast')

@@ -24,6 +24,7 @@ def test_arguments_of_a_test(project):
     project.passes('test', '--seed', 1, '--', *COUNTS)
 
 
+@pytest.mark.ci
 def test_arguments_of_every_command(project):
     write(project, setup=COUNTS, check=COUNTS, ready={'command': COUNTS},
           post_start=[{'run': COUNTS}],
