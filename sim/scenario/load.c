@@ -415,10 +415,10 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     }
     l->s->root = root;
     struct muster_scenario *s = l->s;
-    if (root && d->errors == errors)
+    if (root && d->errors == errors) {
         check_daemons(l);
-    if (root && d->errors == errors)
         muster_initial_configs_check(s, d);
+    }
     if (root && d->errors == errors && muster_host_of(s)->validate)
         muster_host_of(s)->validate(s, d);
     protect_sources(s, sources, d);
