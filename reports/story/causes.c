@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The title of a story, the reason, and the few events that led to it. */
+#include "reports/story/failure_details.h"
 #include "reports/story/teller.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/trace/stored_failure.h"
@@ -364,7 +365,8 @@ static void add_last_records(struct teller *t)
          t->story->step_count < few &&
          (i = muster_trace_find_back(t->trace, &notable, i)) != MUSTER_NO_RECORD;)
         add_record_step(t, i);
-    for (size_t i = failed; failed > 0 && i < t->trace->count && i < failed + 3; i++)
+    const size_t details = failure_block_lines(t->trace) > 0 ? 0 : DETAIL_STEPS_MAX;
+    for (size_t i = failed; failed > 0 && i < t->trace->count && i < failed + details; i++)
         if (muster_trace_at(t->trace, i)->kind == MUSTER_EVENT_PROPERTY_PRINT)
             add_record_step(t, i);
     if (failed == 0 || strcmp(t->trace->verdict, "violated") != 0)

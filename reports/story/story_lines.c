@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "reports/report.h"
+#include "reports/story/failure_details.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 #define WIDTH_LEAST 40
 #define WIDTH_MOST  120
 #define FAULT_ROWS  3
+#define DETAILS_MAX 40
 #define FAULTS_MOST 64                  /* further ones are not drawn */
 #define MARGIN      (5 * MUSTER_SECOND) /* shown before the second step, at least */
 #define LANES_MAX   16                  /* members beyond it are left out if nothing befell them */
@@ -370,6 +372,19 @@ static void print_steps(const struct canvas *c)
                 s->recovery_left_out);
 }
 
+static void print_details(FILE *out, const struct muster_trace *t)
+{
+    const size_t count = failure_block_lines(t);
+    if (count > 0)
+        fputc('\n', out);
+    for (size_t i = 0; i < count && i < DETAILS_MAX; i++) {
+        const struct muster_bytes line = muster_trace_at(t, t->failed_record + i)->data;
+        muster_inert_printf(out, INDENT "%.*s\n", (int)line.size, (const char *)line.at);
+    }
+    if (count > DETAILS_MAX)
+        fprintf(out, INDENT "… and %zu more lines in the trace\n", count - DETAILS_MAX);
+}
+
 /* Print a text in lines of this width, and an empty line behind it. */
 static void print_paragraph(FILE *out, const char *text, uint32_t width)
 {
@@ -420,4 +435,5 @@ void muster_story_print(FILE *out, const struct muster_story *s,
     print_legend(&c);
     print_phases(&c);
     print_steps(&c);
+    print_details(out, s->trace);
 }

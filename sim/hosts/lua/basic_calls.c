@@ -2,6 +2,7 @@
 /* What a script calls for time, tasks, leadership and events. */
 #include "sim/hosts/lua/event_arguments.h"
 #include "sim/hosts/lua/member.h"
+#include "sim/hosts/lua/shared_invariants.h"
 #include "sim/hosts/lua/value_text.h"
 
 #include <assert.h>
@@ -244,6 +245,14 @@ static int call_property(lua_State *l)
                        name);
 }
 
+static int call_invariant(lua_State *l)
+{
+    lua_settop(l, 1);
+    (void)script_invariant_push(l);
+    (void)call_property(l);
+    return 1;
+}
+
 void script_add_basic_calls(lua_State *l)
 {
     muster_lua_set_function(l, "sleep", call_sleep);
@@ -258,5 +267,7 @@ void script_add_basic_calls(lua_State *l)
     muster_lua_set_function(l, "eventually", call_property);
     muster_lua_set_function(l, "recovers_when", call_property);
     muster_lua_set_function(l, "sometimes", call_property);
+    muster_lua_set_function(l, "invariant", call_invariant);
+    muster_lua_set_function(l, "remark", script_call_remark);
     muster_lua_set_function(l, SCRIPT_PARK, call_park);
 }

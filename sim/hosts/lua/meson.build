@@ -20,6 +20,7 @@ sim_sources += files(
   'script_properties.c',
   'script_top.c',
   'script_warnings.c',
+  'shared_invariants.c',
   'store_calls.c',
   'tasks.c',
   'workload_calls.c',

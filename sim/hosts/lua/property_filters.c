@@ -174,9 +174,12 @@ static void subscribe_by_name(void *cookie, const char *text)
     static const char prefix[] = "muster.";
     const struct mentions *x = cookie;
     const char *name = strstr(text, prefix) == text ? text + strlen(prefix) : text;
-    for (uint16_t kind = 1; kind < (uint16_t)FIRST_CUSTOM; kind++) {
+    const char *const *custom = x->w->scenario->process->note_names;
+    for (uint16_t kind = 1; kind < (uint16_t)MUSTER_EVENT_KINDS; kind++) {
         const struct muster_event_type *type = muster_event_type(kind);
         x->all->mentioned[kind] |= type && strcmp(type->name, name) == 0;
+        if (kind >= FIRST_CUSTOM && custom && *custom)
+            x->all->mentioned[kind] |= strcmp(*custom++, name) == 0;
     }
 }
 
@@ -239,8 +242,7 @@ struct property_filters property_filters_read(lua_State *l, struct muster_world 
 bool property_filters_admit(struct property_filters *filters, struct muster_world *w,
                             const struct muster_record *r)
 {
-    const bool needs_mention =
-        filters->ignores_others ? r->kind < FIRST_CUSTOM : muster_event_is_activity(r->kind);
+    const bool needs_mention = filters->ignores_others || muster_event_is_activity(r->kind);
     bool admitted = filters->count == 0 && (!needs_mention || filters->mentioned[r->kind]);
     for (uint32_t i = 0; i < filters->count; i++) {
         struct property_filter *f = &filters->at[i];

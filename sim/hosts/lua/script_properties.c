@@ -398,7 +398,14 @@ static void end_sometimes(void *self, struct muster_world *w)
     see_sometimes(self, w, NULL);
 }
 
+static const uint16_t no_records[] = {0};
+
 static const struct muster_property templates[] = {
+    {.name = "invariant",
+     .rule = "what the script says of it",
+     .explain = "Declared by invariant() in the script, and checked by another of its properties.",
+     .class = MUSTER_SAFETY,
+     .kinds = no_records},
     {.name = "always",
      .rule = "what the script says of it",
      .explain = "Declared by always() in the script of the members.",
@@ -441,7 +448,7 @@ const struct muster_property *const *script_properties(const char *const *names,
         all[i] = *kind;
         all[i].name = names[i];
         all[i].by_default = true;
-        all[i].size = size;
+        all[i].size = kind->see ? size : NULL;
         list[i] = &all[i];
     }
     return list;

@@ -2,6 +2,7 @@
 /* See script_top.h. */
 #include "sim/hosts/lua/script_top.h"
 #include "sim/hosts/lua/member.h"
+#include "sim/hosts/lua/shared_invariants.h"
 #include "sim/numbers.h"
 #include "sim/world/world_inside.h"
 
@@ -60,7 +61,6 @@ static int call_wall(lua_State *l)
     return call_now(l);
 }
 
-/* Properties are in the middle of another record, so this one is not shown to them. */
 static int call_print(lua_State *l)
 {
     char text[SCRIPT_TEXT_MAX];
@@ -70,14 +70,7 @@ static int call_print(lua_State *l)
     lua_pushfstring(l, "%s:", muster_world_judging(w)->name);
     lua_insert(l, 1);
     const size_t size = script_print_text(l, text);
-    const struct muster_record r = {.kind = MUSTER_EVENT_PROPERTY_PRINT,
-                                    .process = MUSTER_NOBODY,
-                                    .number = ++w->numbers,
-                                    .time = w->now,
-                                    .data = {(const uint8_t *)text, size}};
-    w->hash = muster_record_hash(w->hash, &r);
-    if (w->sink)
-        w->sink(w->sink_cookie, w, &r);
+    script_property_print(w, text, size);
     return 0;
 }
 
@@ -149,6 +142,16 @@ static int declare_property(lua_State *l)
     return 0;
 }
 
+static int declare_invariant(lua_State *l)
+{
+    if (lua_gettop(l) != 1)
+        return script_fail(l, "invariant() takes only a name; always() also takes a function");
+    (void)script_invariant_push(l);
+    (void)declare_property(l);
+    lua_settop(l, 2);
+    return 1;
+}
+
 static void add_disk(lua_State *l)
 {
     lua_newtable(l);
@@ -198,6 +201,8 @@ static void add_calls(lua_State *l)
     set_named(l, "eventually", declare_property);
     set_named(l, "recovers_when", declare_property);
     set_named(l, "sometimes", declare_property);
+    set_named(l, "invariant", declare_invariant);
+    set_named(l, "remark", script_call_remark);
     set_named(l, "print", call_print);
     add_disk(l);
     add_workload(l);
