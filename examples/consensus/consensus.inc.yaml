@@ -4,6 +4,7 @@ parameters:
   nodes: 3
   membership: true  # false: no `add` and `remove`
   transfer: true    # false: no `transfer`
+  known_breaks: none  # rules of Raft whose violation does not end a run
   request: nil  # a Lua expression of `id`; if it gives a request, that replaces the random one
 duration: 12s
 cluster:
@@ -18,13 +19,17 @@ cluster:
       restored: '^restored (\d+)$'
       voters: '^voters (.*)$'
   script: |
-    -- Each property has its own copy of these variables.
+    -- The modules are in ../consensus/raft/ (a path that `muster new` follows).
+    require "raft.properties" [[${known_breaks}]]
+
+    -- A property that begins by comparing `e.event` is not even called for other events.
+    -- Each has its own copy of these variables.
     local values, positions = {}, {}  -- the write at each position of the log, and the reverse
     local counts = {}                 -- by node: the writes in its state machine
 
     local function has_count(e) return e.event == "applied" or e.event == "restored" end
 
-    -- The request to which this event is an `ok`, or an empty table. Call it for every event.
+    -- The request to which this event is an `ok`, or an empty table. Call it for `op_invoke`, too.
     local requests, none = {}, {}
     local function completed(e)
       if e.event == "op_invoke" then requests[e.client] = e.data end
@@ -33,6 +38,7 @@ cluster:
 
     local acknowledged = 0
     always("writes_durable", function(e)
+      if e.event ~= "op_invoke" and e.event ~= "op_ok" and e.event ~= "applied" then return end
       local op = completed(e)
       if op.f == "write" then
         local position = positions[op.value]
@@ -59,6 +65,7 @@ cluster:
 
     local failed = {}
     always("failed_writes_vanish", function(e)
+      if e.event ~= "op_invoke" and e.event ~= "op_fail" and e.event ~= "applied" then return end
       local op = e.event == "op_fail" and cjson.decode(requests[e.client]) or none
       if e.event == "op_invoke" then requests[e.client] = e.data end
       if op.f == "write" then failed[op.value] = e.member end
@@ -73,6 +80,7 @@ cluster:
     -- state machine on disk continues from its own count.
     local highest = 0
     always("no_skipped_writes", function(e)
+      if e.event ~= "restart" and e.event ~= "applied" and e.event ~= "restored" then return end
       if e.event == "restart" then counts[e.member] = math.huge end
       if not has_count(e) then return end
       local before = counts[e.member] or 0
@@ -139,6 +147,10 @@ cluster:
     local answers = {}  -- by node: whether it answered its latest final request, if only to refuse it
     local restores = {}  -- by node: whether its count came from a snapshot; the final write repeats
     recovers_when("replicas_catch_up", function(e)
+      if e.event ~= "op_invoke" and e.event ~= "op_ok" and e.event ~= "op_fail" and e.event ~= "op_info"
+         and e.event ~= "applied" and e.event ~= "restored" and e.event ~= "voters" and
+         e.event ~= "restart" and e.event ~= "leader_elected" and e.event ~= "leader_lost" and
+         e.event ~= "net.lost" and e.event ~= "net.sent" and e.event ~= "end" then return end
       local op, cause = completed(e), likely_cause(e)
       if e.event == "restart" then counts[e.member] = nil end
       if has_count(e) then counts[e.member], restores[e.member] = e[1], e.event == "restored" end
@@ -182,6 +194,8 @@ cluster:
     -- a fault with `until_progress` from ending, so with one it waits only 10 s for the others.
     local since, sends, last_fault, awaits_progress
     always("no_message_loop", function(e)
+      if e.event ~= "fired" and e.event ~= "ended" and e.event ~= "op_invoke" and e.event ~= "net.sent"
+         then return end
       if e.event == "fired" or e.event == "ended" then last_fault = e.at end
       if e.event == "fired" and e.data:find("until_progress") then awaits_progress = true end
       if not since and (awaits_progress and e.at - last_fault > 10000 or
@@ -197,25 +211,28 @@ cluster:
     -- A node that leaves out a part of the contract misses one of these goals.
     sometimes("snapshot_taken", function(e) return e.event == "snapshot" and e[1] > 0 end)
     sometimes("snapshot_installed", function(e)
-      if not has_count(e) then return end
+      if e.event ~= "applied" and e.event ~= "restored" then return end
       local before = counts[e.member] or 0
       counts[e.member] = math.max(before, e[1])
       return e.event == "restored" and e[1] > before
     end)
     sometimes("leader_stepped_down", function(e) return e.event == "leader_lost" end)
     sometimes("read_served", function(e)
+      if e.event ~= "op_invoke" and e.event ~= "op_ok" then return end
       return completed(e).f == "read" and type(cjson.decode(e.data).value) == "number"
     end)
     local function goal_if(is_supported, ...) if is_supported then sometimes(...) end end
     local removed = {}
     goal_if(${membership}, "voter_removed_and_added", function(e)
-      for i = 1, e.event == "voters" and ${nodes} or 0 do
+      if e.event ~= "voters" then return end
+      for i = 1, ${nodes} do
         local pair = e.member .. " " .. i
         if not is_voter(e[1], "n" .. i) then removed[pair] = true elseif removed[pair] then return true end
       end
     end)
     local elected, accepted = {}, {}  -- by node: when; the reply may come first or second
     goal_if(${transfer}, "leadership_transferred", function(e)
+      if e.event ~= "op_invoke" and e.event ~= "op_ok" and e.event ~= "leader_elected" then return end
       local op = completed(e)
       local node = e.member
       if e.event == "leader_elected" then

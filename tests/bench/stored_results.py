@@ -28,7 +28,8 @@ def results_directory(muster: Path, bug: Bug) -> Path:
     digest = hashlib.sha256()
     paths = [muster, bug.directory / 'bug.json', *sorted(bug.scenario_path().parent.iterdir())]
     if bug.registry == 'Suite':
-        paths += [SUITE / 'consensus.inc.yaml', *local_sources(f'Suite:{bug.buggy[0]}')]
+        paths += [SUITE / 'consensus.inc.yaml', *sorted(SUITE.glob('raft/*')),
+                  *local_sources(f'Suite:{bug.buggy[0]}')]
     for path in paths:
         if path.is_file() and not path.name.endswith('reproduce.yaml'):
             digest.update(path.read_bytes())

@@ -73,6 +73,7 @@ func (n *node) Write(ctx context.Context, command []byte) error {
 
 func (n *node) Read(ctx context.Context, key string) (any, error) {
 	id := []byte(rand.Text())
+	reportAsk(id)
 	err := n.await(ctx, id, func() error { return n.ReadIndex(ctx, id) })
 	return n.state.Get(key), err
 }
@@ -106,8 +107,11 @@ func (n *node) Transfer(ctx context.Context, name string) error {
 }
 
 // Process and IsIDRemoved are for the transport.
-func (n *node) Process(ctx context.Context, m *pb.Message) error { return n.Step(ctx, m) }
-func (n *node) IsIDRemoved(uint64) bool                          { return false }
+func (n *node) Process(ctx context.Context, m *pb.Message) error {
+	n.reportReceived(m)
+	return n.Step(ctx, m)
+}
+func (n *node) IsIDRemoved(uint64) bool { return false }
 
 func names(ids []uint64) string {
 	return kv.Names(func(name string) bool { return slices.Contains(ids, kv.Number(name)) })
@@ -119,6 +123,7 @@ func (n *node) setMembers(members *pb.ConfState, index uint64) {
 		voters = names(members.VotersOutgoing) + " | " + voters
 	}
 	kv.ReportVoters(voters)
+	kv.ReportLine("config", votersOf(members), index)
 	n.members.Store(members)
 }
 
@@ -152,7 +157,9 @@ func (n *node) apply(entry *pb.Entry) {
 }
 
 func (n *node) handle(ready raft.Ready) {
+	n.storage.reportCut(ready)
 	n.storage.save(ready)
+	reportSaved(ready)
 	n.transport.Send(ready.Messages)
 	if !raft.IsEmptySnap(ready.Snapshot) {
 		n.restore(ready.Snapshot)
@@ -205,6 +212,7 @@ func (n *node) connect() {
 
 func main() {
 	n := &node{storage: openStorage()}
+	kv.Report(n.storage.addLoaded)
 	n.restore(kv.Must(n.storage.Snapshot()))
 	n.Node = raft.RestartNode(&raft.Config{
 		ID: kv.Number(kv.Self), Storage: n.storage, Applied: n.applied,

@@ -108,8 +108,10 @@ func (s *storage) compact(applied uint64, members *pb.ConfState, state *kv.State
 		return
 	}
 	s.saveSnapshot(kv.Must(s.CreateSnapshot(applied, members, state.Save())))
+	reportSaved(raft.Ready{Snapshot: kv.Must(s.Snapshot())})
 	kv.Check(s.wal.ReleaseLockTo(applied))
 	if applied >= kv.Must(s.FirstIndex())+kv.TrailingEntries {
+		kv.ReportLine("cut", kv.Must(s.FirstIndex()), applied-kv.TrailingEntries)
 		kv.Check(s.Compact(applied - kv.TrailingEntries))
 	}
 }

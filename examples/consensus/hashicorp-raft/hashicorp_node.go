@@ -70,7 +70,7 @@ func (n *node) Read(_ context.Context, key string) (any, error) {
 		}
 		n.barrierTerm.Store(term)
 	}
-	if err := n.raft.VerifyLeader().Error(); err != nil {
+	if err := verifyLeader(n.raft); err != nil {
 		return nil, err
 	}
 	if n.raft.CurrentTerm() != term {
@@ -145,6 +145,6 @@ func main() {
 		kv.Check(raft.BootstrapCluster(c, store, store, snapshots, transport, all))
 	}
 	n := &node{}
-	n.raft = kv.Must(raft.NewRaft(c, &n.state, store, store, snapshots, transport))
+	n.raft = newWatchedRaft(c, &n.state, store, snapshots, transport)
 	kv.Serve(n)
 }

@@ -11,10 +11,9 @@ timeline:
   - {after: 3s, when: code.entered, function: dispatchLogs, stall: old, by: 3s}
   - {after: 3s, when: code.entered, function: dispatchLogs, partition: [[old], [followers]], for: 2s}
 lenient: true
-expect_failure: {writes_durable: sometimes}
+expect_failure: {raft_log_matching: sometimes}
 finding:
   format: 2
   scenario: hashicorp-raft
-  property: writes_durable
-  message: >-
-    n2 lost acknowledged writes: it applied a new one at position 24 of 24
+  property: raft_log_matching
+  message: n2 has other data in entry 24 of term 3 than was first stored there

@@ -10,9 +10,9 @@ timeline:
   - {at: 1ms, crash: n3, for: 3s}
   - {after: 3s, when: code.entered, line: 'net_transport.go:707', of: n3, stall: n3, by: 2300ms}
 lenient: true
-expect_failure: service_runs
+expect_failure: raft_no_rollback
 finding:
   format: 2
   scenario: hashicorp-raft
-  property: service_runs
-  message: 'n3 exited with status 2 by itself; its last error: panic: log not found'
+  property: raft_no_rollback
+  message: n3 restores a snapshot of 10 writes after it has applied 20

@@ -3,6 +3,7 @@
 version: 2
 include: ../scenario.yaml
 parameters:
+  known_breaks: raft_snapshot_clears_log raft_sends_own_log.deposed
   request: >-
     (id <= 120 or id % 11 == 0) and {f = "write", key = "k" .. id, value = id} or
     {f = "add", key = "cluster", value = "n1"}

@@ -6,6 +6,7 @@ package main
 import (
 	"bytes"
 	"io"
+	"os"
 	"sync/atomic"
 	"time"
 
@@ -15,11 +16,12 @@ import (
 	"kv/reproduction"
 )
 
-// transport can delay the reply to one heartbeat, act just before a leadership transfer, and let a
-// hook decide when one snapshot is delivered.
+// transport can delay the reply to one heartbeat, lose that to one append, act just before a
+// leadership transfer, and let a hook decide when one snapshot is delivered.
 type transport struct {
 	*raft.InmemTransport
 	delay          atomic.Pointer[func()]
+	losesReply     atomic.Bool
 	beforeTransfer func()
 	inFlight       *raft.InmemTransport
 	onSnapshot     atomic.Pointer[func(deliver func() error) error]
@@ -48,6 +50,9 @@ func (t *transport) TimeoutNow(id raft.ServerID, target raft.ServerAddress,
 func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress,
 	request *raft.AppendEntriesRequest, reply *raft.AppendEntriesResponse) error {
 	err := t.InmemTransport.AppendEntries(id, target, request, reply)
+	if err == nil && reply.Success && len(request.Entries) > 0 && t.losesReply.Swap(false) {
+		return os.ErrDeadlineExceeded
+	}
 	if err == nil && request.PrevLogEntry == 0 && len(request.Entries) == 0 {
 		if delay := t.delay.Swap(nil); delay != nil {
 			(*delay)()
@@ -68,7 +73,7 @@ type server struct {
 	transport *transport
 	state     *raft.MockFSM
 	store     *raft.InmemStore
-	snapshots *raft.InmemSnapshotStore
+	snapshots raft.SnapshotStore
 }
 
 func (s *server) config() *raft.Config {
@@ -162,8 +167,11 @@ func elects(servers []*server) bool {
 
 func main() {
 	reproduction.Main(map[string]reproduction.Func{
+		"falling_term":       fallingTerm,
 		"late_snapshot":      reproduction.Panics("log not found", lateSnapshot),
 		"pipeline_deadlock":  pipelineDeadlock,
+		"reaped_snapshot":    reapedSnapshot,
+		"reverted_voters":    revertedVoters,
 		"self_removal":       selfRemoval,
 		"stale_voter":        staleVoter,
 		"stalled_snapshot":   stalledSnapshot,

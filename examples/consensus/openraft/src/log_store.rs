@@ -13,7 +13,7 @@ use raft_log::codeq::{Decode, Encode};
 use raft_log::{Config, RaftLog};
 use serde::{de::DeserializeOwned, Serialize};
 
-use crate::Types;
+use crate::{lines, Types};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Json<T>(T);
@@ -30,10 +30,14 @@ impl<T: DeserializeOwned> Decode for Json<T> {
     }
 }
 
-pub struct Flushed(IOFlushed<Types>);
+/// The callback, and the last entry that it waits for.
+pub struct Flushed(IOFlushed<Types>, Option<LogIdOf<Types>>);
 
 impl raft_log::Callback for Flushed {
     fn send(self, result: io::Result<()>) {
+        if result.is_ok() && self.1.is_some() {
+            println!("raft synced {}", lines::position(self.1));
+        }
         self.0.io_completed(result);
     }
 }
@@ -71,13 +75,20 @@ impl LogStore {
         Ok(store)
     }
 
+    pub async fn report_loaded(&mut self) -> io::Result<()> {
+        self.read_vote().await?.inspect(lines::vote);
+        self.try_get_log_entries(..).await?.iter().for_each(|entry| lines::entry("entry", entry));
+        println!("raft loaded");
+        Ok(())
+    }
+
     fn log(&self) -> MutexGuard<'_, RaftLog<Types>> {
         self.0.lock().unwrap()
     }
 
     async fn sync(&self) -> io::Result<()> {
         let (sender, receiver) = Types::oneshot();
-        self.log().flush(true, Some(Flushed(IOFlushed::signal(sender))))?;
+        self.log().flush(true, Some(Flushed(IOFlushed::signal(sender), None)))?;
         receiver.await.map_err(io::Error::other)?
     }
 }
@@ -122,11 +133,12 @@ impl RaftLogStorage<Types> for LogStore {
 
     async fn save_vote(&mut self, vote: &VoteOf<Types>) -> io::Result<()> {
         self.log().save_vote(Json(*vote))?;
-        self.sync().await
+        self.sync().await.inspect(|()| lines::vote(vote))
     }
 
     /// Saving this is optional, so it can wait for the next sync.
     async fn save_committed(&mut self, committed: Option<LogIdOf<Types>>) -> io::Result<()> {
+        println!("raft commit {}", committed.next_index());
         committed.map_or(Ok(()), |id| self.log().commit(Json(id)).map(drop))
     }
 
@@ -140,18 +152,21 @@ impl RaftLogStorage<Types> for LogStore {
     {
         let mut log = self.log();
         for entry in entries {
+            lines::entry("queued", &entry);
             log.append([(Json(entry.log_id), serde_json::to_vec(&entry)?)])?;
         }
-        log.flush(true, Some(Flushed(callback)))
+        let last = log.log_state().last().map(|id| id.0);
+        log.flush(true, Some(Flushed(callback, last)))
     }
 
     async fn truncate_after(&mut self, last: Option<LogIdOf<Types>>) -> io::Result<()> {
+        println!("raft cut {} {}", last.next_index() + 1, u32::MAX);
         self.log().truncate(last.next_index())?;
-        println!("truncated the log from {}", last.next_index());
         self.sync().await
     }
 
     async fn purge(&mut self, last: LogIdOf<Types>) -> io::Result<()> {
+        println!("raft cut 1 {}", last.index + 1);
         self.log().purge(Json(last))?;
         self.sync().await
     }

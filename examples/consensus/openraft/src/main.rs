@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //! A key-value node on OpenRaft. docs/reference/consensus.md describes what it reads and prints.
+mod lines;
 mod log_store;
 mod network;
 mod state_machine;
@@ -61,7 +62,9 @@ async fn perform(raft: &Raft, machine: &StateMachine, request: &Value) -> Result
             Err(error) => return Ok(json!({"type": "info", "error": error.to_string()})),
         },
         "read" => {
-            raft.ensure_linearizable(ReadPolicy::ReadIndex).await?;
+            lines::ask(&request["id"]);
+            let position = raft.ensure_linearizable(ReadPolicy::ReadIndex).await?;
+            println!("raft read {} {}", request["id"], position.index() + 1);
             return Ok(json!({"type": "ok", "value": machine.get(text("key")?)}));
         }
         "add" => {
@@ -116,8 +119,10 @@ async fn start() -> Result<(Raft, StateMachine), Error> {
         ..Config::default()
     };
     let (id, directory) = (node_id(&env::var("MUSTER_NODE")?)?, env::var("MUSTER_STATE")?);
-    let log = LogStore::open(Path::new(&directory)).await?;
+    println!("raft start");
+    let mut log = LogStore::open(Path::new(&directory)).await?;
     let machine = StateMachine::open(Path::new(&directory))?;
+    log.report_loaded().await?;
     let raft = Raft::new(id, Arc::new(config), network::Network, log, machine.clone()).await?;
     if !raft.is_initialized().await? {
         let mut voters = BTreeMap::new();

@@ -15,7 +15,7 @@ use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 
 use crate::state_machine::{Data, Meta, Snapshot};
-use crate::{Error, Raft, Types};
+use crate::{lines, Error, Raft, Types};
 
 const PORT: u16 = 7000;
 type Reply<T> = Result<T, RPCError<Types>>;
@@ -44,12 +44,31 @@ async fn answer(raft: &Raft, request: Request) -> Result<String, Error> {
         AppendError::HigherVote(vote) => Rejection::HigherVote(vote),
     };
     Ok(match request {
-        Request::Append(rpc) => to_string(&raft.append_entries(rpc).await?.map_err(encode))?,
-        Request::Vote(rpc) => to_string(&raft.vote(rpc).await?)?,
-        Request::PreVote(rpc) => to_string(&raft.pre_vote(rpc).await?)?,
+        Request::Append(rpc) => {
+            let (leader, last) = (rpc.vote, lines::last_of(&rpc));
+            let reply = raft.append_entries(rpc).await?;
+            to_string(&reply.inspect(|_| lines::ack(&leader, last)).map_err(encode))?
+        }
+        Request::Vote(rpc) => {
+            let reply = raft.vote(rpc.clone()).await?;
+            lines::reply(if reply.vote_granted { "grant" } else { "deny" }, &rpc.vote);
+            to_string(&reply)?
+        }
+        Request::PreVote(rpc) => {
+            let reply = raft.pre_vote(rpc.clone()).await?;
+            if reply.vote_granted {
+                lines::reply("pregrant", &rpc.vote);
+            }
+            to_string(&reply)?
+        }
         Request::Transfer(rpc) => to_string(&raft.handle_transfer_leader(rpc).await?)?,
         Request::Snapshot(vote, meta, snapshot) => {
-            to_string(&raft.install_full_snapshot(vote, Snapshot { meta, snapshot }).await?)?
+            let last = meta.last_log_id;
+            let reply = raft.install_full_snapshot(vote, Snapshot { meta, snapshot }).await?;
+            if reply.vote == vote {
+                lines::ack(&vote, last);
+            }
+            to_string(&reply)?
         }
     })
 }
@@ -117,7 +136,11 @@ impl RaftNetworkV2<Types> for Peer {
         rpc: AppendEntriesRequest<Types>,
         option: RPCOption,
     ) -> Reply<AppendResult<Types>> {
+        lines::append(self.id, &rpc.vote, lines::last_of(&rpc), rpc.leader_commit);
         let result: Result<_, Rejection> = self.call(Request::Append(rpc), option).await?;
+        if !matches!(result, Err(Rejection::HigherVote(_))) {
+            lines::heard(self.id);
+        }
         Ok(result.map_err(|rejection| match rejection {
             Rejection::Conflict(log_id, ids) => {
                 AppendError::Conflict { log_id, hint: ids.map(ConflictHint::new) }
@@ -131,6 +154,7 @@ impl RaftNetworkV2<Types> for Peer {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Reply<VoteResponse<Types>> {
+        lines::request("request", self.id, &rpc);
         self.call(Request::Vote(rpc), option).await
     }
 
@@ -139,6 +163,7 @@ impl RaftNetworkV2<Types> for Peer {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Reply<VoteResponse<Types>> {
+        lines::request("prerequest", self.id, &rpc);
         self.call(Request::PreVote(rpc), option).await
     }
 
@@ -157,6 +182,7 @@ impl RaftNetworkV2<Types> for Peer {
         _cancel: impl Future<Output = ReplicationClosed> + Send + 'static,
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
+        lines::append(self.id, &vote, snapshot.meta.last_log_id, None);
         Ok(self.call(Request::Snapshot(vote, snapshot.meta, snapshot.snapshot), option).await?)
     }
 }

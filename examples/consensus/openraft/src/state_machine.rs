@@ -11,7 +11,7 @@ use openraft::type_config::alias::{LogIdOf, SnapshotMetaOf, SnapshotOf, StoredMe
 use openraft::{EntryPayload, RaftSnapshotBuilder, StoredMembership};
 use serde::{Deserialize, Serialize};
 
-use crate::{report_voters, setting, Types};
+use crate::{lines, report_voters, setting, Types};
 
 pub type Meta = SnapshotMetaOf<Types>;
 pub type Snapshot = SnapshotOf<Types, Data>;
@@ -48,6 +48,7 @@ impl StateMachine {
             Err(error) if error.kind() == io::ErrorKind::NotFound => None,
             bytes => Some(serde_json::from_slice(&bytes?)?),
         };
+        saved.iter().for_each(|(meta, _)| lines::snapshot(meta));
         let saved = Arc::new(tokio::sync::Mutex::new(saved));
         Ok(Self { directory: directory.into(), live: Arc::default(), saved })
     }
@@ -71,6 +72,7 @@ impl StateMachine {
             fs::File::open(directory)?.sync_all()
         };
         tokio::task::spawn_blocking(write).await??;
+        lines::snapshot(meta);
         *saved = Some((meta.clone(), data.clone()));
         Ok(())
     }
@@ -106,6 +108,7 @@ impl RaftStateMachine<Types> for StateMachine {
         while let Some((entry, responder)) = entries.try_next().await? {
             let (meta, data) = &mut *self.live.lock().unwrap();
             meta.last_log_id = Some(entry.log_id);
+            println!("raft apply {}", lines::position(meta.last_log_id));
             match entry.payload {
                 EntryPayload::Blank => {}
                 EntryPayload::Membership(members) => {

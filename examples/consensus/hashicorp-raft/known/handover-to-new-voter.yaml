@@ -1,0 +1,17 @@
+# n3 is down, and is the target of a transfer just after it was added.
+version: 2
+include: ../scenario.yaml
+seeds: 1..2
+parameters:
+  known_breaks: none
+  request: '{f = ({"remove", "add", "transfer"})[id % 3 + 1], key = "cluster", value = "n3"}'
+workload: {vary: false}
+timeline:
+  - {at: 1ms, crash: n3, for: 8s}
+lenient: true
+expect_failure: {raft_handover: sometimes}
+finding:
+  format: 2
+  scenario: hashicorp-raft
+  property: raft_handover
+  message: n1 hands over to the new voter n3, which lacks entry 4

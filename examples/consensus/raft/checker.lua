@@ -1,0 +1,79 @@
+-- SPDX-License-Identifier: Apache-2.0
+-- Passes each event to the rules that it concerns.
+local cluster = require "raft.cluster"
+local elections = require "raft.elections"
+local parse = require "raft.lines"
+local verdicts = require "raft.verdicts"
+
+local handlers = {}
+for _, part in ipairs {elections, require "raft.storage", require "raft.replication", (require "raft.reads")} do
+  for kind, handler in pairs(part.on) do handlers[kind] = handler end
+end
+local IS_LOADED = {start = true, term = true, vote = true, snapshot = true, entry = true, loaded = true}
+
+local count = 0
+local has_silent_leader = false  -- nothing explains the logs of its followers
+
+local function begin(line, e, text)
+  count = count + 1
+  line.number, line.node, line.at, line.text = count, e.member, e.at, text
+  cluster.line = line
+end
+
+local function misplaced(n, kind)
+  if n.old_log and not IS_LOADED[kind] then return "`raft loaded` must come first" end
+  if kind == "loaded" and not n.old_log or n.loads == 0 and kind ~= "start" then
+    return "`raft start` must come first"
+  end
+end
+
+-- Until `raft start`, such a line may just be a part of the node's log.
+local function see_line(n, e)
+  if not n.reports and not e.data:find("^raft start%s*$") then return end
+  local line, mistake = parse(e.data)
+  mistake = mistake or misplaced(n, line.kind)
+  if mistake then return ("%s printed `%.99s`, but %s"):format(n.name, e.data, mistake) end
+  local kind = line.kind == "queued" and "entry" or line.kind
+  begin(line, e, e.data)
+  cluster.printed[kind] = true
+  handlers[line.kind](n, unpack(line))
+  n.lines[kind] = line
+end
+
+local function see_event(n, e)
+  cluster.has_snapshots = cluster.has_snapshots or e.event == "snapshot" or e.event == "restored"
+  if e.event == "restart" then
+    cluster.restart(n)
+  elseif not n.reports then
+    has_silent_leader = e.event == "leader_elected"
+  elseif e.event == "leader_elected" and e.epoch > 0 then
+    begin({}, e, "leader " .. e.epoch)
+    elections.lead(n, e.epoch)
+  elseif e.event == "applied" then
+    n.writes = e[1]
+  elseif e.event == "restored" then
+    begin({}, e, "restored " .. e[1])
+    verdicts.demand("no_rollback", e[1] >= n.writes,
+      "restores a snapshot of %d writes after it has applied %d", e[1], n.writes)
+    n.writes, n.applied = e[1], 0
+  end
+end
+
+local function finish()
+  local all_report = true
+  for _, n in pairs(cluster.nodes) do all_report = all_report and n.reports end
+  remark("Raft's own rules are not checked for nodes that print no `raft start`; see " ..
+    "`muster docs raft-rules`", all_report)
+  if cluster.printed.start then verdicts.note_unchecked() end
+  return true
+end
+
+-- Returns the result of the property `raft_lines`.
+return function(e, known_breaks)
+  verdicts.known_breaks = known_breaks
+  if e.event == "end" then return finish() end
+  local n = cluster.nodes[e.member]
+  if has_silent_leader or not n then return end
+  if e.event == "printed" then return see_line(n, e) end
+  see_event(n, e)
+end
