@@ -38,7 +38,8 @@ const struct muster_field muster_entry_fields[] = {
     FIELD("for", TIME, "duration, after which it is undone", INTO(muster_entry, lasts), .least = 1,
           .otherwise = "permanently"),
     FIELD("until_progress", BOOLEAN,
-          "instead of `for`: it ends after `duration`, once `majority_works` is checked",
+          "instead of `for`: it ends after `duration`, once `majority_works` is checked; with "
+          "`whenever`, also at its next firing",
           INTO(muster_entry, until_progress)),
     FIELD("every", TIME, "repeat at this interval", INTO(muster_entry, every),
           .least = 1, .otherwise = "once", .example = "10s"),

@@ -80,9 +80,10 @@ static void check_entry(struct loader *l, const struct muster_entry *e)
 {
     if (!l->s->tolerance)
         COMPLAIN(l, e->mark, "'until_progress' needs the top-level key 'tolerates'");
-    if (!majority_is_outage(e->verb) || e->lasts > 0 || e->whenever || e->count > 1)
+    if (!majority_is_outage(e->verb) || e->lasts > 0 || e->count > 1)
         COMPLAIN(l, e->mark,
-                 "'until_progress' replaces 'for' in a single crash, stop, pause or partition");
+                 "'until_progress' replaces 'for' in a crash, stop, pause or partition without "
+                 "'every'");
 }
 
 static const char *largest_group(const struct muster_scenario *s)

@@ -145,6 +145,45 @@ static bool is_start_blocked(const struct muster_world *w, struct muster_member_
     return false;
 }
 
+/* ---- outages that move ---- */
+
+bool majority_is_held(const struct muster_world *w, uint32_t entry)
+{
+    const struct entry_state *state = &w->entry[entry];
+    return w->scenario->timeline[entry].until_progress && state->has_matched && !state->undone;
+}
+
+static bool has_moving_outage(const struct muster_scenario *s)
+{
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (s->timeline[i].until_progress && s->timeline[i].whenever)
+            return true;
+    return false;
+}
+
+/* Ends only the oldest outage, whose end leads to the next review. */
+void majority_review(struct muster_world *w)
+{
+    const struct muster_scenario *s = w->scenario;
+    if (!majority_is_awaited(w) || overtime_has_begun(w) || !has_moving_outage(s))
+        return;
+    struct overtime *x = w->overtime;
+    const struct muster_member_set away = find_away(w);
+    if (count_common(x->damaged, away) < muster_member_set_count(x->damaged))
+        x->majority.may_be_corrupt = true;
+    uint32_t oldest = MUSTER_ANY;
+    for (uint32_t i = 0; i < s->entry_count; i++) {
+        if (w->entry[i].active && majority_is_outage(s->timeline[i].verb))
+            return; /* a node is going to return */
+        if (majority_is_held(w, i) &&
+            (oldest == MUSTER_ANY || w->entry[i].record < w->entry[oldest].record))
+            oldest = i;
+    }
+    const bool is_quiet = w->now <= w->quiet_until; /* which ends all faults */
+    if (oldest != MUSTER_ANY && !is_quiet && (are_too_many(s, away) || !has_quorum(w, away)))
+        timeline_end_soon(w, oldest);
+}
+
 /* ---- progress ---- */
 
 /* A leader that has lost some of its links may rightly go on with the others. */
@@ -313,7 +352,7 @@ void majority_advance(struct muster_world *w)
     m->stage = MAJORITY_JUDGED;
     m->judged_at = w->now;
     for (uint32_t i = 0; i < w->scenario->entry_count && !w->failed; i++)
-        if (w->scenario->timeline[i].until_progress && w->entry[i].has_matched)
+        if (majority_is_held(w, i))
             timeline_end_soon(w, i);
 }
 
@@ -355,8 +394,10 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
         return;
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED)
         muster_member_set_add(&m->former_leaders, r->process);
-    if (s->tolerance->voters_event && r->kind == s->tolerance->voters_event)
+    if (s->tolerance->voters_event && r->kind == s->tolerance->voters_event) {
         read_voters(s, r->data, &m->voters[r->process]);
+        majority_review(w);
+    }
 }
 
 /* The first that has made no progress, and would have without faults; or null. */

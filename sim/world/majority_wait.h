@@ -3,6 +3,10 @@
  * keep no more nodes away than it allows, the others must make progress. The workload continues
  * until they have. Then the faults with `until_progress` end, and recovery is judged as usual.
  *
+ * With `whenever`, such a fault moves: each firing ends the previous one. A cluster that is stuck
+ * fires no further event, so it stays stuck until it is judged. A cluster that has lost its
+ * majority would idle just the same, so such a timeline's faults also end once no progress is owed.
+ *
  * majority_wait.h and overtime.h are one mechanism. */
 #ifndef MUSTER_SIM_WORLD_MAJORITY_WAIT_H
 #define MUSTER_SIM_WORLD_MAJORITY_WAIT_H
@@ -52,6 +56,10 @@ static inline bool majority_is_outage(enum muster_verb_kind verb)
 
 /* A timeline entry has acted. */
 void majority_note_fault(struct muster_world *w, const struct muster_entry *e);
+/* Whether the timeline entry with this index has `until_progress`, and is in force. */
+bool majority_is_held(const struct muster_world *w, uint32_t entry);
+/* Call this when a fault has begun or ended. It may schedule the end of one that is held. */
+void majority_review(struct muster_world *w);
 /* Whether the workload must continue beyond its `until`. */
 bool majority_is_awaited(const struct muster_world *w);
 /* Call this at each step of the wait while that is so. */

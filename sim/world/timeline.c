@@ -95,6 +95,15 @@ static bool begin_for(struct muster_world *w, uint32_t entry, uint32_t subject)
     return found;
 }
 
+/* Makes an entry without `for` ready for timeline_end. */
+static void release(struct muster_world *w, uint32_t entry)
+{
+    assert(!w->entry[entry].undone);
+    w->entry[entry].undone = true;
+    w->entry[entry].active = true;
+    w->active_faults++;
+}
+
 void timeline_fire(struct muster_world *w, const struct event *due)
 {
     const uint32_t entry = (uint32_t)due->tag, subject = (uint32_t)due->arg[0];
@@ -108,12 +117,16 @@ void timeline_fire(struct muster_world *w, const struct event *due)
         schedule_entry(w, entry, w->quiet_until, EV_ENTRY, cause)->arg[0] = subject;
         return;
     }
-    state->undone = false;
     if (w->overtime && e->verb != MUSTER_DO_NAME)
         w->overtime->first_fault = muster_time_min(w->overtime->first_fault, w->now);
     state->skipped |= state->active;
     if (state->active)
         return; /* `whenever`: not again while it is active */
+    if (majority_is_held(w, entry)) { /* the outage moves on */
+        release(w, entry);
+        timeline_end(w, entry);
+    }
+    state->undone = false;
     state->fired = true;
     w->because = cause;
     state->record = world_say(w, MUSTER_EVENT_FIRED, MUSTER_NOBODY, entry, 0, 0, 0, e->text);
@@ -128,6 +141,7 @@ void timeline_fire(struct muster_world *w, const struct event *due)
     bool found = begin_for(w, entry, subject);
     w->because = 0;
     if (!found) {
+        state->undone = e->until_progress;
         if (e->optional)
             return;
         char text[256];
@@ -142,6 +156,7 @@ void timeline_fire(struct muster_world *w, const struct event *due)
         w->active_faults++;
         schedule_entry(w, entry, w->now + e->lasts, EV_ENTRY_END, state->record);
     }
+    majority_review(w);
 }
 
 /* The time when the consequences of a fault are over: delayed inputs and timers, disk operations
@@ -178,6 +193,7 @@ void timeline_end(struct muster_world *w, uint32_t entry)
     w->because = 0;
     state->active = false;
     timeline_fault_is_over(w);
+    majority_review(w);
 }
 
 void timeline_end_soon(struct muster_world *w, uint32_t entry)
@@ -185,8 +201,7 @@ void timeline_end_soon(struct muster_world *w, uint32_t entry)
     struct entry_state *state = &w->entry[entry];
     if (state->undone)
         return;
-    state->active = state->undone = true;
-    w->active_faults++;
+    release(w, entry);
     schedule_entry(w, entry, w->now + 1, EV_ENTRY_END, state->record);
 }
 
@@ -219,10 +234,8 @@ void timeline_keep_quiet(struct muster_world *w, muster_time until)
         const struct muster_entry *e = &w->scenario->timeline[i];
         struct entry_state *state = &w->entry[i];
         const bool can_end = muster_verbs[e->verb]->end || muster_verbs[e->verb]->undo;
-        if (e->lasts == 0 && state->fired && !state->undone && can_end) {
-            state->active = state->undone = true;
-            w->active_faults++;
-        }
+        if (e->lasts == 0 && state->fired && !state->undone && can_end)
+            release(w, i);
         if (state->active)
             timeline_end(w, i);
     }
