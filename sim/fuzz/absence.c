@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps as many nodes away at the end of a plan as `tolerates` allows (majority_wait.h).
- * They leave just before the last outage ends, so that its victim is needed while it is behind. */
+/* Adds faults with `until_progress` (majority_wait.h). Either an outage follows the leader, or as
+ * many nodes as `tolerates` allows stay away at the end of a plan. Those leave just before the last
+ * outage ends, so that its victim is needed while it is behind. */
 #include "sim/fuzz/outages.h"
 
 #include "sim/world/majority_wait.h"
 
 #define ABSENCE_ONE_IN 2 /* inputs */
+#define STAGES_MAX     4 /* of a moving outage, each with its own kind and delay */
 #define ABSENCES       (FAULT(CRASH) | FAULT(PAUSE) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY))
 
 static struct muster_member_set dispensable_in(const struct muster_plan_frame *f, uint32_t group)
@@ -58,17 +60,70 @@ static struct muster_plan_entry *add_straggler(struct muster_plan *p,
     return plan_add_outage(p, f, kind, node, (struct plan_period){p->calm - length, length}, r);
 }
 
+static bool demands_majority(const struct muster_plan_frame *f)
+{
+    return f->baseline && f->scenario->tolerance && f->scenario->recovery != MUSTER_RECOVERY_WAIVED;
+}
+
+/* Mostly by a partition, in which the leader goes on taking requests that it cannot commit. */
+static void hold_leader(struct muster_plan *p, const struct muster_plan_frame *f,
+                        struct muster_entry_trigger when, struct muster_random *r)
+{
+    const muster_fault_set kinds =
+        plan_outages(p, f, PLAN_LEADER) & (FAULT(PARTITION) | FAULT(CRASH) | FAULT(PAUSE));
+    const bool prefers_partition = (kinds & FAULT(PARTITION)) && one_in(r, 2);
+    const uint32_t kind = prefers_partition ? MUSTER_FAULT_PARTITION : draw_bit(r, kinds);
+    struct muster_plan_entry *e =
+        plan_add_outage(p, f, kind, PLAN_LEADER, (struct plan_period){when.at}, r);
+    if (!e)
+        return;
+    /* `followers` would leave out a predecessor that is down, or still believes that it leads. */
+    const char *const leader[] = {"leader", NULL};
+    const char *const others[] = {"all", f->baseline->uses_store ? "store" : NULL, NULL};
+    e->when = when;
+    if ((kind == MUSTER_FAULT_PARTITION && !entry_partition(e, leader, others)) || !hold(e))
+        p->count--;
+}
+
+bool plan_add_moving_outage(struct muster_plan *p, const struct muster_plan_frame *f,
+                            struct muster_random *r)
+{
+    if (!demands_majority(f) || !plan_has_roles(f) || plan_sets(f, "at_once") ||
+        plan_spare(p, f) < 2)
+        return false;
+    const struct muster_tolerance *tolerance = f->scenario->tolerance;
+    if (tolerance->most[muster_group_of(f->scenario, f->baseline->leader)] == 0)
+        return false;
+    const uint32_t before = p->count;
+    const uint32_t stages = 1 + below(r, (uint32_t)muster_time_min(plan_spare(p, f) / 2, STAGES_MAX));
+    const muster_time from = plan_steady(p, f->baseline);
+    const muster_dur span = p->calm - from;
+    const muster_dur length = span / stages / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
+    for (uint32_t i = 0; i < stages; i++) {
+        struct muster_entry_trigger when = {.at = from + i * length};
+        if (i == 0 || tolerance->voters_event) /* a change of voters may have ended the outage */
+            hold_leader(p, f, when, r);
+        when.event = NOTE(LEADER_ELECTED);
+        when.whenever = true;
+        when.until = when.at + length;
+        when.then = draw_length(r, plan_round_trip(f) / 2, span / 16);
+        hold_leader(p, f, when, r);
+    }
+    return p->count > before;
+}
+
 void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
                       struct muster_random *r)
 {
-    if (!f->baseline || !f->scenario->tolerance ||
-        f->scenario->recovery == MUSTER_RECOVERY_WAIVED || !one_in(r, ABSENCE_ONE_IN))
+    if (!demands_majority(f) || !one_in(r, ABSENCE_ONE_IN))
         return;
     uint64_t total = 0;
     uint32_t group = 0;
     for (uint32_t i = 0; i < p->count; i++)
         if (plan_is_held(&p->entry[i]))
             return;
+    if (one_in(r, last_outage(p) ? 6 : 2) && plan_add_moving_outage(p, f, r))
+        return;
     for (uint32_t i = 0; i <= f->scenario->group_count; i++)
         group = draw_replaces(r, muster_member_set_count(dispensable_in(f, i)), &total) ? i : group;
     struct muster_member_set nodes = dispensable_in(f, group);

@@ -44,6 +44,11 @@ void plan_add_ring(struct muster_plan *p, const struct muster_plan_frame *f,
                    struct muster_member_set nodes, struct plan_period period,
                    struct muster_random *r);
 
+/* absence.c: keep each leader away until the next is elected, so that every election needs a bare
+ * majority with a node that has just returned. False, and no entry, without a leader that
+ * `tolerates` can spare. */
+bool plan_add_moving_outage(struct muster_plan *p, const struct muster_plan_frame *f,
+                            struct muster_random *r);
 /* absence.c: in some plans of a scenario with `tolerates`, add faults with `until_progress`. */
 void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
                       struct muster_random *r);

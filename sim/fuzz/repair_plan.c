@@ -113,7 +113,8 @@ static void break_restart_loops(struct muster_plan *p)
  * campaign, so an entry that could cause them fires once. */
 static void bound_restarts(const struct muster_plan *p, struct muster_plan_entry *e)
 {
-    if (e->when.whenever && takes_down(e) && plan_runs_programs(p))
+    const bool follows_leader = plan_is_held(e) && e->when.event == NOTE(LEADER_ELECTED);
+    if (e->when.whenever && takes_down(e) && plan_runs_programs(p) && !follows_leader)
         e->when.whenever = muster_time_since(e->when.until, e->when.at) / RESTARTS_MAX <= e->lasts;
 }
 
@@ -173,7 +174,7 @@ static void fit_absences(struct muster_plan *p)
 {
     const muster_fault_set held = FAULT(PAUSE) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY);
     for (struct muster_plan_entry *e = p->entry; p->scenario && e < p->entry + p->count; e++) {
-        if (!p->scenario->tolerance || e->lasts > 0 || e->when.whenever || e->count > 1)
+        if (!p->scenario->tolerance || e->lasts > 0 || e->count > 1)
             entry_remove(e, "until_progress");
         if ((held >> e->fault & 1) && e->lasts == 0 && !plan_is_held(e))
             e->lasts = p->pace;
@@ -199,7 +200,8 @@ void plan_repair(struct muster_plan *p)
         if (p->scenario && e->when.event != 0 && e->when.at == 0)
             e->when.at = MUSTER_MICROSECOND; /* `until` cannot be 0 */
         fit_times(e, e->early ? 0 : p->first, last);
-        if (until > 0 && (e->when.of || plan_runs_programs(p))) /* keep a narrower window */
+        /* Keep a narrower window. */
+        if (until > 0 && (e->when.of || plan_runs_programs(p) || plan_is_held(e)))
             e->when.until = muster_time_min(e->when.until, muster_time_max(until, e->when.at));
         fit_repetitions(e, last);
         bound_restarts(p, e);

@@ -28,7 +28,7 @@ enum muster_stage {
     X("tour",        plan_always,      strategy_tour,        5,  8,  1,   0,  0,  0, 0)            \
     X("crash_sweep", plan_has_files,   strategy_crash_sweep, 3,  7,  6,   0,  0,  0, 0)            \
     X("transitions", plan_always,      strategy_transitions, 4,  8,  8,   0,  0,  0, 0)            \
-    X("succession",  plan_can_depose,  strategy_succession,  2,  5,  4,   0,  0,  0, 0)            \
+    X("succession",  plan_can_depose,  strategy_succession,  6, 18, 15,   0,  0,  0, 0)            \
     X("delays",      plan_has_routine, strategy_delays,      2,  3,  3,   0,  0,  0, 0)            \
     X("holds",       plan_can_hold,    strategy_holds,       1,  4,  4,   0,  0,  0, 0)            \
     X("conditions",  plan_always,      strategy_conditions,  0,  0,  2,  22, 88,  0, 0)            \

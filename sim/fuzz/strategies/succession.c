@@ -2,7 +2,9 @@
 /* Deposes the leader in the middle of its work, and then each of its successors soon after its
  * election. The outages overlap, so that an earlier leader returns while a later one is away.
  * That leaves replicas with entries of different terms, and with commits that only one knows of.
- * Some inputs also restart a successor's voters, which must not vote again in that term. */
+ * Some inputs also restart a successor's voters, which must not vote again in that term.
+ *
+ * Other inputs cause their elections by an outage that follows the leader, or by late packets. */
 #include "sim/fuzz/aimed_faults.h"
 
 #define FIRST_TRIPS 8 /* round trips in which a new leader establishes itself */
@@ -92,10 +94,29 @@ static muster_dur draw_tenure(const struct aim *a, struct plan_period round)
     return one_in(a->r, 3) ? draw_length(a->r, brief, round.length / 8) : brief;
 }
 
+/* A late packet holds up only its own connection, so messages of earlier terms keep arriving. */
+static bool delay_packets(const struct aim *a)
+{
+    const struct plan_period all = {a->from, a->span};
+    struct muster_plan_entry *e = plan_next_entry(a->p, a->f, MUSTER_FAULT_LINK, all, a->r);
+    const unsigned percent = 5 + below(a->r, 11);
+    const muster_dur latest = draw_bounded(a->f, a->span / 10, a->span / 5, a->r);
+    if (!e || !(plan_outages(a->p, a->f, PLAN_LEADER) & FAULT(LINK)) ||
+        !ENTRY_SET(e, WORD("link", "all-all"),
+                   MAP("tail", FORMAT("share", "%u%%", percent), LENGTH("max", latest))))
+        return false;
+    a->p->count++;
+    return true;
+}
+
 bool strategy_succession(const struct muster_strategy_turn *t)
 {
     struct muster_random random = plan_begin(t->plan, t->frame, t->seed), *r = &random;
     const struct aim a = aim_of(t->plan, t->frame, t->guide, r);
+    if (t->step % 3 == 1)
+        return plan_add_moving_outage(a.p, a.f, r);
+    if (t->step % 3 == 2)
+        return delay_packets(&a);
     const uint32_t rounds = one_in(r, 4) ? 4 : 2; /* each needs time for three elections */
     const bool restarts_voters = (t->plan->allowed & FAULT(CRASH)) && one_in(r, 3);
     struct plan_period round = {a.from, a.span / rounds / MUSTER_MICROSECOND * MUSTER_MICROSECOND};
