@@ -51,14 +51,14 @@ struct muster_fuzz_request {
     uint64_t skipped;    /* a bit for each strategy that is switched off */
 };
 
-#define MUSTER_FUZZ_HANGS_MAX 8
+#define MUSTER_FUZZ_HANGS_MAX 16
 
 /* How to run an input. */
 struct muster_fuzz_order {
     bool is_checked;       /* twice, for determinism */
     muster_time early_end; /* when it may end if all is well; 0: at its duration */
-    /* Hashes of the symptoms of the frame's liveness findings, up to the first 0. A run that shows
-     * one of them again need not wait for recovery in full. */
+    /* Hashes of the symptoms of the frame's liveness findings, new or known, up to the first 0. A
+     * run that shows one of them again need not wait for recovery in full. */
     uint32_t hangs[MUSTER_FUZZ_HANGS_MAX];
 };
 
@@ -288,12 +288,15 @@ muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input
 muster_time muster_fuzz_early_end(const struct muster_fuzz *x, uint32_t input);
 /* Likewise: set its `hangs`, and tell whether a failure is one of them. */
 void muster_fuzz_list_hangs(struct muster_fuzz *x, uint32_t input);
-bool muster_fuzz_is_listed_hang(const struct muster_fuzz_order *order,
+bool muster_fuzz_is_listed_hang(const struct muster_fuzz *x, uint32_t input,
                                 const struct muster_scenario *s,
                                 const struct muster_run_result *result);
 
 /* fuzz_findings.c: count the failure of an input as known, or towards a finding, new or not. */
 void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input);
+/* Whether that would make a new finding. s: the input's scenario. */
+bool muster_fuzz_is_new(const struct muster_fuzz *x, uint32_t input,
+                        const struct muster_scenario *s, const struct muster_run_result *result);
 /* Whether the failure of an input, whose scenario is s, would only be counted. */
 bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
                               const struct muster_scenario *s,

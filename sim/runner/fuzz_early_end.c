@@ -14,6 +14,8 @@
 /* If more early ends than one in so many give no verdict, the scenario needs its duration. */
 #define REPEATED_ONE_IN 8
 
+#define FULL_WAIT_ONE_IN 8 /* inputs, once a hang has been seen */
+
 /* Whether a check judges the whole run at its end, and so may rely on its length. */
 static bool needs_whole_run(const struct muster_property *p)
 {
@@ -85,30 +87,33 @@ static uint32_t hash_of(const char *symptom)
     return muster_crc32c(0, symptom, strlen(symptom)) | 1;
 }
 
-/* `--known` would let an unconfirmed hang pass. Some inputs wait in full, and so can show that the
- * symptom has a second cause. */
+/* Some inputs wait in full, and so can show that the symptom has a second cause. */
 void muster_fuzz_list_hangs(struct muster_fuzz *x, uint32_t input)
 {
     struct muster_fuzz_order *order = &x->orders[input];
     struct muster_random coin = muster_random_named(x->plans[input].seed, "full wait", 0);
     memset(order->hangs, 0, sizeof order->hangs);
-    if (!x->frames[x->frame_of[input]].real_programs || order->is_checked || x->known_count > 0 ||
-        one_in(&coin, FULL_ONE_IN))
+    if (!x->frames[x->frame_of[input]].real_programs || order->is_checked ||
+        one_in(&coin, FULL_WAIT_ONE_IN))
         return;
-    for (uint32_t i = 0, count = 0; i < x->finding_count && count < MUSTER_FUZZ_HANGS_MAX; i++)
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < x->known_count && count < MUSTER_FUZZ_HANGS_MAX; i++)
+        if (x->known[i].still_fails && x->known[i].key.cause == MUSTER_CAUSE_UNMET)
+            order->hangs[count++] = hash_of(x->known[i].key.symptom);
+    for (uint32_t i = 0; i < x->finding_count && count < MUSTER_FUZZ_HANGS_MAX; i++)
         if (x->findings[i].frame == x->frame_of[input] &&
             x->findings[i].cause == MUSTER_CAUSE_UNMET)
             order->hangs[count++] = hash_of(x->findings[i].symptom);
 }
 
-bool muster_fuzz_is_listed_hang(const struct muster_fuzz_order *order,
+bool muster_fuzz_is_listed_hang(const struct muster_fuzz *x, uint32_t input,
                                 const struct muster_scenario *s,
                                 const struct muster_run_result *result)
 {
     char symptom[MUSTER_SYMPTOM_SIZE];
     muster_symptom_write(s, MUSTER_FAILURE_OF(result), symptom);
     for (uint32_t i = 0; i < MUSTER_FUZZ_HANGS_MAX; i++)
-        if (order->hangs[i] == hash_of(symptom))
-            return true;
+        if (x->orders[input].hangs[i] == hash_of(symptom))
+            return !muster_fuzz_is_new(x, input, s, result);
     return false;
 }

@@ -92,6 +92,14 @@ static uint32_t find_variant(const struct muster_fuzz_finding *f, muster_fault_s
     return i;
 }
 
+bool muster_fuzz_is_new(const struct muster_fuzz *x, uint32_t input,
+                        const struct muster_scenario *s, const struct muster_run_result *result)
+{
+    const struct failure failure = describe(x, input, s, result);
+    return find_finding(x, &failure) == x->finding_count &&
+           !muster_fuzz_find_known(x, failure.scenario, &failure.key, s, failure.faults);
+}
+
 bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
                               const struct muster_scenario *s,
                               const struct muster_run_result *result)

@@ -53,7 +53,7 @@ static enum muster_jobs_end rerun(struct muster_fuzz *x, struct muster_known_fin
         plain->expect_failure = NULL;
         s = plain;
     }
-    const struct muster_run_result earlier = {.cause = known->key.cause};
+    const struct muster_run_result earlier = {.cause = known->key.cause, .expected_failure = true};
     struct muster_run_result result = {0};
     bool fails = false;
     const uint64_t seeds = s ? muster_time_min(s->seed_last - s->seed_first + 1, SEEDS_MAX) : 0;
@@ -63,6 +63,8 @@ static enum muster_jobs_end rerun(struct muster_fuzz *x, struct muster_known_fin
         fails |= result.code != MUSTER_REPORT_PASSED;
         known->still_fails = shows_again(known, s, &result);
     }
+    if (known->still_fails)
+        known->key.cause = result.cause; /* its file does not tell a hang from other violations */
     if (!known->still_fails && end == MUSTER_JOBS_DONE)
         x->say("the known finding '%s' %s, so it is ignored", known->path,
                !s      ? "does not load with the current script"

@@ -168,7 +168,7 @@ static bool is_conclusive(const struct muster_world *w, const struct muster_verd
 }
 
 /* early_end: 0, or the new duration of *s. start: null for a run from scratch. Returns whether the
- * run is due for a repeat. */
+ * run can be compared with a repeat. */
 static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint32_t input,
                          muster_time early_end, struct muster_shared_start *start,
                          struct muster_run_result *result)
@@ -198,7 +198,7 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     told->gave_up_early = w->overtime && w->overtime->gave_up_early;
     if (is_brief)
         told->needs_full_length = told->gave_up_early
-                                      ? !muster_fuzz_is_listed_hang(&x->orders[input], s, result)
+                                      ? !muster_fuzz_is_listed_hang(x, input, s, result)
                                       : early_end > 0 && !is_conclusive(w, &v);
     if (x->learns || (is_brief && told->needs_full_length))
         return false;
@@ -209,8 +209,7 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
         muster_order_finish(&watch.order, watch.world);
     told->tried = muster_coverage_tried(arena, s);
     told->effective = muster_plan_effective(&x->plans[input], s, arena);
-    return watch.log && (x->orders[input].is_checked ||
-                         (v.code != MUSTER_RUN_PASSED && !told->gave_up_early));
+    return watch.log;
 }
 
 struct input_job {
@@ -220,7 +219,7 @@ struct input_job {
     muster_time early_end;
     struct muster_run_result result;
     bool is_impatient;
-    bool is_due; /* for a repeat */
+    bool can_repeat;
 };
 
 static void run_input(void *data, const char *text, struct muster_shared_start *start)
@@ -233,7 +232,7 @@ static void run_input(void *data, const char *text, struct muster_shared_start *
     s->is_impatient = job->is_impatient;
     if (!start)
         clear_told(&x->told[job->input], job->earlier_cells);
-    job->is_due = run_scenario(x, s, job->input, job->early_end, start, &job->result);
+    job->can_repeat = run_scenario(x, s, job->input, job->early_end, start, &job->result);
 }
 
 static bool needs_repeat(const void *data)
@@ -273,7 +272,7 @@ static void run_and_confirm(struct muster_fuzz *x, struct muster_scenario *s, co
                                       .agrees = agrees};
     job.until = muster_fuzz_shared_until(x, input, &job.slack);
     job.scenario = job.until > 0 ? s : NULL;
-    if (!muster_snapshots_run(&job) && data.is_due)
+    if (!muster_snapshots_run(&job) && data.can_repeat && needs_repeat(&data))
         muster_runner_repeat(&x->runner, s, s->seed_first, &data.result);
     *result = data.result;
 }

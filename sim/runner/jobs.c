@@ -457,6 +457,7 @@ static bool open_lone_worker(void *cookie)
     if (x->earlier && x->earlier->hung)
         muster_watchdog_shorten();
     x->runner.check_all = x->earlier && x->earlier->cause == MUSTER_CAUSE_DIVERGED;
+    x->runner.check_none = x->earlier && x->earlier->expected_failure && !x->runner.check_all;
     return muster_runner_open(&x->runner);
 }
 

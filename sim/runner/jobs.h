@@ -76,7 +76,7 @@ enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j);
 
 /* Run one seed as `muster run` would: in a new worker, after no other run. *result is valid if this
  * returns DONE. earlier: a failure that is expected again; may be null. If two runs differed then,
- * two are compared now, and if it hung, the wait is short. */
+ * two are compared now, and if it hung, the wait is short. An `expected_failure` runs only once. */
 enum muster_jobs_end muster_run_alone(const struct muster_scenario *s, uint64_t seed,
                                       const struct muster_run_result *earlier,
                                       muster_message_sink say, struct muster_run_result *result);

@@ -224,7 +224,7 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     audience.flushes = trace && muster_host_of(s)->open;
     audience.watch.seen = r->coverage;
     const bool is_checked = r->check_all || seed % CHECKED_EVERY == 1;
-    audience.log = is_checked || muster_runner_confirms(s) ? &r->log : NULL;
+    audience.log = !r->check_none && (is_checked || muster_runner_confirms(s)) ? &r->log : NULL;
     muster_run_log_begin(&r->log, 1);
     memset(result, 0, sizeof *result);
     result->scenario = scenario;

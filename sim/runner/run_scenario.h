@@ -47,6 +47,7 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
 struct muster_runner {
     struct muster_arena first, second; /* at different addresses, which must not matter */
     bool check_all;                    /* run every seed twice, not only every 20th */
+    bool check_none;                   /* run none twice, even if it fails */
     bool compact;                      /* traces are written compact */
     struct muster_coverage *coverage;  /* receives the coverage of all runs; may be null */
     struct muster_check_tally *tally;  /* receives what all runs exercise; may be null */

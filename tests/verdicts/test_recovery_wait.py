@@ -251,10 +251,20 @@ def test_a_hang_is_not_shrunk_to_a_slow_start(project):
 
 
 @pytest.mark.ci
-def test_a_repeated_hang_is_cut_short_unless_it_would_pass(project):
-    def seconds_per_run(code, *options):
+def test_a_repeated_hang_is_cut_short_but_a_new_one_is_not(project):
+    def search(code, *options):
         project.exits([code], 'fuzz', 's.yaml', '--runs', 60, '--json', 'r.json', *options)
-        return json.loads(project.read('r.json'))['simulated_ns'] / 60e9
+        totals = json.loads(project.read('r.json'))
+        hangs = sum(each['failed'] for each in totals['strategies'])
+        return totals['simulated_ns'] / 1e9 / hangs, [each['text'] for each in totals['findings']]
 
-    write(project, config(env={'AGAIN': 'sleep 999'}), {'disk': {'model': 'durable'}})
-    assert 1.5 * seconds_per_run(2) < seconds_per_run(0, '--known', 'findings')
+    durable = {'disk': {'model': 'durable'}}
+    write(project, config(env={'AGAIN': 'sleep 999'}), durable)
+    seconds, texts = search(2)
+    assert seconds < 90 and all(re.search(r'waited 12\d s', text) for text in texts)
+    assert search(0, '--known', 'findings')[0] < 90
+    # The known finding is another scenario's, so the same symptom is new here.
+    project.write('other.yaml', {'version': 2, 'name': 'other', 'include': 's.yaml'})
+    project.fails('fuzz', 'other.yaml', '--known', 'findings', '--fail-fast', '--shrink-time', 0,
+                  '--runs', 60, '-o', 'new', '--json', 'r.json')
+    assert re.search(r'waited 12\d s', json.loads(project.read('r.json'))['findings'][0]['text'])
