@@ -95,7 +95,8 @@ bool plan_add_moving_outage(struct muster_plan *p, const struct muster_plan_fram
     if (tolerance->most[muster_group_of(f->scenario, f->baseline->leader)] == 0)
         return false;
     const uint32_t before = p->count;
-    const uint32_t stages = 1 + below(r, (uint32_t)muster_time_min(plan_spare(p, f) / 2, STAGES_MAX));
+    const uint32_t most = (uint32_t)muster_time_min(plan_spare(p, f) / 2, STAGES_MAX);
+    const uint32_t stages = 1 + below(r, most);
     const muster_time from = plan_steady(p, f->baseline);
     const muster_dur span = p->calm - from;
     const muster_dur length = span / stages / MUSTER_MICROSECOND * MUSTER_MICROSECOND;

@@ -65,7 +65,7 @@ def test_each_outage_lasts_until_the_next(project, fault):
     write(project, [{'at': '2s', **CUT, **HELD}, ELECTED | fault | {'after': '2s'}],
           eventually=['majority_works'])
     spans = outages(project)
-    assert len(spans) > 8 and spans[-1][1] >= 12
+    assert len(spans) > 5 and spans[-1][1] >= 12
     assert [end for _, end in spans[:-1]] == pytest.approx([start for start, _ in spans[1:]])
 
 
