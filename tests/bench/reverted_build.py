@@ -12,7 +12,6 @@ from packages import CACHE, SUITE, call
 
 BUGS = Path(__file__).resolve().parent / 'reverted'
 STATE = CACHE / 'reverted'
-SET_ASIDE = 8
 GO_MODULES = {'etcd-raft': ('go.etcd.io/raft/v3', 'raft'),  # with the name of the root package
               'hashicorp-raft': ('github.com/hashicorp/raft', 'raft'),
               'dragonboat': ('github.com/lni/dragonboat/v3', 'dragonboat')}
@@ -35,10 +34,11 @@ def load_bugs() -> list[RevertedBug]:
     return bugs
 
 
-def set_aside(bugs: list[RevertedBug]) -> list[RevertedBug]:
-    """Commit hashes choose them, because they say nothing about a bug."""
-    unseen = [bug for bug in bugs if not bug.is_studied]
-    return sorted(unseen, key=lambda bug: bug.fix.rpartition('/')[2])[:SET_ASIDE]
+def is_kept_rule(library: str, name: str) -> bool:
+    """Whether a property is one of Raft's own rules, which the release is not known to break."""
+    return name.startswith('raft_') and name != 'raft_lines' and not any(
+        f'expect_failure: {name}\n' in path.read_text()
+        for path in SUITE.glob(f'{library}/*/*.yaml'))
 
 
 def digest(paths: Iterable[Path]) -> str:

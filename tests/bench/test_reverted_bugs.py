@@ -3,15 +3,17 @@
 import contextlib
 import os
 import random
+import re
 import runpy
 import subprocess
 import zlib
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from build_directory import BUILD, ROOT
 from packages import SUITE
-from reverted_build import GO_MODULES, edit_library, load_bugs, released_sources, set_aside
+from reverted_build import GO_MODULES, edit_library, load_bugs, released_sources
 from reverted_campaign import Result, Search, StageCounter
 
 SOURCE = 'a\nb\nc\nd\n'
@@ -67,32 +69,35 @@ def benchmark(*words, **env):
                           capture_output=True, env={**os.environ, **env})
 
 
-def test_the_bugs_that_are_set_aside_are_listed_and_run_only_on_request():
-    listed = (ROOT / 'tests/bench/reverted/README.md').read_text().partition('## Set aside')[2]
-    bugs = load_bugs()
-    assert {bug for bug in bugs if f'`{bug.name}`' in listed} == set(set_aside(bugs))
-    assert 'without --set-aside, choose from' in benchmark(set_aside(bugs)[0].name).stderr
+def test_a_studied_bug_is_not_set_aside():
+    assert 'with --set-aside, choose from' in benchmark('raft-94', '--set-aside').stderr
 
 
-def test_each_open_counts_for_its_stage(tmp_path):
-    with contextlib.closing(StageCounter(tmp_path)) as counter:
-        for stage in 'started', 'reached', 'reached':
+def test_each_open_counts_for_its_bug_and_stage(tmp_path):
+    with contextlib.closing(StageCounter(tmp_path, ['a', 'b'])) as counter:
+        for stage in 'all.started', 'a.reached', 'a.reached', 'b.misbehaved':
             (tmp_path / stage).read_text()
-        assert counter.read() == {'started': 1, 'reached': 2, 'misbehaved': 0}
+        assert counter.read() == {'all.started': 1, 'a.reached': 2, 'a.misbehaved': 0,
+                                  'b.reached': 0, 'b.misbehaved': 1}
 
 
-@pytest.mark.parametrize('symptom, fixed, buggy, objection', [
-    ('recovery: x', (True, True), (False, True), ''),
-    ('linearizable: x', (True, True), (False, True), 'another symptom'),
-    ('recovery: x', (False, False), (False, False), 'the bug played no part'),
-    ('recovery: x', (False, True), (False, True), 'also fails with the fix'),
-    ('recovery: x', (True, True), (True, True), 'does not fail again'),
+@pytest.mark.parametrize('name, fixed, buggy, verdict', [
+    ('recovery', ('', True), 'recovery', 'found'),
+    ('raft_refusal', ('', True), 'raft_refusal', 'found'),
+    ('recovery', ('service_runs', True), 'recovery', 'found; `service_runs` with the fix'),
+    ('linearizable', ('', True), 'linearizable', 'another symptom'),
+    ('raft_handover', ('', True), 'raft_handover', 'another symptom'),
+    ('recovery', ('recovery', False), 'recovery', 'the bug played no part'),
+    ('recovery', ('recovery', True), 'recovery', 'also fails with the fix'),
+    ('recovery', ('majority_works', True), 'recovery', 'also fails with the fix'),
+    ('recovery', ('', True), '', 'does not fail again'),
 ])
-def test_a_finding_counts_only_if_the_fix_removes_it(symptom, fixed, buggy, objection):
-    bug = load_bugs()[0]._replace(symptom='^recovery:')
-    search = Search(Path(), bug, Path(), Path(), Result(misbehaved=1))
-    search.replay = lambda _, version: fixed if version == 'fixed' else buggy
-    assert search.objection(Path(), symptom) == objection
+def test_a_finding_counts_only_if_the_fix_removes_it(name, fixed, buggy, verdict):
+    bug = load_bugs()[0]._replace(symptom='^recovery:', library='hashicorp-raft')
+    replays = {'fixed': fixed, 'buggy': (buggy, True)}
+    campaign = SimpleNamespace(replay=lambda _path, _bug, version: replays[version])
+    search = Search(campaign, bug, Result(misbehaved=1, finding='f.yaml'))
+    assert (search.objection(Path(), f'{name}: x') or search.result.outcome(1)) == verdict
 
 
 @pytest.mark.slow
@@ -115,3 +120,6 @@ def test_a_bug_is_found_and_its_result_is_kept(tmp_path):
     log, = tmp_path.glob('reverted/results/*/log')
     log.unlink()
     assert benchmark('raft-229', **env).stdout == first.stdout and not log.exists()
+    rows = benchmark('raft-229', 'raft-own-vote', '--count', '--limit=10', **env).stdout
+    assert len(re.findall(r'counted .* [1-9]\d* \| 0 \|$', rows, re.M)) == 2
+    assert len(list(tmp_path.glob('reverted/results/*/log'))) == 1
