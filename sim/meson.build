@@ -43,6 +43,7 @@ sim_sources += files(
   'hosts/command/command_process.c',
   'hosts/command/command_stale_holder.c',
   'hosts/command/command_variables.c',
+  'hosts/command/thread_death.c',
   'hosts/command/thread_dump.c',
 )
 subdir('coverage')

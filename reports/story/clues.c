@@ -4,7 +4,9 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "reports/story/open_waits.h"
 #include "sim/runner/external_tool.h"
+#include "trace/clue_topics.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -15,7 +17,10 @@
 
 #define TEXT(x, ...) muster_tool_format((x)->memory, __VA_ARGS__)
 
-enum topic { DAMAGE, REFUSALS, LOOKUPS, TOPICS };
+enum topic { DEPENDENCY, THREADS, DAMAGE, WAITS, REFUSALS, LOOKUPS, TOPICS };
+
+/* The rank of a damaged file is the sum of these. */
+enum { HAS_NAME = 1, OPENED_LAST = 2, IN_MESSAGE = 4 };
 
 /* A file, port or host name, as one node has met it. */
 struct subject {
@@ -51,18 +56,58 @@ static struct subject *count(struct clues *x, enum topic topic, uint32_t node, c
     return !s->has_worked && s->failures++ == 0 ? s : NULL;
 }
 
-/* The data quotes its file in backticks. Of a rename, the new name counts. */
-static void see_damage(struct clues *x, const struct muster_record *r)
+static const char *data_after(struct clues *x, const struct muster_record *r, const char *prefix)
 {
-    const char *text = TEXT(x, "%.*s", (int)r->data.size, (const char *)r->data.at);
+    const size_t skipped = strlen(prefix);
+    assert(r->data.size > skipped);
+    return TEXT(x, "%.*s", (int)(r->data.size - skipped), (const char *)r->data.at + skipped);
+}
+
+/* The text quotes its file in backticks. Of a rename, the new name counts. */
+static void see_damage(struct clues *x, uint32_t node, const char *text, bool is_opened_last)
+{
     const char *renamed = strstr(text, " to `");
     const char *quote = strchr(renamed ? renamed : text, '`');
     const char *file = quote ? TEXT(x, "%.*s", (int)strcspn(quote + 1, "`"), quote + 1) : text;
-    struct subject *s = count(x, DAMAGE, r->process, file, false);
+    struct subject *s = count(x, DAMAGE, node, file, false);
     if (!s)
         return;
-    s->sentence = TEXT(x, "on %s, %s", x->trace->names[r->process], text);
-    s->rank = !quote ? 0 : x->trace->text && strstr(x->trace->text, muster_path_name(file)) ? 2 : 1;
+    s->sentence = TEXT(x, "on %s, %s", x->trace->names[node], text);
+    s->rank = (quote ? HAS_NAME : 0) + (is_opened_last ? OPENED_LAST : 0);
+    if (quote && x->trace->text && strstr(x->trace->text, muster_path_name(file)))
+        s->rank += IN_MESSAGE;
+}
+
+static void see_sentence(struct clues *x, enum topic topic, uint32_t node, const char *sentence)
+{
+    struct subject *s = count(x, topic, node, sentence, false);
+    if (s)
+        s->sentence = sentence;
+}
+
+static void see_waits(struct clues *x)
+{
+    const struct muster_open_wait *all = muster_open_waits(x->trace, x->memory);
+    for (int rank = MUSTER_WAIT_RANK_MAX; rank > 0; rank--) {
+        for (const struct muster_open_wait *w = all; w; w = w->next) {
+            struct subject *s = w->rank == rank ? count(x, WAITS, w->node, w->peer, false) : NULL;
+            if (s)
+                s->sentence = w->sentence;
+        }
+    }
+}
+
+/* If a program exits for lack of its dependency, only a file that it has read can share the blame.
+ * Among several files, the one that was read last says so. */
+static void weigh_damage(struct clues *x)
+{
+    const struct subject *exited = x->count[DEPENDENCY] > 0 ? x->subject[DEPENDENCY] : NULL;
+    for (struct subject *s = x->subject[DAMAGE]; s < x->subject[DAMAGE] + x->count[DAMAGE]; s++) {
+        if (exited && !(s->node == exited->node && (s->rank & OPENED_LAST)))
+            s->sentence = NULL;
+        else if ((s->rank & OPENED_LAST) && x->count[DAMAGE] > 1)
+            s->sentence = TEXT(x, "%s; of the damaged files, it read this one last", s->sentence);
+    }
 }
 
 static void see_connection(struct clues *x, const struct muster_record *r)
@@ -108,6 +153,7 @@ static void read_trace(struct clues *x)
     muster_kinds_add(&kinds, MUSTER_EVENT_NET_REFUSED);
     muster_kinds_add(&kinds, MUSTER_EVENT_NET_OPENED);
     muster_kinds_add(&kinds, MUSTER_EVENT_DNS_LOOKUP);
+    muster_kinds_add(&kinds, MUSTER_EVENT_OBSTACLE);
     for (size_t i = t->count; (i = muster_trace_find_back(t, &kinds, i)) != MUSTER_NO_RECORD;) {
         const struct muster_record *r = muster_trace_at(t, i);
         if (r->process >= t->name_count)
@@ -117,7 +163,13 @@ static void read_trace(struct clues *x)
         else if (r->kind == MUSTER_EVENT_DNS_LOOKUP && r->data.size > 0)
             see_lookup(x, r);
         else if (r->kind == MUSTER_EVENT_DISK_DAMAGED && r->data.size > 0)
-            see_damage(x, r);
+            see_damage(x, r->process, data_after(x, r, ""), false);
+        else if (muster_record_is_clue(r, MUSTER_CLUE_FILE))
+            see_damage(x, r->process, data_after(x, r, MUSTER_CLUE_FILE), true);
+        else if (muster_record_is_clue(r, MUSTER_CLUE_THREAD))
+            see_sentence(x, THREADS, r->process, data_after(x, r, MUSTER_CLUE_THREAD));
+        else if (muster_record_is_clue(r, MUSTER_CLUE_DEPENDENCY))
+            see_sentence(x, DEPENDENCY, r->process, data_after(x, r, MUSTER_CLUE_DEPENDENCY));
     }
 }
 
@@ -133,7 +185,8 @@ static struct subject *find_next(struct clues *x, enum topic topic)
 
 const char *const *muster_clues_find(const struct muster_trace *t, struct muster_memory *m)
 {
-    static const char *const plurals[] = {"damaged files", "refused ports", "failed lookups"};
+    static const char *const plurals[] = {"such exits", "dead threads", "damaged files",
+                                          "silent peers", "refused ports", "failed lookups"};
     const char **all = muster_memory_take(m, (TOPICS * (SHOWN_MAX + 1) + 1) * sizeof *all);
     const char **next = all;
     if (!t->property)
@@ -142,11 +195,13 @@ const char *const *muster_clues_find(const struct muster_trace *t, struct muster
     x->trace = t;
     x->memory = m;
     read_trace(x);
-    for (enum topic topic = DAMAGE; topic < TOPICS; topic++) {
+    see_waits(x);
+    weigh_damage(x);
+    for (enum topic topic = DEPENDENCY; topic < TOPICS; topic++) {
         struct subject *s;
         for (size_t shown = 0; (s = find_next(x, topic)) && shown < SHOWN_MAX; shown++) {
             assert(s->failures > 0);
-            *next++ = s->failures == 1 || topic == DAMAGE
+            *next++ = s->failures == 1 || topic < REFUSALS
                           ? s->sentence
                           : TEXT(x, "%s (%" PRIu64 " times)", s->sentence, s->failures);
             s->sentence = NULL;
@@ -163,4 +218,13 @@ void muster_clues_print(FILE *out, const struct muster_trace *t)
     for (const char *const *clue = muster_clues_find(t, &m); *clue; clue++)
         muster_inert_printf(out, "    %s\n", *clue);
     muster_memory_free(&m);
+}
+
+bool muster_clues_blame_dependency(const struct muster_trace *t)
+{
+    const struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_OBSTACLE);
+    for (size_t i = t->count; (i = muster_trace_find_back(t, &kinds, i)) != MUSTER_NO_RECORD;)
+        if (muster_record_is_clue(muster_trace_at(t, i), MUSTER_CLUE_DEPENDENCY))
+            return true;
+    return false;
 }

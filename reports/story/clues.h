@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The likely causes of a program's failure, which summaries show first: files that a crash has
- * damaged, ports that refused connections, and failed lookups. Repetitions are folded, and a port
- * or name that worked afterwards is left out. */
+/* The likely causes of a program's failure, which summaries show first: a missing dependency, dead
+ * threads, damaged files, peers that do not reply, ports that refused connections, and failed
+ * lookups. Repetitions are folded, and a port or name that worked afterwards is left out. */
 #ifndef MUSTER_REPORTS_STORY_CLUES_H
 #define MUSTER_REPORTS_STORY_CLUES_H
 
@@ -15,5 +15,7 @@
 const char *const *muster_clues_find(const struct muster_trace *t, struct muster_memory *m);
 /* Print each as an indented line. */
 void muster_clues_print(FILE *out, const struct muster_trace *t);
+/* Whether a program has exited while a server that it needs was unavailable. */
+bool muster_clues_blame_dependency(const struct muster_trace *t);
 
 #endif

@@ -157,8 +157,9 @@ void workload_completed(struct muster_world *w, const struct muster_op *op)
             c->finals_began = op->began;
         wake_at(w, op->client, w->now);
     } else { /* a run may wait for minutes, and each open operation slows the checker */
-        pause_from(w, op->client,
-                   w->now + muster_time_since(w->now, w->scenario->duration) / BACKOFF_DIVISOR);
+        const struct muster_scenario *s = w->scenario;
+        const muster_time end = muster_time_max(s->duration, s->workload->until);
+        pause_from(w, op->client, w->now + muster_time_since(w->now, end) / BACKOFF_DIVISOR);
     }
 }
 

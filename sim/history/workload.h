@@ -46,6 +46,7 @@ struct muster_workload {
     const char *test_template; /* the name of one, or "none"; null: any */
     /* Shell command lines that serve the set model in place of the clients' programs, or null. */
     const struct muster_doc *write, *read;
+    muster_dur within; /* for so long, `read` is repeated while it lacks an acknowledged id */
 };
 
 /* command_property.c: it is exercised once each of `commands` has succeeded. */

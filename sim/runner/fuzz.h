@@ -144,6 +144,7 @@ struct muster_fuzz_finding {
     char scenario[256], symptom[MUSTER_SYMPTOM_SIZE];
     char shrunk[MUSTER_SIGNATURE_SIZE]; /* the signature after shrinking; empty: not shrunk */
     muster_fault_set faults;            /* that its file adds to the scenario */
+    struct muster_fault_list debatable; /* those that it needs, and that a user may rule out */
     struct muster_fuzz_variant variants[MUSTER_FUZZ_VARIANTS_MAX];
     uint32_t variant_count;
     uint64_t runs_needed; /* of its frame, up to the first failure */
@@ -196,7 +197,8 @@ struct muster_fuzz {
      * null. */
     void (*progress)(const struct muster_fuzz *x, const struct muster_shrink_pool *shrinking);
     /* Called in a worker that has written a finding worth repeating. */
-    void (*found)(const struct muster_finding_file *file);
+    void (*found)(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
+                  const struct muster_finding_file *file);
 
     /* The window, by slot. The first four are in shared memory. */
     struct muster_plan *plans;

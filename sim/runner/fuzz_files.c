@@ -334,7 +334,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
         memcpy(f->message, file->failure.text, sizeof f->message);
         reuse_earlier_finding(x, f, &m);
         if (!muster_cause_traits(f->cause).is_slow && !muster_interrupted && !f->unrepeatable)
-            x->found(file);
+            x->found(x, f, file);
     }
     note_overrun(x, f->path, muster_runner_now() - began);
     muster_memory_free(&m);

@@ -10,6 +10,8 @@
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
 #include "sim/scenario/load_finally.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/world/overtime.h"
 
 static const struct muster_field command_fields[] = {
     FIELD("on", WHO, "nodes or groups that run the command", .otherwise = "the first node",
@@ -71,9 +73,15 @@ const struct muster_field muster_workload_fields[] = {
           .most = TIME_MAX,
           .otherwise = "after 80% of the time that `from` and `settle` leave; "
                        "without `clients`, at its end"),
-    FIELD("settle", TIME, "wait between `until` or the last fault and the final reads",
+    FIELD("settle", TIME,
+          "wait between `until` or the last fault and the final reads; `until` plus this must be "
+          "less than `duration`",
           INTO(muster_workload, settle), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
           .otherwise = "1s for set, queue and transactions, else 1ms"),
+    FIELD("within", TIME,
+          "`read` is repeated for so long while it lacks an acknowledged id, even after `duration`",
+          INTO(muster_workload, within), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
+          .otherwise = "it is not repeated"),
     FIELD("steps", NUMBER, "step budget of the linearizability search, per key",
           INTO(muster_workload, model.steps), .usual = MUSTER_MODEL_STEPS, .least = 1,
           .most = MUSTER_INTEGER_MAX),
@@ -327,6 +335,23 @@ static void load_programs(struct loader *l, const struct muster_doc *section,
         COMPLAIN(l, section->key_mark, "'from' must be before 'until', and that within 'duration'");
 }
 
+static const char *time_text(struct loader *l, muster_dur time)
+{
+    return muster_doc_of_duration(time, &l->memory)->text;
+}
+
+static void complain_of_settle(struct loader *l, const struct muster_doc *section,
+                               const struct muster_workload *load)
+{
+    const bool has_until = muster_field_value(section, "until");
+    COMPLAIN(l, section->key_mark,
+             "no time for final reads: '%s' (%s) plus 'settle' (%s) must be less than 'duration' "
+             "(%s)%s",
+             has_until ? "until" : "from", time_text(l, has_until ? load->until : load->from),
+             time_text(l, load->settle), time_text(l, l->s->duration),
+             load->write ? "; to wait for late items, write 'within' instead of 'settle'" : "");
+}
+
 static void load_schedule(struct loader *l, const struct muster_doc *section,
                           struct muster_workload *load)
 {
@@ -350,9 +375,12 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
     if (load->from >= load->until)
         COMPLAIN(l, section->key_mark, "'from' must be before 'until'");
     else if (load->until + load->settle >= duration)
-        COMPLAIN(
-            l, section->key_mark,
-            "no time for final reads: raise 'duration', or lower 'from', 'until' or 'settle'");
+        complain_of_settle(l, section, load);
+    const muster_dur longest = overtime_patience(l->s) / 2;
+    if (load->within > longest)
+        COMPLAIN(l, muster_field_value(section, "within")->mark,
+                 "'within' may be at most %s, half of the wait for recovery; raise 'duration'",
+                 time_text(l, longest));
 }
 
 void load_workload(struct loader *l, const struct muster_doc *root)
@@ -387,6 +415,7 @@ void load_workload(struct loader *l, const struct muster_doc *root)
     for (const char *const *key = for_both; *key; key++)
         (void)value_if(l, section, *key, clients || muster_field_value(section, "commands"),
                        "'clients' or 'commands'");
+    (void)value_if(l, section, "within", muster_field_value(section, "read"), "'read'");
     load_programs(l, section, load);
     if (!clients)
         return;

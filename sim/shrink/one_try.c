@@ -234,6 +234,7 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
                 v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
     o->has_hung = v.code == MUSTER_RUN_UNMET && v.ended >= s->duration + overtime_patience(s);
+    o->has_hung |= v.code == MUSTER_RUN_UNMET && overtime_found_degraded(w);
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
     if (v.mark.source && v.cause == MUSTER_CAUSE_EXPECTATION) {
         o->expectation = find_expectation(s, v.mark);

@@ -19,6 +19,7 @@ if has_supervisor
     'differences.c',
     'event_heap.c',
     'fs/access_rules.c',
+    'fs/damaged_files.c',
     'fs/disk_calls.c',
     'fs/disk_copy.c',
     'fs/disk_crash.c',

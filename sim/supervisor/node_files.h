@@ -25,6 +25,9 @@ struct muster_supervisor_file {
 };
 /* Look up a path as a process would; null: its executable. */
 struct muster_supervisor_file muster_supervisor_find_file(int node, int pid, const char *path);
+/* What a fault did to the damaged file that the node has last opened for reading, as in
+ * MUSTER_SV_DISK_DAMAGED; null if there is none. Valid until the run is closed. */
+const char *muster_supervisor_last_damage_met(int node);
 /* The host's directory that the node's root starts as. */
 const char *muster_supervisor_real_root(int node);
 /* Set the modification time that programs see for a host file. */

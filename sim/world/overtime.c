@@ -85,6 +85,11 @@ bool overtime_has_condition(const struct muster_world *w)
     return c;
 }
 
+bool overtime_found_degraded(const struct muster_world *w)
+{
+    return w->overtime && w->overtime->is_degraded;
+}
+
 bool overtime_has_begun(const struct muster_world *w)
 {
     return w->overtime && w->end > w->scenario->duration;
@@ -259,6 +264,8 @@ static void await_recovery(struct muster_world *w)
         majority_advance(w);
         return;
     }
+    if (x->sustains_load)
+        return;
     const char *lasting =
         !overtime_is_impaired(w) && !world_is_disturbed(w) ? NULL
         : heals > 0 ? "a fault outlasts the run; shorten its `for`, or raise `duration`"
@@ -399,7 +406,8 @@ const struct muster_property muster_recovery_property = {
                "other run checks only nodes that end it unready or in a crash loop. Before "
                "it fails, the run continues for four times its `duration`, and at least two "
                "minutes. A fault that never ends, or that destroys synced data, excuses the "
-               "system. `recovery: false` turns the check off.",
+               "system. Under a load that goes on, workload commands and `write` must succeed "
+               "more than 70% as often as without faults. `recovery: false` turns the check off.",
     .class = MUSTER_LIVENESS,
     .kinds = (const uint16_t[]){0},
     .end = judge_recovery,

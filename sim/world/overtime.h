@@ -106,6 +106,8 @@ struct overtime {
     struct majority_wait majority;
     bool is_trial;      /* see OVERTIME_TRIAL */
     bool gave_up_early; /* see overtime_is_overdue */
+    bool sustains_load; /* step 1 lasts until the host ends the run */
+    bool is_degraded;   /* the host has waited in vain in such a repetition of this run */
     bool was_late;      /* step 3 had to wait */
     bool (*keeps_watching)(struct muster_world *w); /* step 4; may be null */
     uint32_t watcher;                               /* the property that this belongs to */
@@ -137,6 +139,7 @@ bool overtime_spares(const struct muster_world *w, uint32_t node);
 void overtime_defer(struct muster_world *w, const struct muster_property *p, const char *text);
 /* Call this once all properties have ended. */
 void overtime_finish(struct muster_world *w);
+bool overtime_found_degraded(const struct muster_world *w); /* its `is_degraded`, if it has one */
 bool overtime_has_begun(const struct muster_world *w);
 /* How long a run waits for recovery, and for one command of `finally`. */
 muster_dur overtime_patience(const struct muster_scenario *s);

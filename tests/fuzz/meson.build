@@ -26,6 +26,7 @@ fuzz_targets = {
   'scenario': sim_dep,
   'stall_name': sim_dep,
   'shard_state': runner_dep,
+  'thread_death': sim_dep,
   'thread_dump': sim_dep,
   'timestamp': config_dep,
   'trace': sim_dep,

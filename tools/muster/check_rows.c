@@ -165,11 +165,10 @@ static void add_absent_properties(const struct rows *x)
                                 "`always`";
     for (uint32_t rule = 0; s->workload && rule < MUSTER_HISTORY_RULES; rule++)
         if (muster_model_has_rule(s->workload->model.kind, rule) &&
-            !has_property(s, muster_history_properties[rule].name))
-            add(x, MUSTER_CHECK_OFF, muster_history_properties[rule].name, "because %s",
-                s->workload->write && rule == MUSTER_RULE_NO_DUPLICATE
-                    ? "`read` may print an id more than once"
-                    : "`always` names other rules of the workload's model");
+            !has_property(s, muster_history_properties[rule].name) &&
+            !(s->workload->write && rule == MUSTER_RULE_NO_DUPLICATE)) /* `read` may repeat ids */
+            add(x, MUSTER_CHECK_OFF, muster_history_properties[rule].name,
+                "because `always` names other rules of the workload's model");
     if (!has_property(s, "one_leader")) {
         if (host->implies_one_leader && host->implies_one_leader(s))
             add(x, MUSTER_CHECK_OFF, "one_leader", "%s", other_failure);

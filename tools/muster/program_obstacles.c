@@ -5,6 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/scenario/start_date.h"
+#include "trace/clue_topics.h"
 
 #include <ctype.h>
 
@@ -51,7 +52,8 @@ void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uin
     for (size_t i = 0; (r = muster_trace_at(t, i)); i++) {
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED)
             errors |= certificate_errors(r->data);
-        if (r->kind != MUSTER_EVENT_OBSTACLE || r->process >= t->name_count || r->data.size == 0)
+        if (r->kind != MUSTER_EVENT_OBSTACLE || r->process >= t->name_count || r->data.size == 0 ||
+            muster_record_is_clue(r, MUSTER_CLUE))
             continue;
         if (count++ == 0)
             muster_inert_printf(out, "\n    The last refused calls and missing files of %s:\n",

@@ -131,7 +131,8 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
         story->baseline = baseline;
         muster_clues_print(out, trace);
         muster_story_print(out, story, look);
-        muster_disk_damage_print(out, trace);
+        if (!muster_clues_blame_dependency(trace))
+            muster_disk_damage_print(out, trace);
         muster_excerpt_print(out, story);
         muster_story_free(story);
         free(baseline);

@@ -5,6 +5,7 @@
 #include "reports/report.h"
 
 #include <inttypes.h>
+#include <string.h>
 #include <unistd.h>
 
 #define TERMINAL_EVERY (200 * MUSTER_MILLISECOND)
@@ -33,6 +34,10 @@ void muster_search_progress_clear(void)
 
 static void show(const char *line)
 {
+    static char previous[LINE_SIZE];
+    if (!is_terminal && strcmp(line, previous) == 0)
+        return;
+    snprintf(previous, sizeof previous, "%s", line);
     const uint32_t width = muster_report_width(stderr); /* a wrapped line cannot be erased */
     muster_search_progress_clear();
     fprintf(stderr, "%.*s%s", width > 0 ? (int)width - 1 : LINE_SIZE, line,

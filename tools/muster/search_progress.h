@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The progress of `fuzz` and `shrink` on standard error: one changing line on a terminal, else a
- * new line every ten seconds. */
+ * new line every ten seconds, if it has changed. */
 #ifndef MUSTER_TOOLS_SEARCH_PROGRESS_H
 #define MUSTER_TOOLS_SEARCH_PROGRESS_H
 

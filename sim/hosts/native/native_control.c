@@ -2,6 +2,7 @@
 /* Repeats a run with a change, as without its faults, to learn why something went wrong. */
 #include "sim/hosts/native/native_workload.h"
 
+#include "sim/world/run_order.h"
 #include "sim/world/world_inside.h"
 
 #include <errno.h>
@@ -9,6 +10,13 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <unistd.h>
+
+static const struct native_variant *current;
+
+const struct native_variant *native_current_variant(void)
+{
+    return current;
+}
 
 /* `exec` entries stay, since they may prepare or end what the commands need. */
 struct muster_scenario native_without_faults(struct native_run *run)
@@ -39,19 +47,14 @@ static _Noreturn void run_in_child(const struct native_run *run, const struct na
     host->log_calls(NULL);
     host->log_files(NULL);
     host->collect(NULL);
-    struct muster_world *w = muster_arena_map(&arena, run->world->arena->size, NULL) == 0
-                                 ? muster_world_create(&arena, v->scenario, run->world->first_seed)
-                                 : NULL;
-    if (w)
-        host->open(w);
+    current = v;
+    if (muster_arena_map(&arena, run->world->arena->size, NULL) != 0)
+        _exit(1);
+    const struct muster_run_order order = {v->scenario, run->world->first_seed, &arena};
+    struct muster_world *w = muster_run_execute(&order, NULL).world;
     if (!w || !w->outside)
         _exit(1);
-    const struct native_run *control = w->outside;
-    if (v->is_control)
-        control->workload->is_control = true;
-    while (muster_world_run(w, MUSTER_NEVER))
-        continue;
-    memcpy(ret, v->result(control), v->size);
+    memcpy(ret, v->result(w->outside), v->size);
     w->failed = true; /* nothing else about this run needs judging */
     muster_world_finish(w, &verdict);
     _exit(verdict.code == MUSTER_RUN_INTERNAL);
@@ -68,7 +71,7 @@ bool native_run_variant(const struct native_run *run, const struct native_varian
         memcpy(ret, shared, v->size);
     else
         muster_outside_fail(run->world, MUSTER_CAUSE_MACHINE, "machine",
-                            "the control run that shows why a command of the workload has failed "
+                            "the control run that shows what the faults have caused "
                             "could not be completed");
     if (shared != MAP_FAILED)
         (void)munmap(shared, v->size);

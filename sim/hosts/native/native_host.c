@@ -11,6 +11,7 @@
 #include "sim/hosts/native/native_java.h"
 #include "sim/hosts/native/native_place_stalls.h"
 #include "sim/hosts/native/native_replies.h"
+#include "sim/hosts/native/native_sustained_load.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/hosts/native/native_workload.h"
 #include "sim/luck.h"
@@ -180,6 +181,7 @@ static void open_run(struct muster_world *w)
     native_dns_open(&x->run);
     native_faults_open(&x->run);
     native_workload_open(&x->run);
+    native_load_open(&x->run);
     native_failpoints_open(&x->run);
     check_supervisor(w);
     if (config->check.word[0])
@@ -196,6 +198,8 @@ static void tick(struct native_run *run)
         native_node_tick(&run->node[p]);
     if (run->workload)
         native_workload_tick(run);
+    if (run->load)
+        native_load_tick(run);
 }
 
 static void run_until(void *self, muster_time until)
@@ -296,6 +300,7 @@ static void close_run(void *self)
     host_trouble_check(w, run->folder.path, muster_supervisor_host_error());
     (void)native_inspect_poll(run, true);
     native_test_close();
+    native_clues_finish(run);
     native_collect_stop(run);
     for (uint32_t p = 0; p < run->scenario->members; p++) {
         if (w->now == w->end)
@@ -324,6 +329,9 @@ static void close_run(void *self)
     native_items_judge(run);
     if (run->workload)
         native_retries_judge(run);
+    if (run->load)
+        native_load_judge(run);
+    native_dead_threads_judge(run);
     if (!x->is_branch)
         guard_close_folder(&run->folder);
     free(run->files.at);

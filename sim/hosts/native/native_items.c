@@ -13,6 +13,7 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_variables.h"
+#include "sim/hosts/native/native_sustained_load.h"
 #include "sim/runner/external_tool.h"
 #include "sim/world/calm.h"
 #include "sim/world/overtime.h"
@@ -44,6 +45,7 @@ struct native_item_client {
     bool has_lost;     /* an item is missing, so others need no retries */
     int program;       /* 0: the command has yet to start */
     muster_time due;   /* its start, and then its timeout */
+    muster_time started;
     /* A read's ids, by number up to `known`: printed by the current command, and by any that has
      * succeeded. An error message may quote the id that it has not found. */
     uint8_t *seen;
@@ -88,8 +90,11 @@ static void report(struct native_node *n, struct native_item_client *c, const ch
     char *line = json_dumps(object, JSON_COMPACT);
     if (!line)
         muster_memory_short();
-    if (c->step == WRITE)
-        n->run->items.has_last_write_failed = strcmp(type, "ok") != 0;
+    if (c->step == WRITE) {
+        const bool has_failed = strcmp(type, "ok") != 0;
+        n->run->items.has_last_write_failed = has_failed;
+        native_load_ended(n->run, LOAD_WRITES, c->started, has_failed ? n->run->write_error : NULL);
+    }
     c->operation = 0;
     native_report(n, line);
     free(line);
@@ -138,6 +143,29 @@ static void schedule(struct native_node *n, struct native_item_client *c, enum s
     native_wake_at(n->run, 0);
 }
 
+static void begin_read(struct native_node *n, struct native_item_client *c, muster_dur delay)
+{
+    const bool reads_one = service_mentions_variable(n->run->scenario->workload->read, "ID");
+    c->item = NEVER_WRITTEN;
+    schedule(n, c, reads_one ? READ_UNWRITTEN : READ_ALL, delay);
+}
+
+/* Each attempt costs real time, so pauses grow with the time already spent. */
+static void finish_read(struct native_node *n, struct native_item_client *c)
+{
+    const muster_dur within = n->run->scenario->workload->within;
+    const muster_time since = muster_time_max(operation_of(n->run, c->operation)->began,
+                                              muster_world_calm_since(n->run->world));
+    const muster_dur spent = muster_time_since(native_now(), since);
+    bool lacks_item = false;
+    for (uint32_t i = 1; i <= c->known; i++)
+        lacks_item |= is_owed(n->run, c, i) && !c->seen[i];
+    if (lacks_item && spent < within)
+        begin_read(n, c, muster_time_min(FIRST_RETRY + spent / 2, within - spent));
+    else
+        report_items(n, c);
+}
+
 static void read_next(struct native_node *n, struct native_item_client *c)
 {
     c->retries = 0;
@@ -148,7 +176,7 @@ static void read_next(struct native_node *n, struct native_item_client *c)
     if (c->item <= c->known)
         schedule(n, c, READ_ONE, 0);
     else
-        report_items(n, c);
+        finish_read(n, c);
 }
 
 static void on_failed_read(struct native_node *n, struct native_item_client *c, const char *problem)
@@ -173,7 +201,7 @@ static void on_success(struct native_node *n, struct native_item_client *c)
         report(n, c, "ok", "value", NULL);
         break;
     case READ_ALL:
-        report_items(n, c);
+        finish_read(n, c);
         break;
     case READ_UNWRITTEN:
         if (c->seen[NEVER_WRITTEN])
@@ -223,7 +251,10 @@ static void start_command(struct native_node *n, struct native_item_client *c)
     muster_doc_append(overrides, "env", env, &m);
     c->quote = (struct service_exit_quote){0};
     c->tail[0] = 0;
-    c->due = native_now() + load->timeout;
+    c->started = native_now();
+    c->due = c->started + load->timeout;
+    if (c->step == WRITE)
+        native_load_started(n->run, LOAD_WRITES);
     c->program = native_launch_as(
         n, &(struct muster_service_command){.word = words, .file = n->config->run.file}, overrides);
     muster_memory_free(&m);
@@ -259,7 +290,7 @@ void native_items_begin(struct native_node *n, uint32_t operation)
                muster_tool_format(&run->memory, "no write succeeded: %s", run->write_error));
     c->known = operation;
     c->seen = muster_memory_take(&run->memory, (size_t)c->known + 1);
-    schedule(n, c, service_mentions_variable(load->read, "ID") ? READ_UNWRITTEN : READ_ALL, 0);
+    begin_read(n, c, 0);
 }
 
 static uint32_t count_clients(const struct native_node *n)
@@ -271,6 +302,8 @@ void native_items_tick(struct native_node *n)
 {
     for (uint32_t i = 0; i < count_clients(n); i++) {
         struct native_item_client *c = &n->now.item_clients[i];
+        if (c->step == WRITE && !c->program && !native_load_admits(n->run, LOAD_WRITES))
+            continue;
         if (c->operation && c->due <= native_now() && c->program) {
             muster_supervisor_kill_program((int)n->index, c->program);
             report_error(n, c, "took longer than `workload.timeout`");
@@ -339,12 +372,12 @@ void native_items_judge(struct native_run *run)
 {
     static const char some[] =
         "`read` omits some acknowledged ids even without faults. If the server uses paging, raise "
-        "the page size, or read one item by `$ID`. If visibility is delayed, raise "
-        "`workload.settle`. Otherwise the server overwrites or drops writes by itself";
+        "the page size, or read one item by `$ID`. If visibility is delayed, set "
+        "`workload.within`. Otherwise the server overwrites or drops writes by itself";
     static const char all[] =
         "`read` prints no acknowledged id even without faults. Check that `write` stores `$ID` and "
         "fails on an error, and that `read` prints it as plain text, without paging. If visibility "
-        "is delayed, raise `workload.settle`";
+        "is delayed, set `workload.within`";
     struct native_loss loss = run->items;
     const bool lacks_write = muster_workload_awaits_write(run->world) && run->write_error &&
                              run->world->overtime->stage == OVERTIME_NOT_RECOVERED;

@@ -201,6 +201,7 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
         muster_history_is_report(n->run->world, n->index, line))
         native_report(n, line);
     service_exit_quote_add(&n->now.quote, line, native_now());
+    native_dead_threads_read(n, line);
     match_line(n, (struct service_line){line, stream, false, native_now()});
 }
 
@@ -330,6 +331,7 @@ void native_ended(void *self, int node, int program, int status)
             service_not_executed(n->run->world, n->index, "service_runs");
         const bool is_exhausted = status != 0 && n->restarts.count > 0 &&
                                   n->restarts.count == n->config->restart.attempts;
+        native_clues_exited(n, status);
         service_identify(n->run->world, NULL, &n->now.quote, child_end(status, how));
         native_fail(n, "%s%s %s%s%s", sets_up ? "the setup of " : "", n->name,
                     child_end(status, how),

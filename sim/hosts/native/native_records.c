@@ -148,6 +148,7 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     else
         native_record_activity(run, e);
     native_requests_see(run, e);
+    native_clues_see(run, e);
     native_replies_see(run, e);
     native_items_see(run, e);
     if (e->kind == MUSTER_SV_PRINTED)

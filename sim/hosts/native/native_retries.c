@@ -10,6 +10,7 @@
  * control run without the final checks. */
 #include "sim/hosts/native/native_workload.h"
 
+#include "sim/hosts/native/native_sustained_load.h"
 #include "sim/world/calm.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -118,6 +119,7 @@ void native_retries_note(struct native_run *run, const struct native_worker *x, 
 {
     if (x->role != WORKER_LOAD)
         return;
+    native_load_ended(run, x->command, started, problem);
     struct majority_command *c = &run->world->overtime->majority.command[x->command];
     c->began = muster_time_max(c->began, problem ? 0 : started);
     add_result(run, record_of(run, x->command, x->node), started, problem);

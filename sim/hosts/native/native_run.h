@@ -88,6 +88,8 @@ struct native_incarnation {
     } stall; /* of one thread */
     struct native_command hook; /* of `post_start`; it has no entry */
     struct native_item_client *item_clients; /* one for each of `concurrency`; may be null */
+    struct dead_threads *dead_threads;       /* may be null */
+    uint32_t lost_server; /* 1 + the node to which a connection has last failed; 0: none */
     struct native_probe probe;
     struct native_readiness readiness;
     struct native_command command[NATIVE_COMMANDS];
@@ -125,6 +127,7 @@ struct native_node {
     struct muster_buffer early_messages; /* Maelstrom: lines that wait until it is ready */
     bool needs_address; /* a new one, at its next start */
     bool has_moved;     /* to another address since `files` were written */
+    struct muster_member_set servers; /* to which it has ever connected */
     struct native_trap *traps;
     struct place_stalls *place_stalls; /* see native_place_stalls.h; may be null */
     struct {
@@ -156,6 +159,7 @@ struct native_run {
     struct native_failpoint *failpoints;
     struct native_evidence *evidence; /* of native_replies.c */
     struct native_workload *workload; /* null: the run has no workload commands */
+    struct native_load *load;         /* see native_sustained_load.h; may be null */
     struct muster_buffer files;       /* an identifier of each file whose hash is recorded */
     struct muster_buffer requests;    /* see native_maelstrom.c */
     const struct muster_entry *entry; /* it has just begun or ended; null: none has */
@@ -308,12 +312,31 @@ struct native_variant {
     const void *(*result)(const struct native_run *ended); /* the part that is wanted */
     size_t size;                                           /* of that */
     bool is_control;                                       /* as in struct native_workload */
+    struct load_measurement *measurement; /* of native_sustained_load.c; may be null */
 };
+/* The variant that this process runs, or null. */
+const struct native_variant *native_current_variant(void);
 /* The run's scenario without faults and checks. It lives as long as the run. */
 struct muster_scenario native_without_faults(struct native_run *run);
 /* Run a variant with the same seed in a child process, and copy its result to *ret. The supervisor
  * must be closed. Returns false after failing `run` if it could not be completed. */
 bool native_run_variant(const struct native_run *run, const struct native_variant *v, void *ret);
+
+/* ---- native_clues.c: likely causes of a failure, for its summary ---- */
+
+void native_clues_see(struct native_run *run, const struct muster_supervisor_event *e);
+/* Record a sentence, even if the run has failed. topic: one of trace/clue_topics.h. */
+void native_clue(struct native_node *n, const char *topic, const char *sentence);
+/* The node's program has exited with this wait status, which is about to fail the run. */
+void native_clues_exited(struct native_node *n, int status);
+void native_clues_finish(struct native_run *run); /* while the supervisor is open */
+
+/* ---- native_dead_threads.c ---- */
+
+void native_dead_threads_read(struct native_node *n, const char *line); /* of its own program */
+void native_dead_threads_finish(struct native_node *n); /* while the supervisor is open */
+/* Report those that die only under faults. The supervisor must be closed. */
+void native_dead_threads_judge(struct native_run *run);
 
 /* ---- native_requests.c ---- */
 

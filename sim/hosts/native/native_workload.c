@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_workload.h"
 
 #include "sim/history/workload.h"
+#include "sim/hosts/native/native_sustained_load.h"
 #include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -40,6 +41,7 @@ void native_workload_open(struct native_run *run)
     run->workload = muster_memory_take(&run->memory, sizeof all);
     all.records = muster_memory_take(
         &run->memory, sizeof *all.records * all.commands * (run->scenario->members + 1));
+    all.is_control = native_current_variant() && native_current_variant()->is_control;
     *run->workload = all;
     for (uint32_t i = 0; load && i < all.commands; i++) {
         const struct muster_workload_command *c = &load->commands[i];
@@ -87,7 +89,7 @@ static bool is_overdue(const struct native_run *run)
 {
     const muster_time end =
         muster_time_max(run->scenario->duration, run->world->overtime->majority.judged_at);
-    return !majority_is_awaited(run->world) &&
+    return !majority_is_awaited(run->world) && !run->world->overtime->sustains_load &&
            native_now() >= end + overtime_patience(run->scenario) / 2;
 }
 
@@ -112,6 +114,8 @@ static bool is_available(const struct native_run *run, const struct native_worke
     const muster_time until = x->role == WORKER_LOAD         ? run->scenario->workload->until
                               : WORKER_CHECKS >> x->role & 1 ? MUSTER_NEVER
                                                              : run->scenario->duration;
+    if (x->role == WORKER_LOAD && !native_load_admits(run, x->command))
+        return false;
     return x->due <= native_now() && (native_now() < until || native_retries_allow(run, x)) &&
            node->phase >= NATIVE_RUNNING && !node->is_paused && !node->kill_at;
 }
@@ -145,6 +149,8 @@ static void start_next(struct native_run *run)
         return;
     next->is_running = next->has_started = true;
     next->due = MUSTER_NEVER;
+    if (next->role == WORKER_LOAD)
+        native_load_started(run, next->command);
     native_exec(run, next->node, &next->entry);
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Calls that change files: they meet the disk's faults, and keep its undo log (disk_state.h). */
+#include "sim/supervisor/fs/damaged_files.h"
 #include "sim/supervisor/fs/disk_state.h"
 #include "sim/supervisor/fs/open_files.h"
 #include "sim/supervisor/fs/tmpfs.h"
@@ -409,6 +410,9 @@ static ino_t parent_inode(const char *real)
 long sv_disk_open(struct sv_thread *t, uint64_t flags, bool is_new)
 {
     const bool changes = flags & (O_CREAT | O_TRUNC);
+    const char *real = t->node->disk->damage ? target_of_path(t).real : NULL;
+    if (real)
+        sv_damage_see_open(t->node->disk, real, flags);
     if (!t->node->disk->is_logging || !(is_new || (flags & (O_ACCMODE | O_TRUNC))))
         return changes ? FORWARD(t) : NATIVE;
     struct sv_target x = target_of_path(t);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Faults that walk a whole disk: bit rot, erasing, and backups, which live in .backup-INDEX. */
+#include "sim/supervisor/fs/damaged_files.h"
 #include "sim/supervisor/fs/disk_state.h"
 #include "sim/supervisor/fs/volumes.h"
 
@@ -151,8 +152,10 @@ static void rot_file(struct walk *w, const char *real, const struct stat *status
         sv_disk_require(pwrite(fd, &rotten, 1, chosen + byte) == 1, real);
         if (f)
             sv_disk_scan(d, f, chosen, chosen + 1, false);
-        sv_disk_report_damage(d, sv_format("`%s` has a flipped bit at offset %ld",
-                                           sv_name_of_real(w->node, real), chosen + byte));
+        const char *text = sv_format("`%s` has a flipped bit at offset %ld",
+                                     sv_name_of_real(w->node, real), chosen + byte);
+        sv_damage_add(d, real, text);
+        sv_disk_report_damage(d, text);
         w->count++;
     }
     close(fd);

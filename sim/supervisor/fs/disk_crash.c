@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A power failure: chooses what survives, undoes the rest of the log, and says what was lost. */
+#include "sim/supervisor/fs/damaged_files.h"
 #include "sim/supervisor/fs/disk_state.h"
 
 #define SECTOR_BYTES 512
@@ -235,11 +236,15 @@ void sv_disk_report_damage(const struct sv_disk *d, const char *text)
                                                .size = strlen(text)});
 }
 
-static void report(const struct sv_disk *d, const char *text)
+static void report(struct sv_disk *d, const char *real, const char *text, bool is_shown)
 {
     static const char *const models[] = {
         [MUSTER_SV_EXT4] = "ext4", [MUSTER_SV_XFS] = "xfs", [MUSTER_SV_POSIX] = "posix"};
-    sv_disk_report_damage(d, sv_format("%s (%s)", text, models[sv.options.disk_model]));
+    text = sv_format("%s (%s)", text, models[sv.options.disk_model]);
+    if (real)
+        sv_damage_add(d, real, text);
+    if (is_shown)
+        sv_disk_report_damage(d, text);
 }
 
 static const char *seconds(int64_t time)
@@ -306,24 +311,25 @@ static const char *describe_change(const struct sv_disk *d, const struct sv_chan
                 : NULL;
 }
 
-static void report_losses(const struct sv_disk *d)
+static void report_losses(struct sv_disk *d)
 {
     const struct sv_disk_file *f;
     const struct sv_change *c;
     int files = 0, changes = 0;
     TAILQ_FOREACH (f, &d->files, in_disk) {
         const char *text = describe_file(d, f);
-        if (text && ++files <= REPORTS_MAX)
-            report(d, text);
+        if (text)
+            report(d, sv_link_target(link_of(f->fd)), text, ++files <= REPORTS_MAX);
     }
     TAILQ_FOREACH (c, &d->journal, in_journal) {
         const char *text = describe_change(d, c);
-        if (text && ++changes <= REPORTS_MAX)
-            report(d, text);
+        if (text)
+            report(d, c->kind == RESIZED ? sv_link_target(link_of(c->file->fd)) : c->path, text,
+                   ++changes <= REPORTS_MAX);
     }
     if (files > REPORTS_MAX || changes > REPORTS_MAX)
-        report(d, sv_format("in all, %d files lost data and %d changes of names or sizes are "
-                            "undone", files, changes));
+        report(d, NULL, sv_format("in all, %d files lost data and %d changes of names or sizes are "
+                                  "undone", files, changes), true);
 }
 
 /* ---- Choosing ---- */

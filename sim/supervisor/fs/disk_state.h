@@ -102,6 +102,8 @@ struct sv_disk {
         size_t files, log_bytes, shadow_bytes;
     } usage;
     struct sv_freed *freed; /* see disk_space.c */
+    struct sv_damage *damage; /* see damaged_files.h */
+    const char *damage_met;
     TAILQ_HEAD(, sv_disk_file) files;
     TAILQ_HEAD(sv_journal, sv_change) journal;
 };

@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "reports/coverage_report.h"
+#include "reports/story/clues.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/outside_state.h"
@@ -31,6 +32,20 @@ static void write_trace(const struct muster_finding_file *f)
         free(muster_repeat_run(s, f->failure.seed, muster_finding_trace_path(f->path, f->memory),
                                false, NULL));
     muster_scenario_free(s);
+}
+
+/* If a program exits for lack of its dependency, a restart is the remedy, whatever the fault. */
+static void examine(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
+                    const struct muster_finding_file *file)
+{
+    struct muster_diagnostics unheard = {0};
+    write_trace(file);
+    const char *path = muster_finding_trace_path(file->path, file->memory);
+    struct muster_trace *t =
+        x->frames[f->frame].real_programs ? muster_trace_file_verified(path, &unheard) : NULL;
+    if (!t || !muster_clues_blame_dependency(t))
+        muster_fuzz_find_debatable(x, f, file);
+    muster_trace_free(t);
 }
 
 static bool is_only_counted(const struct muster_fuzz_finding *f)
@@ -99,6 +114,7 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     muster_rate_describe(&f->rate, rate);
     print_indented(f->message);
     print_clues(f);
+    muster_fuzz_print_faults(x, f);
     if (f->cause == MUSTER_CAUSE_SUPERVISOR)
         print_indented("muster could not complete this run; that does not show a bug in your code");
     print_indented(f->difference);
@@ -364,7 +380,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     c->campaign.registry = registry;
     c->campaign.program = o->argv[0];
     c->campaign.say = muster_options_say;
-    c->campaign.found = write_trace;
+    c->campaign.found = examine;
     int code = muster_fuzz_read(o, c);
     if (code == 0)
         code = run_and_report(o, c);

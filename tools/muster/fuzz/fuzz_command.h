@@ -66,7 +66,15 @@ void muster_fuzz_print_search(const struct muster_fuzz *x);
 /* The same as a JSON object, in *m. */
 const char *muster_fuzz_search_json(const struct muster_fuzz *x, struct muster_memory *m);
 
-/* fuzz_exclusion.c: print how to exclude the debatable faults of a finding that has a file. */
+/* finding_faults.c: print the timeline of a finding that has a file. */
+void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);
+/* Whether a saved finding passes without these faults. False if there is no time for that run. */
+bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fault_list faults);
+
+/* fuzz_exclusion.c: set f->debatable for a saved finding. This may take a run for each fault. */
+void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
+                                const struct muster_finding_file *file);
+/* Print how to exclude the debatable faults of a finding that has a file. */
 void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);
 
 /* fuzz_untried.c: for each scenario, print the faults that never had an effect and the events that

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Many correct systems are not meant to survive some faults. For a finding with such a fault, this
- * prints the line that excludes it. */
+/* Many correct systems are not meant to survive some faults. For a finding that needs such a fault,
+ * this prints the line that excludes it. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #define DEBATABLE                                                                                  \
@@ -25,16 +25,31 @@ static uint32_t find_variants(const struct muster_fuzz *x, const struct muster_f
     return variants & (MUSTER_CRASH_POWER_LOSS | MUSTER_CRASH_NEW_ADDRESS);
 }
 
-void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
+                                const struct muster_finding_file *file)
 {
     const struct muster_plan_frame *frame = &x->frames[f->frame];
     if (!frame->adapts || f->code > MUSTER_REPORT_UNMET)
         return;
-    const struct muster_scenario *s = frame->scenario;
-    const bool forgets = s->store.persistence != MUSTER_PERSIST_ALWAYS;
-    const struct muster_fault_words words = muster_fault_list_words((struct muster_fault_list){
-        .kinds = f->faults & (DEBATABLE | (forgets ? FAULT(STORE_CRASH) : 0)),
-        .variants = (f->faults & FAULT(CRASH)) ? find_variants(x, f) & frame->crash_variants : 0});
+    const bool forgets = frame->scenario->store.persistence != MUSTER_PERSIST_ALWAYS;
+    const muster_fault_set kinds = f->faults & (DEBATABLE | (forgets ? FAULT(STORE_CRASH) : 0));
+    const uint32_t variants =
+        (f->faults & FAULT(CRASH)) ? find_variants(x, f) & frame->crash_variants : 0;
+    const bool is_minimal = f->shrunk[0] && file->shrunk.stats.complete;
+    for (muster_fault_set left = kinds; left; left &= left - 1) {
+        const struct muster_fault_list one = {.kinds = muster_fault_only(muster_fault_first(left))};
+        if ((is_minimal && one.kinds == f->faults) || muster_fuzz_needs(file, one))
+            f->debatable.kinds |= one.kinds;
+    }
+    for (uint32_t bit = 1; bit <= variants; bit <<= 1)
+        if ((variants & bit) && muster_fuzz_needs(file, (struct muster_fault_list){0, bit}))
+            f->debatable.variants |= bit;
+}
+
+void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    const struct muster_scenario *s = x->frames[f->frame].scenario;
+    const struct muster_fault_words words = muster_fault_list_words(f->debatable);
     if (!words.at[0])
         return;
     printf("    if your system need not survive %s, set fuzz: {without: [",

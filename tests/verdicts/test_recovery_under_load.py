@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: Apache-2.0
+"""After the faults, requests must succeed about as often as without them. See also the pairs."""
+import shutil
+from pathlib import Path
+
+import pytest
+
+pytestmark = pytest.mark.ci
+
+# A request fails if $n, which counts them, meets a condition. /ill exists after the restart.
+REQUEST = 'read n </n; echo $((n += 1)) >/n; ill=0; [ -e /ill ] && ill=1; [ $((%s)) = 0 ]'
+
+
+def write(project, fails_if, again=':', at='4s', workload=None, **keys):
+    command = {'run': ['sh', '-c', REQUEST % fails_if], 'concurrency': 1, **keys}
+    server = f'[ ! -e /n ] || {{ : >/ill; {again}; }}; exec sleep 9999'
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 2, 'duration': '20s',
+        'cluster': {'process': 'command', 'nodes': 1, 'config': {'run': ['sh', '-c', server]}},
+        'workload': {'every': '1s', **(workload or {'commands': [command]})},
+        'timeline': [{'at': at, 'stop': 'n1', 'for': '200ms'}]})
+
+
+def failure_of(project):
+    return ' '.join(project.fails('run', 's.yaml').split())
+
+
+def test_a_small_gap_is_a_note(project):
+    write(project, 'ill && n % 5 == 0')
+    assert 'still succeeds less often' in project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.parametrize('fails_if, keys', [
+    ('ill && n % 2', {'again': 'sleep 85; rm /ill'}),
+    ('ill && n % 2', {'may_fail': True}),
+    ('n > 6 && n % 2', {})], ids=['heals late', 'may fail', 'also without faults'])
+def test_no_finding(project, fails_if, keys):
+    write(project, fails_if, **keys)
+    assert 'note:' not in project.passes('run', 's.yaml', '--strict')
+
+
+def test_the_standard_is_the_run_without_faults(project):
+    write(project, 'ill ? n % 4 : n % 4 == 0')
+    assert '25% of the requests succeed, against 75% without faults' in failure_of(project)
+
+
+def test_a_first_success_is_no_recovery(project):
+    write(project, 'ill && n > 9')
+    assert ' 0% of the requests succeed' in failure_of(project)
+
+
+def test_writes_are_judged_too(project):
+    def writes(fails_if):
+        return {'write': REQUEST % fails_if + ' && echo $ID >>/ids', 'read': 'cat /ids',
+                'clients': 'all'}
+
+    write(project, '', workload=writes('ill && n % 2'))
+    assert 'against 100% without faults: `write` exited' in failure_of(project)
+    write(project, '', workload=writes('n > 6 && n % 2'))
+    assert 'no_duplicate_items' not in project.passes('run', 's.yaml')
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize('handler', ['nap(0.2 + rand 0.5); 200', 'rand() < 0.3 ? 429 : 200'],
+                         ids=['slow', 'rejects by design'])
+def test_a_healthy_server_passes_a_campaign(project, handler):
+    shutil.copy(Path(__file__).with_name('Pair.pm'), project.path)
+    project.write('app.pl', f"""
+        require './Pair.pm';
+        exit(ask('app', 'work') ne '200') if @ARGV;
+        serve(sub {{ {handler} }});""")
+    project.write('s.yaml', """
+        version: 2
+        duration: 10s
+        cluster:
+          process: command
+          groups: {app: {run: [perl, app.pl], ready: {output: ready}}, users: {idle: true}}
+        workload: {commands: [{on: users, run: [perl, app.pl, ask], every: 500ms..2s}]}""")
+    assert 'less often' not in project.passes('fuzz', 's.yaml', '--runs', 60, '--shrink-time', 0)
+
+
+@pytest.mark.parametrize('read', ['cat /ids', 'grep $ID /ids; true'])
+def test_a_read_waits_for_late_items(project, read):
+    def queue(**keys):
+        write(project, '', at='1ms', workload={
+            'write': ': >>/ids; (sleep 30; echo $ID >>/ids) &', 'read': read, 'clients': 'all',
+            'from': '1s', 'until': '4s', **keys})
+
+    queue(within='40s')
+    project.passes('run', 's.yaml')
+    queue(within='10s')
+    assert 'no acknowledged id' in failure_of(project)
+    queue(within='61s')
+    assert "'within' may be at most" in project.exits([65], 'lint', 's.yaml')
+    queue(settle='30s')
+    assert "(4s) plus 'settle' (30s)" in project.exits([65], 'lint', 's.yaml')

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The faults of a finding: which it has, and which of them its failure needs. */
+#include "tools/muster/fuzz/fuzz_command.h"
+
+#include "config/yaml/inert_text.h"
+#include "sim/runner/budget.h"
+#include "sim/scenario/finding_key.h"
+#include "sim/world/virtual_disk.h"
+
+#define SHOWN_MAX 4
+
+static bool is_same_item(struct muster_mark a, struct muster_mark b)
+{
+    return a.source == b.source && a.line == b.line && a.column == b.column;
+}
+
+void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    struct muster_diagnostics unheard = {0};
+    struct muster_sources sources = {0};
+    struct muster_scenario *s = muster_scenario_load(f->path, &sources, x->registry, &unheard);
+    uint32_t count = 0;
+    for (uint32_t i = 0; s && i < s->entry_count; i++) {
+        const struct muster_entry *e = &s->timeline[i];
+        if (e->verb == MUSTER_DO_NAME || (i > 0 && is_same_item(e->mark, e[-1].mark)))
+            continue;
+        if (count < SHOWN_MAX)
+            muster_inert_printf(stdout, "    %-7s %s\n", count == 0 ? "faults:" : "", e->text);
+        count++;
+    }
+    if (count > SHOWN_MAX)
+        printf("            and %u more\n", (unsigned)(count - SHOWN_MAX));
+    muster_scenario_free(s);
+    muster_sources_free(&sources);
+}
+
+/* own: the entries of the fuzzed scenario, which `without` does not affect; may be null. */
+static void exclude(struct muster_entry *e, struct muster_fault_list excluded,
+                    const struct muster_doc *own, muster_dur duration)
+{
+    for (const struct muster_doc *item = muster_doc_child(own, 0); item; item = item->next)
+        if (is_same_item(item->mark, e->mark))
+            return;
+    e->optional = true;
+    if (excluded.kinds & muster_fault_only(muster_fault_of(e)))
+        e->at = duration + 1; /* it never fires, and the others keep their numbers */
+    if ((excluded.variants & MUSTER_CRASH_POWER_LOSS) && muster_fault_of(e) == MUSTER_FAULT_CRASH)
+        e->crash.disk = MUSTER_DISK_CACHED;
+    if (excluded.variants & MUSTER_CRASH_NEW_ADDRESS)
+        e->new_address = false;
+}
+
+bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fault_list faults)
+{
+    struct muster_scenario *s = muster_budget_left() > 0 ? muster_finding_load(file) : NULL;
+    struct muster_run_result result = {0};
+    if (!s)
+        return false;
+    const struct muster_doc *own = muster_finding_own_entries(s->root, file->memory);
+    struct muster_entry *entries =
+        muster_memory_take(file->memory, s->entry_count * sizeof *entries);
+    struct muster_scenario without = *s;
+    without.timeline = entries;
+    for (uint32_t i = 0; i < s->entry_count; i++) {
+        entries[i] = s->timeline[i];
+        exclude(&entries[i], faults, own, s->duration);
+    }
+    const bool has_run = muster_run_alone(&without, file->failure.seed, &file->failure, file->say,
+                                          &result) == MUSTER_JOBS_DONE;
+    muster_scenario_free(s);
+    return has_run && result.code == MUSTER_REPORT_PASSED;
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A `node.obstacle` event whose data begins with one of these topics is a clue: the rest is a
+ * sentence about a likely cause, which the summary of a failure shows. */
+#ifndef MUSTER_TRACE_CLUE_TOPICS_H
+#define MUSTER_TRACE_CLUE_TOPICS_H
+
+#include "trace/record.h"
+
+#include <string.h>
+
+#define MUSTER_CLUE            "clue ("
+#define MUSTER_CLUE_DEPENDENCY MUSTER_CLUE "dependency): "
+#define MUSTER_CLUE_THREAD     MUSTER_CLUE "dead thread): "
+#define MUSTER_CLUE_FILE       MUSTER_CLUE "damaged file opened last): " /* as in `disk.damaged` */
+
+/* topic: MUSTER_CLUE stands for any. */
+static inline bool muster_record_is_clue(const struct muster_record *r, const char *topic)
+{
+    return r->kind == MUSTER_EVENT_OBSTACLE && r->data.size > strlen(topic) &&
+           memcmp(r->data.at, topic, strlen(topic)) == 0;
+}
+
+#endif
