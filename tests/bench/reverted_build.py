@@ -37,7 +37,7 @@ def load_bugs() -> list[RevertedBug]:
 def is_kept_rule(library: str, name: str) -> bool:
     """Whether a property is one of Raft's own rules, which the release is not known to break."""
     return name.startswith('raft_') and name != 'raft_lines' and not any(
-        f'expect_failure: {name}\n' in path.read_text()
+        re.search(rf'expect_failure: {{?{name}\b', path.read_text())
         for path in SUITE.glob(f'{library}/*/*.yaml'))
 
 
