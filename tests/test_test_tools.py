@@ -9,7 +9,9 @@ import sys
 import pytest
 
 from build_directory import ROOT
+from release_check import Outcome, Step, due_steps
 from slow_sample import BUDGET_SECONDS, choose
+from step_inputs import hash_inputs
 
 PASSES = 'def test_good(): pass\n'
 SKIPS = '''class Nothing(unittest.TestCase):
@@ -23,7 +25,7 @@ class Tree:
         self.root = root
         for name in ('pytest.ini tests/conftest.py tests/lib/build_directory.py tests/run-suites '
                      'tests/lib/user_project.py tests/lib/suite_lanes.py '
-                     'tests/lib/release_check.py tests/lib/slow_sample.py '
+                     'tests/lib/release_check.py tests/lib/slow_sample.py tests/lib/step_inputs.py '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
                      'tools/run tools/test tools/coverage tools/lib.sh .ci/run').split():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
@@ -132,13 +134,42 @@ test('last', find_program('true'), suite: 'release')
     steps, output = check(1, 'echo no root; exit 77', 'slow')
     assert steps == ['tests/musterd/test_new.py', 'gate', 'last']
     assert '1 failed, first gate (no root)' in output and output.endswith('\n2 passed, 1 failed\n')
-    costs, = tree.root.glob('build/release-check/*/*.seconds')
+    costs, = tree.root.glob('build/release-check/*.seconds')
     assert costs.read_text().split()[0] == 'tests/musterd/test_new.py::test_good'
     steps, output = check(0, 'true', 'slow')
     assert steps == ['gate'] and output.endswith('\n3 passed, 0 failed\n')
+    first = tree.run(0, 'git', 'rev-parse', 'HEAD')[:8]
+    tree.run(0, 'sh', '-ec', 'touch NEWS.md; git add -A; '
+             'git -c user.name=test -c user.email=test@localhost commit -m page')
+    steps, output = check(1, 'false', 'slow')
+    assert steps == ['gate', 'last'] and output.count(f'{first}   passed') == 1
     (tree.root / 'new.c').touch()
-    steps, output = check(1, 'echo >>../main.c')
-    assert steps == ['gate'] and output.count('not run') == 2
+    steps, output = check(1, 'echo >>../main.c', 'slow')
+    assert steps == ['gate'] and output.count('outdated') == 2
+
+
+@pytest.mark.parametrize('changed, outdated', [
+    ('sim/x.c', {'', 'compilers', 'upgrade', 'packages', 'tests/test_a.py', 'tests/test_c.py'}),
+    ('docs/x.md', {'', 'packages', 'tests/test_a.py'}),
+    ('tests/test_b.py', {'', 'upgrade', 'packages', 'tests/test_a.py'})])
+def test_a_change_outdates_the_steps_that_use_the_file(changed, outdated, tmp_path, monkeypatch):
+    files = {'tests/test_a.py': 'import test_b', 'tests/test_b.py': 'open("docs/x.md")',
+             'tests/test_c.py': ''}
+    (tmp_path / 'tests').mkdir()
+    for path, text in files.items():
+        (tmp_path / path).write_text(text)
+    monkeypatch.setattr('step_inputs.ROOT', tmp_path)
+    steps = '', 'compilers', 'upgrade', 'packages', 'tests/test_a.py', 'tests/test_c.py'
+    assert {step for step in steps
+            if hash_inputs(step, files) != hash_inputs(step, files | {changed: 'new'})} == outdated
+
+
+def test_a_failed_step_waits_only_for_the_files_that_it_tests():
+    steps = [Step('release', name) for name in ('old', 'new', 'build-release', 'packages')]
+    outcomes = {str(step): Outcome(1, step.only == 'packages', 0, '') for step in steps
+                if step.only != 'new'}
+    assert [step.only for step in due_steps(dict.fromkeys(steps, 'changed'), outcomes)] == [
+        'build-release', 'packages', 'new', 'old']
 
 
 def test_samples_fit_their_budget_and_reach_every_test_that_does():

@@ -1,20 +1,21 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs parts of the test suite in steps, and remembers which have passed on the same sources."""
+"""Runs parts of the test suite in steps, and remembers which have passed with the same inputs."""
 import contextlib
 import json
 import os
 import re
-import subprocess
 import sys
-import tempfile
 import time
 from pathlib import Path
 from typing import NamedTuple
 
 from slow_sample import format_costs, slow_python_tests
-from suite_lanes import ROOT, having, meson_tests, print_summary, run_parts
+from step_inputs import current_commit, current_files, hash_inputs
+from suite_lanes import having, meson_tests, print_summary, run_parts
 
 WHOLE_PARTS = ('short', 'lint', 'ci', 'nightly', 'browser', 'sanitizers')  # each is one step
+SAMPLE_OF = {'sanitizers': 'slow', 'nightly': 'slow', 'slow: known-bugs': 'release'}  # step: part
+NEEDS = dict.fromkeys(('release-files', 'packages', 'machine'), 'build-release')  # for its files
 
 
 class Step(NamedTuple):
@@ -30,17 +31,8 @@ class Outcome(NamedTuple):
     failed: int
     seconds: float
     reason: str  # of the first failure
-
-
-def source_version() -> str:
-    """The hash of the tree that `git add -A; git commit` would record."""
-    with tempfile.TemporaryDirectory() as directory:
-        env = {**os.environ, 'GIT_INDEX_FILE': f'{directory}/index'}
-        done = subprocess.run('git read-tree HEAD && git add -A && git write-tree', shell=True,
-                              cwd=ROOT, env=env, text=True, capture_output=True)
-    if done.returncode != 0:
-        sys.exit(f'the release check needs a Git clone: {done.stderr.strip()}')
-    return done.stdout[:12]
+    commit: str = ''
+    inputs: str = ''  # their hash
 
 
 def list_steps(build: Path, parts: set[str]) -> list[Step]:
@@ -49,6 +41,7 @@ def list_steps(build: Path, parts: set[str]) -> list[Step]:
         steps += sorted({Step('slow', name.partition('::')[0]) for name in slow_python_tests()})
     steps += [Step(part, name) for part in ('slow', 'release') if part in parts
               for name in meson_tests(build, {part})]
+    steps = [step for step in steps if SAMPLE_OF.get(str(step)) not in parts]
     shard = re.fullmatch(r'([1-9]\d*)/(\d+)', os.getenv('MUSTER_TEST_SHARD') or '1/1')
     if not shard or int(shard[1]) > int(shard[2]):
         sys.exit('MUSTER_TEST_SHARD must have the form I/N, such as 2/3')
@@ -70,16 +63,33 @@ def run_step(build: Path, step: Step, log: Path) -> Outcome:
                    ''.join(problems[:1]))
 
 
-def print_table(steps: list[Step], outcomes: dict[str, Outcome]) -> None:
-    width = max(len(str(step)) for step in steps)
-    print(f'\n{"Step":{width}}  Passed  Minutes  Result')
-    for name in map(str, steps):
-        if not (each := outcomes.get(name)):
-            print(f'{name:{width}}  {"":15}  not run')
+def print_table(inputs: dict[Step, str], outcomes: dict[str, Outcome]) -> None:
+    width = max(len(str(step)) for step in inputs)
+    print(f'\n{"Step":{width}}  Passed  Minutes  Commit     Result')
+    for step in inputs:
+        if not (each := outcomes.get(str(step))):
+            print(f'{step!s:{width}}  {"":26}  not run')
             continue
         result = (f'{each.failed} failed, first {each.reason}' if each.failed else
+                  'outdated' if each.inputs != inputs[step] else
                   'passed' if each.passed else 'not applicable')
-        print(f'{name:{width}}  {each.passed:6}  {each.seconds / 60:7.1f}  {result}')
+        print(f'{step!s:{width}}  {each.passed:6}  {each.seconds / 60:7.1f}  {each.commit:9}  '
+              f'{result}')
+
+
+def due_steps(inputs: dict[Step, str], outcomes: dict[str, Outcome]) -> list[Step]:
+    """Failed steps come first, then new ones: a fix for one of them may outdate all others."""
+    failed, new, outdated, current = range(4)
+    rank = {}
+    for step in inputs:
+        last = outcomes.get(str(step))
+        rank[step] = (new if not last else failed if last.failed else
+                      outdated if last.inputs != inputs[step] else current)
+    for step in inputs:
+        needed = Step(step.part, NEEDS.get(step.only, step.only))
+        if rank[needed] != current:
+            rank[needed] = min(rank[needed], rank[step])
+    return sorted((step for step in inputs if rank[step] != current), key=rank.__getitem__)
 
 
 def read_outcomes(state: Path) -> dict[str, Outcome]:
@@ -93,23 +103,22 @@ def read_outcomes(state: Path) -> dict[str, Outcome]:
 
 def check_release(build: Path, parts: set[str]) -> bool:
     """Returns whether all steps have passed. Prints their table, even if it is interrupted."""
-    version, steps = source_version(), list_steps(build, parts)
-    state = build / 'release-check' / version / 'results.json'
+    commit, files, steps = current_commit(), current_files(), list_steps(build, parts)
+    inputs = {step: hash_inputs(step.only, files) for step in steps}
+    state = build / 'release-check/results.json'
     state.parent.mkdir(parents=True, exist_ok=True)
     outcomes = read_outcomes(state)
     try:
-        for step in steps:
-            if str(step) in outcomes and not outcomes[str(step)].failed:
-                continue
+        for step in due_steps(inputs, outcomes):
             log = state.with_name(f'{(step.only or step.part).replace("/", "-")}.log')
             outcome = run_step(build, step, log)
-            if source_version() != version:
+            if current_files() != files:
                 sys.exit(f'the sources changed during "{step}"; see `git status`, and start again')
-            outcomes[str(step)] = outcome
+            outcomes[str(step)] = outcome._replace(commit=commit, inputs=inputs[step])
             state.with_suffix('.tmp').write_text(json.dumps(outcomes))
             state.with_suffix('.tmp').replace(state)
     finally:
-        print_table(steps, outcomes)
+        print_table(inputs, outcomes)
         print(f'logs: {state.parent}')
     passed = sum(outcomes[str(step)].passed for step in steps)
     failed = sum(outcomes[str(step)].failed for step in steps)
