@@ -5,9 +5,17 @@
  *   world snapshot SCENARIO TIMES     microseconds of a snapshot, and of a restore */
 #include "sim/trace/trace.h"
 #include "sim/world.h"
-#include "tests/bench/same_work.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+static double work_seconds(void)
+{
+    return (double)clock() / CLOCKS_PER_SEC;
+}
 
 #define ARENA ((size_t)256 << 20)
 
