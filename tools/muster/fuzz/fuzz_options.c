@@ -69,7 +69,8 @@ const struct muster_option muster_fuzz_options[] = {
     {"--output", "DIR", "write findings and their traces here [findings]", "-o",
      OWN(TEXT, campaign.request.out), .path = MUSTER_PATH_DIRECTORY},
     {"--shrink-time", "T",
-     "shrink a finding at most this long, plus half to test it; 0 disables [up to 2000 runs]",
+     "shrink a finding for at most this long, and then try it on other seeds for half as long; "
+     "0 disables both [up to 2000 runs]",
      OWN(TIME, campaign.request.shrink_time), .expected = "expected a duration, such as 20s, or 0"},
     {"--shard", "I/N", "run only every N-th input, starting with the I-th", .parse = read_shard},
     {"--merge", "DIR", "run the inputs in this directory, too, and keep what is new; repeatable"},
@@ -81,7 +82,7 @@ const struct muster_option muster_fuzz_options[] = {
      .path = MUSTER_PATH_REPORT},
     {"--left-out", NULL, "first list the faults that each scenario never gets, and why",
      OWN(FLAG, lists_left_out)},
-    MUSTER_STRICT_OPTION("fail on warnings; one about a single run is a finding"),
+    MUSTER_STRICT_OPTION("fail on warnings; save a run that causes one as a finding"),
     {"--quiet", NULL, "print only findings and the campaign's warnings", "-q", OWN(FLAG, quiet)},
     MUSTER_CHANGE_OPTIONS(""),
     MUSTER_CLOCK_OPTION(MUSTER_VIRTUAL_CLOCK_HELP),

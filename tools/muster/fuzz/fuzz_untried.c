@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lists what a campaign never took effect, so that a pass is not taken for more than it is. */
+/* Lists the faults that never took effect, so that a pass is not taken for more than it is. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "reports/coverage_report.h"

@@ -42,8 +42,9 @@ const struct muster_option muster_run_options[] = {
     {"--verbose", NULL, "summarize the first run of passing scenarios too", "-v",
      OWN(FLAG, verbose)},
     {"--last-failed", NULL,
-     "rerun what last failed without --clock, --real or a comparison, or else all of PATH; "
-     "without PATH, in this directory", OWN(FLAG, last_failed)},
+     "rerun the last failures under PATH, or under this directory; if PATH has none, run all of "
+     "it. Runs with --clock, --real or a comparison are not remembered",
+     OWN(FLAG, last_failed)},
     {"--junit-files", NULL,
      "add the 'file' attribute to --junit test cases; Jenkins' xUnit plugin rejects it",
      OWN(FLAG, junit_files)},
