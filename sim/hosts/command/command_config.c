@@ -44,6 +44,11 @@ static const struct muster_field leads_fields[] = {
           INTO(muster_service_config, leads.term), .least = 1, .most = TEXT_MAX, .otherwise = ""),
     FIELD("election", TEXT, "only nodes with the same name here compete with each other",
           .otherwise = "one for all groups"),
+    FIELD("overlap", TIME,
+          "how long two nodes may both lead, as with a lease; `brief_overlap` then replaces "
+          "`one_leader`",
+          INTO(muster_service_config, leads.overlap), .least = 1, .most = WAIT_MAX,
+          .otherwise = "not at all"),
     FIELD("grace", TIME, "`no_stale_holder` allows this long after a pause",
           INTO(muster_service_config, leads.grace), .usual = MUSTER_SECOND, .least = 1,
           .most = WAIT_MAX),
@@ -368,6 +373,8 @@ static void load_leads(const struct muster_doc *leads, struct muster_service_con
         muster_refuse(d, leads->mark, "'until' belongs to 'output'");
     else if (!url && muster_field_value(leads, "status"))
         muster_refuse(d, leads->mark, "'status' belongs to 'url'");
+    else if (key && muster_field_value(leads, "overlap"))
+        muster_refuse(d, leads->mark, "a key has one owner, so 'overlap' needs 'output' or 'url'");
     if (c->leads.term > count_captures(c->leads.output))
         muster_refuse(d, muster_field_value(leads, "term")->mark,
                       "'term' is the number of a capture group in 'output', as in "

@@ -221,7 +221,7 @@ const struct muster_property muster_service_check = {
 const struct muster_property *const muster_service_properties[] = {
     &muster_service_runs, &no_job_twice, &muster_service_check, &muster_service_no_stale_holder,
     &assertions_hold, &muster_service_commands_succeed, &muster_service_no_fatal_signal,
-    &muster_services_recover, NULL};
+    &muster_services_recover, &muster_service_brief_overlap, NULL};
 
 /* ---- the host, as far as loading needs it; conductor.c runs the programs ---- */
 

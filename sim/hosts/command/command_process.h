@@ -69,6 +69,7 @@ struct muster_service_config {
         const char *election; /* empty: the default one */
         uint32_t term; /* a capture group of `output`; 0: none */
         muster_dur grace;
+        muster_dur overlap; /* 0: none is allowed */
     } leads;
     struct muster_service_root root;
     struct {
@@ -118,7 +119,7 @@ extern const struct muster_field muster_service_template_fields[];
 extern const struct muster_property *const muster_service_properties[];
 /* The one among them that stands for the program in `check`. */
 extern const struct muster_property muster_service_check;
-extern const struct muster_property muster_service_no_stale_holder;
+extern const struct muster_property muster_service_no_stale_holder, muster_service_brief_overlap;
 extern const struct muster_property muster_service_no_fatal_signal, muster_services_recover;
 extern const struct muster_property muster_service_runs, muster_service_commands_succeed;
 /* Bits in the arg[0] of a test's MUSTER_SERVICE_PRINTED note. */
