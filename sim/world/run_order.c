@@ -20,7 +20,8 @@ struct muster_run_end muster_run_execute(const struct muster_run_order *order,
         const muster_time until = deadline ? muster_time_min(slice, last) : last;
         if (!muster_world_run(w, until))
             break;
-        if (until == order->until || (deadline && real_clock() > deadline))
+        if (until == order->until || (deadline && real_clock() > deadline) ||
+            (order->is_enough && order->is_enough(order->cookie, until)))
             return (struct muster_run_end){w, .is_cut_short = true};
     }
     return (struct muster_run_end){w};

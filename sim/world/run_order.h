@@ -15,6 +15,9 @@ struct muster_run_order {
     void *cookie;
     muster_dur patience; /* real time after which the run is cut short; 0: never */
     muster_time until;   /* virtual time at which it is; 0: never */
+    /* With `patience`: called with `cookie` after each virtual millisecond. True cuts the run
+     * short. May be null. */
+    bool (*is_enough)(void *cookie, muster_time now);
 };
 
 struct muster_run_end {

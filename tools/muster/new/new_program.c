@@ -38,6 +38,7 @@ static const char worker_keys[] =
     "      # env: {NAME: $(MUSTER_NODE)}           # variables also work in `run` and `files`\n"
     "      # If it elects a leader or runs jobs, adapt these patterns to its output.\n"
     "      # leads: {output: became leader, until: lost the lock}   # checks one_leader\n"
+    "      #   For a lease, add `overlap: 5s`: the time that its old holder may take to notice.\n"
     "      # acts: {output: 'job (\\d+) done'}                       # checks no_job_twice\n";
 
 static const char worker_faults[] =
@@ -247,6 +248,9 @@ static void write_groups(FILE *out, struct program_draft *d)
     if (d->listener.port)
         fprintf(out, "      ready: {port: %u%s}\n", d->listener.port,
                 d->listener.is_loopback ? ", loopback: true" : "");
+    if (d->restarts)
+        fputs("      restart_after: 1s  # as in production, if it exits without its database\n",
+              out);
     draft_write_databases(out, d);
     for (uint32_t i = 0; d->has_stand_ins && i < d->unknowns; i++)
         if (d->unknown[i].port == 0)

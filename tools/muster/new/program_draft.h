@@ -39,6 +39,7 @@ struct program_draft {
         const char *server;          /* the path of its program; null: it is not installed */
     } database[DRAFT_DATABASES];
     bool needs_pghost;
+    bool restarts; /* never in a trial, in which an exit must show at once */
     struct trial_address unknown[TRIAL_LIST_MAX]; /* host names that do not resolve */
     uint32_t unknowns;
     bool has_stand_ins; /* idle nodes with those names, to learn which port the program wants */

@@ -286,6 +286,7 @@ char *muster_new_program(const char *path, char *const *command, struct muster_n
         d->ready = x.trial.ready;
     try_proxy(&x);
     report(d, &x.trial);
+    d->restarts = draft_database_list(d)[0] || x.trial.uses_store;
     char *text = draft_text(d);
     muster_memory_free(&d->memory);
     return text;

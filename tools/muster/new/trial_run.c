@@ -8,6 +8,7 @@
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/subprocess.h"
 #include "sim/scenario/stored_finding.h"
+#include "sim/world/run_order.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -18,6 +19,11 @@
 #define REAL_TIME_MAX (60 * MUSTER_SECOND)
 #define PAYLOAD_MAX   512
 #define OBSERVED      0 /* the node */
+
+struct observer {
+    struct trial *trial;
+    bool only_starts, is_done;
+};
 
 static bool (*get_listener)(int node, size_t index, struct muster_listener *ret);
 
@@ -71,7 +77,7 @@ static void see_payload(struct trial *t, const struct muster_record *r, const ch
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
-    struct trial *t = cookie;
+    struct trial *t = ((struct observer *)cookie)->trial;
     const struct muster_scenario *s = muster_world_scenario(w);
     char data[PAYLOAD_MAX + 1] = "", name[TRIAL_NAME_SIZE];
     if (r->data.size > 0)
@@ -85,6 +91,7 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         return;
     if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_NET_OPENED) {
         const uint64_t peer = r->net_refused.peer;
+        t->uses_store |= peer >= s->members && r->net_refused.peer_port == REDIS_PORT;
         if (peer < s->members)
             note_attempt(t, peer == OBSERVED ? "localhost" : s->names[peer],
                          r->net_refused.peer_port, r->kind == MUSTER_EVENT_NET_REFUSED);
@@ -117,26 +124,31 @@ static muster_time update_listeners(struct trial *t, muster_time now)
     return n > 0 ? latest : now;
 }
 
+static bool has_seen_enough(void *cookie, muster_time now)
+{
+    struct observer *x = cookie;
+    if (now % STEP == 0)
+        x->is_done = update_listeners(x->trial, now) + LISTENER_WAIT <= now && x->only_starts;
+    return x->is_done;
+}
+
 static void observe(struct muster_scenario *s, bool only_starts, struct trial *t)
 {
     struct muster_arena arena;
     struct muster_verdict verdict;
-    const muster_time deadline = muster_runner_now() + REAL_TIME_MAX;
-    bool is_cut_short = false;
+    struct observer x = {t, only_starts};
+    const struct muster_run_order order = {s, s->seed_first, &arena, .sink = on_record,
+                                           .cookie = &x, .patience = REAL_TIME_MAX,
+                                           .is_enough = has_seen_enough};
     s->trace_payloads = PAYLOAD_MAX;
-    struct muster_world *w = muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) == 0
-                                 ? muster_world_create(&arena, s, s->seed_first)
-                                 : NULL;
-    if (!w)
+    if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
         muster_memory_short();
-    muster_world_sink(w, on_record, t);
-    for (muster_time now = STEP; !is_cut_short && muster_world_run(w, now); now += STEP) {
-        const bool has_started = update_listeners(t, now) + LISTENER_WAIT <= now;
-        t->is_slow = muster_runner_now() > deadline;
-        is_cut_short = t->is_slow || (only_starts && has_started);
-    }
-    muster_world_finish(w, &verdict);
-    if (!is_cut_short && verdict.code != MUSTER_RUN_PASSED)
+    const struct muster_run_end end = muster_run_execute(&order, muster_runner_now);
+    if (!end.world)
+        muster_memory_short();
+    t->is_slow = end.is_cut_short && !x.is_done;
+    muster_world_finish(end.world, &verdict);
+    if (!end.is_cut_short && verdict.code != MUSTER_RUN_PASSED)
         (void)snprintf(t->failure, sizeof t->failure, "%s", verdict.text);
 }
 
