@@ -6,6 +6,7 @@
 #define MUSTER_SIM_FUZZ_BASELINE_H
 
 #include "core/random.h"
+#include "sim/supervisor/wait_counts.h"
 #include "sim/world.h"
 
 #define MUSTER_SAMPLE_CLASSES   32 /* further classes share these places */
@@ -66,8 +67,8 @@ struct muster_baseline {
     struct muster_event_sample events;
     struct muster_event_sample file_events; /* by kind */
     struct muster_durations round_trips;
-    /* Timers that were set, whether or not they fired, and TTLs in Redis. The timers of real
-     * programs are not visible, so their silences stand in. */
+    /* Timers that were set, whether or not they fired, and TTLs in Redis. For real programs,
+     * their silences stand in. */
     struct muster_durations timeouts;
     muster_time settled; /* when start-up was over */
     muster_time last_traffic;
@@ -79,6 +80,11 @@ struct muster_baseline {
     uint32_t rate[MUSTER_MEMBERS_MAX]; /* bytes a second that each program sends and receives */
     uint16_t leader;                  /* with `has_leader`: the last one */
     struct muster_lookups lookups;
+    /* Of real programs, for services.h: */
+    struct muster_waits waits; /* with the timeouts of later runs */
+    uint64_t waits_until_calm;
+    muster_dur stretch_max; /* the longest that is affordable; 0: the scenario allows none */
+    bool fails_in_bursts;
     uint32_t key_count;
     char key[MUSTER_BASELINE_KEYS][48]; /* prefixes of Redis keys; need no escaping in YAML */
 };

@@ -124,6 +124,8 @@ struct muster_random plan_begin(struct muster_plan *p, const struct muster_plan_
     draw_config(p, f, r);
     if (plan_is_guided(f))
         p->allowed = plan_relevant(p, f);
+    if (p->allowed & ~f->withheld)
+        p->allowed &= ~f->withheld;
     return random;
 }
 

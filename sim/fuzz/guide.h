@@ -40,6 +40,8 @@ struct muster_guide {
     struct muster_features routine_keys;
     uint64_t runs;
     muster_fault_set toured; /* the kinds of faults that the current pass of tours has had */
+    muster_fault_set ever_toured;
+    uint8_t service_patterns; /* see plan_learn_service */
     uint32_t interruptions;  /* how many of request_faults.c the tours have had */
     uint32_t crashes[MUSTER_OPERATIONS_PER_FAMILY]; /* at each site of `routine` */
     /* A file that few runs touch says more than a new order of operations on a usual one. */

@@ -37,6 +37,7 @@ void muster_plan_left_out(const struct muster_scenario *s,
     const bool programs = muster_host_of(s)->stall, has_list = muster_doc_get(fuzz, "faults");
     const muster_fault_set breaking = s->fuzz.surroundings ? 0 : plan_breaking(s->assumptions);
     const muster_fault_set of_disks = programs ? DISK_FAULTS & ~profile.kinds : 0;
+    const muster_fault_set wipes = programs ? MUSTER_STORE_WIPES | FAULT(STORE_DUMP) : 0;
     /* A kind gets the first reason that applies. */
     const struct muster_left_out reasons[] = {
         {without.kinds, "listed under 'without' in 'fuzz'", without.variants},
@@ -53,7 +54,8 @@ void muster_plan_left_out(const struct muster_scenario *s,
         {s->disk_model == MUSTER_MODEL_DURABLE ? of_disks : 0, "they need 'disk: {model: linux}'"},
         {of_disks & breaking,
          "opt-in; list them under 'often' in 'fuzz', and drop the assumption that they break"},
-        {of_disks | (profile.kinds & ~s->fuzz.kinds), "opt-in; list them under 'often' in 'fuzz'"},
+        {of_disks | wipes | (profile.kinds & ~s->fuzz.kinds),
+         "opt-in; list them under 'often' in 'fuzz'"},
         {profile.kinds & breaking,
          "they break an assumption; drop it, or set 'surroundings: true' under 'fuzz'"},
         {MUSTER_FAULT_SET_ALL, "the system's fuzz profile does not have them for this config"},

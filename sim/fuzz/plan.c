@@ -2,6 +2,7 @@
 /* Makes frames, and reads plans from scenarios. */
 #include "config/yaml/document_edit.h"
 #include "sim/fuzz/plan_inside.h"
+#include "sim/history/workload.h"
 #include "sim/hosts.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
@@ -122,9 +123,15 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->version = f->scenario ? f->scenario->version : 0; /* a corpus may be of the other one */
     p->date = f->scenario && f->bounds.surroundings ? muster_date_of(f->scenario->root) : NULL;
     p->duration = s->duration;
+    p->stretch = muster_stretch_of(s->root);
+    if (f->real_programs && s->workload && f->scenario->workload &&
+        s->workload->until < f->scenario->workload->until)
+        p->load_until = s->workload->until;
     p->scenario = f->adapts ? f->scenario : NULL;
     p->first = f->adapts || plan_sets(f, "from") ? f->bounds.from : PLAN_FIRST;
     p->calm = s->duration > 2 * still ? s->duration - still : s->duration / 2;
+    if (p->stretch.by > 0) /* `until` cannot name a time inside it */
+        p->calm = muster_stretch_apply(p->stretch, (s->duration - p->stretch.by) / 3 * 2);
     if (f->bounds.until > 0)
         p->calm = f->bounds.until;
     if (s->fuzz.until > 0)

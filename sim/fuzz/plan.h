@@ -19,6 +19,7 @@
 #include "sim/fuzz/plan_entry.h"
 #include "sim/luck.h"
 #include "sim/scenario/fuzz_faults.h"
+#include "sim/stretch.h"
 #include "sim/system.h"
 
 #define MUSTER_PLAN_ENTRIES_MAX   48
@@ -47,6 +48,8 @@ struct muster_plan_frame {
     /* Set by the campaign: */
     bool unguided;                          /* use no fault patterns */
     const struct muster_baseline *baseline; /* null: none has run */
+    const struct muster_scenario *finding;  /* that it searches around; else null */
+    muster_fault_set withheld;              /* kinds that are not due yet */
 };
 
 /* The scenario's own entries, which all its plans have unchanged. The frame owns the arrays. */
@@ -72,6 +75,8 @@ struct muster_plan {
     struct muster_luck_change change[MUSTER_PLAN_CHANGES_MAX];
     uint32_t change_count;
     muster_dur duration;
+    struct muster_stretch stretch; /* `duration`, `calm` and `load_until` include it */
+    muster_time load_until;        /* replaces `workload.until`; 0: that stays */
     bool daemons; /* the real musterd runs it */
     muster_time first, calm; /* faults are drawn between these times */
     uint32_t voters, replicas, targets;

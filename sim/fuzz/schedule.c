@@ -3,6 +3,7 @@
  * the number of the input, so a resumed campaign continues its sweeps. */
 #include "sim/fuzz/outages.h"
 #include "sim/fuzz/schedule.h"
+#include "sim/fuzz/services.h"
 
 #define EARLY_INPUTS 256 /* without mutation, because nearly every run still finds something new */
 #define TURN         256 /* in fixed point, so that rounding does not reorder the turns */
@@ -126,6 +127,19 @@ static void add_commands(struct muster_plan *p, const struct muster_plan_frame *
 }
 
 /* avoidance: null to keep every fault. */
+static bool complete(const struct muster_strategy_turn *t, uint32_t strategy,
+                     const struct muster_avoidance *avoidance, struct muster_random *r)
+{
+    struct muster_plan *p = t->plan;
+    if (avoidance && !muster_avoidance_apply(avoidance, p, t->frame, r))
+        return false;
+    plan_repair(p);
+    if (plan_fit_model(p, t->frame, r) && (p->count == 0 || p->keeps_seed))
+        return false;
+    p->strategy = (uint8_t)strategy;
+    return true;
+}
+
 static bool generate(const struct muster_strategy_turn *t, uint32_t strategy,
                      const struct muster_avoidance *avoidance, struct muster_random *r)
 {
@@ -138,12 +152,10 @@ static bool generate(const struct muster_strategy_turn *t, uint32_t strategy,
         add_commands(p, t->frame, r);
     if (!p->keeps_seed)
         plan_add_absence(p, t->frame, r);
-    if (avoidance && !muster_avoidance_apply(avoidance, p, t->frame, r))
+    if (!complete(t, strategy, avoidance, r))
         return false;
-    plan_repair(p);
-    if (plan_fit_model(p, t->frame, r) && (p->count == 0 || p->keeps_seed))
-        return false;
-    p->strategy = (uint8_t)strategy;
+    if (t->guide && !p->keeps_seed)
+        plan_end_load_early(t, r);
     return true;
 }
 
@@ -163,10 +175,9 @@ static bool generate_any(struct muster_strategy_turn t, struct cycle c, uint32_t
     return strategy != NO_STRATEGY;
 }
 
-void muster_schedule_make(struct muster_strategy_turn t, uint64_t skipped,
-                          const struct muster_avoidance *avoidance)
+static void make_in_turn(struct muster_strategy_turn t, uint64_t skipped,
+                         const struct muster_avoidance *avoidance)
 {
-    assert(t.shard < t.shards);
     struct muster_random r = plan_generator(~t.seed),
                          coin = side_generator(&r, UINT64_C(0x61766f6964));
     struct cycle c;
@@ -179,4 +190,66 @@ void muster_schedule_make(struct muster_strategy_turn t, uint64_t skipped,
         return;
     (void)plan_begin(t.plan, t.frame, t.seed);
     t.plan->strategy = MUSTER_STRATEGY_BASELINE;
+}
+
+/* ---- inputs at fixed places, for real programs ---- */
+
+/* Each pattern of services.h that suits gets one input in so many: */
+#define SERVICE_EVERY        9
+#define SERVICE_EVERY_LATER  36 /* after as many inputs */
+#define SERVICE_EVERY_NEARBY 3  /* all together, in the search around a finding */
+#define SERVICE_FIRST        2  /* the number of the first such input */
+
+/* How many of the first so many inputs have such a pattern. */
+static uint64_t count_service_turns(const struct muster_strategy_turn *t, uint64_t inputs)
+{
+    const uint64_t patterns = (uint64_t)__builtin_popcount(t->guide->service_patterns);
+    if (patterns == 0 || inputs <= SERVICE_FIRST)
+        return 0;
+    const uint64_t since = inputs - SERVICE_FIRST - 1;
+    const uint64_t early = muster_time_min(since, SERVICE_EVERY_LATER);
+    const uint64_t later = (since - early) * patterns / SERVICE_EVERY_LATER;
+    if (t->frame->finding)
+        return 1 + early / SERVICE_EVERY_NEARBY + later;
+    return 1 + early * patterns / SERVICE_EVERY + later;
+}
+
+static bool complete_fixed(const struct muster_strategy_turn *t, uint32_t strategy,
+                           uint64_t skipped)
+{
+    struct muster_random r = plan_generator(~t->seed);
+    return !(skipped >> strategy & 1) && t->plan->count >= t->frame->bounds.low &&
+           complete(t, strategy, NULL, &r);
+}
+
+/* The cycle of strategies goes on around these inputs. */
+static void make_for_programs(struct muster_strategy_turn t, uint64_t skipped,
+                              const struct muster_avoidance *avoidance)
+{
+    struct muster_plan_frame frame = *t.frame;
+    frame.withheld = plan_withheld(&t);
+    t.frame = &frame;
+    const bool opens = !frame.finding && t.shard == 0 && (frame.base->allowed & FAULT(CRASH));
+    if (opens && t.number == 0) {
+        plan_late_power_failure(&t);
+        if (complete_fixed(&t, muster_strategy_sweep, skipped))
+            return;
+    }
+    const uint64_t served = count_service_turns(&t, t.number);
+    t.step = served * t.shards + t.shard;
+    if (count_service_turns(&t, t.number + 1) > served &&
+        complete_fixed(&t, plan_service_pattern(&t), skipped))
+        return;
+    t.number = muster_time_since(t.number, served + opens);
+    make_in_turn(t, skipped, avoidance);
+}
+
+void muster_schedule_make(struct muster_strategy_turn t, uint64_t skipped,
+                          const struct muster_avoidance *avoidance)
+{
+    assert(t.shard < t.shards);
+    if (t.guide)
+        make_for_programs(t, skipped, avoidance);
+    else
+        make_in_turn(t, skipped, avoidance);
 }

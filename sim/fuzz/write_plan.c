@@ -68,7 +68,7 @@ bool plan_keeps_section(const struct muster_scenario *s, const struct muster_doc
     static const char *const dropped[] = {"version", "name", "description", "seeds", "duration",
                                           "tags", "include", "env", "parameters", "timeline",
                                           "expect", "expect_failure", "fuzz", "lenient",
-                                          "assumptions", "must_reach", "finding", NULL};
+                                          "assumptions", "must_reach", "finding", "stretch", NULL};
     if (strcmp(section->key, "schedule") == 0 && s->luck_count == 0)
         return false; /* changes of luck belong to one seed */
     return !muster_word_is_one_of(section->key, dropped) && !muster_doc_is_null(section);
@@ -84,6 +84,16 @@ void plan_put_liveness(struct muster_text *t, const struct muster_scenario *s)
     muster_text_add(t, "]\n");
 }
 
+static void put_shortened_load(struct muster_text *t, const struct muster_plan *p,
+                               const struct muster_doc *load)
+{
+    struct muster_memory m = {0};
+    const muster_time until = muster_stretch_undo(p->stretch, p->load_until);
+    plan_put_pair(t, load->key,
+                  muster_doc_with(load, "until", muster_doc_of_duration(until, &m), &m));
+    muster_memory_free(&m);
+}
+
 static void put_sections(struct muster_text *t, const struct muster_plan *p)
 {
     static const char *const surroundings[] = {"network", "clocks", "disk", NULL};
@@ -94,6 +104,8 @@ static void put_sections(struct muster_text *t, const struct muster_plan *p)
             continue;
         if (p->head[0] && strcmp(node->key, "cluster") == 0)
             plan_put_cluster(t, node, p->head);
+        else if (p->load_until > 0 && strcmp(node->key, "workload") == 0)
+            put_shortened_load(t, p, node);
         else
             plan_put_pair(t, node->key, node);
         muster_text_add(t, "\n");
@@ -268,8 +280,13 @@ static size_t write_into(const struct muster_plan *p, char *text, size_t size)
     muster_text_add_u64(&t, p->seed);
     muster_text_add(&t, "\nseeds: ");
     muster_text_add_u64(&t, muster_plan_first_seed(p));
-    put_time(&t, "\nduration: ", p->duration);
-    put_time(&t, "\nlenient: true\nfuzz: {until: ", p->calm);
+    put_time(&t, "\nduration: ", muster_stretch_undo(p->stretch, p->duration));
+    if (p->stretch.by > 0) {
+        put_time(&t, "\nstretch: {at: ", p->stretch.at);
+        put_time(&t, ", by: ", p->stretch.by);
+        muster_text_add(&t, "}");
+    }
+    put_time(&t, "\nlenient: true\nfuzz: {until: ", muster_stretch_undo(p->stretch, p->calm));
     muster_text_add(&t, "}\n");
     put_assumptions(&t, p);
     if (p->scenario)
@@ -284,7 +301,9 @@ static size_t write_into(const struct muster_plan *p, char *text, size_t size)
         muster_text_add(&t, "timeline:\n");
     for (uint32_t i = 0; i < plan_size(p); i++)
         put_entry(&t, p, plan_at(p, i));
-    put_tail(&t, p);
+    /* The faults of a generated stretch end by themselves, and a tail would fix its length. */
+    if (p->stretch.by == 0 || muster_stretch_of(p->scenario->root).by > 0)
+        put_tail(&t, p);
     return t.length;
 }
 

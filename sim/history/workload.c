@@ -27,7 +27,8 @@ static void pause_from(struct muster_world *w, uint32_t client, muster_time from
     const struct muster_workload *load = w->scenario->workload;
     struct muster_random r = workload_random(w, client);
     const muster_dur pause = muster_random_between(&r, load->pause_min, load->pause_max);
-    wake_at(w, client, from + variation_pause(w, pause));
+    wake_at(w, client,
+            from + muster_stretch_pause(load->stretch, w->now, variation_pause(w, pause)));
 }
 
 bool workload_start(struct muster_world *w)
@@ -170,6 +171,35 @@ void workload_orphan(struct muster_world *w, uint32_t client)
         return;
     workload_generate_lock(w, client, false);
     recorder_abandon(w, client, "\"the node went down\"");
+}
+
+/* ---- extra requests ---- */
+
+uint32_t muster_workload_command_named(const struct muster_workload *load, const char *name)
+{
+    const size_t prefix = strlen(MUSTER_EXTRA_REQUEST);
+    uint64_t number = 0;
+    assert(strncmp(name, MUSTER_EXTRA_REQUEST, prefix) == 0);
+    (void)muster_text_parse_u64(muster_text_bytes(name + prefix), &number);
+    return number > 0 && number <= load->command_count ? (uint32_t)number - 1 : load->command_count;
+}
+
+/* A client with a name gets no further operations. */
+void muster_workload_add_write(struct muster_world *w, uint32_t node)
+{
+    const uint32_t client = w->recorder->clients;
+    assert(w->scenario->workload->write && w->scenario->workload->is_client[node]);
+    if (!recorder_add_client(w, node, "\"extra\""))
+        return;
+    workload_generate_mix(w, client, false);
+    if (w->recorder->client[client].open > 0)
+        recorder_deliver(w, client);
+}
+
+bool muster_workload_is_extra(const struct muster_world *w, uint32_t client)
+{
+    assert(client < w->recorder->clients);
+    return w->recorder->client[client].process;
 }
 
 /* ---- progress of a majority ---- */

@@ -6,6 +6,9 @@
 
 #include "sim/history/model.h"
 #include "sim/scenario.h"
+#include "sim/stretch.h"
+
+#include <string.h>
 
 #define MUSTER_WORKLOAD_COMMANDS_MAX 32
 #define MUSTER_WORKLOAD_COPIES_MAX   12 /* commands that run on one node at a time */
@@ -40,6 +43,7 @@ struct muster_workload {
     uint16_t when;                   /* a kind of record that ends such a pause; 0: none */
     muster_dur timeout;
     muster_time from, until; /* when operations are generated */
+    struct muster_stretch stretch; /* that of the scenario */
     muster_dur settle;       /* from `until` or the last fault to the final reads */
     const struct muster_workload_command *commands;
     uint32_t command_count;
@@ -53,6 +57,23 @@ struct muster_workload {
 extern const struct muster_property muster_workload_runs;
 /* Why it was not. self: its state. */
 const char *muster_workload_runs_unexercised(const void *self);
+
+/* The `run` of an `exec` entry that adds a request: this, and `write` or a command's number. */
+#define MUSTER_EXTRA_REQUEST "workload."
+#define MUSTER_EXTRA_WRITE   MUSTER_EXTRA_REQUEST "write"
+
+/* Whether an `exec` entry is one of those. Its `words` are then that name. */
+static inline bool muster_is_extra_request(const struct muster_entry *e)
+{
+    return e->exec.words && e->exec.words->kind == MUSTER_NODE_SCALAR &&
+           strcmp(e->exec.words->key, "run") == 0;
+}
+/* The index of the command with such a name; `command_count` if there is none. */
+uint32_t muster_workload_command_named(const struct muster_workload *load, const char *name);
+/* Invoke one more `write` on a client node that runs. */
+void muster_workload_add_write(struct muster_world *w, uint32_t node);
+/* Whether that has added a client of the history. */
+bool muster_workload_is_extra(const struct muster_world *w, uint32_t client);
 
 /* Handle an EV_WORKLOAD. */
 void muster_workload_wake(struct muster_world *w, uint32_t client);

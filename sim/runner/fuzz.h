@@ -81,6 +81,16 @@ struct muster_fuzz_told {
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
     bool gave_up_early; /* in the wait for recovery, so its failure is only counted */
     bool needs_full_length;             /* its early end has given no verdict */
+    /* Why the input counts as passed, although its run did not; see fuzz_excuses.c. */
+    enum muster_fuzz_excuse {
+        MUSTER_EXCUSE_NONE,
+        MUSTER_EXCUSE_COST,
+        MUSTER_EXCUSE_LENGTH,
+        MUSTER_EXCUSE_BURST,
+        MUSTER_EXCUSE_WIPE,
+    } excuse;
+    char excused[512];      /* the message of that failure */
+    muster_time stopped_at; /* by its cost */
     /* Only if the frame adapts: */
     struct muster_features features;
     struct muster_baseline observed; /* only its resources, unless the run is the baseline */
@@ -103,6 +113,7 @@ struct muster_fuzz_baseline {
     struct muster_run_profile profile;
     uint64_t ended_early, repeated_in_full; /* inputs */
     muster_time set_up;                     /* see muster_fuzz_skip_setup; 0: it does not apply */
+    uint8_t noted_excuses;                  /* a bit for each enum muster_fuzz_excuse */
     bool owes_own_start;                    /* see muster_fuzz_share_start */
     uint64_t made; /* inputs, including those of a campaign that this one resumes */
     bool failed; /* and has yet to be repeated as an input, which reports it */
@@ -149,6 +160,7 @@ struct muster_fuzz_finding {
     uint32_t variant_count;
     uint64_t runs_needed; /* of its frame, up to the first failure */
     uint32_t same;  /* 0, or 1 + index of a finding that shrank to the same */
+    bool had_wipe;  /* its first input had one of MUSTER_STORE_WIPES; never for musterd */
     bool tried;     /* write it to a file */
     uint8_t strategy; /* of that input */
     uint64_t count;
@@ -392,5 +404,13 @@ const struct muster_doc *muster_fuzz_with_current_script(const struct muster_fuz
 /* The scenario of an input as text. room: used for a plan. */
 const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
                                 char room[static MUSTER_PLAN_TEXT_MAX]);
+
+/* ---- fuzz_excuses.c ---- */
+
+/* In a worker: turn the failure of an input into a pass if it only shows that the fuzzer has asked
+ * too much, and set its `excuse`. This may take another run. */
+void muster_fuzz_excuse(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result);
+/* In the parent: tell the user, and ask less from now on. */
+void muster_fuzz_learn_excuse(struct muster_fuzz *x, uint32_t input);
 
 #endif

@@ -69,7 +69,7 @@ muster_time muster_fuzz_early_end(const struct muster_fuzz *x, uint32_t input)
     struct muster_random coin = muster_random_named(p->seed, "full length", 0);
     if (!b->guide || x->target || x->orders[input].is_checked || b->made <= FULL_FIRST ||
         one_in(&coin, FULL_ONE_IN) || b->profile.has_host_checks || !scenario_allows(s) ||
-        b->repeated_in_full > 1 + b->ended_early / REPEATED_ONE_IN)
+        p->stretch.by > 0 || b->repeated_in_full > 1 + b->ended_early / REPEATED_ONE_IN)
         return 0;
     muster_time end = muster_time_max(b->profile.last_novelty, plan_steady(p, &b->observed));
     for (uint32_t i = 0; i < s->entry_count; i++)

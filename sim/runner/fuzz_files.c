@@ -148,13 +148,23 @@ static struct muster_finding_file *file_of(const struct muster_fuzz *x,
     return file;
 }
 
-/* Find an earlier finding that shrank to the same: 1 + its index, or 0. Only musterd's findings
- * can, because others keep their symptom. */
+/* Only musterd's findings change their symptom. Two others that share one were kept apart for a
+ * wipe of Redis, which may have proved needless. */
+static bool are_same(const struct muster_fuzz *x, const struct muster_fuzz_finding *a,
+                     const struct muster_fuzz_finding *b)
+{
+    if (!x->frames[a->frame].adapts)
+        return strcmp(a->shrunk, b->shrunk) == 0;
+    return strcmp(a->symptom, b->symptom) == 0 && strcmp(a->scenario, b->scenario) == 0 &&
+           !((a->faults | b->faults) & MUSTER_STORE_WIPES);
+}
+
+/* Find an earlier finding that shrank to the same: 1 + its index, or 0. */
 static uint32_t find_same(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     for (uint32_t i = 0; i < x->settled; i++) {
         const struct muster_fuzz_finding *other = &x->findings[i];
-        if (other->path[0] && strcmp(other->shrunk, f->shrunk) == 0)
+        if (other->path[0] && are_same(x, f, other))
             return i + 1;
     }
     return 0;
@@ -300,7 +310,7 @@ static void settle(struct muster_fuzz *x, struct muster_fuzz_finding *f,
         f->unrepeatable = !has_been_repeated(x) && !muster_finding_confirm(file);
     else if (!(muster_interrupted && x->request.is_shard))
         describe_shrunk(x, f, file);
-    f->same = f->shrunk[0] && !f->known && !x->frames[f->frame].adapts ? find_same(x, f) : 0;
+    f->same = f->shrunk[0] && !f->known ? find_same(x, f) : 0;
 }
 
 static void note_overrun(const struct muster_fuzz *x, const char *path, muster_dur took)

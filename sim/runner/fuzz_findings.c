@@ -19,6 +19,7 @@ struct failure {
     const struct muster_scenario *input; /* may be null */
     struct muster_failure_key key;
     muster_fault_set faults;
+    bool has_wipe; /* that may cause the symptom in a correct program, and must not hide a bug */
 };
 
 const struct muster_doc *muster_fuzz_own_entries(const struct muster_plan_frame *frame)
@@ -43,6 +44,7 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
     muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &f.key);
     if (s)
         f.faults = muster_added_faults(s, x->text[input] ? NULL : muster_fuzz_own_entries(frame));
+    f.has_wipe = frame->adapts && (f.faults & MUSTER_STORE_WIPES);
     return f;
 }
 
@@ -64,7 +66,7 @@ struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
 static bool belongs_to(const struct muster_fuzz_finding *f, const struct failure *failure)
 {
     return strcmp(f->symptom, failure->key.symptom) == 0 &&
-           strcmp(f->scenario, failure->scenario) == 0 &&
+           strcmp(f->scenario, failure->scenario) == 0 && f->had_wipe == failure->has_wipe &&
            !(f->known && f->faults != 0 && failure->faults == 0);
 }
 
@@ -158,6 +160,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
                                       .code = result->code,
                                       .cause = result->cause,
                                       .faults = failure->faults,
+                                      .had_wipe = failure->has_wipe,
                                       .frame = x->frame_of[input],
                                       .runs_needed = x->turns[x->frame_of[input]].runs,
                                       .seed = muster_plan_first_seed(&x->plans[input]),

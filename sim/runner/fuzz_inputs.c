@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Chooses the inputs of a campaign, and learns from their runs. */
+#include "sim/fuzz/services.h"
 #include "sim/runner/fuzz.h"
 
 #include <stdlib.h>
@@ -60,7 +61,11 @@ static uint32_t teach_guide(struct muster_fuzz *x, uint32_t i)
         return 0;
     struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[i]];
     const struct muster_fuzz_told *told = &x->told[i];
-    const bool passed = x->results[i].code == MUSTER_REPORT_PASSED;
+    /* A stretched run costs too much to be repeated with further faults. */
+    const bool passed = x->results[i].code == MUSTER_REPORT_PASSED && !told->excuse &&
+                        !plan_is_stretched(&x->plans[i], &x->frames[x->frame_of[i]]);
+    for (uint32_t node = 0; node < MUSTER_MEMBERS_MAX; node++)
+        b->observed.waits.octaves[node] |= told->observed.waits.octaves[node];
     const uint32_t fresh =
         muster_guide_learn(b->guide, &b->observed, &x->plans[i], &told->operations, passed);
     return fresh + (told->has_lines && muster_guide_learn_lines(b->guide, &told->lines, passed));
@@ -95,7 +100,9 @@ void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i)
     muster_tally_add(&x->tally, p, told->effective, fresh);
     muster_avoidance_learn(&x->baselines[x->frame_of[i]].avoidance, p, &x->frames[x->frame_of[i]],
                            told->effective, failed);
-    if (!failed && fresh > 0)
+    if (told->excuse)
+        muster_fuzz_learn_excuse(x, i);
+    else if (!failed && fresh > 0)
         keep_plan(x, i);
 }
 
@@ -115,6 +122,8 @@ void muster_fuzz_learn_baseline(struct muster_fuzz *x, uint32_t i)
     struct muster_plan_frame *f = &x->frames[i];
     f->baseline = &x->baselines[i].observed;
     (void)teach_guide(x, 0);
+    if (x->baselines[i].guide && !x->baselines[i].failed)
+        plan_learn_service(x->baselines[i].guide, &x->baselines[i].observed, f);
     x->turns[i].unused = ~plan_relevant(f->base, f);
 }
 

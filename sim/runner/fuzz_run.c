@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs and observes one input of `muster fuzz`, in a worker. */
+#include "sim/fuzz/services.h"
 #include "sim/runner/fuzz.h"
 #include "sim/runner/snapshots.h"
 #include "sim/world/check_tally.h"
@@ -27,6 +28,8 @@ struct watch {
     struct muster_run_profile *profile;        /* null: it is no baseline of real programs */
     struct muster_line_watch lines;
     struct muster_member_set unwatched; /* nodes whose lines are yet to be watched */
+    uint64_t waits_max;                 /* of a stretched run; 0: no limit */
+    muster_time *stopped_at;            /* receives the time at which it exceeds that */
 };
 
 static void observe(struct watch *x, const struct muster_world *w, const struct muster_record *r)
@@ -106,7 +109,24 @@ static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t
         watch->profile = x->learns ? &told->profile : NULL;
         muster_guide_watch(guide, watch->plan, &operations, &told->operations);
         prepare_lines(watch, x, input);
+        watch->waits_max = plan_waits_max(watch->plan, &x->frames[x->frame_of[input]]);
+        watch->stopped_at = &told->stopped_at;
     }
+}
+
+/* A program that is idle in the baseline may retry without a pause during an outage. */
+static void watch_cost(struct watch *x, const struct muster_world *w, muster_time now)
+{
+    const struct muster_stretch stretch = x->plan->stretch;
+    const uint64_t waits = w->overtime->waits->count;
+    if (now <= x->plan->calm)
+        x->observed->waits_until_calm = waits;
+    const bool is_inside = now > stretch.at && now < stretch.at + stretch.by;
+    if (x->waits_max == 0 || waits <= x->waits_max || !is_inside || w->failed)
+        return;
+    *x->stopped_at = now;
+    world_fail((struct muster_world *)(uintptr_t)w, MUSTER_CAUSE_LIMIT, "limits",
+               "its programs are too busy", (struct muster_mark){0});
 }
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
@@ -116,6 +136,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         muster_run_log_keep(x->log, w, r);
     if (x->lines.result)
         start_lines(x, w, r);
+    if (x->plan && w->overtime && w->overtime->waits)
+        watch_cost(x, w, r->time);
     if (x->profile)
         muster_run_profile_record(x->profile, w, r);
     if (x->baseline.result && r->kind == MUSTER_EVENT_DNS_LOOKUP)
@@ -156,6 +178,8 @@ static void clear_told(struct muster_fuzz_told *told, uint32_t kept)
     memset(told->judged, 0, sizeof told->judged);
     told->tried = 0;
     told->effective = 0;
+    told->stopped_at = 0;
+    told->excuse = MUSTER_EXCUSE_NONE;
 }
 
 /* Up to its early end, a run is the same as at full length. After that only a pass counts, because
@@ -194,6 +218,10 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     if (!w)
         return false;
     told->fresh_count = watch.coverage.fresh_count;
+    if (w->overtime && w->overtime->waits)
+        told->observed.waits = *w->overtime->waits;
+    if (told->stopped_at > 0)
+        return false;
     const bool is_brief = early_end > 0 || s->is_impatient;
     told->gave_up_early = w->overtime && w->overtime->gave_up_early;
     if (is_brief)
@@ -239,6 +267,8 @@ static bool needs_repeat(const void *data)
 {
     const struct input_job *job = data;
     struct muster_fuzz *x = job->fuzz;
+    if (x->told[job->input].stopped_at > 0)
+        return false;
     return x->orders[job->input].is_checked ||
            !(job->result.code == MUSTER_REPORT_PASSED || x->told[job->input].gave_up_early ||
              (job->early_end > 0 && x->told[job->input].needs_full_length) ||
@@ -302,5 +332,6 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
         s->is_impatient = false;
         run_and_confirm(x, s, text, input, 0, result);
     }
+    muster_fuzz_excuse(x, input, result);
     muster_scenario_free(s);
 }

@@ -13,6 +13,7 @@ runner_sources = files(
   'fuzz.c',
   'fuzz_known.c',
   'fuzz_early_end.c',
+  'fuzz_excuses.c',
   'fuzz_files.c',
   'fuzz_findings.c',
   'fuzz_inputs.c',

@@ -31,10 +31,12 @@ bool muster_nearby_search_applies(const struct muster_scenario *s)
 static const char *write_base(const struct muster_scenario *s, struct muster_memory *m)
 {
     static const char *const dropped[] = {"timeline", "schedule", "must_reach", "finding", "fuzz",
-                                          "duration", NULL};
+                                          "duration", "stretch", NULL};
     static const char *const settled[] = {"until", "surroundings", NULL};
+    const struct muster_stretch stretch = muster_stretch_of(s->root);
+    const muster_dur written = muster_stretch_undo(stretch, s->duration);
     const muster_dur duration =
-        muster_time_max(muster_finding_of(s->root).search_duration, s->duration);
+        muster_time_max(muster_finding_of(s->root).search_duration, written);
     const struct muster_doc *own = muster_finding_own_entries(s->root, m);
     const struct muster_doc *given = muster_doc_get(s->root, "fuzz");
     struct muster_doc *root = muster_doc_without(muster_scenario_flat(s, m), dropped, m);
@@ -43,7 +45,8 @@ static const char *write_base(const struct muster_scenario *s, struct muster_mem
         muster_doc_append(root, "timeline", own, m);
     if (given) {
         struct muster_doc *bounds = muster_doc_without(given, settled, m);
-        const muster_time until = s->fuzz.until * (duration / s->duration);
+        const muster_time until =
+            muster_stretch_undo(stretch, s->fuzz.until) * (duration / written);
         if (until > 0)
             muster_doc_append(bounds, "until", muster_doc_of_duration(until, m), m);
         muster_doc_append(root, "fuzz", bounds, m);
@@ -112,6 +115,7 @@ static enum muster_jobs_end run_campaign(struct muster_nearby_search *n, struct 
     (void)muster_failure_key_read(n->finding, "", &c->target.key);
     c->target.aims_at_files = muster_aims_at_files(n->finding);
     c->turns.weight = 1;
+    c->frame.finding = n->finding;
     c->frame.crash_variants &= MUSTER_CRASH_WAYS | muster_crash_variants_used(n->finding);
     x->request = (struct muster_fuzz_request){.first = 1,
                                               .last = stored.search_runs,

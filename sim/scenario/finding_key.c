@@ -13,7 +13,7 @@
 #define ARCHITECTURE "x86-64"
 #endif
 
-#define FORMAT 2 /* 0.5.0 wrote none */
+#define FORMAT 3 /* 0.5.0 wrote none, and 0.6.0 wrote 2 */
 
 static const char *const architectures[] = {"x86-64", "arm64", NULL};
 
@@ -25,7 +25,8 @@ const struct muster_field muster_finding_fields[] = {
     FIELD("architecture", WORD,
           "where its real programs failed; on the other one, `muster run` also tries fresh seeds",
           .words = architectures),
-    FIELD("format", NUMBER, "with 1, programs are scheduled as in 0.5.0, where its seeds failed",
+    FIELD("format", NUMBER,
+          "with 1, programs are scheduled as in 0.5.0; up to 2, `reset` also hits localhost",
           INTO(muster_finding, format), .least = 1, .most = FORMAT,
           .otherwise = "2 with `file`, else 1"),
     FIELD("own_entries", NUMBER,
@@ -95,7 +96,7 @@ static struct muster_finding read_finding(const struct muster_doc *root,
     (void)read_list(section, "without", d);
     const bool has_file = read_text(section, "file", d)[0];
     if (f.format == 0)
-        f.format = has_file ? FORMAT : 1;
+        f.format = has_file ? 2 : 1;
     f.other_architecture = read_other_architecture(section, d);
     return f;
 }
@@ -172,6 +173,17 @@ struct muster_finding muster_finding_of(const struct muster_doc *root)
     return read_finding(root, &unheard);
 }
 
+static uint32_t format_of(const struct muster_doc *root)
+{
+    const uint32_t stated = muster_finding_of(root).format;
+    return stated > 0 ? stated : FORMAT;
+}
+
+bool muster_finding_resets_localhost(const struct muster_doc *root)
+{
+    return format_of(root) <= 2;
+}
+
 bool muster_finding_is_old(const struct muster_doc *root)
 {
     return muster_finding_of(root).format == 1;
@@ -198,7 +210,7 @@ const struct muster_doc *muster_finding_set(const struct muster_doc *root,
     if (muster_doc_runs_programs(root)) {
         muster_doc_append_text(section, "architecture", ARCHITECTURE, m);
         muster_doc_append(section, "format",
-                          muster_doc_of_number(muster_finding_is_old(root) ? 1 : FORMAT, m), m);
+                          muster_doc_of_number(format_of(root), m), m);
     }
     struct muster_doc *positions = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     const struct muster_doc *entry = muster_doc_child(muster_doc_get(root, "timeline"), 0);

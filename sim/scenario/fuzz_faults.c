@@ -61,6 +61,15 @@ struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, con
     return all;
 }
 
+muster_fault_set muster_faults_unasked(const struct muster_scenario *s, muster_fault_set kinds)
+{
+    const struct muster_doc *fuzz = muster_doc_get(s->root, "fuzz");
+    muster_fault_set asked = s->fuzz.often_kinds | muster_fault_list_of(fuzz, "faults").kinds;
+    if (asked & MUSTER_FAULT_SET(STORE_RESTORE))
+        asked |= MUSTER_FAULT_SET(STORE_DUMP);
+    return kinds & ~asked;
+}
+
 uint32_t muster_crash_variants_allowed(const struct muster_doc *fuzz)
 {
     const struct muster_fault_list listed = muster_fault_list_of(fuzz, "faults"),

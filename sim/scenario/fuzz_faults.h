@@ -15,6 +15,14 @@ enum {
     MUSTER_CRASH_VARIANTS = MUSTER_CRASH_WAYS | MUSTER_CRASH_NEW_ADDRESS,
 };
 
+/* The faults that destroy what Redis has stored. */
+#define MUSTER_STORE_WIPES                                                                         \
+    (MUSTER_FAULT_SET(STORE_FLUSHALL) | MUSTER_FAULT_SET(STORE_EVICT) |                            \
+     MUSTER_FAULT_SET(STORE_RESTORE))
+
+/* Those of these kinds that a scenario lists under neither `faults` nor `often`. */
+muster_fault_set muster_faults_unasked(const struct muster_scenario *s, muster_fault_set kinds);
+
 struct muster_fault_list {
     muster_fault_set kinds;
     uint32_t variants;

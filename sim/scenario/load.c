@@ -14,6 +14,7 @@
 #include "sim/scenario/secret_values.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
+#include "sim/stretch.h"
 #include "sim/verb.h"
 #include "sim/world/initial_config.h"
 #include "sim/world/redaction.h"
@@ -84,6 +85,9 @@ const struct muster_field muster_scenario_fields[] = {
           .otherwise = "1..1", .example = "1..20"),
     FIELD("duration", TIME, "length of a run", INTO(muster_scenario, duration),
           .required = true, .least = 1, .most = TIME_MAX, .example = "60s"),
+    FIELD("stretch", MAPPING,
+          "time that is added to a run of programs, with few requests and restarts in it",
+          .fields = muster_stretch_fields),
     FIELD("include", TEXT, "a fragment (`*.inc.yaml`) or scenario that is merged beneath this one"),
     FIELD("include", TEXT, "several of them", .form = MUSTER_FIELD_LIST),
     FIELD("origin", MAPPING, "in a copy of a scenario: the original, for its changes and secrets",
@@ -349,6 +353,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_cluster(l, root);
     l->s->redaction = secrets_load(l->s, root, &l->memory, l->d);
     load_fuzz(l, root);
+    load_stretch(l, root);
     load_targets(l, root);
     load_network(l, root);
     load_clocks(l, root);

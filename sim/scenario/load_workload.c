@@ -369,9 +369,10 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
     const bool has_items = muster_models[load->model.kind].has_items;
     if (load->settle == 0)
         load->settle = has_items ? MUSTER_SECOND : MUSTER_MILLISECOND;
-    const muster_dur span = muster_time_since(duration, load->from + load->settle);
+    const muster_dur span =
+        muster_time_since(muster_stretch_undo(load->stretch, duration), load->from + load->settle);
     if (load->until == 0)
-        load->until = load->from + 1 + span / 5 * 4;
+        load->until = muster_stretch_apply(load->stretch, load->from + 1 + span / 5 * 4);
     if (load->from >= load->until)
         COMPLAIN(l, section->key_mark, "'from' must be before 'until'");
     else if (load->until + load->settle >= duration)
@@ -400,6 +401,8 @@ void load_workload(struct loader *l, const struct muster_doc *root)
     const enum muster_model_kind kind = load->model.kind;
     const struct muster_model_row *row = &muster_models[kind];
     l->s->workload = load;
+    load->stretch = muster_stretch_of(root);
+    load->until = muster_stretch_apply(load->stretch, load->until);
     load->has_model = muster_field_value(section, "model") || has_item_commands(section);
     load->mark = section->key_mark;
     if (load->keys == 0)

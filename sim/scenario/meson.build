@@ -29,6 +29,7 @@ sim_sources += files(
   'load_properties.c',
   'load_script.c',
   'load_selectors.c',
+  'load_stretch.c',
   'load_targets.c',
   'load_timeline.c',
   'load_tolerance.c',

@@ -16,7 +16,8 @@
 
 const char *const muster_keys_of_a_run[] = {
     "name",   "description",    "tags",       "seeds",   "duration", "timeline", "schedule",
-    "expect", "expect_failure", "must_reach", "finding", "origin",   "include",  NULL};
+    "expect", "expect_failure", "must_reach", "finding", "origin",   "include",  "stretch",
+    NULL};
 
 /* ---- finding the scenario ---- */
 

@@ -295,10 +295,10 @@ static void append_must_reach(const struct search *s, struct muster_doc *root,
  * the run, so it needs no try, for which there may be no time left. */
 static const struct muster_doc *sort_result(const struct search *s, struct muster_memory *m)
 {
-    static const char *const order[] = {"duration",    "cluster",    "network",  "clocks",
-                                        "store",       "disk",       "health",   "targets",
-                                        "assumptions", "events_max", "workload", "fuzz",
-                                        "timeline",    "expect",     NULL};
+    static const char *const order[] = {"duration",    "stretch",    "cluster",  "network",
+                                        "clocks",      "store",      "disk",     "health",
+                                        "targets",     "assumptions", "events_max", "workload",
+                                        "fuzz",        "timeline",   "expect",   NULL};
     static const char *const of_cluster[] = {"process",    "nodes", "voters",
                                              "electorate", "next",  NULL};
     static const char *const replaced[] = {"version", "name", "description", "seeds", "lenient",

@@ -5,6 +5,7 @@
 #include "core/base/crc32c.h"
 #include "sim/luck.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/scenario/fuzz_faults.h"
 #include "sim/trace/stored_failure.h"
 #include "sim/world/must_reach.h"
 
@@ -61,6 +62,8 @@ bool muster_known_excuses(const struct muster_known_finding *known,
         return false;
     /* A bug that needs faults does not explain a failure without them. */
     const muster_fault_set needed = muster_finding_faults(known->scenario);
+    if (s && muster_doc_runs_programs(s->root) && (needed & MUSTER_STORE_WIPES))
+        return ((added | muster_added_faults(s, &no_entries)) & MUSTER_STORE_WIPES) != 0;
     return !s || added != 0 || needed == 0 || (needed & muster_added_faults(s, &no_entries));
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Steps on the timeline: fewer entries, less time, times instead of events. */
 #include "sim/shrink/search_inside.h"
+#include "sim/stretch.h"
 
 #include <string.h>
 
@@ -204,6 +205,42 @@ static muster_dur round_up(muster_dur t, muster_dur unit)
     return (t + unit - 1) / unit * unit;
 }
 
+/* When the last fault ends at the latest. MUSTER_NEVER if that is not known, or if a command may
+ * have left work for the time after it. */
+static muster_time end_of_faults(const struct search *s)
+{
+    muster_time end = 0;
+    for (const struct muster_doc *one = muster_doc_child(shrink_timeline(s), 0); one;
+         one = one->next) {
+        if (muster_doc_get(one, "exec") || muster_doc_get(one, "every") || shrink_waits(one))
+            return MUSTER_NEVER;
+        end = muster_time_max(end, time_of(one) + shrink_duration_of(one, "for"));
+    }
+    return end;
+}
+
+/* Remove a stretch that the faults no longer need, or leave as much of it after them as they take.
+ * The system then has less time to recover, but no less than the fuzzer would give it. */
+static void shorten_stretch(struct search *s)
+{
+    const struct muster_doc *section = muster_doc_get(s->best.root, "stretch");
+    const struct muster_stretch stretch = muster_stretch_of(s->best.root);
+    if (stretch.by == 0 || s->over || end_of_faults(s) == MUSTER_NEVER)
+        return;
+    struct muster_memory m = {0};
+    const muster_time end = end_of_faults(s);
+    const muster_dur needed = round_up(2 * muster_time_since(end, stretch.at), 10 * SECOND);
+    const muster_dur quiet = s->goal.quiet;
+    if (end <= s->bounds.until)
+        shrink_offer_edit(s, section, NULL);
+    if (needed > 0 && needed < stretch.by)
+        shrink_offer_edit(s, muster_doc_get(section, "by"), muster_doc_of_duration(needed, &m));
+    s->goal.quiet = 0;
+    const bool is_shorter = shrink_take_first(s) >= 0;
+    s->goal.quiet = is_shorter ? muster_time_min(quiet, s->outcome.quiet) : quiet;
+    muster_memory_free(&m);
+}
+
 /* If the run failed before its end, the rest is not needed. If it failed at its end, a shorter run
  * may fail, too. */
 bool shrink_less_time(struct search *s)
@@ -211,6 +248,7 @@ bool shrink_less_time(struct search *s)
     muster_dur now = 0;
     if (!shrink_read_duration(muster_doc_get(s->best.root, "duration"), &now))
         return false;
+    shorten_stretch(s);
     muster_dur last = 0, failed = s->outcome.failed_at;
     muster_dur tries[] = {round_up(now / 8, 10 * SECOND), round_up(now / 4, 10 * SECOND),
                           round_up(now / 2, 10 * SECOND), round_up(now * 3 / 4, 10 * SECOND),

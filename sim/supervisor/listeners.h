@@ -8,6 +8,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* As `other` of a reset: all nodes that do not share the node's localhost. */
+#define MUSTER_SUPERVISOR_REMOTE (-2)
+
 struct muster_listener {
     uint16_t port;
     bool is_loopback; /* other nodes cannot reach it */

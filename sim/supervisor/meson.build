@@ -102,6 +102,7 @@ if has_supervisor
     'test_machine.c',
     'node_files.c',
     'stalls.c',
+    'wait_counts.c',
     'symbols/code_map.c',
     'symbols/code_names.c',
     'symbols/code_points.c',

@@ -6,9 +6,11 @@
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/fs/saved_files.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/listeners.h"
 #include "sim/supervisor/net/host_names.h"
 #include "sim/supervisor/net/socket_state.h"
 #include "sim/supervisor/tracee/tracee.h"
+#include "sim/supervisor/wait_counts.h"
 
 #define DEFAULT_EPOCH      (2000000000 * SECOND)
 #define DEFAULT_SPIN_LIMIT (10 * SECOND)
@@ -25,6 +27,7 @@ bool muster_supervisor_open(const struct muster_supervisor_options *options)
                            .shared_fd = -1,
                            .courier = {-1, -1}};
     no_run.now = 0;
+    *muster_supervisor_waits() = (struct muster_waits){0};
     sv.options.epoch = options->epoch ? options->epoch : DEFAULT_EPOCH;
     sv.options.spin_limit = options->spin_limit ? options->spin_limit : DEFAULT_SPIN_LIMIT;
     sv.options.processors = MAX(options->processors, 1);
@@ -285,6 +288,8 @@ static int break_connections(int node, int other, bool is_silent)
     int count = 0;
     for (int i = 0; i < sv.node_count; i++) {
         if (other < 0 ? i == node : i != other)
+            continue;
+        if (other == MUSTER_SUPERVISOR_REMOTE && sv_share_network(sv.nodes[node], sv.nodes[i]))
             continue;
         const int here = sv_tcp_break(sv.nodes[node], sv.nodes[i], is_silent);
         const int there = sv_tcp_break(sv.nodes[i], sv.nodes[node], is_silent);

@@ -4,6 +4,7 @@
 #include "sim/supervisor/fs/mounts.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
+#include "sim/supervisor/wait_counts.h"
 
 #define TIMER_SLACK (50 * MICROSECOND) /* as on Linux; up to as much again is drawn */
 #define SWITCH_ODDS 8                  /* a turn ends after one in so many calls */
@@ -61,6 +62,7 @@ static void on_timeout_over(struct sv_event *e)
 /* The drawn slack keeps identical nodes from acting in lockstep. */
 static void set_timeout(struct sv_thread *t, int clock, int64_t reading)
 {
+    sv_note_timeout(t->node->index, reading - sv_read_clock(t->node, clock));
     reading += TIMER_SLACK + (int64_t)muster_random_below(&t->node->schedule, TIMER_SLACK);
     t->timeout.fire = on_timeout_over;
     sv_event_at_reading(&t->timeout, t->node, clock, reading);
@@ -77,6 +79,7 @@ long sv_block(struct sv_thread *t, enum sv_wait why, int64_t timeout, long on_ti
         t->call.file = sv_file_of(t, t->arg[0]);
         t->call.file->references++;
     }
+    muster_supervisor_waits()->count += !t->call.is_retry;
     t->wait = why;
     t->calls = t->free_calls = t->preemptions = t->spins = 0;
     t->busy_time = 0;

@@ -1,18 +1,65 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `exec`: runs a one-off command on a node, beside its program. The host does the work. */
+#include "sim/history/workload.h"
 #include "sim/scenario/load_finally.h"
 #include "sim/verbs/verb_helpers.h"
 
 static const struct muster_field exec_fields[] = {
     FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
           .required = true, .example = "[./migrate, up]"),
-    FIELD("run", TEXT, "the name of one of `cluster.commands`"),
+    FIELD("run", TEXT,
+          "the name of one of `cluster.commands`; `workload.write`, or `workload.1` for the first "
+          "of its commands, adds a request to the load"),
     FIELD("may_fail", BOOLEAN, "the run goes on if the command fails",
           INTO(muster_entry, exec.may_fail)),
     FIELD("timeout", TIME, "the command is killed, and has failed, after this time",
           INTO(muster_entry, exec.timeout), .least = 1, .otherwise = "none"),
     {0},
 };
+
+static bool names_request(const struct loader *l, const struct muster_doc *run)
+{
+    return run->kind == MUSTER_NODE_SCALAR && !muster_field_value(l->commands, run->text) &&
+           strncmp(run->text, MUSTER_EXTRA_REQUEST, strlen(MUSTER_EXTRA_REQUEST)) == 0;
+}
+
+/* By node: whether the workload sends this request from there. Null if it has no such request. */
+static const bool *senders_of(const struct muster_workload *load, const char *name)
+{
+    if (!load)
+        return NULL;
+    if (strcmp(name, MUSTER_EXTRA_WRITE) == 0)
+        return load->write ? load->is_client : NULL;
+    const uint32_t command = muster_workload_command_named(load, name);
+    return command < load->command_count ? load->commands[command].runs_on : NULL;
+}
+
+static bool selects_senders(const struct muster_scenario *s, struct muster_selector who,
+                            const bool *sends)
+{
+    if (who.kind == MUSTER_SELECT_MEMBER)
+        return sends[who.index];
+    for (uint32_t p = 0; p < s->members; p++)
+        if (!sends[p] && (who.kind != MUSTER_SELECT_GROUP || muster_group_of(s, p) == who.index))
+            return false;
+    return true;
+}
+
+static void check_request(struct loader *l, const struct muster_entry *e)
+{
+    const struct muster_doc *run = e->exec.words;
+    const bool *sends = senders_of(l->s->workload, run->text);
+    if (!sends)
+        COMPLAIN(l, run->mark,
+                 "there is no '%.60s'; 'workload.write' needs 'write', and 'workload.1' is the "
+                 "first of 'commands'", run->text);
+    else if (!e->exec.may_fail || e->exec.timeout > 0)
+        COMPLAIN(l, run->mark, "a request of the workload needs 'may_fail: true', and takes its "
+                               "'timeout' from there");
+    for (uint32_t i = 0; sends && i < e->who.count; i++)
+        if (!selects_senders(l->s, e->who.at[i].selector, sends))
+            COMPLAIN(l, run->mark, "'exec' must name nodes on which '%.60s' runs", run->text);
+}
 
 static uint32_t read_exec(struct loader *l, const struct muster_doc *node,
                           const struct muster_doc *value, struct muster_entry *e)
@@ -23,8 +70,11 @@ static uint32_t read_exec(struct loader *l, const struct muster_doc *node,
     muster_fields_load(exec_fields, node, e, l->d);
     if (!run)
         return 1; /* the value is probably the command, and not worth more errors */
-    e->exec.words = load_command_words(l, run);
-    return read_subjects(l, node, value, e);
+    e->exec.words = names_request(l, run) ? run : load_command_words(l, run);
+    const uint32_t count = read_subjects(l, node, value, e);
+    if (names_request(l, run))
+        check_request(l, e);
+    return count;
 }
 
 static uint32_t start_command(struct muster_world *w, uint32_t p, const struct muster_entry *e)

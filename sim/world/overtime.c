@@ -97,7 +97,9 @@ bool overtime_has_begun(const struct muster_world *w)
 
 muster_dur overtime_patience(const struct muster_scenario *s)
 {
-    return muster_time_max(PATIENCE_FACTOR * s->duration, PATIENCE_MIN);
+    const struct muster_stretch stretch = muster_stretch_of(s->root);
+    const muster_dur usual = PATIENCE_FACTOR * muster_stretch_undo(stretch, s->duration);
+    return muster_time_max(usual, PATIENCE_MIN) + stretch.by; /* a back-off grows with an outage */
 }
 
 bool overtime_is_overdue(struct muster_world *w, muster_time since)

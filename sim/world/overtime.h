@@ -104,6 +104,7 @@ struct overtime {
         char text[OVERTIME_TEXT_SIZE];
     } deferred;
     struct majority_wait majority;
+    const struct muster_waits *waits; /* of the programs, from their host; else null */
     bool is_trial;      /* see OVERTIME_TRIAL */
     bool gave_up_early; /* see overtime_is_overdue */
     bool sustains_load; /* step 1 lasts until the host ends the run */

@@ -2,6 +2,7 @@
 /* See shared_start.h. */
 #include "sim/world/shared_start.h"
 
+#include "sim/history/workload.h"
 #include "sim/luck.h"
 #include "sim/world/world_inside.h"
 
@@ -41,10 +42,25 @@ static uint64_t mix_entry(uint64_t key, const struct muster_scenario *s, uint32_
     return key;
 }
 
+/* The end of the load and a stretch count only if they come before this time. */
+static uint64_t mix_load(uint64_t key, const struct muster_scenario *s, muster_time until)
+{
+    if (muster_stretch_of(s->root).at < until)
+        key = mix_document(key, muster_doc_get(s->root, "stretch"));
+    if (!s->workload)
+        return key;
+    const struct muster_doc *section = muster_doc_get(s->root, "workload");
+    for (const struct muster_doc *one = section->first; one; one = one->next)
+        if (strcmp(one->key, "until") != 0)
+            key = mix_document(key, one);
+    return mix(key, "", muster_time_min(s->workload->until, until));
+}
+
 static bool is_replaced(const char *section)
 {
     static const char *const names[] = {"name", "description", "tags", "seeds", "fuzz", "schedule",
-                                        "timeline", "duration", "must_reach", "lenient", "finding"};
+                                        "timeline", "duration", "must_reach", "lenient", "finding",
+                                        "stretch", "workload"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (strcmp(section, names[i]) == 0)
             return true;
@@ -70,8 +86,9 @@ uint64_t muster_shared_start_key(const struct muster_scenario *s, uint64_t seed,
     key = mix(key, "", store_needs_image(s));
     if (changes > 0)
         key = mix(mix(key, "", s->changes[0].at), "", s->changes[0].seed);
-    if (s->workload || s->expect_count > 0 || s->final_count > 0) /* for their default times */
+    if (s->expect_count > 0) /* for their default times */
         key = mix(key, "", s->duration);
+    key = mix_load(key, s, until);
     for (const struct muster_doc *section = s->root->first; section; section = section->next)
         if (!is_replaced(section->key))
             key = mix_document(key, section);
@@ -117,6 +134,11 @@ void muster_shared_start_begin(struct muster_shared_start *x, struct muster_aren
     x->arena = a;
     x->until = until;
     x->scenario = *s;
+    if (s->workload) {
+        x->workload = muster_memory_take(&x->memory, sizeof *x->workload);
+        *x->workload = *s->workload;
+        x->scenario.workload = x->workload;
+    }
     x->end = &x->records;
     set_timeline(x, s);
     x->world = muster_world_start(a, 0, &x->scenario, seed, NULL, keep_record, x);
@@ -152,6 +174,11 @@ static void replace_scenario(struct muster_shared_start *x, const struct muster_
     to->changes = s->changes;
     to->change_count = s->change_count;
     to->duration = x->world->end = s->duration;
+    to->finals = s->finals; /* their timeouts depend on the duration */
+    if (s->workload) {
+        x->workload->until = s->workload->until;
+        x->workload->stretch = s->workload->stretch;
+    }
     to->events_max = s->events_max;
     to->lenient = s->lenient;
     to->is_impatient = s->is_impatient;

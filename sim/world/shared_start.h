@@ -17,6 +17,7 @@ struct muster_shared_start {
     /* The world's scenario and timeline. They change in place, because the run points into them. */
     struct muster_scenario scenario;
     struct muster_entry timeline[MUSTER_SHARED_ENTRIES_MAX + 1];
+    struct muster_workload *workload; /* likewise; may be null */
     struct muster_memory memory;
     struct shared_record *records, **end; /* of the run so far */
 };

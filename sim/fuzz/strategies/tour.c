@@ -2,6 +2,7 @@
 /* Several kinds of faults in one run, one after another. Runs of real programs cost too much to
  * start with one for each kind. After the first round, tours interrupt each kind of request. */
 #include "sim/fuzz/aimed_faults.h"
+#include "sim/fuzz/services.h"
 
 #define STEP_BACK_MIN (2 * MUSTER_SECOND) /* visible even in whole seconds */
 #define STEP_BACK_MAX (10 * MUSTER_SECOND) /* a correct program may wait until its clock is back */
@@ -43,17 +44,22 @@ bool strategy_tour(const struct muster_strategy_turn *t)
     const struct muster_plan_frame *f = t->frame;
     struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
     const struct aim a = aim_of(p, f, t->guide, r);
-    if (t->number >= MUSTER_GUIDE_ROUND && aim_interrupt_requests(&a, &t->guide->interruptions))
+    const muster_fault_set overdue = /* withheld from the first round */
+        t->number < MUSTER_GUIDE_ROUND
+            ? 0
+            : p->allowed & PLAN_LATE_FAULTS & ~FAULT(STORE_DUMP) & ~t->guide->ever_toured;
+    const bool is_aimed = t->number >= MUSTER_GUIDE_ROUND && overdue == 0;
+    if (is_aimed && aim_interrupt_requests(&a, &t->guide->interruptions))
         return true;
-    if (t->number >= MUSTER_GUIDE_ROUND && t->number < MUSTER_GUIDE_YOUNG &&
-        !one_in(r, PLAIN_ONE_IN))
+    if (is_aimed && t->number < MUSTER_GUIDE_YOUNG && !one_in(r, PLAIN_ONE_IN))
         return false;
     const muster_fault_set all =
         p->allowed & ~(FAULT(RESTART) | FAULT(STORE_DUMP) | FAULT(DISK_DUMP));
     const uint64_t share =
         (muster_fault_set_size(all) + MUSTER_GUIDE_TOURS - 1) / MUSTER_GUIDE_TOURS;
-    muster_fault_set kinds =
-        draw_kinds(all, &t->guide->toured, muster_time_min(share, plan_spare(p, f)), r);
+    muster_fault_set kinds = draw_kinds(overdue ? overdue : all, &t->guide->toured,
+                                        muster_time_min(share, plan_spare(p, f)), r);
+    t->guide->ever_toured |= kinds;
     if (muster_fault_set_size(kinds | aim_favored(&a)) <= plan_spare(p, f))
         kinds |= all & aim_favored(&a);
     kinds |= (kinds & FAULT(STORE_RESTORE)) ? p->allowed & FAULT(STORE_DUMP) : 0;

@@ -129,11 +129,31 @@ void native_exec_kill(struct native_node *n, const struct muster_entry *e, const
     }
 }
 
+static void add_request(struct native_node *n, const char *name)
+{
+    const struct muster_workload *load = n->run->scenario->workload;
+    const uint32_t command = muster_workload_command_named(load, name);
+    if (command == load->command_count) {
+        muster_workload_add_write(n->run->world, n->index);
+        return;
+    }
+    const struct native_worker once = {.entry = load->commands[command].entry,
+                                       .node = n->index,
+                                       .command = command,
+                                       .role = WORKER_LOAD};
+    native_worker_add(n->run, &once)->due = native_now();
+    native_wake_at(n->run, 0);
+}
+
 void native_exec(void *self, uint32_t node, const struct muster_entry *e)
 {
     struct native_node *n = &((struct native_run *)self)->node[node];
     char text[160];
     assert(e->verb == MUSTER_DO_EXEC);
+    if (muster_is_extra_request(e)) {
+        add_request(n, e->exec.words->text);
+        return;
+    }
     for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++) {
         if (c->entry)
             continue;

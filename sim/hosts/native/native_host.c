@@ -20,7 +20,9 @@
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/out_of_memory.h"
 #include "sim/supervisor/snapshot.h"
+#include "sim/supervisor/wait_counts.h"
 #include "sim/trace/trace.h"
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 #include <errno.h>
@@ -176,6 +178,7 @@ static void open_run(struct muster_world *w)
     native_disk_options(w, &options);
     muster_outside_attach(w, &host, x);
     (void)muster_supervisor_open(&options);
+    w->overtime->waits = muster_supervisor_waits();
     add_nodes(&x->run);
     native_redis_open(&x->run);
     native_dns_open(&x->run);

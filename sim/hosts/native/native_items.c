@@ -25,6 +25,7 @@
 #define RETRIES       5 /* each waits twice as long, 15.5 s in all */
 #define FIRST_RETRY   (500 * MUSTER_MILLISECOND)
 #define NEVER_WRITTEN 0 /* operations count from 1 */
+#define EXTRA_WRITES  64 /* on one node at a time */
 #define DIGITS_MAX    9
 #define LINE_PART     (1 << 19) /* bytes; a line this long may continue in the next event */
 
@@ -269,6 +270,21 @@ static bool has_written(const struct native_run *run)
     return false;
 }
 
+/* Null if too many extra writes are open. */
+static struct native_item_client *find_client(struct native_node *n, uint32_t client)
+{
+    const uint32_t usual = n->run->scenario->workload->concurrency;
+    if (!n->now.item_clients)
+        n->now.item_clients = muster_memory_take(
+            &n->run->memory, (usual + EXTRA_WRITES) * sizeof *n->now.item_clients);
+    if (!muster_workload_is_extra(n->run->world, client))
+        return &n->now.item_clients[client % usual];
+    for (uint32_t i = usual; i < usual + EXTRA_WRITES; i++)
+        if (!n->now.item_clients[i].operation)
+            return &n->now.item_clients[i];
+    return NULL;
+}
+
 void native_items_begin(struct native_node *n, uint32_t operation)
 {
     struct native_run *run = n->run;
@@ -276,10 +292,12 @@ void native_items_begin(struct native_node *n, uint32_t operation)
     const struct muster_op *op = operation_of(run, operation);
     if (op->type != MUSTER_OP_INVOKE)
         return; /* the node went down meanwhile */
-    if (!n->now.item_clients)
-        n->now.item_clients =
-            muster_memory_take(&run->memory, load->concurrency * sizeof *n->now.item_clients);
-    struct native_item_client *c = &n->now.item_clients[op->client % load->concurrency];
+    struct native_item_client *c = find_client(n, op->client);
+    if (!c) {
+        report(n, &(struct native_item_client){.operation = operation}, "fail", "error",
+               json_string("not sent, because too many extra writes are open"));
+        return;
+    }
     *c = (struct native_item_client){.operation = operation, .item = NEVER_WRITTEN};
     if (op->function == MUSTER_F_ADD) {
         schedule(n, c, WRITE, 0);
@@ -295,7 +313,7 @@ void native_items_begin(struct native_node *n, uint32_t operation)
 
 static uint32_t count_clients(const struct native_node *n)
 {
-    return n->now.item_clients ? n->run->scenario->workload->concurrency : 0;
+    return n->now.item_clients ? n->run->scenario->workload->concurrency + EXTRA_WRITES : 0;
 }
 
 void native_items_tick(struct native_node *n)

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/fields.h"
+#include "sim/history/models.h"
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/service_limits.h"
@@ -21,6 +22,16 @@ static const muster_fault_set disk_faults = FAULT(CRASH_TORN) MUSTER_DISK_FAULTS
 
 #define DISK_OPT_IN "add 'disk: {model: linux}', the default of version 2"
 
+/* No program can keep its items in a Redis that is wiped, but a leader can notice that. */
+static bool trusts_store(const struct muster_scenario *s)
+{
+    const struct muster_service_config *c;
+    for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++)
+        if (muster_service_can_lead(c))
+            return false;
+    return s->workload && muster_models[s->workload->model.kind].has_items;
+}
+
 void native_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *profile)
 {
     const struct muster_service_config *config = s->config;
@@ -35,6 +46,8 @@ void native_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_pro
     const muster_fault_set of_disks = has_list ? disk_faults : disk_faults & wanted;
     profile->kinds &=
         (SUPPORTED & ~disk_faults) | (s->disk_model == MUSTER_MODEL_DURABLE ? 0 : of_disks);
+    if (trusts_store(s))
+        profile->kinds &= ~muster_faults_unasked(s, MUSTER_STORE_WIPES | FAULT(STORE_DUMP));
 }
 
 /* A fault that waits for a bookkeeping note would hardly ever fire. */
@@ -105,7 +118,7 @@ void native_validate(const struct muster_scenario *s, struct muster_diagnostics 
         check_command(s, &s->workload->commands[i].entry, d);
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
-        if (e->verb == MUSTER_DO_EXEC)
+        if (e->verb == MUSTER_DO_EXEC && !muster_is_extra_request(e))
             check_command(s, e, d);
         check_fault(s, muster_fault_of(e), e->mark, d);
         for (uint32_t g = 0; e->binding != MUSTER_ANY && g < s->group_count; g++)

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_lifecycle.h"
 
 #include "config/yaml/fields.h"
+#include "sim/stretch.h"
 
 #define BACKOFF_MIN (100 * MUSTER_MILLISECOND)
 #define BACKOFF_MAX (60 * MUSTER_SECOND)
@@ -31,7 +32,9 @@ muster_dur native_restart_delay(struct native_node *n)
     n->restarts.backoff = n->restarts.count++ == 0 || was_stable
                               ? BACKOFF_MIN
                               : muster_time_min(2 * n->restarts.backoff, BACKOFF_MAX);
-    return n->config->restart_after ? n->config->restart_after : n->restarts.backoff;
+    const muster_dur delay =
+        n->config->restart_after ? n->config->restart_after : n->restarts.backoff;
+    return muster_stretch_pause(muster_stretch_of(n->run->scenario->root), native_now(), delay);
 }
 
 /* A migration often runs in the image of its server, so that image's health check and ports make a

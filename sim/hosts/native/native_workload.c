@@ -16,7 +16,7 @@ struct muster_random native_workload_random(struct native_run *run)
     return muster_random_named(run->world->seed, "workload commands", run->workload->draws++);
 }
 
-void native_worker_add(struct native_run *run, const struct native_worker *x)
+struct native_worker *native_worker_add(struct native_run *run, const struct native_worker *x)
 {
     struct native_worker **end = &run->workload->workers;
     while (*end)
@@ -24,6 +24,7 @@ void native_worker_add(struct native_run *run, const struct native_worker *x)
     *end = muster_memory_take(&run->memory, sizeof **end);
     **end = *x;
     (*end)->due = MUSTER_NEVER;
+    return *end;
 }
 
 void native_workload_open(struct native_run *run)
@@ -72,6 +73,8 @@ void native_worker_schedule(struct native_run *run, struct native_worker *x)
     x->due = muster_time_max(native_now(), from) +
              (x->has_started ? muster_random_between(&r, x->pause_min, x->pause_max)
                              : muster_random_between(&r, 0, muster_time_min(x->pause_max, POLL)));
+    x->due = native_now() + muster_stretch_pause(muster_stretch_of(run->scenario->root),
+                                                 native_now(), x->due - native_now());
     native_wake_at(run, 0);
 }
 
@@ -176,7 +179,7 @@ void native_workload_tick(struct native_run *run)
     if (begins && all->stage < WORKLOAD_RUNNING) {
         all->stage = WORKLOAD_RUNNING;
         for (struct native_worker *x = all->workers; x; x = x->next)
-            if (x->role == WORKER_LOAD)
+            if (x->role == WORKER_LOAD && !x->has_started)
                 native_worker_schedule(run, x);
     }
     if (is_overdue(run) && run->world->overtime->last_step == 0)

@@ -80,7 +80,7 @@ void native_workload_check_recovery(const struct native_node *n, struct recovery
 /* The worker that owns an entry; null if there is none, or no workload. */
 struct native_worker *native_worker_of(const struct native_run *run, const struct muster_entry *e);
 void native_worker_ended(struct native_run *run, struct native_worker *x, bool has_succeeded);
-void native_worker_add(struct native_run *run, const struct native_worker *x);
+struct native_worker *native_worker_add(struct native_run *run, const struct native_worker *x);
 /* A command that succeeds in no run causes a warning. */
 void native_worker_declare_goal(struct native_run *run, const struct native_worker *x);
 /* Start it as soon as its role allows, after a pause if it has one. */

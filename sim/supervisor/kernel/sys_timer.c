@@ -3,6 +3,7 @@
 #include "sim/supervisor/differences.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
+#include "sim/supervisor/wait_counts.h"
 
 #include <sys/time.h>
 
@@ -122,6 +123,8 @@ static void arm(struct sv_timer *x, int64_t time, int64_t period, bool is_absolu
     x->event.fire = on_expiry;
     x->period = time || !x->process ? period : 0;
     x->expirations = 0;
+    sv_note_timeout(x->file.node->index,
+                    is_absolute ? time - sv_read_clock(x->file.node, x->clock) : time);
     if (time == 0)
         sv_event_cancel(&x->event);
     else if (is_absolute)

@@ -54,9 +54,21 @@ static void put_text(FILE *out, const char *key, const char *text)
 }
 
 /* The same for the same symptom in every campaign, so that a CI server can follow it. */
-static uint32_t id_of(const char *symptom)
+static uint32_t id_of(const char *symptom, bool needs_wipe)
 {
-    return muster_crc32c(0, symptom, strlen(symptom));
+    return muster_crc32c(needs_wipe, symptom, strlen(symptom));
+}
+
+static uint32_t id_of_finding(const struct muster_fuzz_finding *f)
+{
+    return id_of(f->symptom, f->had_wipe && (f->faults & MUSTER_STORE_WIPES));
+}
+
+static uint32_t id_of_known(const struct muster_known_finding *known)
+{
+    const bool adapts = !plan_generators_of(muster_system_of(known->scenario));
+    return id_of(known->key.symptom,
+                 adapts && (muster_finding_faults(known->scenario) & MUSTER_STORE_WIPES));
 }
 
 static void put_faults(FILE *out, muster_fault_set faults)
@@ -94,7 +106,7 @@ static void put_finding(FILE *out, const struct muster_fuzz *x, const struct mus
     put_text(out, "path", path);
     put_text(out, "trace", failure->trace);
     put_text(out, "reproduce", path[0] && !f->unrepeatable ? failure->command : NULL);
-    fprintf(out, ", \"id\": \"%08x\"", (unsigned)id_of(f->symptom));
+    fprintf(out, ", \"id\": \"%08x\"", (unsigned)id_of_finding(f));
     put_faults(out, f->faults);
     put_variants(out, f);
     if (f->rate.runs > 0)
@@ -187,10 +199,10 @@ static void add_row(struct rows *rows, const char *name, const char *what, const
 }
 
 /* Name the test case of the last row. Its seed would not do, because inputs share seeds. */
-static void name_case(struct rows *rows, const char *symptom)
+static void name_case(struct rows *rows, uint32_t id)
 {
     char *name = muster_memory_take(&rows->memory, NAME_SIZE);
-    snprintf(name, NAME_SIZE, "finding %08x", (unsigned)id_of(symptom));
+    snprintf(name, NAME_SIZE, "finding %08x", (unsigned)id);
     rows->at[rows->count - 1].case_name = name;
 }
 
@@ -227,7 +239,7 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
         add_row(rows, f->scenario, f->property, f->path[0] ? f->path : f->aside,
                 f->count, (struct muster_report_run){
                     .seed = f->seed, .code = f->code, .done = true, .failure = failure_of(x, f)});
-        name_case(rows, f->symptom);
+        name_case(rows, id_of_finding(f));
         add_notes(rows, c, f->frame);
     }
     for (uint32_t i = 0; i < x->known_count; i++) {
@@ -235,7 +247,7 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
             continue;
         add_row(rows, x->known[i].scenario->name, "known", x->known[i].path, x->known[i].count,
                 (struct muster_report_run){.seed = x->request.first});
-        name_case(rows, x->known[i].key.symptom);
+        name_case(rows, id_of_known(&x->known[i]));
     }
     for (uint32_t i = 0; i < x->frame_count; i++) {
         const struct muster_turns *t = &x->turns[i];

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Changes how long a run and its load last: see services.h. */
+#include "sim/fuzz/services.h"
+
+#include "sim/history/workload.h"
+
+#define WAITS_BUDGET UINT64_C(30000) /* for a stretch; a few CPU seconds */
+#define STRETCH_MIN  (60 * MUSTER_SECOND) /* a shorter one is not worth that */
+#define STRETCH_MAX  (UINT64_C(8) * 3600 * MUSTER_SECOND)
+/* One input in so many ends its load early. The others show what requests do after a fault, which
+ * is all the more important if the history is the only check. */
+#define EARLY_END_ONE_IN         3
+#define EARLY_END_HISTORY_ONE_IN 8
+
+static muster_time end_of(const struct muster_plan_entry *e)
+{
+    return e->when.at + e->when.then + muster_time_since(e->count, 1) * e->every + e->lasts;
+}
+
+/* The scenario's own entries keep their times, so a stretch must follow them. */
+static muster_time earliest_stretch(const struct muster_plan *p, const struct muster_plan_frame *f)
+{
+    const struct muster_workload *load = f->scenario->workload;
+    muster_time at = muster_time_max(plan_steady(p, f->baseline), load ? load->from : 0);
+    for (uint32_t i = 0; i < p->given.count; i++) {
+        const struct muster_plan_entry *e = &p->given.entry[i];
+        at = muster_time_max(at, end_of(e) - e->lasts);
+    }
+    return at;
+}
+
+muster_time plan_end_of_load(const struct muster_plan *p)
+{
+    const struct muster_workload *load = p->scenario->workload;
+    return load && load->until > 0 ? muster_time_min(load->until, p->calm) : p->calm;
+}
+
+/* A script may count on the time at which its scenario says that faults end. A finding always
+ * states that time. */
+static bool has_deadline(const struct muster_plan_frame *f)
+{
+    const struct muster_scenario *s = f->scenario;
+    const muster_time usual = s->duration - s->duration / 3;
+    const bool is_stated =
+        f->finding ? f->base->calm / MUSTER_MILLISECOND != usual / MUSTER_MILLISECOND
+                   : plan_sets(f, "until");
+    return s->recovery == MUSTER_RECOVERY_WAIVED || (s->rules && is_stated);
+}
+
+muster_dur plan_stretch_limit(const struct muster_plan_frame *f)
+{
+    const struct muster_plan *p = f->base;
+    const struct muster_baseline *b = f->baseline;
+    if (b->waits.count == 0 || plan_sets(f, "length") || p->stretch.by > 0 || has_deadline(f) ||
+        earliest_stretch(p, f) + MUSTER_MILLISECOND >= plan_end_of_load(p))
+        return 0;
+    /* The end of the baseline has neither start-up nor much load. */
+    const bool has_end = p->duration - p->calm >= p->duration / 8;
+    const uint64_t waits = b->waits.count - (has_end ? b->waits_until_calm : 0);
+    const muster_dur per_wait = (p->duration - (has_end ? p->calm : 0)) / (waits + 1);
+    const muster_dur limit = muster_time_min(per_wait, STRETCH_MAX / WAITS_BUDGET) * WAITS_BUDGET;
+    return limit >= muster_time_max(STRETCH_MIN, 2 * p->duration) ? limit : 0;
+}
+
+muster_time plan_stretch_start(const struct aim *a)
+{
+    const muster_time end = plan_end_of_load(a->p) - 1;
+    const muster_time first = muster_time_min(earliest_stretch(a->p, a->f), end);
+    const muster_dur lag = muster_random_between(a->r, (end - first) / 8, (end - first) / 3);
+    return (first + lag) / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
+}
+
+void plan_stretch(const struct aim *a, muster_time at, muster_dur by)
+{
+    struct muster_plan *p = a->p;
+    assert(at < plan_end_of_load(p) && by <= a->f->baseline->stretch_max);
+    if (by < MUSTER_SECOND)
+        return;
+    assert(p->stretch.by == 0);
+    p->stretch = (struct muster_stretch){at, by / MUSTER_SECOND * MUSTER_SECOND};
+    p->duration += p->stretch.by;
+    p->calm += p->stretch.by;
+}
+
+bool plan_is_stretched(const struct muster_plan *p, const struct muster_plan_frame *f)
+{
+    return p->stretch.by > f->base->stretch.by;
+}
+
+uint64_t plan_waits_max(const struct muster_plan *p, const struct muster_plan_frame *f)
+{
+    return plan_is_stretched(p, f) ? f->baseline->waits.count + 2 * WAITS_BUDGET : 0;
+}
+
+void plan_end_load_early(const struct muster_strategy_turn *t, struct muster_random *r)
+{
+    struct muster_plan *p = t->plan;
+    const struct muster_scenario *s = t->frame->scenario;
+    const struct muster_workload *load = s->workload;
+    const struct muster_plan_entry *last = NULL;
+    if (!load || p->stretch.by > 0 || (s->final_count == 0 && !load->has_model) ||
+        !one_in(r, s->final_count > 0 ? EARLY_END_ONE_IN : EARLY_END_HISTORY_ONE_IN))
+        return;
+    for (uint32_t i = 0; i < plan_size(p); i++) {
+        const struct muster_plan_entry *e = plan_at(p, i);
+        if (plan_is_held(e))
+            return; /* it lasts until the load makes progress */
+        if (!last || end_of(e) >= end_of(last))
+            last = e;
+    }
+    if (!last || last->when.event != 0)
+        return;
+    /* A final check may demand that some request has succeeded. */
+    const muster_time start = muster_time_max(load->from, plan_steady(p, t->frame->baseline));
+    if (p->count > 0 && p->entry[0].when.at > start + p->pace && end_of(last) < load->until)
+        p->load_until = end_of(last);
+}

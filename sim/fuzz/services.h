@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Inputs for a real program that depends on a server: a client, a pool, a worker or the holder of a
+ * lock. Its bugs hide behind timeouts of minutes, in the code that reconnects, and in the queue for
+ * a connection. A short scenario with one request at a time reaches none of these, so the inputs
+ * also change the run's length (sim/stretch.h) and its load.
+ *
+ * The cost of time is counted in the programs' waits, which is the same on every machine.
+ * Every function needs a frame with a guide. Parameters are named as in plan_inside.h. */
+#ifndef MUSTER_SIM_FUZZ_SERVICES_H
+#define MUSTER_SIM_FUZZ_SERVICES_H
+
+#include "sim/fuzz/aimed_faults.h"
+
+/* ---- service_defaults.c ---- */
+
+/* Few deployments meet these, and many correct programs do not survive them. */
+#define PLAN_LATE_FAULTS (MUSTER_STORE_WIPES | FAULT(STORE_DUMP) | FAULT(CLOCK_STORE))
+
+/* Those of them that this input must do without. */
+muster_fault_set plan_withheld(const struct muster_strategy_turn *t);
+/* Generate a campaign's first input. It has no entry if none fits. */
+void plan_late_power_failure(const struct muster_strategy_turn *t);
+/* Whether the workload runs commands or `write` on this node. */
+bool plan_sends_load(const struct muster_plan_frame *f, uint32_t node);
+
+/* ---- service_time.c ---- */
+
+/* The longest stretch that the scenario allows and its baseline makes affordable; may be 0. */
+muster_dur plan_stretch_limit(const struct muster_plan_frame *f);
+/* When the load or the time for faults ends, whichever is first. */
+muster_time plan_end_of_load(const struct muster_plan *p);
+/* A time soon after start-up at which a stretch may begin; before plan_end_of_load. */
+muster_time plan_stretch_start(const struct aim *a);
+/* Insert time at such a place. by: at most the baseline's `stretch_max`. */
+void plan_stretch(const struct aim *a, muster_time at, muster_dur by);
+/* Whether the fuzzer has done so. Works for any frame with a scenario. */
+bool plan_is_stretched(const struct muster_plan *p, const struct muster_plan_frame *f);
+/* The number of waits at which its run is given up; 0: there is no limit. */
+uint64_t plan_waits_max(const struct muster_plan *p, const struct muster_plan_frame *f);
+/* In some finished plans, end the load with the last fault, before it can repair the damage. */
+void plan_end_load_early(const struct muster_strategy_turn *t, struct muster_random *r);
+
+/* ---- service_patterns.c ---- */
+
+/* After the baseline: set b->stretch_max, and a bit in g->service_patterns for each that suits. */
+void plan_learn_service(struct muster_guide *g, struct muster_baseline *b,
+                        const struct muster_plan_frame *f);
+/* Generate the input for t->step, which has no entry if none fits. Returns the strategy that it
+ * belongs to. Some pattern must suit. */
+uint32_t plan_service_pattern(const struct muster_strategy_turn *t);
+bool plan_has_burst(const struct muster_plan *p);
+
+#endif

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Some inputs ask more of a system than its scenario does: a longer run, a burst of requests, or
+ * items that outlive a wipe of Redis. A failure that follows from this alone is no finding. */
+#include "sim/fuzz/services.h"
+#include "sim/runner/fuzz.h"
+#include "sim/trace/stored_failure.h"
+
+#define SHORTER 4 /* divides a stretch that the system does not survive without faults */
+
+static muster_fault_set kinds_of(const struct muster_plan *p)
+{
+    muster_fault_set kinds = 0;
+    for (uint32_t i = 0; i < p->count; i++)
+        kinds |= muster_fault_only(p->entry[i].fault);
+    return kinds;
+}
+
+/* As when items expire, or a driver has done all its work. */
+static bool fails_without_faults(struct muster_fuzz *x, const struct muster_plan *p,
+                                 const char *property)
+{
+    struct muster_memory m = {0};
+    struct muster_plan *calm = muster_memory_take(&m, sizeof *calm);
+    char *text = muster_memory_take(&m, MUSTER_PLAN_TEXT_MAX);
+    struct muster_run_result result = {0};
+    struct muster_verdict verdict = {0};
+    muster_plan_copy(calm, p);
+    calm->count = 0;
+    muster_plan_write(calm, text);
+    struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, x->registry, NULL);
+    assert(s);
+    (void)muster_run_seed(&(struct muster_run_order){s, s->seed_first, &x->runner.first}, &verdict,
+                          &result);
+    muster_scenario_free(s);
+    muster_memory_free(&m);
+    return result.code != MUSTER_REPORT_PASSED && strcmp(result.property, property) == 0;
+}
+
+static enum muster_fuzz_excuse find_excuse(struct muster_fuzz *x, uint32_t input,
+                                           const struct muster_run_result *result)
+{
+    const struct muster_plan_frame *f = &x->frames[x->frame_of[input]];
+    const struct muster_plan *p = &x->plans[input];
+    if (x->told[input].stopped_at > 0)
+        return MUSTER_EXCUSE_COST;
+    if (x->text[input] || !f->real_programs || result->code == MUSTER_REPORT_PASSED ||
+        result->code > MUSTER_REPORT_UNMET)
+        return MUSTER_EXCUSE_NONE;
+    if (muster_stored_failure_of(result->property).subject == MUSTER_ABOUT_LOST_ITEMS &&
+        muster_faults_unasked(f->scenario, kinds_of(p) & MUSTER_STORE_WIPES))
+        return MUSTER_EXCUSE_WIPE;
+    if (plan_is_stretched(p, f) && fails_without_faults(x, p, result->property))
+        return MUSTER_EXCUSE_LENGTH;
+    /* The host's own control run has the bursts, and has found fault with the commands. */
+    return result->cannot_start && plan_has_burst(p) ? MUSTER_EXCUSE_BURST : MUSTER_EXCUSE_NONE;
+}
+
+void muster_fuzz_excuse(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result)
+{
+    struct muster_fuzz_told *told = &x->told[input];
+    told->excuse = find_excuse(x, input, result);
+    if (told->excuse == MUSTER_EXCUSE_NONE)
+        return;
+    memcpy(told->excused, result->text, sizeof told->excused);
+    told->exercised = false;
+    memset(told->judged, 0, sizeof told->judged);
+    *result = (struct muster_run_result){.scenario = result->scenario,
+                                         .seed = result->seed,
+                                         .events = result->events,
+                                         .simulated = result->simulated};
+}
+
+void muster_fuzz_learn_excuse(struct muster_fuzz *x, uint32_t input)
+{
+    static const char *const notes[] = {
+        [MUSTER_EXCUSE_COST] = "gets shorter outages, because a long run was stopped",
+        [MUSTER_EXCUSE_LENGTH] = "gets shorter outages, because a long run fails without faults",
+        [MUSTER_EXCUSE_BURST] = "gets no more bursts of requests, because they alone make it fail",
+        [MUSTER_EXCUSE_WIPE] = "loses items when Redis is wiped, which counts only if `fuzz.often` "
+                               "lists that fault",
+    };
+    struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[input]];
+    const struct muster_fuzz_told *told = &x->told[input];
+    const struct muster_stretch tried = x->plans[input].stretch;
+    muster_dur limit = b->observed.stretch_max;
+    assert(told->excuse != MUSTER_EXCUSE_NONE);
+    if (told->excuse == MUSTER_EXCUSE_COST)
+        limit = muster_time_since(told->stopped_at, tried.at) / 2;
+    else if (told->excuse == MUSTER_EXCUSE_LENGTH)
+        limit = tried.by / SHORTER;
+    b->observed.stretch_max = muster_time_min(b->observed.stretch_max, limit);
+    b->observed.fails_in_bursts |= told->excuse == MUSTER_EXCUSE_BURST;
+    if (!(b->noted_excuses >> told->excuse & 1))
+        x->say("note: %s %s: %s", x->plans[input].name, notes[told->excuse], told->excused);
+    b->noted_excuses |= (uint8_t)(1U << told->excuse);
+}

@@ -1,0 +1,7 @@
+# failure: recovery.*succeeds without faults
+# no explore: it needs a long outage
+version: 2
+include: [scenario.yaml]
+stretch: {at: 2s, by: 10m}
+timeline:
+  - {at: 2s, crash: backend, for: 8m}

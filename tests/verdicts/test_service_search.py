@@ -1,0 +1,231 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The fuzzer begins with ordinary failures, and then changes a run's length and load."""
+import json
+import re
+import shutil
+
+import pytest
+
+from program_pairs import PAIRS
+
+pytestmark = pytest.mark.ci
+
+WIPES = {'store_flushall', 'store_restore', 'store_evict'}
+PROGRAM = r"""
+    require './Pair.pm';
+    sub dial {
+        my $peer = new_socket();
+        my $address = Socket::inet_aton($_[0]) // return;
+        connect($peer, Socket::pack_sockaddr_in($_[1], $address)) ? $peer : undef;
+    }
+    sub redis {
+        my $peer = dial($ENV{REDIS_URL} =~ m{//(.*):(\d+)}) // return;
+        syswrite $peer, "@_\r\nQUIT\r\n";
+        join '', <$peer>;
+    }
+    eval shift;
+    die $@ if $@;
+"""
+LIST = 'serve(sub { save("all", load("all") . " $_[0]") if $_[0] ne "list"; load("all") })'
+ITEMS = {'write': """perl p.pl 'exit !ask("app", $ENV{ID})' """,
+         'read': """perl p.pl 'print ask("app", "list") // die' """,
+         'clients': ['client'], 'every': '1s'}
+REDIS_ITEMS = {**ITEMS, 'write': """perl p.pl 'exit(redis("SADD s $ENV{ID}") !~ /^:/)' """,
+               'read': """perl p.pl '($_ = redis("SMEMBERS s")) =~ /^[*].*OK/s or die; print' """}
+
+
+def perl(code, **keys):
+    return {'run': ['perl', 'p.pl', code], **keys}
+
+
+def write(project, groups, **keys):
+    shutil.copy(PAIRS / 'Pair.pm', project.path)
+    project.write('p.pl', PROGRAM)
+    client = {'client': {'idle': True}} if 'workload' in keys else {}
+    project.write('s.yaml', {'version': 2, 'duration': '8s', **keys,
+                             'cluster': {'process': 'command', 'groups': {**groups, **client}}})
+
+
+def fuzz(runs, *more):
+    return 'fuzz', 's.yaml', '--runs', runs, '--shrink-time', 0, *more
+
+
+def edit(project, name, old, new):
+    assert old in project.read(name)
+    project.write(name, project.read(name).replace(old, new))
+
+
+def with_pair(name):
+    return pytest.mark.parametrize('pair', [name], indirect=True)
+
+
+# ---- ordinary failures first ----
+
+def test_first_input_is_a_late_power_failure(project):
+    write(project, {'app': perl(LIST.replace('save', 'write_file').replace('load', 'read_file'))},
+          workload=ITEMS)
+    assert 'no_lost_items' in project.fails(*fuzz(1))
+    [finding] = project.glob('findings/*.yaml')
+    assert re.search(r'at: 5[.\d]*m?s, for: \S+ crash: app}', finding.read_text())
+
+
+@pytest.mark.parametrize('entry, keys, breaks', [
+    ({}, {}, False), ({'silent': True}, {}, False), ({'endpoint': 'db'}, {}, True),
+    ({}, {'finding': {'format': 2, 'scenario': 's', 'property': 'service_runs', 'message': 'x'}},
+     True)])
+def test_reset_spares_localhost_unless_named_or_in_an_old_finding(project, entry, keys, breaks):
+    echo = ('$l = new_socket(); bind $l, Socket::pack_sockaddr_in(7000, Socket::INADDR_ANY());'
+            'listen $l, 1; accept $p, $l; syswrite $p, $_ while <$p>; idle()')
+    ping = ('sleep 1; $p = dial("127.0.0.1", 7000);'
+            'while (sleep 1) { syswrite $p, "x\\n"; line_in_time(sub { <$p> }) or die }')
+    write(project, {'app': perl(ping), 'db': perl(echo, network='app')}, **keys,
+          timeline=[{'at': '3500ms', 'reset': 'app', 'optional': True, **entry}])
+    (project.fails if breaks else project.passes)('run', 's.yaml')
+
+
+def test_items_in_redis_are_wiped_only_on_request(project):
+    write(project, {}, workload=REDIS_ITEMS)
+    output = project.passes(*fuzz(8, '--left-out'))
+    assert all(kind in output for kind in WIPES) and 'opt-in' in output
+    write(project, {}, workload=REDIS_ITEMS, fuzz={'often': ['store_flushall']})
+    assert 'no_lost_items' in project.fails(*fuzz(12, '--fail-fast'))
+
+
+def test_leader_gets_wipes_that_do_not_count_against_items(project):
+    write(project, {'app': perl('print "leading\\n"; idle()', leads={'output': 'leading'})},
+          workload=REDIS_ITEMS, fuzz={'without': ['exec'], 'length': '10ms..1s'})
+    assert 'loses items when Redis is wiped' in project.passes(*fuzz(24))
+
+
+def test_wipes_come_late_and_make_a_finding_of_their_own(project):
+    count = ('while (sleep 1) { line_in_time(sub { redis("INCR n") }) =~ /^:(\\d+)/ or next;'
+             'die "gap\\n" if $n && $1 != $n + 1; $n = $1 }')
+    write(project, {'app': perl(count)}, fuzz={'length': '10ms..2s'})
+    assert not re.search(r'store_(flushall|evict|restore) \d', project.fails(*fuzz(20)))
+    output = project.fails('fuzz', 's.yaml', '--runs', 90, '--json', 'out.json')
+    ordinary, wiped = json.loads(project.read('out.json'))['findings']
+    assert not WIPES & set(ordinary['faults']) and WIPES & set(wiped['faults'])
+    assert ordinary['id'] != wiped['id']
+    assert 'without: [store_flushall, store_restore, store_evict]' in output
+
+
+def test_new_restarts_only_a_program_with_a_dependency(project):
+    write(project, {})
+    project.passes('new', 'with.yaml', '--', 'perl', 'p.pl', 'redis("PING"); idle()')
+    project.passes('new', 'without.yaml', '--', 'perl', 'p.pl', 'idle()')
+    assert 'restart_after: 1s' in project.read('with.yaml')
+    assert 'restart_after' not in project.read('without.yaml')
+
+
+@with_pair('lease-ignores-refusal')
+def test_correct_lease_needs_overlap(pair):
+    pair.fix()
+    edit(pair, 'tenant.pl', 'nap(1);', 'nap(0.1) for 1 .. 10;')
+    pair.passes('run', 'faults.yaml', '--strict')
+    edit(pair, 'scenario.yaml', ', overlap: 15s', '')
+    assert 'one_leader' in pair.exits((1,), 'run', 'faults.yaml')
+
+
+# ---- stretched runs ----
+
+@with_pair('outage-outlasts-retries')
+@pytest.mark.parametrize('old, new', [
+    ('1', '600'), ('300', '1500'), ('1', '5000; alarm 5000; alarm 0')])
+def test_raising_a_timeout_is_no_fix(pair, old, new):
+    edit(pair, 'gateway.pl', '= 300;', f'= {old};')
+    pair.fails('fuzz', 'scenario.yaml', '--fail-fast', '--runs', 12, '--shrink-time', '10m')
+    [finding] = pair.glob('findings/*.yaml')
+    assert 'by: 20m' not in finding.read_text() or old == '300'
+    edit(pair, 'gateway.pl', f'PATIENCE = {old};', f'PATIENCE = {new};')
+    pair.passes('run', finding, '--seed', 1)
+    pair.fails('run', finding)
+
+
+@with_pair('outage-outlasts-retries')
+def test_limit_on_length_rules_out_a_stretch(pair):
+    pair.write('s.yaml', {'include': 'scenario.yaml', 'fuzz': {'length': '1ms..5s'}})
+    pair.passes(*fuzz(4))
+    pair.write('s.yaml', {'include': 'scenario.yaml', 'fuzz': {'until': '5s'}})
+    pair.fails(*fuzz(4))
+
+
+def simulated_seconds(project):
+    return json.loads(project.read('out.json'))['simulated_ns'] / 1e9
+
+
+def test_busy_cluster_is_not_stretched(project):
+    write(project, {'app': perl('nap(0.002) while 1', nodes=2)}, duration='2s')
+    project.passes(*fuzz(4, '--json', 'out.json'))
+    assert simulated_seconds(project) < 20
+
+
+def test_run_that_gets_busy_in_an_outage_is_stopped(project):
+    poll = 'while (1) { redis("PING") ? sleep 1 : map { nap(0.001) } 1 .. 100 }'
+    write(project, {'app': perl(poll)}, duration='4s')
+    assert 'too busy' in project.passes(*fuzz(3, '--json', 'out.json'))
+    assert simulated_seconds(project) < 200
+
+
+def test_program_that_ends_in_a_long_run_is_no_finding(project):
+    write(project, {'app': perl('sleep 200', nodes=2)})
+    assert 'a long run fails without faults' in project.passes(*fuzz(3))
+
+
+def test_stretch_has_few_requests_and_restarts(project):
+    write(project, {'app': perl('print "started\\n"; sleep 1 while redis("PING")',
+                                restart_after='1s')},
+          workload={'commands': [{'on': 'client', 'run': ['echo', 'asked'], 'every': '1s',
+                                  'concurrency': 1}]},
+          stretch={'at': '2s', 'by': '1h'}, timeline=[{'at': '2s', 'for': '1h', 'store': 'crash'}])
+    output = project.passes('logs', 's.yaml')
+    assert 16 < output.count('| asked') < 50 and 16 < output.count('| started') < 50
+
+
+def test_snapshots_and_corpus_serve_inputs_that_change_the_load(project, monkeypatch):
+    monkeypatch.setenv('MUSTER_SNAPSHOTS', 'check')
+    write(project, {'app': perl(LIST)}, workload=ITEMS, fuzz={'from': '1s'},
+          **{'finally': [{'on': 'client', **perl('exit !ask("app", "list")')}]})
+    assert re.search(r'([7-9]) runs started from a snapshot; \1 match',
+                     project.passes(*fuzz(8, '--corpus', 'corpus')))
+    saved = {path: path.read_text() for path in project.glob('corpus/*.yaml')}
+    assert 'stretch:' in ''.join(saved.values())
+    project.passes(*fuzz(0, '--corpus', 'corpus'))
+    assert project.glob('corpus/*.yaml') == list(saved)
+
+
+# ---- bursts and reconnections ----
+
+BURST = {'at': '2s', 'every': '1us', 'count': 20, 'exec': 'client', 'run': 'workload.write',
+         'may_fail': True}
+
+
+def test_extra_writes_are_checked(project):
+    write(project, {'app': perl('serve(sub { $all .= " $_[0]" })')}, workload=ITEMS,
+          timeline=[BURST, {'at': '2500ms', 'crash': 'app', 'for': '100ms'}])
+    assert 'lacks 22 ' in project.fails('run', 's.yaml')
+
+
+def test_page_that_only_a_burst_overfills_is_no_finding(project):
+    paged = LIST.replace('; load("all")', '; join " ", (split " ", load("all"))[0 .. 14]')
+    write(project, {'app': perl(paged)}, workload=ITEMS, fuzz={'length': '10ms..1s'})
+    assert 'gets no more bursts' in project.passes(*fuzz(3))
+
+
+@pytest.mark.parametrize('keys, message', [
+    ({'timeline': [{**BURST, 'run': 'workload.1'}]}, "there is no 'workload.1'"),
+    ({'timeline': [{**BURST, 'exec': 'app'}]}, 'must name nodes on which'),
+    ({'timeline': [{**BURST, 'may_fail': False}]}, "needs 'may_fail: true'"),
+    ({'stretch': {'at': '9s', 'by': '1m'}}, 'before the end'),
+    ({'stretch': {'at': '1s'}}, "'by'")])
+def test_bad_keys_are_refused(project, keys, message):
+    write(project, {'app': perl(LIST)}, workload=ITEMS, **keys)
+    assert message in project.exits((65,), 'run', 's.yaml')
+
+
+def test_redis_fails_again_during_the_reconnection(project):
+    client = ('sub ping { syswrite $p, "PING\\r\\n"; <$p> }'
+              'while (1) { nap(0.2); $p = dial($ENV{REDIS_URL} =~ m{//(.*):(\\d+)}) or next;'
+              'ping() or die "in the handshake\\n" for 1 .. 3; nap(0.2) while ping() }')
+    write(project, {'app': perl(client)}, fuzz={'faults': ['store_crash', 'store_reset']})
+    assert 'in the handshake' in project.fails(*fuzz(9, '--fail-fast'))
+    assert 'net.opened' in project.glob('findings/*.yaml')[0].read_text()
