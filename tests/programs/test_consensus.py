@@ -51,6 +51,7 @@ def filtered_library(directory, edit):
     script = directory / "build-node"
     script.write_text(f'#!/bin/sh\ncd "{SUITE}/hashicorp-raft" && exec ./build-node "$@"\n')
     script.chmod(0o755)
+    edit = edit.replace("NODE |", "NODE | stdbuf -oL sed '/^raft /d' |")  # a pipe delays them
     (directory / "scenario.yaml").write_text(json.dumps({
         "version": 2, "include": str(SUITE / "hashicorp-raft/scenario.yaml"),
         "fuzz": {"faults": ["clock_drift"]},  # the library's own bugs are not the subject here
@@ -163,8 +164,9 @@ def test_a_flood_of_messages_fails_only_after_the_faults(start, code, more, tmp_
 
 
 @pytest.mark.ci
-def test_a_library_may_lack_membership_changes_and_transfers(tmp_path):
-    path = filtered_library(tmp_path, "stdbuf -oL sed /cluster/Q | NODE") / "scenario.yaml"
+@pytest.mark.parametrize("node", ["NODE", "NODE | cat"], ids=["raft lines", "no raft lines"])
+def test_a_library_may_lack_membership_changes_and_transfers(node, tmp_path):
+    path = filtered_library(tmp_path, f"stdbuf -oL sed /cluster/Q | {node}") / "scenario.yaml"
     path.write_text(json.dumps({**json.loads(path.read_text()),
                                 "parameters": {"membership": False, "transfer": False},
                                 "timeline": [{"at": "2s", "crash": "follower", "for": "6s"},

@@ -7,6 +7,8 @@ import pytest
 
 from build_directory import ROOT
 
+pytestmark = pytest.mark.ci
+
 SUITE = ROOT / "examples/consensus"
 # n1 leads term 2, and has committed entry 2 with n2.
 BEGIN = """all start; all term 1; all snapshot 1 1 n1,n2,n3; all loaded; all !restored 0;
@@ -44,6 +46,9 @@ BROKEN = [  # each by its last line
     ("one_leader", "sends as", "n2 append n3 2 2 2 1"),
     ("one_leader", "creates entry 3", "n2 entry 3 2 7 -"),
     ("handover", "to n3", "n1 handover n3 2"),
+    ("handover", "new voter", THIRD.replace("7 -", "7 n1,n2").replace("n2 ack n1 2 3;", "") +
+     "n1 commit 3; n1 entry 4 2 8 n1,n2,n3; n2 entry 4 2 8 n1,n2,n3; n1 commit 4;"
+     "n1 snapshot 4 2 n1,n2,n3; n1 handover n3 2"),
     ("append_only", "entry 3", "n1 entry 3 2 7 -; n1 cut 3 3"),
     ("log_matching", "other data", "n3 term 2; n3 entry 2 2 9 -"),
     ("log_matching", "after another", N2_LEADS + "n2 entry 3 3 0 -; n2 entry 4 3 0 -;"
@@ -189,6 +194,19 @@ def test_a_known_break_excuses_only_its_case(project):
     story = BEGIN + NON_VOTER_READ
     assert "non_voters was broken" in tell(project, 0, story, **known)
     assert "no quorum has answered" in tell(project, 1, story + "n1 ask 6; n1 read 6", **known)
+
+
+def test_a_node_that_never_started_is_in_no_quorum(project):
+    story = BEGIN + "n1 entry 3 2 7 -; n1 commit 3"
+    write(project, story)
+    project.write("s.yaml", project.read("s.yaml").replace('"990ms", "pause": "all"',
+                                                           '"0ms", "pause": "n3"'))
+    assert "no quorum has stored" in project.fails("run", "s.yaml")
+
+
+def test_the_starter_comes_with_the_checker(project):
+    project.passes("new", "--example", "consensus/starter")
+    assert len(project.glob("examples/consensus/raft/*")) == len(list(SUITE.glob("raft/*")))
 
 
 def test_a_misspelled_known_break_is_refused(project):

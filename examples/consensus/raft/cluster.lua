@@ -50,12 +50,12 @@ function cluster.voters_at(index)
   return voters.UNKNOWN
 end
 
--- A node that reports nothing gets the benefit of the doubt.
+-- A node that is ready, but reports nothing, gets the benefit of the doubt.
 function cluster.has_stored(name, index, term)
   local n = cluster.nodes[name]
   if not n then return false end
   local log = n.old_log or n.log
-  return not n.reports or log:has(index, term) and log:is_durable(index)
+  return n.is_silent or log:has(index, term) and log:is_durable(index)
 end
 
 for _, name in ipairs(members) do

@@ -128,7 +128,8 @@ end
 function on.handover(n, to, term)
   if n.term ~= term or leaders[term] ~= n.name then return end
   local last = n.log.last
-  local is_new = voters.has(n.voters, to) and not voters.has(n.log:voters_at(last - 1) or to, to)
+  local before = last > n.log.base and n.log:voters_at(last - 1) or cluster.voters_at(last - 1)
+  local is_new = voters.has(n.voters, to) and not voters.has(before, to)
   demand(is_new and "handover.new_voter" or "handover", cluster.has_stored(to, last, n.log:term_at(last)),
     "hands over to %s%s, which lacks entry %d", is_new and "the new voter " or "", to, last)
 end
@@ -140,7 +141,7 @@ local function lead(n, term)
   local grants = campaign_of(n, term).grants
   demand("elected_by_quorum", voters.any_quorum(n.term_voters, function(name)
     if name == n.name then return n.ballots[term] == name or vote_in(n, term) == name end
-    return grants[name] or nodes[name] and not nodes[name].reports
+    return grants[name] or nodes[name] and nodes[name].is_silent
   end), "leads term %d without the votes of a quorum", term)
   for i = math.max(n.log.base, cluster.commit - cluster.WINDOW, 1), cluster.commit do
     local chosen = cluster.chosen[i]

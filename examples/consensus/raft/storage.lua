@@ -28,7 +28,8 @@ end
 function on.start(n)
   n.old_log = n.old_log or n.log
   n.log, n.term, n.vote = Log.new(), 0, nil
-  n.reports, n.loads, n.began_term = true, n.loads + 1, nil
+  n.reports, n.is_silent = true, false
+  n.loads, n.began_term = n.loads + 1, nil
 end
 
 function on.loaded(n)

@@ -1,18 +1,16 @@
-# A leader stalls before it reads the entries for an append. Meanwhile its successor replaces them.
+# n3 is down. A leader's retry for it comes after a transfer, and has the successor's entries.
 version: 2
 include: ../scenario.yaml
 seeds: 1..2
 parameters:
   known_breaks: none
-  request: '{f = "write", key = "k1", value = id}'
+  request: '{f = "transfer", key = "cluster", value = "n" .. id % 2 + 1}'
 cluster:
   config:
     env: {SNAPSHOT_ENTRIES: 1000}
-workload: {vary: false}
+workload: {vary: false, when: null}
 timeline:
-  - {at: 2s, name: leader, as: old}
-  - {at: 2s, partition: [[old], [followers]], for: 2s}
-  - {after: 2s, when: code.entered, function: setupAppendEntries, of: old, stall: old, by: 5s}
+  - {at: 1ms, crash: n3, for: 8s}
 lenient: true
 expect_failure: {raft_sends_own_log: sometimes}
 finding:

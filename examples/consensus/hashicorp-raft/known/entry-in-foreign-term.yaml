@@ -2,7 +2,7 @@
 # term, which the entry then gets.
 version: 2
 include: ../scenario.yaml
-seeds: 22..39
+seeds: 22..27
 parameters:
   request: '{f = "write", key = "k1", value = id}'
 workload: {vary: false, concurrency: 1, every: 1ms..600ms, when: null}

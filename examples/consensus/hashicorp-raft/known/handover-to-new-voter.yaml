@@ -1,10 +1,11 @@
 # n3 is down, and is the target of a transfer just after it was added.
 version: 2
 include: ../scenario.yaml
-seeds: 1..2
+seeds: 2..5
 parameters:
-  known_breaks: none
-  request: '{f = ({"remove", "add", "transfer"})[id % 3 + 1], key = "cluster", value = "n3"}'
+  known_breaks: raft_read_quorum.non_voters
+  request: >-
+    {f = id < 60 and "remove" or id < 90 and "add" or "transfer", key = "cluster", value = "n3"}
 workload: {vary: false}
 timeline:
   - {at: 1ms, crash: n3, for: 8s}

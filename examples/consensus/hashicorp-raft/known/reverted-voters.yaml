@@ -1,11 +1,12 @@
-# n3's transport stalls on a snapshot request. It is installed after its retry and n2's removal.
+# n3's transport stalls on a snapshot request. It is installed after its retry and a removal.
 version: 2
 include: ../scenario.yaml
-seeds: 1..2
+seeds: 2..5
 parameters:
   request: >-
     id <= 50 and {f = "write", key = "k1", value = id} or
-    id <= 150 and {f = "read", key = "k1"} or {f = "remove", key = "cluster", value = "n2"}
+    id <= 150 and {f = "read", key = "k1"} or
+    {f = "remove", key = "cluster", value = context.node == "n1" and "n2" or "n1"}
 cluster:
   config:
     env: {SNAPSHOT_ENTRIES: 4, TRAILING_ENTRIES: 1}

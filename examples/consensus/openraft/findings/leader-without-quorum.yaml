@@ -2,7 +2,7 @@
 # default settings, its heartbeats keep n1 from voting for n3.
 version: 2
 include: ../scenario.yaml
-seeds: 1
+seeds: 4
 parameters:
   request: >-
     id <= 60 and {f = "transfer", key = "cluster", value = "n2"} or
