@@ -45,7 +45,7 @@ local function see_event(n, e)
   if e.event == "restart" then
     cluster.restart(n)
   elseif not n.reports then
-    n.is_silent = n.is_silent or e.event == "service_ready"
+    n.is_silent = n.is_silent or e.event == "node_ready"
     has_silent_leader = e.event == "leader_elected"
   elseif e.event == "leader_elected" and e.epoch > 0 then
     begin({}, e, "leader " .. e.epoch)

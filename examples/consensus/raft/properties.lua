@@ -21,7 +21,7 @@ return function(known_breaks)
   always("raft_lines", function(e)
     local kind = e.event
     if kind == "printed" and e.data:find("^raft ") or kind == "leader_elected" or kind == "restart" or
-       kind == "applied" or kind == "restored" or kind == "snapshot" or kind == "service_ready" or
+       kind == "applied" or kind == "restored" or kind == "snapshot" or kind == "node_ready" or
        kind == "end" then
       if not known.all then return require "raft.checker"(e, known) end
       remark("Raft's own rules are not checked, because `known_breaks` is `all`")
