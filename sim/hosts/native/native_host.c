@@ -13,6 +13,7 @@
 #include "sim/hosts/native/native_replies.h"
 #include "sim/hosts/native/native_sustained_load.h"
 #include "sim/hosts/native/native_test_nodes.h"
+#include "sim/hosts/native/native_verdict_cache.h"
 #include "sim/hosts/native/native_workload.h"
 #include "sim/luck.h"
 #include "sim/scenario/finding_key.h"
@@ -417,6 +418,7 @@ void muster_native_register(void)
     host.close = close_run;
     muster_supervisor_on_memory_short = muster_memory_short;
     (void)native_java_was_seen();
+    native_verdict_cache_open();
     muster_host_register(&host);
     (void)muster_system_register(&system);
 }

@@ -2,6 +2,7 @@
 /* See native_sustained_load.h. */
 #include "sim/hosts/native/native_sustained_load.h"
 
+#include "sim/hosts/native/native_verdict_cache.h"
 #include "sim/world/calm.h"
 #include "sim/world/goals.h"
 #include "sim/world/overtime.h"
@@ -295,7 +296,13 @@ static bool applies(struct native_run *run)
            is_system_restored(w);
 }
 
-static void violate(struct muster_world *w, const struct comparison *c, uint32_t source)
+static void violate(struct muster_world *w, const char *text)
+{
+    overtime_defer(w, &muster_recovery_property, text);
+    w->overtime->is_degraded = true;
+}
+
+static void report_gap(const struct native_run *run, const struct comparison *c, uint32_t source)
 {
     const struct sample *s = &c->faulty.sample[source];
     char text[OVERTIME_TEXT_SIZE];
@@ -306,8 +313,8 @@ static void violate(struct muster_world *w, const struct comparison *c, uint32_t
                                                    : "the service stays degraded",
                    (c->faulty.stopped - c->faulty.calm) / MUSTER_SECOND, permille(s->tally) / 10,
                    permille(c->control.sample[source].tally) / 10, s->failure);
-    overtime_defer(w, &muster_recovery_property, text);
-    w->overtime->is_degraded = true;
+    native_verdict_cache_add(run, text);
+    violate(run->world, text);
 }
 
 /* It has no figures, so that the notes of many runs are one. */
@@ -339,7 +346,12 @@ void native_load_judge(struct native_run *run)
         order.sample[i].is_wanted = is_doubtful(run, i);
         has_doubt |= order.sample[i].is_wanted;
     }
-    if (!has_doubt || !applies(run) || !compare(run, &order, &c))
+    if (!has_doubt || !applies(run))
+        return;
+    const char *known = native_verdict_cache_find(run);
+    if (known)
+        violate(w, known);
+    if (known || !compare(run, &order, &c))
         return;
     if (s->is_impatient && find_gap(&c, LARGE) < SOURCES) {
         w->overtime->gave_up_early = true;
@@ -352,7 +364,7 @@ void native_load_judge(struct native_run *run)
             return;
     }
     if (find_gap(&c, LARGE) < SOURCES)
-        violate(w, &c, find_gap(&c, LARGE));
+        report_gap(run, &c, find_gap(&c, LARGE));
     else if (find_gap(&c, SMALL) < SOURCES)
         note(w, find_gap(&c, SMALL));
 }
