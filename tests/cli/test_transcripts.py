@@ -4,6 +4,7 @@
 import os
 import re
 import shutil
+import subprocess
 import tempfile
 from pathlib import Path
 
@@ -54,6 +55,15 @@ def go(home):
     (home.parent / 'bin/go').symlink_to(shutil.which('go'))
 
 
+def minio(home):
+    if not shutil.which('micromamba'):
+        pytest.skip('not applicable: MinIO needs micromamba, which Debian lacks')
+    prefix = home.parent / 'minio'
+    subprocess.run(['micromamba', 'create', '-qy', '-p', prefix, '--override-channels', '-c',
+                    'conda-forge', 'minio-server=2025.01.20.14.49.07'], check=True)
+    (home.parent / 'bin/minio').symlink_to(prefix / 'bin/minio')
+
+
 def container_engine(home):
     (home.parent / 'image').write_bytes(python_image())
     docker = home.parent / 'bin/docker'
@@ -93,6 +103,9 @@ ROWS = [
     row('test-containers', SLOW, NATIVE, setup=container_engine, programs=['curl']),
     row('upgrade-a-server', CI, NATIVE, setup=redis_server, programs=['redis-check-rdb']),
     row('troubleshoot', CI, NATIVE, programs=['curl']),
+    row('test-an-s3-client', SLOW, NATIVE, setup=minio, programs=['curl']),
+    row('use-a-mac', CI, NATIVE),
+    row('trigger-a-fault', CI, NATIVE),
     row('aim-a-fault', CI, NATIVE, programs=['curl']),
     row('crash-recovery', CI, NATIVE),
     row('fail-dns', CI, NATIVE, setup=redis_server, programs=['redis-check-rdb']),
