@@ -30,6 +30,15 @@ unsigned muster_supervisor_count_threads(int node)
     return count;
 }
 
+unsigned muster_supervisor_count_spawned(int node)
+{
+    const struct sv_thread *t;
+    unsigned count = 0;
+    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+        count += t->id != t->process->id;
+    return count;
+}
+
 bool muster_supervisor_is_stuck(void)
 {
     if (sv.suspended || sv.heap_size > (size_t)sv.node_count) /* this is asked at every step */

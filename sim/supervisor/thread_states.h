@@ -5,8 +5,9 @@
 
 #include <stdbool.h>
 
-/* Callbacks may call this one. */
+/* Callbacks may call these two. The second leaves out the first thread of each process. */
 unsigned muster_supervisor_count_threads(int node);
+unsigned muster_supervisor_count_spawned(int node);
 /* Whether all threads of all nodes wait, and no timer or packet is left that could wake one. */
 bool muster_supervisor_is_stuck(void);
 /* Describe each thread of a node and its stack, line by line. Go, the JVM and Python know their

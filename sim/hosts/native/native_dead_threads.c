@@ -3,7 +3,8 @@
  *
  * A control run without the faults must show that they are the cause. Pools replace such a thread,
  * and one that serves a single request needs no successor. So it is a warning only if the node ends
- * with fewer threads than it had then, and than in the control run. Otherwise it is a note. */
+ * with fewer threads than it had then, and than in the control run. Otherwise it is a note. The
+ * first thread of a process does not count, because children and commands come and go. */
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/hosts/command/thread_death.h"
@@ -51,7 +52,7 @@ void native_dead_threads_read(struct native_node *n, const char *line)
         all = n->now.dead_threads = muster_memory_take(&n->run->memory, sizeof *all);
     if (all->count < NAMES_MAX && !has_name(all, report.name))
         all->at[all->count++] = (struct dead_thread){
-            report, n->run->saw_fault, muster_supervisor_count_threads((int)n->index)};
+            report, n->run->saw_fault, muster_supervisor_count_spawned((int)n->index)};
 }
 
 void native_dead_threads_finish(struct native_node *n)
@@ -61,7 +62,7 @@ void native_dead_threads_finish(struct native_node *n)
     struct dead_threads *all = n->now.dead_threads;
     if (!all)
         return;
-    all->survivors = muster_supervisor_count_threads((int)n->index);
+    all->survivors = muster_supervisor_count_spawned((int)n->index);
     for (const struct dead_thread *t = all->at; t < all->at + all->count; t++)
         if (t->follows_fault)
             native_clue(n, MUSTER_CLUE_THREAD,
@@ -79,7 +80,7 @@ static const void *take_census(const struct native_run *run)
     for (uint32_t p = 0; p < run->scenario->members; p++) {
         const struct dead_threads *own = run->node[p].now.dead_threads;
         all[p] = own ? *own : (struct dead_threads){0};
-        all[p].survivors = muster_supervisor_error() ? 0 : muster_supervisor_count_threads((int)p);
+        all[p].survivors = muster_supervisor_error() ? 0 : muster_supervisor_count_spawned((int)p);
     }
     return all;
 }
@@ -105,8 +106,8 @@ static void report(const struct native_node *n, const struct dead_threads *contr
                       error[0] ? error : "an uncaught exception");
         if (all->survivors < t->threads && all->survivors < control->survivors &&
             !overtime_excuse(w) && !overtime_spares(w, n->index))
-            service_warn(w, "thread '%s' of %s died after a fault, and was not replaced", name,
-                         n->name);
+            service_warn(w, "thread '%s' of %s died after a fault, and was not replaced; catch "
+                            "its error", name, n->name);
     }
 }
 
