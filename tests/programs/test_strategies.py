@@ -63,7 +63,7 @@ class Strategies(SearchCase):
 
     def test_a_resumed_campaign_continues_the_schedule(self):
         self.write({})
-        self.assertEqual(set(self.used(self.report(0, 1, "--corpus", "c"))), {"sweep"})
+        self.assertEqual(set(self.used(self.report(0, 2, "--corpus", "c"))), {"sweep"})
         self.assertEqual(set(self.used(self.report(0, 1, "--corpus", "c"))), {"corpus", "tour"})
 
     @pytest.mark.ci

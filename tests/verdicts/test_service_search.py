@@ -130,12 +130,12 @@ def test_correct_lease_needs_overlap(pair):
 
 @with_pair('outage-outlasts-retries')
 @pytest.mark.parametrize('old, new', [
-    ('1', '600'), ('300', '1500'), ('1', '5000; alarm 5000; alarm 0')])
+    ('1', '600'), ('100', '700'), ('1', '1200; alarm 1200; alarm 0')])
 def test_raising_a_timeout_is_no_fix(pair, old, new):
     edit(pair, 'gateway.pl', '= 300;', f'= {old};')
     pair.fails('fuzz', 'scenario.yaml', '--fail-fast', '--runs', 12, '--shrink-time', '10m')
     [finding] = pair.glob('findings/*.yaml')
-    assert 'by: 20m' not in finding.read_text() or old == '300'
+    assert 'by: 20m' not in finding.read_text()
     edit(pair, 'gateway.pl', f'PATIENCE = {old};', f'PATIENCE = {new};')
     pair.passes('run', finding, '--seed', 1)
     pair.fails('run', finding)

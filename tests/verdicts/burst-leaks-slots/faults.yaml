@@ -1,5 +1,6 @@
-# failure: recovery.*succeeds without faults
+# failure: service_runs.*no slot is left
 # no explore: it needs a burst, not a crash
+# tier: slow
 version: 2
 include: [scenario.yaml]
 timeline:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Bug: a request that has waited in a long queue for a hung backend never returns its slot.
+# Bug: requests that queue up for a hung backend keep their slots, until none is left.
 require './Pair.pm';
 $FIXED = 0;
 $LONG_QUEUE = 8;
@@ -7,9 +7,8 @@ $LONG_QUEUE = 8;
 exit(ask('pool', 'work') ne 'ok') if $ARGV[0] eq 'request';
 serve(sub { 'ok' }) if $ARGV[0] eq 'backend';
 serve(sub {
-    return 'full' if $has_leaked;
     if (time <= $retry_at && time >= $retry_at - 1) {
-        $has_leaked = !$FIXED && ++$queued >= $LONG_QUEUE;
+        die "no slot is left\n" if !$FIXED && ++$queued >= $LONG_QUEUE;
         return 'timeout';
     }
     $queued = 0;

@@ -1,4 +1,4 @@
-# failure: recovery.*succeeds without faults
+# failure: finally.*it has given up
 # no explore: it needs a long outage
 version: 2
 include: [scenario.yaml]

@@ -4,12 +4,12 @@ require './Pair.pm';
 $FIXED = 0;
 $PATIENCE = 300;
 
-exit(ask('gateway', 'get') ne 'ok') if $ARGV[0] eq 'request';
 serve(sub { 'ok' }) if $ARGV[0] eq 'backend';
-serve(sub {
-    return 'closed' if $has_given_up;
-    my $reply = ask('backend', 'get');
-    $failing_since = $reply ? 0 : $failing_since || time;
-    $has_given_up = !$FIXED && $failing_since && time - $failing_since > $PATIENCE;
-    $reply // 'error';
-});
+$waited = 0;
+while ($FIXED || $waited <= $PATIENCE) {
+    my $pause = 1 + $waited / 8;
+    nap($pause);
+    $waited = ask('backend', 'get') ? 0 : $waited + $pause;
+}
+write_file('closed', '');
+idle();

@@ -5,6 +5,6 @@ cluster:
   process: command
   groups:
     backend: {run: [perl, gateway.pl, backend], ready: {output: ready}}
-    gateway: {run: [perl, gateway.pl], ready: {output: ready}}
-    client: {idle: true}
-workload: {commands: [{on: client, run: [perl, gateway.pl, request], every: 1s, concurrency: 1}]}
+    gateway: {run: [perl, gateway.pl], after: [backend]}
+finally:
+  - {on: gateway, run: [sh, -c, '[ ! -e $MUSTER_STATE/closed ] || ! echo it has given up']}
