@@ -85,7 +85,7 @@ class EarlyInputs(SearchCase):
           return e.event ~= "pause" or e.member ~= "c1" or e.at > 1000, "hit" end)"""
         self.write({}, duration="6s", fuzz={"faults": ["pause", "crash"]},
                    cluster={"nodes": ["a1", "a2", "b1", "b2", "c1", "c2"], "script": script})
-        self.assertIn("pause: c1", self.finding(6))
+        self.assertIn("pause: c1", self.finding(8))
 
 
 class Maintenance(SearchCase):
@@ -116,11 +116,11 @@ class Maintenance(SearchCase):
         self.write({"time": "virtual"}, cluster=cluster, version=1)
         self.fuzz(0, 12)
         self.write({}, cluster=cluster, fuzz={"faults": ["stop", "restart"]})
-        self.assertRegex(self.finding(12), "config: new.*config: first")
+        self.assertRegex(self.finding(16), "config: new.*config: first")
 
     def test_version_2_upgrades_by_default(self):
         self.write({}, cluster=versions("[ $V = 2 ] && exit 1"))
-        self.assertIn("config: new", self.finding(2))
+        self.assertIn("config: new", self.finding(4))
 
     def test_it_runs_the_commands_of_the_scenario(self):
         self.write(perl("sleep 1 until -e '/tmp/a'"),

@@ -331,7 +331,8 @@ void native_load_judge(struct native_run *run)
 {
     struct muster_world *w = run->world;
     const struct muster_scenario *s = run->scenario;
-    const muster_dur patience = overtime_patience(s);
+    /* Requests succeed again by now, so no back-off is left to wait for. */
+    const muster_dur patience = overtime_patience(s) - s->workload->stretch.by;
     const muster_time calm = world_undisturbed_since(w);
     const muster_time start = muster_time_max(calm, s->duration);
     struct comparison c;

@@ -41,6 +41,11 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
         if ((is_minimal && one.kinds == f->faults) || muster_fuzz_needs(file, one))
             f->debatable.kinds |= one.kinds;
     }
+    /* One wipe can stand in for another, in this finding and in the next campaign. */
+    const struct muster_fault_list wipes = {.kinds = kinds & MUSTER_STORE_WIPES};
+    if ((f->debatable.kinds & wipes.kinds) ||
+        (muster_fault_set_size(wipes.kinds) > 1 && muster_fuzz_needs(file, wipes)))
+        f->debatable.kinds |= MUSTER_STORE_WIPES & frame->base->possible;
     for (uint32_t bit = 1; bit <= variants; bit <<= 1)
         if ((variants & bit) && muster_fuzz_needs(file, (struct muster_fault_list){0, bit}))
             f->debatable.variants |= bit;
