@@ -93,14 +93,18 @@ func addMessage(l *kv.Lines, m *pb.Message) {
 		l.Add("append", to, term, m.Snapshot.Metadata.GetIndex(), m.Snapshot.Metadata.GetTerm(), 0)
 	case kind == pb.MsgAppResp:
 		l.Changed("ack", "ack", to, term, m.GetIndex())
-	case kind == pb.MsgTimeoutNow:
-		l.Add("handover", to, term)
 	}
 }
 
 // reportSaved comes after the Ready is saved, and before its messages are sent.
 func reportSaved(ready raft.Ready) {
 	kv.Report(func(l *kv.Lines) {
+		// The same Ready may have entries from after the transfer was aborted.
+		for _, m := range ready.Messages {
+			if m.GetType() == pb.MsgTimeoutNow {
+				l.Add("handover", nameOf(m.GetTo()), m.GetTerm())
+			}
+		}
 		addStored(l, ready)
 		if !raft.IsEmptyHardState(ready.HardState) {
 			l.Changed("commit", "commit", ready.HardState.GetCommit())
