@@ -129,7 +129,7 @@ function on.handover(n, to, term)
   if n.term ~= term or leaders[term] ~= n.name then return end
   local last = n.log.last
   local before = last > n.log.base and n.log:voters_at(last - 1) or cluster.voters_at(last - 1)
-  local is_new = before and voters.has(n.voters, to) and not voters.has(before, to)
+  local is_new = voters.has(n.voters, to) and not voters.has(before, to)
   demand(is_new and "handover.new_voter" or "handover", cluster.has_stored(to, last, n.log:term_at(last)),
     "hands over to %s%s, which lacks entry %d", is_new and "the new voter " or "", to, last)
 end
