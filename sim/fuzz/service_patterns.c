@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Long outages, bursts and interrupted reconnections: see services.h. */
+/* Long outages, bursts, interrupted reconnections and missed writes: see services.h. */
 #include "sim/fuzz/schedule.h"
 #include "sim/fuzz/services.h"
 
@@ -327,9 +327,44 @@ static void add_reconnections(const struct aim *a, struct dependency d, uint64_t
     }
 }
 
+/* ---- a node misses the last writes ---- */
+
+static struct muster_member_set find_servers(const struct aim *a)
+{
+    struct muster_member_set nodes = plan_members(a->f);
+    for (uint32_t node = 0; node < a->f->members; node++)
+        if (plan_sends_load(a->f, node))
+            muster_member_set_remove(&nodes, node);
+    return nodes;
+}
+
+static bool suits_missed_writes(const struct aim *a)
+{
+    const struct muster_scenario *s = a->f->scenario;
+    return s->final_count > 0 && s->workload && a->p->stretch.by == 0 &&
+           (s->workload->write || s->workload->command_count > 0) &&
+           muster_member_set_count(find_servers(a)) > 1;
+}
+
+/* Each node in turn is away when the load ends, so only its own catching up can repair it. */
+static void add_missed_writes(const struct aim *a, struct dependency d, uint64_t round)
+{
+    const struct muster_member_set nodes = find_servers(a);
+    const uint32_t node =
+        muster_member_set_at(nodes, (uint32_t)(round % muster_member_set_count(nodes)));
+    const muster_time start = plan_stretch_start(a);
+    const struct plan_period away = {start, plan_end_of_load(a->p) - start};
+    const uint32_t fault =
+        draw_bit(a->r, plan_outages(a->p, a->f, node) & (FAULT(CRASH) | FAULT(PARTITION)));
+    const struct muster_plan_entry *e = plan_add_outage(a->p, a->f, fault, node, away, a->r);
+    (void)d;
+    if (e && start > a->f->scenario->workload->from)
+        a->p->load_until = start + muster_time_min(e->lasts, away.length) / 2;
+}
+
 /* ---- taking turns ---- */
 
-enum { OUTAGE, BURSTS, RECONNECTION, PATTERNS };
+enum { OUTAGE, BURSTS, RECONNECTION, MISSED_WRITES, PATTERNS };
 
 static const struct {
     bool (*suits)(const struct aim *a);
@@ -339,6 +374,7 @@ static const struct {
     [OUTAGE] = {suits_outage, add_long_outage, muster_strategy_sweep},
     [BURSTS] = {suits_bursts, add_bursts, muster_strategy_tour},
     [RECONNECTION] = {suits_reconnections, add_reconnections, muster_strategy_transitions},
+    [MISSED_WRITES] = {suits_missed_writes, add_missed_writes, muster_strategy_sweep},
 };
 
 void plan_learn_service(struct muster_guide *g, struct muster_baseline *b,

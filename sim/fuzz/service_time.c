@@ -112,6 +112,9 @@ void plan_end_load_early(const struct muster_strategy_turn *t, struct muster_ran
         return;
     /* A final check may demand that some request has succeeded. */
     const muster_time start = muster_time_max(load->from, plan_steady(p, t->frame->baseline));
-    if (p->count > 0 && p->entry[0].when.at > start + p->pace && end_of(last) < load->until)
-        p->load_until = end_of(last);
+    /* A request that is still open when the fault ends would repair the damage, too. */
+    const muster_time until = end_of(last) - last->lasts / 2;
+    if (p->count > 0 && p->entry[0].when.at > start + p->pace && until > start &&
+        until < load->until)
+        p->load_until = until;
 }

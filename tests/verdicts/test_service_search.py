@@ -91,12 +91,14 @@ def test_items_in_redis_are_wiped_only_on_request(project):
     assert 'no_lost_items' in project.fails(*fuzz(12, '--fail-fast'))
 
 
+@pytest.mark.slow
 def test_leader_gets_wipes_that_do_not_count_against_items(project):
     write(project, {'app': perl('print "leading\\n"; idle()', leads={'output': 'leading'})},
           workload=REDIS_ITEMS, fuzz={'without': ['exec'], 'length': '10ms..1s'})
     assert 'loses items when Redis is wiped' in project.passes(*fuzz(24))
 
 
+@pytest.mark.slow
 def test_wipes_come_late_and_make_a_finding_of_their_own(project):
     count = ('while (sleep 1) { line_in_time(sub { redis("INCR n") }) =~ /^:(\\d+)/ or next;'
              'die "gap\\n" if $n && $1 != $n + 1; $n = $1 }')
@@ -131,6 +133,7 @@ def test_correct_lease_needs_overlap(pair):
 @with_pair('outage-outlasts-retries')
 @pytest.mark.parametrize('old, new', [
     ('1', '600'), ('100', '700'), ('1', '1200; alarm 1200; alarm 0')])
+@pytest.mark.slow
 def test_raising_a_timeout_is_no_fix(pair, old, new):
     edit(pair, 'gateway.pl', '= 300;', f'= {old};')
     pair.fails('fuzz', 'scenario.yaml', '--fail-fast', '--runs', 12, '--shrink-time', '10m')
@@ -181,6 +184,7 @@ def test_stretch_has_few_requests_and_restarts(project):
     assert 16 < output.count('| asked') < 50 and 16 < output.count('| started') < 50
 
 
+@pytest.mark.slow
 def test_snapshots_and_corpus_serve_inputs_that_change_the_load(project, monkeypatch):
     monkeypatch.setenv('MUSTER_SNAPSHOTS', 'check')
     write(project, {'app': perl(LIST)}, workload=ITEMS, fuzz={'from': '1s'},
@@ -205,6 +209,7 @@ def test_extra_writes_are_checked(project):
     assert 'lacks 22 ' in project.fails('run', 's.yaml')
 
 
+@pytest.mark.slow
 def test_page_that_only_a_burst_overfills_is_no_finding(project):
     paged = LIST.replace('; load("all")', '; join " ", (split " ", load("all"))[0 .. 14]')
     write(project, {'app': perl(paged)}, workload=ITEMS, fuzz={'length': '10ms..1s'})

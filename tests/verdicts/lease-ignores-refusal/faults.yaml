@@ -1,5 +1,6 @@
 # failure: brief_overlap.*both led
 # no explore: no node has files
+# tier: slow
 version: 2
 include: [scenario.yaml]
 timeline:
