@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The latency and outcome of each client operation of the whole run, over the faults. */
+/* The latency and outcome of each client operation over the faults, on the lanes' time axis. */
 import { element } from './element';
 import { Pen } from './pen';
 import type { LatencyRow } from './report_data';
@@ -27,14 +27,14 @@ export class LatencyPlot {
     private readonly high: number;
     private scale = new Scale(0, 1, 0, 0);
 
-    constructor(private readonly scene: Scene, private readonly leftOf: () => number) {
+    constructor(private readonly scene: Scene, private readonly axisOf: () => Scale) {
         const { rows, all } = scene.run.data.latencies;
         const { canvas } = this.pen;
         this.rows = rows;
         const powers = rows.map((row) => Math.log10(Math.max(FASTEST, row[2])));
         this.low = Math.floor(powers.reduce((a, b) => Math.min(a, b), Infinity));
         this.high = Math.ceil(powers.reduce((a, b) => Math.max(a, b), this.low + 1));
-        const heading = element('h2', '', 'Operation latency, whole run',
+        const heading = element('h2', '', 'Operation latency',
                                 all > rows.length ? ` (sampled from ${String(all)})` : '');
         for (const { name, words, sign, color } of OUTCOMES) {
             const count = rows.filter((row) => row[3] === name).length;
@@ -64,19 +64,28 @@ export class LatencyPlot {
         this.scale = new Scale(0, 1, 0, 0);
     }
 
-    /* The points are drawn again only if the width or the colors have changed. */
+    /* The points are drawn again only if the axis or the colors have changed. */
     draw(): void {
-        const { run, window, instant } = this.scene;
+        const { run, instant } = this.scene;
         if (!this.rows.length)
             return;
-        const width = this.pen.canvas.clientWidth;
-        if (width !== this.scale.right) {
-            this.scale = new Scale(0, window.end, this.leftOf(), width);
-            this.pen.begin(width, HEIGHT);
+        const axis = this.axisOf();
+        const edges = ['from', 'to', 'left', 'right'] as const;
+        /* The same edges may enclose an axis that is not to scale. */
+        const inner = [0.25, 0.5, 0.75].map((part) => axis.from + part * (axis.to - axis.from));
+        if (edges.some((edge) => axis[edge] !== this.scale[edge])
+            || inner.some((time) => axis.x(time) !== this.scale.x(time))) {
+            this.scale = axis;
+            this.pen.begin(this.pen.canvas.clientWidth, HEIGHT);
             this.drawBackground();
             this.drawPoints();
         }
+        this.cursor.hidden = !this.shows(run.time[instant]);
         this.cursor.style.left = `${String(this.scale.x(run.time[instant]))}px`;
+    }
+
+    private shows(time: number): boolean {
+        return time >= this.scale.from && time <= this.scale.to;
     }
 
     private y(latency: number): number {
@@ -89,7 +98,7 @@ export class LatencyPlot {
         let least = REACH;
         for (const row of this.rows) {
             const distance = Math.hypot(this.scale.x(row[1]) - offsetX, this.y(row[2]) - offsetY);
-            if (distance < least)
+            if (distance < least && this.shows(row[1]))
                 [best, least] = [row, distance];
         }
         return best;
@@ -105,9 +114,12 @@ export class LatencyPlot {
                      scale.left, { color: 'faint', small: true });
         }
         run.spansOf(run.lanes[0].id).all.forEach((fault, i, all) => {
-            const x = scale.x(fault.from);
+            if (fault.to < scale.from)
+                return;
+            const x = scale.x(Math.max(fault.from, scale.from));
             pen.fill('nobody', x, 0, scale.x(fault.to) - x, HEIGHT);
-            pen.fill('cut', x, 0, 1, HEIGHT);
+            if (this.shows(fault.from))
+                pen.fill('cut', x, 0, 1, HEIGHT);
             pen.text(fault.words ?? '', x + 5, HEIGHT - 2 * MARGIN,
                      scale.x(all.at(i + 1)?.from ?? scale.to) - x - 8,
                      { color: 'cut', small: true, halo: true });
@@ -116,8 +128,9 @@ export class LatencyPlot {
 
     private drawPoints(): void {
         const { pen, scale, scene: { run } } = this;
+        const shown = this.rows.filter((row) => this.shows(row[1]));
         for (const { name, color } of OUTCOMES)
-            for (const [, time, latency] of this.rows.filter((row) => row[3] === name)) {
+            for (const [, time, latency] of shown.filter((row) => row[3] === name)) {
                 const [x, y] = [scale.x(time), this.y(latency)];
                 if (name === 'ok')
                     pen.dot(color, x, y, this.rows.length > 1000 ? 1 : 2);
@@ -129,6 +142,7 @@ export class LatencyPlot {
                     pen.cross(color, x, y, 3);
             }
         for (const op of run.data.history.operations.filter((one) => one.blame === 'culprit'))
-            pen.frame('alarm', scale.x(op.from) - 6, this.y(op.to - op.from) - 6, 12, 12);
+            if (this.shows(op.from))
+                pen.frame('alarm', scale.x(op.from) - 6, this.y(op.to - op.from) - 6, 12, 12);
     }
 }

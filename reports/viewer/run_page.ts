@@ -62,7 +62,7 @@ export class RunPage {
         this.search = new Search(this.scene, () => { this.redraw(); });
         this.history = new HistoryView(this.scene);
         this.chart.spacesEvenly = true;
-        this.latency = new LatencyPlot(this.scene, () => this.chart.scale.left);
+        this.latency = new LatencyPlot(this.scene, () => this.chart.scale);
         this.panel = new TabPanel(this.tabs(), () => { this.redraw(); });
         if (run.data.programs)
             this.root.classList.add('programs');
@@ -133,8 +133,8 @@ export class RunPage {
         this.overview.canvas.setAttribute('aria-hidden', 'true');
         const scroller = element('div', 'lanes', canvas);
         const pointer = new Pointer(this.chart, scroller, this.scene);
-        const timeline = element('div', 'timeline', this.tools(), this.latency.root,
-                                 this.overview.canvas, scroller);
+        const timeline = element('div', 'timeline', this.tools(), this.overview.canvas,
+                                 this.latency.root, scroller);
         this.root.append(header, this.steps(), data.programs ? '' : this.history.root, timeline,
                          element('div', 'texts', this.panel.root, this.details.root), pointer.tip);
     }

@@ -91,5 +91,19 @@ async function start(): Promise<void> {
     }
 }
 
+/* Headless browsers take a screenshot at the `load` event, which waits for an open frame. */
+async function delayLoad(work: Promise<void>): Promise<void> {
+    const frame = element('iframe');
+    frame.hidden = true;
+    document.body.append(frame);
+    frame.contentDocument?.open();
+    try {
+        await work;
+    } finally {
+        frame.contentDocument?.close();
+        frame.remove();
+    }
+}
+
 /* The script stands before the data, so that it can say when a file was cut off. */
-document.addEventListener('DOMContentLoaded', () => { void start(); });
+document.addEventListener('DOMContentLoaded', () => { void delayLoad(start()); });

@@ -215,6 +215,11 @@ export const programChecks = {
             });
             await page.click('.latency canvas', { offset });
             await shows(page, '.details h3', /later lost/);
+            const plot = () => page.$eval('.latency canvas', (canvas) => canvas.toDataURL());
+            const before = await plot();
+            await page.keyboard.press('+');
+            await page.evaluate(() => new Promise(requestAnimationFrame));
+            assert.notEqual(await plot(), before, 'the plot follows the axis of the lanes');
         }
     },
 };
