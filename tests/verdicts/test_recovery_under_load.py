@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 """After the faults, requests must succeed about as often as without them. See also the pairs."""
-import shutil
 from pathlib import Path
 
 import pytest
@@ -39,11 +38,13 @@ def test_no_finding(project, fails_if, keys):
     assert 'note:' not in project.passes('run', 's.yaml', '--strict')
 
 
+@pytest.mark.slow
 def test_the_standard_is_the_run_without_faults(project):
     write(project, 'ill ? n % 4 : n % 4 == 0')
     assert '25% of the requests succeed, against 75% without faults' in failure_of(project)
 
 
+@pytest.mark.slow
 def test_a_first_success_is_no_recovery(project):
     write(project, 'ill && n > 9')
     assert ' 0% of the requests succeed' in failure_of(project)
@@ -61,21 +62,24 @@ def test_writes_are_judged_too(project):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize('handler', ['nap(0.2 + rand 0.5); 200', 'rand() < 0.3 ? 429 : 200'],
-                         ids=['slow', 'rejects by design'])
-def test_a_healthy_server_passes_a_campaign(project, handler):
-    shutil.copy(Path(__file__).with_name('Pair.pm'), project.path)
-    project.write('app.pl', f"""
-        require './Pair.pm';
-        exit(ask('app', 'work') ne '200') if @ARGV;
-        serve(sub {{ {handler} }});""")
+@pytest.mark.parametrize('work', ['usleep(200000 + random() % 500000);',
+                                  'if (arc4random() % 10 >= 3)'], ids=['slow', 'rejecting'])
+def test_a_healthy_server_passes_a_campaign(project, work):
+    """The server of the retry storm, with its fix, other work, and a client that asks once."""
+    source = (Path(__file__).parent / 'load-retry-storm/main.c').read_text()
+    for old, new in (('FIXED = 0', 'FIXED = 1'), ('i < ATTEMPTS', 'i < 1'),
+                     ('usleep(WORK_MS * 1000);', work)):
+        assert old in source
+        source = source.replace(old, new)
+    project.write('main.c', '#include <stdlib.h>\n' + source)
+    project.compile('main.c', 'app')
     project.write('s.yaml', """
         version: 2
         duration: 10s
         cluster:
           process: command
-          groups: {app: {run: [perl, app.pl], ready: {output: ready}}, users: {idle: true}}
-        workload: {commands: [{on: users, run: [perl, app.pl, ask], every: 500ms..2s}]}""")
+          groups: {app: {run: [./app], ready: {port: 8000}}, users: {idle: true}}
+        workload: {commands: [{on: users, run: [./app, ask], every: 500ms..2s}]}""")
     assert 'less often' not in project.passes('fuzz', 's.yaml', '--runs', 60, '--shrink-time', 0)
 
 

@@ -2,6 +2,7 @@
 /* See native_verdict_cache.h. */
 #include "sim/hosts/native/native_verdict_cache.h"
 
+#include "config/yaml/document_write.h"
 #include "sim/world/overtime.h"
 #include "sim/world/shared_start.h"
 #include "sim/world/world_inside.h"
@@ -25,12 +26,19 @@ void native_verdict_cache_open(void)
     cache = shared == MAP_FAILED ? NULL : shared;
 }
 
-/* 0: the run has none. */
+/* The run's hash, and the keys that say how it would go on. 0: its result is not kept. */
 static uint64_t key_of(const struct native_run *run)
 {
     const struct muster_scenario *s = run->scenario;
-    const uint64_t input = muster_shared_start_key(s, run->world->first_seed, 1);
-    return cache && input && !s->is_impatient ? input ^ run->world->hash : 0;
+    struct muster_memory m = {0};
+    if (!cache || s->is_impatient)
+        return 0;
+    const char *load = muster_document_write(muster_doc_get(s->root, "workload"),
+                                             &(struct muster_document_style){0}, &m, &(size_t){0});
+    struct muster_random r =
+        muster_random_named(run->world->hash ^ muster_shared_start_family(s), load, s->duration);
+    muster_memory_free(&m);
+    return muster_random_next(&r);
 }
 
 void native_verdict_cache_add(const struct native_run *run, const char *text)

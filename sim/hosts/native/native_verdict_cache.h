@@ -10,7 +10,7 @@
 void native_verdict_cache_open(void);
 /* Both take a run whose supervisor is closed. The text is copied. */
 void native_verdict_cache_add(const struct native_run *run, const char *text);
-/* The text of a run with the same scenario, seed and hash, or null. It is never freed. */
+/* The text of a run with the same hash, programs and load, or null. It stays valid. */
 const char *native_verdict_cache_find(const struct native_run *run);
 
 #endif
