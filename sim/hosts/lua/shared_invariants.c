@@ -4,6 +4,7 @@
 
 #include "sim/hosts/lua/member.h"
 #include "sim/world/goals.h"
+#include "sim/world/must_reach.h"
 #include "sim/world/world_inside.h"
 
 enum { HOLDS = 1, MESSAGE, FIRST_LINE }; /* the arguments of a check */
