@@ -262,7 +262,7 @@ static uint32_t choose_octaves(uint32_t all, uint64_t round)
  * give up while their new connections are being opened. */
 static void add_bursts(const struct aim *a, struct dependency d, uint64_t round)
 {
-    struct burst burst;
+    struct burst burst = {0};
     if (a->f->baseline->fails_in_bursts || !draw_burst(a, &burst))
         return;
     const uint32_t size = round % 4 == 3 ? 2 * BURST_SIZE : BURST_SIZE;

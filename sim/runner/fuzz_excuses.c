@@ -76,8 +76,8 @@ void muster_fuzz_learn_excuse(struct muster_fuzz *x, uint32_t input)
         [MUSTER_EXCUSE_COST] = "gets shorter outages, because a long run was stopped",
         [MUSTER_EXCUSE_LENGTH] = "gets shorter outages, because a long run fails without faults",
         [MUSTER_EXCUSE_BURST] = "gets no more bursts of requests, because they alone make it fail",
-        [MUSTER_EXCUSE_WIPE] = "loses items when Redis is wiped, which counts only if `fuzz.often` "
-                               "lists that fault",
+        [MUSTER_EXCUSE_WIPE] =
+            "loses items when Redis is wiped, which counts only if `fuzz.often` lists that fault",
     };
     struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[input]];
     const struct muster_fuzz_told *told = &x->told[input];
