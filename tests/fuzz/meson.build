@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Readers of what others write, under any bytes. Always: the corpora are replayed by a plain main.
 # With clang and -Dfuzz=enabled (tools/fuzz): libFuzzer programs; the whole tree is instrumented.
+raft_parser = meson.project_source_root() / 'examples/consensus/raft/lines.lua'
 fuzz_targets = {
   'board': core_dep,
   'compose': schema_dep,
@@ -21,6 +22,8 @@ fuzz_targets = {
   'pattern': sim_dep,
   'payload_label': reports_dep,
   'policy_records': core_dep,
+  'raft_line': [lua_dep, declare_dependency(include_directories: root_inc,
+    compile_args: '-DPARSER_PATH="@0@"'.format(raft_parser))],
   'records': core_dep,
   'redis': sim_dep,
   'scenario': sim_dep,
