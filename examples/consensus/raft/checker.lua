@@ -44,6 +44,9 @@ local function see_event(n, e)
   cluster.has_snapshots = cluster.has_snapshots or e.event == "snapshot" or e.event == "restored"
   if e.event == "restart" then
     cluster.restart(n)
+  elseif e.event == "op_invoke" then
+    local target = cluster.nodes[cjson.decode(e.data).value or ""]
+    if target then target.is_transfer_target = true end
   elseif not n.reports then
     n.is_silent = n.is_silent or e.event == "node_ready"
     has_silent_leader = e.event == "leader_elected"

@@ -54,8 +54,11 @@ local function may_campaign(n)
 end
 
 local function ask(n, to, requests, index, last_term)
+  if n.is_transfer_target then n.transfer_requests, n.is_transfer_target = requests, false end
+  local is_transfer = requests == n.transfer_requests
   -- The first request after a change may be older than the change.
-  demand("only_voters_campaign", not n.asked[to] or may_campaign(n), "campaigns, but is no voter")
+  demand(is_transfer and "only_voters_campaign.transfer" or "only_voters_campaign",
+    not n.asked[to] or may_campaign(n), "campaigns%s, but is no voter", is_transfer and " after a transfer" or "")
   n.asked[to] = true
   local was_behind = not requests[to] or requests[to].is_behind
   requests[to] = {index = index, term = last_term,

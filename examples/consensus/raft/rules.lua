@@ -23,7 +23,7 @@ rule("honest_candidate", "term entry request", "",
 rule("refusal", "term vote entry request deny", "config",
   "a vote is refused only for the term, another vote, a better log, a leader or a non-voter")
 rule("only_voters_campaign", "request", "prerequest config",
-  "a candidate is a voter in its latest or its latest committed configuration")
+  "a candidate is a voter in its latest or its latest committed configuration", "transfer")
 rule("prevote_keeps_term", "term vote", "prerequest",
   "only a candidate begins a new term")
 rule("prevote_counts", "prerequest pregranted", "config",
