@@ -132,6 +132,18 @@ def test_a_rule_fails_at_the_line_that_breaks_it(project, rule, message, story):
     assert re.search(rf"> [\d.]+ s {node} (raft )?{line.lstrip('!')} terms by index", output)
 
 
+@pytest.mark.parametrize("rule, story", [
+    ("commit_is_final", "n1 entry 2 1 7 -; n1 commit 2"),
+    ("read_quorum", "n1 heard n2; n1 ask 5; n1 read 5"),
+    ("elected_by_quorum", "n2 term 2; n2 vote 2 n2; n2 !leader 2")])
+def test_all_nodes_vote_unless_a_line_says_otherwise(project, rule, story):
+    begin = """all start; all loaded; all term 1; all vote 1 n1; n2 grant n1 1; n1 !leader 1;
+        all entry 1 1 0 -; n1 commit 1;"""
+    assert f"raft_{rule} violated" in tell(project, 1, begin + story)
+    changed = begin.replace("0 -", "0 change")
+    assert "no quorum is checked" in tell(project, 0, changed + story)
+
+
 def test_each_rule_has_a_story_and_is_documented():
     rules = set(re.findall(r'^rule\("(\w+)"', (SUITE / "raft/rules.lua").read_text(), re.M))
     page = (ROOT / "docs/reference/raft-rules.md").read_text()

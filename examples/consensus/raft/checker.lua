@@ -4,6 +4,7 @@ local cluster = require "raft.cluster"
 local elections = require "raft.elections"
 local parse = require "raft.lines"
 local verdicts = require "raft.verdicts"
+local voters = require "raft.voters"
 
 local handlers = {}
 for _, part in ipairs {elections, require "raft.storage", require "raft.replication", (require "raft.reads")} do
@@ -45,8 +46,10 @@ local function see_event(n, e)
   if e.event == "restart" then
     cluster.restart(n)
   elseif e.event == "op_invoke" then
-    local target = cluster.nodes[cjson.decode(e.data).value or ""]
-    if target then target.is_transfer_target = true end
+    local op = cjson.decode(e.data)
+    local target = cluster.nodes[op.value or ""]
+    if op.f == "remove" then voters.note_change(voters.UNKNOWN) end
+    if op.f == "transfer" and target then target.is_transfer_target = true end
   elseif not n.reports then
     n.is_silent = n.is_silent or e.event == "node_ready"
     has_silent_leader = e.event == "leader_elected"
@@ -68,7 +71,11 @@ local function finish()
   for _, n in pairs(cluster.nodes) do all_report = all_report and n.reports end
   remark("Raft's own rules are not checked for nodes that print no `raft start`; see " ..
     "`muster docs raft-rules`", all_report)
-  if cluster.printed.start then verdicts.note_unchecked() end
+  if not cluster.printed.start then return true end
+  verdicts.note_unchecked()
+  if not (voters.fixed or cluster.knows_voters) then
+    remark("no `raft` line names the voters, so no quorum is checked once they may have changed")
+  end
   return true
 end
 

@@ -31,6 +31,10 @@ end
 
 function cluster.use_voters(n, config)
   if config == n.voters then return end
+  if config ~= voters.UNKNOWN then
+    cluster.knows_voters = true
+    voters.note_change(config)
+  end
   n.voters, n.asked = config, {}
   table.insert(n.commit_voters, config)
   table.insert(n.term_voters, config)

@@ -22,7 +22,7 @@ return function(known_breaks)
     local kind = e.event
     if kind == "printed" and e.data:find("^raft ") or kind == "leader_elected" or kind == "restart" or
        kind == "applied" or kind == "restored" or kind == "snapshot" or kind == "node_ready" or
-       kind == "op_invoke" and e.data:find('"transfer"') or kind == "end" then
+       kind == "op_invoke" and e.data:find('"cluster"') or kind == "end" then
       if not known.all then return require "raft.checker"(e, known) end
       remark("Raft's own rules are not checked, because `known_breaks` is `all`")
       return true

@@ -22,7 +22,7 @@ local function check_quorum(n, read)
   local holds, answers = voters.any_quorum(read.voters, has_answered), 0
   for _, name in ipairs(members) do answers = answers + (has_answered(name) and 1 or 0) end
   for _, config in ipairs(read.voters) do
-    if answers >= voters.majority(config) then
+    if config ~= voters.UNKNOWN and answers >= voters.majority(config) then
       return demand("read_quorum.non_voters", holds, "counts non-voters toward the quorum for a read")
     end
   end

@@ -86,6 +86,7 @@ end
 
 local function add_entry(n, index, term, hash, config)
   local log = n.log
+  if config then voters.note_change(config) end
   if index <= log.base then return end
   if log[index] and log[index].term ~= term then truncate(n, index, n.term) end
   local before = log:term_at(index - 1)

@@ -3,6 +3,14 @@
 -- one that is not known.
 local voters = {UNKNOWN = "change"}
 
+local initial = {unpack(members)}
+table.sort(initial)
+voters.fixed = table.concat(initial, ",")  -- nil once the voters may have changed
+
+function voters.note_change(config)
+  if config ~= voters.fixed then voters.fixed = nil end
+end
+
 function voters.has(config, name)
   return ("," .. config:gsub("|", ",") .. ","):find("," .. name .. ",", 1, true) ~= nil
 end
@@ -19,7 +27,8 @@ end
 -- Whether the nodes for which counts(name) holds may be a quorum of one of these configurations.
 function voters.any_quorum(configs, counts)
   for _, config in ipairs(configs) do
-    if config == voters.UNKNOWN or is_quorum(config, counts) then return true end
+    if config == voters.UNKNOWN then config = voters.fixed end
+    if not config or is_quorum(config, counts) then return true end
   end
   return false
 end
