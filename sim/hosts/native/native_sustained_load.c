@@ -288,7 +288,7 @@ static bool applies(struct native_run *run)
     const struct muster_scenario *s = run->scenario;
     const struct overtime *x = w->overtime;
     if (w->failed || x->stage != OVERTIME_PASSED || x->deferred.property || x->is_trial ||
-        run->items.missing > 0)
+        x->majority.failure[0] || run->items.missing > 0)
         return false;
     if (s->workload->until < s->duration && s->workload->until <= world_undisturbed_since(w))
         return false; /* the load has ended before the faults */
