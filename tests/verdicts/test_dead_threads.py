@@ -47,7 +47,7 @@ RUST = """
         }).unwrap();
         thread::sleep(Duration::from_secs(999));
     }"""
-WARNING = "thread 'beat-N' of app died after a fault, and was not replaced"
+LOST = "thread 'beat-N' of app died after a fault, and was not replaced"
 
 
 def write(project, run='python3 beat.py', check='true', **keys):
@@ -64,23 +64,23 @@ def write(project, run='python3 beat.py', check='true', **keys):
                  'java.lang.IllegalStateException', marks=pytest.mark.slow),
     ('beat.rs', RUST, 'rustc', './beat', 'panicked at')], ids=['python', 'java', 'rust'])
 def test_the_bug_is_reported_and_the_fix_is_not(project, name, source, build, run, error):
-    def output(limit, code):
+    def output(limit):
         project.write(name, source.replace('LIMIT', limit))
         subprocess.run([*build.split(), name], cwd=project.path, check=True)
-        return ' '.join(project.exits([code], 'run', 's.yaml', '--strict').split())
+        return ' '.join(project.passes('run', 's.yaml', '--strict').split())
 
     if not shutil.which(build.split()[0]):
         pytest.skip(f'{build.split()[0]} is not installed')
     write(project, run)
-    said = output('1', 2)
-    assert WARNING in said and error in said
-    assert 'beat-N' not in output('99', 0)
+    said = output('1')
+    assert LOST in said and error in said
+    assert 'beat-N' not in output('99')
 
 
 def test_a_campaign_names_the_thread(project):
     project.write('beat.py', PYTHON.replace('LIMIT', '1'))
     write(project)
-    assert WARNING in project.passes('fuzz', 's.yaml', '--runs', 1)
+    assert LOST in project.passes('fuzz', 's.yaml', '--runs', 1)
     write(project, check='false')
     assert "thread 'beat-N' of app died: TimeoutError: late" in project.fails(
         'fuzz', 's.yaml', '--runs', 1, '--shrink-time', 0)
@@ -90,13 +90,14 @@ def test_a_child_process_does_not_replace_a_thread(project):
     forks = PYTHON.replace('thread.join()', 'thread.join(); import os; os.fork()')
     project.write('beat.py', forks.replace('LIMIT', '1'))
     write(project)
-    assert WARNING in project.passes('run', 's.yaml')
+    assert LOST in project.passes('run', 's.yaml')
 
 
-def test_a_thread_that_is_replaced_is_a_note(project):
+def test_a_thread_that_is_replaced_is_not_called_lost(project):
     project.write('beat.py', PYTHON.replace('LIMIT', '1').replace('999', '0'))
     write(project)
-    assert "only under faults, thread 'beat-N'" in project.passes('run', 's.yaml', '--strict')
+    said = project.passes('run', 's.yaml', '--strict')
+    assert "only under faults, thread 'beat-N'" in said and LOST not in said
 
 
 @pytest.mark.parametrize('limit, keys', [('0', {}), ('99 or not time.sleep(4)', {}),

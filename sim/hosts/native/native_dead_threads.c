@@ -2,9 +2,8 @@
 /* Reports a thread that dies of an uncaught exception while its program lives on.
  *
  * A control run without the faults must show that they are the cause. Pools replace such a thread,
- * and one that serves a single request needs no successor. So it is a warning only if the node ends
- * with fewer threads than it had then, and than in the control run. Otherwise it is a note. The
- * first thread of a process does not count, because children and commands come and go. */
+ * and one that serves a single request needs no successor. So this only gives notes. A second one
+ * says if the node ends with fewer threads than it had then, and than in the control run. */
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/hosts/command/thread_death.h"
@@ -106,8 +105,8 @@ static void report(const struct native_node *n, const struct dead_threads *contr
                       error[0] ? error : "an uncaught exception");
         if (all->survivors < t->threads && all->survivors < control->survivors &&
             !overtime_excuse(w) && !overtime_spares(w, n->index))
-            service_warn(w, "thread '%s' of %s died after a fault, and was not replaced; catch "
-                            "its error", name, n->name);
+            muster_remark(w, false, "thread '%s' of %s died after a fault, and was not replaced "
+                                    "by the end of the run", name, n->name);
     }
 }
 

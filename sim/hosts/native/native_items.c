@@ -390,12 +390,12 @@ void native_items_judge(struct native_run *run)
 {
     static const char some[] =
         "`read` omits some acknowledged ids even without faults. If the server uses paging, raise "
-        "the page size, or read one item by `$ID`. If visibility is delayed, set "
+        "the page size, or read one item by `$ID`. If visibility is delayed, raise "
         "`workload.within`. Otherwise the server overwrites or drops writes by itself";
     static const char all[] =
         "`read` prints no acknowledged id even without faults. Check that `write` stores `$ID` and "
         "fails on an error, and that `read` prints it as plain text, without paging. If visibility "
-        "is delayed, set `workload.within`";
+        "is delayed, raise `workload.within`";
     struct native_loss loss = run->items;
     const bool lacks_write = muster_workload_awaits_write(run->world) && run->write_error &&
                              run->world->overtime->stage == OVERTIME_NOT_RECOVERED;
