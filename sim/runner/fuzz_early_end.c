@@ -82,6 +82,10 @@ muster_time muster_fuzz_early_end(const struct muster_fuzz *x, uint32_t input)
 
 /* ---- hangs that are findings already ---- */
 
+/* A run from a snapshot sees an old list of findings, so only the order can tell of those. A known
+ * finding does not change, but excuses only some inputs. This bit tells the two apart. */
+#define KNOWN_BIT 2U
+
 static uint32_t hash_of(const char *symptom)
 {
     return muster_crc32c(0, symptom, strlen(symptom)) | 1;
@@ -99,7 +103,7 @@ void muster_fuzz_list_hangs(struct muster_fuzz *x, uint32_t input)
     uint32_t count = 0;
     for (uint32_t i = 0; i < x->known_count && count < MUSTER_FUZZ_HANGS_MAX; i++)
         if (x->known[i].still_fails && x->known[i].key.cause == MUSTER_CAUSE_UNMET)
-            order->hangs[count++] = hash_of(x->known[i].key.symptom);
+            order->hangs[count++] = hash_of(x->known[i].key.symptom) ^ KNOWN_BIT;
     for (uint32_t i = 0; i < x->finding_count && count < MUSTER_FUZZ_HANGS_MAX; i++)
         if (x->findings[i].frame == x->frame_of[input] &&
             x->findings[i].cause == MUSTER_CAUSE_UNMET)
@@ -112,8 +116,11 @@ bool muster_fuzz_is_listed_hang(const struct muster_fuzz *x, uint32_t input,
 {
     char symptom[MUSTER_SYMPTOM_SIZE];
     muster_symptom_write(s, MUSTER_FAILURE_OF(result), symptom);
+    const uint32_t *hangs = x->orders[input].hangs;
+    const uint32_t hash = hash_of(symptom);
     for (uint32_t i = 0; i < MUSTER_FUZZ_HANGS_MAX; i++)
-        if (x->orders[input].hangs[i] == hash_of(symptom))
-            return !muster_fuzz_is_new(x, input, s, result);
+        if (hangs[i] == hash ||
+            (hangs[i] == (hash ^ KNOWN_BIT) && !muster_fuzz_is_new(x, input, s, result)))
+            return true;
     return false;
 }

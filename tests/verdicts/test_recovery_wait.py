@@ -258,8 +258,8 @@ def test_a_repeated_hang_is_cut_short_but_a_new_one_is_not(project):
         hangs = sum(each['failed'] for each in totals['strategies'])
         return totals['simulated_ns'] / 1e9 / hangs, [each['text'] for each in totals['findings']]
 
-    durable = {'disk': {'model': 'durable'}}
-    write(project, config(env={'AGAIN': 'sleep 999'}), durable)
+    from_snapshot = {'disk': {'model': 'durable'}, 'fuzz': {'from': '500ms'}}
+    write(project, config(env={'AGAIN': 'sleep 999'}), from_snapshot)
     seconds, texts = search(2)
     assert seconds < 90 and all(re.search(r'waited 12\d s', text) for text in texts)
     assert search(0, '--known', 'findings')[0] < 90
