@@ -24,6 +24,16 @@ class RevertedBug(NamedTuple):
     symptom: str  # a regex for "PROPERTY: message"
     is_studied: bool  # the fuzzer or the suite was developed with it in view
 
+    @property
+    def timeline(self) -> Path:
+        """A scenario that shows the bug. Only a studied bug may lack this file."""
+        return BUGS / self.library / f'{self.name}.yaml'
+
+    def explains(self, failure: str) -> bool:
+        """Whether "PROPERTY: message" is its symptom, or breaks a rule that the release keeps."""
+        name = failure.partition(':')[0]
+        return bool(re.search(self.symptom, failure)) or is_kept_rule(self.library, name)
+
 
 def load_bugs() -> list[RevertedBug]:
     bugs = []

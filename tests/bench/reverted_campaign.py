@@ -14,7 +14,7 @@ from pathlib import Path
 
 from cpu_limit import run_limited
 from packages import BenchError
-from reverted_build import RevertedBug, is_kept_rule
+from reverted_build import RevertedBug
 
 RANGE_SIZE = 1000000
 STARTED = 'all.started'
@@ -156,7 +156,7 @@ class Search:
     def objection(self, finding: Path, symptom: str) -> str:
         """Why a finding does not show the bug; empty if it does."""
         name = symptom.partition(':')[0]
-        if not re.search(self.bug.symptom, symptom) and not is_kept_rule(self.bug.library, name):
+        if not self.bug.explains(symptom):
             return 'another symptom'
         if not self.result.misbehaved:
             return 'the bug played no part'

@@ -12,9 +12,10 @@ from types import SimpleNamespace
 
 import pytest
 from build_directory import BUILD, ROOT
-from packages import SUITE
+from packages import SUITE, BenchError
 from reverted_build import GO_MODULES, edit_library, load_bugs, released_sources
 from reverted_campaign import Result, Search, StageCounter
+from reverted_timeline import reproduce
 
 SOURCE = 'a\nb\nc\nd\n'
 
@@ -71,6 +72,35 @@ def benchmark(*words, **env):
 
 def test_a_studied_bug_is_not_set_aside():
     assert 'with --set-aside, choose from' in benchmark('raft-94', '--set-aside').stderr
+
+
+def test_each_bug_that_is_set_aside_has_a_timeline():
+    assert [bug.name for bug in load_bugs() if not (bug.is_studied or bug.timeline.exists())] == []
+
+
+def test_reproducing_needs_a_timeline_and_takes_no_campaign_option():
+    assert 'with --reproduce, choose from' in benchmark('raft-94', '--reproduce').stderr
+    assert '--range is for campaigns' in benchmark('--reproduce', '--range=1').stderr
+
+
+@pytest.mark.parametrize('buggy, fixed, message', [
+    (None, None, 'passes with the bug'),
+    ((2, 'linearizable: x'), None, 'seed 2 has another symptom'),
+    ((2, 'recovery: x'), (2, 'service_runs: y'), 'also fails with the fix: service_runs'),
+])
+def test_a_timeline_must_tell_the_bug_from_its_fix(buggy, fixed, message, monkeypatch):
+    runs = {('buggy', '--fail-fast'): buggy, ('fixed', '--seed=2'): fixed}
+    monkeypatch.setattr('reverted_timeline.run_timeline', lambda *words: runs[words[-2:]])
+    with pytest.raises(BenchError, match=message):
+        reproduce(Path(), Path(), load_bugs()[0]._replace(symptom='^recovery:'))
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize('name', [bug.name for bug in load_bugs() if bug.timeline.exists()])
+def test_a_timeline_shows_its_bug(name):
+    done = benchmark('--reproduce', name)
+    assert done.returncode == 0 and f'| {name} |' in done.stdout, done.stderr
 
 
 def test_each_open_counts_for_its_bug_and_stage(tmp_path):
