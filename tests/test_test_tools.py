@@ -150,10 +150,10 @@ test('last', find_program('true'), suite: 'release')
 
 @pytest.mark.parametrize('changed, outdated', [
     ('sim/x.c', {'', 'compilers', 'upgrade', 'packages', 'tests/test_a.py', 'tests/test_c.py'}),
-    ('docs/x.md', {'', 'packages', 'tests/test_a.py'}),
+    ('NEWS.md', {'', 'packages', 'tests/test_a.py'}),
     ('tests/test_b.py', {'', 'upgrade', 'packages', 'tests/test_a.py'})])
 def test_a_change_outdates_the_steps_that_use_the_file(changed, outdated, tmp_path, monkeypatch):
-    files = {'tests/test_a.py': 'import test_b', 'tests/test_b.py': 'open("docs/x.md")',
+    files = {'tests/test_a.py': 'import test_b', 'tests/test_b.py': 'open("NEWS.md")',
              'tests/test_c.py': ''}
     (tmp_path / 'tests').mkdir()
     for path, text in files.items():
