@@ -132,6 +132,8 @@ cluster:
       elseif e.member == leader and is_leading and e.event == "op_invoke" then
         local op = cjson.decode(e.data)
         is_leaving = is_leaving or op.f == "remove" and op.value == leader
+      elseif e.event == "ended" then  -- an outage that lasted until now has lost those packets
+        lossy, has_dead_connection = {}, false
       elseif e.event == "net.lost" and e.connection > 0 and e.at > 60000 then  -- long after the faults
         lossy[e.connection] = true
       elseif e.event == "net.sent" and lossy[e.connection] then
@@ -150,7 +152,8 @@ cluster:
       if e.event ~= "op_invoke" and e.event ~= "op_ok" and e.event ~= "op_fail" and e.event ~= "op_info"
          and e.event ~= "applied" and e.event ~= "restored" and e.event ~= "voters" and
          e.event ~= "restart" and e.event ~= "leader_elected" and e.event ~= "leader_lost" and
-         e.event ~= "net.lost" and e.event ~= "net.sent" and e.event ~= "end" then return end
+         e.event ~= "net.lost" and e.event ~= "net.sent" and e.event ~= "ended" and e.event ~= "end"
+         then return end
       local op, cause = completed(e), likely_cause(e)
       if e.event == "restart" then counts[e.member] = nil end
       if has_count(e) then counts[e.member], restores[e.member] = e[1], e.event == "restored" end
