@@ -4,7 +4,7 @@ include: ../../../../examples/servers/redis.inc.yaml
 duration: 20s
 cluster:
   nodes: [app]
-  config: {run: [node, jobs.js], ready: {port: 8000}, restart_after: 1s}
+  config: {run: [node, bull_service.js], ready: {port: 8000}, restart_after: 1s}
   groups:
     redis:
       run: [redis-server, --dir, $(MUSTER_STATE), --protected-mode, 'no', --appendonly, 'yes',

@@ -4,7 +4,7 @@ include: ../../../../examples/servers/postgres.inc.yaml
 duration: 20s
 cluster:
   nodes: [app]
-  config: {run: [node, subscriber.js], ready: {port: 8000}, restart_after: 1s}
+  config: {run: [node, sql_listener.js], ready: {port: 8000}, restart_after: 1s}
   groups:
     client: {idle: true}
 workload:
