@@ -104,6 +104,8 @@ LEGAL = {
                               "n2 term 2; n2 vote 2 n1; n2 entry 2 2 0 -; n2 loaded",
     "a synced entry counts": "n1 queued 3 2 7 -; n2 entry 3 2 7 -; n1 synced 3 2; n1 commit 3",
     "a loser stores the leader": "n3 term 2; n3 vote 2 n3; n3 vote 2 n1",
+    "a commit is reported after the next election": THIRD + """n1 term 3; n1 vote 3 n1;
+        n1 request n2 3 3 2; n2 term 3; n2 vote 3 n1; n2 grant n1 3; n1 !leader 3; n1 commit 3""",
     "a vote is repeated": "n2 grant n1 2",
     "one round of pre-votes is lost": PREVOTE * 2,
 }

@@ -8,6 +8,7 @@ local voters = require "raft.voters"
 
 local leaders = cluster.leaders
 local on = {}
+local acks = {}  -- by term and node: the highest index that it has acknowledged
 
 local function choose(index, entry, term)
   cluster.chosen[index] = entry and {term = entry.term, committed_in = term}
@@ -19,8 +20,14 @@ local function choose(index, entry, term)
   cluster.chosen[old], cluster.entries[old], cluster.configs[old] = nil, nil, nil
 end
 
--- The node is the first to call this index committed. It may have lost leadership, or restarted,
--- since it decided that.
+local function had_quorum_in(n, term, index)
+  return leaders[term] == n.name and acks[term] and voters.any_quorum(n.commit_voters, function(name)
+    return name == n.name or (acks[term][name] or 0) >= index
+  end)
+end
+
+-- The node is the first to call this index committed. It may have lost leadership, restarted, or
+-- been elected again since it decided that.
 local function advance_commit(n, index)
   local term = n.log:term_at(index)
   local is_bootstrap = term and term <= 1 and not next(leaders)
@@ -28,7 +35,7 @@ local function advance_commit(n, index)
   if term and not is_bootstrap then
     demand("state_machine_safety", n.last_led and n.last_led >= term,
       "commits entry %d, which no leader has committed", index)
-    demand("commit_is_final", term == n.last_led,
+    demand("commit_is_final", term == n.last_led or had_quorum_in(n, term, index),
       "commits entry %d of term %d by counting replicas in a later term", index, term)
     demand("commit_is_final",
       voters.any_quorum(n.commit_voters, function(name) return cluster.has_stored(name, index, term) end),
@@ -130,6 +137,8 @@ function on.ack(n, to, term, index)
   demand("ack_stored", not due or n.log:has(index, due),
     "acknowledges entry %d, which differs from its leader's", index)
   n.acked = {term = term, index = math.max(index, n.acked.term == term and n.acked.index or 0)}
+  acks[term] = acks[term] or {}
+  acks[term][n.name] = n.acked.index
   n.owed.index = math.max(n.owed.index, index)
   storage.check_suffix(n)
   check_voters(n)
