@@ -124,7 +124,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->date = f->scenario && f->bounds.surroundings ? muster_date_of(f->scenario->root) : NULL;
     p->duration = s->duration;
     p->stretch = muster_stretch_of(s->root);
-    if (f->real_programs && s->workload && f->scenario->workload &&
+    if (f->real_programs && s->workload && f->scenario && f->scenario->workload &&
         s->workload->until < f->scenario->workload->until)
         p->load_until = s->workload->until;
     p->scenario = f->adapts ? f->scenario : NULL;

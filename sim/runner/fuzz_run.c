@@ -142,7 +142,7 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         muster_run_profile_record(x->profile, w, r);
     if (x->baseline.result && r->kind == MUSTER_EVENT_DNS_LOOKUP)
         muster_lookups_add(&x->baseline.result->lookups, muster_world_scenario(w), r);
-    if (x->operations && (!x->plan->trigger || x->plan->trigger(r->kind) == r->kind))
+    if (x->plan && x->operations && (!x->plan->trigger || x->plan->trigger(r->kind) == r->kind))
         muster_operations_record(x->operations, r);
     if (x->plan && !muster_event_is_activity(r->kind))
         observe(x, w, r);
