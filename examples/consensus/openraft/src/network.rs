@@ -183,6 +183,11 @@ impl RaftNetworkV2<Types> for Peer {
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
         lines::append(self.id, &vote, snapshot.meta.last_log_id, None);
-        Ok(self.call(Request::Snapshot(vote, snapshot.meta, snapshot.snapshot), option).await?)
+        let request = Request::Snapshot(vote, snapshot.meta, snapshot.snapshot);
+        let reply: SnapshotResponse<Types> = self.call(request, option).await?;
+        if reply.vote == vote {
+            lines::heard(self.id);
+        }
+        Ok(reply)
     }
 }
