@@ -5,16 +5,26 @@
 #include "sim/world.h"
 #include "sim/world/overtime.h"
 
+#include <inttypes.h>
+
 #define NOTE(id) (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
 
 struct holder {
     bool leads, is_paused;
-    muster_time since; /* it has led, and has been able to run, from this time on */
+    uint64_t election;     /* its number; a later one shows that this holder's lease has ended */
+    muster_time runs_from; /* after stalls and faults that slow it down */
+    muster_dur overlap;    /* with all its successors together */
+};
+
+struct overlaps {
+    uint64_t elections;
+    muster_time counted_until;
+    struct holder holder[];
 };
 
 static size_t size(const struct muster_world *w)
 {
-    return muster_world_members(w) * sizeof(struct holder);
+    return sizeof(struct overlaps) + muster_world_members(w) * sizeof(struct holder);
 }
 
 static bool is_active(const struct holder *h)
@@ -22,22 +32,41 @@ static bool is_active(const struct holder *h)
     return h->leads && !h->is_paused;
 }
 
-/* Returns whether some overlap has time left. */
-static bool judge_overlaps(const struct holder *all, struct muster_world *w)
+/* A rival that was elected later and leads as well, or MUSTER_NOBODY. An active one comes first. */
+static uint32_t find_successor(const struct overlaps *x, struct muster_world *w, uint32_t p)
 {
+    uint32_t found = MUSTER_NOBODY;
+    for (uint32_t q = 0; q < muster_world_members(w) && x->holder[p].leads; q++) {
+        const struct holder *h = &x->holder[q];
+        if (h->leads && h->election > x->holder[p].election && service_are_rivals(w, p, q) &&
+            (found == MUSTER_NOBODY || is_active(h)))
+            found = q;
+    }
+    return found;
+}
+
+/* Count the time since the last call. Returns whether some overlap has time left. */
+static bool judge_overlaps(struct overlaps *x, struct muster_world *w)
+{
+    const muster_time now = muster_world_now(w), previous = x->counted_until;
     bool is_open = false;
+    x->counted_until = muster_time_max(now, previous);
     for (uint32_t p = 0; p < muster_world_members(w); p++) {
-        for (uint32_t q = 0; q < p && is_active(&all[p]); q++) {
-            if (!is_active(&all[q]) || !service_are_rivals(w, p, q))
-                continue;
-            const muster_dur allowed = muster_service_config_of(w, p)->leads.overlap;
-            if (muster_world_now(w) > muster_time_max(all[p].since, all[q].since) + allowed) {
-                muster_violated(w, "%s and %s have both led for longer than `leads.overlap`",
-                                muster_world_name(w, q), muster_world_name(w, p));
-                return false;
-            }
-            is_open = true;
+        struct holder *h = &x->holder[p];
+        const uint32_t q = find_successor(x, w, p);
+        if (q == MUSTER_NOBODY || !is_active(h) || !is_active(&x->holder[q]))
+            continue;
+        const muster_time both_run = muster_time_max(h->runs_from, x->holder[q].runs_from);
+        h->overlap += muster_time_since(now, muster_time_max(previous, both_run));
+        if (h->overlap > muster_service_config_of(w, p)->leads.overlap) {
+            muster_violated(w,
+                            "%s and its successor %s have both led for longer than `leads.overlap`:"
+                            " %" PRIu64 " ms in all",
+                            muster_world_name(w, p), muster_world_name(w, q),
+                            (h->overlap + MUSTER_MILLISECOND - 1) / MUSTER_MILLISECOND);
+            return false;
         }
+        is_open = true;
     }
     return is_open;
 }
@@ -52,35 +81,40 @@ static bool keeps_watching(struct muster_world *w)
            muster_world_now(w) <= muster_world_scenario(w)->duration + longest;
 }
 
-/* A node that is slowed down, or waits for a hung disk, cannot keep to a time limit. */
-static void excuse_delays(struct holder *all, const struct muster_world *w,
-                          const struct muster_record *r)
+/* A node that is slowed down, or waits for a hung disk, cannot keep to a time limit. A holder that
+ * leads alone may have a valid lease, which any fault can take from it again. */
+static void see_fault(struct overlaps *x, struct muster_world *w, const struct muster_record *r)
 {
     const struct muster_entry *e = &muster_world_scenario(w)->timeline[r->fired.entry];
-    if (muster_fault_of(e) != MUSTER_FAULT_SLOW && muster_fault_of(e) != MUSTER_FAULT_DISK_SLOW)
-        return;
-    for (uint32_t p = 0; p < muster_world_members(w); p++)
-        all[p].since = muster_time_max(all[p].since, r->time + e->lasts);
+    const bool slows =
+        muster_fault_of(e) == MUSTER_FAULT_SLOW || muster_fault_of(e) == MUSTER_FAULT_DISK_SLOW;
+    for (uint32_t p = 0; p < muster_world_members(w); p++) {
+        struct holder *h = &x->holder[p];
+        if (slows)
+            h->runs_from = muster_time_max(h->runs_from, r->time + e->lasts);
+        if (slows || find_successor(x, w, p) == MUSTER_NOBODY)
+            h->overlap = 0;
+    }
 }
 
 static void see(void *self, struct muster_world *w, const struct muster_record *r)
 {
-    struct holder *all = self;
-    (void)judge_overlaps(all, w);
+    struct overlaps *x = self;
+    (void)judge_overlaps(x, w);
     if (r->kind == MUSTER_EVENT_FIRED)
-        excuse_delays(all, w, r);
+        see_fault(x, w, r);
     if (r->process >= muster_world_members(w))
         return;
-    struct holder *h = &all[r->process];
+    struct holder *h = &x->holder[r->process];
     if (r->kind == MUSTER_EVENT_PAUSE || r->kind == MUSTER_EVENT_RESUME) {
         h->is_paused = r->kind == MUSTER_EVENT_PAUSE;
-        h->since = muster_time_max(h->since, r->time);
     } else if (r->kind == MUSTER_EVENT_THREAD_STALLED) {
-        h->since = muster_time_max(h->since, r->time + r->thread_stalled.delay);
+        h->runs_from = muster_time_max(h->runs_from, r->time + r->thread_stalled.delay);
     } else if (r->kind == NOTE(LEADER_ELECTED) && !h->leads &&
                muster_service_config_of(w, r->process)->leads.overlap > 0) {
         h->leads = true;
-        h->since = muster_time_max(h->since, r->time);
+        h->election = ++x->elections;
+        h->overlap = 0;
         muster_judged(w);
         overtime_watch(w, keeps_watching);
     } else if (r->kind == NOTE(LEADER_LOST)) {
@@ -101,8 +135,9 @@ const struct muster_property muster_service_brief_overlap = {
     .rule = "no two nodes lead together for longer than `leads.overlap`",
     .explain = "A lease can expire before its holder notices, so every lease breaks `one_leader`. "
                "A correct holder gives up at its next renewal, or when it has failed to renew for "
-               "too long. The time starts again after a pause or a stall of either node, and after "
-               "a fault that slows down any node or disk. It does run during a partition.",
+               "too long. Its overlaps with all successors add up. The time stands still during a "
+               "pause or a stall of either node, and starts again after a fault that slows down "
+               "any node or disk. It does run during a partition.",
     .class = MUSTER_SAFETY,
     .size = size,
     .see = see,
