@@ -79,7 +79,8 @@ const struct muster_field muster_workload_fields[] = {
           INTO(muster_workload, settle), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
           .otherwise = "1s for set, queue and transactions, else 1ms"),
     FIELD("within", TIME,
-          "`read` is repeated for so long while it lacks an acknowledged id, even after `duration`",
+          "`read` is repeated for so long while it lacks an acknowledged id, even after `duration`;"
+          " at most half of the wait for recovery",
           INTO(muster_workload, within), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
           .otherwise = "it is not repeated"),
     FIELD("steps", NUMBER, "step budget of the linearizability search, per key",

@@ -50,6 +50,11 @@ def test_a_first_success_is_no_recovery(project):
     assert ' 0% of the requests succeed' in failure_of(project)
 
 
+def test_a_block_of_successes_is_no_recovery(project):
+    write(project, 'ill && n % 100 > 9 && n % 100 < 85')
+    assert 'against 100% without faults' in failure_of(project)
+
+
 def test_writes_are_judged_too(project):
     def writes(fails_if):
         return {'write': REQUEST % fails_if + ' && echo $ID >>/ids', 'read': 'cat /ids',
@@ -98,3 +103,10 @@ def test_a_read_waits_for_late_items(project, read):
     assert "'within' may be at most" in project.exits([65], 'lint', 's.yaml')
     queue(settle='30s')
     assert "(4s) plus 'settle' (30s)" in project.exits([65], 'lint', 's.yaml')
+
+
+def test_one_read_must_list_all_items(project):
+    write(project, '', at='1ms', workload={
+        'write': 'echo $ID >>/ids', 'read': 'echo >>/reads; sed -n "$(wc -l </reads)p" /ids',
+        'clients': 'all', 'from': '1s', 'until': '4s', 'within': '40s'})
+    assert 'even without faults' in failure_of(project)

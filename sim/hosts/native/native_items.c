@@ -148,6 +148,7 @@ static void begin_read(struct native_node *n, struct native_item_client *c, must
 {
     const bool reads_one = service_mentions_variable(n->run->scenario->workload->read, "ID");
     c->item = NEVER_WRITTEN;
+    memset(c->seen, 0, (size_t)c->known + 1); /* an earlier attempt's items may be gone by now */
     schedule(n, c, reads_one ? READ_UNWRITTEN : READ_ALL, delay);
 }
 

@@ -11,8 +11,9 @@
 #include <inttypes.h>
 
 #define SOURCES        (LOAD_WRITES + 1)
-#define TRUSTED_STREAK 10 /* successes in a row at the end of the load, which leave no doubt */
-#define HEALTHY_STREAK 20 /* those that end a measurement, which has many chances for them */
+/* Failures may come in blocks, so successes in a row must outnumber them, by so many: */
+#define TRUSTED_STREAK 10 /* at the end of the load, to leave no doubt */
+#define HEALTHY_STREAK 20 /* to end a measurement, which has many chances for them */
 #define BRIEF_TIME     (10 * MUSTER_SECOND)
 #define BRIEF_SAMPLE   40 /* requests */
 #define FULL_SAMPLE    80
@@ -43,7 +44,7 @@ struct trend {
 struct sample {
     bool is_wanted; /* cleared once the source has recovered */
     struct tally tally;
-    uint32_t streak;
+    uint32_t streak, failures; /* since the last fault */
     muster_time next_probe;
     uint32_t probe_streak;
     bool has_relapsed; /* a probe has failed after one that succeeded */
@@ -135,7 +136,8 @@ static void measure_request(const struct load_measurement *m, struct sample *s, 
     if (m->stopped || started < m->calm)
         return;
     s->streak = problem ? 0 : s->streak + 1;
-    if (s->streak >= HEALTHY_STREAK && !m->is_control)
+    s->failures += problem != NULL;
+    if (s->streak >= HEALTHY_STREAK + s->failures && !m->is_control)
         s->is_wanted = false;
     if (started < m->from)
         return;
@@ -177,7 +179,16 @@ static bool needs_more(const struct load_measurement *m, const struct sample *s)
     if (m->stopped)
         return now < m->stopped + m->probe_time && s->probe_streak < PROBE_STREAK &&
                !s->has_relapsed;
-    return now < m->until || (now < m->limit && s->tally.requests < m->size);
+    const bool may_have_healed = s->streak >= HEALTHY_STREAK;
+    return now < m->until || (now < m->limit && (s->tally.requests < m->size || may_have_healed));
+}
+
+/* Failures may be much faster than successes, so a streak that lasts to the limit is enough. */
+static void stop_load(struct load_measurement *m)
+{
+    m->stopped = native_now();
+    for (uint32_t i = 0; i < SOURCES && !m->is_control; i++)
+        m->sample[i].is_wanted &= m->sample[i].streak < HEALTHY_STREAK;
 }
 
 void native_load_tick(struct native_run *run)
@@ -193,7 +204,7 @@ void native_load_tick(struct native_run *run)
     if (m->stopped)
         run->world->failed = true; /* this ends a variant, which has no verdict */
     else
-        m->stopped = native_now();
+        stop_load(m);
 }
 
 /* ---- repetitions ---- */
@@ -260,7 +271,7 @@ static bool is_doubtful(const struct native_run *run, uint32_t source)
 {
     const struct muster_workload *load = run->scenario->workload;
     const struct trend *t = &run->load->trend[source];
-    if (t->streak >= TRUSTED_STREAK ||
+    if (t->streak >= TRUSTED_STREAK + t->after.requests - t->after.successes ||
         (source < load->command_count && load->commands[source].may_fail))
         return false;
     if (t->resumed < world_undisturbed_since(run->world))
