@@ -89,6 +89,10 @@ def test_a_history_must_notice_lost_disks(project, missing):
             'run': ['perl', 'client.pl', missing], 'ready': {'output': 'ready'}}}})
     assert noted(project, 'history missed' if missing == 'fail' else 'history noticed',
                  *FUZZ, 's.yaml')
+    project.write('client.pl', project.read('client.pl').replace(
+        'print "ready', 'save("value", 12345) if -e "value"; print "ready'))
+    project.write('s.yaml', project.read('s.yaml').replace('pause', 'stop'))
+    assert 'unable to fail' not in project.fails('fuzz', 's.yaml', '--runs', 12, '--shrink-time', 0)
 
 
 @pytest.mark.parametrize('pair', ['write-read-unsynced-item'], indirect=True)

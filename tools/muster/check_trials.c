@@ -8,6 +8,7 @@
 #include "sim/runner/budget.h"
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/trace/stored_failure.h"
 #include "sim/world/overtime.h"
 #include "tools/muster/options.h"
 
@@ -213,12 +214,24 @@ static void report_final(struct trials *x, uint32_t i)
                         is_suspect ? ", so it may be unable to fail; " OPT_OUT : "");
 }
 
+static void doubt_history(struct muster_goals *notes, bool is_refuted)
+{
+    muster_goals_remark(notes, MUSTER_GOAL_NOTE, is_refuted,
+                        "the history missed lost disks, so it may be unable to fail; a read of "
+                        "missing data must be `ok`, not `fail`; " OPT_OUT);
+}
+
+void muster_check_trials_see_finding(const struct muster_written_run *written, const char *property)
+{
+    const enum muster_failure_subject subject = muster_stored_failure_of(property).subject;
+    if (subject == MUSTER_ABOUT_HISTORY || subject == MUSTER_ABOUT_LOST_ITEMS)
+        doubt_history(&written->tally->goals, true);
+}
+
 static void report_history(struct trials *x, enum muster_failure_cause cause)
 {
     if (cause == MUSTER_CAUSE_NONE)
-        muster_goals_remark(x->notes, MUSTER_GOAL_NOTE, false,
-                            "the history missed lost disks, so it may be unable to fail; a read of "
-                            "missing data must be `ok`, not `fail`; " OPT_OUT);
+        doubt_history(x->notes, false);
     else
         muster_goals_remark(x->notes, MUSTER_GOAL_FACT, false, "the history %s lost disks",
                             cause == MUSTER_CAUSE_VIOLATION ? "noticed" : "was not checked with");

@@ -11,5 +11,8 @@
  * and add the results to its tally. */
 enum muster_jobs_end muster_check_trials_run(const struct muster_written_run *written,
                                              const struct muster_registry *registry);
+/* A history that a campaign has made fail can fail, so this withdraws the note about it. */
+void muster_check_trials_see_finding(const struct muster_written_run *written,
+                                     const char *property);
 
 #endif

@@ -204,6 +204,9 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
     const struct muster_written_run *written = c->written;
     while (written->tally != sum.tally)
         written++;
+    for (uint32_t i = 0; i < c->campaign.finding_count; i++)
+        if (c->campaign.findings[i].frame == frame)
+            muster_check_trials_see_finding(written, c->campaign.findings[i].property);
     struct muster_check_runs runs = {.scope = MUSTER_CHECKS_OF_FUZZING,
                                      .tally = written->tally,
                                      .count = sum.runs,
