@@ -109,6 +109,7 @@ struct muster_supervisor_event {
         struct {
             /* In bytes. WRITTEN: of the write; TRUNCATED: of the file; RENAMED: of OLD. */
             uint64_t size;
+            const char *path; /* as it is called now; valid like `data` */
         } file;
         struct {
             int first, count; /* the first node whose address is in the answer, and how many are */

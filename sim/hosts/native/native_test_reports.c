@@ -15,7 +15,7 @@ struct native_report_file {
 
 void native_test_reports_see(struct native_node *n, const struct muster_supervisor_event *e)
 {
-    const char *path = e->data + (e->kind == MUSTER_SV_RENAMED ? e->file.size + strlen(" -> ") : 0);
+    const char *path = e->file.path;
     const char *suffix = strrchr(path, '.');
     if (n->now.phase == NATIVE_DOWN || !suffix || strcmp(suffix, ".xml") != 0)
         return;

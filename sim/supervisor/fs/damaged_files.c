@@ -8,7 +8,7 @@
 struct sv_damage {
     struct sv_damage *next; /* an earlier one */
     char *real, *text;
-    bool is_replaced; /* the program has written the file anew */
+    bool is_replaced; /* the program has rewritten the file */
 };
 
 void sv_damage_add(struct sv_disk *d, const char *real, const char *text)

@@ -49,21 +49,26 @@ static const char *argument_path(const struct sv_thread *t, int index)
     return sv_event_path(t->node, sv_entry_of_argument(t, index));
 }
 
-void sv_notify_path(const struct sv_thread *t, enum muster_supervisor_event_kind kind,
-                    const char *path, uint64_t size)
+static void notify(const struct sv_thread *t, enum muster_supervisor_event_kind kind,
+                   const char *text, const char *path, uint64_t size)
 {
     assert(kind >= MUSTER_SV_CREATED && kind <= MUSTER_SV_DISK_REFUSED);
     /* Sockets and lock files come and go, but hold no data. */
-    if (path &&
-        (kind == MUSTER_SV_WRITTEN || kind == MUSTER_SV_TRUNCATED || kind == MUSTER_SV_RENAMED))
+    if (kind == MUSTER_SV_WRITTEN || kind == MUSTER_SV_TRUNCATED || kind == MUSTER_SV_RENAMED)
         sv_volume_note_change(t->node, path);
+    sv_notify((struct muster_supervisor_event){.kind = kind,
+                                               .node = t->node->index,
+                                               .thread = t->id,
+                                               .data = text,
+                                               .size = strlen(text),
+                                               .file = {size, path}});
+}
+
+void sv_notify_path(const struct sv_thread *t, enum muster_supervisor_event_kind kind,
+                    const char *path, uint64_t size)
+{
     if (path)
-        sv_notify((struct muster_supervisor_event){.kind = kind,
-                                                   .node = t->node->index,
-                                                   .thread = t->id,
-                                                   .data = path,
-                                                   .size = strlen(path),
-                                                   .file.size = size});
+        notify(t, kind, path, path, size);
 }
 
 void sv_notify_file(const struct sv_thread *t, enum muster_supervisor_event_kind kind, int fd)
@@ -82,7 +87,7 @@ void sv_notify_entry(const struct sv_thread *t, bool existed)
     }
     const char *old = argument_path(t, 0);
     if (old && path)
-        sv_notify_path(t, MUSTER_SV_RENAMED, sv_format("%s -> %s", old, path), strlen(old));
+        notify(t, MUSTER_SV_RENAMED, sv_format("%s -> %s", old, path), path, strlen(old));
     else /* it has left or entered the run's directory */
         sv_notify_path(t, old ? MUSTER_SV_REMOVED : MUSTER_SV_CREATED, old ? old : path, 0);
 }
