@@ -4,8 +4,10 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "reports/story/lasting_errors.h"
 #include "reports/story/open_waits.h"
 #include "sim/runner/external_tool.h"
+#include "sim/trace/stored_failure.h"
 #include "trace/clue_topics.h"
 
 #include <assert.h>
@@ -17,7 +19,7 @@
 
 #define TEXT(x, ...) muster_tool_format((x)->memory, __VA_ARGS__)
 
-enum topic { DEPENDENCY, THREADS, DAMAGE, WAITS, REFUSALS, LOOKUPS, TOPICS };
+enum topic { DEPENDENCY, THREADS, DAMAGE, WAITS, ERRORS, REFUSALS, LOOKUPS, TOPICS };
 
 /* The rank of a damaged file is the sum of these. */
 enum { HAS_NAME = 1, OPENED_LAST = 2, IN_MESSAGE = 4 };
@@ -95,6 +97,14 @@ static void see_waits(struct clues *x)
                 s->sentence = w->sentence;
         }
     }
+}
+
+static void see_errors(struct clues *x)
+{
+    const char *const *sentences = muster_lasting_errors(x->trace, x->memory);
+    for (uint32_t node = 0; node < x->trace->members; node++)
+        if (sentences[node])
+            see_sentence(x, ERRORS, node, sentences[node]);
 }
 
 /* If a program exits for lack of its dependency, only a file that it has read can share the blame.
@@ -186,7 +196,11 @@ static struct subject *find_next(struct clues *x, enum topic topic)
 const char *const *muster_clues_find(const struct muster_trace *t, struct muster_memory *m)
 {
     static const char *const plurals[] = {"such exits", "dead threads", "damaged files",
-                                          "silent peers", "refused ports", "failed lookups"};
+                                          "silent peers", "repeated errors", "refused ports",
+                                          "failed lookups"};
+    /* Most power failures damage files that no program misses, and that explain no hang. */
+    static const enum topic order_of_hang[TOPICS] = {DEPENDENCY, THREADS,  WAITS,  ERRORS,
+                                                     DAMAGE,     REFUSALS, LOOKUPS};
     const char **all = muster_memory_take(m, (TOPICS * (SHOWN_MAX + 1) + 1) * sizeof *all);
     const char **next = all;
     if (!t->property)
@@ -197,7 +211,11 @@ const char *const *muster_clues_find(const struct muster_trace *t, struct muster
     read_trace(x);
     see_waits(x);
     weigh_damage(x);
-    for (enum topic topic = DEPENDENCY; topic < TOPICS; topic++) {
+    const bool is_hang = muster_stored_failure_of(t->property).cause == MUSTER_CAUSE_UNMET;
+    if (is_hang)
+        see_errors(x);
+    for (enum topic place = DEPENDENCY; place < TOPICS; place++) {
+        const enum topic topic = is_hang ? order_of_hang[place] : place;
         struct subject *s;
         for (size_t shown = 0; (s = find_next(x, topic)) && shown < SHOWN_MAX; shown++) {
             assert(s->failures > 0);

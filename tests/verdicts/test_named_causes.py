@@ -72,6 +72,24 @@ def test_the_peer_of_a_hung_program_is_named(project, request_, clue):
     assert re.search(clue, said) if clue else 'db:7000' not in said
 
 
+def test_a_hang_shows_its_dead_connection_before_the_files_of_the_peer(project):
+    write(project, CONNECT + 'sysread $db, $_, 1; idle();',
+          {'timeline': [{'at': '2s', 'crash': 'db', 'for': '1s'}],
+           'finally': [{'on': 'app', 'run': ['false']}]})
+    said = summary(project)
+    assert said.index('whose other end lost power') < said.index('on db, `cache`')
+
+
+@pytest.mark.parametrize('first, is_shown', [(6, True), (0, False)], ids=['new', 'usual'])
+def test_an_error_that_outlasts_the_faults_is_quoted(project, first, is_shown):
+    write(project, f'print "PoolError: $n waiting\\n  raise Error\\n" x ($n++ >= {first}) '
+                   'while nap(0.5), 1',
+          {'timeline': [{'at': '2s', 'pause': 'db', 'for': '100ms'}],
+           'finally': [{'on': 'app', 'run': ['false']}]})
+    said = project.fails('run', 's.yaml', '--seed', 1)
+    assert ('times since the last fault: PoolError' in said) == is_shown
+
+
 def test_only_a_fault_that_the_failure_needs_is_excluded(project):
     project.write('s.yaml', {
         'version': 2, 'duration': '10s', 'fuzz': {'faults': ['pause', 'clock_wall'], 'count': 6},
