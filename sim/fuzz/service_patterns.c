@@ -364,7 +364,9 @@ static void add_missed_writes(const struct aim *a, struct dependency d, uint64_t
 
 /* ---- taking turns ---- */
 
-enum { OUTAGE, BURSTS, RECONNECTION, MISSED_WRITES, PATTERNS };
+/* In the order of their first turns. A long outage comes last: it costs as much as several runs,
+ * and so does each confirmation of a failure that a short restart would have shown. */
+enum { RECONNECTION, BURSTS, MISSED_WRITES, OUTAGE, PATTERNS };
 
 static const struct {
     bool (*suits)(const struct aim *a);
@@ -398,7 +400,9 @@ uint32_t plan_service_pattern(const struct muster_strategy_turn *t)
     uint32_t left = t->guide->service_patterns;
     const uint32_t count = (uint32_t)__builtin_popcount(left);
     assert(count > 0);
-    for (uint64_t skip = t->step % count; skip > 0; skip--)
+    /* The search around a finding is short, so it begins with the last pattern. */
+    const uint64_t turn = t->step + (t->frame->finding ? count - 1 : 0);
+    for (uint64_t skip = turn % count; skip > 0; skip--)
         left &= left - 1;
     const int i = __builtin_ctz(left);
     patterns[i].add(&a, draw_dependency(&a), t->step / count);

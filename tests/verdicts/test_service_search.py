@@ -128,6 +128,26 @@ def test_correct_lease_needs_overlap(pair):
     assert 'one_leader' in pair.exits((1,), 'run', 'faults.yaml')
 
 
+@pytest.mark.parametrize('rival, timeline', [
+    ('for (1 .. 8) { print "got\\n"; nap(0.4); print "lost\\n"; nap(0.1) }', []),
+    ('print "got\\n"', [{'at': '2s', 'every': '1s', 'count': 4, 'pause': 'n1', 'for': '1ms'}])],
+    ids=['short turns', 'short pauses'])
+def test_overlaps_add_up(project, rival, timeline):
+    def holds_for(seconds):
+        code = (f'if ($ENV{{MUSTER_NODE}} eq "n1") {{ print "got\\n"; nap({seconds}); '
+                f'print "lost\\n" }} else {{ nap(1); {rival} }} idle()')
+        write(project, {})
+        leads = {'output': 'got', 'until': 'lost', 'overlap': '2s'}
+        project.write('s.yaml', {
+            'version': 2, 'seeds': 1, 'duration': '8s', 'timeline': timeline,
+            'cluster': {'process': 'command', 'nodes': 2, 'config': perl(code, leads=leads)}})
+
+    holds_for(5)
+    assert 'n1 and its successor n2' in project.fails('run', 's.yaml')
+    holds_for(2.5)
+    project.passes('run', 's.yaml')
+
+
 # ---- stretched runs ----
 
 @with_pair('outage-outlasts-retries')
@@ -147,9 +167,9 @@ def test_raising_a_timeout_is_no_fix(pair, old, new):
 @with_pair('outage-outlasts-retries')
 def test_limit_on_length_rules_out_a_stretch(pair):
     pair.write('s.yaml', {'include': 'scenario.yaml', 'fuzz': {'length': '1ms..5s'}})
-    pair.passes(*fuzz(4))
+    pair.passes(*fuzz(9))
     pair.write('s.yaml', {'include': 'scenario.yaml', 'fuzz': {'until': '5s'}})
-    pair.fails(*fuzz(4))
+    pair.fails(*fuzz(9))
 
 
 def simulated_seconds(project):
@@ -165,7 +185,7 @@ def test_busy_cluster_is_not_stretched(project):
 def test_run_that_gets_busy_in_an_outage_is_stopped(project):
     poll = 'while (1) { redis("PING") ? sleep 1 : map { nap(0.001) } 1 .. 100 }'
     write(project, {'app': perl(poll)}, duration='4s')
-    assert 'too busy' in project.passes(*fuzz(3, '--json', 'out.json'))
+    assert 'too busy' in project.passes(*fuzz(8, '--json', 'out.json'))
     assert simulated_seconds(project) < 200
 
 
