@@ -77,6 +77,7 @@ class Campaign:
     finding: str = ''  # the path of the first one that shows the bug
     others: list[str] = dataclasses.field(default_factory=list)  # properties of other findings
     strategy: str = ''  # that first found a failure with the bug's signature
+    replay: str = ''  # the finding's verdict on the control, if there was one
 
 
 @dataclasses.dataclass
@@ -85,6 +86,7 @@ class Version:
     bug: Bug
     env: dict[str, str]
     skipped: tuple[str, ...] = ()  # strategies that campaigns do without
+    control: 'Version | None' = None  # the fix; a finding that it has too is another bug
 
     def trace(self, scenario: Path) -> list[dict[str, str]]:
         """The records of the first failing seed, or else of a passing one."""
@@ -155,7 +157,10 @@ class Version:
             if re.search(self.bug.signature, f'{name}: {message}'):
                 copy.write_text(text)
                 needs_trace = self.bug.output or self.bug.files or self.bug.faults
-                if not needs_trace or self.recheck(copy, name) == SAME_BUG:
+                matches = not needs_trace or self.recheck(copy, name) == SAME_BUG
+                if matches and self.control:
+                    result.replay = self.control.verdict(copy)
+                if matches and result.replay != SAME_BUG:
                     result.finding, result.runs = str(copy), number % RANGE_SIZE
                     return True
             result.others.append(name)
