@@ -17,7 +17,7 @@ struct connection {
     uint64_t id, peer, port;
     uint32_t node;
     muster_time opened;
-    muster_time asked; /* its latest data, if nothing has come back since; else 0 */
+    muster_time asked; /* its last request, if nothing has come back since; else 0 */
     bool was_answered; /* ever; a stream may have only one direction */
     const char *loss;  /* how it was lost without notice, or null */
 };
@@ -47,7 +47,8 @@ static void see_traffic(struct scan *x, const struct muster_record *r)
     if (!c)
         return;
     if (r->kind == MUSTER_EVENT_NET_SENT) {
-        c->asked = r->time;
+        if (!c->asked || !c->loss) /* on a live connection, earlier data may have needed no reply */
+            c->asked = r->time;
     } else if (r->kind == MUSTER_EVENT_NET_RECEIVED) {
         c->asked = 0;
         c->was_answered = true;

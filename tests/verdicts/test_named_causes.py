@@ -63,7 +63,8 @@ def test_an_exit_without_the_database_asks_for_a_restart(project):
 @pytest.mark.parametrize('request_, clue', [
     ("syswrite $db, 'x';", r'app has had no reply from db:7000 since .* dropped silently'),
     ('', 'app still holds a connection to db:7000 that was dropped silently'),
-    ('close $db;', None)], ids=['request', 'subscription', 'closed'])
+    ("syswrite $db, 'x' and nap(0.3) for 1 .. 99;", r'no reply from db:7000 since 2\.'),
+    ('close $db;', None)], ids=['request', 'subscription', 'pipeline', 'closed'])
 def test_the_peer_of_a_hung_program_is_named(project, request_, clue):
     write(project, CONNECT + f'nap(2); {request_} sysread $db, $_, 1; idle();',
           {'timeline': [{'at': '2s', 'reset': 'app', 'silent': True}],
