@@ -16,5 +16,7 @@ bool world_is_degraded(const struct muster_world *w);
 bool world_is_disturbed(const struct muster_world *w); /* a fault is in effect now */
 /* As muster_world_calm_since, but an `exec` entry counts only when it first fires. */
 muster_time world_undisturbed_since(const struct muster_world *w);
+/* By how much faults delay each input or sync of a process now; MUSTER_NEVER for a hung disk. */
+muster_dur world_slowdown(const struct muster_world *w, uint32_t process);
 
 #endif

@@ -187,6 +187,12 @@ static bool disk_is_well(const struct muster_world *w, const struct process *x)
     return !d->error && !d->read_only && d->slow == 0 && (!d->full || has_room);
 }
 
+muster_dur world_slowdown(const struct muster_world *w, uint32_t process)
+{
+    assert(process < w->process_count);
+    return muster_time_max(w->process[process].slow, w->process[process].disk.slow);
+}
+
 muster_time muster_world_calm_since(const struct muster_world *w)
 {
     return muster_time_max(world_undisturbed_since(w), w->repeated_exec_at);

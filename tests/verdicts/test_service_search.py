@@ -128,24 +128,43 @@ def test_correct_lease_needs_overlap(pair):
     assert 'one_leader' in pair.exits((1,), 'run', 'faults.yaml')
 
 
-@pytest.mark.parametrize('rival, timeline', [
-    ('for (1 .. 8) { print "got\\n"; nap(0.4); print "lost\\n"; nap(0.1) }', []),
-    ('print "got\\n"', [{'at': '2s', 'every': '1s', 'count': 4, 'pause': 'n1', 'for': '1ms'}])],
-    ids=['short turns', 'short pauses'])
-def test_overlaps_add_up(project, rival, timeline):
-    def holds_for(seconds):
-        code = (f'if ($ENV{{MUSTER_NODE}} eq "n1") {{ print "got\\n"; nap({seconds}); '
-                f'print "lost\\n" }} else {{ nap(1); {rival} }} idle()')
-        write(project, {})
-        leads = {'output': 'got', 'until': 'lost', 'overlap': '2s'}
-        project.write('s.yaml', {
-            'version': 2, 'seeds': 1, 'duration': '8s', 'timeline': timeline,
-            'cluster': {'process': 'command', 'nodes': 2, 'config': perl(code, leads=leads)}})
+TAKES_OVER = r'print "got\n"'
+TAKES_TURNS = r'for (1 .. 8) { print "got\n"; nap(0.4); print "lost\n"; nap(0.1) }'
 
-    holds_for(5)
-    assert 'n1 and its successor n2' in project.fails('run', 's.yaml')
-    holds_for(2.5)
+
+def write_lease(project, seconds, rival, *timeline):
+    """n1 leads for so long, n2 is its rival after a second, and n3 is a bystander."""
+    code = ('$_ = $ENV{MUSTER_NODE};'
+            rf'if (/1/) {{ print "got\n"; nap({seconds}); print "lost\n" }}'
+            f'elsif (/2/) {{ nap(1); {rival} }} idle()')
+    leads = {'output': 'got', 'until': 'lost', 'overlap': '2s'}
+    write(project, {})
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 1, 'duration': '8s', 'timeline': timeline, 'recovery': True,
+        'cluster': {'process': 'command', 'nodes': 3, 'config': perl(code, leads=leads)}})
+
+
+@pytest.mark.parametrize('rival, timeline', [
+    (TAKES_TURNS, []),
+    (TAKES_OVER, [{'at': '2s', 'every': '1s', 'count': 4, 'pause': 'n1', 'for': '1ms'}]),
+    (TAKES_OVER, [{'at': '500ms', 'slow': 'n3', 'by': '1ms', 'for': '7s'}])],
+    ids=['short turns', 'short pauses', 'slow bystander'])
+def test_overlaps_add_up(project, rival, timeline):
+    write_lease(project, 5, rival, *timeline)
+    said = project.fails('run', 's.yaml')
+    assert 'n1 and its successor n2' in said and ('leads.until' in said) == (rival == TAKES_OVER)
+    write_lease(project, 2.5, rival, *timeline)
     project.passes('run', 's.yaml')
+
+
+def test_overlap_after_the_duration_gets_its_time(project):
+    write_lease(project, 999, TAKES_OVER, {'at': '500ms', 'pause': 'n1', 'for': '20s'})
+    assert 'check `leads.until`' in project.fails('run', 's.yaml')
+
+
+def test_holder_that_stays_slow_is_excused(project):
+    write_lease(project, 5, TAKES_OVER, {'at': '500ms', 'slow': 'n1', 'by': '1s'})
+    assert 'is slowed down' in project.passes('run', 's.yaml')
 
 
 # ---- stretched runs ----

@@ -3,22 +3,28 @@
 #include "sim/hosts/command/command_process.h"
 
 #include "sim/world.h"
+#include "sim/world/calm.h"
+#include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 
 #include <inttypes.h>
 
 #define NOTE(id) (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
 
+#define NEVER_RESIGNED "no node ever stopped leading; check `leads.until`"
+
 struct holder {
     bool leads, is_paused;
     uint64_t election;     /* its number; a later one shows that this holder's lease has ended */
     muster_time runs_from; /* after stalls and faults that slow it down */
+    muster_dur slowdown;   /* as of `counted_until` */
     muster_dur overlap;    /* with all its successors together */
 };
 
 struct overlaps {
     uint64_t elections;
     muster_time counted_until;
+    muster_time watched_from; /* when the run would have ended otherwise; 0: not yet */
     struct holder holder[];
 };
 
@@ -45,25 +51,46 @@ static uint32_t find_successor(const struct overlaps *x, struct muster_world *w,
     return found;
 }
 
+/* A node that is slowed down cannot keep to a time limit. Its last delay outlasts the fault. */
+static void excuse_slowdowns(struct overlaps *x, const struct muster_world *w)
+{
+    for (uint32_t p = 0; p < muster_world_members(w); p++) {
+        struct holder *h = &x->holder[p];
+        const muster_dur rest = h->slowdown == MUSTER_NEVER ? 0 : h->slowdown;
+        if (h->slowdown > 0)
+            h->runs_from = muster_time_max(h->runs_from, muster_world_now(w) + rest);
+        h->slowdown = world_slowdown(w, p);
+    }
+}
+
+static void violate(const struct overlaps *x, struct muster_world *w, uint32_t p, uint32_t q)
+{
+    muster_remark(w, false, NEVER_RESIGNED);
+    muster_violated(w,
+                    "%s and its successor %s have both led for longer than `leads.overlap`: "
+                    "%" PRIu64 " ms in all",
+                    muster_world_name(w, p), muster_world_name(w, q),
+                    (x->holder[p].overlap + MUSTER_MILLISECOND - 1) / MUSTER_MILLISECOND);
+}
+
 /* Count the time since the last call. Returns whether some overlap has time left. */
 static bool judge_overlaps(struct overlaps *x, struct muster_world *w)
 {
     const muster_time now = muster_world_now(w), previous = x->counted_until;
     bool is_open = false;
     x->counted_until = muster_time_max(now, previous);
+    excuse_slowdowns(x, w);
     for (uint32_t p = 0; p < muster_world_members(w); p++) {
         struct holder *h = &x->holder[p];
         const uint32_t q = find_successor(x, w, p);
         if (q == MUSTER_NOBODY || !is_active(h) || !is_active(&x->holder[q]))
             continue;
         const muster_time both_run = muster_time_max(h->runs_from, x->holder[q].runs_from);
+        if (h->slowdown > 0 || x->holder[q].slowdown > 0)
+            muster_remark(w, false, "`leads.overlap` does not count while a leader is slowed down");
         h->overlap += muster_time_since(now, muster_time_max(previous, both_run));
         if (h->overlap > muster_service_config_of(w, p)->leads.overlap) {
-            muster_violated(w,
-                            "%s and its successor %s have both led for longer than `leads.overlap`:"
-                            " %" PRIu64 " ms in all",
-                            muster_world_name(w, p), muster_world_name(w, q),
-                            (h->overlap + MUSTER_MILLISECOND - 1) / MUSTER_MILLISECOND);
+            violate(x, w, p, q);
             return false;
         }
         is_open = true;
@@ -74,27 +101,21 @@ static bool judge_overlaps(struct overlaps *x, struct muster_world *w)
 /* An overlap that is open at the end gets its time. Healthy nodes may begin new ones for ever. */
 static bool keeps_watching(struct muster_world *w)
 {
+    struct overlaps *x = muster_shared(w);
     muster_dur longest = 0;
+    if (x->watched_from == 0)
+        x->watched_from = muster_world_now(w);
     for (uint32_t p = 0; p < muster_world_members(w); p++)
         longest = muster_time_max(longest, muster_service_config_of(w, p)->leads.overlap);
-    return judge_overlaps(muster_shared(w), w) &&
-           muster_world_now(w) <= muster_world_scenario(w)->duration + longest;
+    return judge_overlaps(x, w) && muster_world_now(w) <= x->watched_from + longest;
 }
 
-/* A node that is slowed down, or waits for a hung disk, cannot keep to a time limit. A holder that
- * leads alone may have a valid lease, which any fault can take from it again. */
-static void see_fault(struct overlaps *x, struct muster_world *w, const struct muster_record *r)
+/* A holder that leads alone may have a valid lease, which any fault can take from it again. */
+static void see_fault(struct overlaps *x, struct muster_world *w)
 {
-    const struct muster_entry *e = &muster_world_scenario(w)->timeline[r->fired.entry];
-    const bool slows =
-        muster_fault_of(e) == MUSTER_FAULT_SLOW || muster_fault_of(e) == MUSTER_FAULT_DISK_SLOW;
-    for (uint32_t p = 0; p < muster_world_members(w); p++) {
-        struct holder *h = &x->holder[p];
-        if (slows)
-            h->runs_from = muster_time_max(h->runs_from, r->time + e->lasts);
-        if (slows || find_successor(x, w, p) == MUSTER_NOBODY)
-            h->overlap = 0;
-    }
+    for (uint32_t p = 0; p < muster_world_members(w); p++)
+        if (find_successor(x, w, p) == MUSTER_NOBODY)
+            x->holder[p].overlap = 0;
 }
 
 static void see(void *self, struct muster_world *w, const struct muster_record *r)
@@ -102,7 +123,7 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
     struct overlaps *x = self;
     (void)judge_overlaps(x, w);
     if (r->kind == MUSTER_EVENT_FIRED)
-        see_fault(x, w, r);
+        see_fault(x, w);
     if (r->process >= muster_world_members(w))
         return;
     struct holder *h = &x->holder[r->process];
@@ -119,6 +140,7 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
         overtime_watch(w, keeps_watching);
     } else if (r->kind == NOTE(LEADER_LOST)) {
         h->leads = false;
+        muster_remark(w, true, NEVER_RESIGNED);
     } else if (r->kind == MUSTER_EVENT_CRASH || r->kind == NOTE(STOPPED)) {
         h->leads = h->is_paused = false;
     }
@@ -135,9 +157,9 @@ const struct muster_property muster_service_brief_overlap = {
     .rule = "no two nodes lead together for longer than `leads.overlap`",
     .explain = "A lease can expire before its holder notices, so every lease breaks `one_leader`. "
                "A correct holder gives up at its next renewal, or when it has failed to renew for "
-               "too long. Its overlaps with all successors add up. The time stands still during a "
-               "pause or a stall of either node, and starts again after a fault that slows down "
-               "any node or disk. It does run during a partition.",
+               "too long. Its overlaps with all successors add up. The time stands still while "
+               "either node is paused, stalled or slow, or has a slow disk. It does run during a "
+               "partition.",
     .class = MUSTER_SAFETY,
     .size = size,
     .see = see,
