@@ -80,9 +80,9 @@ const char *const *muster_lasting_errors(const struct muster_trace *t, struct mu
     for (uint32_t node = 0; node < t->members; node++) {
         const struct last_error *e = &errors[node];
         if (e->repeats >= REPEATS_MIN && !(t->text && strstr(t->text, e->line)))
-            sentences[node] =
-                muster_tool_format(m, "%s has printed %" PRIu64 " times since the last fault: %s%s",
-                                   t->names[node], e->repeats, e->line, e->is_cut ? "…" : "");
+            sentences[node] = muster_tool_format(
+                m, "since the last fault, %s has printed %" PRIu64 " lines like: %s%s",
+                t->names[node], e->repeats, e->line, e->is_cut ? "…" : "");
     }
     return sentences;
 }

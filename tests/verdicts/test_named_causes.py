@@ -88,7 +88,7 @@ def test_an_error_that_outlasts_the_faults_is_quoted(project, first, is_shown):
           {'timeline': [{'at': '2s', 'pause': 'db', 'for': '100ms'}],
            'finally': [{'on': 'app', 'run': ['false']}]})
     said = project.fails('run', 's.yaml', '--seed', 1)
-    assert ('times since the last fault: PoolError' in said) == is_shown
+    assert ('lines like: PoolError' in said) == is_shown
 
 
 def test_only_a_fault_that_the_failure_needs_is_excluded(project):

@@ -55,6 +55,11 @@ def test_a_block_of_successes_is_no_recovery(project):
     assert 'against 100% without faults' in failure_of(project)
 
 
+def test_a_fault_at_the_end_of_the_load_is_judged(project):
+    write(project, 'ill && n % 5 != 4', at='19700ms')
+    assert 'against 100% without faults' in failure_of(project)
+
+
 def test_writes_are_judged_too(project):
     def writes(fails_if):
         return {'write': REQUEST % fails_if + ' && echo $ID >>/ids', 'read': 'cat /ids',

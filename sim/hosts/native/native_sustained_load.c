@@ -110,7 +110,7 @@ static void follow_trend(const struct native_run *run, struct trend *t, muster_t
                          bool has_succeeded)
 {
     const muster_time calm = world_undisturbed_since(run->world);
-    if ((has_succeeded ? native_now() : started) > run->scenario->workload->until)
+    if (has_succeeded && native_now() > run->scenario->workload->until)
         return; /* a success under an ebbing load shows nothing */
     t->has_failed_last = !has_succeeded;
     t->streak = has_succeeded ? t->streak + 1 : 0;
@@ -303,8 +303,7 @@ static bool applies(struct native_run *run)
         return false;
     if (s->workload->until < s->duration && s->workload->until <= world_undisturbed_since(w))
         return false; /* the load has ended before the faults */
-    return run->saw_fault && native_without_faults(run).entry_count < s->entry_count &&
-           is_system_restored(w);
+    return run->saw_fault && native_without_faults(run).entry_count < s->entry_count;
 }
 
 static void violate(struct muster_world *w, const char *text)
@@ -360,6 +359,11 @@ void native_load_judge(struct native_run *run)
     }
     if (!has_doubt || !applies(run))
         return;
+    if (!is_system_restored(w)) {
+        muster_remark(w, false, "requests still failed at the end, but recovery under load is not "
+                                "judged while a node stays down or a link stays changed");
+        return;
+    }
     const char *known = native_verdict_cache_find(run);
     if (known)
         violate(w, known);
