@@ -243,6 +243,16 @@ def test_kept_findings_still_fail(library):
 
 
 @pytest.mark.slow
+def test_an_unreadable_snapshot_is_no_hole_in_the_log(tmp_path):
+    (tmp_path / "x.yaml").write_text(json.dumps({
+        "version": 2, "include": f"{SUITE}/hashicorp-raft/scenario.yaml", "seeds": 2,
+        "parameters": {"membership": False},
+        "timeline": [{"at": "6s", "for": "1s", "disk": "error", "on": "follower"}]}))
+    env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
+    call(0, MUSTER, "run", "x.yaml", env=env, cwd=tmp_path)
+
+
+@pytest.mark.slow
 @pytest.mark.timeout(1800)
 def test_the_rust_node_replaces_a_leader_without_a_quorum(tmp_path):
     text = (SUITE / "openraft/findings/leader-without-quorum.yaml").read_text()

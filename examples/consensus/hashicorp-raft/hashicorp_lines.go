@@ -24,6 +24,9 @@ func newWatchedRaft(c *raft.Config, state *machine, store *bolt.BoltStore,
 	snapshots raft.SnapshotStore, transport *raft.NetworkTransport) *raft.Raft {
 	s := &watchedStore{BoltStore: store, SnapshotStore: snapshots}
 	t := watchedTransport{transport, make(chan raft.RPC)}
+	if list, _ := s.List(); len(list) > 0 {
+		s.newest = *list[0]
+	}
 	tell(s.addAll)
 	watched.Store(kv.Must(raft.NewRaft(c, watchedMachine{state}, s, s, s, t)))
 	go t.forward()
@@ -59,7 +62,8 @@ func (m watchedMachine) Apply(e *raft.Log) any {
 type watchedStore struct {
 	*bolt.BoltStore
 	raft.SnapshotStore
-	writing sync.Mutex // keeps the lines in the order of the writes
+	writing sync.Mutex        // keeps the lines in the order of the writes
+	newest  raft.SnapshotMeta // a failing disk may not list it
 }
 
 func addEntries(l *kv.Lines, entries ...*raft.Log) {
@@ -84,12 +88,19 @@ func (s *watchedStore) addVote(l *kv.Lines) {
 	}
 }
 
+func (s *watchedStore) addSnapshot(l *kv.Lines, meta raft.SnapshotMeta) {
+	l.Add("snapshot", meta.Index, meta.Term, votersOf(meta.Configuration))
+	if meta.Index > s.newest.Index {
+		s.newest = meta
+	}
+}
+
 func (s *watchedStore) addAll(l *kv.Lines) {
 	l.Add("start")
 	s.addTerm(l)
 	s.addVote(l)
-	if list, _ := s.List(); len(list) > 0 {
-		l.Add("snapshot", list[0].Index, list[0].Term, votersOf(list[0].Configuration))
+	if s.newest.Index > 0 {
+		s.addSnapshot(l, s.newest)
 	}
 	for i, last := kv.Must(s.FirstIndex()), kv.Must(s.LastIndex()); i <= last; i++ {
 		if e := new(raft.Log); s.GetLog(i, e) == nil {
@@ -135,20 +146,21 @@ func (s *watchedStore) Set(key, value []byte) error {
 
 type watchedSink struct {
 	raft.SnapshotSink
-	line []any
+	add func(l *kv.Lines)
 }
 
 func (s *watchedStore) Create(version raft.SnapshotVersion, index, term uint64,
 	members raft.Configuration, since uint64, t raft.Transport) (raft.SnapshotSink, error) {
 	tell(nothing) // the commit index, in case the node crashes before its next line
 	sink, err := s.SnapshotStore.Create(version, index, term, members, since, t)
-	return watchedSink{sink, []any{"snapshot", index, term, votersOf(members)}}, err
+	meta := raft.SnapshotMeta{Index: index, Term: term, Configuration: members}
+	return watchedSink{sink, func(l *kv.Lines) { s.addSnapshot(l, meta) }}, err
 }
 
 func (s watchedSink) Close() error {
 	err := s.SnapshotSink.Close()
 	if err == nil {
-		tellLine(s.line...)
+		tell(s.add)
 	}
 	return err
 }
