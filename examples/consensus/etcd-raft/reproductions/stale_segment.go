@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Shows the bug in ../README.md without muster.
+// Shows the bugs in ../README.md without muster.
 package main
 
 import (
@@ -47,5 +47,6 @@ func staleSegment(control bool) (bool, string) {
 }
 
 func main() {
-	reproduction.Main(map[string]reproduction.Func{"stale_segment": staleSegment})
+	reproduction.Main(map[string]reproduction.Func{
+		"stale_segment": staleSegment, "change_after_snapshot": changeAfterSnapshot})
 }
