@@ -215,6 +215,12 @@ bool world_is_degraded(const struct muster_world *w)
     return true;
 }
 
+muster_dur world_slowdown(const struct muster_world *w, uint32_t process)
+{
+    (void)w, (void)process;
+    return 0; /* recordings do not show it */
+}
+
 muster_time world_undisturbed_since(const struct muster_world *w)
 {
     return w->now;
