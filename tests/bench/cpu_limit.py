@@ -2,9 +2,7 @@
 """Runs a command within a budget of CPU time that includes all its descendants."""
 import contextlib
 import os
-import signal
 import subprocess
-import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
