@@ -8,27 +8,35 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* False where there are no such files, or no /proc to name them by, as in a chroot. */
-static bool open_in_memory(struct muster_temporary_file *file)
+static const char *temporary_folder(void)
+{
+    const char *folder = getenv("TMPDIR");
+    return folder && folder[0] ? folder : "/tmp";
+}
+
+/* A file that never has a name in a folder, so it is gone however the program ends. False where
+ * there are no such files, or no /proc to name them by, as in a chroot. */
+static bool open_unnamed(struct muster_temporary_file *file, bool is_on_disk)
 {
     file->has_name = false;
 #ifdef __linux__
-    file->descriptor = memfd_create("muster", MFD_CLOEXEC);
+    file->descriptor = is_on_disk ? open(temporary_folder(), O_TMPFILE | O_RDWR | O_CLOEXEC, 0600)
+                                  : memfd_create("muster", MFD_CLOEXEC);
     if (file->descriptor < 0)
         return false;
     snprintf(file->path, sizeof file->path, "/proc/self/fd/%d", file->descriptor);
     if (access(file->path, R_OK | W_OK) == 0)
         return true;
     close(file->descriptor);
+#else
+    (void)is_on_disk;
 #endif
     return false;
 }
 
 static bool open_on_disk(struct muster_temporary_file *file)
 {
-    const char *folder = getenv("TMPDIR");
-    snprintf(file->path, sizeof file->path, "%s/muster-XXXXXX",
-             folder && folder[0] ? folder : "/tmp");
+    snprintf(file->path, sizeof file->path, "%s/muster-XXXXXX", temporary_folder());
     file->has_name = true;
     file->descriptor = mkstemp(file->path);
     if (file->descriptor < 0)
@@ -39,7 +47,7 @@ static bool open_on_disk(struct muster_temporary_file *file)
 
 bool muster_temporary_file_open(struct muster_temporary_file *file)
 {
-    return open_in_memory(file) || open_on_disk(file);
+    return open_unnamed(file, false) || open_on_disk(file);
 }
 
 /* Where /proc can name the file, it needs no name in its folder, and is gone however the program
@@ -57,8 +65,10 @@ static void drop_name(struct muster_temporary_file *file)
 
 bool muster_temporary_file_open_large(struct muster_temporary_file *file)
 {
+    if (open_unnamed(file, true))
+        return true;
     if (!open_on_disk(file))
-        return open_in_memory(file);
+        return open_unnamed(file, false);
     drop_name(file);
     return true;
 }

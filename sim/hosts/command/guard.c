@@ -2,6 +2,8 @@
 /* Guards: see guard.h. */
 #include "sim/hosts/command/guard.h"
 
+#include "sim/runner/subprocess.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -69,14 +71,6 @@ static void become_guard(void)
     (void)signal(SIGCHLD, SIG_DFL);
 }
 
-static int wait_for(pid_t pid)
-{
-    int status = 0;
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
-        continue;
-    return status;
-}
-
 /* pid: 0 asks for any child. */
 static bool is_child(pid_t pid)
 {
@@ -96,7 +90,7 @@ static uint32_t kill_children(void)
         if (pid <= 0 || !is_child(pid) || kill(pid, SIGKILL) != 0)
             continue;
         (void)kill(-pid, SIGKILL); /* the group that it leads, if any */
-        (void)wait_for(pid);
+        (void)muster_subprocess_wait(pid);
         remove_faketime_files(pid);
         count++;
     }
@@ -106,11 +100,25 @@ static uint32_t kill_children(void)
 
 /* ---- the guard of the folder ---- */
 
-static _Noreturn void guard_folder(const char *path, int lifeline)
+/* The guard creates the folder itself, so that it is never there without one. It writes an errno to
+ * `reply`, and after a 0 the path. */
+static _Noreturn void guard_folder(int reply, int lifeline)
 {
-    char goodbye;
+    char pattern[PATH_MAX], path[PATH_MAX] = "", goodbye;
     bool orderly = false;
     become_guard();
+    const char *base = getenv("TMPDIR");
+    (void)snprintf(pattern, sizeof pattern, "%s/muster-XXXXXX", base && *base ? base : "/tmp");
+    const bool exists = mkdtemp(pattern) != NULL;
+    const int error = exists && realpath(pattern, path) ? 0 : errno;
+    (void)!write(reply, &error, sizeof error);
+    if (error) {
+        if (exists)
+            (void)rmdir(pattern);
+        _exit(0);
+    }
+    (void)!write(reply, path, sizeof path);
+    close(reply);
     for (ssize_t size = -1; size != 0; orderly = orderly || size > 0)
         size = read(lifeline, &goodbye, 1);
     remove_folder(path);
@@ -120,30 +128,40 @@ static _Noreturn void guard_folder(const char *path, int lifeline)
     _exit(0);
 }
 
+/* Fork the guard, and wait for its reply. Returns 0, or an errno. */
+static int start_folder_guard(struct muster_real_folder *f, const int lifeline[2])
+{
+    int reply[2];
+    if (pipe2(reply, O_CLOEXEC) != 0)
+        return errno;
+    f->guard = fork();
+    int error = f->guard < 0 ? errno : ECHILD; /* unless it replies */
+    if (f->guard == 0) {
+        close(reply[0]);
+        close(lifeline[1]);
+        guard_folder(reply[1], lifeline[0]);
+    }
+    close(reply[1]);
+    (void)muster_subprocess_receive(reply[0], &error, sizeof error);
+    if (!error && !muster_subprocess_receive(reply[0], f->path, sizeof f->path))
+        error = ECHILD;
+    close(reply[0]);
+    if (error)
+        (void)muster_subprocess_wait(f->guard);
+    return error;
+}
+
 int guard_open_folder(struct muster_real_folder *f)
 {
-    char pattern[PATH_MAX];
     int lifeline[2];
-    const char *base = getenv("TMPDIR");
-    (void)snprintf(pattern, sizeof pattern, "%s/muster-XXXXXX", base && *base ? base : "/tmp");
-    if (!mkdtemp(pattern))
+    if (pipe2(lifeline, O_CLOEXEC) != 0)
         return -errno;
-    const bool ready = realpath(pattern, f->path) && pipe2(lifeline, O_CLOEXEC) == 0;
-    f->guard = ready ? fork() : -1;
-    const int error = errno;
-    if (f->guard == 0) {
+    const int error = start_folder_guard(f, lifeline);
+    close(lifeline[0]);
+    if (error)
         close(lifeline[1]);
-        guard_folder(f->path, lifeline[0]);
-    }
-    if (ready)
-        close(lifeline[0]);
-    if (f->guard > 0) {
+    else
         f->lifeline = lifeline[1];
-        return 0;
-    }
-    if (ready)
-        close(lifeline[1]);
-    (void)rmdir(pattern);
     return -error;
 }
 
@@ -154,7 +172,7 @@ void guard_close_folder(struct muster_real_folder *f)
         remove_folder(f->path); /* somebody has killed the guard */
     (void)signal(SIGPIPE, before);
     close(f->lifeline);
-    (void)wait_for(f->guard);
+    (void)muster_subprocess_wait(f->guard);
 }
 
 /* ---- the guard of a run ---- */
@@ -213,7 +231,7 @@ int guard_run(void (*work)(void *cookie), void *cookie, const char *folder)
     }
     close(lifeline[0]);
     if (guard > 0) {
-        (void)wait_for(guard);
+        (void)muster_subprocess_wait(guard);
         (void)recv(lifeline[1], &status, sizeof status, MSG_DONTWAIT);
     }
     close(lifeline[1]);
