@@ -157,7 +157,7 @@ const struct muster_property muster_service_brief_overlap = {
     .rule = "no two nodes lead together for longer than `leads.overlap`",
     .explain = "A lease can expire before its holder notices, so every lease breaks `one_leader`. "
                "A correct holder gives up at its next renewal, or when it has failed to renew for "
-               "too long. Its overlaps with all successors add up. The time stands still while "
+               "too long. Its overlaps with all successors add up. No time is counted while "
                "either node is paused, stalled or slow, or has a slow disk. It does run during a "
                "partition.",
     .class = MUSTER_SAFETY,
