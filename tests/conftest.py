@@ -52,6 +52,9 @@ def pytest_configure(config):
         raise pytest.UsageError(f'{BUILD} is not a build directory: run tools/test, '
                                 'or set MUSTER_TEST_BUILD') from None
     compiler = [word for word in program['target_sources'][0]['compiler'] if 'ccache' not in word]
+    user_cache = os.getenv('XDG_CACHE_HOME') or os.path.expanduser('~/.cache')
+    os.environ.setdefault('GOCACHE', f'{user_cache}/go-build')  # only muster's cache starts empty
+    os.environ.setdefault('CCACHE_DIR', f'{user_cache}/ccache')
     cache = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
     config.add_cleanup(cache.cleanup)
     os.environ.update({name: built(path) for name, path in PROGRAMS.items()},

@@ -53,6 +53,11 @@ marker_for_input() (
     echo "$markers/$(sha256sum | cut -c 1-32)"
 )
 
+# Print a compiler's command. Meson only adds ccache to a compiler that it has chosen itself.
+cached() {
+    if command -v ccache >/dev/null; then echo "ccache $1"; else echo "$1"; fi
+}
+
 # Become the Python that Debian's packages are for, which may not be the first in PATH.
 system_python() {
     [ ! -x /usr/bin/python3 ] || exec /usr/bin/python3 "$@"
@@ -95,9 +100,9 @@ packages_need() {
     say "installing: $missing"
     log=$(mktemp)
     # shellcheck disable=SC2086 # a list of names without blanks
-    if ! { as_root apt-get update -q &&
+    if ! { flock 8 && as_root apt-get update -q && # concurrent updates would fail
         as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends \
-            -o DPkg::Lock::Timeout=300 $missing; } >"$log" 2>&1 </dev/null; then
+            -o DPkg::Lock::Timeout=300 $missing 8<&-; } >"$log" 2>&1 </dev/null 8</etc/apt; then
         cat "$log" >&2
         rm -f "$log"
         say "could not install: $missing"

@@ -144,7 +144,7 @@ def test_edits_fit_the_pinned_release(library, tmp_path):
 @pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_a_bug_is_found_and_its_result_is_kept(tmp_path):
-    env = {'MUSTER_BENCH_CACHE': str(tmp_path), 'GOCACHE': os.path.expanduser('~/.cache/go-build')}
+    env = {'MUSTER_BENCH_CACHE': str(tmp_path)}
     first = benchmark('raft-229', **env)
     assert '| raft-229 | found |' in first.stdout, first.stderr
     log, = tmp_path.glob('reverted/results/*/log')

@@ -23,12 +23,6 @@ ONE_STAYS_AWAY = {"duration": "20s",
 pytestmark = pytest.mark.xdist_group("consensus")  # the tests share their builds
 
 
-@pytest.fixture(autouse=True)
-def lasting_go_cache(monkeypatch):
-    """XDG_CACHE_HOME is empty in every session, which would compile each library again."""
-    monkeypatch.setenv("GOCACHE", os.getenv("GOCACHE") or os.path.expanduser("~/.cache/go-build"))
-
-
 def call(code, *command, **options):
     done = subprocess.run(command, text=True, capture_output=True, **options)
     assert done.returncode == code, done.stdout + done.stderr

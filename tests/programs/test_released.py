@@ -210,9 +210,7 @@ def test_only_a_finding_of_0_5_0_keeps_its_schedule_for_go(project):
             for i := 0; i < 99; i++ { time.Sleep(30 * time.Millisecond) }
             panic(time.Now().UnixNano())
         }""")
-    cache = os.getenv("GOCACHE", os.path.expanduser("~/.cache/go-build"))
-    subprocess.run(["go", "build", "main.go"], cwd=project.path, check=True,
-                   env=os.environ | {"GOCACHE": cache})
+    subprocess.run(["go", "build", "main.go"], cwd=project.path, check=True)
     cluster = {"process": "command", "nodes": 1, "config": {"run": ["./main"]}}
     key = {"scenario": "x", "property": "service_runs", "message": "panic"}
 

@@ -203,8 +203,7 @@ func main() {
     if len(os.Args) > 1 { go both(&b, &a) } else { b.Lock() }
     time.Sleep(time.Hour)
 }''')
-    cache = os.getenv('GOCACHE', os.path.expanduser('~/.cache/go-build'))
-    tool('go', 'build', 'main.go', cwd=project.path, env=os.environ | {'GOCACHE': cache})
+    tool('go', 'build', 'main.go', cwd=project.path)
     write(project, ['./main', 'cycle'], test=True)
     waiter = r'goroutine \d+ waits for the mutex 0x\w+ in main.both \(main.go:3\)'
     assert re.search(f'deadlock: {waiter}; {waiter}', verdict(project))

@@ -18,8 +18,7 @@ class Goroutines(Compiled):
     def test_each_loop_ends_after_the_same_number_of_iterations(self):
         probe = self.work / 'probe'
         subprocess.run(['go', 'build', '-ldflags=-s -w', '-o', probe, HERE / 'busy_loops.go'],
-                       env={'GOCACHE': BUILD / 'go-cache', **os.environ, 'CGO_ENABLED': '0'},
-                       check=True)
+                       env={**os.environ, 'CGO_ENABLED': '0'}, check=True)
         for loop in 'mutex', 'rwmutex', 'atomic', 'context', 'closed', 'default':
             for processors in '12':
                 with self.subTest(loop, processors=processors):

@@ -41,7 +41,6 @@ def test_race(name, build, command, failure, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.delenv('MALLOC_PERTURB_', raising=False)
     monkeypatch.delenv('RUST_BACKTRACE', raising=False)
-    monkeypatch.setenv('GOCACHE', os.getenv('GOCACHE', os.path.expanduser('~/.cache/go-build')))
     muster, source = os.environ['MUSTER'], (Path(__file__).parent / 'races' / name).read_text()
     Path('go.mod').write_text('module example.com/overdraft\n')
     rebuild(source)
