@@ -4,7 +4,7 @@
 #   realtime    mostly sleeps, so tools/test runs several at once, beside the other tests
 #   ci, browser, sanitizers   the parts of .ci/run that tools/test leaves out
 #   slow        in tools/test --all and --release; .ci/run takes a few
-#   release     only in tools/test --release, one at a time and in the order below
+#   release     only in tools/test --release, which starts them in the order below
 #   sample      a part of a slow test, so not in tools/test --all
 #   conda       needs micromamba, without which .ci/run does not choose it
 #   lint        only in tools/test --lint, which .ci/run calls
@@ -136,5 +136,6 @@ foreach name, entry : tooling_tests
   test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]],
     timeout: name == 'compilers' or 'release' in [entry[0]] ? 3600 : 1800,
     priority: name == 'without-legacy-wire' ? -1 : 3, # it reuses a build of `compilers`
-    env: {'MUSTER_TEST_BUILD': meson.project_build_root(), 'MUSTER_RELEASE': release_files})
+    env: {'MUSTER_TEST_BUILD': meson.project_build_root(), 'MUSTER_RELEASE': release_files,
+      'MALLOC_PERTURB_': '0'}) # it would slow down the compilers; the parts short and ci have it
 endforeach

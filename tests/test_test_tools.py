@@ -141,27 +141,41 @@ test('last', find_program('true'), suite: 'release')
     first = tree.run(0, 'git', 'rev-parse', 'HEAD')[:8]
     tree.run(0, 'sh', '-ec', 'touch NEWS.md; git add -A; '
              'git -c user.name=test -c user.email=test@localhost commit -m page')
+    steps, output = check(0, 'false', 'slow')
+    assert steps == [] and output.count(f'{first}   passed') == 3
+    (tree.root / 'tools/new-script').touch()
     steps, output = check(1, 'false', 'slow')
     assert steps == ['gate', 'last'] and output.count(f'{first}   passed') == 1
     (tree.root / 'new.c').touch()
     steps, output = check(1, 'echo >>../main.c', 'slow')
-    assert steps == ['gate'] and output.count('outdated') == 2
+    assert steps[0] == 'gate' and output.count('outdated') == 3
+    assert output.endswith('\n0 passed, 3 failed\n')
+    assert check(0, 'false', '--step=last')[0] == ['last']
+    assert check(1, 'true', '--step=lats')[0] == []
 
 
 @pytest.mark.parametrize('changed, outdated', [
-    ('sim/x.c', {'', 'compilers', 'upgrade', 'packages', 'tests/test_a.py', 'tests/test_c.py'}),
-    ('NEWS.md', {'', 'packages', 'tests/test_a.py'}),
-    ('tests/test_b.py', {'', 'upgrade', 'packages', 'tests/test_a.py'})])
+    ('sim/x.c', {'mutation', 'machine', 'tests/test_a.py', 'tests/test_c.py'}),
+    ('NEWS.md', {'tests/test_a.py'}),
+    ('OTHER.md', set()),
+    ('tests/test_b.py', {'mutation', 'tests/test_a.py'}),
+    ('tests/test_c.py', {'mutation', 'machine', 'tests/test_c.py'}),
+    ('tools/package', {'mutation', 'machine'}),
+    ('tests/machine/unit.service', {'mutation', 'machine'})])
 def test_a_change_outdates_the_steps_that_use_the_file(changed, outdated, tmp_path, monkeypatch):
-    files = {'tests/test_a.py': 'import test_b', 'tests/test_b.py': 'open("NEWS.md")',
-             'tests/test_c.py': ''}
-    (tmp_path / 'tests').mkdir()
+    files = {'tests/test_a.py': 'import helper', 'tests/lib/helper.py': 'from test_b import x',
+             'tests/test_b.py': 'open("NEWS.md")', 'tests/test_c.py': '# see OTHER.md',
+             'tools/test-machine': '"$tools/package"', 'tools/package': 'tests/machine/boot',
+             'tests/machine/boot': 'pytest test_{c,d}.py', 'tests/test_all.py': 'glob("*.md")'}
     for path, text in files.items():
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / path).write_text(text)
     monkeypatch.setattr('step_inputs.ROOT', tmp_path)
-    steps = '', 'compilers', 'upgrade', 'packages', 'tests/test_a.py', 'tests/test_c.py'
-    assert {step for step in steps
-            if hash_inputs(step, files) != hash_inputs(step, files | {changed: 'new'})} == outdated
+    always = {'', 'tests/test_all.py'}
+    steps = dict.fromkeys([*always, 'mutation', 'tests/test_a.py', 'tests/test_c.py'], [])
+    steps['machine'] = [f'{tmp_path}/tests/../tools/test-machine']
+    assert {step for step, command in steps.items() if hash_inputs(step, command, files) !=
+            hash_inputs(step, command, files | {changed: 'new'})} == always | outdated
 
 
 def test_a_failed_step_waits_only_for_the_files_that_it_tests():

@@ -2,6 +2,7 @@
 """Runs parts of the test suite in steps, and remembers which have passed with the same inputs."""
 import contextlib
 import json
+import multiprocessing.connection
 import os
 import re
 import sys
@@ -11,11 +12,13 @@ from typing import NamedTuple
 
 from slow_sample import format_costs, slow_python_tests
 from step_inputs import current_commit, current_files, hash_inputs
-from suite_lanes import having, meson_tests, print_summary, run_parts
+from suite_lanes import PROCESSORS, having, meson_commands, meson_tests, print_summary, run_parts
 
 WHOLE_PARTS = ('short', 'lint', 'ci', 'nightly', 'browser', 'sanitizers')  # each is one step
-SAMPLE_OF = {'sanitizers': 'slow', 'nightly': 'slow', 'slow: known-bugs': 'release'}  # step: part
-NEEDS = dict.fromkeys(('release-files', 'packages', 'machine'), 'build-release')  # for its files
+COVERED_BY = {'sanitizers': 'slow', 'nightly': 'slow', 'slow: known-bugs': 'release',
+              'slow: framework-coverage': 'release'}  # step: part
+NEEDS = dict.fromkeys(('release-files', 'packages', 'machine', 'dependents'), 'build-release')
+STEPS_AT_ONCE = min(PROCESSORS + 1, 4)  # many use one processor, and some mostly sleep
 
 
 class Step(NamedTuple):
@@ -25,6 +28,13 @@ class Step(NamedTuple):
     def __str__(self) -> str:
         return ': '.join(filter(None, self))
 
+    def file(self, build: Path, suffix: str) -> Path:
+        return build / 'release-check' / ((self.only or self.part).replace('/', '-') + suffix)
+
+    def needed(self) -> 'Step':
+        """The step that makes the files for this one, or else itself."""
+        return Step(self.part, NEEDS.get(self.only, self.only))
+
 
 class Outcome(NamedTuple):
     passed: int
@@ -33,6 +43,7 @@ class Outcome(NamedTuple):
     reason: str  # of the first failure
     commit: str = ''
     inputs: str = ''  # their hash
+    cpu_seconds: float = 0
 
 
 def list_steps(build: Path, parts: set[str]) -> list[Step]:
@@ -41,7 +52,7 @@ def list_steps(build: Path, parts: set[str]) -> list[Step]:
         steps += sorted({Step('slow', name.partition('::')[0]) for name in slow_python_tests()})
     steps += [Step(part, name) for part in ('slow', 'release') if part in parts
               for name in meson_tests(build, {part})]
-    steps = [step for step in steps if SAMPLE_OF.get(str(step)) not in parts]
+    steps = [step for step in steps if COVERED_BY.get(str(step)) not in parts]
     shard = re.fullmatch(r'([1-9]\d*)/(\d+)', os.getenv('MUSTER_TEST_SHARD') or '1/1')
     if not shard or int(shard[1]) > int(shard[2]):
         sys.exit('MUSTER_TEST_SHARD must have the form I/N, such as 2/3')
@@ -49,32 +60,79 @@ def list_steps(build: Path, parts: set[str]) -> list[Step]:
     return [step for step in steps if step.part != 'slow' or step in slow]
 
 
-def run_step(build: Path, step: Step, log: Path) -> Outcome:
-    print(f'== {step}', flush=True)
+def select_steps(steps: list[Step], names: list[str]) -> list[Step]:
+    """Those with these names, and what they need; without names, all."""
+    if unknown := set(names) - {step.only for step in steps}:
+        sys.exit(f'there is no step {", ".join(sorted(unknown))}; these parts have:\n' +
+                 '\n'.join(step.only for step in steps if step.only))
+    needed = [NEEDS.get(name) for name in names]
+    return [step for step in steps if not names or step.only in names or step.only in needed]
+
+
+def inputs_of(build: Path, steps: list[Step]) -> dict[Step, str]:
+    files, commands = current_files(), meson_commands(build)
+    return {step: hash_inputs(step.only, commands.get(step.only, []), files) for step in steps}
+
+
+def run_step(build: Path, step: Step, commit: str, inputs: str) -> None:
+    """Stores the outcome. It needs a process of its own, whose CPU time it measures."""
     start = time.monotonic()
     results = run_parts(build, {step.part}, [step.only] if step.only else [])
     if step.part == 'slow':
-        log.with_suffix('.seconds').write_text(format_costs(having('passed', results)))
-    with log.open('w') as file, contextlib.redirect_stdout(file):
+        step.file(build, '.seconds').write_text(format_costs(having('passed', results)))
+    with step.file(build, '.log').open('w') as file, contextlib.redirect_stdout(file):
         print_summary(results)
     problems = [f'{each.name} ({each.reason})' for each in having('failed', results)]
     problems += [] if results else ['no test ran']
-    return Outcome(len(having('passed', results)), len(problems), time.monotonic() - start,
-                   ''.join(problems[:1]))
+    if inputs_of(build, [step])[step] != inputs:
+        inputs = 'changed meanwhile'
+    outcome = Outcome(len(having('passed', results)), len(problems), time.monotonic() - start,
+                      ''.join(problems[:1]), commit, inputs, sum(os.times()[:4]))
+    step.file(build, '.tmp').write_text(json.dumps(outcome))
+    step.file(build, '.tmp').replace(step.file(build, '.json'))
+
+
+def run_steps(build: Path, due: list[Step], inputs: dict[Step, str]) -> None:
+    """Starts them in this order, several at once, and returns when all have ended."""
+    commit, waiting = current_commit(), list(due)
+    running: dict[Step, multiprocessing.process.BaseProcess] = {}
+    try:
+        while waiting or running:
+            ready = [step for step in waiting
+                     if step.needed() not in {*waiting, *running} - {step}]
+            if not ready or len(running) == STEPS_AT_ONCE:
+                multiprocessing.connection.wait([each.sentinel for each in running.values()])
+                running = {step: each for step, each in running.items() if each.is_alive()}
+                continue
+            step = ready[0]
+            waiting.remove(step)
+            if inputs_of(build, [step])[step] != inputs[step]:
+                continue  # the build may be out of date
+            print(f'== {step}', flush=True)
+            process = multiprocessing.get_context('fork').Process(
+                target=run_step, args=(build, step, commit, inputs[step]))
+            process.start()
+            running[step] = process
+    finally:
+        for each in running.values():
+            each.terminate()
+        for each in running.values():
+            each.join()
 
 
 def print_table(inputs: dict[Step, str], outcomes: dict[str, Outcome]) -> None:
     width = max(len(str(step)) for step in inputs)
-    print(f'\n{"Step":{width}}  Passed  Minutes  Commit     Result')
+    print(f'\n{"Step":{width}}  Passed  Minutes     CPU  Commit     Result')
     for step in inputs:
         if not (each := outcomes.get(str(step))):
-            print(f'{step!s:{width}}  {"":26}  not run')
+            print(f'{step!s:{width}}  {"":34}  not run')
             continue
         result = (f'{each.failed} failed, first {each.reason}' if each.failed else
                   'outdated' if each.inputs != inputs[step] else
                   'passed' if each.passed else 'not applicable')
-        print(f'{step!s:{width}}  {each.passed:6}  {each.seconds / 60:7.1f}  {each.commit:9}  '
-              f'{result}')
+        print(f'{step!s:{width}}  {each.passed:6}  {each.seconds / 60:7.1f}  '
+              f'{each.cpu_seconds / 60:6.1f}  {each.commit:9}  {result}')
+    print(f'{sum(each.cpu_seconds for each in outcomes.values()) / 60:.0f} CPU minutes in all')
 
 
 def due_steps(inputs: dict[Step, str], outcomes: dict[str, Outcome]) -> list[Step]:
@@ -86,41 +144,45 @@ def due_steps(inputs: dict[Step, str], outcomes: dict[str, Outcome]) -> list[Ste
         rank[step] = (new if not last else failed if last.failed else
                       outdated if last.inputs != inputs[step] else current)
     for step in inputs:
-        needed = Step(step.part, NEEDS.get(step.only, step.only))
+        needed = step.needed()
         if rank[needed] != current:
             rank[needed] = min(rank[needed], rank[step])
     return sorted((step for step in inputs if rank[step] != current), key=rank.__getitem__)
 
 
-def read_outcomes(state: Path) -> dict[str, Outcome]:
-    try:
-        return {name: Outcome(*fields) for name, fields in json.loads(state.read_text()).items()}
-    except FileNotFoundError:
-        return {}
-    except (ValueError, TypeError, AttributeError) as error:
-        sys.exit(f'{state} is damaged ({error}); delete it to start again')
+def read_outcomes(build: Path, steps: list[Step]) -> dict[str, Outcome]:
+    outcomes = {}
+    for step in steps:
+        path = step.file(build, '.json')
+        try:
+            outcomes[str(step)] = Outcome(*json.loads(path.read_text()))
+        except FileNotFoundError:
+            pass
+        except (ValueError, TypeError) as error:
+            sys.exit(f'{path} is damaged ({error}); delete it to repeat that step')
+    return outcomes
 
 
-def check_release(build: Path, parts: set[str]) -> bool:
-    """Returns whether all steps have passed. Prints their table, even if it is interrupted."""
-    commit, files, steps = current_commit(), current_files(), list_steps(build, parts)
-    inputs = {step: hash_inputs(step.only, files) for step in steps}
-    state = build / 'release-check/results.json'
-    state.parent.mkdir(parents=True, exist_ok=True)
-    outcomes = read_outcomes(state)
+def check_release(build: Path, parts: set[str], names: list[str]) -> bool:
+    """Returns whether all steps, or the named ones, have passed on the sources as they are now.
+
+    Prints their table, even if it is interrupted."""
+    steps = select_steps(list_steps(build, parts), names)
+    inputs = inputs_of(build, steps)
+    due = due_steps(inputs, read_outcomes(build, steps))
+    (build / 'release-check').mkdir(exist_ok=True)
     try:
-        for step in due_steps(inputs, outcomes):
-            log = state.with_name(f'{(step.only or step.part).replace("/", "-")}.log')
-            outcome = run_step(build, step, log)
-            if current_files() != files:
-                sys.exit(f'the sources changed during "{step}"; see `git status`, and start again')
-            outcomes[str(step)] = outcome._replace(commit=commit, inputs=inputs[step])
-            state.with_suffix('.tmp').write_text(json.dumps(outcomes))
-            state.with_suffix('.tmp').replace(state)
+        run_steps(build, due, inputs)
     finally:
+        inputs, outcomes = inputs_of(build, steps), read_outcomes(build, steps)
         print_table(inputs, outcomes)
-        print(f'logs: {state.parent}')
-    passed = sum(outcomes[str(step)].passed for step in steps)
-    failed = sum(outcomes[str(step)].failed for step in steps)
+        print(f'logs: {build}/release-check')
+    left = due_steps(inputs, outcomes)
+    unjudged = [step for step in left
+                if str(step) not in outcomes or not outcomes[str(step)].failed]
+    if unjudged:
+        print('a step was killed, or its inputs changed meanwhile: repeat the command')
+    passed = sum(outcomes[str(step)].passed for step in steps if step not in unjudged)
+    failed = sum(each.failed for each in outcomes.values()) + len(unjudged)
     print(f'{passed} passed, {failed} failed')
     return passed > 0 and failed == 0

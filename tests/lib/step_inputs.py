@@ -1,33 +1,32 @@
 # SPDX-License-Identifier: Apache-2.0
 """Which files can change the result of a step of the release check.
 
-Every file can, except for the pages and the Python test modules that a step is known not to use."""
+Every file can, except for the pages, test modules, scripts and directories of tools that the step's
+code does not name, directly or through the files that it names."""
+import functools
 import hashlib
 import os
 import re
 import subprocess
 import sys
 import tempfile
+from collections.abc import Collection
 from pathlib import Path
 
 from suite_lanes import ROOT
 
-PAGE = re.compile(r'docs/.*|.*\.md|\.github/.*')
-MODULE = re.compile(r'tests/(.*/)?test_\w+\.py')
-USES_PAGES = re.compile(r'\.md\b|\bdocs\b|\.github|transcripts')
+PAGE = re.compile(r'.*\.md|\.github/.*')
+OWN_DIRECTORY = re.compile(
+    r'tests/(bench|known-bugs|machine|matrix|mutate|report|shrink|slurm|style|unit)/.*')
+SCRIPT = re.compile(r'tools/(?!embed-stock)([\w-]+|trials\.sh)')  # the build runs embed-stock
+MODULE = re.compile(r'tests/(.*/)?test_\w+\.py|tests/lib/(release_check|step_inputs)\.py')
+CODE = re.compile(r'(tests|tools)/(?!.*corpus/)(.*/)?[\w-]+(\.py|\.sh|\.patch)?')
+COMMENT = re.compile(r'^ *#(?! test:)[^\n]*|^"""\w.*?"""', re.M | re.S)
 TIMES = 'tests/slow-seconds.txt'  # only chooses the part some-slow
 
-# Meson tests that run no Python test, and read no page.
-WITHOUT_MODULES = {
-    'all-known-bugs', 'compilers', 'explored-known-bugs', 'fuzzed-known-bugs', 'fuzzed-parsers',
-    'known-bugs', 'long-traces', 'production', 'production-bugs', 'production-fuzzing',
-    'recording_ring', 'resting', 'shrunk-known-bugs', 'state_folder', 'without-legacy-wire'}
-# These read no page, or only in tests that the parts short and ci run as well.
-WITHOUT_PAGES = WITHOUT_MODULES | {
-    'arm64-supervisor', 'clients', 'coverage-floors', 'framework-bugs', 'framework-coverage',
-    'idle-daemon', 'mutation', 'mutation-changed', 'mutation-tool', 'power-loss-stores', 'redis-8',
-    'runtimes', 'sanitized-programs', 'system-arm64', 'system-debian12', 'system-debian13',
-    'system-flags', 'system-macos', 'system-musl', 'upgrade', 'valkey'}
+# These Meson tests run whole directories of tests. Those that read a page also run in short or ci.
+RUN_SUITES = {'coverage-floors', 'framework-coverage', 'mutation', 'mutation-changed',
+              'mutation-tool', 'sanitized-programs', 'system-debian12', 'system-debian13'}
 
 
 def git(commands: str, **env: str) -> str:
@@ -51,34 +50,58 @@ def current_files() -> dict[str, str]:
     return {path: version for version, path in re.findall(r'(.*?)\t([^\0]*)\0', listed)}
 
 
-def modules_used_by(module: str, modules: set[str]) -> list[str]:
-    """Itself, and the test modules that it names, directly or through others."""
-    used = [module]
-    for path in used:  # grows
-        words = set(re.findall(r'\btest_\w+', (ROOT / path).read_text()))
-        used += [other for other in modules - set(used) if Path(other).stem in words]
-    return used
+@functools.cache
+def name_of(path: str) -> str:
+    """What `names_in` gives for code that uses this file."""
+    if PAGE.fullmatch(path):
+        return f'page {Path(path).stem}'
+    if not MODULE.fullmatch(path) and (directory := OWN_DIRECTORY.fullmatch(path)):
+        return f'directory {directory[1]}'
+    return path if path.startswith('tools/') else f'code {Path(path).stem}'
 
 
-def modules_of_fixtures(files: set[str], modules: set[str]) -> set[str]:
-    """The test modules that other Python files import, so that any test may use them."""
-    text = '\n'.join((ROOT / path).read_text() for path in files - modules
-                     if re.fullmatch(r'tests/(\w+/){0,2}\w+\.py', path))
-    names = re.findall(r'^(?:from|import) (test_\w+)', text, re.M)
-    return {used for module in modules if Path(module).stem in names
-            for used in modules_used_by(module, modules)}
+def names_in(path: str) -> set[str]:
+    """The files that this one may use; `*` stands for all."""
+    if not CODE.fullmatch(path):
+        return set()
+    text = COMMENT.sub('', (ROOT / path).read_text(errors='replace'))
+    if re.search(r'\*\.md\b|test_\*\.py|^(from|import) transcripts', text, re.M):
+        return {'*'}
+    components = re.findall(r"""(?:tests/|\.\./|/ ['"]|join\(.*, ['"])([\w-]+)""", text)
+    code = re.findall(r'\btest_\w+', text) + re.findall(r'^ *(?:from|import) (\w+)', text, re.M)
+    code += re.findall(r'tests/[\w/-]*/([\w-]+)', text)
+    code += [f'test_{name}' for names in re.findall(r'test_{(.*?)}', text)
+             for name in names.split(',')]
+    pages = re.findall(r'([\w-]+)\.(?:md|yml)\b', text) + re.findall(r'docs\W+([\w-]+)', text)
+    return {*re.findall(r'tools/[\w.-]+', text), *(f'page {name}' for name in pages),
+            *(f'code {name}' for name in code),
+            *(f'directory {name}' for name in [*components, *Path(path).parent.parts])}
 
 
-def hash_inputs(test: str, files: dict[str, str]) -> str:
-    """test: a Meson test or a Python module; empty for a whole part."""
-    modules = set(filter(MODULE.fullmatch, files))
-    unused = {TIMES} | (modules if test in WITHOUT_MODULES else set())
-    reads_pages = test not in WITHOUT_PAGES
-    if test in modules:
-        used = modules_used_by(test, modules)
-        unused |= modules - set(used) - modules_of_fixtures(set(files), modules)
-        reads_pages = any(USES_PAGES.search((ROOT / path).read_text()) for path in used)
-    if not reads_pages:
-        unused |= set(filter(PAGE.fullmatch, files))
-    inputs = [(path, files[path]) for path in sorted(files.keys() - unused)]
+def used_files(start: Collection[str], files: Collection[str]) -> set[str]:
+    used = set(start)
+    new = set(start)
+    while new:
+        names = {name for path in new for name in names_in(path)}
+        if '*' in names:
+            return set(files)
+        new = {path for path in files if name_of(path) in names} - used
+        used |= new
+    return used | {path for path in files if not any(
+        kind.fullmatch(path) for kind in (PAGE, OWN_DIRECTORY, SCRIPT, MODULE))}
+
+
+def input_files(test: str, command: Collection[str], files: Collection[str]) -> set[str]:
+    """test: a Meson test, whose command this is, or a Python module; empty for a whole part."""
+    start = {word.removeprefix(f'{ROOT}/') for word in (test, *command)}.intersection(files)
+    if test in ('', 'build-release'):  # the source archive has every file
+        return set(files)
+    if test in RUN_SUITES or not start:
+        return {path for path in files if not PAGE.fullmatch(path)}
+    return used_files(start, files)
+
+
+def hash_inputs(test: str, command: Collection[str], files: dict[str, str]) -> str:
+    paths = input_files(test, list(map(os.path.normpath, command)), files) - {TIMES}
+    inputs = [(path, files[path]) for path in sorted(paths)]
     return hashlib.sha256(repr(inputs).encode()).hexdigest()[:16]

@@ -74,6 +74,11 @@ def pytest_result(case: ElementTree.Element) -> Result:
     return Result(name, 'passed', seconds)
 
 
+def meson_commands(build: Path) -> dict[str, list[str]]:
+    return {test['name']: test['cmd']
+            for test in json.loads((build / 'meson-info/intro-tests.json').read_bytes())}
+
+
 def meson_tests(build: Path, parts: set[str]) -> dict[str, set[str]]:
     """The suites of each Meson test in these parts, by name, in the order in which they start."""
     tests = {test['name']: {suite.partition(':')[2] for suite in test['suite']}
@@ -88,7 +93,8 @@ class Lane:
 
     def __init__(self, name: str, build: Path, parts: set[str], only: Sequence[str]) -> None:
         self.name, self.build, self.parts, self.only = name, build, parts, only
-        self.log = f'{name}-selected' if only else name
+        selection = re.sub(r'\W+', '-', only[0])[:99] if only else '-'.join(sorted(parts))
+        self.log = f'{name}-{selection}'  # steps of the release check run at the same time
         self.is_real_time = name == 'realtime'
         self.jobs = REAL_TIME_JOBS if self.is_real_time else PROCESSORS
         self.process: subprocess.Popen[str] | None = None

@@ -3,7 +3,6 @@
 
 import gzip
 import json
-import os
 import re
 import shutil
 import subprocess

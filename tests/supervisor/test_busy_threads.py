@@ -6,7 +6,6 @@ import subprocess
 
 import pytest
 
-from build_directory import BUILD
 from supervised import HERE, Compiled, Run
 
 COUNTING = 'volatile long n;\nvoid count(void) { for (;;) n++; }\nint main(void) { count(); }\n'
