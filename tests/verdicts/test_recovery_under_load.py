@@ -60,11 +60,11 @@ def test_a_fault_at_the_end_of_the_load_is_judged(project):
     assert 'against 100% without faults' in failure_of(project)
 
 
-def test_a_link_that_stays_slow_prevents_a_verdict_with_a_note(project):
-    write(project, 'ill && n % 2')
-    project.write('slow.yaml', {'version': 2, 'include': 's.yaml', 'timeline': [
-        {'at': '5s', 'link': 'n1-store', 'latency': '1s'}]})
-    assert 'a link stays changed' in ' '.join(project.passes('run', 'slow.yaml').split())
+def test_a_node_that_stays_down_prevents_a_verdict_with_a_note(project):
+    write(project, 'ill && n % 2', on='n1')
+    project.write('down.yaml', {'version': 2, 'include': 's.yaml', 'cluster': {'nodes': 2},
+                                'recovery': ['n1'], 'timeline': [{'at': '5s', 'crash': 'n2'}]})
+    assert 'while a node stays down' in ' '.join(project.passes('run', 'down.yaml').split())
 
 
 def test_writes_are_judged_too(project):
