@@ -128,7 +128,7 @@ test('last', find_program('true'), suite: 'release')
     def check(code, gate, *parts):
         (tree.root / 'build/gate').write_text(gate)
         output = tree.run(code, sys.executable, 'tests/run-suites', 'build', '--resume', 'release',
-                          *parts, ci=True)
+                          *parts)
         return re.findall(r'^== \w+: (.*)', output, re.M), output
 
     steps, output = check(1, 'echo no root; exit 77', 'slow')
@@ -152,12 +152,17 @@ test('last', find_program('true'), suite: 'release')
     assert output.endswith('\n0 passed, 3 failed\n')
     assert check(0, 'false', '--step=last')[0] == ['last']
     assert check(1, 'true', '--step=lats')[0] == []
+    assert 'outdated' in check(1, 'echo >../new.c; : >../new.c', '--step=gate')[1]
+    tree.run(0, 'sh', '-ec', "sed -i \"s/'gate'/'build-release'/; s/last/packages/\" meson.build; "
+             'meson setup --reconfigure build')
+    assert check(1, 'false')[0] == ['build-release']
+    assert check(0, 'true')[0] == ['build-release', 'packages']
 
 
 @pytest.mark.parametrize('changed, outdated', [
     ('sim/x.c', {'mutation', 'machine', 'tests/test_a.py', 'tests/test_c.py'}),
-    ('NEWS.md', {'tests/test_a.py'}),
-    ('OTHER.md', set()),
+    ('NEWS.md', {'machine', 'tests/test_a.py'}),
+    ('OTHER.md', {'machine'}),
     ('tests/test_b.py', {'mutation', 'tests/test_a.py'}),
     ('tests/test_c.py', {'mutation', 'machine', 'tests/test_c.py'}),
     ('tools/package', {'mutation', 'machine'}),
@@ -165,7 +170,7 @@ test('last', find_program('true'), suite: 'release')
 def test_a_change_outdates_the_steps_that_use_the_file(changed, outdated, tmp_path, monkeypatch):
     files = {'tests/test_a.py': 'import helper', 'tests/lib/helper.py': 'from test_b import x',
              'tests/test_b.py': 'open("NEWS.md")', 'tests/test_c.py': '# see OTHER.md',
-             'tools/test-machine': '"$tools/package"', 'tools/package': 'tests/machine/boot',
+             'tools/test-machine': '"tools" / "package"', 'tools/package': 'tests/machine/boot',
              'tests/machine/boot': 'pytest test_{c,d}.py', 'tests/test_all.py': 'glob("*.md")'}
     for path, text in files.items():
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)

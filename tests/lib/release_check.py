@@ -11,13 +11,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from slow_sample import format_costs, slow_python_tests
-from step_inputs import current_commit, current_files, hash_inputs
+from step_inputs import TEST_RELEASE, current_commit, current_files, hash_inputs, touched_since
 from suite_lanes import PROCESSORS, having, meson_commands, meson_tests, print_summary, run_parts
 
 WHOLE_PARTS = ('short', 'lint', 'ci', 'nightly', 'browser', 'sanitizers')  # each is one step
 COVERED_BY = {'sanitizers': 'slow', 'nightly': 'slow', 'slow: known-bugs': 'release',
               'slow: framework-coverage': 'release'}  # step: part
-NEEDS = dict.fromkeys(('release-files', 'packages', 'machine', 'dependents'), 'build-release')
+NEEDS = dict.fromkeys(TEST_RELEASE, 'build-release')
+BEGAN = float(os.getenv('MUSTER_TEST_BEGAN') or time.time())  # tools/test builds before this runs
 STEPS_AT_ONCE = min(PROCESSORS + 1, 4)  # many use one processor, and some mostly sleep
 
 
@@ -28,8 +29,11 @@ class Step(NamedTuple):
     def __str__(self) -> str:
         return ': '.join(filter(None, self))
 
+    def name(self) -> str:
+        return self.only or self.part
+
     def file(self, build: Path, suffix: str) -> Path:
-        return build / 'release-check' / ((self.only or self.part).replace('/', '-') + suffix)
+        return build / 'release-check' / (self.name().replace('/', '-') + suffix)
 
     def needed(self) -> 'Step':
         """The step that makes the files for this one, or else itself."""
@@ -56,22 +60,27 @@ def list_steps(build: Path, parts: set[str]) -> list[Step]:
     shard = re.fullmatch(r'([1-9]\d*)/(\d+)', os.getenv('MUSTER_TEST_SHARD') or '1/1')
     if not shard or int(shard[1]) > int(shard[2]):
         sys.exit('MUSTER_TEST_SHARD must have the form I/N, such as 2/3')
+    if shard[2] != '1':
+        print(f'MUSTER_TEST_SHARD is set: this checks only shard {shard[0]} of the part slow')
     slow = [step for step in steps if step.part == 'slow'][int(shard[1]) - 1::int(shard[2])]
     return [step for step in steps if step.part != 'slow' or step in slow]
 
 
 def select_steps(steps: list[Step], names: list[str]) -> list[Step]:
     """Those with these names, and what they need; without names, all."""
-    if unknown := set(names) - {step.only for step in steps}:
+    if unknown := set(names) - {step.name() for step in steps}:
         sys.exit(f'there is no step {", ".join(sorted(unknown))}; these parts have:\n' +
-                 '\n'.join(step.only for step in steps if step.only))
+                 '\n'.join(step.name() for step in steps))
     needed = [NEEDS.get(name) for name in names]
-    return [step for step in steps if not names or step.only in names or step.only in needed]
+    return [step for step in steps if not names or step.name() in [*names, *needed]]
 
 
 def inputs_of(build: Path, steps: list[Step]) -> dict[Step, str]:
+    """Their hashes; empty where a file was written after the build began."""
     files, commands = current_files(), meson_commands(build)
-    return {step: hash_inputs(step.only, commands.get(step.only, []), files) for step in steps}
+    touched = touched_since(BEGAN, files)
+    return {step: hash_inputs(step.only, commands.get(step.only, []), files, touched)
+            for step in steps}
 
 
 def run_step(build: Path, step: Step, commit: str, inputs: str) -> None:
@@ -92,6 +101,14 @@ def run_step(build: Path, step: Step, commit: str, inputs: str) -> None:
     step.file(build, '.tmp').replace(step.file(build, '.json'))
 
 
+def can_run(build: Path, step: Step, inputs: dict[Step, str]) -> bool:
+    """False if the build may be out of date, or the files that the step tests were not made."""
+    needed = step.needed()
+    if needed != step and due_steps({needed: inputs[needed]}, read_outcomes(build, [needed])):
+        return False
+    return bool(inputs[step]) and inputs_of(build, [step])[step] == inputs[step]
+
+
 def run_steps(build: Path, due: list[Step], inputs: dict[Step, str]) -> None:
     """Starts them in this order, several at once, and returns when all have ended."""
     commit, waiting = current_commit(), list(due)
@@ -106,8 +123,8 @@ def run_steps(build: Path, due: list[Step], inputs: dict[Step, str]) -> None:
                 continue
             step = ready[0]
             waiting.remove(step)
-            if inputs_of(build, [step])[step] != inputs[step]:
-                continue  # the build may be out of date
+            if not can_run(build, step, inputs):
+                continue
             print(f'== {step}', flush=True)
             process = multiprocessing.get_context('fork').Process(
                 target=run_step, args=(build, step, commit, inputs[step]))
@@ -121,7 +138,7 @@ def run_steps(build: Path, due: list[Step], inputs: dict[Step, str]) -> None:
 
 
 def print_table(inputs: dict[Step, str], outcomes: dict[str, Outcome]) -> None:
-    width = max(len(str(step)) for step in inputs)
+    width = max((len(str(step)) for step in inputs), default=1)
     print(f'\n{"Step":{width}}  Passed  Minutes     CPU  Commit     Result')
     for step in inputs:
         if not (each := outcomes.get(str(step))):
@@ -167,6 +184,8 @@ def check_release(build: Path, parts: set[str], names: list[str]) -> bool:
     """Returns whether all steps, or the named ones, have passed on the sources as they are now.
 
     Prints their table, even if it is interrupted."""
+    os.environ['MUSTER_TEST_NO_SKIPS'] = '1'  # or a skipped step would be remembered as done
+    os.environ.pop('MUSTER_TEST_BEGAN', None)
     steps = select_steps(list_steps(build, parts), names)
     inputs = inputs_of(build, steps)
     due = due_steps(inputs, read_outcomes(build, steps))
@@ -181,7 +200,7 @@ def check_release(build: Path, parts: set[str], names: list[str]) -> bool:
     unjudged = [step for step in left
                 if str(step) not in outcomes or not outcomes[str(step)].failed]
     if unjudged:
-        print('a step was killed, or its inputs changed meanwhile: repeat the command')
+        print('some steps were killed, need a failed step, or have changed: repeat the command')
     passed = sum(outcomes[str(step)].passed for step in steps if step not in unjudged)
     failed = sum(each.failed for each in outcomes.values()) + len(unjudged)
     print(f'{passed} passed, {failed} failed')

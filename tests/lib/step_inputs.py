@@ -27,6 +27,8 @@ TIMES = 'tests/slow-seconds.txt'  # only chooses the part some-slow
 # These Meson tests run whole directories of tests. Those that read a page also run in short or ci.
 RUN_SUITES = {'coverage-floors', 'framework-coverage', 'mutation', 'mutation-changed',
               'mutation-tool', 'sanitized-programs', 'system-debian12', 'system-debian13'}
+# These test the files of build-release, which include the manual.
+TEST_RELEASE = {'dependents', 'machine', 'packages', 'release-files'}
 
 
 def git(commands: str, **env: str) -> str:
@@ -48,6 +50,11 @@ def current_files() -> dict[str, str]:
         listed = git('git read-tree HEAD && git add -A && git ls-files --stage -z',
                      GIT_INDEX_FILE=f'{directory}/index')
     return {path: version for version, path in re.findall(r'(.*?)\t([^\0]*)\0', listed)}
+
+
+def touched_since(began: float, files: Collection[str]) -> set[str]:
+    """Includes a file whose edit has been undone, as by `git stash pop`."""
+    return {path for path in files if (ROOT / path).lstat().st_ctime > began}
 
 
 @functools.cache
@@ -73,7 +80,8 @@ def names_in(path: str) -> set[str]:
     code += [f'test_{name}' for names in re.findall(r'test_{(.*?)}', text)
              for name in names.split(',')]
     pages = re.findall(r'([\w-]+)\.(?:md|yml)\b', text) + re.findall(r'docs\W+([\w-]+)', text)
-    return {*re.findall(r'tools/[\w.-]+', text), *(f'page {name}' for name in pages),
+    tools = re.findall(r"""tools(?:/|['"]\)? ?[/,] ['"])([\w.-]+)""", text)
+    return {*(f'tools/{name}' for name in tools), *(f'page {name}' for name in pages),
             *(f'code {name}' for name in code),
             *(f'directory {name}' for name in [*components, *Path(path).parent.parts])}
 
@@ -98,10 +106,16 @@ def input_files(test: str, command: Collection[str], files: Collection[str]) -> 
         return set(files)
     if test in RUN_SUITES or not start:
         return {path for path in files if not PAGE.fullmatch(path)}
+    if test in TEST_RELEASE:
+        start |= {path for path in files if PAGE.fullmatch(path) or path == 'tools/release'}
     return used_files(start, files)
 
 
-def hash_inputs(test: str, command: Collection[str], files: dict[str, str]) -> str:
+def hash_inputs(test: str, command: Collection[str], files: dict[str, str],
+                touched: Collection[str] = ()) -> str:
+    """Empty if an input is among `touched`."""
     paths = input_files(test, list(map(os.path.normpath, command)), files) - {TIMES}
+    if not paths.isdisjoint(touched):
+        return ''
     inputs = [(path, files[path]) for path in sorted(paths)]
     return hashlib.sha256(repr(inputs).encode()).hexdigest()[:16]
