@@ -5,7 +5,7 @@ s3() {
         -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "$@"
 }
 
-s3 -X PUT s3:9000/claims || exit
+s3 -X PUT s3:9000/claims # fails harmlessly if the bucket exists
 for job in 1 2 3; do
     echo "claiming $job"
     if s3 -X PUT -H 'If-None-Match: *' -d "$MUSTER_NODE" "s3:9000/claims/$job"; then
