@@ -22,6 +22,8 @@ class Mistakes(RealCase):
                 ({"lead": {}}, "did you mean 'leads'"),
                 ({"leads": {"output": "a", "key": "b"}}, "exactly one of"),
                 ({"leads": {"output": "(a"}}, "no POSIX extended regular expression"),
+                ({"leads": {"output": "(a)" + "+" * 9 + r"\1"}}, "nested repetitions"),
+                ({"leads": {"output": "((a{200}b){200}c){200}d"}}, "nested repetitions"),
                 ({"leads": {"key": "a", "until": "b"}}, "'until' belongs to 'output'"),
                 ({"leads": {"url": "leader"}}, "such as /leader"),
                 ({"acts": {}}, "'output'"),

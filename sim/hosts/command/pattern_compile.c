@@ -11,12 +11,23 @@
 #define UNBOUNDED UINT32_MAX
 #define BYTES     256
 
+/* regcomp copies a repeated expression, even for `+`, so nesting takes exponential memory. */
+#define LIBC_NESTING_MAX 8
+#define LIBC_COPIES_MAX  1000000
+
+/* The most that any part of an expression has. */
+struct repetitions {
+    uint32_t depth;
+    uint64_t copies;
+};
+
 struct parser {
     struct muster_pattern *p;
     const char *at, *error;
     uint32_t room, open_groups;
     bool ignores_case;
     bool uses_perl, needs_libc;
+    struct repetitions nested; /* of the expression being read */
 };
 
 static bool take(struct parser *x, const char *text)
@@ -232,6 +243,11 @@ static void read_quantifier(struct parser *x, uint32_t start)
     /* A fixed count has nothing to be lazy about, so x{2}? is optional, as in POSIX. */
     const bool is_lazy = min != max && take(x, "?");
     x->p->is_lazy |= is_lazy;
+    const uint32_t copies = max == UNBOUNDED ? min + 1 : max;
+    if (copies > 1 && x->nested.copies <= LIBC_COPIES_MAX) {
+        x->nested.depth++;
+        x->nested.copies *= copies;
+    }
     if (!x->error)
         repeat(x, start, min, max, is_lazy);
 }
@@ -260,10 +276,23 @@ static void read_group(struct parser *x)
         x->error = "a ( is not closed";
 }
 
+static void read_repeated_atom(struct parser *x)
+{
+    const uint32_t start = x->p->steps;
+    const struct repetitions before = x->nested;
+    x->nested = (struct repetitions){.copies = 1};
+    (take(x, "(") ? read_group : read_set)(x);
+    while (!x->error && is_quantifier(x->at))
+        read_quantifier(x, start);
+    if (x->nested.depth < before.depth)
+        x->nested.depth = before.depth;
+    if (x->nested.copies < before.copies)
+        x->nested.copies = before.copies;
+}
+
 static void read_piece(struct parser *x)
 {
     static const char escapes[] = "bB<>`'AzZ", assertions[] = "bB<>^$^$$";
-    const uint32_t start = x->p->steps;
     if (is_quantifier(x->at)) {
         x->error = "a quantifier has nothing to repeat";
     } else if (take(x, "(?i)")) {
@@ -275,9 +304,7 @@ static void read_piece(struct parser *x)
         x->uses_perl |= is_one_of(x->at[1], "AzZ");
         x->at += 2;
     } else {
-        (take(x, "(") ? read_group : read_set)(x);
-        while (!x->error && is_quantifier(x->at))
-            read_quantifier(x, start);
+        read_repeated_atom(x);
     }
 }
 
@@ -323,6 +350,9 @@ bool muster_pattern_compile(struct muster_pattern *p, const char *text)
     emit(&x, PATTERN_MATCH, 0);
     if (x.needs_libc && (x.uses_perl || p->is_lazy))
         x.error = "with a backreference or a huge count, use only POSIX syntax, \\d, \\s and \\w";
+    if (x.needs_libc && (x.nested.depth > LIBC_NESTING_MAX || x.nested.copies > LIBC_COPIES_MAX))
+        x.error = "its nested repetitions need too much memory; escape a literal +, or use * for a "
+                  "large count";
     if (x.error)
         (void)snprintf(p->error, sizeof p->error, "%s", x.error);
     else if (x.needs_libc)
