@@ -130,7 +130,8 @@ tooling_tests += {
   'arm64-supervisor': ['release', '../tools/test-arm64', []],
 }
 foreach system : ['debian12', 'debian13', 'flags', 'musl', 'arm64', 'macos']
-  tooling_tests += {'system-' + system: ['release', '../tools/test-systems', ['--quick', system]]}
+  extent = system == 'debian12' ? '--run-only' : '--quick' # the check itself runs on Debian 12
+  tooling_tests += {'system-' + system: ['release', '../tools/test-systems', [extent, system]]}
 endforeach
 foreach name, entry : tooling_tests
   test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]],

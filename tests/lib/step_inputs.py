@@ -26,7 +26,7 @@ TIMES = 'tests/slow-seconds.txt'  # only chooses the part some-slow
 
 # These Meson tests run whole directories of tests. Those that read a page also run in short or ci.
 RUN_SUITES = {'coverage-floors', 'framework-coverage', 'mutation', 'mutation-changed',
-              'mutation-tool', 'sanitized-programs', 'system-debian12', 'system-debian13'}
+              'mutation-tool', 'sanitized-programs', 'system-debian13'}
 # These test the files of build-release, which include the manual.
 TEST_RELEASE = {'dependents', 'machine', 'packages', 'release-files'}
 
