@@ -106,10 +106,14 @@ if has_supervisor
   tooling_tests += {
     'slurm': ['slow', '../tools/test-slurm', []],
     'runtimes': [['slow', 'conda'], '../tools/test-runtimes', []],
-    'sanitized-programs': ['slow', '../tools/test-sanitizers', '--all'],
+    'sanitized-supervisor': ['slow', '../tools/test-sanitizers', ['--all', 'supervisor/test_*']],
     'framework-bugs': ['slow', '../tools/known-bugs', '--framework'],
     'framework-coverage': ['slow', '../tools/coverage', '--framework'],
   }
+  foreach letters : ['a-c', 'd-e', 'f-h', 'i-q', 'r-s', 't-z'] # so that a fix repeats only some
+    tooling_tests += {'sanitized-programs-' + letters: ['slow', '../tools/test-sanitizers',
+      ['--all', 'programs/test_[@0@]*'.format(letters)]]}
+  endforeach
 endif
 release_files = meson.project_build_root() / 'release-files'
 tooling_tests += {

@@ -3,6 +3,7 @@
 
 Every file can, except for the pages, test modules, scripts and directories of tools that the step's
 code does not name, directly or through the files that it names."""
+import fnmatch
 import functools
 import hashlib
 import os
@@ -16,8 +17,8 @@ from pathlib import Path
 from suite_lanes import ROOT
 
 PAGE = re.compile(r'.*\.md|\.github/.*')
-OWN_DIRECTORY = re.compile(
-    r'tests/(bench|known-bugs|machine|matrix|mutate|report|shrink|slurm|style|unit)/.*')
+OWN_DIRECTORY = re.compile(r'(?:tests|examples)/(bench|consensus|known-bugs|machine|matrix|mutate|'
+                           r'report|shrink|slurm|style|unit)/.*')
 SCRIPT = re.compile(r'tools/(?!embed-stock)([\w-]+|trials\.sh)')  # the build runs embed-stock
 MODULE = re.compile(r'tests/(.*/)?test_\w+\.py|tests/lib/(release_check|step_inputs)\.py')
 CODE = re.compile(r'(tests|tools)/(?!.*corpus/)(.*/)?[\w-]+(\.py|\.sh|\.patch)?')
@@ -26,7 +27,7 @@ TIMES = 'tests/slow-seconds.txt'  # only chooses the part some-slow
 
 # These Meson tests run whole directories of tests. Those that read a page also run in short or ci.
 RUN_SUITES = {'coverage-floors', 'framework-coverage', 'mutation', 'mutation-changed',
-              'mutation-tool', 'sanitized-programs', 'system-debian13'}
+              'mutation-tool', 'system-debian13'}
 # These test the files of build-release, which include the manual.
 TEST_RELEASE = {'dependents', 'machine', 'packages', 'release-files'}
 
@@ -75,6 +76,8 @@ def names_in(path: str) -> set[str]:
     if re.search(r'\*\.md\b|test_\*\.py|^(from|import) transcripts', text, re.M):
         return {'*'}
     components = re.findall(r"""(?:tests/|\.\./|/ ['"]|join\(.*, ['"])([\w-]+)""", text)
+    if re.search(r'consensus|examples(?!/\w)', text):
+        components.append('consensus')
     code = re.findall(r'\btest_\w+', text) + re.findall(r'^ *(?:from|import) (\w+)', text, re.M)
     code += re.findall(r'tests/[\w/-]*/([\w-]+)', text)
     code += [f'test_{name}' for names in re.findall(r'test_{(.*?)}', text)
@@ -106,8 +109,13 @@ def input_files(test: str, command: Collection[str], files: Collection[str]) -> 
         return set(files)
     if test in RUN_SUITES or not start:
         return {path for path in files if not PAGE.fullmatch(path)}
+    if test.startswith('sanitized-'):  # an argument is a pattern of modules
+        start |= {path for word in command for path in fnmatch.filter(files, f'tests/{word}')}
+        used = used_files(start, files)
+        return {path for path in used if not PAGE.fullmatch(path)}
     if test in TEST_RELEASE:
-        start |= {path for path in files if PAGE.fullmatch(path) or path == 'tools/release'}
+        start |= {path for path in files
+                  if PAGE.fullmatch(path) or path.startswith(('examples/', 'tools/release'))}
     return used_files(start, files)
 
 
