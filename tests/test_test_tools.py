@@ -170,7 +170,7 @@ test('last', find_program('true'), suite: 'release')
 def test_a_change_outdates_the_steps_that_use_the_file(changed, outdated, tmp_path, monkeypatch):
     files = {'tests/test_a.py': 'import helper', 'tests/lib/helper.py': 'from test_b import x',
              'tests/test_b.py': 'open("NEWS.md")', 'tests/test_c.py': '# see OTHER.md',
-             'tools/test-machine': '"tools" / "package"', 'tools/package': 'tests/machine/boot',
+             'tools/test-machine': '"tools" / "package"', 'tools/package': '/ "tests/machine"',
              'tests/machine/boot': 'pytest test_{c,d}.py', 'tests/test_all.py': 'glob("*.md")'}
     for path, text in files.items():
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)

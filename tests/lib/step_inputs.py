@@ -75,7 +75,7 @@ def names_in(path: str) -> set[str]:
     text = COMMENT.sub('', (ROOT / path).read_text(errors='replace'))
     if re.search(r'\*\.md\b|test_\*\.py|^(from|import) transcripts', text, re.M):
         return {'*'}
-    components = re.findall(r"""(?:tests/|\.\./|/ ['"]|join\(.*, ['"])([\w-]+)""", text)
+    components = re.findall(r"""(?=(?:tests/|\.\./|/ ['"]|join\(.*, ['"])([\w-]+))""", text)
     if re.search(r'consensus|examples(?!/\w)', text):
         components.append('consensus')
     code = re.findall(r'\btest_\w+', text) + re.findall(r'^ *(?:from|import) (\w+)', text, re.M)
@@ -122,7 +122,7 @@ def input_files(test: str, command: Collection[str], files: Collection[str]) -> 
 def hash_inputs(test: str, command: Collection[str], files: dict[str, str],
                 touched: Collection[str] = ()) -> str:
     """Empty if an input is among `touched`."""
-    paths = input_files(test, list(map(os.path.normpath, command)), files) - {TIMES}
+    paths = input_files(test, [os.path.normpath(word) for word in command], files) - {TIMES}
     if not paths.isdisjoint(touched):
         return ''
     inputs = [(path, files[path]) for path in sorted(paths)]
