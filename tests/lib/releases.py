@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The released versions, their files, and the results that have been corrected since."""
+import shutil
 import subprocess
 import tomllib
 from pathlib import Path
@@ -14,10 +15,16 @@ RELEASES = dict(line.split() for line in (RELEASED / 'releases.txt').read_text()
 CORRECTIONS = tomllib.loads((RELEASED / 'corrections.toml').read_text())
 
 
+def git_lines(*arguments: str) -> list[str]:
+    """Empty without Git, or in a checkout without the history that they name."""
+    if not shutil.which('git'):
+        return []
+    return subprocess.run(['git', '-C', ROOT, *arguments], text=True,
+                          capture_output=True).stdout.splitlines()
+
+
 def files_of(release: str, directory: str) -> list[str]:
-    """Empty in a checkout without that history."""
-    return subprocess.run(['git', '-C', ROOT, 'ls-tree', '-r', '--name-only', RELEASES[release],
-                           directory], text=True, capture_output=True).stdout.splitlines()
+    return git_lines('ls-tree', '-r', '--name-only', RELEASES[release], directory)
 
 
 def extract(release: str, target: Path, *paths: str) -> Path:

@@ -2,14 +2,13 @@
 """Each release's examples of real programs, and the fixed half of its pairs, pass `--strict`."""
 import os
 import re
-import subprocess
 from pathlib import Path
 
 import pytest
 
-from build_directory import ROOT, built
+from build_directory import built
 from program_pairs import Pair
-from releases import CORRECTIONS, RELEASES, extract, files_of
+from releases import CORRECTIONS, RELEASES, extract, files_of, git_lines
 
 pytestmark = pytest.mark.ci
 
@@ -29,10 +28,9 @@ CORRECTED = {(release, row['path']): row['failure']
 
 def examples():
     for release, commit in RELEASES.items():
-        found = subprocess.run(['git', '-C', ROOT, 'grep', '-lE', 'process: *command|^include',
-                                commit, '--', 'examples/*.yaml', ':!examples/*raft/*'],
-                               text=True, capture_output=True).stdout
-        for path in re.findall(r':(.+)', found):
+        for line in git_lines('grep', '-lE', 'process: *command|^include', commit, '--',
+                              'examples/*.yaml', ':!examples/*raft/*'):
+            path = line.partition(':')[2]
             is_slow = re.search(NEED_SERVERS, path) or release == '0.2.0'  # it has only real time
             if not re.search(f'{NOT_SCENARIOS}|{NEED_DOWNLOADS}', path):
                 yield pytest.param(release, path, marks=pytest.mark.slow if is_slow else [])
