@@ -85,6 +85,7 @@ def inputs_of(build: Path, steps: list[Step]) -> dict[Step, str]:
 
 def run_step(build: Path, step: Step, commit: str, inputs: str) -> None:
     """Stores the outcome. It needs a process of its own, whose CPU time it measures."""
+    os.setpgrp()  # Meson leaves its test running if it gets both Ctrl-C and our SIGTERM
     start = time.monotonic()
     results = run_parts(build, {step.part}, [step.only] if step.only else [])
     if step.part == 'slow':
