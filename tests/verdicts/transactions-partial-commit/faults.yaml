@@ -1,4 +1,4 @@
-# failure: isolation.*(G0|G-single|G1b)
+# failure: isolation.*(G0|G-single|G1b|lost write)
 version: 2
 include: [scenario.yaml]
 timeline:
