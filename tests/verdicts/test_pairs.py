@@ -8,7 +8,12 @@ RUNS_TO_FIND = 300
 SHRINK_TIME = '10m'  # never reached, so that a busy machine gets the same finding
 
 
-def for_each_pair(command, is_slow=lambda header: False):
+def only_the_fuzzer_shrinks(header):
+    """Shrinking takes minutes for these, and every command has the same shrinker."""
+    return header.get('tier') == 'slow' and 'no fuzz' not in header
+
+
+def for_each_pair(command, is_slow=lambda header: False, unless=lambda header: False):
     def marks(header):
         if is_slow(header) or (header.get('tier') == 'slow' and command != 'run'):
             return [pytest.mark.slow]
@@ -17,7 +22,8 @@ def for_each_pair(command, is_slow=lambda header: False):
 
     return pytest.mark.parametrize('pair', [
         pytest.param(name, marks=marks(header_of(name)))
-        for name in pair_names() if f'no {command}' not in header_of(name)], indirect=True)
+        for name in pair_names()
+        if f'no {command}' not in header_of(name) and not unless(header_of(name))], indirect=True)
 
 
 @for_each_pair('run')
@@ -42,13 +48,14 @@ def test_explore(pair):
     pair.passes('explore', 'scenario.yaml')
 
 
-@for_each_pair('shrink', is_slow=lambda header: 'no fuzz' not in header and 'tier' not in header)
+@for_each_pair('shrink', is_slow=lambda header: 'no fuzz' not in header and 'tier' not in header,
+               unless=only_the_fuzzer_shrinks)
 def test_shrink_a_timeline(pair):
     pair.passes('shrink', 'faults.yaml', '--time', SHRINK_TIME, '-o', 'shrunk.yaml')
     pair.fix_and_compare('shrunk.yaml')
 
 
-@for_each_pair('explore', is_slow=lambda header: True)
+@for_each_pair('explore', is_slow=lambda header: True, unless=only_the_fuzzer_shrinks)
 def test_shrink_a_crash_point(pair):
     pair.fails('explore', 'scenario.yaml', '-o', 'point.yaml')
     pair.passes('shrink', 'point.yaml', '--time', SHRINK_TIME, '-o', 'shrunk.yaml')
