@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The bugs in tests/bench/reverted, and one build of each library that has all of its bugs."""
+import fcntl
 import hashlib
 import json
 import re
@@ -82,15 +83,13 @@ def edited_sources(library: str) -> Path:
     edits = digest([*BUGS.glob(f'{library}/*.edit'), *BUGS.glob('*.in')])
     out = STATE / f'{library}-{edits}'
     if not out.exists():
-        STATE.mkdir(parents=True, exist_ok=True)
         shutil.rmtree(out.with_suffix('.tmp'), ignore_errors=True)
         edit_library(library, out.with_suffix('.tmp'))
         out.with_suffix('.tmp').rename(out)
     return out
 
 
-def build_node(suite: Path, library: str) -> Path:
-    """Returns the directory that has the program."""
+def build_if_missing(suite: Path, library: str) -> Path:
     sources = edited_sources(library)
     patterns = ('go/*', f'{library}/*') if library in GO_MODULES else (f'{library}/**/*',)
     own = digest(path for pattern in patterns for path in suite.glob(pattern)
@@ -109,3 +108,11 @@ def build_node(suite: Path, library: str) -> Path:
     call('env', f'CARGO_TARGET_DIR={CACHE}/cargo', './build-node', out, directory=node)
     (out / 'complete').touch()
     return out
+
+
+def build_node(suite: Path, library: str) -> Path:
+    """Returns the directory that has the program. Waits for another process that builds it."""
+    STATE.mkdir(parents=True, exist_ok=True)
+    with (STATE / f'{library}.lock').open('w') as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        return build_if_missing(suite, library)
