@@ -30,6 +30,23 @@ static void learn_pause(struct muster_pause pause)
 
 /* ---- the start ---- */
 
+TEST(a_new_witness_waits_out_earlier_leases_and_then_stores_no_length)
+{
+    for (int is_witness = 0; is_witness <= 1; is_witness++) {
+        start_blank(&three_voters, MUSTER_AUTHORITY_VOTERS);
+        config.witness = is_witness;
+        l.since_0_6 = l.since_0_7 = true;
+        put_others_record(4, ATTEMPT, 1);
+        member[N2].promise = member[N3].promise = (struct muster_pair){4, ATTEMPT};
+        poll_at(now);
+        const struct muster_lease_view v = view();
+        assert_false(muster_lease_admit(&l, now + WAIT - 1, &v, TTL));
+        assert_true(muster_lease_admit(&l, now + WAIT, &v, TTL));
+        assert_int_equal(muster_lease_to_write(&l)->attempt, ATTEMPT);
+        assert_int_equal(muster_lease_to_write(&l)->length, is_witness ? 0 : TTL);
+    }
+}
+
 TEST(a_first_state_has_all_that_the_voter_knows_and_is_published_when_it_is_durable)
 {
     start_blank(&second_generation, MUSTER_AUTHORITY_VOTERS);
