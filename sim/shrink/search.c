@@ -151,6 +151,8 @@ static uint32_t run_batch(struct search *s, struct muster_shrink_outcome *o)
 static bool is_unexcused(const void *cookie, const struct muster_shrink_outcome *o)
 {
     const struct goal *goal = cookie;
+    if (!o->loaded)
+        return goal->expectation; /* nothing shows that it holds without the faults */
     return muster_shrink_fails(o) && strcmp(o->property, goal->excused) != 0;
 }
 
@@ -433,9 +435,9 @@ static bool remove_irrelevant_keys(struct search *s, struct muster_memory *m)
 
 static void run_first_control(struct search *s)
 {
-    struct muster_shrink_outcome o;
+    struct muster_shrink_outcome o = {.loaded = true};
     if (fails_without_faults(s, &s->best, &o))
-        memcpy(s->goal.excused, o.property, sizeof o.property);
+        memcpy(s->goal.excused, o.loaded ? o.property : s->goal.property, sizeof o.property);
     s->goal.needs_fault = strcmp(s->goal.excused, s->goal.property) != 0;
 }
 

@@ -122,7 +122,8 @@ bool shrink_is_milder_without(const struct muster_doc *key, const struct muster_
 /* The earliest time to which a fault at `at` may move. */
 muster_time shrink_earliest(const struct search *s, const struct muster_doc *item, muster_time at);
 bool shrink_may_remove_nodes(const struct search *s);
-/* A copy of a scenario without the faults that steps may remove, and without their healing. */
+/* A copy of a scenario without the faults that steps may remove, and without their healing.
+ * It may not load, if it uses a name that only such a fault defines. */
 const struct muster_doc *shrink_without_faults(const struct search *s,
                                                const struct muster_doc *root,
                                                struct muster_memory *m);

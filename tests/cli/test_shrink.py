@@ -111,6 +111,20 @@ expect: [{{after: 80s, by: 95s, event: leader_elected}}{other}]
             self.run_("run", "--strict", "late-shrunk.yaml", program="muster")
             os.remove(self.path("late-shrunk.yaml"))
 
+    def test_an_expected_reaction_keeps_its_cause_if_another_fault_names_the_node(self):
+        for trigger in "at: 79s", "when: leader_elected":
+            entries, small = self.shrunk("named", f"""duration: 150s
+cluster: {{nodes: 3, config: {{lease_ttl: 30s}}}}
+timeline:
+  - {{{trigger}, for: 1ms, pause: leader, as: old}}
+  - {{at: 80s, partition: [[leader], [store]]}}
+expect: [{{after: 80s, by: 95s, leader: {{not: old}}}}]
+""")
+            self.assertEqual(len(entries), 2, small)
+            self.write("named.yaml", self.read("named.yaml").replace("ttl: 30s", "ttl: 10s"))
+            self.run_("run", "--strict", "named-shrunk.yaml", program="muster")
+            os.remove(self.path("named-shrunk.yaml"))
+
     def test_another_leader_does_not_become_none(self):
         small = self.shrunk("third", """duration: 60s
 cluster: {nodes: 3}
