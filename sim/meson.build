@@ -28,6 +28,7 @@ sim_sources += files(
   'hosts/command/command_expectations.c',
   'hosts/command/command_files.c',
   'hosts/command/command_exit_quote.c',
+  'hosts/command/crash_identity.c',
   'hosts/command/command_failed_tests.c',
   'hosts/command/test_totals.c',
   'hosts/command/command_junit.c',

@@ -22,14 +22,16 @@ static bool is_in_old_words(const struct muster_known_finding *known,
     return muster_failure_is(&known->key, &key);
 }
 
-/* An edit may have moved its assertions, in which case the known finding follows them. */
+/* An edit may have moved its assertions, in which case the known finding follows them. A fatal
+ * signal that was saved without an identity gets one, so that it excuses no other crash. */
 static bool shows_again(struct muster_known_finding *known, const struct muster_scenario *s,
                         const struct muster_run_result *result)
 {
     struct muster_failure_key now;
     muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &now);
-    if (known->key.outline && muster_failure_resembles(&known->key, &now) &&
-        strcmp(known->key.message, now.message) == 0)
+    const bool may_follow = known->key.outline ? strcmp(known->key.message, now.message) == 0
+                                               : strstr(now.message, " died of ") != NULL;
+    if (may_follow && muster_failure_resembles(&known->key, &now))
         known->key = now;
     if (is_in_old_words(known, s, result))
         known->key = now;

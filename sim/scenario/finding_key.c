@@ -21,7 +21,7 @@ const struct muster_field muster_finding_fields[] = {
     FIELD("scenario", TEXT, "the scenario in which it was found", .required = true),
     FIELD("property", TEXT, "the property that failed", .required = true),
     FIELD("message", TEXT, "that failure's message", .required = true),
-    FIELD("identity", TEXT, "its failed tests or its kind of anomaly, which `--known` compares"),
+    FIELD("identity", TEXT, "its failed tests, crash site or anomaly, which `--known` compares"),
     FIELD("architecture", WORD,
           "where its real programs failed; on the other one, `muster run` also tries fresh seeds",
           .words = architectures),

@@ -16,6 +16,7 @@
 #define WHY      "\n# Why: "
 #define UNSHRUNK "# Found by muster fuzz: "
 #define EXPLORED "# Found by muster explore: "
+#define RESTARTS "` restarts it"
 
 void muster_failure_key_make(const struct muster_scenario *s, struct muster_failure f,
                              struct muster_failure_key *key)
@@ -23,7 +24,9 @@ void muster_failure_key_make(const struct muster_scenario *s, struct muster_fail
     *key = (struct muster_failure_key){.cause = f.cause};
     snprintf(key->property, sizeof key->property, "%s", f.property);
     for (const char *at = f.identity; at && *at; at++) {
-        const size_t line = *at == ':' ? strspn(at + 1, "0123456789") : 0;
+        const size_t line = *at == ':'                   ? strspn(at + 1, "0123456789")
+                            : strncmp(at, "+0x", 3) == 0 ? strspn(at + 1, "x0123456789abcdef")
+                                                         : 0;
         key->outline = muster_crc32c(key->outline, at, 1);
         key->is_assertion |= line > 0 && muster_identity_is_whole(f.identity);
         at += line;
@@ -40,17 +43,38 @@ enum muster_failure_cause muster_stored_cause(const struct muster_scenario *s, c
     return muster_stored_failure_of(property).cause;
 }
 
+/* Up to 0.7.0, a run went on after a crash under a restart policy. It then reported the crash
+ * without quoting the program, or else the crash loop that followed. */
+static bool is_restarted_crash(const char *saved, const char *now)
+{
+    const char *quote = strstr(now, RESTARTS);
+    if (!quote)
+        return false;
+    quote += strlen(RESTARTS);
+    if (strlen(saved) == (size_t)(quote - now) && strncmp(saved, now, strlen(saved)) == 0)
+        return true;
+    const char *loop = strstr(saved, " in a crash loop");
+    const char *error = loop ? strstr(loop, "; its last ") : NULL;
+    if (error && strncmp(error, quote, strlen(error)) == 0) /* `error` may be cut off */
+        return true;
+    return loop && strstr(loop, "died of signal") && !strstr(loop, "; its last error");
+}
+
 bool muster_failure_is(const struct muster_failure_key *saved, const struct muster_failure_key *now)
 {
-    return strcmp(saved->symptom, saved->outline ? now->symptom : now->message) == 0;
+    if (saved->outline)
+        return strcmp(saved->symptom, now->symptom) == 0;
+    return strcmp(saved->symptom, now->message) == 0 ||
+           (now->outline && is_restarted_crash(saved->symptom, now->message));
 }
 
 bool muster_failure_resembles(const struct muster_failure_key *saved,
                               const struct muster_failure_key *now)
 {
-    const bool has_same_tests = saved->is_assertion && saved->outline == now->outline &&
-                                strcmp(saved->property, now->property) == 0;
-    return has_same_tests || muster_failure_is(saved, now);
+    const bool has_moved = saved->outline && saved->outline == now->outline &&
+                           strcmp(saved->property, now->property) == 0 &&
+                           (saved->is_assertion || strcmp(saved->message, now->message) == 0);
+    return has_moved || muster_failure_is(saved, now);
 }
 
 bool muster_known_excuses(const struct muster_known_finding *known,

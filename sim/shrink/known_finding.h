@@ -10,7 +10,7 @@ struct muster_failure_key {
     enum muster_failure_cause cause;
     char symptom[MUSTER_SYMPTOM_SIZE];
     char message[MUSTER_SYMPTOM_SIZE]; /* the symptom that it would have without its identity */
-    uint32_t outline;   /* a hash of the identity without line numbers; 0: it has no identity */
+    uint32_t outline;   /* a hash of the identity without lines and addresses; 0: it has none */
     bool is_assertion; /* the identity says where in the code it fails */
 };
 

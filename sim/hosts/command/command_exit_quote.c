@@ -59,7 +59,9 @@ static void quote_line(struct service_exit_quote *q, const char *line, muster_ti
         q->text[0] = 0;
         service_exit_quote_tests(q);
         append(q, error ? "; its last error: " : "; its last line: ", error ? error : line);
+        service_crash_set_error(&q->crash, error, q->in_traceback);
     }
+    service_crash_read(&q->crash, line);
     if (error)
         q->error_until = now + ERROR_KEPT;
     q->is_continued =
@@ -132,8 +134,10 @@ void service_exit_identity(const struct service_exit_quote *q, const char *how,
 {
     struct muster_text t = muster_text_in(identity, MUSTER_IDENTITY_SIZE);
     const bool has_places = test_identity_write(&q->tests.identity, &t);
-    if (t.length == 0)
+    if (t.length == 0) {
+        muster_text_add(&t, q->crash.identity);
         return;
+    }
     muster_text_add(&t, "; ");
     muster_text_add(&t, how);
     muster_text_add(&t, has_places && !q->has_later_error ? "" : MUSTER_IDENTITY_PARTIAL);

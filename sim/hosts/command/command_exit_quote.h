@@ -8,6 +8,7 @@
 #include "sim/cause.h"
 #include "sim/hosts/command/command_junit.h"
 #include "sim/hosts/command/command_test_output.h"
+#include "sim/hosts/command/crash_identity.h"
 
 /* Empty when zeroed. */
 struct service_exit_quote {
@@ -23,13 +24,15 @@ struct service_exit_quote {
     bool has_later_error;       /* which may be the cause of the exit */
     uint32_t unexplained;       /* 1 + the index of a test whose message is due; 0: none */
     bool in_diagnostics;        /* of TAP, before their key `error` */
+    struct service_crash crash;
 };
 
 /* Take a line of output, printed at `now`. */
 void service_exit_quote_add(struct service_exit_quote *q, const char *line, muster_time now);
 /* Quote q->tests, if any has failed. Call this after adding to them from another source. */
 void service_exit_quote_tests(struct service_exit_quote *q);
-/* Write the identity of an exit; it is empty unless tests have failed. how: such as "timed out". */
+/* Write the identity of an exit: its failed tests, or else q->crash.identity, which may be empty.
+ * how: such as "timed out". */
 void service_exit_identity(const struct service_exit_quote *q, const char *how,
                            char identity[static MUSTER_IDENTITY_SIZE]);
 

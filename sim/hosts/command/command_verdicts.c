@@ -6,12 +6,9 @@
 #include "sim/world/mistakes.h"
 #include "sim/world/overtime.h"
 
-#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <sys/wait.h>
-
-#define SHELL_SIGNAL_BASE 128
 
 void service_warn(struct muster_world *w, const char *format, ...)
 {
@@ -42,6 +39,13 @@ void service_identify(struct muster_world *w, const struct muster_property *p,
     world_identify(w, p, identity);
 }
 
+void service_identify_fatal_signal(struct muster_world *w, const struct service_crash *crash)
+{
+    for (uint32_t i = 0; i < w->scenario->property_count; i++)
+        if (w->scenario->properties[i].property == &muster_service_no_fatal_signal)
+            world_identify(w, &muster_service_no_fatal_signal, crash->identity);
+}
+
 bool service_demand_tests(struct muster_world *w, const struct service_exit_quote *quote,
                           const char *subject)
 {
@@ -63,26 +67,6 @@ static uint64_t count_faults(const struct muster_world *w)
     return count;
 }
 
-const char *service_fatal_signal(int status)
-{
-    static const struct {
-        int number;
-        const char *name;
-    } fatal[] = {{SIGSEGV, "SIGSEGV"}, {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"}, {SIGILL, "SIGILL"},
-                 {SIGTRAP, "SIGTRAP"}, {SIGFPE, "SIGFPE"},   {SIGSYS, "SIGSYS"}};
-    const int number =
-        WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status) - SHELL_SIGNAL_BASE;
-    for (size_t i = 0; i < sizeof fatal / sizeof *fatal; i++)
-        if (fatal[i].number == number)
-            return fatal[i].name;
-    return NULL;
-}
-
-bool service_is_fatal(int status)
-{
-    return service_fatal_signal(status) != NULL;
-}
-
 bool service_has_outlived_failures(const struct service_incarnations *x,
                                    const struct muster_world *w)
 {
@@ -95,31 +79,40 @@ void service_incarnation_begin(struct service_incarnations *x, const struct must
     x->faults = count_faults(w);
 }
 
-/* A restart hides the crash from every other check. Searches write the key `recovery`. */
-static void report_fatal_exit(struct muster_world *w, uint32_t node, int status)
+void service_judge_restart(struct muster_world *w, uint32_t node, int status,
+                           const struct service_exit_quote *quote)
 {
-    char text[128];
-    (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it",
-                   muster_world_name(w, node), service_fatal_signal(status),
-                   muster_service_config_of(w, node)->restart_after ? "_after" : "");
-    if (strcmp(service_fatal_signal(status), "SIGABRT") == 0 &&
-        !muster_service_config_of(w, node)->may_abort.after)
+    const struct muster_scenario *s = w->scenario;
+    const struct muster_service_config *config = muster_service_config_of(w, node);
+    const char *signal = service_fatal_signal(status);
+    /* A restart hides the crash from every other check. Searches write the key `recovery`. */
+    const bool fails =
+        s->recovery == MUSTER_RECOVERY_REQUIRED && muster_doc_get(s->root, "recovery");
+    char text[128 + sizeof quote->text];
+    if (!signal)
+        return;
+    (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it%s",
+                   muster_world_name(w, node), signal, config->restart_after ? "_after" : "",
+                   fails ? quote->text : "");
+    if (strcmp(signal, "SIGABRT") == 0 && !config->may_abort.after)
         muster_remark(w, false, "if a node aborts on purpose, write `may_abort: PATTERN` with the "
                                 "line that it prints first");
-    if (w->scenario->recovery == MUSTER_RECOVERY_REQUIRED &&
-        muster_doc_get(w->scenario->root, "recovery"))
-        overtime_defer(w, &muster_service_runs, text);
-    else
+    if (!fails) {
         service_warn(w, "%s", text);
+    } else if (s->expect_failure && s->expect_failure != &muster_service_runs) {
+        overtime_defer(w, &muster_service_runs, text); /* the expected failure may yet come */
+    } else {
+        world_identify(w, &muster_service_runs, quote->crash.identity);
+        world_fail(w, MUSTER_CAUSE_VIOLATION, muster_service_runs.name, text,
+                   (struct muster_mark){0});
+    }
 }
 
-void service_incarnation_exit(struct service_incarnations *x, struct muster_world *w, uint32_t node,
+void service_incarnation_exit(struct service_incarnations *x, const struct muster_world *w,
                               int status, bool was_ready)
 {
     const bool has_failed = status != 0 || !was_ready;
     assert(x->started <= w->now);
-    if (service_is_fatal(status))
-        report_fatal_exit(w, node, status);
     if (!has_failed || service_has_outlived_failures(x, w))
         x->longest = x->failures = 0;
     if (has_failed && x->faults == count_faults(w)) {

@@ -26,16 +26,16 @@ struct service_incarnations {
 void service_warn(struct muster_world *w, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Whether a wait status tells of a bug, such as SIGSEGV or SIGABRT, directly or through a shell. */
-bool service_is_fatal(int status);
-const char *service_fatal_signal(int status); /* its name, or null */
-
 /* The program has been launched. */
 void service_incarnation_begin(struct service_incarnations *x, const struct muster_world *w);
 /* It has exited by itself, and `restart_after` will start it again. An exit that a fault justifies
  * need not be reported here. */
-void service_incarnation_exit(struct service_incarnations *x, struct muster_world *w, uint32_t node,
+void service_incarnation_exit(struct service_incarnations *x, const struct muster_world *w,
                               int status, bool was_ready);
+/* Call this at such an exit, before the node goes down. After a fatal signal, it fails the run if
+ * that demands `recovery`, and otherwise warns. status: from service_matcher_status. */
+void service_judge_restart(struct muster_world *w, uint32_t node, int status,
+                           const struct service_exit_quote *quote);
 /* Another process of the program has ended: warn if it died of a fatal signal. */
 void service_child_exit(struct muster_world *w, uint32_t node, int status);
 /* Whether the latest incarnation has clearly outlived the failed ones. */
@@ -52,9 +52,11 @@ void service_incarnations_finish(const struct service_incarnations *x, struct mu
  * `expect_failure`. */
 void service_not_executed(struct muster_world *w, uint32_t node, const char *property);
 
-/* Give the failed tests of a program that has ended to world_identify. how: such as "timed out". */
+/* Give the result of service_exit_identity to world_identify. */
 void service_identify(struct muster_world *w, const struct muster_property *p,
                       const struct service_exit_quote *quote, const char *how);
+/* A process has died of a fatal signal. Call this before its record violates no_fatal_signal. */
+void service_identify_fatal_signal(struct muster_world *w, const struct service_crash *crash);
 /* A check has succeeded. If it is a test runner, it gets a warning unless it runs a test in some
  * run. subject: names it in that. False if it has run none now. */
 bool service_demand_tests(struct muster_world *w, const struct service_exit_quote *quote,

@@ -117,22 +117,40 @@ static bool is_frame(const char *text, const char *dot)
            (text[strlen(text) - 1] == ')' && !strchr(dot, ' ') && !service_text_after(text, "E "));
 }
 
-bool test_identity_add_frame(struct test_identity *x, const char *line)
+static const char *find_extension(const char *text)
 {
-    const char *text = line + strspn(line, " \t"), *number = NULL;
-    const char *dot = x->current ? strchr(text, '.') : NULL;
-    assert(x->current <= x->count);
-    while (dot && !(number = line_number_after(dot)))
+    const char *dot = strchr(text, '.');
+    while (dot && !line_number_after(dot))
         dot = strchr(dot + 1, '.');
-    if (!dot || !is_frame(text, dot) || is_in_library(text))
+    return dot;
+}
+
+bool test_place_find(const char *text, char ret[static TEST_PLACE_SIZE])
+{
+    const char *dot = find_extension(text), *number = dot ? line_number_after(dot) : NULL;
+    if (!number)
         return false;
-    struct identified_test *t = &x->at[x->current - 1];
     const char *end = dot + strcspn(dot, ":\""), *file = dot;
     /* Directories differ between machines. */
-    while (file > text && !strchr("/ (\"", file[-1]) && end - file < (int)sizeof t->last - 12)
+    while (file > text && !strchr("/ (\"", file[-1]) && end - file < TEST_PLACE_SIZE - 12)
         file--;
-    (void)snprintf(t->last, sizeof t->last, "%.*s:%.*s", (int)(end - file), file,
+    (void)snprintf(ret, TEST_PLACE_SIZE, "%.*s:%.*s", (int)(end - file), file,
                    (int)strspn(number, "0123456789"), number);
+    return true;
+}
+
+bool test_place_of_frame(const char *text, char ret[static TEST_PLACE_SIZE])
+{
+    const char *dot = find_extension(text);
+    return dot && is_frame(text, dot) && !is_in_library(text) && test_place_find(text, ret);
+}
+
+bool test_identity_add_frame(struct test_identity *x, const char *line)
+{
+    assert(x->current <= x->count);
+    struct identified_test *t = x->current ? &x->at[x->current - 1] : NULL;
+    if (!t || !test_place_of_frame(line + strspn(line, " \t"), t->last))
+        return false;
     if (!t->first[0])
         memcpy(t->first, t->last, sizeof t->first);
     return true;

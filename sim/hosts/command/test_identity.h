@@ -9,13 +9,14 @@
 
 #define TEST_IDENTITY_KEPT      16
 #define TEST_IDENTITY_NAME_SIZE 128
+#define TEST_PLACE_SIZE         64
 
 struct identified_test {
     char name[TEST_IDENTITY_NAME_SIZE];
     uint32_t name_hash; /* of the whole name, which may be cut */
     /* The outer frames in the user's code, as FILE:LINE. With a helper, one is the assertion, and
      * the other is its call in the test. */
-    char first[64], last[64];
+    char first[TEST_PLACE_SIZE], last[TEST_PLACE_SIZE];
     bool has_failed; /* false: the result is not known yet */
 };
 
@@ -54,6 +55,10 @@ struct test_identity {
 void test_identity_enter(struct test_identity *x, const char *name, bool has_failed);
 /* Likewise for a failed test whose identity lacks its suites, as in stored findings. */
 void test_identity_enter_nested(struct test_identity *x, const char *name, const char *short_name);
+/* Write the first place in a text as FILE:LINE. If there is none, return false and leave `ret`. */
+bool test_place_find(const char *text, char ret[static TEST_PLACE_SIZE]);
+/* Likewise, but only if the text, without its indentation, is a stack frame in the user's code. */
+bool test_place_of_frame(const char *text, char ret[static TEST_PLACE_SIZE]);
 /* If a line is a stack frame in the user's code, add it to the current test and return true. */
 bool test_identity_add_frame(struct test_identity *x, const char *line);
 /* Append "NAME at FILE:LINE; …", or nothing if no test has failed. Returns false if one of them

@@ -275,10 +275,11 @@ static void schedule_restart(struct native_node *n, int status)
                    n->now.quote.text);
     status = service_matcher_status(&n->matcher, status, n->run->world);
     native_exec_interrupt(n);
-    n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
     muster_outside_advance(n->run->world, native_now());
+    service_judge_restart(n->run->world, n->index, status, &n->now.quote);
+    n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
     muster_outside_died(n->run->world, n->index);
-    service_incarnation_exit(&n->incarnations, n->run->world, n->index, status, has_served);
+    service_incarnation_exit(&n->incarnations, n->run->world, status, has_served);
     n->now.restart_at = deadline(n, delay);
 }
 
@@ -303,6 +304,7 @@ void native_ended(void *self, int node, int program, int status)
     if (status != 0 && native_test_excuses(n, status))
         status = 0;
     if (n->now.kill_at && service_is_fatal(status) && !native_disk_excuses(n, status)) {
+        world_identify(n->run->world, &muster_service_runs, n->now.quote.crash.identity);
         native_fail(n, "%s %s while it was stopping%s", n->name, child_end(status, how),
                     n->now.quote.text);
     } else if (n->now.kill_at) {

@@ -132,6 +132,20 @@ void native_record_file(struct native_node *n, const char *path)
     native_note(n, MUSTER_SERVICE_EXECUTABLE, text);
 }
 
+/* Other exits of child processes, as in a wrapper's cleanup, must not replace a crash. */
+static void identify_crash(struct native_node *n, const struct muster_supervisor_event *e)
+{
+    const int status = e->process.status;
+    struct service_crash of_command = {0};
+    struct service_crash *c =
+        e->process.program == n->now.program ? &n->now.quote.crash : &of_command;
+    const bool is_fatal = WIFSIGNALED(status) && service_is_fatal(status);
+    if (is_fatal || (WIFEXITED(status) && e->stack) || e->process.id == e->process.program)
+        service_crash_identify(c, status, e->stack);
+    if (is_fatal)
+        service_identify_fatal_signal(n->run->world, c);
+}
+
 void native_on_event(void *self, const struct muster_supervisor_event *e)
 {
     struct native_run *run = self;
@@ -143,6 +157,8 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     if (e->kind == MUSTER_SV_OPENED && (uint32_t)e->node < run->scenario->members &&
         run->node[e->node].config->restart.policy != RESTART_UNSTATED) /* see native_is_job */
         run->node[e->node].has_listened |= !e->net.is_client && e->net.peer != e->node;
+    if (e->kind == MUSTER_SV_EXITED)
+        identify_crash(&run->node[e->node], e);
     if (e->kind == MUSTER_SV_ENTERED)
         native_failpoint_entered(run, e);
     else

@@ -317,8 +317,10 @@ static void ended(void *self, uint32_t p, int status)
     } else if (restart_after > 0) {
         muster_outside_advance(s->run->world, run_now(s->run));
         status = service_matcher_status(&m->matcher, status, s->run->world);
+        service_crash_identify(&m->life.quote.crash, status, NULL);
+        service_judge_restart(s->run->world, p, status, &m->life.quote);
         muster_outside_died(s->run->world, p);
-        service_incarnation_exit(&m->incarnations, s->run->world, p, status, true);
+        service_incarnation_exit(&m->incarnations, s->run->world, status, true);
         m->life.restart_at = run_now(s->run) + restart_after;
     } else {
         if (status == SERVICE_NOT_EXECUTED)

@@ -23,6 +23,7 @@ struct unwinding {
         uint64_t address; /* as linked, and within the call */
     } frame[FRAMES_MAX];
     unsigned count;
+    bool is_in_crash_handler; /* the stack leads to the thread's `at_crash` */
     const struct sv_binary *opened; /* as `file`, or null */
     struct sv_elf file;
     uint64_t read_at, read_size; /* of `memory` */
@@ -185,6 +186,8 @@ static void unwind(struct unwinding *u, uint64_t pc)
         u->base[BASE_LR] = evaluate(u, rule.lr);
         u->base[BASE_SP] = u->base[BASE_CFA];
         pc = skip_signal_frame(u, pc);
+        u->is_in_crash_handler |=
+            pc == PC_OF(u->thread->at_crash) && u->base[BASE_SP] == SP_OF(u->thread->at_crash);
     }
     sv_elf_close(&u->file);
 }
@@ -209,8 +212,11 @@ static const char *describe(const struct unwinding *u, enum sv_frames which)
         if (!is_shown(u->frame[i].module, which))
             continue;
         const struct sv_code_map *map = sv_module_map(u->frame[i].module);
-        for (struct sv_code_frame f = sv_code_frame_at(map, u->frame[i].address); f.scope;
-             f = sv_code_caller(map, f)) {
+        struct sv_code_frame f = sv_code_frame_at(map, u->frame[i].address);
+        if (which == CRASH_FRAMES && (!f.scope || !sv_code_function(map, f.scope)->name))
+            text = sv_format("%s%s%.*s+%#lx", text, text[0] ? " < " : "", NAME_SHOWN,
+                             u->frame[i].module->binary->name, u->frame[i].address);
+        for (; f.scope; f = sv_code_caller(map, f)) {
             const struct sv_code_function *function = sv_code_function(map, f.scope);
             const bool is_split = function->name == inner && f.line && f.line == function->line;
             inner = function->name;
@@ -256,11 +262,44 @@ const char *sv_stack_of(const struct sv_thread *t, enum sv_frames which)
     return t->in_call || sv_get_registers(t->real_id, &r) == 0 ? stack_at(t, &r, which) : NULL;
 }
 
-const char *sv_stack_at_signal(const struct sv_thread *t, int number)
+static bool is_crash(int number)
 {
-    const char *stack = sv_stack_of(t, USER_FRAMES);
-    const bool is_crash = (number >= SIGILL && number <= SIGFPE) || number == SIGSEGV;
-    return stack || !is_crash ? stack : sv_stack_of(t, ALL_FRAMES);
+    return (number >= SIGILL && number <= SIGFPE) || number == SIGSEGV;
+}
+
+/* Runtimes such as the JVM handle faults routinely. Once a handler has returned or jumped out, its
+ * signal is no longer on the stack. */
+static bool is_in_crash_handler(const struct sv_thread *t, const struct sv_registers *r)
+{
+    if (!SP_OF(t->at_crash))
+        return false;
+    struct unwinding u = {.thread = t};
+    load_bases(&u, r);
+    unwind(&u, PC_OF(*r));
+    return u.is_in_crash_handler;
+}
+
+void sv_note_crash_signal(struct sv_thread *t, int number)
+{
+    struct sv_registers r = {0};
+    if (is_crash(number) && sv_get_registers(t->real_id, &r) == 0 && !is_in_crash_handler(t, &r))
+        t->at_crash = r;
+}
+
+const char *sv_stack_at_exit(const struct sv_thread *t, int status)
+{
+    struct sv_registers r = t->regs;
+    const int number = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+    if (number && (t->hook.stack || !is_crash(number)))
+        return sv_stack_of(t, USER_FRAMES);
+    if (!t->in_call && sv_get_registers(t->real_id, &r) != 0)
+        return NULL;
+    if (is_in_crash_handler(t, &r))
+        r = t->at_crash;
+    else if (!number)
+        return NULL;
+    const char *stack = stack_at(t, &r, CRASH_FRAMES);
+    return stack ? stack : stack_at(t, &r, ALL_FRAMES);
 }
 
 const char *muster_supervisor_busy_stack(int node)

@@ -196,8 +196,8 @@ static void release_image(struct sv_process *p)
 void sv_process_end(struct sv_process *p, int status)
 {
     const struct sv_closing *watched = sv_before_close(p, 0, UINT_MAX);
-    if (WIFSIGNALED(status) && status != SIGKILL && sv.current && sv.current->process == p)
-        p->code.fatal_stack = sv_stack_at_signal(sv.current, WTERMSIG(status));
+    if (status != 0 && status != SIGKILL && sv.current && sv.current->process == p)
+        p->code.fatal_stack = sv_stack_at_exit(sv.current, status);
     const struct sv_thread *each;
     TAILQ_FOREACH (each, &p->node->threads, in_node)
         if (each->process == p && !p->node->is_off)

@@ -162,6 +162,7 @@ static void on_fatal_fault(struct sv_thread *t)
 static int take_signal(struct sv_thread *t, int number)
 {
     number = filter_signal(t, number);
+    sv_note_crash_signal(t, number);
     if (number != SIGTRAP || sv_trap_signal_deliver(t->process))
         return number;
     sv_deferred_serve(t);

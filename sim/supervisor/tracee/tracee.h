@@ -65,6 +65,12 @@ bool sv_detach(struct sv_process *p);
 /* Call this before a signal that ends the process unless it is caught. It may call sv_fail. */
 void sv_before_fatal_signal(const struct sv_thread *t, int number);
 
+/* ---- code/stacks.c ---- */
+
+/* The stopped thread is about to get this signal, which may be 0. If it is one such as SIGSEGV or
+ * SIGABRT, remember where the thread is, unless it is still in the handler of an earlier one. */
+void sv_note_crash_signal(struct sv_thread *t, int number);
+
 /* ---- memory_layout.c ---- */
 
 struct prctl_mm_map;
