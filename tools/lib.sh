@@ -29,7 +29,7 @@ MUTATE_PACKAGES="libcmocka-dev python3-clang"
 LINT_PACKAGES="flake8 mypy shellcheck python3-pytest python3-redis python3-typeshed"
 # shellcheck disable=SC2034
 SLOW_TEST_PACKAGES="skopeo umoci mariadb-server python3-pymysql \
-python3-psycopg2"
+python3-psycopg2 valgrind"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {
