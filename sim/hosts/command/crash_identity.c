@@ -107,7 +107,7 @@ void service_crash_read(struct service_crash *c, const char *line)
         service_text_append(c->assertion, sizeof c->assertion, assertion);
         /* musl ends with "(FILE: FUNCTION: LINE)", and only ":LINE" is known to move in an edit. */
         char *number = strrchr(c->assertion, ' ');
-        if (number && number[-1] == ':' && number[1] >= '1' && number[1] <= '9')
+        if (number && number > c->assertion && number[-1] == ':' && strspn(number + 1, "123456789"))
             memmove(number, number + 1, strlen(number));
     }
     if (service_text_after(line, "Traceback (most"))
