@@ -268,6 +268,16 @@ def test_a_shrunk_finding_stays_known_after_an_edit(project: Project, source: st
     assert totals['findings'] == [] and totals['known'][0]['count'] > 0
 
 
+@pytest.mark.realtime
+def test_a_restarted_crash_in_real_time(project: Project) -> None:
+    project.write('report', "app: log.c:3: append: Assertion `n' failed.\n")
+    project.write('s.yaml', {'version': 2, 'duration': '5s', 'recovery': True, 'cluster': {
+        'process': 'command', 'nodes': 1, 'config': {
+            'run': ['sh', '-c', 'cat report; sleep .3; kill -ABRT $$'], 'time': 'real',
+            'restart_after': '1s'}}})
+    assert 'identity: log.c:3: append' in project.fails('run', 's.yaml')
+
+
 def test_a_lost_run_ends_at_the_crash(project: Project) -> None:
     build(project)
     write(project, 'assert a', keys=crash_of('n1') | {'duration': '100s'}, **RESTART)
