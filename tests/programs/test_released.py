@@ -10,6 +10,7 @@ import subprocess
 import pytest
 
 from real_case import ROOT, RealCase
+from releases import extract
 
 KINDS = {"model": "one_leader", "program": "service_runs"}
 
@@ -157,6 +158,59 @@ class Release05(SinceRelease05, RealCase):
 class Release06(SinceRelease05, RealCase):
     release, core_trace = "0.6.0", "5324 records  e8c6d937790c5f85"
     lines_reached = "15 lines reached without faults"
+
+
+class Release07(SinceRelease05, RealCase):
+    release, core_trace = "0.7.0", "5324 records  1551560f14706a97"
+    lines_reached = "15 lines reached without faults"
+
+    def compile_journal(self, *flags):
+        subprocess.run(["cc", "-g", *flags, "journal.c", "-o", "journal"], cwd=self.folder,
+                       check=True)
+
+    def test_traces_of_a_restart_a_stretch_and_raft_open_whole(self):
+        for name, line in (("restart", "Assertion `was_clean' failed"),
+                           ("stretch", "the session has expired"), ("raft", "raft cut 3 3")):
+            trace = self.folder / f"{name}.jsonl"
+            self.muster(0, "export", trace, "-o", "copy.jsonl")
+            self.assertEqual((self.folder / "copy.jsonl").read_text(), trace.read_text())
+            self.muster(0, "report", trace, "-o", "report.html")
+            self.assertIn(line, self.muster(0, "logs", trace))
+
+    @pytest.mark.ci
+    def test_a_crash_under_a_restart_policy_fails_until_it_is_fixed(self):
+        self.compile_journal()
+        for name in "shrunk", "unshrunk":
+            self.assertIn("SIGABRT", self.muster(1, "run", f"restart-findings/{name}.yaml", "-j1"))
+        self.compile_journal("-DNDEBUG")
+        self.muster(0, "run", "restart-findings/shrunk.yaml", "-j1")
+
+    @pytest.mark.ci
+    def test_a_crash_under_a_restart_policy_is_known(self):
+        self.compile_journal()
+        words = ["fuzz", "restart.yaml", "--runs", 4, "-j1"]
+        self.assertIn("SIGABRT", self.muster(1, *words, "--shrink-time", 0))
+        for name in "shrunk", "unshrunk":
+            self.muster(0, *words, "--known", f"restart-findings/{name}.yaml")
+
+    @pytest.mark.ci
+    def test_a_stretched_finding_fails_until_the_bug_is_fixed(self):
+        words = ["run", "stretch-findings/shrunk.yaml", "--seed", 39, "-j1"]
+        self.assertIn("the session has expired", self.muster(1, *words))
+        client = self.folder / "session.pl"
+        client.write_text(client.read_text().replace("time - $last < 300", ""))
+        self.muster(0, *words)
+
+    @pytest.mark.ci
+    def test_raft_lines_are_read_by_todays_checker_and_by_the_released_one(self):
+        verdict = r"raft_ack_kept violated.*\n.*n2 deletes entry 3"
+        shutil.copytree(ROOT / "examples/consensus/raft", self.folder / "examples/consensus/raft")
+        shutil.copy(ROOT / "examples/consensus/consensus.inc.yaml",
+                    self.folder / "examples/consensus")
+        self.assertRegex(self.muster(1, "run", "raft.yaml"), verdict)
+        extract(self.release, self.folder, "examples/consensus/raft",
+                "examples/consensus/consensus.inc.yaml")
+        self.assertRegex(self.muster(1, "run", "raft.yaml"), verdict)
 
 
 class Scenarios(RealCase):
