@@ -27,6 +27,7 @@ class Tree:
                      'tests/lib/user_project.py tests/lib/suite_lanes.py '
                      'tests/lib/release_check.py tests/lib/slow_sample.py tests/lib/step_inputs.py '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
+                     'tests/lib/under_supervisor.py '
                      'tools/run tools/test tools/coverage tools/lib.sh .ci/run').split():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, root / name)

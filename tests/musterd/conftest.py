@@ -5,17 +5,14 @@ import inspect
 import os
 import pickle
 import shutil
-import subprocess
-import sys
 import tempfile
 import unittest.mock
 
 import pytest
 
 import live_checks
-from build_directory import BUILD, has_option, has_target
+from under_supervisor import can_supervise, run_python
 
-NODE_DIRECTORY = '/proc/thread-self/fd/1023'
 FLAG = {'action': 'store_true'}
 OPTIONS = {
     'count': {'type': int, 'help': 'repeat a fault or change so many times'},
@@ -62,22 +59,13 @@ def run_in_virtual_time(item, folder, **parameters):
     source = (f'import pickle, tempfile, live_checks, {module}; live_checks.require_all('
               f'{module}.{item.originalname}, folder=tempfile.mkdtemp(), '
               f'**pickle.loads(bytes.fromhex("{pickle.dumps(parameters).hex()}")))')
-    output = subprocess.check_output(
-        [os.environ['SUPERVISE'], folder, str(item.config.getoption('seed'))], text=True,
-        env={'PATH': os.environ['PATH'], 'PYTHONPATH': os.pathsep.join(filter(None, sys.path)),
-             'TMPDIR': NODE_DIRECTORY, 'MUSTER_TEST_BUILD': str(BUILD)},
-        input=f'node\ttest\nstart\ttest\t{sys.executable}\t-BSc\t{source}\nwait\n')
-    print(output)
-    events = [line.split(' ', 3)[2:] for line in output.splitlines()]
-    statuses = [text for kind, text in events if kind == 'ended']
-    assert statuses == ['0'], f'{NODE_DIRECTORY} was {folder}/test'
+    run_python(source, folder, item.config.getoption('seed'))
 
 
 def pytest_pyfunc_call(pyfuncitem):
     names = inspect.signature(pyfuncitem.obj).parameters
     arguments = {name: pyfuncitem.funcargs[name] for name in names}
-    if (pyfuncitem.get_closest_marker('virtual_time') and has_target('supervise')
-            and not has_option('b_sanitize')):
+    if pyfuncitem.get_closest_marker('virtual_time') and can_supervise():
         run_in_virtual_time(pyfuncitem, **arguments)
     else:
         live_checks.require_all(pyfuncitem.obj, **arguments)

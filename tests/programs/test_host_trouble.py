@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the host lacks is never blamed on the program, by any command."""
 
+import contextlib
 import os
 import pathlib
 import shutil
@@ -116,14 +117,17 @@ class HostTrouble(RealCase):
             except OSError:
                 return []
 
+        def kill_a_program(muster):
+            """A kill misses a process that has just ended, so the caller repeats it."""
+            for pid in programs(muster.pid):
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, signal.SIGKILL)
+
         self.write("exec perl -e 'select $a, $a, $a, 0.001 while 1'", version=2, duration="30m")
         for words in COMMANDS:
             muster = self.start(*words, "x.yaml", "-j1")
             self.addCleanup(muster.kill)
-            wait_for(lambda: programs(muster.pid) or muster.poll() is not None)
-            if muster.poll() is not None:
-                self.fail(self.finish(muster, None))
-            os.kill(programs(muster.pid)[0], signal.SIGKILL)
+            wait_for(lambda: kill_a_program(muster) or muster.poll() is not None)
             self.check_output(self.finish(muster, 70), "memory ran out")
 
     def test_simulated_and_self_imposed_limits_are_the_programs(self):

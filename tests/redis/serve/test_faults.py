@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What goes wrong with a served store: by MUSTER.* commands, and by a scenario."""
 
+import functools
 import os
 import tempfile
 import time
@@ -9,6 +10,7 @@ import unittest
 import pytest
 
 from resp import Error, Server
+from under_supervisor import can_supervise, run_python
 
 pytestmark = pytest.mark.realtime
 
@@ -175,7 +177,22 @@ class Orders(Case):
         self.assertIn("MUSTER.FAILOVER", " ".join(self.tester.ask("muster.help")))
 
 
+def in_virtual_time(test):
+    """The server keeps to its timeline, so in real time a busy machine makes the test miss it."""
+    @functools.wraps(test)
+    def run(self):
+        if not can_supervise():
+            return test(self)
+        with tempfile.TemporaryDirectory() as folder:
+            return run_python(f"from {__name__} import Scenario as S; case = S(); "
+                              f"S.{test.__name__}.__wrapped__(case); case.doCleanups()", folder)
+    return run
+
+
 class Scenario(Case):
+    def setUp(self):
+        """Each test starts its own server."""
+
     def play(self, text):
         with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
             file.write("version: 1\nname: trouble\nduration: 60s\n" + text)
@@ -188,9 +205,11 @@ class Scenario(Case):
         try:
             while True:
                 written = self.client.ask("INCR", "n")
+                time.sleep(0.002)
         except ConnectionError:
             return written
 
+    @in_virtual_time
     def test_a_failover_loses_what_the_replica_has_not_got(self):
         self.play("store: {replicas: 1, lag: 200ms}\ntimeline: [{at: 600ms, store: failover}]\n")
         written = self.write_until_it_ends()
@@ -199,12 +218,14 @@ class Scenario(Case):
         self.assertLess(left, written)
         self.assertIn("0.6 s: ", self.server.process.stdout.readline())
 
+    @in_virtual_time
     def test_a_restart_gives_back_what_was_on_disk(self):
         self.play("store: {persistence: everysec}\ntimeline: [{at: 1500ms, store: restart}]\n")
         written = self.write_until_it_ends()
         left = int(self.connect().ask("GET", "n") or 0)
         self.assertLess(left, written)
 
+    @in_virtual_time
     def test_the_other_faults(self):
         self.play("store: {persistence: none}\ntimeline:\n"
                   "  - {at: 0s, for: 1h, store: set, key: lock, value: other}\n"
@@ -221,6 +242,7 @@ class Scenario(Case):
         self.wait_until(lambda: self.server.process.stdout.readline().startswith("0.9 s"))
         self.assertIsNone(self.connect().ask("GET", "key"))
 
+    @in_virtual_time
     def test_a_fault_that_is_repeated(self):
         self.play("timeline: [{at: 100ms, every: 200ms, count: 3, store: flushall}]\n")
         for _ in range(3):
