@@ -39,7 +39,7 @@ def test_run_shows_progress_and_totals_and_leaves_a_report(checkout):
         (checkout / f"scenarios/s{number}.yaml").write_text(CALM.replace("1..4", "1..1"))
     output = run(checkout, 0, "tools/run")
     assert "running [100/101]\n101 scenarios, 101 runs: 101 passed, 0 failed" in output
-    assert f"{checkout}/build/report.html" in output
+    assert output.index(f"{checkout}/build/report.html") < output.index("running 101 scenarios")
     assert (checkout / "build/report.html").read_text().rstrip().endswith("</html>")
 
 
@@ -47,7 +47,9 @@ def test_run_shows_progress_and_totals_and_leaves_a_report(checkout):
                                               (CALM + "timelin: []", 65, "bad.yaml:5:1: error")])
 def test_run_shows_a_failure_and_keeps_its_exit_code(checkout, text, code, said):
     (checkout / "scenarios/bad.yaml").write_text(text)
-    assert said in run(checkout, code, "tools/run")
+    output = run(checkout, code, "tools/run")
+    assert output.index("build/report.html") < output.index(said)
+    assert (checkout / "build/report.html").read_text().rstrip().endswith("</html>")
 
 
 @pytest.mark.ci
