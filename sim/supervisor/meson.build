@@ -19,6 +19,7 @@ if has_supervisor
     'differences.c',
     'event_heap.c',
     'fs/access_rules.c',
+    'fs/copy_up_readers.c',
     'fs/damaged_files.c',
     'fs/disk_calls.c',
     'fs/disk_copy.c',

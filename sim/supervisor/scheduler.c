@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Chooses the thread that runs next, and advances time. Nodes take turns; among the threads of a
  * node, the seed decides. */
+#include "sim/supervisor/fs/copy_up_readers.h"
 #include "sim/supervisor/fs/mounts.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -139,6 +140,8 @@ static bool run_to_call(struct sv_thread *t)
 {
     if (t->breakpoint && stalls_at_breakpoint(t))
         return false;
+    if (t->process->moves)
+        sv_finish_moves(t);
     sv.shared->free_readings = READINGS_MAX;
     sv.shared->free_locks = LOCKS_MAX;
     const enum sv_stop stop = sv_run_with_fast_path(t);

@@ -106,8 +106,6 @@ static long call_handler(struct sv_thread *t)
         return sv_sync_finish(t);
     if (!row->handler)
         return sv_unsupported(t, NULL, ENOSYS);
-    if (t->call.number == SYS_read && !sv_file_of(t, t->arg[0]))
-        sv_follow_copies(t);
     const bool is_redirected = row->paths[0] && !t->call.is_retry && sv_load_paths(t);
     const long result = row->handler(t);
     return result == NATIVE && (is_redirected || t->call.has_left_kernel) ? FORWARD(t) : result;

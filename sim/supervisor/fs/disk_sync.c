@@ -134,17 +134,8 @@ static long call_sync(struct sv_thread *t)
     const bool is_global = call == SYS_sync || call == SYS_syncfs;
     if (call != SYS_sync && (fd < 0 || !sv_is_open(t, fd)))
         return -EBADF;
-    sv_follow_copies(t);
-    struct sv_target x =
+    const struct sv_target x =
         is_global ? sv_target_of_real(t, t->node->directory) : sv_target_of_descriptor(t, fd);
-    /* A directory may have been opened in the lower layer, before its first change. */
-    if (!x.name && t->node->has_private_root && x.real && !sv_below(x.real, sv.directory)) {
-        const char *name = sv_name_of_real(t->node, x.real);
-        const struct sv_target copy =
-            sv_target_of_real(t, name ? sv_upper_path(t->node, name) : NULL);
-        if (S_ISDIR(copy.status.st_mode))
-            x = copy;
-    }
     return sv_sync_begin(t, &x,
                          (struct sv_sync){.is_global = is_global,
                                           .has_times = call == SYS_fsync,

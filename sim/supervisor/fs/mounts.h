@@ -112,12 +112,10 @@ const char *sv_upper_path(const struct sv_node *n, const char *name);
 bool sv_is_stub(const char *target); /* accepts null */
 void sv_make_stub(const char *upper);
 void sv_fill_with_stubs(const char *upper, const char *lower);
-/* Copy from the lower layer what this use needs, and update *p. */
+/* Copy from the lower layer what this use needs, move its readers to the copy, and update *p. */
 void sv_prepare(struct sv_node *n, struct sv_place *p, enum sv_use use);
 /* If a descriptor refers to the lower layer, point it to the node's copy. */
 void sv_own_descriptor(struct sv_thread *t, int fd);
-/* Likewise for all descriptors of the process whose files have been copied since it opened them. */
-void sv_follow_copies(struct sv_thread *t);
 
 /* ---- lower_change.c ---- */
 

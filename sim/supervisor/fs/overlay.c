@@ -6,9 +6,9 @@
  * Copying a directory fills it with stubs. So the kernel removes and renames entries, there are no
  * whiteouts, and all state is in the node's directory. A stub never moves. */
 #include "sim/supervisor/differences.h"
+#include "sim/supervisor/fs/copy_up_readers.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
-#include "sim/supervisor/tracee/tracee.h"
 
 #include <assert.h>
 #include <sys/sendfile.h>
@@ -89,6 +89,23 @@ static void copy_content(const struct sv_place *p, const char *upper)
     require(size == 0, upper);
 }
 
+static bool is_write(const struct sv_thread *t)
+{
+    const enum sv_call_kind kind = t ? sv_syscall_of(t)->kind : CALL_OTHER;
+    return kind == CALL_TRUNCATE || (kind == CALL_OPEN && (sv_open_flags(t) & O_ACCMODE));
+}
+
+static void move_readers(struct sv_node *n, const struct sv_place *p, const char *upper)
+{
+    /* Of several views of a lower directory, only one can be open; see needs_copy. */
+    const char *name = S_ISDIR(p->mode) ? sv_name_of_real(n, p->real) : NULL;
+    if (name && strcmp(name, p->name) == 0)
+        sv_move_readers(n, p->real, upper, COPY_OF_DIRECTORY);
+    if (S_ISREG(p->mode) && !p->generated)
+        sv_move_readers(n, p->real, upper,
+                        is_write(sv.current) ? COPY_FOR_WRITING : COPY_FOR_METADATA);
+}
+
 /* Replace the stub. The directory is in the upper layer already. */
 static void copy_entry(struct sv_node *n, const struct sv_place *p)
 {
@@ -106,7 +123,6 @@ static void copy_entry(struct sv_node *n, const struct sv_place *p)
         sv_paths_changed();
     } else if (S_ISREG(p->mode)) {
         copy_content(p, upper);
-        n->copies++;
         if (status.st_nlink > 1)
             sv_report_difference(DIFFERS_HARD_LINK);
     } else {
@@ -117,6 +133,7 @@ static void copy_entry(struct sv_node *n, const struct sv_place *p)
         chmod(upper, p->generated ? 0644 : status.st_mode);
     chmod(directory, parent.st_mode);
     sv_inode_copied(n, p->generated ? NULL : p->real, upper);
+    move_readers(n, p, upper);
 }
 
 /* Bring an existing entry and the directories above it into the upper layer. */
@@ -196,77 +213,32 @@ void sv_prepare(struct sv_node *n, struct sv_place *p, enum sv_use use)
         if (!p->mode) /* a stub whose file has left the lower layer */
             unlink(p->real);
     }
-    if (use == MOVES_ENTRY && S_ISDIR(p->mode) && p->mount->kind == MOUNT_OVERLAY) {
+    if (use == MOVES_ENTRY && S_ISDIR(p->mode) && p->mount->kind == MOUNT_OVERLAY)
         copy_children(n, p->name);
-        n->copies++;
-    }
     assert(p->mount->kind != MOUNT_OVERLAY || sv_below(p->real, n->directory));
 }
 
 /* ---- Descriptors that were opened for reading ---- */
 
 /* The name of an open file or directory of the lower layer; else null. */
-static const char *lower_name(const struct sv_thread *t, int fd, struct stat *status)
+static const char *lower_name(const struct sv_thread *t, int fd)
 {
+    struct stat status;
     const char *link = sv_descriptor_link(t, fd);
     const char *real = t->node->has_private_root ? sv_link_target(link) : NULL;
-    if (!real || sv_below(real, sv.directory) || stat(link, status) != 0 || !status->st_nlink)
+    if (!real || sv_below(real, sv.directory) || stat(link, &status) != 0 || !status.st_nlink)
         return NULL;
     const char *name = sv_name_of_real(t->node, real);
     return name && sv_mount_of(t->node, name)->kind == MOUNT_OVERLAY ? name : NULL;
 }
 
-/* Returns false if `upper` is no copy of the open file. */
-static bool reopen(struct sv_thread *t, int fd, const struct stat *lower, const char *upper)
-{
-    struct stat status;
-    if (lstat(upper, &status) != 0 || S_ISLNK(status.st_mode) ||
-        sv_inode_number(&status) != sv_inode_number(lower))
-        return false;
-    stpcpy(sv.shared->buffer, upper); /* `path` may hold the arguments of the current call */
-    if (fd == AT_FDCWD)
-        return KERNEL(t, chdir, IN_PROGRAM(sv.shared->buffer)) == 0;
-    const long flags = KERNEL(t, fcntl, fd, F_GETFL);
-    const long copy = KERNEL(t, openat, AT_FDCWD, IN_PROGRAM(sv.shared->buffer), flags);
-    if (copy < 0)
-        return false;
-    const long offset = KERNEL(t, lseek, fd, 0, SEEK_CUR);
-    const bool closes_on_exec = KERNEL(t, fcntl, fd, F_GETFD);
-    KERNEL(t, lseek, copy, offset, SEEK_SET);
-    const long result = KERNEL(t, dup3, copy, fd, closes_on_exec ? O_CLOEXEC : 0);
-    KERNEL(t, close, copy);
-    return result >= 0;
-}
-
 void sv_own_descriptor(struct sv_thread *t, int fd)
 {
-    struct stat status;
-    const char *name = lower_name(t, fd, &status);
+    const char *name = lower_name(t, fd);
     if (!name)
         return;
     struct sv_place p = sv_find(t->node, name, false);
     sv_prepare(t->node, &p, CHANGES_ENTRY);
-    if (!reopen(t, fd, &status, p.real))
+    if (lower_name(t, fd)) /* the node has replaced that file */
         sv_reject(ESTALE);
-}
-
-static void follow_copy(struct sv_thread *t, int fd)
-{
-    struct stat status;
-    const char *name = lower_name(t, fd, &status);
-    if (name)
-        reopen(t, fd, &status, sv_upper_path(t->node, name));
-}
-
-void sv_follow_copies(struct sv_thread *t)
-{
-    struct sv_bytes list = {0};
-    if (t->process->copies_seen == t->node->copies || !t->process->executable)
-        return;
-    t->process->copies_seen = t->node->copies;
-    follow_copy(t, AT_FDCWD);
-    sv_list_real(&list, sv_format("/proc/%d/fd", t->real_id));
-    FOR_EACH_ENTRY (entry, list)
-        follow_copy(t, (int)strtol(entry, NULL, 10));
-    sv_free(list.at);
 }

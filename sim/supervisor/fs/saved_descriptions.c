@@ -3,6 +3,7 @@
  * frozen process, so each branch opens files again. The placeholders of sockets and pipes stay. */
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/fs/saved_files.h"
+#include "sim/supervisor/kernel/kernel.h"
 
 struct description {
     struct description *next;
@@ -41,6 +42,16 @@ static struct description *add_description(int fd, bool is_served)
     return d;
 }
 
+static void add_in_flight(void *cookie, int fd)
+{
+    const struct description *d = descriptions;
+    (void)cookie;
+    while (d && d->fd != fd)
+        d = d->next;
+    if (!d)
+        add_description(fd, false);
+}
+
 void sv_files_save(void)
 {
     struct sv_bytes list = {0};
@@ -53,6 +64,8 @@ void sv_files_save(void)
             add_description(fd, false);
     }
     sv_free(list.at);
+    for (int i = 0; i < sv.node_count; i++)
+        sv_rights_visit(sv.nodes[i], add_in_flight, NULL);
 }
 
 /* Two descriptors share a description if they share its flags. Containers forbid kcmp. */

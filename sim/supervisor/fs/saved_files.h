@@ -23,7 +23,8 @@ struct sv_saved_file {
 
 /* ---- saved_descriptions.c ---- */
 
-/* Save the run's directory, and the supervisor's own descriptors of files in it. */
+/* Save the run's directory, the supervisor's own descriptors of files in it, and those that are in
+ * flight in Unix sockets. */
 void sv_files_save(void);
 /* Take over a duplicate of a program's descriptor. Returns the supervisor's descriptor that must
  * replace the program's in a branch, or -1 if it can stay. */

@@ -255,7 +255,6 @@ bool sv_load_paths(struct sv_thread *t)
     }
     for (int i = 0; i < count; i++)
         is_redirected |= redirect(t, i);
-    sv_follow_copies(t);
     for (int i = 0; i < count; i++)
         if (unlinks(intent_of(t, i).use) && (S_ISDIR(places[i].mode) || places[i].target))
             sv_paths_changed();

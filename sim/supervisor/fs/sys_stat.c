@@ -44,7 +44,6 @@ static struct stat look_up(const struct sv_thread *t, uint64_t flags)
 static long call_stat(struct sv_thread *t)
 {
     const long n = t->call.number;
-    sv_follow_copies(t);
     const struct stat s = look_up(t, n == SYS_fstat   ? AT_EMPTY_PATH
                                      : n == SYS_lstat ? AT_SYMLINK_NOFOLLOW
                                                       : 0);

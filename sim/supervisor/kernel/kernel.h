@@ -119,6 +119,8 @@ long sv_parcel_receive(void);
 /* The address of a msghdr for a program's sendmsg or recvmsg, and its descriptor afterwards. */
 uint64_t sv_parcel_for_program(int fd);
 int sv_parcel_content(void);
+/* Call `visit` with our descriptor of each file in flight that the kernel serves. */
+void sv_rights_visit(const struct sv_node *n, void (*visit)(void *cookie, int fd), void *cookie);
 
 /* ---- sys_memory.c ---- */
 

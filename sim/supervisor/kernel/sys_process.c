@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Processes and threads: creation, execve, exit and wait. Programs see only virtual ids. */
 #include "sim/supervisor/code/stacks.h"
+#include "sim/supervisor/fs/copy_up_readers.h"
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/fs/file_watches.h"
@@ -110,7 +111,6 @@ struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, p
         p->actions = parent->actions;
         p->user = parent->user;
         p->executable = sv_copy_text(parent->executable);
-        p->copies_seen = parent->copies_seen;
         for (int fd = 0; fd < parent->file_slots; fd++)
             sv_install(p, fd, parent->files[fd]);
         sv_shm_inherit(p, parent);
@@ -218,6 +218,7 @@ void sv_process_end(struct sv_process *p, int status)
     p->input = NULL;
     sv_signals_discard(p, NULL);
     sv_semaphores_undo(p);
+    sv_cancel_moves(p);
     release_image(p);
     reparent_children(p);
     p->status = status;

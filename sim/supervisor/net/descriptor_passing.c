@@ -6,6 +6,7 @@
 #include "sim/supervisor/tracee/tracee.h"
 
 struct sv_rights {
+    LIST_ENTRY(sv_rights) in_node;
     size_t count;
     struct {
         int real;
@@ -74,12 +75,24 @@ void sv_rights_free(struct sv_rights *rights)
         sv_file_release(rights->list[i].file);
         sv_locks_changed();
     }
+    if (rights)
+        LIST_REMOVE(rights, in_node);
     sv_free(rights);
+}
+
+void sv_rights_visit(const struct sv_node *n, void (*visit)(void *cookie, int fd), void *cookie)
+{
+    const struct sv_rights *rights;
+    LIST_FOREACH (rights, &n->rights, in_node)
+        for (size_t i = 0; i < rights->count; i++)
+            if (!rights->list[i].file)
+                visit(cookie, rights->list[i].real);
 }
 
 struct sv_rights *sv_rights_take(struct sv_thread *t, const int *fds, size_t count)
 {
     struct sv_rights *rights = sv_alloc(sizeof *rights);
+    LIST_INSERT_HEAD(&t->node->rights, rights, in_node);
     for (size_t i = 0; i < count; i++) {
         const long real = take_descriptor(t, fds[i]);
         struct sv_file *f = sv_file_of(t, fds[i]);

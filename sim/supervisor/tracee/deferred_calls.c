@@ -35,7 +35,6 @@ void sv_deferred_allow(const struct sv_thread *t)
     struct sv_deferred *d = &fast->deferred;
     assert(d->count == 0);
     d->is_allowed = !(t->node->watched_calls & STALLED_CALLS) && !sv.options.has_read_faults &&
-                    t->process->copies_seen == t->node->copies &&
                     !(sv.watched_events & IN_ACCESS) &&
                     sv_turn_survives_free_calls(t, DEFERRED_MAX * (FAST_BUDGET + 1));
     if (!d->is_allowed)

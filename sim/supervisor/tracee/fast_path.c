@@ -77,7 +77,6 @@ static void publish(const struct sv_thread *t, struct sv_fast_path *fast)
     if (sv.checks_owners) /* the last call may have changed its credentials */
         fast->view = sv_view_of(t->node);
     fast->can_close = !sv.has_lock_waiters && !(sv.watched_events & IN_CLOSE);
-    fast->can_fstat = t->process->copies_seen == t->node->copies;
     fast->pid = t->process->id;
     fast->tid = t->id;
     fast->can_poll = t->empty_polls == 0;

@@ -56,7 +56,6 @@ struct sv_fast_path {
     int64_t valid_until; /* the next event */
     bool is_used;        /* since the last stop, apart from deferred calls */
     bool can_open, can_close;
-    bool can_fstat; /* no descriptor has yet to follow its file to a copy */
     bool can_poll; /* once in vain: the scheduler must see a thread that keeps polling */
     int pid, tid;
     unsigned futex_count; /* of waiting threads in the process; may exceed FAST_FUTEXES */

@@ -2,7 +2,6 @@
 /* Gives the copy of a frozen process its own files, locks and shared memory. */
 #include "sim/supervisor/fs/disk_state.h"
 #include "sim/supervisor/fs/saved_files.h"
-#include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/frozen_process.h"
 
 #include <sys/file.h>
@@ -26,8 +25,8 @@ struct frozen_mapping {
     uint64_t start, size, offset;
     int access;
     int advice;                 /* that keeps it from children, or 0 */
-    struct sv_saved_file *file; /* if it is shared, and each branch has its own */
-    bool may_write, is_swapped;
+    struct sv_saved_file *file; /* if each branch maps its own */
+    bool is_shared, may_write, is_swapped;
 };
 
 static FILE *open_proc(const struct sv_frozen_process *p, const char *name)
@@ -79,9 +78,8 @@ static void add_lock(struct sv_frozen_process *p, int fd, const char *line)
 
 static void freeze_descriptor(struct sv_frozen_process *p, int fd)
 {
-    INJECT(p->agent, sendmsg, COURIER_FD, sv_parcel_for_program(fd));
     const int replacement = sv_save_description(
-        (int)sv_parcel_receive(), fd < p->process->file_slots && p->process->files[fd]);
+        sv_extract_descriptor(p->agent, fd), fd < p->process->file_slots && p->process->files[fd]);
     if (replacement < 0)
         return;
     struct frozen_descriptor *d = sv_alloc(sizeof *d);
@@ -159,7 +157,7 @@ static void save_shared(const struct sv_frozen_process *p, struct frozen_mapping
 
 /* head: "START-END rwxp OFFSET MAJOR:MINOR INODE PATH"; flags: the line of VmFlags */
 static void freeze_mapping(struct sv_frozen_process *p, const char *head, const char *flags,
-                           bool is_swapped)
+                           bool is_swapped, const struct sv_mapping *all)
 {
     char *rest;
     const char *mode = word_at(head, 1), *path = word_at(head, 5);
@@ -176,17 +174,18 @@ static void freeze_mapping(struct sv_frozen_process *p, const char *head, const 
         .access = (mode[0] == 'r' ? PROT_READ : 0) | (mode[1] == 'w' ? PROT_WRITE : 0) |
                   (mode[2] == 'x' ? PROT_EXEC : 0),
         .advice = strstr(flags, " dc") ? MADV_DONTFORK : strstr(flags, " wf") ? MADV_WIPEONFORK : 0,
-        .may_write = strstr(flags, " mw"),
+        .is_shared = mode[3] == 's',
+        .may_write = mode[3] == 's' && strstr(flags, " mw"),
         .is_swapped = is_swapped};
     if (strcmp(path, "/memfd:clock (deleted)") == 0)
         return;
-    if (mode[3] == 's' || sv_below(path, sv.directory))
+    if (m.is_shared || sv_below(path, sv.directory))
         m.file = sv_saved_file_of(path, status.st_dev, status.st_ino);
     if (m.file) /* no branch may change the inode that the frozen process maps */
         m.file->first_name->is_changed = true;
-    if (mode[3] == 's')
+    if (m.is_shared)
         save_shared(p, &m, path, &status);
-    else
+    else if (m.file && (!S_ISREG(m.file->saved.st_mode) || sv_maps_code(all, path)))
         m.file = NULL;
     if (m.next && !m.file && !m.next->file && m.next->advice == m.advice &&
         m.next->start + m.next->size == start)
@@ -195,8 +194,9 @@ static void freeze_mapping(struct sv_frozen_process *p, const char *head, const 
         p->mappings = memcpy(sv_alloc(sizeof m), &m, sizeof m);
 }
 
-void sv_freeze_mappings(struct sv_frozen_process *p)
+void sv_freeze_mappings(struct sv_frozen_process *p, const struct sv_thread *t)
 {
+    const struct sv_mapping *all = sv_mappings(t);
     FILE *maps = open_proc(p, "smaps");
     const char *head = "";
     bool is_swapped = false;
@@ -207,7 +207,7 @@ void sv_freeze_mappings(struct sv_frozen_process *p)
         else if (strncmp(line, "Swap:", strlen("Swap:")) == 0)
             is_swapped = *word_at(line, 1) != '0';
         else if (strncmp(line, "VmFlags:", strlen("VmFlags:")) == 0)
-            freeze_mapping(p, head, line, is_swapped);
+            freeze_mapping(p, head, line, is_swapped, all);
     }
     (void)fclose(maps);
     for (const struct frozen_mapping *m = p->mappings; m; m = m->next)
@@ -218,21 +218,18 @@ void sv_freeze_mappings(struct sv_frozen_process *p)
 
 /* ---- In a branch ---- */
 
-/* Returns the descriptor's number in the copy. */
-static int give(const struct sv_frozen_process *p, int fd)
-{
-    sv_require(sv_parcel_send(fd), "a descriptor");
-    INJECT(p->copy, recvmsg, COURIER_FD, sv_parcel_for_program(-EMFILE));
-    return sv_parcel_content();
-}
-
 static void thaw_mapping(const struct sv_frozen_process *p, const struct frozen_mapping *m)
 {
     if (m->file) {
         const int ours = sv_saved_file_open(m->file, m->may_write ? O_RDWR : O_RDONLY);
-        const int fd = give(p, ours);
+        const int fd = sv_inject_descriptor(p->copy, ours);
         close(ours);
-        INJECT(p->copy, mmap, m->start, m->size, m->access, MAP_SHARED | MAP_FIXED, fd, m->offset);
+        const struct sv_mapping place = {.start = m->start,
+                                         .end = m->start + m->size,
+                                         .offset = m->offset,
+                                         .access = m->access,
+                                         .is_shared = m->is_shared};
+        sv_require(sv_remap(p->copy, &place, fd) ? 0 : -1, "mmap");
         INJECT(p->copy, close, fd);
     }
     if (m->advice)
@@ -242,7 +239,7 @@ static void thaw_mapping(const struct sv_frozen_process *p, const struct frozen_
 void sv_thaw_files(const struct sv_frozen_process *p)
 {
     for (const struct frozen_descriptor *d = p->descriptors; d; d = d->next) {
-        const int fd = give(p, d->replacement);
+        const int fd = sv_inject_descriptor(p->copy, d->replacement);
         INJECT(p->copy, dup3, fd, d->fd, d->flags);
         INJECT(p->copy, close, fd);
     }

@@ -85,7 +85,7 @@ void sv_processes_freeze(void)
                 freeze_process(process);
     start_up_cpu = 0;
     for (struct sv_frozen_process *p = frozen; p; p = p->next) {
-        sv_freeze_mappings(p);
+        sv_freeze_mappings(p, p->threads->thread);
         start_up_cpu += cpu_of(p->process->real_pid);
     }
 }

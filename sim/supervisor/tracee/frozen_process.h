@@ -30,7 +30,8 @@ uint64_t sv_processes_reap(void);
 /* ---- frozen_files.c: descriptors, locks, mappings and the working directory ---- */
 
 void sv_freeze_descriptors(struct sv_frozen_process *p);
-void sv_freeze_mappings(struct sv_frozen_process *p); /* after the descriptors of all processes */
+/* After the descriptors of all processes. `t` is any thread of this one. */
+void sv_freeze_mappings(struct sv_frozen_process *p, const struct sv_thread *t);
 void sv_thaw_files(const struct sv_frozen_process *p);
 
 /* ---- injected_call.c ---- */
@@ -44,5 +45,18 @@ long sv_inject(pid_t real_id, long number, const uint64_t arg[6]);
 /* Copy an argument to sv.shared->buffer. Returns its address in programs. */
 uint64_t sv_share(const void *data, size_t size);
 int sv_await_stop(pid_t real_id); /* returns the wait status */
+/* Duplicate our descriptor into the process, or one of its own into ours. Both inject calls, and
+ * return the new number, or a negative errno if the receiver has none free. */
+int sv_inject_descriptor(pid_t real_id, int fd);
+int sv_extract_descriptor(pid_t real_id, int fd);
+/* Inject a mapping of the process's descriptor `fd` in place of `m`. The pages that the process has
+ * written to a private mapping keep their content. Returns false if the kernel refuses. */
+bool sv_remap(pid_t real_id, const struct sv_mapping *m, int fd);
+
+/* Save what injected calls destroy, in a thread that is to continue. It may be at any stop except
+ * inside vfork, even in the middle of a handler. The result is scratch memory. */
+const struct sv_borrowed *sv_borrow_thread(const struct sv_thread *t);
+/* Put the thread back as it was. At least one call must have been injected. */
+void sv_return_thread(struct sv_thread *t, const struct sv_borrowed *saved);
 
 #endif

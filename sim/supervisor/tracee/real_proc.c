@@ -41,9 +41,17 @@ struct sv_mapping *sv_mappings(const struct sv_thread *t)
             .offset = strtoull(rest + strlen(" rwxp"), NULL, 16),
             .access = (rest[1] == 'r' ? PROT_READ : 0) | (rest[2] == 'w' ? PROT_WRITE : 0) |
                       (rest[3] == 'x' ? PROT_EXEC : 0),
+            .is_shared = rest[4] == 's',
             .name = sv_format("%s", rest + strcspn(rest, "/[")),
         };
     }
     (void)fclose(maps);
     return first;
+}
+
+bool sv_maps_code(const struct sv_mapping *list, const char *real)
+{
+    while (list && !((list->access & PROT_EXEC) && strcmp(list->name, real) == 0))
+        list = list->next;
+    return list != NULL;
 }

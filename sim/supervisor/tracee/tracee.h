@@ -49,10 +49,13 @@ void sv_write_code(const struct sv_thread *t, uint64_t to, const void *code, siz
 struct sv_mapping {
     struct sv_mapping *next;
     uint64_t start, end, offset;
-    int access;       /* PROT_* */
+    int access; /* PROT_* */
+    bool is_shared;
     const char *name; /* a real path, a name such as "[stack]", or "" */
 };
 struct sv_mapping *sv_mappings(const struct sv_thread *t); /* ordered by address */
+/* Whether a list has an executable mapping of the file with this real path. */
+bool sv_maps_code(const struct sv_mapping *list, const char *real);
 /* The path of an entry in the thread's real /proc directory. */
 char *sv_real_proc(const struct sv_thread *t, const char *name);
 /* A value of the real /proc/ID/status, or "". */

@@ -37,11 +37,6 @@ static bool is_kernels(unsigned fd)
     return fd < FAST_FDS && !FAST->fds[fd].is_served;
 }
 
-static bool can_fstat(unsigned fd)
-{
-    return FAST->can_fstat && is_kernels(fd);
-}
-
 static struct sv_fast_fd *socket_of(unsigned fd)
 {
     return fd < FAST_FDS && FAST->fds[fd].is_socket ? &FAST->fds[fd] : NULL;
@@ -107,7 +102,7 @@ static long fast_in_view(const struct call *c)
 static long fast_with_path(const struct call *c)
 {
     const char *path = (const char *)c->arg[1];
-    if (!is_ordinary(path) || (!path[0] && !can_fstat(c->arg[0])))
+    if (!is_ordinary(path) || (!path[0] && !is_kernels(c->arg[0])))
         return DECLINED;
     if (FAST->view && path[0])
         return fast_in_view(c);
@@ -234,7 +229,7 @@ static long answer(const struct call *c)
     case SYS_newfstatat:
         return fast_with_path(c);
     case SYS_fstat:
-        return can_fstat(c->arg[0]) ? fast_stat(c, (struct stat *)c->arg[1]) : DECLINED;
+        return is_kernels(c->arg[0]) ? fast_stat(c, (struct stat *)c->arg[1]) : DECLINED;
     default:
         return DECLINED;
     }
