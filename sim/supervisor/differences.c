@@ -19,6 +19,8 @@ static const struct {
                            "turn off the profiler or CPU limit that uses it"},
     [DIFFERS_LOADED_LIBRARY] = {"a loaded library keeps its content if its host file is changed",
                                 "write a new file and rename it"},
+    [DIFFERS_LINKED_READER] = {"an open host file does not show writes through another hard link",
+                               "create the links in 'setup'"},
     [DIFFERS_STALE_READER] = {"a process with no free descriptor misses changes to a host file",
                               "raise its limit, or copy the file in 'setup'"},
     [DIFFERS_OWNER] = {"chown to another user has no effect outside an image"},

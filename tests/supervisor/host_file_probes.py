@@ -21,12 +21,13 @@ libc.mmap.restype = ctypes.c_void_p
 libc.mmap.argtypes = [ctypes.c_void_p, ctypes.c_size_t, *[ctypes.c_int] * 3, ctypes.c_long]
 PAGE = mmap.PAGESIZE
 OLD = b'old-0123456789'.ljust(3 * PAGE, b'.')
+NUMBERED = [str(number) for number in range(100)]
 PAUSE = float(sys.argv[2]) if __name__ == '__main__' and sys.argv[2:] else 0
 
 
 def prepare(directory):
     (directory / 'tree').mkdir(parents=True)
-    for name in ('f', 'g', 'tree/f', *READS):
+    for name in ('f', 'g', 'tree/f', *READS, *NUMBERED):
         (directory / name).write_bytes(OLD)
 
 
@@ -274,17 +275,18 @@ def probe_stopped():
 
 
 def probe_signalled():
-    """The change comes when the reader is between sigsuspend and its handler, for some seeds."""
+    """A few of these changes come when the reader is between sigsuspend and its handler."""
     handled = []
     signal.signal(signal.SIGUSR1, lambda *_: handled.append(1))
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1])
-    for name in READS:
-        fd = reader(name)
-        child = fork(lambda: (os.kill(os.getppid(), signal.SIGUSR1), os.getppid(),
+    for name in NUMBERED:
+        fd, parent = reader(name), os.getpid()
+        child = fork(lambda: (time.sleep(0.001), os.kill(parent, signal.SIGUSR1), os.sched_yield(),
                               os.truncate(name, 2)))
         libc.sigsuspend(ctypes.create_string_buffer(128))
         wait(child)
         say(len(handled), os.pread(fd, 3, 0), signal.pthread_sigmask(signal.SIG_BLOCK, []))
+        os.close(fd)
 
 
 PROBES = {name[6:]: probe for name, probe in globals().items() if name.startswith('probe_')}

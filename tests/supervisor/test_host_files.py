@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A reader of a host file sees another's changes as on Linux, although those go to a copy."""
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -59,13 +60,30 @@ def test_pread_sees_the_write_of_another_process(project):
     assert project.read('prepared') == 'old'
 
 
+def test_a_thread_that_spins_on_a_mapping_sees_the_write(project):
+    project.write('spin.c', """
+        #include <fcntl.h>
+        #include <sys/mman.h>
+        #include <unistd.h>
+        int main(void)
+        {
+            volatile char *seen = mmap(0, 1, PROT_READ, MAP_SHARED, open("f", O_RDONLY), 0);
+            while (*seen == 'o')
+                continue;
+            return write(1, (char *)seen, 4) != 4;
+        }""")
+    project.compile('spin.c', 'spin', '-O2')
+    project.write('f', 'old\n')
+    write(project, ['sh', '-c', './spin & sleep 0.005; echo new 1<>f; exec sleep 999'])
+    assert printed(project, 1) == ['new']
+
+
 @pytest.mark.ci
 @pytest.mark.parametrize('name', PROBES)
 def test_a_probe_prints_the_same_as_on_linux(project, name):
     expected = probe(project, name)
     assert printed(project, 1, '--check-determinism') == expected
-    for seed in range(2, 9 if name == 'signalled' else 3):
-        assert printed(project, seed) == expected
+    assert printed(project, 2) == expected
     assert {path.read_bytes() for path in project.glob('private/**/*') if path.is_file()} == {OLD}
 
 
@@ -96,6 +114,15 @@ def test_overwriting_a_loaded_library_is_a_warning_but_chmod_is_not(project):
     assert printed(project, 1) == ['done']
     write(project, ['sh', '-c', script.format('cp l.c l.so')])
     assert 'warning: unlike on Linux, a loaded library keeps' in project.passes('run', 's.yaml')
+
+
+def test_a_write_through_a_hard_link_is_a_warning_if_another_link_is_open(project):
+    os.link(project.write('a', 'old\n'), project.path / 'b')
+    script = 'exec 3<{}; echo new >a; cat <&3; exec sleep 999'
+    write(project, ['sh', '-c', script.format('a')])
+    assert printed(project, 1) == ['new']
+    write(project, ['sh', '-c', script.format('b')])
+    assert 'warning: unlike on Linux, an open host file' in project.passes('run', 's.yaml')
 
 
 def test_a_reader_without_a_free_descriptor_is_a_warning(project):

@@ -26,13 +26,28 @@ struct copy_up {
     struct sv_node *node;
     const char *lower, *upper;
     enum sv_copy_kind kind;
+    struct stat status; /* of `lower` */
     struct description *descriptions; /* scratch memory */
 };
+
+/* Whether this real path is the copied entry. If it is another hard link of a file that is about to
+ * change, its reader will miss that, so this warns. */
+static bool is_copied(const struct copy_up *c, const char *real)
+{
+    struct stat other;
+    if (strcmp(real, c->lower) == 0)
+        return true;
+    if (c->kind == COPY_FOR_WRITING && c->status.st_nlink > 1 && real[0] == '/' &&
+        stat(real, &other) == 0 && other.st_ino == c->status.st_ino &&
+        other.st_dev == c->status.st_dev)
+        sv_report_difference(DIFFERS_LINKED_READER);
+    return false;
+}
 
 static bool is_reader(const struct copy_up *c, const char *link)
 {
     const char *real = sv_link_target(link);
-    return real && strcmp(real, c->lower) == 0;
+    return real && is_copied(c, real);
 }
 
 /* ---- Open file descriptions ---- */
@@ -149,7 +164,7 @@ static void find_mappings(const struct copy_up *c, const struct sv_thread *t)
         return;
     }
     for (const struct sv_mapping *m = all; m; m = m->next) {
-        if (strcmp(m->name, c->lower) == 0)
+        if (is_copied(c, m->name))
             add_move(t->process,
                      (struct sv_move){.copy = open(c->upper, O_RDONLY | O_CLOEXEC), .mapping = *m});
     }
@@ -208,6 +223,7 @@ void sv_move_readers(struct sv_node *n, const char *lower, const char *upper,
     struct copy_up c = {.node = n, .lower = lower, .upper = upper, .kind = kind};
     const struct sv_process *p;
     assert(sv_below(upper, n->directory));
+    sv_require(stat(lower, &c.status), lower);
     sv_rights_visit(n, move_in_flight, &c);
     /* Only a borrowed thread can hand us a description, to which the rest are then compared. */
     for (int pass = 0; pass < 2; pass++) {
