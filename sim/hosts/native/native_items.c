@@ -345,6 +345,8 @@ static void find_ids(struct native_item_client *c, const char *text)
             strncasecmp(text + digits, MUSTER_ITEM_SUFFIX, strlen(MUSTER_ITEM_SUFFIX)) != 0)
             continue;
         const uint32_t number = (uint32_t)strtoul(text, NULL, 10);
+        if (c->step != READ_ALL && number != c->item && number <= c->known)
+            continue; /* a client whose replies are out of step prints other items */
         if (number <= c->known)
             c->seen[number] |= PRINTED;
         else if (number > c->stray)
