@@ -40,6 +40,7 @@ struct muster_collection;
 struct muster_field_tables;
 struct muster_inspection;
 struct muster_line_watch;
+struct muster_question;
 struct recovery_status;
 
 struct muster_host {
@@ -95,7 +96,7 @@ struct muster_host {
     bool (*has_token)(const void *node, uint64_t tag);
 
     /* ---- Nodes outside the arena (sim/world/outside.h). A host sets all of these or none. `self`
-     * is its state for one run. Only `run` and `close` may change the world. ---- */
+     * is its state for one run. Only `run`, `close` and `conclude` may change the world. ---- */
 
     void (*start)(void *self, uint32_t node, const struct muster_input *start);
     void (*deliver)(void *self, uint32_t node, const struct muster_input *command);
@@ -108,6 +109,9 @@ struct muster_host {
     void (*run)(void *self, muster_time until);
     /* End all nodes. Called once, before the verdict is final. */
     void (*close)(void *self);
+    /* After `close`: complete the verdict as far as the answers so far allow, and return the next
+     * open question (sim/world/question.h). Null ends the run. This function is optional. */
+    struct muster_question *(*conclude)(void *self);
 
     /* ---- Nodes outside the arena, in virtual time ---- */
 

@@ -94,16 +94,49 @@ static void declare_model_goals(struct muster_world *w)
         muster_goal(w, "a 'dequeue' operation returns an item", delivers);
 }
 
+static struct muster_history_result run_checker(struct muster_world *w,
+                                                enum muster_history_rule rule)
+{
+    w->recorder->checking = true;
+    const struct muster_history_result result =
+        muster_history_check(&w->recorder->history, &w->scenario->workload->model, rule);
+    w->recorder->checking = false;
+    return result;
+}
+
+static void report_violation(struct muster_world *w, const struct muster_history_result *result)
+{
+    emit_conflict(w, result);
+    muster_judged(w);
+    world_identify(w, muster_world_judging(w), result->anomaly);
+    muster_violated(w, "%s", result->text);
+}
+
+/* Final reads that are under way may yet return what seems to be lost. */
+void muster_history_check_so_far(struct muster_world *w)
+{
+    const struct muster_op_history *h = &w->recorder->history;
+    bool has_final = false;
+    for (uint32_t i = 0; i < h->count; i++)
+        has_final |= h->op[i].final;
+    for (enum muster_history_rule rule = 0; rule < MUSTER_HISTORY_RULES; rule++) {
+        if (muster_world_judging(w) != &muster_history_properties[rule] ||
+            !muster_model_has_rule(w->scenario->workload->model.kind, rule) ||
+            rule == MUSTER_RULE_NO_LOST || (rule == MUSTER_RULE_ISOLATION && has_final))
+            continue;
+        const struct muster_history_result result = run_checker(w, rule);
+        if (result.verdict == MUSTER_HISTORY_VIOLATED)
+            report_violation(w, &result);
+    }
+}
+
 static void check_history(void *self, struct muster_world *w)
 {
     const enum muster_history_rule rule = muster_world_judging(w) - muster_history_properties;
     (void)self;
     if (!w->recorder || !muster_model_has_rule(w->scenario->workload->model.kind, rule))
         return;
-    w->recorder->checking = true;
-    struct muster_history_result result =
-        muster_history_check(&w->recorder->history, &w->scenario->workload->model, rule);
-    w->recorder->checking = false;
+    struct muster_history_result result = run_checker(w, rule);
     if (result.verdict == MUSTER_HISTORY_VALID && w->now >= w->end &&
         (w->recorder->lua || rule == MUSTER_RULE_ISOLATION) && workload_lacks_final_reads(w))
         result = (struct muster_history_result){.verdict = MUSTER_HISTORY_UNEXERCISED,
@@ -126,10 +159,7 @@ static void check_history(void *self, struct muster_world *w)
             result.text);
         break;
     case MUSTER_HISTORY_VIOLATED:
-        emit_conflict(w, &result);
-        muster_judged(w);
-        world_identify(w, muster_world_judging(w), result.anomaly);
-        muster_violated(w, "%s", result.text);
+        report_violation(w, &result);
         break;
     case MUSTER_HISTORY_MODEL_ERROR:
         recorder_reject(w, "%s", result.text);

@@ -148,6 +148,8 @@ void workload_completed(struct muster_world *w, const struct muster_op *op)
         r->commits += !failed;
     else if (ok)
         remember_value(r, op);
+    if (ok && w->overtime)
+        w->overtime->has_served = true;
     if (ok && w->overtime && w->overtime->first_fault == MUSTER_NEVER) {
         c->first_ok = c->first_ok ? c->first_ok : w->now;
         c->last_ok = w->now;

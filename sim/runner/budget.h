@@ -9,8 +9,8 @@
 
 #include "sim/runner/jobs.h"
 
-/* To confirm a finding, which may run it twice, and to write and read its trace. */
-#define MUSTER_RESERVED_RUNS 4
+/* For the last run of a finding, and for its control or its reports. */
+#define MUSTER_RESERVED_RUNS 2
 
 /* Set the limits; 0 and MUSTER_NEVER are none. The clocks run from the first call that has one. */
 void muster_budget_set(muster_dur time, muster_dur cpu_time);

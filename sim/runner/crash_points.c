@@ -270,7 +270,8 @@ static void run_once(struct muster_crash_search *x, const struct point *p,
     const muster_record_sink sink = p ? watch_crash : list_point;
     void *cookie = p ? (void *)after : x;
     struct muster_arena *a = start ? start->arena : &x->runner.first;
-    const struct muster_run_order order = {s, x->options.seed, a, start, 0, sink, cookie};
+    const struct muster_run_order order = {s, x->options.seed, a, start, 0, sink, cookie,
+                                           .purpose = MUSTER_FOR_INPUT};
     if (s && muster_run_seed(&order, &verdict, result)) {
         muster_check_tally_add_variant(x->options.tally, a);
         for (uint32_t i = 0; i < x->scenario->property_count; i++) {
@@ -330,7 +331,8 @@ static void run_point(struct muster_crash_search *x, const struct point *p, stru
                                             .data = &branch,
                                             .size = sizeof branch,
                                             .needs_repeat = has_failed,
-                                            .agrees = agrees};
+                                            .agrees = agrees,
+                                            .purpose = MUSTER_FOR_INPUT};
     x->counts_from_snapshot = false;
     (void)muster_snapshots_run(&job);
     *after = branch.after;

@@ -7,12 +7,15 @@
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/nearby_search.h"
-#include "sim/runner/shrink_snapshots.h"
+#include "sim/runner/run_cache.h"
+#include "sim/runner/snapshots.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/origin.h"
+#include "sim/shrink/search_inside.h"
 
 #include <assert.h>
 #include <errno.h>
+#include <inttypes.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -40,77 +43,6 @@ void muster_finding_describe(struct muster_finding_file *f, const char *command,
     muster_inert_comment(head);
     f->text = muster_document_write(muster_finding_set(input, &key, own, m),
                                     &(struct muster_document_style){.head = head}, m, &(size_t){0});
-}
-
-/* ---- confirming and shrinking ---- */
-
-/* Frees s, which may be null. */
-static bool fails_again(struct muster_finding_file *f, struct muster_scenario *s, uint64_t seed)
-{
-    const bool has_run =
-        s && muster_run_alone(s, seed, &f->failure, f->say, &f->rerun) == MUSTER_JOBS_DONE;
-    const bool is_untried = s && !has_run;
-    f->is_confirmed = has_run && f->rerun.cause == f->failure.cause &&
-                      strcmp(f->rerun.property, f->failure.property) == 0;
-    muster_scenario_free(s);
-    return f->is_confirmed || is_untried;
-}
-
-static bool confirm(struct muster_finding_file *f, const char *text, uint64_t seed)
-{
-    return muster_interrupted || muster_cause_traits(f->failure.cause).is_slow ||
-           fails_again(f, muster_scenario_of_text(name_of(f), text, f->registry, NULL), seed);
-}
-
-bool muster_finding_confirm(struct muster_finding_file *f)
-{
-    return confirm(f, f->text, f->failure.seed);
-}
-
-void muster_finding_reject(struct muster_finding_file *f)
-{
-    muster_run_result_fail(
-        &f->failure, MUSTER_CAUSE_DIVERGED, "determinism",
-        muster_text_joined("this failure does not repeat: ", f->failure.text, f->memory));
-    memcpy(f->failure.difference, f->rerun.difference, sizeof f->failure.difference);
-    f->failure.timed = false;
-}
-
-enum muster_shrinking muster_finding_shrink(struct muster_finding_file *f,
-                                            struct muster_shrink_pool *pool, const char *from,
-                                            const char *const *duplicates)
-{
-    struct muster_sources sources = {.sealed = true};
-    struct muster_diagnostics unheard = {0};
-    const struct muster_shrink_outcome *o = &f->shrunk.outcome;
-    if (!muster_cause_traits(f->failure.cause).is_bug)
-        return MUSTER_SHRINKING_FAILED;
-    pool->registry = f->registry;
-    pool->say = f->say;
-    muster_source_add(&sources, MUSTER_SHRINK_PATH, f->text, strlen(f->text));
-    const struct muster_shrink_request request = {
-        .root = muster_scenario_resolve(MUSTER_SHRINK_PATH, &sources, f->memory, &unheard),
-        .path = from,
-        .output = f->path,
-        .program = f->program,
-        .seed = f->failure.seed,
-        .property = f->failure.property,
-        .registry = f->registry,
-        .ops = muster_shrink_pool_open(pool),
-        .duplicates = duplicates};
-    const bool is_shrunk = request.root && request.ops &&
-                           muster_shrink_with_snapshots(pool, &request, f->memory, &f->shrunk) == 0;
-    muster_shrink_pool_close(pool);
-    muster_sources_free(&sources);
-    if (!is_shrunk || pool->failed)
-        return MUSTER_SHRINKING_FAILED;
-    if (!confirm(f, f->shrunk.text, f->shrunk.seed))
-        return MUSTER_SHRUNK_DOES_NOT_REPEAT;
-    f->text = f->shrunk.text;
-    f->failure.seed = f->shrunk.seed;
-    memcpy(f->failure.text, o->text, sizeof o->text);
-    memcpy(f->failure.identity, o->identity, sizeof o->identity);
-    return MUSTER_SHRUNK;
 }
 
 /* ---- names ---- */
@@ -172,39 +104,171 @@ static const char *stored_text(const struct muster_finding_file *f, const struct
     return muster_finding_store(&draft, m);
 }
 
-/* Take the message of the last rerun, word by word, so that the heading keeps its lines. */
-static void take_message(struct muster_finding_file *f)
-{
-    struct muster_memory *m = f->memory;
-    muster_inert_comment(f->rerun.text);
-    for (const char *old = f->failure.text, *now = f->rerun.text; *old && *now;) {
-        const char *word = muster_memory_copy(m, old, strcspn(old, " \n"));
-        const char *at = strstr(f->text, word);
-        const size_t size = strcspn(now, " \n");
-        if (at && at > f->text && at < f->text + strlen(muster_text_heading(f->text, m)))
-            f->text = muster_tool_format(m, "%.*s%.*s%s", (int)(at - f->text), f->text, (int)size,
-                                         now, at + strlen(word));
-        old += strlen(word) + strspn(old + strlen(word), " \n");
-        now += size + strspn(now + size, " \n");
-    }
-    memcpy(f->failure.text, f->rerun.text, sizeof f->failure.text);
-}
-
-int muster_finding_save(struct muster_finding_file *f)
+static void store(struct muster_finding_file *f)
 {
     struct muster_scenario *s = muster_scenario_of_text(name_of(f), f->text, f->registry, NULL);
     if (f->path)
         muster_make_parents(f->path);
     f->stored = s ? stored_text(f, s) : muster_stored_scenario(f->text, f->path, NULL, f->memory);
-    /* A message may name a line of a script, which is elsewhere now. */
-    if (s && f->is_confirmed && strstr(f->rerun.text, name_of(f)) &&
-        fails_again(f, muster_finding_load(f), f->failure.seed)) {
-        take_message(f);
-        f->stored = stored_text(f, s);
-    }
     muster_scenario_free(s);
+}
+
+int muster_finding_save(struct muster_finding_file *f)
+{
+    store(f);
     if (!f->path || muster_atomic_write(f->path, f->stored))
         return 0;
     f->say("cannot write '%s': %s", f->path, strerror(errno));
     return MUSTER_EXIT_IO;
+}
+
+/* ---- confirming ---- */
+
+/* Replace a message word by word, so that the heading keeps its lines. */
+static void replace_in_heading(struct muster_finding_file *f, const char *old, const char *now)
+{
+    struct muster_memory *m = f->memory;
+    const char *why = strstr(f->text, "\n");
+    for (size_t from = why ? (size_t)(why - f->text) : 0; *old && *now;) {
+        const char *word = muster_memory_copy(m, old, strcspn(old, " \n"));
+        const char *at = strstr(f->text + from, word);
+        const size_t size = strcspn(now, " \n");
+        if (at && at < f->text + strlen(muster_text_heading(f->text, m))) {
+            from = (size_t)(at - f->text) + size;
+            f->text = muster_tool_format(m, "%.*s%.*s%s", (int)(at - f->text), f->text, (int)size,
+                                         now, at + strlen(word));
+        }
+        old += strlen(word) + strspn(old + strlen(word), " \n");
+        now += size + strspn(now + size, " \n");
+    }
+}
+
+static const char *message_and_time(const struct muster_run_result *r, struct muster_memory *m)
+{
+    char *text = muster_tool_format(m, "%s (at %" PRIu64 ".%03" PRIu64 " s)", r->text,
+                                    r->failed_at / MUSTER_SECOND,
+                                    r->failed_at / MUSTER_MILLISECOND % 1000);
+    muster_inert_comment(text);
+    return text;
+}
+
+/* The last run may name another line of a script, or have waited longer than a try. */
+static void take_message(struct muster_finding_file *f)
+{
+    if (!f->rerun.timed || strcmp(f->failure.text, f->rerun.text) == 0)
+        return;
+    replace_in_heading(f, message_and_time(&f->failure, f->memory),
+                       message_and_time(&f->rerun, f->memory));
+    memcpy(f->failure.text, f->rerun.text, sizeof f->failure.text);
+    f->failure.failed_at = f->rerun.failed_at;
+}
+
+/* Only real programs start in new processes each time. A line in a message or warning has moved. */
+static bool has_had_last_run(const struct muster_finding_file *f,
+                             const struct muster_scenario *text,
+                             const struct muster_scenario *stored)
+{
+    const struct muster_run_result *r = &f->failure;
+    for (uint32_t i = 0; i < r->mistakes.count; i++)
+        if (strstr(r->mistakes.at[i].text, "line "))
+            return false;
+    return muster_runner_confirms(stored) && r->cause != MUSTER_CAUSE_DIVERGED &&
+           !strstr(r->text, ".yaml:") && muster_cache_share_trace(text, stored, r->seed);
+}
+
+bool muster_finding_confirm(struct muster_finding_file *f)
+{
+    if (muster_interrupted || muster_cause_traits(f->failure.cause).is_slow)
+        return true;
+    store(f);
+    struct muster_scenario *text = muster_scenario_of_text(name_of(f), f->text, f->registry, NULL);
+    struct muster_scenario *s = text ? muster_finding_load(f) : NULL;
+    f->rerun = f->failure;
+    const bool is_untried =
+        s && !has_had_last_run(f, text, s) &&
+        muster_run_last(s, f->failure.seed, &f->failure, f->say, &f->rerun) != MUSTER_JOBS_DONE;
+    const bool fails = s && f->rerun.cause == f->failure.cause &&
+                       strcmp(f->rerun.property, f->failure.property) == 0;
+    if (fails && !is_untried) {
+        take_message(f);
+        (void)muster_cache_share_trace(s, text, f->failure.seed);
+    }
+    muster_scenario_free(s);
+    muster_scenario_free(text);
+    return fails || is_untried;
+}
+
+void muster_finding_reject(struct muster_finding_file *f)
+{
+    muster_run_result_fail(
+        &f->failure, MUSTER_CAUSE_DIVERGED, "determinism",
+        muster_text_joined("this failure does not repeat: ", f->failure.text, f->memory));
+    memcpy(f->failure.difference, f->rerun.difference, sizeof f->failure.difference);
+    f->failure.timed = false;
+}
+
+/* ---- shrinking ---- */
+
+static enum muster_shrinking shrink_and_confirm(struct muster_finding_file *f,
+                                                struct muster_shrink_pool *pool,
+                                                const struct muster_shrink_request *request)
+{
+    pool->uses_snapshots = request->takes_shortcuts;
+    const bool has_opened =
+        pool->uses_snapshots && muster_snapshots_open(pool->jobs, pool->registry, pool->say);
+    const int error = muster_shrink(request, f->memory, &f->shrunk);
+    if (has_opened)
+        muster_snapshots_close();
+    if (error || pool->failed)
+        return MUSTER_SHRINKING_FAILED;
+    const struct muster_shrink_outcome *o = &f->shrunk.outcome;
+    struct muster_finding_file *shrunk = muster_memory_take(f->memory, sizeof *shrunk);
+    *shrunk = *f;
+    shrunk->text = f->shrunk.text;
+    shrunk->failure.seed = f->shrunk.seed;
+    shrunk->failure.hash = f->shrunk.is_impatient ? 0 : o->hash;
+    shrunk->failure.failed_at = o->failed_at;
+    memcpy(shrunk->failure.text, o->text, sizeof o->text);
+    memcpy(shrunk->failure.identity, o->identity, sizeof o->identity);
+    const bool repeats = muster_finding_confirm(shrunk);
+    f->rerun = shrunk->rerun;
+    if (repeats)
+        *f = *shrunk;
+    return repeats ? MUSTER_SHRUNK : MUSTER_SHRUNK_DOES_NOT_REPEAT;
+}
+
+enum muster_shrinking muster_finding_shrink(struct muster_finding_file *f,
+                                            struct muster_shrink_pool *pool, const char *from,
+                                            const char *const *duplicates)
+{
+    struct muster_sources sources = {.sealed = true};
+    struct muster_diagnostics unheard = {0};
+    enum muster_shrinking end = MUSTER_SHRINKING_FAILED;
+    if (!muster_cause_traits(f->failure.cause).is_bug)
+        return end;
+    pool->registry = f->registry;
+    pool->say = f->say;
+    muster_source_add(&sources, MUSTER_SHRINK_PATH, f->text, strlen(f->text));
+    struct muster_shrink_request request = {
+        .root = muster_scenario_resolve(MUSTER_SHRINK_PATH, &sources, f->memory, &unheard),
+        .path = from,
+        .output = f->path,
+        .program = f->program,
+        .seed = f->failure.seed,
+        .property = f->failure.property,
+        .registry = f->registry,
+        .ops = muster_shrink_pool_open(pool),
+        .duplicates = duplicates};
+    request.takes_shortcuts = shrink_runs_programs(muster_doc_get(request.root, "cluster"));
+    if (request.root && request.ops)
+        end = shrink_and_confirm(f, pool, &request);
+    /* It may have failed only from a snapshot, or be slow to recover rather than stuck. */
+    if (end != MUSTER_SHRUNK && request.takes_shortcuts && request.ops && !pool->failed &&
+        !muster_interrupted && f->rerun.cause != MUSTER_CAUSE_DIVERGED) {
+        request.takes_shortcuts = false;
+        end = shrink_and_confirm(f, pool, &request);
+    }
+    muster_shrink_pool_close(pool);
+    muster_sources_free(&sources);
+    return end;
 }

@@ -28,7 +28,6 @@ struct muster_finding_file {
     /* Results. */
     struct muster_shrink_result shrunk; /* valid after shrinking, even if that fails */
     struct muster_run_result rerun;     /* of the last confirmation */
-    bool is_confirmed;
     const char *stored; /* the text of the file */
 };
 
@@ -38,8 +37,9 @@ void muster_finding_describe(struct muster_finding_file *f, const char *command,
                              const struct muster_doc *input, const char *name,
                              const struct muster_doc *own);
 
-/* Whether `muster run` of f->text fails in the same property. Also true after an interrupt, or if
- * the run is too slow to repeat. */
+/* Whether `muster run` of the file that f->text will become fails in the same property. This is its
+ * last run, which leaves its trace in the cache and its message in *f. A cached repeat from
+ * scratch counts as such. Also true after an interrupt, or if the run is too slow to repeat. */
 bool muster_finding_confirm(struct muster_finding_file *f);
 /* Turn a failure that did not repeat into one of determinism. */
 void muster_finding_reject(struct muster_finding_file *f);

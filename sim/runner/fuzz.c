@@ -5,6 +5,7 @@
 #include "sim/runner/budget.h"
 #include "sim/runner/host_capacity.h"
 #include "sim/runner/snapshots.h"
+#include "sim/trace/stored_failure.h"
 #include "sim/world/merge_mistakes.h"
 
 #include <inttypes.h>
@@ -42,6 +43,15 @@ uint64_t muster_fuzz_position(const struct muster_fuzz *x, uint64_t seed)
     return (seed - x->request.first) / x->request.shards;
 }
 
+static bool has_lost_items(const struct muster_fuzz *x, uint32_t frame)
+{
+    for (const struct muster_fuzz_finding *f = x->findings; f < x->findings + x->finding_count; f++)
+        if (f->frame == frame &&
+            muster_stored_failure_of(f->property).subject == MUSTER_ABOUT_LOST_ITEMS)
+            return true;
+    return false;
+}
+
 static bool generate_input(struct muster_fuzz *x, uint32_t input)
 {
     const struct muster_fuzz_request *r = &x->request;
@@ -57,6 +67,9 @@ static bool generate_input(struct muster_fuzz *x, uint32_t input)
     muster_fuzz_share_start(x, input);
     x->orders[input].early_end = muster_fuzz_early_end(x, input);
     muster_fuzz_list_hangs(x, input);
+    x->orders[input].skips_controls = has_lost_items(x, x->frame_of[input]);
+    if (x->plans[input].strategy == MUSTER_STRATEGY_BASELINE)
+        x->orders[input].known_hash = x->baselines[x->frame_of[input]].hash;
     return true;
 }
 
@@ -165,6 +178,8 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
         }
         x->baselines[i].observed = x->told[0].observed;
         x->baselines[i].profile = x->told[0].profile;
+        x->baselines[i].hash = x->results[0].hash;
+        x->baselines[i].work = x->told[0].work;
         x->baselines[i].failed = x->results[0].code != MUSTER_REPORT_PASSED;
         muster_fuzz_learn_baseline(x, i);
     }

@@ -60,6 +60,8 @@ struct muster_fuzz_order {
     /* Hashes of the symptoms of the frame's liveness findings, new or known, up to the first 0. A
      * run that shows one of them again need not wait for recovery in full. */
     uint32_t hangs[MUSTER_FUZZ_HANGS_MAX];
+    bool skips_controls; /* lost items are a finding already, so they need no further control */
+    uint64_t known_hash; /* of a failed baseline, which this input repeats; else 0 */
 };
 
 /* Where a stored input comes from. Zero for a generated one. */
@@ -72,6 +74,9 @@ struct muster_fuzz_source {
 
 /* Data that a run reports besides its result, in memory that worker and parent share. */
 struct muster_fuzz_told {
+    _Atomic uint8_t stage; /* enum muster_run_stage; the parent reads it during the run */
+    muster_fault_set fired; /* the kinds of entries that did */
+    struct muster_run_work work;
     uint32_t fresh_count;
     uint32_t fresh[MUSTER_FUZZ_FRESH_MAX];
     bool exercised;                              /* see muster_exercised_any */
@@ -88,9 +93,11 @@ struct muster_fuzz_told {
         MUSTER_EXCUSE_LENGTH,
         MUSTER_EXCUSE_BURST,
         MUSTER_EXCUSE_WIPE,
+        MUSTER_EXCUSE_FLOOD,
     } excuse;
     char excused[512];      /* the message of that failure */
     muster_time stopped_at; /* by its cost */
+    bool is_flooded;        /* see flood_guard.h; then `excused` says what the programs did */
     /* Only if the frame adapts: */
     struct muster_features features;
     struct muster_baseline observed; /* only its resources, unless the run is the baseline */
@@ -117,6 +124,8 @@ struct muster_fuzz_baseline {
     bool owes_own_start;                    /* see muster_fuzz_share_start */
     uint64_t made; /* inputs, including those of a campaign that this one resumes */
     bool failed; /* and has yet to be repeated as an input, which reports it */
+    uint64_t hash;
+    struct muster_run_work work;
 };
 
 /* A failure with the symptom of a finding that lacks one of its kinds of faults. It may have
@@ -167,7 +176,7 @@ struct muster_fuzz_finding {
     int32_t code;
     enum muster_failure_cause cause;
     char property[64];
-    char message[512];
+    char message[512], identity[MUSTER_IDENTITY_SIZE];
     uint32_t frame;
     uint64_t seed; /* with which its file fails */
     struct muster_shrink_rate rate;
@@ -182,6 +191,7 @@ struct muster_fuzz_finding {
 struct muster_fuzz_shrinker {
     /* From the parent: */
     _Atomic uint32_t jobs;
+    _Atomic bool shares_budget; /* the search goes on */
     /* From the worker: */
     _Atomic muster_dur cpu;
     _Atomic muster_dur reserve; /* of the budget, to finish the finding */
@@ -208,6 +218,8 @@ struct muster_fuzz {
     /* Called frequently. shrinking: the pool that works on findings[settled], or null. May be
      * null. */
     void (*progress)(const struct muster_fuzz *x, const struct muster_shrink_pool *shrinking);
+    /* Called when a new finding has been saved, before it is shrunk. May be null. */
+    void (*announce)(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);
     /* Called in a worker that has written a finding worth repeating. */
     void (*found)(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
                   const struct muster_finding_file *file);
@@ -221,6 +233,7 @@ struct muster_fuzz {
     char *text[MUSTER_FUZZ_WINDOW]; /* of a scenario that matches no frame; else null */
     struct muster_fuzz_source sources[MUSTER_FUZZ_WINDOW];
     bool done[MUSTER_FUZZ_WINDOW];
+    char *suspect[MUSTER_FUZZ_WINDOW]; /* the file of an input that awaits its verdict; or null */
     uint64_t entered, assigned, merged; /* inputs so far; modulo the size, each is a slot */
     uint64_t generation;                /* raise it when workers must see a change: jobs.h */
     char *const *files;                 /* that have yet to enter */
@@ -244,10 +257,12 @@ struct muster_fuzz {
 
     struct muster_runner runner; /* used by a worker */
     muster_time started;
+    muster_time shrinking_since;
+    muster_dur shrinking_took; /* real time, for the earlier findings */
     muster_time shrinks_until; /* all findings of an extended campaign; 0: not set */
     muster_dur cpu_before; /* muster_jobs_cpu() at `started` */
     muster_dur run_cost;   /* in CPU time, from scratch: that of the slowest baseline */
-    uint64_t runs, events, failed, invalid;
+    uint64_t runs, events, failed, invalid, floods;
     uint64_t left_out;                       /* number of files that could not be used … */
     char left_out_first[512];                /* … and a message about the first */
     char problem[768]; /* why the campaign fails, other than by a finding; else empty */
@@ -405,11 +420,26 @@ const struct muster_doc *muster_fuzz_with_current_script(const struct muster_fuz
 const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
                                 char room[static MUSTER_PLAN_TEXT_MAX]);
 
+/* ---- fuzz_suspects.c: an input whose run has failed is on disk until it has its verdict ---- */
+
+/* In the parent, often: save the inputs in the window that have come under suspicion. */
+void muster_fuzz_save_suspects(struct muster_fuzz *x);
+/* Delete the file of an input that has been merged. */
+void muster_fuzz_clear_suspect(struct muster_fuzz *x, uint32_t input);
+/* When all workers have ended: report the files that are left. Only an interrupt or an error leaves
+ * any, so the exit code is not 0. */
+void muster_fuzz_report_suspects(struct muster_fuzz *x);
+/* Write an input to OUT/unshrunk/PREFIX-NUMBER.yaml. Returns that path, in *m; null if there is no
+ * OUT, or after an error. */
+const char *muster_fuzz_save_input(struct muster_fuzz *x, uint32_t input, const char *prefix,
+                                   struct muster_memory *m);
+
 /* ---- fuzz_excuses.c ---- */
 
 /* In a worker: turn the failure of an input into a pass if it only shows that the fuzzer has asked
- * too much, and set its `excuse`. This may take another run. */
-void muster_fuzz_excuse(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result);
+ * too much, and set its `excuse`. This may take a control run of its scenario, s. */
+void muster_fuzz_excuse(struct muster_fuzz *x, uint32_t input, const struct muster_scenario *s,
+                        struct muster_run_result *result);
 /* In the parent: tell the user, and ask less from now on. */
 void muster_fuzz_learn_excuse(struct muster_fuzz *x, uint32_t input);
 

@@ -3,9 +3,13 @@
  * items that outlive a wipe of Redis. A failure that follows from this alone is no finding. */
 #include "sim/fuzz/services.h"
 #include "sim/runner/fuzz.h"
+#include "sim/runner/run_judge.h"
 #include "sim/trace/stored_failure.h"
 
+#include <inttypes.h>
+
 #define SHORTER 4 /* divides a stretch that the system does not survive without faults */
+#define FLOODS_SAVED 5
 
 static muster_fault_set kinds_of(const struct muster_plan *p)
 {
@@ -16,49 +20,44 @@ static muster_fault_set kinds_of(const struct muster_plan *p)
 }
 
 /* As when items expire, or a driver has done all its work. */
-static bool fails_without_faults(struct muster_fuzz *x, const struct muster_plan *p,
-                                 const char *property)
+static bool fails_without_faults(struct muster_fuzz *x, const struct muster_plan_frame *f,
+                                 const struct muster_scenario *s, const char *property)
 {
-    struct muster_memory m = {0};
-    struct muster_plan *calm = muster_memory_take(&m, sizeof *calm);
-    char *text = muster_memory_take(&m, MUSTER_PLAN_TEXT_MAX);
-    struct muster_run_result result = {0};
-    struct muster_verdict verdict = {0};
-    muster_plan_copy(calm, p);
-    calm->count = 0;
-    muster_plan_write(calm, text);
-    struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, x->registry, NULL);
-    assert(s);
-    (void)muster_run_seed(&(struct muster_run_order){s, s->seed_first, &x->runner.first}, &verdict,
-                          &result);
-    muster_scenario_free(s);
-    muster_memory_free(&m);
-    return result.code != MUSTER_REPORT_PASSED && strcmp(result.property, property) == 0;
+    static struct muster_shrink_outcome o;
+    memset(&o, 0, sizeof o);
+    muster_judge_control(s, muster_fuzz_own_entries(f), s->seed_first, &x->runner.first, &o);
+    return o.code != MUSTER_RUN_PASSED && strcmp(o.property, property) == 0;
 }
 
 static enum muster_fuzz_excuse find_excuse(struct muster_fuzz *x, uint32_t input,
+                                           const struct muster_scenario *s,
                                            const struct muster_run_result *result)
 {
     const struct muster_plan_frame *f = &x->frames[x->frame_of[input]];
     const struct muster_plan *p = &x->plans[input];
     if (x->told[input].stopped_at > 0)
         return MUSTER_EXCUSE_COST;
+    if (x->told[input].is_flooded) /* one that is overdue may never have recovered */
+        return x->told[input].stage == MUSTER_STAGE_RUNNING ? MUSTER_EXCUSE_FLOOD
+                                                            : MUSTER_EXCUSE_NONE;
     if (x->text[input] || !f->real_programs || result->code == MUSTER_REPORT_PASSED ||
         result->code > MUSTER_REPORT_UNMET)
         return MUSTER_EXCUSE_NONE;
     if (muster_stored_failure_of(result->property).subject == MUSTER_ABOUT_LOST_ITEMS &&
         muster_faults_unasked(f->scenario, kinds_of(p) & MUSTER_STORE_WIPES))
         return MUSTER_EXCUSE_WIPE;
-    if (plan_is_stretched(p, f) && fails_without_faults(x, p, result->property))
+    if (plan_is_stretched(p, f) && !x->told[input].gave_up_early &&
+        fails_without_faults(x, f, s, result->property))
         return MUSTER_EXCUSE_LENGTH;
     /* The host's own control run has the bursts, and has found fault with the commands. */
     return result->cannot_start && plan_has_burst(p) ? MUSTER_EXCUSE_BURST : MUSTER_EXCUSE_NONE;
 }
 
-void muster_fuzz_excuse(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result)
+void muster_fuzz_excuse(struct muster_fuzz *x, uint32_t input, const struct muster_scenario *s,
+                        struct muster_run_result *result)
 {
     struct muster_fuzz_told *told = &x->told[input];
-    told->excuse = find_excuse(x, input, result);
+    told->excuse = find_excuse(x, input, s, result);
     if (told->excuse == MUSTER_EXCUSE_NONE)
         return;
     memcpy(told->excused, result->text, sizeof told->excused);
@@ -68,6 +67,17 @@ void muster_fuzz_excuse(struct muster_fuzz *x, uint32_t input, struct muster_run
                                          .seed = result->seed,
                                          .events = result->events,
                                          .simulated = result->simulated};
+}
+
+/* A flood may be a bug, or a legitimate retry loop, so the user gets the input to look at. */
+static void report_flood(struct muster_fuzz *x, uint32_t input)
+{
+    struct muster_memory m = {0};
+    const char *path =
+        x->floods++ < FLOODS_SAVED ? muster_fuzz_save_input(x, input, "flood", &m) : NULL;
+    x->say("note: input %" PRIu64 " has only had its history so far checked: %s%s%s",
+           x->plans[input].seed, x->told[input].excused, path ? "; see " : "", path ? path : "");
+    muster_memory_free(&m);
 }
 
 void muster_fuzz_learn_excuse(struct muster_fuzz *x, uint32_t input)
@@ -84,6 +94,10 @@ void muster_fuzz_learn_excuse(struct muster_fuzz *x, uint32_t input)
     const struct muster_stretch tried = x->plans[input].stretch;
     muster_dur limit = b->observed.stretch_max;
     assert(told->excuse != MUSTER_EXCUSE_NONE);
+    if (told->excuse == MUSTER_EXCUSE_FLOOD) {
+        report_flood(x, input);
+        return;
+    }
     if (told->excuse == MUSTER_EXCUSE_COST)
         limit = muster_time_since(told->stopped_at, tried.at) / 2;
     else if (told->excuse == MUSTER_EXCUSE_LENGTH)

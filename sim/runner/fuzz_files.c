@@ -289,14 +289,11 @@ static void describe_shrunk(const struct muster_fuzz *x, struct muster_fuzz_find
     muster_scenario_free(s);
 }
 
-/* A failure of real programs has had two equal runs, each in new processes. One more is only needed
- * if its message names a line of the input, which has moved. */
-static bool has_been_repeated(const struct muster_fuzz *x)
+/* A stored finding stays as it is. Its repeat has left the trace. */
+static void take_as_shrunk(struct muster_fuzz_finding *f, struct muster_finding_file *file)
 {
-    const struct muster_run_result *r = &x->queue->result;
-    return x->frames[x->queue->frame].real_programs && !x->queue->text && !r->hung &&
-           (r->cause == MUSTER_CAUSE_VIOLATION || r->cause == MUSTER_CAUSE_UNMET) &&
-           !strstr(r->text, "plan.yaml");
+    snprintf(f->shrunk, sizeof f->shrunk, "%.*s", (int)sizeof f->shrunk - 1, f->symptom);
+    (void)muster_finding_confirm(file);
 }
 
 static void settle(struct muster_fuzz *x, struct muster_fuzz_finding *f,
@@ -305,9 +302,9 @@ static void settle(struct muster_fuzz *x, struct muster_fuzz_finding *f,
     if (x->queue->source.has_passed)
         f->unrepeatable = true;
     else if (muster_fuzz_is_shrunk(file->text))
-        snprintf(f->shrunk, sizeof f->shrunk, "%.*s", (int)sizeof f->shrunk - 1, f->symptom);
+        take_as_shrunk(f, file);
     else if (!x->request.shrinks || !muster_fuzz_shrink(x, file))
-        f->unrepeatable = !has_been_repeated(x) && !muster_finding_confirm(file);
+        f->unrepeatable = !muster_finding_confirm(file);
     else if (!(muster_interrupted && x->request.is_shard))
         describe_shrunk(x, f, file);
     f->same = f->shrunk[0] && !f->known ? find_same(x, f) : 0;

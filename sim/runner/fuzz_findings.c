@@ -44,6 +44,7 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
     muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &f.key);
     if (s)
         f.faults = muster_added_faults(s, x->text[input] ? NULL : muster_fuzz_own_entries(frame));
+    f.faults &= x->told[input].fired;
     f.has_wipe = frame->adapts && (f.faults & MUSTER_STORE_WIPES);
     return f;
 }
@@ -171,9 +172,15 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
     snprintf(f->scenario, sizeof f->scenario, "%s", failure->scenario);
     memcpy(f->symptom, failure->key.symptom, sizeof f->symptom);
     memcpy(f->message, result->text, sizeof f->message);
+    memcpy(f->identity, result->identity, sizeof f->identity);
     memcpy(f->difference, result->difference, sizeof f->difference);
     memcpy(f->property, result->property, sizeof f->property);
     x->code = muster_report_graver(x->code, muster_fuzz_save_draft(x, first, f));
+    uint32_t alike = 0;
+    for (const struct muster_fuzz_finding *other = x->findings; other < f; other++)
+        alike += strcmp(other->property, f->property) == 0;
+    if (x->announce && f->path[0] && alike < SAME_MAX)
+        x->announce(x, f);
 }
 
 static void count_failure(struct muster_fuzz *x, uint32_t input, const struct failure *failure)

@@ -2,6 +2,7 @@
 /* Runs and observes one input of `muster fuzz`, in a worker. */
 #include "sim/fuzz/services.h"
 #include "sim/runner/fuzz.h"
+#include "sim/runner/recent_activity.h"
 #include "sim/runner/snapshots.h"
 #include "sim/world/check_tally.h"
 #include "sim/world/exercised.h"
@@ -13,6 +14,8 @@
 #include <string.h>
 
 #define POISON 0 /* of the arena: the cheapest */
+/* After `duration`, a system that has recovered needs about a second to show it. */
+#define OVERDUE_AFTER (2 * MUSTER_SECOND)
 
 /* The observers of a run. */
 struct watch {
@@ -30,6 +33,8 @@ struct watch {
     struct muster_member_set unwatched; /* nodes whose lines are yet to be watched */
     uint64_t waits_max;                 /* of a stretched run; 0: no limit */
     muster_time *stopped_at;            /* receives the time at which it exceeds that */
+    _Atomic uint8_t *stage;
+    struct muster_recent_activity *recent; /* null: no programs run */
 };
 
 static void observe(struct watch *x, const struct muster_world *w, const struct muster_record *r)
@@ -134,6 +139,11 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     struct watch *x = cookie;
     if (x->log)
         muster_run_log_keep(x->log, w, r);
+    if (x->recent)
+        muster_recent_activity_add(x->recent, r);
+    if (x->recent && *x->stage == MUSTER_STAGE_RUNNING &&
+        r->time > w->scenario->duration + OVERDUE_AFTER)
+        *x->stage = MUSTER_STAGE_OVERDUE;
     if (x->lines.result)
         start_lines(x, w, r);
     if (x->plan && w->overtime && w->overtime->waits)
@@ -179,6 +189,8 @@ static void clear_told(struct muster_fuzz_told *told, uint32_t kept)
     told->tried = 0;
     told->effective = 0;
     told->stopped_at = 0;
+    told->is_flooded = false;
+    told->fired = MUSTER_FAULT_SET_ALL; /* in case the worker dies */
     told->excuse = MUSTER_EXCUSE_NONE;
 }
 
@@ -191,14 +203,74 @@ static bool is_conclusive(const struct muster_world *w, const struct muster_verd
     return w->overtime && w->overtime->stage == OVERTIME_PASSED;
 }
 
-/* early_end: 0, or the new duration of *s. start: null for a run from scratch. Returns whether the
- * run can be compared with a repeat. */
-static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint32_t input,
-                         muster_time early_end, struct muster_shared_start *start,
-                         struct muster_run_result *result)
+static muster_fault_set fired_kinds(const struct muster_world *w)
 {
-    struct muster_arena *arena = start ? start->arena : &x->runner.first;
+    muster_fault_set kinds = 0;
+    for (uint32_t i = 0; i < w->scenario->entry_count; i++)
+        if (w->entry[i].fired)
+            kinds |= muster_fault_only(muster_fault_of(&w->scenario->timeline[i]));
+    return kinds;
+}
+
+static void report_work(struct muster_fuzz_told *told, const struct watch *watch,
+                        const struct muster_world *w, const struct muster_verdict *v,
+                        struct muster_run_result *result)
+{
+    told->fresh_count = watch->coverage.fresh_count;
+    told->fired = fired_kinds(w);
+    told->work = muster_world_work(w);
+    if (w->overtime && w->overtime->waits)
+        told->observed.waits = *w->overtime->waits;
+    told->is_flooded = w->overtime && w->overtime->flood.has_stopped;
+    if (!told->is_flooded)
+        return;
+    struct muster_text t = muster_text_in(result->text, sizeof result->text);
+    muster_text_add(&t, v->text);
+    muster_recent_activity_describe(watch->recent, w->scenario, &t);
+}
+
+struct input_job {
+    struct muster_fuzz *fuzz;
+    struct muster_scenario *scenario; /* valid in the worker */
+    uint32_t input, earlier_cells;
+    muster_time early_end; /* 0, or the duration of the first run */
+    muster_dur duration;   /* of the input */
+    bool is_impatient;
+    enum muster_purpose purpose;
+    bool is_kept; /* as in a run order, like the next */
+    struct muster_run_work baseline;
+    struct muster_run_result result;
+    bool can_repeat;
+};
+
+static struct muster_run_order order_of(const struct input_job *job, struct muster_scenario *s,
+                                        struct muster_shared_start *start, struct watch *watch)
+{
+    struct muster_fuzz *x = job->fuzz;
+    const struct muster_fuzz_order *order = &x->orders[job->input];
+    const bool skips = order->skips_controls && !job->is_kept;
+    static struct muster_shrink_outcome outcome; /* the baseline can serve as a control */
+    memset(&outcome, 0, x->learns ? sizeof outcome : 0);
+    s->duration = job->early_end > 0 ? job->early_end : job->duration;
+    s->is_impatient = job->is_impatient;
+    return (struct muster_run_order){
+        s, s->seed_first, start ? start->arena : &x->runner.first, start, POISON, on_record, watch,
+        .baseline = job->baseline,
+        .purpose = job->purpose,
+        .skipped = skips ? MUSTER_TOPIC(LOST_ITEMS) : 0,
+        .is_kept = job->is_kept,
+        .outcome = x->learns ? &outcome : NULL,
+        .stage = watch->stage};
+}
+
+/* start: null for a run from scratch. Returns whether the run can be compared with a repeat. */
+static bool run_scenario(struct input_job *job, struct muster_scenario *s,
+                         struct muster_shared_start *start)
+{
+    struct muster_fuzz *x = job->fuzz;
+    const uint32_t input = job->input;
     struct muster_fuzz_told *told = &x->told[input];
+    struct muster_recent_activity recent = {0};
     struct watch watch;
     struct muster_verdict v = {.code = MUSTER_RUN_INTERNAL};
     memset(&watch, 0, sizeof watch);
@@ -206,49 +278,36 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     watch.coverage.fresh = told->fresh;
     watch.coverage.fresh_count = told->fresh_count;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
+    watch.stage = &told->stage;
+    watch.recent = muster_runner_confirms(s) ? &recent : NULL;
     start_observing(&watch, x, input);
     if (!start && (x->orders[input].is_checked || muster_runner_confirms(s)))
         watch.log = &x->runner.log;
-    if (early_end > 0)
-        s->duration = early_end;
     muster_run_log_begin(&x->runner.log, 1);
-    const struct muster_run_order order = {s, s->seed_first, arena, start, POISON, on_record,
-                                           &watch};
-    const struct muster_world *w = muster_run_seed(&order, &v, result);
+    const struct muster_run_order order = order_of(job, s, start, &watch);
+    const struct muster_world *w = muster_run_seed(&order, &v, &job->result);
     if (!w)
         return false;
-    told->fresh_count = watch.coverage.fresh_count;
-    if (w->overtime && w->overtime->waits)
-        told->observed.waits = *w->overtime->waits;
+    report_work(told, &watch, w, &v, &job->result);
     if (told->stopped_at > 0)
         return false;
-    const bool is_brief = early_end > 0 || s->is_impatient;
+    const bool is_brief = job->early_end > 0 || s->is_impatient;
     told->gave_up_early = w->overtime && w->overtime->gave_up_early;
-    if (is_brief)
+    if (is_brief && !told->is_flooded)
         told->needs_full_length = told->gave_up_early
-                                      ? !muster_fuzz_is_listed_hang(x, input, s, result)
-                                      : early_end > 0 && !is_conclusive(w, &v);
+                                      ? !muster_fuzz_is_listed_hang(x, input, s, &job->result)
+                                      : job->early_end > 0 && !is_conclusive(w, &v);
     if (x->learns || (is_brief && told->needs_full_length))
         return false;
     report_judged(told, x->frames[x->frame_of[input]].scenario, s, &v);
     if (x->tallies && !x->text[input])
-        muster_check_tally_add_variant(x->tallies[x->frame_of[input]], arena);
+        muster_check_tally_add_variant(x->tallies[x->frame_of[input]], order.arena);
     if (watch.world)
         muster_order_finish(&watch.order, watch.world);
-    told->tried = muster_coverage_tried(arena, s);
-    told->effective = muster_plan_effective(&x->plans[input], s, arena);
+    told->tried = muster_coverage_tried(order.arena, s);
+    told->effective = muster_plan_effective(&x->plans[input], s, order.arena);
     return watch.log;
 }
-
-struct input_job {
-    struct muster_fuzz *fuzz;
-    struct muster_scenario *scenario; /* valid in the worker */
-    uint32_t input, earlier_cells;
-    muster_time early_end;
-    struct muster_run_result result;
-    bool is_impatient;
-    bool can_repeat;
-};
 
 static void run_input(void *data, const char *text, struct muster_shared_start *start)
 {
@@ -257,22 +316,41 @@ static void run_input(void *data, const char *text, struct muster_shared_start *
     struct muster_scenario *s =
         start ? muster_scenario_of_text("plan.yaml", text, x->registry, NULL) : job->scenario;
     assert(s);
-    s->is_impatient = job->is_impatient;
     if (!start)
         clear_told(&x->told[job->input], job->earlier_cells);
-    job->can_repeat = run_scenario(x, s, job->input, job->early_end, start, &job->result);
+    job->can_repeat = run_scenario(job, s, start);
 }
 
 static bool needs_repeat(const void *data)
 {
     const struct input_job *job = data;
     struct muster_fuzz *x = job->fuzz;
-    if (x->told[job->input].stopped_at > 0)
+    const struct muster_fuzz_told *told = &x->told[job->input];
+    const struct muster_fuzz_order *order = &x->orders[job->input];
+    if (told->stopped_at > 0 || told->is_flooded || order->known_hash == job->result.hash)
         return false;
-    return x->orders[job->input].is_checked ||
-           !(job->result.code == MUSTER_REPORT_PASSED || x->told[job->input].gave_up_early ||
-             (job->early_end > 0 && x->told[job->input].needs_full_length) ||
+    return order->is_checked ||
+           !(job->result.code == MUSTER_REPORT_PASSED || told->gave_up_early ||
+             (job->early_end > 0 && told->needs_full_length) ||
              muster_fuzz_is_duplicate(x, job->input, job->scenario, &job->result));
+}
+
+/* Whether a run has failed before any shortcut made a difference. Its repeat then takes none, and
+ * so serves as a run of the input as it will be saved. */
+static bool is_whole_failure(const struct input_job *job)
+{
+    const struct muster_fuzz_told *told = &job->fuzz->told[job->input];
+    return job->result.code != MUSTER_REPORT_PASSED && !told->gave_up_early &&
+           !(job->early_end > 0 && told->needs_full_length);
+}
+
+static void repeats(void *data, const void *from_snapshot)
+{
+    struct input_job *job = data;
+    job->purpose = MUSTER_FOR_REPEAT;
+    job->is_kept = is_whole_failure(from_snapshot);
+    job->is_impatient &= !job->is_kept;
+    job->early_end = job->is_kept ? 0 : job->early_end;
 }
 
 /* A run from a snapshot counts as the first of the two that show determinism, but only if they
@@ -288,22 +366,35 @@ static bool agrees(void *data, const void *from_snapshot)
     return r->difference[0] || r->hung;
 }
 
-static void run_and_confirm(struct muster_fuzz *x, struct muster_scenario *s, const char *text,
-                            uint32_t input, muster_time early_end, struct muster_run_result *result)
+static void run_and_confirm(struct input_job data, const char *text,
+                            struct muster_run_result *result)
 {
-    struct input_job data = {x, s, input, x->told[input].fresh_count, early_end, *result,
-                             s->is_impatient};
+    struct muster_fuzz *x = data.fuzz;
+    struct muster_scenario *s = data.scenario;
+    const struct muster_plan *p = &x->plans[data.input];
     struct muster_snapshot_job job = {.text = text,
                                       .seed = s->seed_first,
                                       .run = run_input,
                                       .data = &data,
                                       .size = sizeof data,
                                       .needs_repeat = needs_repeat,
-                                      .agrees = agrees};
-    job.until = muster_fuzz_shared_until(x, input, &job.slack);
+                                      .agrees = agrees,
+                                      .purpose = data.purpose,
+                                      .is_costly = p->stretch.by > 0 || plan_has_burst(p),
+                                      .repeats = repeats};
+    data.earlier_cells = x->told[data.input].fresh_count;
+    data.result = (struct muster_run_result){.scenario = result->scenario, .seed = result->seed};
+    job.until = data.is_kept ? 0 : muster_fuzz_shared_until(x, data.input, &job.slack);
     job.scenario = job.until > 0 ? s : NULL;
-    if (!muster_snapshots_run(&job) && data.can_repeat && needs_repeat(&data))
+    if (!muster_snapshots_run(&job) && data.can_repeat && needs_repeat(&data)) {
+        if (is_whole_failure(&data)) {
+            s->duration = data.duration;
+            s->is_impatient = false;
+        }
         muster_runner_repeat(&x->runner, s, s->seed_first, &data.result);
+    }
+    s->duration = data.duration;
+    s->is_impatient = false;
     *result = data.result;
 }
 
@@ -322,16 +413,21 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
                                d.count > 0 ? d.at[0].text : "");
         return;
     }
-    const muster_dur duration = s->duration;
+    const struct muster_fuzz_order *order = &x->orders[input];
+    struct input_job job = {x, s, input, .early_end = order->early_end, .duration = s->duration,
+                            .purpose = x->learns ? MUSTER_FOR_BASELINE : MUSTER_FOR_INPUT,
+                            .is_kept = order->known_hash != 0};
     /* A failure after an early end is repeated in any case. */
-    s->is_impatient = x->orders[input].hangs[0] || x->orders[input].early_end > 0;
-    run_and_confirm(x, s, text, input, x->orders[input].early_end, result);
+    job.is_impatient = order->hangs[0] || order->early_end > 0;
+    if (x->draws) /* a stored input runs to its end, like `muster run` */
+        job.baseline = x->baselines[x->frame_of[input]].work;
+    run_and_confirm(job, text, result);
     if (told->needs_full_length && result->code != MUSTER_REPORT_DIVERGED) {
-        *result = (struct muster_run_result){.scenario = result->scenario, .seed = result->seed};
-        s->duration = duration;
-        s->is_impatient = false;
-        run_and_confirm(x, s, text, input, 0, result);
+        job.early_end = 0;
+        job.is_impatient = false;
+        job.purpose = MUSTER_FOR_REPEAT;
+        run_and_confirm(job, text, result);
     }
-    muster_fuzz_excuse(x, input, result);
+    muster_fuzz_excuse(x, input, s, result);
     muster_scenario_free(s);
 }

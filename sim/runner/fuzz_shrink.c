@@ -3,6 +3,7 @@
 #include "sim/runner/fuzz.h"
 
 #include "sim/runner/budget.h"
+#include "sim/runner/run_costs.h"
 
 /* The budget for a finding: a few seconds of one processor for three members. Counted in runs and
  * events, so that findings do not depend on the machine; the time limit is for runs that never end.
@@ -13,8 +14,35 @@
 /* How long a campaign may continue after its default time to shrink its last findings. */
 #define TIME_OVER (10 * MUSTER_SECOND)
 
+/* While the search goes on, all findings together get the budget divided by this. */
+#define SHARE 3
+
+static bool has_budget(const struct muster_fuzz_request *r)
+{
+    return r->shrink_time == 0 && !r->is_default_time && (r->time > 0 || r->cpu_time > 0);
+}
+
+/* What is left of that share, in ns; MUSTER_NEVER if it does not apply. */
+static muster_dur share_left(const struct muster_fuzz *x)
+{
+    const struct muster_fuzz_request *r = &x->request;
+    muster_dur left = MUSTER_NEVER;
+    if (!has_budget(r) || !x->shrinker->shares_budget)
+        return left;
+    if (r->time > 0) /* the other workers search meanwhile */
+        left = muster_time_since(r->time / SHARE / x->shrinker->jobs * r->jobs,
+                                 x->shrinking_took + muster_runner_now() - x->shrinking_since);
+    const muster_dur cpu = muster_cost_of(MUSTER_FOR_SHRINKING).cpu +
+                           muster_cost_of(MUSTER_FOR_RATE).cpu +
+                           muster_cost_of(MUSTER_FOR_REPORT).cpu;
+    return r->cpu_time > 0 ? muster_time_min(left, muster_time_since(r->cpu_time / SHARE, cpu))
+                           : left;
+}
+
 static muster_time deadline(const struct muster_fuzz *x)
 {
+    if (has_budget(&x->request) && x->request.stops_at_first)
+        return MUSTER_NEVER;
     muster_dur own = x->request.shrink_time > 0 ? x->request.shrink_time : TIME_MAX;
     muster_time at = muster_runner_now() + own;
     muster_time last = x->started + x->request.time + TIME_OVER;
@@ -30,6 +58,11 @@ struct shrinking {
     struct muster_shrink_pool *pool;
 };
 
+static muster_dur time_left(const struct muster_shrink_pool *pool)
+{
+    return share_left(((const struct shrinking *)pool->cookie)->fuzz);
+}
+
 /* The search goes on meanwhile, with some of the workers and from the same CPU budget. */
 static void exchange_with_parent(const struct muster_shrink_pool *pool)
 {
@@ -44,11 +77,13 @@ static void exchange_with_parent(const struct muster_shrink_pool *pool)
 bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file *file)
 {
     const bool timed = x->request.shrink_time > 0;
-    if (muster_budget_left() <= (MUSTER_RESERVED_RUNS + 1) * x->run_cost) {
+    if (muster_time_min(muster_budget_left(), share_left(x)) <=
+        (MUSTER_RESERVED_RUNS + 1) * x->run_cost) {
         x->say("note: no time was left to shrink '%s'; `muster shrink` does that", file->path);
         return false;
     }
     struct muster_shrink_pool pool = {.on_run = exchange_with_parent,
+                                      .time_left = time_left,
                                       .is_punctual = timed,
                                       .run_cost = x->run_cost,
                                       .runs_max = timed ? 0 : RUNS_MAX,

@@ -63,14 +63,23 @@ static uint64_t width(const struct muster_fuzz *x)
     return muster_time_min(muster_time_max(grown, WIDTH_MIN), most);
 }
 
+static void merge(struct muster_fuzz *x, uint32_t slot)
+{
+    muster_fuzz_merge(x, slot);
+    muster_fuzz_clear_suspect(x, slot);
+}
+
 static void slide(struct muster_fuzz *x)
 {
     while (!muster_fuzz_has_first_failure(x)) {
-        while (x->entered - x->merged < width(x) && muster_fuzz_next_input(x, slot_of(x->entered)))
+        while (x->entered - x->merged < width(x) &&
+               muster_fuzz_next_input(x, slot_of(x->entered))) {
+            x->told[slot_of(x->entered)].stage = MUSTER_STAGE_RUNNING;
             x->done[slot_of(x->entered++)] = false;
+        }
         if (x->merged == x->assigned || !x->done[slot_of(x->merged)])
             return;
-        muster_fuzz_merge(x, slot_of(x->merged++));
+        merge(x, slot_of(x->merged++));
         /* New workers know the latest coverage, and drop what the code under test has leaked. */
         x->generation += slot_of(x->merged) == 0;
     }
@@ -90,11 +99,18 @@ static uint32_t jobs_to_shrink(const struct muster_fuzz *x)
     return can_search(x) ? 1 + (x->request.jobs - 1) / JOBS_PER_SHRINK : x->request.jobs;
 }
 
+static void tell_shrinker(const struct muster_fuzz *x)
+{
+    x->shrinker->jobs = jobs_to_shrink(x);
+    x->shrinker->shares_budget = x->draws && x->assigned < x->entered && !muster_fuzz_is_over(x);
+}
+
 static struct muster_jobs_range begin_shrinking(struct muster_fuzz *x)
 {
     muster_fuzz_save_position(x, false);
     memset(x->shrinker, 0, sizeof *x->shrinker);
-    x->shrinker->jobs = jobs_to_shrink(x);
+    tell_shrinker(x);
+    x->shrinking_since = muster_runner_now();
     x->shrinker->reserve = MUSTER_RESERVED_RUNS * x->run_cost;
     x->is_shrinking = true;
     x->generation++;
@@ -140,17 +156,20 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     } else {
         if (result->code != MUSTER_REPORT_PASSED)
             x->say("cannot shrink '%s': %s", x->findings[x->settled].path, result->text);
+        x->shrinking_took += muster_runner_now() - x->shrinking_since;
         muster_fuzz_finish_finding(x);
     }
     slide(x);
 }
 
-/* A campaign finishes its first run. A model's runs are short, unless one hangs, which is a bug. */
+/* A campaign finishes its first run, and any that may be about to show a failure. A model's runs
+ * are short, unless one hangs, which is a bug. */
 static bool abandons(void *cookie, const struct muster_jobs_range *range)
 {
     struct muster_fuzz *x = cookie;
     const uint32_t slot = slot_of(range->first);
     if (range->scenario != TASK_RUN || !x->draws || range->first == 0 ||
+        x->told[slot].stage != MUSTER_STAGE_RUNNING ||
         !x->frames[x->frame_of[slot]].real_programs || muster_budget_overrun() < RUN_OVERRUN)
         return false;
     x->say("note: the time was up during input %" PRIu64 ", which has no verdict",
@@ -158,12 +177,12 @@ static bool abandons(void *cookie, const struct muster_jobs_range *range)
     return true;
 }
 
-/* Failures may wait in the window behind a run that was abandoned. */
+/* Failures may wait in the window behind a run that was abandoned or interrupted. */
 static void merge_late_failures(struct muster_fuzz *x)
 {
     for (uint64_t i = x->merged; i < x->assigned && !muster_fuzz_has_first_failure(x); i++)
         if (x->done[slot_of(i)] && x->results[slot_of(i)].code != MUSTER_REPORT_PASSED)
-            muster_fuzz_merge(x, slot_of(i));
+            merge(x, slot_of(i));
 }
 
 static void tick(void *cookie)
@@ -173,7 +192,8 @@ static void tick(void *cookie)
     if (muster_runner_now() - x->noted >= interval)
         muster_fuzz_save_position(x, false);
     if (x->is_shrinking)
-        x->shrinker->jobs = jobs_to_shrink(x);
+        tell_shrinker(x);
+    muster_fuzz_save_suspects(x);
     const bool only_shrinks = x->is_shrinking && x->shrinker->jobs == x->request.jobs;
     if (x->progress)
         x->progress(x, only_shrinks ? &x->shrinker->progress : NULL);
@@ -195,8 +215,9 @@ enum muster_jobs_end muster_fuzz_run_window(struct muster_fuzz *x)
     slide(x);
     const enum muster_jobs_end end =
         muster_interrupted ? MUSTER_JOBS_INTERRUPTED : muster_jobs_run(&jobs);
-    if (end == MUSTER_JOBS_DONE)
-        merge_late_failures(x);
+    muster_fuzz_save_suspects(x);
+    merge_late_failures(x);
+    muster_fuzz_report_suspects(x);
     while (x->is_shrinking || muster_fuzz_settle_findings(x))
         muster_fuzz_finish_finding(x);
     if (x->draws && x->merged < x->entered)

@@ -3,7 +3,8 @@
 #include "sim/runner/run_scenario.h"
 #include "sim/hosts.h"
 #include "sim/runner/differing_call.h"
-#include "sim/runner/watchdog.h"
+#include "sim/runner/run_judge.h"
+#include "sim/runner/run_cache.h"
 #include "sim/world/check_tally.h"
 #include "sim/world/must_reach.h"
 
@@ -38,22 +39,12 @@ bool muster_runner_open(struct muster_runner *r)
     return false;
 }
 
-static struct muster_run_end run_to_end(const struct muster_run_order *order,
-                                        struct muster_verdict *verdict)
-{
-    muster_watchdog_begin(order->arena);
-    const struct muster_run_end end = muster_run_execute(order, muster_runner_now);
-    if (end.world)
-        muster_world_finish(end.world, verdict);
-    muster_watchdog_end();
-    return end;
-}
-
 bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
                         muster_record_sink sink, void *cookie, struct muster_verdict *verdict)
 {
-    const struct muster_run_order order = {s, seed, a, NULL, POISON_FIRST, sink, cookie};
-    return run_to_end(&order, verdict).world;
+    const struct muster_run_order order = {s, seed, a, NULL, POISON_FIRST, sink, cookie,
+                                           .purpose = MUSTER_FOR_REPORT};
+    return muster_judge_run(&order, verdict).world;
 }
 
 void muster_run_result_fail(struct muster_run_result *result, enum muster_failure_cause cause,
@@ -97,7 +88,7 @@ const struct muster_world *muster_run_seed(const struct muster_run_order *order,
                                            struct muster_verdict *verdict,
                                            struct muster_run_result *result)
 {
-    const struct muster_run_end end = run_to_end(order, verdict);
+    const struct muster_run_end end = muster_judge_run(order, verdict);
     if (!end.world) {
         char text[128];
         snprintf(text, sizeof text, "this scenario needs more than %zu MiB of memory",
@@ -116,11 +107,12 @@ const struct muster_world *muster_run_seed(const struct muster_run_order *order,
 /* ---- a second run ---- */
 
 static bool run_second(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
-                       struct muster_verdict *verdict)
+                       bool is_kept, struct muster_verdict *verdict)
 {
     const struct muster_run_order order = {s, seed, &r->second, .poison = POISON_SECOND,
-                                           .sink = muster_run_log_compare, .cookie = &r->log};
-    if (!run_to_end(&order, verdict).world)
+                                           .sink = muster_run_log_compare, .cookie = &r->log,
+                                           .purpose = MUSTER_FOR_REPEAT, .is_kept = is_kept};
+    if (!muster_judge_run(&order, verdict).world)
         return false; /* the first run did not fit either */
     muster_run_log_end(&r->log, s);
     return true;
@@ -135,7 +127,7 @@ static void find_difference(struct muster_runner *r, const struct muster_scenari
     while (!log->difference[0] && log->full && log->count > 0) {
         muster_run_log_begin(log, log->first + log->count);
         if (!muster_runner_once(&r->first, s, seed, muster_run_log_keep, log, &v) ||
-            !run_second(r, s, seed, &v))
+            !run_second(r, s, seed, false, &v))
             return;
     }
     snprintf(result->difference, sizeof result->difference, "%s",
@@ -151,7 +143,8 @@ void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario 
     char text[256];
     if (result->hung)
         return;
-    if (!run_second(r, s, seed, &again) || again.hash == result->hash)
+    const bool is_kept = result->code != MUSTER_REPORT_PASSED || r->keeps_passes;
+    if (!run_second(r, s, seed, is_kept, &again) || again.hash == result->hash)
         return;
     if (again.cause == MUSTER_CAUSE_MACHINE) {
         muster_run_result_set(result, &again);
@@ -199,11 +192,25 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         muster_run_log_keep(x->log, w, r);
 }
 
-static void close_trace(struct muster_trace_writer *writer, const char *path,
-                        const struct muster_verdict *v, struct muster_run_result *result)
+static struct muster_trace_writer *open_trace(const struct muster_runner *r,
+                                              const struct muster_scenario *s, const char *path,
+                                              struct muster_run_result *result)
 {
     char text[512];
-    int error = muster_trace_close(writer, v);
+    struct muster_trace_writer *writer = muster_trace_create_as(path, s, result->seed, r->compact);
+    if (writer && r->trace_limit > 0)
+        muster_trace_writer_limit(writer, r->trace_limit);
+    if (writer)
+        return writer;
+    snprintf(text, sizeof text, "cannot create trace '%s': %s", path, strerror(errno));
+    muster_run_result_fail(result, MUSTER_CAUSE_IO, "trace", text);
+    return NULL;
+}
+
+/* error: of closing it. */
+static void report_trace(int error, const char *path, struct muster_run_result *result)
+{
+    char text[512];
     if (error) {
         unlink(path); /* an incomplete trace looks like an interrupted run */
         snprintf(text, sizeof text, "cannot write trace '%s': %s", path, strerror(-error));
@@ -221,24 +228,22 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     struct audience audience;
     memset(&audience, 0, sizeof audience);
     audience.runner = r;
-    audience.flushes = trace && muster_host_of(s)->open;
+    audience.flushes = trace && (muster_host_of(s)->open || r->may_crash);
     audience.watch.seen = r->coverage;
-    const bool is_checked = r->check_all || seed % CHECKED_EVERY == 1;
+    const bool is_checked =
+        r->check_all || (seed % CHECKED_EVERY == 1 && !r->checks_only_failures);
     audience.log = !r->check_none && (is_checked || muster_runner_confirms(s)) ? &r->log : NULL;
     muster_run_log_begin(&r->log, 1);
     memset(result, 0, sizeof *result);
     result->scenario = scenario;
     result->seed = seed;
-    if (trace && !(audience.writer = muster_trace_create_as(trace, s, seed, r->compact))) {
-        char text[512];
-        snprintf(text, sizeof text, "cannot create trace '%s': %s", trace, strerror(errno));
-        muster_run_result_fail(result, MUSTER_CAUSE_IO, "trace", text);
+    if (trace && !(audience.writer = open_trace(r, s, trace, result)))
         return;
-    }
     muster_time before = muster_runner_now();
     bool heard = trace || r->is_watched || r->coverage || audience.log;
     const struct muster_run_order order = {s, seed, &r->first, .poison = POISON_FIRST,
-                                           .sink = heard ? on_record : NULL, .cookie = &audience};
+                                           .sink = heard ? on_record : NULL, .cookie = &audience,
+                                           .purpose = r->purpose};
     const bool ran = muster_run_seed(&order, &v, result);
     if (ran)
         result->unreached = muster_unreached(&r->first, s, &v);
@@ -247,10 +252,28 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     if (ran && r->tally)
         muster_check_tally_add(r->tally, &r->first);
     if (trace)
-        close_trace(audience.writer, trace, &v, result);
+        report_trace(muster_trace_close(audience.writer, &v), trace, result);
     result->wall = muster_runner_now() - before;
     if (r->on_failure && result->code != MUSTER_REPORT_PASSED)
         r->on_failure(r->watch_cookie, result);
-    if (ran && audience.log && (is_checked || v.code != MUSTER_RUN_PASSED))
+    if (ran && audience.log && (is_checked || v.code != MUSTER_RUN_PASSED) &&
+        v.hash != r->known_hash)
         muster_runner_repeat(r, s, seed, result);
+}
+
+void muster_runner_trace(struct muster_runner *r, const struct muster_scenario *s, const char *path,
+                         struct muster_run_result *result)
+{
+    struct muster_verdict v = {.code = MUSTER_RUN_INTERNAL};
+    struct muster_trace_writer *writer = open_trace(r, s, path, result);
+    if (!writer)
+        return;
+    struct muster_trace *cached = muster_cache_find_trace(s, result->seed);
+    if (cached)
+        muster_trace_append(writer, cached, 0, cached->count);
+    else
+        (void)muster_runner_once(&r->first, s, result->seed, muster_trace_record, writer, &v);
+    report_trace(cached ? muster_trace_close_like(writer, cached) : muster_trace_close(writer, &v),
+                 path, result);
+    muster_trace_free(cached);
 }

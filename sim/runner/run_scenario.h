@@ -48,6 +48,12 @@ struct muster_runner {
     struct muster_arena first, second; /* at different addresses, which must not matter */
     bool check_all;                    /* run every seed twice, not only every 20th */
     bool check_none;                   /* run none twice, even if it fails */
+    bool checks_only_failures;         /* run no seed twice that passes */
+    uint64_t known_hash;               /* of an earlier run; one that agrees is not repeated */
+    bool keeps_passes;                 /* cache the trace of a second run even if it passes */
+    bool may_crash;                    /* so write each record of a trace at once */
+    uint64_t trace_limit;              /* in bytes; 0: the usual one */
+    enum muster_purpose purpose;       /* of first runs */
     bool compact;                      /* traces are written compact */
     struct muster_coverage *coverage;  /* receives the coverage of all runs; may be null */
     struct muster_check_tally *tally;  /* receives what all runs exercise; may be null */
@@ -68,6 +74,10 @@ bool muster_runner_open(struct muster_runner *r);
 void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
                        const char *trace, struct muster_run_result *result);
 
+/* Write the trace of a run that has given *result. It is simulated again unless that is cached. */
+void muster_runner_trace(struct muster_runner *r, const struct muster_scenario *s, const char *path,
+                         struct muster_run_result *result);
+
 /* Run a seed once without comparison. This resets the arena; false if that is too small. */
 bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
                         muster_record_sink sink, void *cookie, struct muster_verdict *verdict);
@@ -79,7 +89,8 @@ const struct muster_world *muster_run_seed(const struct muster_run_order *order,
                                            struct muster_run_result *result);
 
 /* Run a seed a second time, in other memory. r->log has the records of the first run, *result its
- * verdict. If the two differ, the result becomes a failure that shows where. */
+ * verdict. If the two differ, the result becomes a failure that shows where. The trace of a failure
+ * is cached. */
 void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
                           struct muster_run_result *result);
 

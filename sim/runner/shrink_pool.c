@@ -3,8 +3,10 @@
 #include "sim/runner/shrink_pool.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/jobs.h"
+#include "sim/runner/run_cache.h"
 #include "sim/runner/shrink_snapshots.h"
 #include "sim/runner/watchdog.h"
+#include "sim/shrink/failure_rate.h"
 
 #include <err.h>
 #include <string.h>
@@ -16,6 +18,8 @@
 static muster_dur time_left(const struct muster_shrink_pool *p)
 {
     muster_dur left = muster_budget_left();
+    if (p->time_left)
+        left = muster_time_min(left, p->time_left(p));
     if (p->is_punctual && p->deadline != MUSTER_NEVER)
         left = muster_time_min(
             left, muster_time_since(p->deadline + p->sample_time, muster_runner_now()));
@@ -25,7 +29,7 @@ static muster_dur time_left(const struct muster_shrink_pool *p)
     return left;
 }
 
-/* The first run shows what the last ones will cost, unless it had a snapshot. */
+/* The first run shows what the last ones will cost, unless it was known or had a snapshot. */
 static void plan_time(struct muster_shrink_pool *p, muster_dur left_before, muster_time began)
 {
     const muster_dur left = time_left(p);
@@ -33,6 +37,8 @@ static void plan_time(struct muster_shrink_pool *p, muster_dur left_before, must
         muster_time_min(muster_time_since(left_before, left), muster_runner_now() - began);
     p->reserve = 1 + MUSTER_RESERVED_RUNS * muster_time_max(cost, p->run_cost);
     p->sample_share = muster_time_min(muster_time_since(left, p->reserve) / 3, p->sample_time);
+    if (p->sample_share < MUSTER_RATE_FAILURES * p->run_cost)
+        p->sample_share = 0; /* too few runs to give a rate */
 }
 
 static bool is_out_of_time(void *cookie, const struct muster_jobs_range *range)
@@ -77,9 +83,7 @@ static void run_try(void *cookie, uint64_t seed, struct muster_run_result *resul
     memset(result, 0, sizeof *result);
     result->scenario = i;
     result->seed = seed;
-    muster_watchdog_begin(&p->arena);
     muster_shrink_run_in_pool(p, &p->tries[i], &p->outcomes[i]);
-    muster_watchdog_end();
     const struct muster_shrink_outcome *o = &p->outcomes[i];
     if (o->cause == MUSTER_CAUSE_MACHINE)
         muster_run_result_fail(result, o->cause, o->property, o->text);
@@ -192,6 +196,7 @@ const struct muster_shrink_ops *muster_shrink_pool_open(struct muster_shrink_poo
 {
     if (!p->say)
         p->say = warnx;
+    muster_cache_open();
     p->reserve = p->sample_share = 0;
     p->is_late = false;
     p->outcomes = muster_subprocess_share(SHARED);

@@ -53,6 +53,9 @@ struct muster_shrink_pool {
     /* Private. */
     bool is_late;
     muster_dur reserve, sample_share; /* of the time that is left; 0 before the first batch */
+    /* Set by the caller. */
+    bool uses_snapshots; /* if they are open; then it must confirm the result from scratch */
+    muster_dur (*time_left)(const struct muster_shrink_pool *p); /* a further limit; may be null */
 };
 
 /* Open a pool. The caller has set its fields; the rest is zero. Returns the table for

@@ -3,6 +3,7 @@
 #include "sim/runner/snapshots.h"
 
 #include "sim/luck.h"
+#include "sim/runner/run_costs.h"
 #include "sim/world/world_inside.h"
 
 #include <errno.h>
@@ -46,6 +47,7 @@ static struct keepers {
     pid_t parent;
     size_t size;
     bool checks_all;
+    _Atomic bool is_tested; /* a run has been repeated only to test its snapshot */
     _Atomic uint64_t requests, used, equal, missed;
     _Atomic uint32_t refusal_count;
     uint32_t reported, count;
@@ -298,6 +300,7 @@ static bool run_in_keeper(const struct muster_snapshot_job *job, void *result)
     bool has_run = false;
     if (!k)
         return false;
+    const muster_dur before = k->cpu;
     k->seed = job->seed;
     k->run = job->run;
     memcpy(k->data, job->data, job->size);
@@ -307,6 +310,7 @@ static bool run_in_keeper(const struct muster_snapshot_job *job, void *result)
         refuse(job->scenario, "the process that held it was killed, or ran out of memory");
         return false;
     }
+    muster_costs_add_cpu(job->purpose, (int64_t)muster_time_since(k->cpu, before));
     if (has_run)
         memcpy(result, k->data, job->size);
     k->borrower = 0;
@@ -326,15 +330,24 @@ static void note_comparison(const struct muster_scenario *s, bool is_equal)
         refuse(s, reason);
 }
 
+static bool needs_repeat(const struct muster_snapshot_job *job, const void *result)
+{
+    const bool is_due = ++keepers->used >= CHECKED_RUN && !job->is_costly;
+    return job->agrees &&
+           (keepers->checks_all || (job->needs_repeat && job->needs_repeat(result)) ||
+            (is_due && !atomic_exchange(&keepers->is_tested, true)));
+}
+
 bool muster_snapshots_run(const struct muster_snapshot_job *job)
 {
     static _Alignas(max_align_t) char result[MUSTER_SNAPSHOT_JOB_MAX];
     const bool has_branched = job->scenario && run_in_keeper(job, result);
-    if (has_branched && ++keepers->used != CHECKED_RUN && !keepers->checks_all &&
-        !(job->needs_repeat && job->needs_repeat(result))) {
+    if (has_branched && !needs_repeat(job, result)) {
         memcpy(job->data, result, job->size);
         return true;
     }
+    if (has_branched && job->repeats)
+        job->repeats(job->data, result);
     job->run(job->data, job->text, NULL);
     if (has_branched)
         note_comparison(job->scenario, job->agrees(job->data, result));
@@ -423,9 +436,4 @@ muster_dur muster_snapshots_cpu(void)
     for (uint32_t i = 0; i < keepers->count; i++)
         cpu += keepers->at[i].cpu;
     return cpu;
-}
-
-uint64_t muster_snapshots_used(void)
-{
-    return keepers ? keepers->used : 0;
 }

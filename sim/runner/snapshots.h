@@ -13,7 +13,7 @@
 #define MUSTER_SIM_RUNNER_SNAPSHOTS_H
 
 #include "sim/runner/jobs.h"
-#include "sim/world/shared_start.h"
+#include "sim/world/run_order.h"
 
 #define MUSTER_SNAPSHOT_JOB_MAX (128 << 10) /* bytes */
 
@@ -30,8 +30,6 @@ void muster_snapshots_report(void);
 void muster_snapshots_abandon(pid_t worker);
 /* The CPU time of the keepers in ns; 0 in other processes, and once they are closed. */
 muster_dur muster_snapshots_cpu(void);
-/* How many runs have started from a snapshot. */
-uint64_t muster_snapshots_used(void);
 
 /* ---- in a worker ---- */
 
@@ -48,8 +46,13 @@ struct muster_snapshot_job {
     size_t size;
     /* Whether a result from a snapshot must be confirmed from scratch. Null: none must. */
     bool (*needs_repeat)(const void *data);
-    /* After such a repeat: false blames the snapshot, and these programs get no further ones. */
+    /* After a repeat: false blames the snapshot, and these programs get no further ones. Null: the
+     * job is never repeated. */
     bool (*agrees)(void *data, const void *from_snapshot);
+    enum muster_purpose purpose; /* of the first run */
+    bool is_costly;              /* so a later job tests the snapshots instead */
+    /* Called before a repeat, with `data` as it was before the first run. May be null. */
+    void (*repeats)(void *data, const void *from_snapshot);
 };
 
 /* Run a job from a snapshot if it can have one, and from scratch otherwise, or to confirm it, or to

@@ -5,6 +5,7 @@ sim_sources += files(
   'broken_assumptions.c',
   'change_config.c',
   'config_choices.c',
+  'control.c',
   'document_parts.c',
   'entry_trigger.c',
   'exchange_cluster.c',

@@ -289,40 +289,13 @@ bool shrink_may_remove_nodes(const struct search *s)
     return true;
 }
 
-/* Appends an entry that only defines the fault's `as`, if the fault has `at` and a selector. */
-static void append_name_of(const struct muster_doc *fault, struct muster_doc *list,
-                           struct muster_memory *m)
+bool shrink_names_at_event(const struct search *s)
 {
-    static const char *const selectors[] = {"crash", "pause", "slow", "stall", "stop",
-                                            "reset", "clock", "exec", "on",    NULL};
-    const struct muster_doc *nodes = NULL;
-    for (const char *const *key = selectors; *key && !nodes; key++)
-        nodes = muster_doc_get(fault, *key);
-    if (!nodes || !text_of(fault, "as") || !text_of(fault, "at"))
-        return;
-    struct muster_doc *entry = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    muster_doc_append(entry, "at", muster_doc_get(fault, "at"), m);
-    muster_doc_append(entry, "name", nodes, m);
-    muster_doc_append(entry, "as", muster_doc_get(fault, "as"), m);
-    muster_doc_append(list, NULL, entry, m);
-}
-
-const struct muster_doc *shrink_without_faults(const struct search *s,
-                                               const struct muster_doc *root,
-                                               struct muster_memory *m)
-{
-    struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
-    struct muster_doc *control = muster_doc_without(root, WORDS("timeline", "lenient"), m);
-    for (const struct muster_doc *one = muster_doc_child(muster_doc_get(root, "timeline"), 0); one;
-         one = one->next)
-        if (is_kept(s, one) || is_input(one) || muster_doc_get(one, "name"))
-            muster_doc_append(list, NULL, one, m);
-        else if (s->goal.expectation)
-            append_name_of(one, list, m);
-    if (list->first)
-        muster_doc_append(control, "timeline", list, m);
-    muster_doc_append_text(control, "lenient", "true", m);
-    return control;
+    for (const struct muster_doc *one = first_item(s); one; one = one->next)
+        if (text_of(one, "as") && shrink_waits(one) && !is_kept(s, one) &&
+            !muster_doc_get(one, "name"))
+            return true;
+    return false;
 }
 
 /* Without `until`, faults end as in the fuzzer, unless a check may count on the time after them. */

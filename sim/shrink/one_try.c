@@ -3,14 +3,15 @@
 #include "core/base/crc32c.h"
 #include "sim/shrink/one_try.h"
 
+#include "sim/control.h"
 #include "sim/hosts.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/shrink/recent_events.h"
 #include "sim/shrink/symptom.h"
 #include "sim/system.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
 #include "sim/world/private_traits.h"
-#include "sim/world/run_order.h"
 #include "sim/world/stall_places.h"
 
 #include <inttypes.h>
@@ -18,9 +19,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define POISON 0xa5
-
-struct observer {
+struct muster_try_observer {
+    const struct muster_scenario *scenario;
+    struct muster_memory *memory;
     struct muster_shrink_outcome *outcome;
     struct muster_signature signature;
     const uint32_t *item_of; /* index of the item, by entry of the scenario */
@@ -81,7 +82,7 @@ static uint32_t count_items(const struct muster_scenario *s, uint32_t *item_of)
     return items;
 }
 
-static void keep_sampled_stall(const struct observer *x, const struct muster_scenario *s,
+static void keep_sampled_stall(const struct muster_try_observer *x, const struct muster_scenario *s,
                                const struct muster_record *r)
 {
     uint32_t i = 0;
@@ -100,9 +101,9 @@ static void keep_sampled_stall(const struct observer *x, const struct muster_sce
         x->outcome->stalls[used] = 0;
 }
 
-static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+void muster_try_record(void *observer, const struct muster_world *w, const struct muster_record *r)
 {
-    struct observer *x = cookie;
+    struct muster_try_observer *x = observer;
     struct muster_shrink_outcome *o = x->outcome;
     o->failed_at = r->time; /* in case the process dies while it handles this record */
     muster_signature_record(&x->signature, r);
@@ -148,7 +149,7 @@ static uint32_t find_expectation(const struct muster_scenario *s, struct muster_
 }
 
 /* Count the operators' changes. An entry that was never triggered changed nothing. */
-static uint32_t count_changes(const struct muster_scenario *s, const struct observer *x)
+static uint32_t count_changes(const struct muster_scenario *s, const struct muster_try_observer *x)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->entry_count; i++) {
@@ -206,12 +207,12 @@ static uint32_t symptom_of(const struct muster_scenario *s, const struct muster_
     return muster_crc32c(0, symptom, strlen(symptom));
 }
 
-static void copy_verdict(const struct observer *x, struct muster_world *w)
+static void copy_verdict(const struct muster_try_observer *x, struct muster_world *w,
+                         const struct muster_verdict v)
 {
     struct muster_shrink_outcome *o = x->outcome;
     const struct muster_scenario *s = muster_world_scenario(w);
-    struct muster_verdict v;
-    muster_world_finish(w, &v);
+    o->hash = v.hash;
     o->code = (int32_t)v.code;
     o->cause = v.cause;
     memcpy(o->identity, v.identity, sizeof o->identity);
@@ -246,10 +247,10 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
         muster_signature_write(&x->signature, s, o->property, o->text, o->signature);
 }
 
-static void find_idle(const struct observer *x, const struct muster_scenario *s,
-                      const struct muster_arena *a, struct muster_memory *m)
+static void find_idle(const struct muster_try_observer *x, const struct muster_arena *a)
 {
-    uint8_t *deeds = muster_memory_take(m, s->entry_count + 1);
+    const struct muster_scenario *s = x->scenario;
+    uint8_t *deeds = muster_memory_take(x->memory, s->entry_count + 1);
     muster_world_entries(a, deeds);
     for (uint32_t i = 0; i < MUSTER_SHRINK_ITEMS_MAX; i++)
         x->outcome->idle[i] = i < x->outcome->items;
@@ -258,39 +259,43 @@ static void find_idle(const struct observer *x, const struct muster_scenario *s,
             x->outcome->idle[x->item_of[i]] = false;
 }
 
-void muster_shrink_run_loaded(const struct muster_scenario *s, const struct muster_shrink_try *t,
-                              struct muster_arena *a, struct muster_shared_start *start,
-                              struct muster_shrink_outcome *o)
+struct muster_try_observer *muster_try_observe(const struct muster_scenario *s,
+                                               struct muster_shrink_outcome *o,
+                                               struct muster_memory *m)
 {
-    struct muster_memory memory = {0};
-    uint32_t *item_of = muster_memory_take(&memory, (s->entry_count + 1) * sizeof *item_of);
-    struct observer x = {.outcome = o, .item_of = item_of, .fired = MUSTER_SHRINK_ITEMS_MAX};
-    x.fired_record = muster_memory_take(&memory, (s->entry_count + 1) * sizeof *x.fired_record);
+    uint32_t *item_of = muster_memory_take(m, (s->entry_count + 1) * sizeof *item_of);
+    struct muster_try_observer *x = muster_memory_take(m, sizeof *x);
+    *x = (struct muster_try_observer){s, m, o, .item_of = item_of,
+                                      .fired = MUSTER_SHRINK_ITEMS_MAX};
+    x->fired_record = muster_memory_take(m, (s->entry_count + 1) * sizeof *x->fired_record);
     o->items = count_items(s, item_of);
     o->members = s->members;
     o->knows_its_limits =
         muster_system_of(s)->bounded_liveness && muster_system_of(s)->shrink_constraints;
     if (!(muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS))
-        x.recent = muster_memory_take(&memory, sizeof *x.recent);
+        x->recent = muster_memory_take(m, sizeof *x->recent);
     for (uint32_t i = 0; i < s->members; i++)
         snprintf(o->name[i], sizeof o->name[i], "%s", s->names[i]);
     for (uint32_t i = 0; i < MUSTER_SHRINK_ITEMS_MAX; i++)
         o->item[i].at = MUSTER_NEVER;
     o->loaded = true;
-    const struct muster_run_order order = {s, t->seed, a, start, POISON, on_record, &x,
-                                           .until = t->until};
-    const struct muster_run_end end = muster_run_execute(&order, NULL);
+    return x;
+}
+
+void muster_try_conclude(struct muster_try_observer *x, struct muster_run_end end,
+                         const struct muster_verdict *v)
+{
+    struct muster_shrink_outcome *o = x->outcome;
     if (!end.world) {
         o->code = MUSTER_RUN_INTERNAL;
         o->cause = MUSTER_CAUSE_MEMORY;
         snprintf(o->text, sizeof o->text, "the simulation does not fit into its arena");
     } else {
-        copy_verdict(&x, end.world);
+        copy_verdict(x, end.world, *v);
         if (end.is_cut_short)
             o->code = MUSTER_RUN_PASSED;
-        find_idle(&x, s, a, &memory);
+        find_idle(x, muster_world_arena(end.world));
     }
-    muster_memory_free(&memory);
 }
 
 struct muster_scenario *muster_shrink_load(const struct muster_shrink_try *t,
@@ -323,8 +328,21 @@ void muster_shrink_run(const struct muster_shrink_try *t, const struct muster_re
                        struct muster_arena *a, struct muster_shrink_outcome *o)
 {
     struct muster_scenario *s = muster_shrink_load(t, registry, o);
-    if (s)
-        muster_shrink_run_loaded(s, t, a, NULL, o);
+    if (!s)
+        return;
+    struct muster_memory m = {0};
+    struct muster_verdict v;
+    const struct muster_scenario run =
+        t->is_control ? muster_without_added_faults(s, muster_finding_own_entries(s->root, &m), &m)
+                      : *s;
+    struct muster_try_observer *x = muster_try_observe(&run, o, &m);
+    const struct muster_run_order order = {&run, t->seed, a, NULL, MUSTER_TRY_POISON,
+                                           muster_try_record, x, .until = t->until};
+    const struct muster_run_end end = muster_run_execute(&order, NULL);
+    if (end.world)
+        muster_world_finish(end.world, &v);
+    muster_try_conclude(x, end, &v);
+    muster_memory_free(&m);
     muster_scenario_free(s);
 }
 

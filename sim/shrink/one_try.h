@@ -1,18 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The two halves of muster_shrink_run. */
+/* The parts of muster_shrink_run, for callers that carry out the run themselves. */
 #ifndef MUSTER_SIM_SHRINK_ONE_TRY_H
 #define MUSTER_SIM_SHRINK_ONE_TRY_H
 
 #include "sim/shrink/search.h"
-#include "sim/world/shared_start.h"
+#include "sim/world/run_order.h"
 
-/* Initializes *o. Null if the try must not run; else the caller frees the result. */
+#define MUSTER_TRY_POISON 0xa5 /* of the arena */
+
+/* Initializes *o. Null if the try must not run; else the caller frees the result. The scenario
+ * still has its faults, even if the try is a control. */
 struct muster_scenario *muster_shrink_load(const struct muster_shrink_try *t,
                                            const struct muster_registry *registry,
                                            struct muster_shrink_outcome *o);
-/* start: as for muster_world_start. */
-void muster_shrink_run_loaded(const struct muster_scenario *s, const struct muster_shrink_try *t,
-                              struct muster_arena *a, struct muster_shared_start *start,
-                              struct muster_shrink_outcome *o);
+
+/* Fills in an outcome, which is zeroed or has just been initialized. The observer lives in *m. */
+struct muster_try_observer *muster_try_observe(const struct muster_scenario *s,
+                                               struct muster_shrink_outcome *o,
+                                               struct muster_memory *m);
+/* A muster_record_sink; its cookie is the observer. */
+void muster_try_record(void *observer, const struct muster_world *w, const struct muster_record *r);
+/* v: of the finished world, if there is one. */
+void muster_try_conclude(struct muster_try_observer *x, struct muster_run_end end,
+                         const struct muster_verdict *v);
 
 #endif

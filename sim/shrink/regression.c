@@ -76,7 +76,9 @@ static bool extend(struct search *s, const struct muster_doc *root, bool is_fina
             .size = strlen(text),
             .seed = (s->best.try.seed + offset) % MUSTER_INTEGER_MAX,
             .events_max = s->goal.events_max,
-            .limits = s->goal.limits};
+            .limits = s->goal.limits,
+            .is_impatient = s->goal.is_impatient,
+            .skips_controls = s->goal.skips_controls};
     }
     const uint32_t ran =
         ops->sample(ops->cookie, tries, BATCH, fails_alike, &s->goal, is_final, hits);

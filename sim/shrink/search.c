@@ -4,6 +4,7 @@
 
 #include "config/yaml/document_write.h"
 #include "sim/hosts.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/scenario/time_option.h"
 
 #include <assert.h>
@@ -56,6 +57,7 @@ static void set_try(const struct search *s, struct candidate *c, uint64_t seed)
     c->try.limits = s->goal.limits;
     c->try.until = s->goal.until;
     c->try.is_impatient = s->goal.is_impatient;
+    c->try.skips_controls = s->goal.skips_controls;
     c->try.seed = seed;
     c->try.text = muster_document_write(c->root, &style, &c->memory, &c->try.size);
 }
@@ -148,32 +150,31 @@ static uint32_t run_batch(struct search *s, struct muster_shrink_outcome *o)
     return found < count ? index[found] : s->count;
 }
 
+/* A control that cannot load or finish proves nothing, so it counts as failed. */
 static bool is_unexcused(const void *cookie, const struct muster_shrink_outcome *o)
 {
     const struct goal *goal = cookie;
-    if (!o->loaded)
-        return goal->expectation; /* nothing shows that it holds without the faults */
-    return muster_shrink_fails(o) && strcmp(o->property, goal->excused) != 0;
+    if (muster_shrink_fails(o))
+        return strcmp(o->property, goal->excused) != 0;
+    return !o->loaded || (o->code != MUSTER_RUN_PASSED && o->cause != MUSTER_CAUSE_UNEXERCISED);
 }
 
-/* The control run. If it fails, *o says how; if there is no time for it, it fails without a
- * property. Most steps change only faults, and share one. */
+/* The control run. If it fails, *o says how; if there is no time for it, *o is unchanged. Most
+ * steps change only faults, so the caller need simulate their control only once. */
 static bool fails_without_faults(struct search *s, const struct candidate *c,
                                  struct muster_shrink_outcome *o)
 {
     struct muster_memory m = {0};
     const struct muster_shrink_ops *ops = s->request->ops;
-    const struct muster_document_style style = {0};
-    const struct muster_doc *root = shrink_without_faults(s, c->root, &m);
-    struct muster_shrink_try try = {.seed = c->try.seed, .limits = MUSTER_SHRINK_ANY};
-    try.text = muster_document_write(root, &style, &m, &try.size);
+    const struct muster_finding key = {"control", s->goal.property, "control"};
+    const struct muster_doc *root = muster_finding_set(c->root, &key, s->bounds.own_entries, &m);
+    struct muster_shrink_try try = {
+        .seed = c->try.seed, .limits = MUSTER_SHRINK_ANY, .is_control = true};
+    try.text = muster_document_write(root, &(struct muster_document_style){0}, &m, &try.size);
     const uint64_t runs = s->stats.runs;
-    memset(o->property, 0, sizeof o->property);
-    bool fails = hash_of(&try) != s->passed_without_faults &&
-                 (ops->run(ops->cookie, &try, 1, is_unexcused, &s->goal, o, &s->stats.runs) == 0 ||
-                  (s->stats.runs == runs && ops->over(ops->cookie)));
-    if (!fails)
-        s->passed_without_faults = hash_of(&try);
+    const bool fails =
+        ops->run(ops->cookie, &try, 1, is_unexcused, &s->goal, o, &s->stats.runs) == 0 ||
+        (s->stats.runs == runs && ops->over(ops->cookie));
     muster_memory_free(&m);
     return fails;
 }
@@ -435,10 +436,12 @@ static bool remove_irrelevant_keys(struct search *s, struct muster_memory *m)
 
 static void run_first_control(struct search *s)
 {
-    struct muster_shrink_outcome o = {.loaded = true};
-    if (fails_without_faults(s, &s->best, &o))
-        memcpy(s->goal.excused, o.loaded ? o.property : s->goal.property, sizeof o.property);
-    s->goal.needs_fault = strcmp(s->goal.excused, s->goal.property) != 0;
+    struct muster_shrink_outcome o = {0};
+    if (fails_without_faults(s, &s->best, &o) && muster_shrink_fails(&o))
+        memcpy(s->goal.excused, o.property, sizeof o.property);
+    s->goal.needs_fault = strcmp(s->goal.excused, s->goal.property) != 0 &&
+                          !(s->goal.expectation && shrink_names_at_event(s));
+    s->goal.skips_controls = s->goal.needs_fault && s->request->takes_shortcuts;
 }
 
 static void run_rounds(struct search *s, bool is_slow, struct muster_memory *m)
@@ -452,32 +455,16 @@ static void run_rounds(struct search *s, bool is_slow, struct muster_memory *m)
     s->is_in_rounds = false;
 }
 
-/* Whether the goal is met by this scenario, which then is the best one. */
-static bool take(struct search *s, const struct muster_doc *root, uint64_t seed, bool is_impatient)
+/* Most of a hang's run is the wait for recovery, so only the caller's last run gets all of it. But
+ * the symptom may show only late in that wait, and then no impatient try succeeds. */
+static bool shrink_impatiently(struct search *s, struct muster_memory *m)
 {
-    s->goal.is_impatient = is_impatient;
-    s->goal.until = 0;
-    shrink_offer_root(s, root, seed);
-    return shrink_take_first(s) >= 0;
-}
-
-/* Most of a hang's run is the wait for recovery, so only the result gets the whole of it. False,
- * with the search as it was, if that result turns out to be merely slow. */
-static bool shrink_hang(struct search *s, struct muster_memory *m)
-{
-    const struct muster_doc *root = muster_doc_copy(s->best.root, NULL, 0, m);
-    const uint64_t seed = s->best.try.seed;
-    const struct goal goal = s->goal;
-    if (!s->outcome.has_hung || !take(s, root, seed, true)) {
-        s->goal = goal;
-        return false;
-    }
-    run_rounds(s, true, m);
-    if (take(s, s->best.root, s->best.try.seed, false))
-        return true;
-    s->goal = goal;
-    (void)take(s, root, seed, false);
-    return false;
+    const uint64_t accepted = s->stats.accepted;
+    s->goal.is_impatient = s->request->takes_shortcuts && s->outcome.has_hung;
+    if (s->goal.is_impatient)
+        run_rounds(s, true, m);
+    s->goal.is_impatient = s->stats.accepted > accepted;
+    return s->goal.is_impatient;
 }
 
 /* False if no step is safe. An expectation must fail by itself, and hold without faults: otherwise
@@ -492,8 +479,10 @@ static bool prepare_steps(struct search *s, struct muster_memory *m)
         run_first_control(s);
     if (!s->goal.expectation || s->goal.needs_fault)
         return true;
-    if (s->goal.warnings > warnings) /* the other expectations use a name */
-        (void)take(s, root, s->request->seed, false);
+    if (s->goal.warnings > warnings) { /* the other expectations use a name */
+        shrink_offer_root(s, root, s->request->seed);
+        (void)shrink_take_first(s);
+    }
     return false;
 }
 
@@ -510,7 +499,7 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
         s->bounds = shrink_bounds_of(s, &own);
         const bool more = prepare_steps(s, &own);
         const bool is_slow = shrink_runs_programs(muster_doc_get(s->best.root, "cluster"));
-        if (more && !(is_slow && shrink_hang(s, &own)))
+        if (more && !(is_slow && shrink_impatiently(s, &own)))
             run_rounds(s, is_slow, &own);
         s->stats.complete = !s->over && !request->ops->over(request->ops->cookie);
         s->goal.until = 0; /* other seeds may fail later */
@@ -519,6 +508,7 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
         shrink_finish(s, memory, ret);
     }
     ret->outcome = s->outcome;
+    ret->is_impatient = s->best.try.is_impatient;
     ret->rate = s->rate;
     ret->stats = s->stats;
     muster_memory_free(&s->best.memory);

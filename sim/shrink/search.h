@@ -116,6 +116,7 @@ struct muster_shrink_outcome {
     char identity[MUSTER_IDENTITY_SIZE];
     uint32_t traits; /* of the property */
     bool has_hung;   /* the run gave up waiting for recovery */
+    uint64_t hash;   /* of the run */
 };
 
 /* A scenario and a seed to run it with. */
@@ -127,6 +128,8 @@ struct muster_shrink_try {
     uint32_t limits; /* MUSTER_SHRINK_*: the features that it may have; with others it is not run */
     muster_time until; /* a run that has not failed by then counts as passed; 0: it runs on */
     bool is_impatient; /* it gives up early in the wait for recovery */
+    bool is_control;     /* it runs without the faults that are not among `finding.own_entries` */
+    bool skips_controls; /* it has a control of its own, so lost items need no other */
 };
 
 /* Load and run a try in the arena, which is reset before. If the code under test crashes, so does
@@ -178,6 +181,9 @@ struct muster_shrink_request {
     /* Signatures of results that the caller will discard, so that their rate is not measured. Ends
      * with null; may be null. */
     const char *const *duplicates;
+    /* Tries of real programs may give up early and skip their controls. The caller must then
+     * confirm the result with a whole run, whose message may differ in its times. */
+    bool takes_shortcuts;
 };
 
 /* How often a scenario with real programs fails. All zero for other scenarios. */
@@ -194,6 +200,7 @@ struct muster_shrink_result {
     struct muster_shrink_outcome outcome; /* outcome of the last run */
     struct muster_shrink_stats stats;
     struct muster_shrink_rate rate;
+    bool is_impatient; /* `outcome` is that of a try that gave up early */
 };
 
 /* Shrink a scenario. Returns 0, also if the budget was spent; the result is then the best one so

@@ -30,7 +30,7 @@ struct goal {
     muster_dur quiet;   /* … after at least so long without a fault … */
     uint32_t members;   /* … and with no larger share of the members down than `down` of these */
     uint32_t changes;   /* for liveness: at least so many */
-    bool is_impatient; /* the tries are */
+    bool is_impatient, skips_controls; /* as in a try */
     char crash[MUSTER_SIGNATURE_SIZE]; /* of an assert, or an abort with a message; else empty */
 };
 
@@ -63,7 +63,6 @@ struct search {
     struct muster_shrink_stats stats;
     bool over;
     bool is_in_rounds; /* whose tries are all optional */
-    uint64_t passed_without_faults;        /* hash of the latest such try */
     uint64_t failed_try[FAILED_TRIES_MAX]; /* their hashes; 0: unused */
     /* For real programs: the scenario before and after entries were first removed; else null. */
     const struct muster_doc *stage[STAGES];
@@ -122,11 +121,8 @@ bool shrink_is_milder_without(const struct muster_doc *key, const struct muster_
 /* The earliest time to which a fault at `at` may move. */
 muster_time shrink_earliest(const struct search *s, const struct muster_doc *item, muster_time at);
 bool shrink_may_remove_nodes(const struct search *s);
-/* A copy of a scenario without the faults that steps may remove, and without their healing.
- * It may not load, if it uses a name that only such a fault defines. */
-const struct muster_doc *shrink_without_faults(const struct search *s,
-                                               const struct muster_doc *root,
-                                               struct muster_memory *m);
+/* Whether a fault that steps may remove names its nodes at an event, which may need that fault. */
+bool shrink_names_at_event(const struct search *s);
 
 /* rename_nodes.c: rename or remove nodes. */
 struct renaming {

@@ -117,6 +117,28 @@ struct muster_trace_writer *muster_trace_rewrite(const struct muster_trace *t,
     return muster_trace_writer_start(output, &h);
 }
 
+void muster_trace_append(struct muster_trace_writer *w, const struct muster_trace *t, size_t first,
+                         size_t end)
+{
+    for (size_t i = first; i < end; i++) {
+        const struct muster_record *r = muster_trace_at(t, i);
+        muster_trace_writer_append(w, r, r->process == MUSTER_NOBODY ? NULL : t->names[r->process]);
+    }
+}
+
+int muster_trace_close_like(struct muster_trace_writer *w, const struct muster_trace *t)
+{
+    const struct muster_trace_end last_line = {.verdict = t->verdict,
+                                               .hash = t->hash,
+                                               .records = t->count,
+                                               .property = t->property,
+                                               .text = t->text,
+                                               .evidence = t->evidence,
+                                               .failed_at = t->failed_at,
+                                               .failed_record = t->property ? t->failed_record : 0};
+    return muster_trace_writer_close(w, t->complete ? &last_line : NULL);
+}
+
 void muster_trace_record_whole(void *writer, const struct muster_world *w,
                                const struct muster_record *r)
 {

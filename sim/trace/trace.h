@@ -186,6 +186,12 @@ struct muster_trace_writer *muster_trace_rewrite(const struct muster_trace *t,
                                                  const struct muster_trace_output *output,
                                                  bool compact);
 
+/* Append the records of a verified trace from index `first` to before `end`. */
+void muster_trace_append(struct muster_trace_writer *w, const struct muster_trace *t, size_t first,
+                         size_t end);
+/* Close a writer with the last line of a trace, if that has one. Returns 0 or -errno. */
+int muster_trace_close_like(struct muster_trace_writer *w, const struct muster_trace *t);
+
 /* The first difference that a replay or a comparison found. */
 struct muster_divergence {
     bool found;

@@ -2,6 +2,7 @@
 /* Waits for recovery after `duration`: see overtime.h. */
 #include "sim/world/overtime.h"
 
+#include "sim/control.h"
 #include "sim/history/workload.h"
 #include "sim/verb.h"
 #include "sim/world/calm.h"
@@ -95,6 +96,11 @@ bool overtime_has_begun(const struct muster_world *w)
     return w->overtime && w->end > w->scenario->duration;
 }
 
+bool overtime_has_had_fault(const struct muster_world *w)
+{
+    return w->overtime && w->overtime->first_fault != MUSTER_NEVER;
+}
+
 muster_dur overtime_patience(const struct muster_scenario *s)
 {
     const struct muster_stretch stretch = muster_stretch_of(s->root);
@@ -141,6 +147,22 @@ bool overtime_is_impaired(const struct muster_world *w)
 static bool stays_down(const struct process *x)
 {
     return !x->removed && layers_value(x->layers, NODE_DOWN, false);
+}
+
+/* Without a workload, nothing shows where the set-up ends. */
+void overtime_note_entry(struct muster_world *w, uint32_t entry)
+{
+    struct overtime *x = w->overtime;
+    if (!x)
+        return;
+    const struct muster_scenario *s = w->scenario;
+    const enum muster_entry_role role = muster_entry_role(s, &s->timeline[entry]);
+    const bool is_set_up = s->workload && !x->has_served;
+    if (role == MUSTER_ROLE_NAME || (role == MUSTER_ROLE_COMMAND && is_set_up))
+        return;
+    x->first_fault = muster_time_min(x->first_fault, w->now);
+    if (role == MUSTER_ROLE_COMMAND)
+        x->late_command = entry + 1;
 }
 
 void overtime_note_fault(struct muster_world *w, uint32_t entry)
@@ -300,7 +322,7 @@ static bool awaits_progress(struct muster_world *w)
     if (s->luck_count > 0)
         return false; /* a counterexample must end where the model checker's run did */
     x->last_step = x->last_step ? x->last_step : w->now;
-    if (w->now >= x->last_step + overtime_patience(s))
+    if (overtime_is_overdue(w, x->last_step))
         return false;
     bool waits = x->awaits_commands && x->stage == OVERTIME_PASSED && !overtime_excuse(w);
     for (struct recovery_condition *c = x->conditions; c; c = c->next) {
@@ -382,6 +404,17 @@ void overtime_finish(struct muster_world *w)
         (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
                           "a liveness property held only after `duration`; `recovery: true` "
                           "allows that, and `false` forbids it", 0);
+}
+
+void overtime_add_caveat(struct muster_world *w)
+{
+    char text[OVERTIME_TEXT_SIZE];
+    assert(w->failed);
+    if (!w->overtime || !w->overtime->caveat[0])
+        return;
+    (void)snprintf(text, sizeof text, "%s; %s", w->verdict.text, w->overtime->caveat);
+    w->failed = false;
+    world_fail(w, w->verdict.cause, w->verdict.property, text, w->verdict.mark);
 }
 
 const char *overtime_unexercised(const struct muster_world *w, const struct muster_property *p)

@@ -18,6 +18,7 @@
 #ifndef MUSTER_SIM_WORLD_OVERTIME_H
 #define MUSTER_SIM_WORLD_OVERTIME_H
 
+#include "sim/world/flood_guard.h"
 #include "sim/world/majority_wait.h"
 
 #define OVERTIME_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
@@ -83,7 +84,10 @@ enum overtime_waiver {
 /* In the world's arena. */
 struct overtime {
     enum overtime_stage stage;
-    muster_time first_fault;       /* MUSTER_NEVER: none so far */
+    muster_time first_fault;       /* or command that is no set-up; MUSTER_NEVER: none so far */
+    uint32_t late_command;         /* 1 + the index of the latest such command; 0: none */
+    bool has_served;               /* a request of the workload has succeeded */
+    char caveat[400];              /* what a control run adds to a failure at the end of the run */
     char text[OVERTIME_TEXT_SIZE]; /* why the run has not passed */
     struct {
         uint32_t index;
@@ -104,6 +108,7 @@ struct overtime {
         char text[OVERTIME_TEXT_SIZE];
     } deferred;
     struct majority_wait majority;
+    struct flood_guard flood;
     const struct muster_waits *waits; /* of the programs, from their host; else null */
     bool is_trial;      /* see OVERTIME_TRIAL */
     bool gave_up_early; /* see overtime_is_overdue */
@@ -120,7 +125,8 @@ extern const struct muster_property muster_recovery_property, muster_finally_pro
 
 /* Sets w->overtime if the scenario can wait. False if the arena is full. */
 bool overtime_create(struct muster_world *w);
-/* A timeline entry has acted. */
+/* A timeline entry is about to fire, and then has acted. */
+void overtime_note_entry(struct muster_world *w, uint32_t entry);
 void overtime_note_fault(struct muster_world *w, uint32_t entry);
 /* Call this when the run reaches w->end. Returns true if it has moved that further. */
 bool overtime_extend(struct muster_world *w);
@@ -140,8 +146,11 @@ bool overtime_spares(const struct muster_world *w, uint32_t node);
 void overtime_defer(struct muster_world *w, const struct muster_property *p, const char *text);
 /* Call this once all properties have ended. */
 void overtime_finish(struct muster_world *w);
+/* Append `caveat` to the message of a run that has failed. */
+void overtime_add_caveat(struct muster_world *w);
 bool overtime_found_degraded(const struct muster_world *w); /* its `is_degraded`, if it has one */
 bool overtime_has_begun(const struct muster_world *w);
+bool overtime_has_had_fault(const struct muster_world *w); /* see `first_fault` */
 /* How long a run waits for recovery, and for one command of `finally`. */
 muster_dur overtime_patience(const struct muster_scenario *s);
 /* Whether a run that is stuck since the end of its faults must fail now. An impatient scenario does

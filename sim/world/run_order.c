@@ -2,9 +2,15 @@
 /* See run_order.h. */
 #include "sim/world/run_order.h"
 
-#include <assert.h>
+#include "sim/world/overtime.h"
+#include "sim/world/world_inside.h"
 
 #define SLICE MUSTER_MILLISECOND /* of virtual time, between looks at the real clock */
+
+const struct muster_arena *muster_world_arena(const struct muster_world *w)
+{
+    return w->arena;
+}
 
 struct muster_run_end muster_run_execute(const struct muster_run_order *order,
                                          muster_time (*real_clock)(void))
@@ -13,6 +19,10 @@ struct muster_run_end muster_run_execute(const struct muster_run_order *order,
     struct muster_world *w =
         muster_world_start(order->arena, order->poison, order->scenario, order->seed, order->start,
                            order->sink, order->cookie);
+    if (w)
+        w->question = order->question;
+    if (w && w->overtime)
+        w->overtime->flood.baseline = order->baseline;
     const muster_time last = order->until ? order->until : MUSTER_NEVER;
     /* Computing takes no virtual time, so a run can last for hours. */
     const muster_time deadline = order->patience ? real_clock() + order->patience : 0;

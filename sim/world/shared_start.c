@@ -4,6 +4,7 @@
 
 #include "sim/history/workload.h"
 #include "sim/luck.h"
+#include "sim/world/scenario_hash.h"
 #include "sim/world/world_inside.h"
 
 struct shared_record {
@@ -14,46 +15,18 @@ struct shared_record {
 
 /* ---- keys ---- */
 
-static uint64_t mix(uint64_t key, const char *text, uint64_t number)
-{
-    struct muster_random r = muster_random_named(key, text ? text : "", number);
-    return muster_random_next(&r);
-}
-
-static uint64_t mix_document(uint64_t key, const struct muster_doc *node)
-{
-    if (!node)
-        return key;
-    key = mix(mix(key, node->key, node->kind), node->text, node->children);
-    for (const struct muster_doc *child = node->first; child; child = child->next)
-        key = mix_document(key, child);
-    return key;
-}
-
-/* Records name an entry by its index. */
-static uint64_t mix_entry(uint64_t key, const struct muster_scenario *s, uint32_t index)
-{
-    const struct muster_entry *e = &s->timeline[index];
-    key = mix(mix(mix(key, e->text, index), "", e->binding), "", e->optional);
-    const struct muster_doc *timeline = muster_doc_get(s->root, "timeline");
-    for (const struct muster_doc *item = timeline->first; item; item = item->next)
-        if (item->mark.line == e->mark.line && item->mark.column == e->mark.column)
-            key = mix_document(key, item);
-    return key;
-}
-
 /* The end of the load and a stretch count only if they come before this time. */
 static uint64_t mix_load(uint64_t key, const struct muster_scenario *s, muster_time until)
 {
     if (muster_stretch_of(s->root).at < until)
-        key = mix_document(key, muster_doc_get(s->root, "stretch"));
+        key = muster_hash_document(key, muster_doc_get(s->root, "stretch"));
     if (!s->workload)
         return key;
     const struct muster_doc *section = muster_doc_get(s->root, "workload");
     for (const struct muster_doc *one = section->first; one; one = one->next)
         if (strcmp(one->key, "until") != 0)
-            key = mix_document(key, one);
-    return mix(key, "", muster_time_min(s->workload->until, until));
+            key = muster_hash_document(key, one);
+    return muster_hash_mix(key, "", muster_time_min(s->workload->until, until));
 }
 
 static bool is_replaced(const char *section)
@@ -82,27 +55,27 @@ uint64_t muster_shared_start_key(const struct muster_scenario *s, uint64_t seed,
         s->entry_count > MUSTER_SHARED_ENTRIES_MAX ||
         (s->change_count > changes && s->changes[changes].at < until))
         return 0;
-    uint64_t key = mix(mix(seed, "", until), "", host->start_variant(s));
-    key = mix(key, "", store_needs_image(s));
+    uint64_t key = muster_hash_mix(muster_hash_mix(seed, "", until), "", host->start_variant(s));
+    key = muster_hash_mix(key, "", store_needs_image(s));
     if (changes > 0)
-        key = mix(mix(key, "", s->changes[0].at), "", s->changes[0].seed);
+        key = muster_hash_mix(muster_hash_mix(key, "", s->changes[0].at), "", s->changes[0].seed);
     if (s->expect_count > 0) /* for their default times */
-        key = mix(key, "", s->duration);
+        key = muster_hash_mix(key, "", s->duration);
     key = mix_load(key, s, until);
     for (const struct muster_doc *section = s->root->first; section; section = section->next)
         if (!is_replaced(section->key))
-            key = mix_document(key, section);
+            key = muster_hash_document(key, section);
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (s->timeline[i].at < until)
-            key = mix_entry(key, s, i);
+            key = muster_hash_entry(key, s, i);
     return key | 1;
 }
 
 uint64_t muster_shared_start_family(const struct muster_scenario *s)
 {
     const struct muster_doc *cluster = muster_doc_get(s->root, "cluster");
-    return mix_document(mix_document(0, muster_doc_get(cluster, "config")),
-                        muster_doc_get(cluster, "groups"));
+    return muster_hash_document(muster_hash_document(0, muster_doc_get(cluster, "config")),
+                                muster_doc_get(cluster, "groups"));
 }
 
 /* ---- the shared part ---- */

@@ -117,8 +117,7 @@ void timeline_fire(struct muster_world *w, const struct event *due)
         schedule_entry(w, entry, w->quiet_until, EV_ENTRY, cause)->arg[0] = subject;
         return;
     }
-    if (w->overtime && e->verb != MUSTER_DO_NAME)
-        w->overtime->first_fault = muster_time_min(w->overtime->first_fault, w->now);
+    overtime_note_entry(w, entry);
     state->skipped |= state->active;
     if (state->active)
         return; /* `whenever`: not again while it is active */

@@ -9,6 +9,7 @@
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/overtime.h"
 #include "sim/world/private_traits.h"
+#include "sim/world/question.h"
 #include "sim/world/steering.h"
 #include "sim/world/world_inside.h"
 
@@ -36,6 +37,15 @@ bool steering_finish(struct muster_world *w, muster_time until)
             end_property(w, i);
     }
     return !w->failed;
+}
+
+void world_check_history_so_far(struct muster_world *w)
+{
+    for (uint32_t i = 0; w->recorder && i < w->use_count && !w->failed; i++) {
+        w->judging = i;
+        if (w->use[i].in_force)
+            muster_history_check_so_far(w);
+    }
 }
 
 const char *muster_unexercised_reason(const struct muster_world *w, uint32_t property)
@@ -78,9 +88,12 @@ static void judge_warnings(struct muster_world *w)
 /* All final checks come first, so that an unexercised property hides no violation. */
 static void finish_properties(struct muster_world *w)
 {
+    const bool had_failed = w->failed;
     for (uint32_t i = 0; i < w->use_count && !w->failed; i++)
         end_property(w, i);
     overtime_finish(w);
+    if (w->failed && !had_failed)
+        overtime_add_caveat(w);
     for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
         const struct use *u = &w->use[i];
         const bool must_fail =
@@ -111,11 +124,34 @@ static void judge_expected_failure(struct muster_world *w)
     }
 }
 
+struct muster_question *muster_world_next_question(struct muster_world *w)
+{
+    if (!w->outside || w->stopped)
+        return NULL;
+    if (!w->is_closed)
+        w->host->close(w->outside);
+    w->is_closed = true;
+    return w->host->conclude ? w->host->conclude(w->outside) : NULL;
+}
+
+enum muster_failure_cause muster_world_answer(struct muster_world *w, struct muster_question *q)
+{
+    struct muster_verdict v;
+    assert(w->question == q && q->answer == MUSTER_OPEN);
+    if (w->outside && q->observe)
+        q->observe(w->outside, q->data);
+    w->failed = true; /* nothing else about this run needs checking */
+    muster_world_finish(w, &v);
+    q->answer = v.code == MUSTER_RUN_PASSED ? MUSTER_ANSWERED : MUSTER_UNFINISHED;
+    (void)snprintf(q->problem, sizeof q->problem, "%.*s", (int)sizeof q->problem - 1, v.text);
+    return v.cause;
+}
+
 void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
 {
     if (!w->stopped) {
-        if (w->outside)
-            w->host->close(w->outside);
+        for (struct muster_question *q; (q = muster_world_next_question(w));)
+            q->answer = MUSTER_SKIPPED;
         w->stopped = true;
         expect_finish(w); /* each of these does nothing if the run has failed */
         finish_properties(w);

@@ -250,7 +250,7 @@ struct muster_world {
     muster_time end;
     muster_time calm_since; /* end of the last fault so far and of its consequences */
     muster_time repeated_exec_at; /* the last repeat of an `exec`, which calm_since leaves out */
-    bool failed, stopped;
+    bool failed, is_closed, stopped; /* closed: its host has ended the nodes */
     struct steering steering;
     struct muster_verdict verdict;
     const struct muster_property *identified; /* see world_identify */
@@ -303,6 +303,7 @@ struct muster_world {
     muster_time quiet_until;   /* no timeline entry fires before this */
     const struct muster_host *host;
     void *outside; /* the state of a host that runs the members itself; null: they run here */
+    struct muster_question *question; /* that this run answers for another; null: none */
     muster_record_sink sink;
     void *sink_cookie;
     struct muster_effects *effects; /* scratch, not part of a snapshot */

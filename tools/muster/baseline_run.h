@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs a seed without its timeline, to learn what its programs normally print. */
+/* Runs a seed without its faults, to learn what its programs normally print. */
 #ifndef MUSTER_TOOLS_MUSTER_BASELINE_RUN_H
 #define MUSTER_TOOLS_MUSTER_BASELINE_RUN_H
 

@@ -7,6 +7,7 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/external_tool.h"
+#include "sim/runner/run_judge.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/trace/stored_failure.h"
 #include "sim/world/overtime.h"
@@ -176,7 +177,12 @@ static enum muster_failure_cause run_trial(struct trials *x, enum trial trial)
     if (loaded) {
         struct muster_scenario s = *loaded;
         relax(&s, trial, &x->memory);
-        (void)muster_runner_once(&x->runner.first, &s, x->s->seed_first, on_record, x, &verdict);
+        /* The scenario as it is written has passed, which is control enough. */
+        const struct muster_run_order order = {&s, x->s->seed_first, &x->runner.first,
+                                               .sink = on_record, .cookie = x,
+                                               .purpose = MUSTER_FOR_BASELINE,
+                                               .skipped = UINT32_MAX};
+        (void)muster_judge_run(&order, &verdict);
     }
     muster_scenario_free(loaded);
     return verdict.cause;

@@ -112,7 +112,8 @@ void muster_failure_repeat(struct muster_report_failure *f, uint64_t seed,
                            const struct muster_scenario *s, const char *trace, bool compact,
                            const struct muster_story_look *look)
 {
-    replace_text(&f->story, muster_repeat_run(s, seed, trace, compact, look));
+    replace_text(&f->story, f->trace[0] && look ? muster_repeat_story(s, seed, f->trace, look)
+                                                : muster_repeat_run(s, seed, trace, compact, look));
     if (trace && access(trace, R_OK) == 0)
         replace_text(&f->trace, strdup(trace));
 }

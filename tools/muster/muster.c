@@ -3,6 +3,7 @@
 #include "config/node/policy_registry.h"
 #include "reports/report.h"
 #include "sim/runner/crash_site.h"
+#include "sim/runner/run_judge.h"
 #include "sim/scenario/document_parts.h"
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/lost_reader.h"
@@ -163,6 +164,7 @@ static int dispatch(const struct muster_command *c, int argc, char **argv,
                                   join_lists((const void *const *)built->properties,
                                              (const void *const *)added->properties)};
     int code = MUSTER_EXIT_INTERNAL;
+    muster_judge_open();
     if (all.processes && all.properties)
         code = c->run(&o, &all);
     else

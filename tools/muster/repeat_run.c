@@ -7,6 +7,7 @@
 #include "sim/runner/finding_file.h"
 #include "tools/muster/repeat_run.h"
 #include "sim/runner/jobs.h"
+#include "sim/runner/run_cache.h"
 #include "sim/runner/subprocess.h"
 #include "sim/runner/temporary_file.h"
 #include "sim/runner/watchdog.h"
@@ -22,7 +23,6 @@
 #include <unistd.h>
 
 #define STORY_RECORDS_MAX 1000000 /* of a longer run without a trace file no story is told */
-#define PAYLOAD_KEPT      1024    /* bytes, in a trace that must fit in memory */
 #define FINDING_TRACE_MIB 64
 #define EXIT_CUT          99 /* of a child whose trace has reached its limit */
 
@@ -62,6 +62,20 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         _exit(is_cut ? EXIT_CUT : 0); /* guards clean up, as after an interrupt */
 }
 
+/* Only the records are taken, because the header names the scenario's files. */
+static _Noreturn void copy_and_exit(struct repetition *x, const struct muster_trace *cached)
+{
+    if (x->in_memory && cached->count > STORY_RECORDS_MAX) {
+        drop_trace(x);
+        exit(0);
+    }
+    muster_trace_append(x->writer, cached, 0, cached->count);
+    const bool is_cut = x->limit > 0 && muster_trace_writer_size(x->writer) >= x->limit;
+    if (muster_trace_close_like(x->writer, cached) != 0)
+        unlink(x->trace);
+    exit(is_cut ? EXIT_CUT : 0);
+}
+
 static _Noreturn void run_child(struct repetition *x, uint64_t seed)
 {
     struct muster_arena arena;
@@ -70,6 +84,10 @@ static _Noreturn void run_child(struct repetition *x, uint64_t seed)
     x->writer = muster_trace_create_as(x->trace, x->scenario, seed, x->compact);
     if (x->writer && x->limit > 0)
         muster_trace_writer_limit(x->writer, x->limit);
+    const struct muster_trace *cached =
+        x->writer && x->until == MUSTER_NEVER ? muster_cache_find_trace(x->scenario, seed) : NULL;
+    if (cached)
+        copy_and_exit(x, cached);
     if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) == 0 &&
         muster_runner_once(&arena, x->scenario, seed, on_record, x, &v) && x->writer &&
         muster_trace_close(x->writer, &v) != 0)
@@ -98,15 +116,13 @@ static struct muster_trace *temporary_trace(const struct muster_scenario *s, uin
 {
     static struct muster_diagnostics ignored;
     struct muster_temporary_file file;
-    struct muster_scenario with_payloads = *s;
-    with_payloads.trace_payloads = PAYLOAD_KEPT;
-    if (is_short && muster_service_is_virtual(s) && !muster_doc_get(s->root, "trace_payloads"))
-        s = &with_payloads;
     if (!(is_short ? muster_temporary_file_open(&file) : muster_temporary_file_open_large(&file)))
         return NULL;
     const struct repetition x = {
         .scenario = s, .trace = file.path, .in_memory = is_short, .compact = true, .until = until};
     const bool has_ended = muster_wait_unless_interrupted(start_repetition(x, seed)) != -1;
+    if (has_ended && until == MUSTER_NEVER && muster_cache_reserve_trace(s) > 0)
+        muster_cache_add_trace(s, seed, &file); /* a report may follow the story */
     struct muster_trace *t = has_ended ? muster_trace_file_verified(file.path, &ignored) : NULL;
     muster_temporary_file_close(&file);
     return t;
@@ -160,18 +176,21 @@ static bool write_trace(struct repetition x, uint64_t seed)
     return false;
 }
 
+char *muster_repeat_story(const struct muster_scenario *s, uint64_t seed, const char *trace,
+                          const struct muster_story_look *look)
+{
+    static struct muster_diagnostics ignored;
+    struct muster_trace *t = trace ? muster_trace_file_verified(trace, &ignored) : NULL;
+    return draw_story(
+        s, t ? t : temporary_trace(s, seed, MUSTER_NEVER, !muster_service_is_virtual(s)), look);
+}
+
 char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
                         bool compact, const struct muster_story_look *look)
 {
-    static struct muster_diagnostics ignored;
     const struct repetition x = {
         .scenario = s, .trace = trace, .compact = compact, .until = MUSTER_NEVER};
     if (trace && !write_trace(x, seed))
         trace = NULL;
-    if (!look)
-        return NULL;
-    return draw_story(s,
-                      trace ? muster_trace_file_verified(trace, &ignored)
-                            : temporary_trace(s, seed, MUSTER_NEVER, !muster_service_is_virtual(s)),
-                      look);
+    return look ? muster_repeat_story(s, seed, trace, look) : NULL;
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Repeats a run, in a child process, because it may crash. */
+/* Gets the trace of a run: from the cache, or by repeating the run in a child process, because it
+ * may crash. */
 #ifndef MUSTER_TOOLS_REPEAT_RUN_H
 #define MUSTER_TOOLS_REPEAT_RUN_H
 
@@ -10,6 +11,10 @@
  * there is none. */
 char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
                         bool compact, const struct muster_story_look *look);
+
+/* The same for a run that has written its trace already. */
+char *muster_repeat_story(const struct muster_scenario *s, uint64_t seed, const char *trace,
+                          const struct muster_story_look *look);
 
 /* Returns its verified trace, which the caller frees, or null. The run is cut off after `until`.
  * The trace has network payloads, unless the scenario turns them off. */

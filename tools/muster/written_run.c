@@ -144,6 +144,7 @@ enum muster_jobs_end muster_written_run(struct muster_written_run *x,
         .run = x,
         .request = request,
         .runner.tally = x->tally,
+        .runner.checks_only_failures = request->is_checked_later,
         .first = request->seed ? *request->seed : s->seed_first,
         .last = request->seed ? *request->seed : s->seed_last,
         .deadline =

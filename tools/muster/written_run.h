@@ -17,6 +17,7 @@ struct muster_written_request {
     bool (*is_known)(void *cookie, const struct muster_scenario *s,
                      const struct muster_run_result *failure);
     void *cookie;
+    bool is_checked_later; /* the search tests determinism, so no seed that passes runs twice */
 };
 
 struct muster_written_run {

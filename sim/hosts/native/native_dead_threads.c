@@ -6,6 +6,7 @@
  * says if the node ends with fewer threads than it had then, and than in the control run. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/control.h"
 #include "sim/hosts/command/thread_death.h"
 #include "sim/runner/external_tool.h"
 #include "sim/supervisor/thread_states.h"
@@ -72,16 +73,16 @@ void native_dead_threads_finish(struct native_node *n)
 
 /* ---- the verdict ---- */
 
-/* One for each node. The process of a variant ends right after this, and frees nothing. */
-static const void *take_census(const struct native_run *run)
+/* ret: one for each node. */
+static void take_census(const void *host, void *ret)
 {
-    struct dead_threads *all = muster_memory_need(run->scenario->members * sizeof *all);
+    const struct native_run *run = host;
+    struct dead_threads *all = ret;
     for (uint32_t p = 0; p < run->scenario->members; p++) {
         const struct dead_threads *own = run->node[p].now.dead_threads;
         all[p] = own ? *own : (struct dead_threads){0};
         all[p].survivors = muster_supervisor_error() ? 0 : muster_supervisor_count_spawned((int)p);
     }
-    return all;
 }
 
 static bool is_suspect(const struct native_node *n)
@@ -118,14 +119,14 @@ void native_dead_threads_judge(struct native_run *run)
         has_suspect |= is_suspect(&run->node[p]);
     if (!has_suspect || run->world->failed || run->world->overtime->is_trial)
         return;
-    struct muster_scenario calm = native_without_faults(run);
-    calm.duration = run->world->now; /* a thread may have died in the wait for recovery */
-    calm.final_count = run->scenario->final_count;
-    struct dead_threads *control = muster_memory_take(&run->memory, members * sizeof *control);
-    const struct native_variant variant = {&calm, take_census, members * sizeof *control};
-    if (!native_run_variant(run, &variant, control))
-        return;
-    for (uint32_t p = 0; p < members; p++)
+    struct muster_question ask = {MUSTER_ASK_DEAD_THREADS,
+                                  muster_without_faults(run->scenario, &run->memory),
+                                  .size = members * sizeof(struct dead_threads),
+                                  .observe = take_census};
+    ask.scenario.duration = run->world->now; /* a thread may have died in the wait for recovery */
+    ask.scenario.final_count = run->scenario->final_count;
+    const struct muster_question *q = native_ask(run, &ask);
+    for (uint32_t p = 0; p < members && q && q->answer == MUSTER_ANSWERED; p++)
         if (is_suspect(&run->node[p]))
-            report(&run->node[p], &control[p]);
+            report(&run->node[p], (const struct dead_threads *)q->data + p);
 }

@@ -7,6 +7,7 @@
 #include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/listeners.h"
 #include "sim/world/network.h"
+#include "sim/world/overtime.h"
 
 /* ---- packets ---- */
 
@@ -186,6 +187,6 @@ void native_on_record(void *self, const struct muster_record *r)
                 run->entry->verb != MUSTER_DO_EXEC)
                 warn_if_setting_up(run, p);
         native_coverage_fired(run->entry);
-        run->saw_fault |= run->entry->verb != MUSTER_DO_NAME;
+        run->saw_fault = overtime_has_had_fault(run->world);
     }
 }

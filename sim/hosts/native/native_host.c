@@ -13,7 +13,6 @@
 #include "sim/hosts/native/native_replies.h"
 #include "sim/hosts/native/native_sustained_load.h"
 #include "sim/hosts/native/native_test_nodes.h"
-#include "sim/hosts/native/native_verdict_cache.h"
 #include "sim/hosts/native/native_workload.h"
 #include "sim/luck.h"
 #include "sim/scenario/finding_key.h"
@@ -213,6 +212,9 @@ static void run_until(void *self, muster_time until)
     while (!native_inspect_poll(run, false) &&
            muster_outside_run(w, muster_time_min(native_now(), until)) && native_now() < until &&
            !native_inspect_poll(run, false)) {
+        flood_guard_poll(w);
+        if (w->failed)
+            break;
         native_faults_settle(run);
         native_failpoints_update(run);
         native_redis_acknowledge(run);
@@ -330,19 +332,22 @@ static void close_run(void *self)
         close_trace(x);
     native_redis_close(run);
     native_collect_save(run);
-    native_items_judge(run);
-    if (run->workload)
-        native_retries_judge(run);
-    if (run->load)
-        native_load_judge(run);
-    native_dead_threads_judge(run);
     if (!x->is_branch)
         guard_close_folder(&run->folder);
+}
+
+static struct muster_question *conclude_run(void *self)
+{
+    struct native_run *run = self;
+    struct muster_question *open = native_next_question(run);
+    if (open)
+        return open;
+    run->world->outside = NULL;
     free(run->files.at);
     free(run->requests.at);
     muster_memory_free(&run->memory);
-    free(x);
-    w->outside = NULL;
+    free(self);
+    return NULL;
 }
 
 /* ---- the table ---- */
@@ -416,9 +421,9 @@ void muster_native_register(void)
     host.record = native_on_record;
     host.run = run_until;
     host.close = close_run;
+    host.conclude = conclude_run;
     muster_supervisor_on_memory_short = muster_memory_short;
     (void)native_java_was_seen();
-    native_verdict_cache_open();
     muster_host_register(&host);
     (void)muster_system_register(&system);
 }

@@ -8,6 +8,7 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/inert_text.h"
+#include "sim/control.h"
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
@@ -16,6 +17,7 @@
 #include "sim/hosts/native/native_sustained_load.h"
 #include "sim/runner/external_tool.h"
 #include "sim/world/calm.h"
+#include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -384,9 +386,24 @@ void native_items_see(struct native_run *run, const struct muster_supervisor_eve
 
 /* ---- commands that go wrong without faults ---- */
 
-static const void *loss_of(const struct native_run *run)
+static void observe_loss(const void *run, void *loss)
 {
-    return &run->items;
+    *(struct native_loss *)loss = ((const struct native_run *)run)->items;
+}
+
+/* What is lost without faults. Null if that is not known, or not yet. */
+static const struct native_loss *loss_in_control(struct native_run *run)
+{
+    if (!run->saw_fault || !muster_has_faults(run->scenario))
+        return &run->items;
+    const struct muster_question *q = native_ask(
+        run, &(struct muster_question){MUSTER_ASK_LOST_ITEMS,
+                                       muster_without_faults(run->scenario, &run->memory),
+                                       .size = sizeof run->items, .observe = observe_loss});
+    if (q && q->answer == MUSTER_UNFINISHED)
+        muster_remark(run->world, false, "`write` and `read` could not be checked without faults, "
+                                         "because that run fails: %s", q->problem);
+    return q && q->answer == MUSTER_ANSWERED ? q->data : NULL;
 }
 
 void native_items_judge(struct native_run *run)
@@ -399,18 +416,21 @@ void native_items_judge(struct native_run *run)
         "`read` prints no acknowledged id even without faults. Check that `write` stores `$ID` and "
         "fails on an error, and that `read` prints it as plain text, without paging. If visibility "
         "is delayed, raise `workload.within`";
-    struct native_loss loss = run->items;
+    struct overtime *x = run->world->overtime;
     const bool lacks_write = muster_workload_awaits_write(run->world) && run->write_error &&
-                             run->world->overtime->stage == OVERTIME_NOT_RECOVERED;
-    if ((loss.missing == 0 && !lacks_write) || run->world->failed)
+                             x->stage == OVERTIME_NOT_RECOVERED;
+    if ((run->items.missing == 0 && !lacks_write) || run->world->failed)
         return;
-    const struct muster_scenario calm = native_without_faults(run);
-    const struct native_variant control = {&calm, loss_of, sizeof loss};
-    if (run->saw_fault && !native_run_variant(run, &control, &loss))
+    const struct native_loss *loss = loss_in_control(run);
+    if (!loss || (loss->missing == 0 && (run->items.missing > 0 || !loss->has_last_write_failed)))
         return;
-    if (loss.missing > 0)
-        reject(run, run->scenario->workload->read, loss.missing < loss.acknowledged ? some : all);
-    else if (run->items.missing == 0 && loss.has_last_write_failed)
+    if (x->late_command > 0)
+        (void)snprintf(x->caveat, sizeof x->caveat,
+                       "this needs no other fault than `exec` entries such as %s",
+                       run->scenario->timeline[x->late_command - 1].text);
+    else if (loss->missing > 0)
+        reject(run, run->scenario->workload->read, loss->missing < loss->acknowledged ? some : all);
+    else
         reject(run, run->scenario->workload->write,
                muster_tool_format(&run->memory, "writes end up failing even without faults: %s",
                                   run->write_error));

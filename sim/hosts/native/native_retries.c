@@ -10,8 +10,10 @@
  * control run without the final checks. */
 #include "sim/hosts/native/native_workload.h"
 
+#include "sim/control.h"
 #include "sim/hosts/native/native_sustained_load.h"
 #include "sim/world/calm.h"
+#include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -119,6 +121,7 @@ void native_retries_note(struct native_run *run, const struct native_worker *x, 
 {
     if (x->role != WORKER_LOAD)
         return;
+    run->world->overtime->has_served |= !problem;
     native_load_ended(run, x->command, started, problem);
     struct majority_command *c = &run->world->overtime->majority.command[x->command];
     c->began = muster_time_max(c->began, problem ? 0 : started);
@@ -183,17 +186,17 @@ static size_t records_size(const struct native_run *run)
     return sizeof(struct command_record) * count_commands(run) * (run->scenario->members + 1);
 }
 
-static const void *records_of(const struct native_run *run)
+static void observe_records(const void *host, void *ret)
 {
-    return run->workload->records;
+    const struct native_run *run = host;
+    memcpy(ret, run->workload->records, records_size(run));
 }
 
-/* Replace into->records with those of a variant of the scenario. */
-static bool run_variant(const struct native_run *run, const struct muster_scenario *s,
-                        const struct native_workload *into)
+static const struct muster_question *ask(struct native_run *run, enum muster_topic topic,
+                                         struct muster_scenario s)
 {
-    const struct native_variant variant = {s, records_of, records_size(run), into->is_control};
-    return native_run_variant(run, &variant, into->records);
+    return native_ask(run, &(struct muster_question){topic, s, .size = records_size(run),
+                                                     .observe = observe_records});
 }
 
 static bool has_retried_after_checks(const struct native_run *run)
@@ -224,27 +227,39 @@ static void note_waivers(const struct native_run *run)
     }
 }
 
+static void waive_owed(const struct native_run *run)
+{
+    struct overtime *x = run->world->overtime;
+    for (uint32_t i = 0; i < count_commands(run); i++)
+        if (find_owed(run, i))
+            waive_as_spent(x, i);
+    if (x->late_command > 0)
+        muster_remark(run->world, false, "a workload command also stops succeeding with no other "
+                                         "fault than `exec` entries such as %s",
+                      run->scenario->timeline[x->late_command - 1].text);
+}
+
 static void judge_owed(struct native_run *run)
 {
-    const struct muster_scenario calm = native_without_faults(run);
-    struct native_workload results = {muster_memory_take(&run->memory, records_size(run)),
-                                      .is_control = true};
-    struct native_run *control = muster_memory_take(&run->memory, sizeof *control);
+    const struct muster_question *q =
+        ask(run, MUSTER_ASK_SPENT_COMMANDS, muster_without_faults(run->scenario, &run->memory));
+    if (!q)
+        return;
+    struct native_workload results = {q->data, .is_control = true};
+    const struct native_run control = {run->world, run->scenario, .workload = &results};
     char text[OVERTIME_TEXT_SIZE];
     uint32_t i = 0;
-    control->scenario = run->scenario;
-    control->world = run->world;
-    control->workload = &results;
-    if (!run_variant(run, &calm, &results))
-        return;
-    while (i < count_commands(run) && !is_due_to_faults(run, control, i))
+    while (i < count_commands(run) && !(q->answer == MUSTER_ANSWERED
+                                            ? is_due_to_faults(run, &control, i)
+                                            : find_owed(run, i) != NULL))
         i++;
     if (i == count_commands(run)) {
-        while (i-- > 0)
-            if (find_owed(run, i))
-                waive_as_spent(run->world->overtime, i);
+        waive_owed(run);
         return;
     }
+    if (q->answer == MUSTER_UNFINISHED)
+        muster_remark(run->world, false, "the workload could not be checked without faults, "
+                                         "because that run fails: %s", q->problem);
     const struct command_record *owed = find_owed(run, i);
     assert(owed);
     const char *failure = owed->failure;
@@ -260,10 +275,17 @@ void native_retries_judge(struct native_run *run)
     struct muster_world *w = run->world;
     struct muster_scenario unchecked = *run->scenario;
     unchecked.final_count = 0;
-    if (w->failed || w->now < w->end || w->scenario->recovery == MUSTER_RECOVERY_WAIVED)
+    if (!run->workload || w->failed || w->now < w->end ||
+        w->scenario->recovery == MUSTER_RECOVERY_WAIVED)
         return;
-    if (has_retried_after_checks(run) && !run_variant(run, &unchecked, run->workload))
-        return;
+    if (has_retried_after_checks(run)) {
+        const struct muster_question *q = ask(run, MUSTER_ASK_WITHOUT_FINALS, unchecked);
+        if (!q)
+            return;
+        if (q->answer != MUSTER_SKIPPED)
+            run->workload->records = q->data;
+        w->overtime->gave_up_early |= unchecked.is_impatient; /* that run may have */
+    }
     native_retries_tick(run);
     note_waivers(run);
     if (has_begun(w) && w->overtime->awaits_commands)

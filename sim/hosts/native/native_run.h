@@ -12,6 +12,7 @@
 #include "sim/redis/server/resp.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/world/outside.h"
+#include "sim/world/question.h"
 
 #define NATIVE_FIRST_PORT 8001 /* PORT of the first node */
 #define NATIVE_REDIS_PORT 6379
@@ -173,6 +174,10 @@ struct native_run {
         bool has_last_write_failed;
     } items;
     bool is_collecting; /* the world has ended, but programs and Redis run on */
+    struct {
+        struct muster_question *asked[MUSTER_TOPICS], *open; /* each may be null */
+        uint32_t checks;                                     /* that need no further answer */
+    } questions;
 };
 
 /* ---- native_records.c ---- */
@@ -305,22 +310,13 @@ void native_items_see(struct native_run *run, const struct muster_supervisor_eve
 /* Fail the run if reads or writes go wrong even without faults. The supervisor must be closed. */
 void native_items_judge(struct native_run *run);
 
-/* ---- native_control.c ---- */
+/* ---- native_questions.c ---- */
 
-struct native_variant {
-    const struct muster_scenario *scenario;
-    const void *(*result)(const struct native_run *ended); /* the part that is wanted */
-    size_t size;                                           /* of that */
-    bool is_control;                                       /* as in struct native_workload */
-    struct load_measurement *measurement; /* of native_sustained_load.c; may be null */
-};
-/* The variant that this process runs, or null. */
-const struct native_variant *native_current_variant(void);
-/* The run's scenario without faults and checks. It lives as long as the run. */
-struct muster_scenario native_without_faults(struct native_run *run);
-/* Run a variant with the same seed in a child process, and copy its result to *ret. The supervisor
- * must be closed. Returns false after failing `run` if it could not be completed. */
-bool native_run_variant(const struct native_run *run, const struct native_variant *v, void *ret);
+/* Returns the settled question on that topic. Null: it is open, and the check must return. *q is
+ * copied, with its data, which is zeroed if it is null. */
+const struct muster_question *native_ask(struct native_run *run, const struct muster_question *q);
+/* Continue the checks that follow the supervisor's end. Null: they are complete. */
+struct muster_question *native_next_question(struct native_run *run);
 
 /* ---- native_clues.c: likely causes of a failure, for its summary ---- */
 

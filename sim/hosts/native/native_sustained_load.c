@@ -2,7 +2,7 @@
 /* See native_sustained_load.h. */
 #include "sim/hosts/native/native_sustained_load.h"
 
-#include "sim/hosts/native/native_verdict_cache.h"
+#include "sim/control.h"
 #include "sim/world/calm.h"
 #include "sim/world/goals.h"
 #include "sim/world/overtime.h"
@@ -98,11 +98,12 @@ static bool falls_short(struct tally t, struct tally usual, struct gap gap)
 void native_load_open(struct native_run *run)
 {
     const struct muster_workload *load = run->scenario->workload;
-    const struct native_variant *variant = native_current_variant();
+    const struct muster_question *q = run->world->question;
     if (!load || (load->command_count == 0 && !load->write))
         return;
     run->load = muster_memory_take(&run->memory, sizeof *run->load);
-    run->load->measurement = variant ? variant->measurement : NULL;
+    if (q && q->topic >= MUSTER_ASK_BRIEF_LOAD && q->topic <= MUSTER_ASK_LONG_CONTROL)
+        run->load->measurement = q->data;
     run->world->overtime->sustains_load = run->load->measurement != NULL;
 }
 
@@ -209,22 +210,21 @@ void native_load_tick(struct native_run *run)
 
 /* ---- repetitions ---- */
 
-static const void *measurement_of(const struct native_run *run)
+/* Ask for the order *m, and replace it by the result. Returns whether a wanted sample is left. */
+static bool measure(struct native_run *run, enum muster_topic topic, struct load_measurement *m)
 {
-    return run->load->measurement;
-}
-
-/* Carry out the order *m. Returns whether a wanted sample is left. */
-static bool measure(struct native_run *run, struct load_measurement *m)
-{
-    struct muster_scenario s = m->is_control ? native_without_faults(run) : *run->scenario;
-    struct muster_workload load = *s.workload;
-    const struct native_variant variant = {&s, measurement_of, sizeof *m, .measurement = m};
-    load.until = m->limit + m->probe_time;
-    s.workload = &load;
-    s.expect_count = 0;
-    if (!native_run_variant(run, &variant, m))
+    struct muster_question ask = {topic, *run->scenario, m, sizeof *m};
+    struct muster_workload *load = muster_memory_take(&run->memory, sizeof *load);
+    if (m->is_control)
+        ask.scenario = muster_without_faults(run->scenario, &run->memory);
+    *load = *run->scenario->workload;
+    load->until = m->limit + m->probe_time;
+    ask.scenario.workload = load;
+    ask.scenario.expect_count = 0;
+    const struct muster_question *q = native_ask(run, &ask);
+    if (!q || q->answer == MUSTER_SKIPPED)
         return false;
+    *m = *(const struct load_measurement *)q->data;
     if (!m->stopped) {
         muster_remark(run->world, false,
                       "recovery under load was not judged, because the run fails when its load "
@@ -252,17 +252,17 @@ static uint32_t find_gap(const struct comparison *c, struct gap gap)
 }
 
 /* Fill in *c. Returns false if that shows no gap. */
-static bool compare(struct native_run *run, const struct load_measurement *order,
-                    struct comparison *c)
+static bool compare(struct native_run *run, enum muster_topic topic,
+                    const struct load_measurement *order, struct comparison *c)
 {
     c->faulty = *order;
-    if (!measure(run, &c->faulty))
+    if (!measure(run, topic, &c->faulty))
         return false;
     c->control = *order;
     c->control.is_control = true;
     c->control.probe_time = 0;
     c->control.until = c->control.limit = c->faulty.stopped;
-    return measure(run, &c->control) && find_gap(c, HINT) < SOURCES;
+    return measure(run, topic + 1, &c->control) && find_gap(c, HINT) < SOURCES;
 }
 
 /* ---- the verdict ---- */
@@ -303,7 +303,7 @@ static bool applies(struct native_run *run)
         return false;
     if (s->workload->until < s->duration && s->workload->until <= world_undisturbed_since(w))
         return false; /* the load has ended before the faults */
-    return run->saw_fault && native_without_faults(run).entry_count < s->entry_count;
+    return run->saw_fault && muster_has_faults(s);
 }
 
 static void violate(struct muster_world *w, const char *text)
@@ -323,7 +323,6 @@ static void report_gap(const struct native_run *run, const struct comparison *c,
                                                    : "the service stays degraded",
                    (c->faulty.stopped - c->faulty.calm) / MUSTER_SECOND, permille(s->tally) / 10,
                    permille(c->control.sample[source].tally) / 10, s->failure);
-    native_verdict_cache_add(run, text);
     violate(run->world, text);
 }
 
@@ -341,6 +340,8 @@ void native_load_judge(struct native_run *run)
 {
     struct muster_world *w = run->world;
     const struct muster_scenario *s = run->scenario;
+    if (!run->load)
+        return;
     /* Requests succeed again by now, so no back-off is left to wait for. */
     const muster_dur patience = overtime_patience(s) - s->workload->stretch.by;
     const muster_time calm = world_undisturbed_since(w);
@@ -364,10 +365,7 @@ void native_load_judge(struct native_run *run)
                                 "judged while a node stays down or a link stays changed");
         return;
     }
-    const char *known = native_verdict_cache_find(run);
-    if (known)
-        violate(w, known);
-    if (known || !compare(run, &order, &c))
+    if (!compare(run, MUSTER_ASK_BRIEF_LOAD, &order, &c))
         return;
     if (s->is_impatient && find_gap(&c, LARGE) < SOURCES) {
         w->overtime->gave_up_early = true;
@@ -376,7 +374,7 @@ void native_load_judge(struct native_run *run)
         order.until = start + patience;
         order.size = FULL_SAMPLE;
         order.probe_time = 2 * patience;
-        if (!compare(run, &order, &c))
+        if (!compare(run, MUSTER_ASK_LONG_LOAD, &order, &c))
             return;
     }
     if (find_gap(&c, LARGE) < SOURCES)

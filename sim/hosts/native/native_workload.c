@@ -42,7 +42,8 @@ void native_workload_open(struct native_run *run)
     run->workload = muster_memory_take(&run->memory, sizeof all);
     all.records = muster_memory_take(
         &run->memory, sizeof *all.records * all.commands * (run->scenario->members + 1));
-    all.is_control = native_current_variant() && native_current_variant()->is_control;
+    all.is_control =
+        run->world->question && run->world->question->topic == MUSTER_ASK_SPENT_COMMANDS;
     *run->workload = all;
     for (uint32_t i = 0; load && i < all.commands; i++) {
         const struct muster_workload_command *c = &load->commands[i];

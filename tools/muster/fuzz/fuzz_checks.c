@@ -54,7 +54,8 @@ enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c)
             .jobs = x->request.jobs,
             .time = time / c->suite.count,
             .is_known = x->known_count > 0 ? is_known : NULL,
-            .cookie = x};
+            .cookie = x,
+            .is_checked_later = muster_runner_confirms(c->suite.at[i].scenario)};
         if (x->request.first <= x->request.last)
             end = muster_written_run(&c->written[i], &request);
         else /* it only merges or lists */

@@ -48,6 +48,13 @@ static void examine(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
     muster_trace_free(t);
 }
 
+static void announce(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    (void)x;
+    muster_search_progress_clear();
+    muster_options_say("found a failure of %s, and saved it as %s", f->property, f->path);
+}
+
 static bool is_only_counted(const struct muster_fuzz_finding *f)
 {
     return !f->same && !f->known && !f->path[0];
@@ -95,6 +102,16 @@ static void print_clues(const struct muster_fuzz_finding *f)
     muster_memory_free(&m);
 }
 
+/* Two crashes can have the same message. */
+static void print_identity(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    uint32_t alike = 0;
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        alike += x->findings[i].path[0] && strcmp(x->findings[i].property, f->property) == 0;
+    if (alike > 1 && f->identity[0])
+        muster_inert_printf(stdout, "    identity: %s\n", f->identity);
+}
+
 static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     char label[sizeof f->property + 32], rate[MUSTER_RATE_TEXT_SIZE];
@@ -113,6 +130,7 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
     muster_rate_describe(&f->rate, rate);
     print_indented(f->message);
+    print_identity(x, f);
     print_clues(f);
     muster_fuzz_print_faults(x, f);
     if (f->cause == MUSTER_CAUSE_SUPERVISOR)
@@ -201,6 +219,8 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     }
     if (x->failed == 0 && !c->quiet)
         muster_fuzz_print_untried(c);
+    if (c->verbose)
+        muster_fuzz_print_costs();
     muster_fuzz_total_shards(c);
     muster_report_duration(x->simulated, simulated, sizeof simulated);
     if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)
@@ -334,6 +354,7 @@ static int run_campaign(struct muster_fuzz_command *c)
     muster_budget_set(x->request.is_default_time ? 0 : x->request.time, x->request.cpu_time);
     look_for_outside_state(c);
     x->progress = c->quiet ? NULL : muster_search_progress_fuzz;
+    x->announce = c->quiet ? NULL : announce;
     muster_catch_interrupts();
     x->started = muster_runner_now();
     enum muster_jobs_end end = muster_fuzz_rerun_known(x);

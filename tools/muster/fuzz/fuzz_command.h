@@ -19,7 +19,7 @@ struct muster_fuzz_command {
     const char *coverage;      /* null: not written */
     const char *stock;         /* names of stock configs, with commas; null: all */
     uint32_t nodes;
-    bool quiet, lists_left_out;
+    bool quiet, verbose, lists_left_out;
     struct muster_warnings warnings;
     struct muster_left_out excluded[MUSTER_PLAN_EXCLUDED_MAX]; /* from any frame */
     struct muster_written_run *written; /* of each entry of `suite`; null: none has run */
@@ -65,6 +65,9 @@ void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c);
 void muster_fuzz_print_search(const struct muster_fuzz *x);
 /* The same as a JSON object, in *m. */
 const char *muster_fuzz_search_json(const struct muster_fuzz *x, struct muster_memory *m);
+/* Print where the simulations and the CPU time went; write that as a member of an open object. */
+void muster_fuzz_print_costs(void);
+void muster_fuzz_write_costs(FILE *out);
 
 /* finding_faults.c: print the timeline of a finding that has a file. */
 void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);

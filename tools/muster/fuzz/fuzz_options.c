@@ -83,6 +83,7 @@ const struct muster_option muster_fuzz_options[] = {
     {"--left-out", NULL, "first list the faults that each scenario never gets, and why",
      OWN(FLAG, lists_left_out)},
     MUSTER_STRICT_OPTION("fail on warnings; save a run that causes one as a finding"),
+    {"--verbose", NULL, "also print where the runs and the time went", "-v", OWN(FLAG, verbose)},
     {"--quiet", NULL, "print only findings and the campaign's warnings", "-q", OWN(FLAG, quiet)},
     MUSTER_CHANGE_OPTIONS(""),
     MUSTER_CLOCK_OPTION(MUSTER_VIRTUAL_CLOCK_HELP),

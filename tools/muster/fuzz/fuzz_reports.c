@@ -102,6 +102,7 @@ static void put_finding(FILE *out, const struct muster_fuzz *x, const struct mus
     put_text(out, "property", f->property);
     put_text(out, "outcome", outcome ? outcome : muster_report_verdict(f->code));
     put_text(out, "text", f->message);
+    put_text(out, "identity", f->identity);
     put_text(out, "strategy", muster_strategy_name(f->strategy));
     put_text(out, "path", path);
     put_text(out, "trace", failure->trace);
@@ -165,6 +166,8 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     struct muster_memory m = {0};
     fprintf(out, ",\n \"search\": %s", muster_fuzz_search_json(x, &m));
     muster_memory_free(&m);
+    fprintf(out, ",\n \"stopped\": %" PRIu64, x->floods);
+    muster_fuzz_write_costs(out);
     muster_fuzz_write_checks(out, c);
     muster_fuzz_write_shards(out, c);
     put_text(out, "problem", x->problem);

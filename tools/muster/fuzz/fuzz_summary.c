@@ -3,6 +3,8 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "reports/coverage_report.h"
+#include "sim/runner/budget.h"
+#include "sim/runner/run_costs.h"
 
 #include <inttypes.h>
 
@@ -70,4 +72,47 @@ const char *muster_fuzz_search_json(const struct muster_fuzz *x, struct muster_m
     if (fclose(out) != 0)
         muster_memory_short();
     return text;
+}
+
+/* ---- costs ---- */
+
+#define ROWS (MUSTER_PURPOSES + 1)
+
+/* The last row is the time outside of runs, and of runs that were abandoned. Returns the sum. */
+static muster_dur list_costs(struct muster_run_cost rows[static ROWS])
+{
+    muster_dur sum = 0;
+    for (enum muster_purpose i = 0; i < MUSTER_PURPOSES; i++) {
+        rows[i] = muster_cost_of(i);
+        sum += rows[i].cpu;
+    }
+    rows[ROWS - 1] = (struct muster_run_cost){0, muster_time_since(muster_budget_own_cpu(), sum)};
+    return sum + rows[ROWS - 1].cpu;
+}
+
+static const char *name_of_row(uint32_t i)
+{
+    return i < MUSTER_PURPOSES ? muster_purpose_names[i] : "other";
+}
+
+void muster_fuzz_print_costs(void)
+{
+    struct muster_run_cost rows[ROWS];
+    const muster_dur sum = list_costs(rows) + 1;
+    printf("%-12s %11s %11s %6s\n", "spent on", "simulations", "CPU time", "share");
+    for (uint32_t i = 0; i < ROWS; i++)
+        if (rows[i].runs > 0 || i == ROWS - 1)
+            printf("%-12s %11" PRIu64 " %9.1f s %5.0f%%\n", name_of_row(i), rows[i].runs,
+                   (double)rows[i].cpu / MUSTER_SECOND, 100.0 * (double)rows[i].cpu / (double)sum);
+}
+
+void muster_fuzz_write_costs(FILE *out)
+{
+    struct muster_run_cost rows[ROWS];
+    (void)list_costs(rows);
+    fputs(",\n \"costs\": {", out);
+    for (uint32_t i = 0; i < ROWS; i++)
+        fprintf(out, "%s\"%s\": {\"runs\": %" PRIu64 ", \"cpu_ns\": %" PRIu64 "}",
+                i > 0 ? ", " : "", name_of_row(i), rows[i].runs, rows[i].cpu);
+    fputc('}', out);
 }

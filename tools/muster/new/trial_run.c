@@ -5,6 +5,7 @@
 #include "sim/history/workload.h"
 #include "sim/hosts.h"
 #include "sim/hosts/command/command_process.h"
+#include "sim/runner/run_judge.h"
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/subprocess.h"
 #include "sim/scenario/stored_finding.h"
@@ -143,11 +144,10 @@ static void observe(struct muster_scenario *s, bool only_starts, struct trial *t
     s->trace_payloads = PAYLOAD_MAX;
     if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
         muster_memory_short();
-    const struct muster_run_end end = muster_run_execute(&order, muster_runner_now);
+    const struct muster_run_end end = muster_judge_run(&order, &verdict);
     if (!end.world)
         muster_memory_short();
     t->is_slow = end.is_cut_short && !x.is_done;
-    muster_world_finish(end.world, &verdict);
     if (!end.is_cut_short && verdict.code != MUSTER_RUN_PASSED)
         (void)snprintf(t->failure, sizeof t->failure, "%s", verdict.text);
 }

@@ -72,10 +72,12 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
         return;
     }
     x->runner.watch = muster_progress_record;
+    x->runner.keeps_passes = (x->request.verbose || x->request.shared.html) &&
+                             seed == x->scenarios[result->scenario].seed_first;
     muster_runner_run(&x->runner, s, seed, traced ? path : NULL, result);
     x->runner.watch = NULL;
     if (path && !traced && result->code != MUSTER_REPORT_PASSED)
-        muster_runner_run(&x->runner, s, seed, path, result);
+        muster_runner_trace(&x->runner, s, path, result);
     if (x->request.collect)
         muster_collect_run(x->request.collect, &x->suite, &x->runner.first, result);
     free(path);

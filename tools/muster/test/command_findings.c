@@ -192,6 +192,7 @@ static void stall_from_the_beginning(struct muster_finding_file *f)
     if (old && !muster_doc_equals(old, timeline)) {
         const char *body = muster_doc_yaml(muster_doc_with(s->root, "timeline", timeline, m), m);
         moved.text = muster_text_joined(muster_text_heading(f->text, m), body, m);
+        moved.failure.hash = 0; /* it is another run */
         if (muster_finding_confirm(&moved) && !muster_interrupted)
             f->text = moved.text;
     }
@@ -231,11 +232,10 @@ static bool save(const struct test_search *x, struct muster_finding_file *f)
 /* Run a finding with its output, and learn what it needs. */
 static void show(struct test_search *x, const struct test_case *c, struct muster_finding_file *f)
 {
-    struct muster_run_result again;
     struct muster_scenario *s = muster_scenario_of_text(f->path, f->text, x->registry, NULL);
     assert(s); /* it has run */
     if (!muster_interrupted)
-        (void)test_run(x, s->root, f->failure.seed, stdout, stderr, &again);
+        test_show_output(x, s, f->failure.seed);
     print_verdict("FLAKY", c, c->failure->seed, f->failure.text);
     print_clues(x, s->root, f->failure.seed);
     print_stalls(s, &f->shrunk, &x->memory);

@@ -7,6 +7,7 @@
 #include "sim/runner/budget.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/nearby_stalls.h"
+#include "sim/runner/run_cache.h"
 #include "sim/runner/snapshots.h"
 #include "sim/scenario/stored_finding.h"
 #include "tools/muster/search_progress.h"
@@ -137,30 +138,35 @@ struct seed_job {
     struct muster_run_result result;
 };
 
-static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+static void print_record(const struct test_audience *a, const struct muster_record *r,
+                         uint64_t seed, struct test_news *news)
 {
-    struct seed_job *job = cookie;
-    const struct test_audience *a = &job->audience;
     const bool is_error = r->arg[0] & (SERVICE_LINE_IS_STDERR | SERVICE_LINE_IS_STACK);
     FILE *out = r->kind == MUSTER_LOG_LINE && !is_error ? a->out : a->err;
-    job->stalls += r->kind == MUSTER_EVENT_THREAD_STALLED;
-    if (a->sink)
-        a->sink(a->cookie, w, r);
     if (!out)
         return;
     if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_DNS_LOOKUP)
-        job->news->may_have_clues = true;
+        news->may_have_clues = true;
     /* The command's own bytes are passed on, because `go test -json` and others parse them. */
     if (r->kind == MUSTER_LOG_LINE && r->data.size > 0)
         (void)fwrite(r->data.at, 1, r->data.size, out);
     if (r->kind == MUSTER_LOG_LINE && !(r->arg[0] & SERVICE_LINE_CONTINUES))
         (void)fputc('\n', out);
     /* Refused calls can explain only why the first run fails. */
-    if ((r->kind == MUSTER_EVENT_OBSTACLE && muster_world_seed(w) == TEST_PLAIN_SEED) ||
+    if ((r->kind == MUSTER_EVENT_OBSTACLE && seed == TEST_PLAIN_SEED) ||
         r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_WARNING)
         muster_inert_printf(out, "muster: note: %.*s\n", (int)r->data.size,
                             (const char *)r->data.at);
     (void)fflush(out);
+}
+
+static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    struct seed_job *job = cookie;
+    job->stalls += r->kind == MUSTER_EVENT_THREAD_STALLED;
+    if (job->audience.sink)
+        job->audience.sink(job->audience.cookie, w, r);
+    print_record(&job->audience, r, muster_world_seed(w), job->news);
 }
 
 static bool open_worker(void *cookie)
@@ -197,6 +203,13 @@ static bool agrees(void *data, const void *from_snapshot)
     return job->result.hash == other->result.hash && job->result.code == other->result.code;
 }
 
+static void repeats(void *data, const void *from_snapshot)
+{
+    struct seed_job *job = data;
+    job->order.purpose = MUSTER_FOR_REPEAT;
+    job->order.is_kept = needs_repeat(from_snapshot);
+}
+
 static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
 {
     struct batch *b = cookie;
@@ -218,7 +231,8 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
                                               .data = &job,
                                               .size = sizeof job,
                                               .needs_repeat = needs_repeat,
-                                              .agrees = agrees};
+                                              .agrees = agrees,
+                                              .repeats = repeats};
     if (s)
         (void)muster_snapshots_run(&order);
     else
@@ -244,6 +258,17 @@ bool test_run(const struct test_search *x, const struct muster_doc *root, uint64
               FILE *err, struct muster_run_result *result)
 {
     return test_run_watched(x, root, seed, &(struct test_audience){out, err}, result);
+}
+
+void test_show_output(const struct test_search *x, const struct muster_scenario *s, uint64_t seed)
+{
+    struct muster_run_result unused;
+    struct muster_trace *t = muster_cache_find_trace(s, seed);
+    for (size_t i = 0; t && i < t->count; i++)
+        print_record(&(struct test_audience){stdout, stderr}, muster_trace_at(t, i), seed, x->news);
+    if (!t)
+        (void)test_run(x, s->root, seed, stdout, stderr, &unused);
+    muster_trace_free(t);
 }
 
 bool test_run_watched(const struct test_search *x, const struct muster_doc *root, uint64_t seed,

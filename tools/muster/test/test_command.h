@@ -85,7 +85,9 @@ struct muster_scenario *test_load(const struct test_search *x, const struct must
  * and our notes go to `err`; either may be null. False if that was interrupted or impossible. */
 bool test_run(const struct test_search *x, const struct muster_doc *root, uint64_t seed, FILE *out,
               FILE *err, struct muster_run_result *result);
-/* Likewise, with a sink that also gets the records, in the worker. */
+/* Likewise, to standard output and error, for a run whose trace may be cached. */
+void test_show_output(const struct test_search *x, const struct muster_scenario *s, uint64_t seed);
+/* Like test_run, with a sink that also gets the records, in the worker. */
 struct test_audience {
     FILE *out, *err;
     muster_record_sink sink; /* may be null */

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The checks that need another run, and their questions (sim/world/question.h). A check returns
+ * when it meets an open question, and is called again from its start once that is settled. */
+#include "sim/hosts/native/native_sustained_load.h"
+#include "sim/hosts/native/native_workload.h"
+
+const struct muster_question *native_ask(struct native_run *run, const struct muster_question *q)
+{
+    struct muster_question **asked = &run->questions.asked[q->topic];
+    if (*asked) {
+        assert((*asked)->answer != MUSTER_OPEN);
+        return *asked;
+    }
+    *asked = run->questions.open = muster_memory_take(&run->memory, sizeof *q);
+    **asked = *q;
+    (*asked)->data = muster_memory_take(&run->memory, q->size);
+    if (q->data)
+        memcpy((*asked)->data, q->data, q->size);
+    return NULL;
+}
+
+struct muster_question *native_next_question(struct native_run *run)
+{
+    static void (*const checks[])(struct native_run *run) = {
+        native_items_judge, native_retries_judge, native_load_judge, native_dead_threads_judge};
+    run->questions.open = NULL;
+    for (; run->questions.checks < sizeof checks / sizeof *checks; run->questions.checks++) {
+        checks[run->questions.checks](run);
+        if (run->questions.open)
+            break;
+    }
+    return run->questions.open;
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps a suspected failure from being lost while its control runs and its repeat are under way,
+ * even if the campaign is killed. `--merge` and a restarted shard run such a file as usual. */
+#include "sim/runner/fuzz.h"
+
+#include "sim/runner/atomic_file.h"
+#include "sim/runner/external_tool.h"
+#include "sim/scenario/origin.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+const char *muster_fuzz_save_input(struct muster_fuzz *x, uint32_t input, const char *prefix,
+                                   struct muster_memory *m)
+{
+    static char room[MUSTER_PLAN_TEXT_MAX];
+    const struct muster_plan *p = &x->plans[input];
+    if (!x->request.out)
+        return NULL;
+    const char *stem =
+        muster_tool_format(m, "%s/unshrunk/%s-%" PRIu64, x->request.out, prefix, p->seed);
+    const char *path = muster_finding_unused_path(stem, m);
+    muster_make_parents(path);
+    if (muster_atomic_write(path, muster_stored_scenario(muster_fuzz_text_of(x, input, room), path,
+                                                         p->scenario, m)))
+        return path;
+    x->say("cannot write '%s': %s", path, strerror(errno));
+    x->code = muster_report_graver(x->code, MUSTER_EXIT_IO);
+    return NULL;
+}
+
+/* A stored input has its file, and a model's run ends within moments. */
+void muster_fuzz_save_suspects(struct muster_fuzz *x)
+{
+    for (uint64_t n = x->merged; x->draws && n < x->assigned; n++) {
+        const uint32_t i = (uint32_t)(n % MUSTER_FUZZ_WINDOW);
+        if (x->suspect[i] || x->told[i].stage != MUSTER_STAGE_SUSPECTED ||
+            !x->frames[x->frame_of[i]].real_programs || muster_fuzz_has_first_failure(x) ||
+            (x->done[i] && x->results[i].code == MUSTER_REPORT_PASSED))
+            continue;
+        struct muster_memory m = {0};
+        const char *path = muster_fuzz_save_input(x, i, "suspected", &m);
+        x->suspect[i] = strdup(path ? path : "");
+        muster_memory_free(&m);
+    }
+}
+
+void muster_fuzz_clear_suspect(struct muster_fuzz *x, uint32_t input)
+{
+    char *path = x->suspect[input];
+    if (path && path[0] && unlink(path) == 0) {
+        *strrchr(path, '/') = 0;
+        (void)rmdir(path); /* unless it has other files */
+    }
+    free(path);
+    x->suspect[input] = NULL;
+}
+
+void muster_fuzz_report_suspects(struct muster_fuzz *x)
+{
+    for (uint32_t i = 0; i < MUSTER_FUZZ_WINDOW; i++) {
+        const bool has_passed = x->done[i] && x->results[i].code == MUSTER_REPORT_PASSED;
+        if (has_passed || muster_fuzz_has_first_failure(x))
+            muster_fuzz_clear_suspect(x, i);
+        if (x->suspect[i] && x->suspect[i][0])
+            x->say("input %" PRIu64 " seems to fail, but has no verdict yet; `muster run %s` gives "
+                   "one", x->plans[i].seed, x->suspect[i]);
+        free(x->suspect[i]);
+        x->suspect[i] = NULL;
+    }
+}

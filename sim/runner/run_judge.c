@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See run_judge.h. */
+#include "sim/runner/run_judge.h"
+
+#include "core/base/crc32c.h"
+#include "sim/control.h"
+#include "sim/hosts.h"
+#include "sim/runner/jobs.h"
+#include "sim/runner/run_cache.h"
+#include "sim/runner/run_costs.h"
+#include "sim/runner/run_key.h"
+#include "sim/runner/watchdog.h"
+#include "sim/shrink/one_try.h"
+#include "sim/world/overtime.h"
+#include "sim/world/scenario_hash.h"
+#include "sim/world/world_inside.h"
+
+#include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
+
+void muster_judge_open(void)
+{
+    muster_cache_open();
+    muster_costs_open();
+}
+
+/* ---- questions ---- */
+
+struct reply {
+    enum muster_answer answer;
+    char problem[sizeof((struct muster_question *)0)->problem];
+    char data[];
+};
+
+/* A process has one supervisor, and the asking run's host still uses its memory. */
+static _Noreturn void answer_in_child(const struct muster_world *asker, struct muster_question *q,
+                                      struct reply *reply)
+{
+    struct muster_arena arena;
+    const struct muster_run_order order = {&q->scenario, asker->first_seed, &arena, .question = q,
+                                           .purpose = MUSTER_FOR_CONTROL};
+#ifdef __linux__
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+#endif
+    if (asker->host->log_calls) { /* these watch the asking run */
+        asker->host->log_calls(NULL);
+        asker->host->log_files(NULL);
+        asker->host->collect(NULL);
+    }
+    if (muster_arena_map(&arena, asker->arena->size, NULL) != 0)
+        _exit(1);
+    struct muster_world *w = muster_run_execute(&order, NULL).world;
+    if (!w || muster_world_answer(w, q) == MUSTER_CAUSE_MACHINE)
+        _exit(1);
+    muster_costs_add_run(&order, &w->verdict);
+    memcpy(reply->data, q->data, q->size);
+    memcpy(reply->problem, q->problem, sizeof reply->problem);
+    reply->answer = q->answer;
+    _exit(0);
+}
+
+static void simulate_answer(const struct muster_world *asker, struct muster_question *q,
+                            enum muster_purpose purpose, struct reply *reply)
+{
+    const muster_dur before = muster_jobs_cpu();
+    const pid_t child = fork();
+    if (child == 0)
+        answer_in_child(asker, q, reply);
+    (void)muster_subprocess_wait(child);
+    const int64_t cpu = (int64_t)muster_time_since(muster_jobs_cpu(), before);
+    muster_costs_add_cpu(MUSTER_FOR_CONTROL, cpu);
+    muster_costs_add_cpu(purpose, -cpu);
+}
+
+/* An answer is known by the scenario that gives it, which other runs may ask about as well. It is
+ * also known by the run that asks, because a saved finding has another text than its input. */
+static void make_keys(const struct muster_world *w, const struct muster_question *q,
+                      uint64_t keys[static 2])
+{
+    const struct muster_scenario *s = &q->scenario;
+    const uint64_t asker = muster_hash_mix(w->hash, "", muster_shared_start_family(s));
+    keys[0] = muster_run_key(s, w->first_seed);
+    keys[1] = muster_hash_mix(muster_hash_document(asker, muster_doc_get(s->root, "workload")), "",
+                              s->duration);
+    for (int i = 0; i < 2; i++)
+        keys[i] = muster_hash_mix(muster_hash_mix(keys[i], "", 2 * q->topic + s->is_impatient), "",
+                                  muster_crc32c(0, q->data, q->size));
+}
+
+static void answer(struct muster_world *w, struct muster_question *q, enum muster_purpose purpose)
+{
+    const size_t size = sizeof(struct reply) + q->size;
+    struct reply *reply = muster_subprocess_share(size);
+    uint64_t keys[2];
+    if (!reply)
+        muster_memory_short();
+    make_keys(w, q, keys);
+    if (!muster_cache_find(keys[0], reply, size) && !muster_cache_find(keys[1], reply, size))
+        simulate_answer(w, q, purpose, reply);
+    q->answer = reply->answer == MUSTER_OPEN ? MUSTER_SKIPPED : reply->answer;
+    if (reply->answer == MUSTER_OPEN) {
+        world_fail(w, MUSTER_CAUSE_MACHINE, "machine",
+                   "the control run that shows what the faults have caused could not be completed",
+                   (struct muster_mark){0});
+    } else {
+        muster_cache_add(keys[0], reply, size);
+        muster_cache_add(keys[1], reply, size);
+        memcpy(q->data, reply->data, q->size);
+        memcpy(q->problem, reply->problem, sizeof q->problem);
+    }
+    muster_subprocess_unshare(reply, size);
+}
+
+static void suspect(const struct muster_run_order *order)
+{
+    if (order->stage)
+        *order->stage = MUSTER_STAGE_SUSPECTED;
+}
+
+/* Returns whether the verdict rests on a shortcut, which a reported failure must not. */
+static bool settle_questions(const struct muster_run_order *order, struct muster_run_end end)
+{
+    struct muster_world *w = end.world;
+    bool has_presumed = false;
+    for (struct muster_question *q; (q = muster_world_next_question(w));) {
+        const bool is_for_notes = q->topic == MUSTER_ASK_DEAD_THREADS;
+        /* A run that has given up early can only show a failure that is established. */
+        const bool is_needless =
+            q->topic == MUSTER_ASK_SPENT_COMMANDS && w->overtime->gave_up_early;
+        if (!is_for_notes)
+            suspect(order);
+        if (end.is_cut_short || is_needless || order->skipped >> q->topic & 1)
+            q->answer = MUSTER_SKIPPED;
+        else
+            answer(w, q, order->purpose);
+        has_presumed |= q->answer == MUSTER_SKIPPED && !is_for_notes;
+    }
+    return has_presumed || (w->overtime && w->overtime->gave_up_early);
+}
+
+/* ---- outcomes ---- */
+
+static uint64_t key_of_outcome(uint64_t run, bool has_shortcut, bool is_impatient)
+{
+    return muster_hash_mix(run, "outcome", has_shortcut ? 1 + is_impatient : 0);
+}
+
+/* A model's runs are so many and so short that only failures and controls are worth the space. */
+static void remember(const struct muster_run_order *order, bool has_shortcut,
+                     const struct muster_shrink_outcome *o)
+{
+    const struct muster_scenario *s = order->scenario;
+    const bool is_cheap = o->code == MUSTER_RUN_PASSED && !muster_runner_confirms(s) &&
+                          order->purpose != MUSTER_FOR_CONTROL;
+    const bool is_lasting = o->cause != MUSTER_CAUSE_MACHINE && o->cause != MUSTER_CAUSE_EVENTS_MAX;
+    /* The lines of a script move when its scenario is written again. */
+    if (!is_cheap && is_lasting && !strstr(o->text, s->path))
+        muster_cache_add(
+            key_of_outcome(muster_run_key(s, order->seed), has_shortcut, s->is_impatient), o,
+            sizeof *o);
+}
+
+/* The result must be that of a simulation, because what is cached depends on the number of jobs. */
+bool muster_judge_recall(const struct muster_scenario *s, const struct muster_shrink_try *t,
+                         struct muster_shrink_outcome *o)
+{
+    static struct muster_shrink_outcome known;
+    const uint64_t run = muster_run_key(s, t->seed);
+    bool is_known = muster_cache_find(key_of_outcome(run, false, false), &known, sizeof known) &&
+                    !(t->is_impatient && known.has_hung);
+    if (!is_known && (t->is_impatient || t->skips_controls))
+        is_known =
+            muster_cache_find(key_of_outcome(run, true, t->is_impatient), &known, sizeof known);
+    if (!is_known || known.events >= s->events_max)
+        return false;
+    known.limits = o->limits;
+    known.warnings = o->warnings;
+    if (t->until > 0 && known.failed_at > t->until)
+        known.code = MUSTER_RUN_PASSED;
+    *o = known;
+    return true;
+}
+
+void muster_judge_control(const struct muster_scenario *s, const struct muster_doc *own,
+                          uint64_t seed, struct muster_arena *a, struct muster_shrink_outcome *o)
+{
+    struct muster_memory m = {0};
+    const struct muster_scenario control = muster_without_added_faults(s, own, &m);
+    const struct muster_run_order order = {&control, seed, a, .purpose = MUSTER_FOR_CONTROL,
+                                           .outcome = o};
+    if (!muster_judge_recall(&control, &(struct muster_shrink_try){.seed = seed}, o))
+        (void)muster_judge_run(&order, &(struct muster_verdict){0});
+    muster_memory_free(&m);
+}
+
+/* ---- a run ---- */
+
+struct listeners {
+    const struct muster_run_order *order;
+    struct muster_memory memory;
+    struct muster_shrink_outcome *outcome; /* may be null, like its observer */
+    struct muster_try_observer *observer;
+    struct muster_trace_writer *writer; /* may be null; else `file` is open */
+    struct muster_temporary_file file;
+};
+
+static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    const struct listeners *x = cookie;
+    if (x->order->sink)
+        x->order->sink(x->order->cookie, w, r);
+    if (x->observer)
+        muster_try_record(x->observer, w, r);
+    if (x->writer)
+        muster_trace_record(x->writer, w, r);
+}
+
+static bool is_enough(void *cookie, muster_time now)
+{
+    const struct muster_run_order *order = ((const struct listeners *)cookie)->order;
+    return order->is_enough && order->is_enough(order->cookie, now);
+}
+
+static void open_listeners(struct listeners *x)
+{
+    const struct muster_run_order *order = x->order;
+    const uint64_t limit = order->is_kept ? muster_cache_reserve_trace(order->scenario) : 0;
+    x->outcome = order->outcome || !order->is_kept
+                     ? order->outcome
+                     : muster_memory_take(&x->memory, sizeof *x->outcome);
+    if (x->outcome)
+        x->observer = muster_try_observe(order->scenario, x->outcome, &x->memory);
+    if (limit == 0 || !muster_temporary_file_open_large(&x->file))
+        return;
+    x->writer = muster_trace_create_as(x->file.path, order->scenario, order->seed, true);
+    if (x->writer)
+        muster_trace_writer_limit(x->writer, limit);
+    else
+        muster_temporary_file_close(&x->file);
+}
+
+static void close_listeners(struct listeners *x, struct muster_run_end end, bool has_shortcut,
+                            const struct muster_verdict *v)
+{
+    const struct muster_run_order *order = x->order;
+    const bool is_whole = end.world && !end.is_cut_short;
+    if (x->observer)
+        muster_try_conclude(x->observer, end, v);
+    if (x->observer && is_whole)
+        remember(order, has_shortcut, x->outcome);
+    if (x->writer) {
+        if (!is_whole || has_shortcut)
+            (void)muster_trace_writer_close(x->writer, NULL);
+        else if (muster_trace_close(x->writer, v) == 0)
+            muster_cache_add_trace(order->scenario, order->seed, &x->file);
+        muster_temporary_file_close(&x->file);
+    }
+    muster_memory_free(&x->memory);
+}
+
+struct muster_run_end muster_judge_run(const struct muster_run_order *order,
+                                       struct muster_verdict *v)
+{
+    const muster_dur before = muster_jobs_cpu();
+    struct listeners x = {.order = order};
+    struct muster_run_order heard = *order;
+    open_listeners(&x);
+    if (x.observer) {
+        heard.sink = on_record;
+        heard.is_enough = is_enough;
+        heard.cookie = &x;
+    }
+    muster_watchdog_begin(order->arena);
+    const struct muster_run_end end = muster_run_execute(&heard, muster_runner_now);
+    if (end.world && end.world->failed && muster_cause_traits(end.world->verdict.cause).is_bug)
+        suspect(order);
+    const bool has_shortcut = end.world && settle_questions(order, end);
+    if (end.world) {
+        muster_world_finish(end.world, v);
+        muster_costs_add_run(order, v);
+    }
+    muster_watchdog_end();
+    if (end.world && muster_cause_traits(v->cause).is_bug)
+        suspect(order);
+    close_listeners(&x, end, has_shortcut, v);
+    if (!order->start) /* else only the snapshot's keeper knows the time */
+        muster_costs_add_cpu(order->purpose, (int64_t)muster_time_since(muster_jobs_cpu(), before));
+    return end;
+}

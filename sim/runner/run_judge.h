@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns runs into verdicts, for every command. A run only simulates, and ends with open questions
+ * (sim/world/question.h). This module decides which of them need another run, carries that out,
+ * and remembers what it has learned (run_cache.h).
+ *
+ * The rule is that a command simulates a scenario and seed at most twice. So the second run of a
+ * failure keeps all that later steps need: its trace, and the shrinker's view of it.
+ *
+ * run_judge.h, run_scenario.h, jobs.h and snapshots.h are one mechanism. */
+#ifndef MUSTER_SIM_RUNNER_JUDGE_H
+#define MUSTER_SIM_RUNNER_JUDGE_H
+
+#include "sim/shrink/search.h"
+#include "sim/world/run_order.h"
+
+/* Call this before the first fork. Without it, verdicts are the same, but nothing is remembered. */
+void muster_judge_open(void);
+
+/* Carry out an order under the watchdog, settle its questions, and finish its world. *v is only
+ * set if the result has a world. */
+struct muster_run_end muster_judge_run(const struct muster_run_order *order,
+                                       struct muster_verdict *v);
+
+/* Whether the outcome of a try is known already. s: the try, loaded. Fills *o, except for what
+ * loading has set. */
+bool muster_judge_recall(const struct muster_scenario *s, const struct muster_shrink_try *t,
+                         struct muster_shrink_outcome *o);
+/* The outcome of a scenario without the faults that a search has added to the timeline `own`,
+ * which may be null. It is recalled, or else simulated from scratch. *o is as in `recall`. */
+void muster_judge_control(const struct muster_scenario *s, const struct muster_doc *own,
+                          uint64_t seed, struct muster_arena *a, struct muster_shrink_outcome *o);
+
+#endif

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See run_key.h. */
+#include "sim/runner/run_key.h"
+
+#include "sim/history/workload.h"
+#include "sim/world/scenario_hash.h"
+
+/* These have no effect on a run, or only through the fields that are hashed instead. */
+static bool is_left_out(const struct muster_doc *section)
+{
+    static const char *const names[] = {"name",    "description", "tags",     "seeds",
+                                        "finding", "must_reach",  "timeline", "fuzz",
+                                        "lenient", "expect_failure"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (strcmp(section->key, names[i]) == 0)
+            return true;
+    return false;
+}
+
+/* A sum, because the shrinker sorts the sections and the keys of `cluster`. */
+static uint64_t hash_sections(const struct muster_doc *root)
+{
+    uint64_t sum = 0;
+    for (const struct muster_doc *section = root->first; section; section = section->next) {
+        if (strcmp(section->key, "cluster") == 0)
+            for (const struct muster_doc *one = section->first; one; one = one->next)
+                sum += muster_hash_document(1, one);
+        else if (!is_left_out(section))
+            sum += muster_hash_document(0, section);
+    }
+    return sum;
+}
+
+uint64_t muster_run_key(const struct muster_scenario *s, uint64_t seed)
+{
+    const uint64_t fields[] = {hash_sections(s->root),
+                               s->duration,
+                               s->workload ? s->workload->until : 0,
+                               s->expect_count,
+                               s->property_count,
+                               s->final_count,
+                               s->recovery,
+                               s->lenient,
+                               s->trace_payloads};
+    uint64_t hash = muster_hash_mix(seed, s->expect_failure ? s->expect_failure->name : NULL, 0);
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
+        hash = muster_hash_mix(hash, "", fields[i]);
+    /* Unless a scenario is self-contained, its meaning depends on its files and its directory. */
+    for (const struct muster_source *one = s->sources.first; one && !s->sources.sealed;
+         one = one->next)
+        hash = muster_hash_mix(muster_hash_mix(hash, one->path, 0), one->text, 0);
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        hash = muster_hash_entry(hash, s, i);
+    return hash;
+}

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Some verdicts depend on what another run would do, such as one without the faults. A run never
+ * starts another. It ends with open questions, and sim/runner/run_judge.h gets their answers. */
+#ifndef MUSTER_SIM_WORLD_QUESTION_H
+#define MUSTER_SIM_WORLD_QUESTION_H
+
+#include "sim/world.h"
+
+/* A run asks at most one question on each. */
+enum muster_topic {
+    MUSTER_ASK_LOST_ITEMS,     /* do `write` and `read` go wrong without faults, too? */
+    MUSTER_ASK_WITHOUT_FINALS, /* would workload commands recover without the final checks? */
+    MUSTER_ASK_SPENT_COMMANDS, /* do they stop succeeding without faults, too? */
+    MUSTER_ASK_BRIEF_LOAD,     /* how many requests succeed if the load goes on? */
+    MUSTER_ASK_BRIEF_CONTROL,  /* and without faults? */
+    MUSTER_ASK_LONG_LOAD,      /* the same two, for the whole wait for recovery */
+    MUSTER_ASK_LONG_CONTROL,
+    MUSTER_ASK_DEAD_THREADS,   /* which threads die without faults? This only leads to notes */
+    MUSTER_TOPICS,
+};
+#define MUSTER_TOPIC(name) (1U << MUSTER_ASK_##name) /* a set with one topic */
+
+enum muster_answer {
+    MUSTER_OPEN,
+    MUSTER_ANSWERED,
+    MUSTER_UNFINISHED, /* the other run has failed before its end, so it proves nothing */
+    MUSTER_SKIPPED,    /* there was no other run; what this one has seen stands */
+};
+
+/* It belongs to the host, and lives until the run's last question is settled. */
+struct muster_question {
+    enum muster_topic topic;
+    struct muster_scenario scenario; /* to run, with the same seed */
+    void *data;                      /* that run's input, and then its result; has no pointers */
+    size_t size;
+    /* Called when that run has stopped, with its host's state. Null: it fills `data` itself. */
+    void (*observe)(const void *host, void *data);
+    enum muster_answer answer;
+    char problem[256]; /* MUSTER_UNFINISHED: the failure */
+};
+
+/* End the nodes of a run, and return its next open question; null: there is none. The caller sets
+ * `answer` and `data`, and calls this again. muster_world_finish skips what is still open. */
+struct muster_question *muster_world_next_question(struct muster_world *w);
+/* For a run that was started to answer *q, and has stopped: set the answer, and finish the run.
+ * Returns the cause of its failure. */
+enum muster_failure_cause muster_world_answer(struct muster_world *w, struct muster_question *q);
+
+#endif
