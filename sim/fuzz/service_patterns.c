@@ -193,23 +193,27 @@ struct burst {
     muster_dur pause; /* that the workload would make after each of these requests */
 };
 
-/* `concurrency: 1` may mean that two copies would get in each other's way. So may a command that
- * works on files, without a server. False if there is no other request. */
+/* A stated `concurrency` is a limit, which the load itself already reaches. Copies of a command
+ * that works on files, without a server, may get in each other's way. False if there is no other
+ * request. */
 static bool draw_burst(const struct aim *a, struct burst *ret)
 {
     const struct muster_scenario *s = a->f->scenario;
     const struct muster_workload *load = s->workload;
-    const bool is_stated = muster_doc_get(muster_doc_get(s->root, "workload"), "concurrency");
+    const struct muster_doc *section = muster_doc_get(s->root, "workload");
+    const struct muster_doc *commands = muster_doc_get(section, "commands");
     uint64_t total = 0;
-    for (uint32_t node = 0; load && node < a->f->members; node++) {
+    if (!load || muster_doc_get(section, "concurrency"))
+        return false;
+    for (uint32_t node = 0; node < a->f->members; node++) {
         if (!muster_member_set_has(a->f->baseline->talkers, node))
             continue;
-        if (load->write && load->is_client[node] && (load->concurrency > 1 || !is_stated) &&
-            draw_replaces(a->r, 1, &total))
+        if (load->write && load->is_client[node] && draw_replaces(a->r, 1, &total))
             *ret = (struct burst){{MUSTER_EXTRA_WRITE}, node, load->pause_max};
         for (uint32_t i = 0; i < load->command_count; i++) {
             const struct muster_workload_command *c = &load->commands[i];
-            if (c->runs_on[node] && c->concurrency > 1 && draw_replaces(a->r, 1, &total))
+            const bool is_limited = muster_doc_get(muster_doc_child(commands, i), "concurrency");
+            if (c->runs_on[node] && !is_limited && draw_replaces(a->r, 1, &total))
                 *ret = (struct burst){plan_format(MUSTER_EXTRA_REQUEST "%u", (unsigned)i + 1), node,
                                       c->pause_max};
         }
