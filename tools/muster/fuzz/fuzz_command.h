@@ -71,6 +71,10 @@ void muster_fuzz_write_costs(FILE *out);
 
 /* finding_faults.c: print the timeline of a finding that has a file. */
 void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);
+/* The duration of a scenario without its stretch. An outage that lasts longer is a long one. */
+muster_dur muster_fuzz_ordinary_length(const struct muster_scenario *s);
+/* MUSTER_VARIANT_* for the bursts and long outages that a saved finding adds to its scenario. */
+uint32_t muster_fuzz_added_variants(const struct muster_finding_file *file);
 /* Whether a saved finding passes without these faults. False if there is no time for that run. */
 bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fault_list faults);
 
