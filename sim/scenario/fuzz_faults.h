@@ -23,6 +23,12 @@ enum {
 /* Those of these kinds that a scenario lists under neither `faults` nor `often`. */
 muster_fault_set muster_faults_unasked(const struct muster_scenario *s, muster_fault_set kinds);
 
+/* Further variants, which other keys than the lists exclude. */
+enum {
+    MUSTER_VARIANT_BURST = 8,        /* an `exec` that adds requests to the workload */
+    MUSTER_VARIANT_LONG_OUTAGE = 16, /* a fault that needs a `stretch` to last so long */
+};
+
 struct muster_fault_list {
     muster_fault_set kinds;
     uint32_t variants;

@@ -3,6 +3,7 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "config/yaml/inert_text.h"
+#include "sim/history/workload.h"
 #include "sim/runner/budget.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/world/virtual_disk.h"
@@ -34,16 +35,53 @@ void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_f
     muster_sources_free(&sources);
 }
 
-/* own: the entries of the fuzzed scenario, which `without` does not affect; may be null. */
-static void exclude(struct muster_entry *e, struct muster_fault_list excluded,
-                    const struct muster_doc *own, muster_dur duration)
+/* own: the entries of the fuzzed scenario, which the fuzzer's limits do not affect; may be null. */
+static bool is_own(const struct muster_entry *e, const struct muster_doc *own)
 {
     for (const struct muster_doc *item = muster_doc_child(own, 0); item; item = item->next)
         if (is_same_item(item->mark, e->mark))
-            return;
+            return true;
+    return false;
+}
+
+static bool is_burst(const struct muster_entry *e)
+{
+    return e->verb == MUSTER_DO_EXEC && e->exec.words->kind == MUSTER_NODE_SCALAR &&
+           strncmp(e->exec.words->text, MUSTER_EXTRA_REQUEST, strlen(MUSTER_EXTRA_REQUEST)) == 0;
+}
+
+muster_dur muster_fuzz_ordinary_length(const struct muster_scenario *s)
+{
+    return muster_stretch_undo(muster_stretch_of(s->root), s->duration);
+}
+
+uint32_t muster_fuzz_added_variants(const struct muster_finding_file *file)
+{
+    struct muster_scenario *s = muster_finding_load(file);
+    const struct muster_doc *own = s ? muster_finding_own_entries(s->root, file->memory) : NULL;
+    uint32_t variants = 0;
+    for (uint32_t i = 0; s && i < s->entry_count; i++) {
+        const struct muster_entry *e = &s->timeline[i];
+        if (is_own(e, own))
+            continue;
+        if (is_burst(e))
+            variants |= MUSTER_VARIANT_BURST;
+        if (muster_stretch_of(s->root).by > 0 && e->lasts > muster_fuzz_ordinary_length(s))
+            variants |= MUSTER_VARIANT_LONG_OUTAGE;
+    }
+    muster_scenario_free(s);
+    return variants;
+}
+
+static void exclude(struct muster_entry *e, struct muster_fault_list excluded,
+                    const struct muster_scenario *s)
+{
     e->optional = true;
-    if (excluded.kinds & muster_fault_only(muster_fault_of(e)))
-        e->at = duration + 1; /* it never fires, and the others keep their numbers */
+    if ((excluded.kinds & muster_fault_only(muster_fault_of(e))) ||
+        ((excluded.variants & MUSTER_VARIANT_BURST) && is_burst(e)))
+        e->at = s->duration + 1; /* it never fires, and the others keep their numbers */
+    if (excluded.variants & MUSTER_VARIANT_LONG_OUTAGE)
+        e->lasts = muster_time_min(e->lasts, muster_fuzz_ordinary_length(s));
     if ((excluded.variants & MUSTER_CRASH_POWER_LOSS) && muster_fault_of(e) == MUSTER_FAULT_CRASH)
         e->crash.disk = MUSTER_DISK_CACHED;
     if (excluded.variants & MUSTER_CRASH_NEW_ADDRESS)
@@ -63,7 +101,8 @@ bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fau
     without.timeline = entries;
     for (uint32_t i = 0; i < s->entry_count; i++) {
         entries[i] = s->timeline[i];
-        exclude(&entries[i], faults, own, s->duration);
+        if (!is_own(&entries[i], own))
+            exclude(&entries[i], faults, s);
     }
     const bool has_run = muster_run_alone(&without, file->failure.seed, &file->failure, file->say,
                                           &result) == MUSTER_JOBS_DONE;

@@ -3,11 +3,17 @@
  * this prints the line that excludes it. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
+#include "sim/history/workload.h"
+#include "sim/runner/budget.h"
+
 #define DEBATABLE                                                                                  \
     (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(TWIN) | FAULT(CLOCK_STEP) | FAULT(CLOCK_WALL) | \
      FAULT(CLOCK_STORE) | FAULT(STORE_FLUSHALL) | FAULT(STORE_EVICT) | FAULT(STORE_RESTORE) |      \
      FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE) | FAULT(DISK_ROT) | FAULT(DISK_LOST) |            \
      FAULT(DISK_RESTORE))
+
+/* Among the variants: there was no time to run the finding without its burst or long outage. */
+#define UNTESTED (1U << 31)
 
 static uint32_t find_variants(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
@@ -23,6 +29,21 @@ static uint32_t find_variants(const struct muster_fuzz *x, const struct muster_f
     muster_scenario_free(s);
     muster_sources_free(&sources);
     return variants & (MUSTER_CRASH_POWER_LOSS | MUSTER_CRASH_NEW_ADDRESS);
+}
+
+/* These ask more of a system than its scenario does, so in doubt the user hears of them. The
+ * shrinker has already tried a minimal finding without the burst, and with a shorter outage. */
+static uint32_t find_extras(const struct muster_finding_file *file, bool is_minimal)
+{
+    uint32_t needed = 0;
+    for (uint32_t left = muster_fuzz_added_variants(file); left; left &= left - 1) {
+        const struct muster_fault_list one = {.variants = 1U << __builtin_ctz(left)};
+        if (!is_minimal && muster_budget_left() == 0)
+            needed |= one.variants | UNTESTED;
+        else if (is_minimal || muster_fuzz_needs(file, one))
+            needed |= one.variants;
+    }
+    return needed;
 }
 
 void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
@@ -49,12 +70,32 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
     for (uint32_t bit = 1; bit <= variants; bit <<= 1)
         if ((variants & bit) && muster_fuzz_needs(file, (struct muster_fault_list){0, bit}))
             f->debatable.variants |= bit;
+    if (frame->real_programs)
+        f->debatable.variants |= find_extras(file, is_minimal);
+}
+
+/* Each line states what the scenario had by default, so that it keeps its other inputs. */
+static void print_extras(const struct muster_scenario *s, uint32_t variants)
+{
+    const char *needs = (variants & UNTESTED) ? "may need" : "needs";
+    char length[32];
+    struct muster_text t = muster_text_in(length, sizeof length);
+    muster_text_add_duration(&t, muster_fuzz_ordinary_length(s));
+    if (variants & MUSTER_VARIANT_LONG_OUTAGE)
+        printf("    it %s a long outage; if your system need not survive one, set "
+               "fuzz: {length: 1ms..%s}\n", needs, length);
+    if ((variants & MUSTER_VARIANT_BURST) && s->workload)
+        printf("    it %s a burst of requests; if your system need not survive one, set "
+               "workload: {concurrency: %d}\n", needs,
+               s->workload->write ? 1 : MUSTER_COMMAND_COPIES);
 }
 
 void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     const struct muster_scenario *s = x->frames[f->frame].scenario;
     const struct muster_fault_words words = muster_fault_list_words(f->debatable);
+    if (x->frames[f->frame].real_programs)
+        print_extras(s, f->debatable.variants);
     if (!words.at[0])
         return;
     printf("    if your system need not survive %s, set fuzz: {without: [",
