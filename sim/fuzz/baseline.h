@@ -83,7 +83,7 @@ struct muster_baseline {
     /* Of real programs, for services.h: */
     struct muster_waits waits; /* with the timeouts of later runs */
     uint64_t waits_until_calm;
-    muster_dur stretch_max; /* the longest that is affordable; 0: the scenario allows none */
+    muster_dur stretch_max; /* lowered by runs that cost too much or fail; 0: none is allowed */
     bool fails_in_bursts;
     uint32_t key_count;
     char key[MUSTER_BASELINE_KEYS][48]; /* prefixes of Redis keys; need no escaping in YAML */

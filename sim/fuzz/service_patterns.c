@@ -177,7 +177,7 @@ static void add_long_outage(const struct aim *a, struct dependency d, uint64_t r
     const muster_dur length = by - muster_time_min(by / 2, BACKOFF_TIME);
     const struct plan_period period = {plan_stretch_start(a),
                                        length / MUSTER_SECOND * MUSTER_SECOND};
-    if (period.length < a->span)
+    if (period.length < a->span || !plan_is_worth_stretching(a->f, a->f->baseline->stretch_max))
         return;
     plan_stretch(a, period.from, by);
     const bool hits_client = round % 3 == 2 || (plan_has_roles(a->f) && a->f->finding);
@@ -271,7 +271,7 @@ static void add_bursts(const struct aim *a, struct dependency d, uint64_t round)
         return;
     const uint32_t size = round % 4 == 3 ? 2 * BURST_SIZE : BURST_SIZE;
     const uint32_t seen = octaves_of(a, d) & REQUEST_OCTAVES;
-    const muster_dur most = a->f->baseline->stretch_max;
+    const muster_dur most = plan_cheap_stretch(a->f);
     const muster_time start = plan_stretch_start(a);
     const muster_time end = muster_time_max(plan_end_of_load(a->p), start + most / 2);
     muster_time at = start + BURST_GAP;
@@ -299,7 +299,7 @@ static void add_bursts(const struct aim *a, struct dependency d, uint64_t round)
 static bool suits_reconnections(const struct aim *a)
 {
     const struct dependency d = draw_dependency(a);
-    return d.is_known && !plan_sends_load(a->f, d.client) && a->f->baseline->stretch_max > 0;
+    return d.is_known && !plan_sends_load(a->f, d.client) && plan_cheap_stretch(a->f) > 0;
 }
 
 /* The server returns, and fails again while the client logs in, subscribes or repeats its requests.

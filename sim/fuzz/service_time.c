@@ -47,19 +47,36 @@ static bool has_deadline(const struct muster_plan_frame *f)
     return s->recovery == MUSTER_RECOVERY_WAIVED || (s->rules && is_stated);
 }
 
-muster_dur plan_stretch_limit(const struct muster_plan_frame *f)
+bool plan_is_worth_stretching(const struct muster_plan_frame *f, muster_dur by)
+{
+    return by >= muster_time_max(STRETCH_MIN, 2 * f->base->duration);
+}
+
+/* The end of the baseline has no start-up. */
+static muster_dur affordable_at_baseline_rate(const struct muster_plan_frame *f)
 {
     const struct muster_plan *p = f->base;
     const struct muster_baseline *b = f->baseline;
-    if (b->waits.count == 0 || plan_sets(f, "length") || p->stretch.by > 0 || has_deadline(f) ||
-        earliest_stretch(p, f) + MUSTER_MILLISECOND >= plan_end_of_load(p))
-        return 0;
-    /* The end of the baseline has neither start-up nor much load. */
     const bool has_end = p->duration - p->calm >= p->duration / 8;
     const uint64_t waits = b->waits.count - (has_end ? b->waits_until_calm : 0);
     const muster_dur per_wait = (p->duration - (has_end ? p->calm : 0)) / (waits + 1);
     const muster_dur limit = muster_time_min(per_wait, STRETCH_MAX / WAITS_BUDGET) * WAITS_BUDGET;
-    return limit >= muster_time_max(STRETCH_MIN, 2 * p->duration) ? limit : 0;
+    return plan_is_worth_stretching(f, limit) ? limit : 0;
+}
+
+muster_dur plan_stretch_limit(const struct muster_plan_frame *f)
+{
+    const struct muster_plan *p = f->base;
+    if (f->baseline->waits.count == 0 || plan_sets(f, "length") || p->stretch.by > 0 ||
+        has_deadline(f) || earliest_stretch(p, f) + MUSTER_MILLISECOND >= plan_end_of_load(p))
+        return 0;
+    /* A stretch thins the load, so a baseline with load does not show what one costs. */
+    return f->scenario->workload ? STRETCH_MAX : affordable_at_baseline_rate(f);
+}
+
+muster_dur plan_cheap_stretch(const struct muster_plan_frame *f)
+{
+    return muster_time_min(f->baseline->stretch_max, affordable_at_baseline_rate(f));
 }
 
 muster_time plan_stretch_start(const struct aim *a)

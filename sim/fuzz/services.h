@@ -25,8 +25,14 @@ bool plan_sends_load(const struct muster_plan_frame *f, uint32_t node);
 
 /* ---- service_time.c ---- */
 
-/* The longest stretch that the scenario allows and its baseline makes affordable; may be 0. */
+/* The longest stretch that the scenario allows; may be 0. Without a workload, the baseline must
+ * also make it affordable. With one, only a run that exceeds plan_waits_max shows that it is
+ * not. */
 muster_dur plan_stretch_limit(const struct muster_plan_frame *f);
+/* The longest that would be affordable even under the full load; may be 0. */
+muster_dur plan_cheap_stretch(const struct muster_plan_frame *f);
+/* Whether so much more time can show anything that the scenario's own duration does not. */
+bool plan_is_worth_stretching(const struct muster_plan_frame *f, muster_dur by);
 /* When the load or the time for faults ends, whichever is first. */
 muster_time plan_end_of_load(const struct muster_plan *p);
 /* A time soon after start-up at which a stretch may begin; before plan_end_of_load. */
