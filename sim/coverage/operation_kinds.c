@@ -252,6 +252,8 @@ void muster_operations_record(struct muster_operation_watch *x, const struct mus
                    .node = r->process,
                    .peer = peer_of(x, r)}};
     note_resources(x->result, r, op.sample.peer);
+    x->result->programs += r->kind == MUSTER_EVENT_PROCESS_EXECUTED && r->time > x->from;
+    x->result->restarts += r->kind == MUSTER_EVENT_RESTART && r->time > x->from;
     if (r->time < x->until && op.sample.peer != MUSTER_NOBODY &&
         (r->kind == MUSTER_EVENT_NET_SENT || r->kind == MUSTER_EVENT_NET_RECEIVED))
         x->result->bytes[r->process] += r->net_sent.size;

@@ -56,6 +56,7 @@ struct muster_operations {
     struct muster_member_set talkers; /* nodes with traffic to another node or to Redis */
     struct muster_member_set syncers; /* nodes that sync a file */
     uint64_t bytes[MUSTER_MEMBERS_MAX]; /* that each node exchanges with others until faults end */
+    uint64_t programs, restarts; /* executed, and of nodes, since the period for faults began */
     bool sends, uses_store, uses_disk;
     uint32_t count, site_count;
     struct muster_operation at[MUSTER_FAMILIES * MUSTER_OPERATIONS_PER_FAMILY];

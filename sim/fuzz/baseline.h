@@ -82,7 +82,7 @@ struct muster_baseline {
     struct muster_lookups lookups;
     /* Of real programs, for services.h: */
     struct muster_waits waits; /* with the timeouts of later runs */
-    uint64_t waits_until_calm;
+    uint64_t waits_until_first, waits_until_calm; /* the ends of the period for faults */
     muster_dur stretch_max; /* lowered by runs that cost too much or fail; 0: none is allowed */
     bool fails_in_bursts;
     uint32_t key_count;

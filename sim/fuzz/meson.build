@@ -26,6 +26,7 @@ sim_sources += files(
   'request_faults.c',
   'scaled_faults.c',
   'schedule.c',
+  'service_cost.c',
   'service_defaults.c',
   'service_patterns.c',
   'service_time.c',

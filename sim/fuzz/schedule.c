@@ -218,8 +218,8 @@ static bool complete_fixed(const struct muster_strategy_turn *t, uint32_t strate
                            uint64_t skipped)
 {
     struct muster_random r = plan_generator(~t->seed);
-    return !(skipped >> strategy & 1) && t->plan->count >= t->frame->bounds.low &&
-           complete(t, strategy, NULL, &r);
+    return strategy != NO_STRATEGY && !(skipped >> strategy & 1) &&
+           t->plan->count >= t->frame->bounds.low && complete(t, strategy, NULL, &r);
 }
 
 /* The cycle of strategies goes on around these inputs. */
@@ -237,10 +237,15 @@ static void make_for_programs(struct muster_strategy_turn t, uint64_t skipped,
     }
     const uint64_t served = count_service_turns(&t, t.number);
     t.step = served * t.shards + t.shard;
-    if (count_service_turns(&t, t.number + 1) > served &&
-        complete_fixed(&t, plan_service_pattern(&t), skipped))
+    const bool is_service_turn = count_service_turns(&t, t.number + 1) > served;
+    if (is_service_turn && complete_fixed(&t, plan_service_pattern(&t), skipped))
         return;
-    t.number = muster_time_since(t.number, served + opens);
+    if (!is_service_turn && complete_fixed(&t, plan_deferred_pattern(&t), skipped)) {
+        t.guide->service_turns_unused--;
+        return;
+    }
+    t.number = muster_time_since(t.number + t.guide->service_turns_unused, served + opens);
+    t.guide->service_turns_unused += is_service_turn;
     make_in_turn(t, skipped, avoidance);
 }
 
@@ -248,8 +253,10 @@ void muster_schedule_make(struct muster_strategy_turn t, uint64_t skipped,
                           const struct muster_avoidance *avoidance)
 {
     assert(t.shard < t.shards);
-    if (t.guide)
-        make_for_programs(t, skipped, avoidance);
-    else
+    if (!t.guide) {
         make_in_turn(t, skipped, avoidance);
+        return;
+    }
+    make_for_programs(t, skipped, avoidance);
+    t.guide->cost[plan_cost_kind(t.plan, t.frame)].made++;
 }

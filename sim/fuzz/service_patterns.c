@@ -376,9 +376,10 @@ static const struct {
     bool (*suits)(const struct aim *a);
     void (*add)(const struct aim *a, struct dependency d, uint64_t round);
     uint32_t strategy;
+    enum muster_input_cost cost;
 } patterns[] = {
-    [OUTAGE] = {suits_outage, add_long_outage, muster_strategy_sweep},
-    [BURSTS] = {suits_bursts, add_bursts, muster_strategy_tour},
+    [OUTAGE] = {suits_outage, add_long_outage, muster_strategy_sweep, MUSTER_COST_OUTAGE},
+    [BURSTS] = {suits_bursts, add_bursts, muster_strategy_tour, MUSTER_COST_BURST},
     [RECONNECTION] = {suits_reconnections, add_reconnections, muster_strategy_transitions},
     [MISSED_WRITES] = {suits_missed_writes, add_missed_writes, muster_strategy_sweep},
 };
@@ -397,10 +398,16 @@ void plan_learn_service(struct muster_guide *g, struct muster_baseline *b,
         g->service_patterns = 1U << BURSTS;
 }
 
-uint32_t plan_service_pattern(const struct muster_strategy_turn *t)
+static uint32_t add_pattern(const struct muster_strategy_turn *t, uint32_t i, uint64_t round)
 {
     struct muster_random r = plan_begin(t->plan, t->frame, t->seed);
     const struct aim a = aim_of(t->plan, t->frame, t->guide, &r);
+    patterns[i].add(&a, draw_dependency(&a), round);
+    return patterns[i].strategy;
+}
+
+uint32_t plan_service_pattern(const struct muster_strategy_turn *t)
+{
     uint32_t left = t->guide->service_patterns;
     const uint32_t count = (uint32_t)__builtin_popcount(left);
     assert(count > 0);
@@ -408,7 +415,22 @@ uint32_t plan_service_pattern(const struct muster_strategy_turn *t)
     const uint64_t turn = t->step + (t->frame->finding ? count - 1 : 0);
     for (uint64_t skip = turn % count; skip > 0; skip--)
         left &= left - 1;
-    const int i = __builtin_ctz(left);
-    patterns[i].add(&a, draw_dependency(&a), t->step / count);
-    return patterns[i].strategy;
+    const uint32_t i = (uint32_t)__builtin_ctz(left);
+    struct muster_cost_account *account = &t->guide->cost[patterns[i].cost];
+    account->round = t->step / count;
+    if (t->frame->finding || plan_can_afford(t->guide, patterns[i].cost))
+        return add_pattern(t, i, account->round - account->deferred);
+    account->deferred++;
+    return MUSTER_STRATEGY_BASELINE;
+}
+
+/* Each round tries another fault or length, so none is left out. */
+uint32_t plan_deferred_pattern(const struct muster_strategy_turn *t)
+{
+    for (uint32_t i = 0; i < PATTERNS; i++) {
+        struct muster_cost_account *account = &t->guide->cost[patterns[i].cost];
+        if (account->deferred > 0 && plan_can_afford(t->guide, patterns[i].cost))
+            return add_pattern(t, i, account->round - --account->deferred);
+    }
+    return MUSTER_STRATEGY_BASELINE;
 }

@@ -4,12 +4,25 @@
  * a connection. A short scenario with one request at a time reaches none of these, so the inputs
  * also change the run's length (sim/stretch.h) and its load.
  *
- * The cost of time is counted in the programs' waits, which is the same on every machine.
+ * Cost is counted in the programs' waits and starts, which are the same on every machine.
  * Every function needs a frame with a guide. Parameters are named as in plan_inside.h. */
 #ifndef MUSTER_SIM_FUZZ_SERVICES_H
 #define MUSTER_SIM_FUZZ_SERVICES_H
 
 #include "sim/fuzz/aimed_faults.h"
+
+/* ---- service_cost.c ---- */
+
+/* Works for any frame with a scenario. */
+enum muster_input_cost plan_cost_kind(const struct muster_plan *p,
+                                      const struct muster_plan_frame *f);
+/* Count the work of a run. waits: all, as the supervisor counts them. */
+void plan_charge_run(struct muster_guide *g, const struct muster_plan *p,
+                     const struct muster_plan_frame *f, uint64_t waits,
+                     const struct muster_operations *seen);
+/* Whether another input of this kind keeps it within its share of the work. The first always does.
+ * The caller counts each input in `made` of its account. */
+bool plan_can_afford(const struct muster_guide *g, enum muster_input_cost kind);
 
 /* ---- service_defaults.c ---- */
 
@@ -51,9 +64,12 @@ void plan_end_load_early(const struct muster_strategy_turn *t, struct muster_ran
 /* After the baseline: set b->stretch_max, and a bit in g->service_patterns for each that suits. */
 void plan_learn_service(struct muster_guide *g, struct muster_baseline *b,
                         const struct muster_plan_frame *f);
-/* Generate the input for t->step, which has no entry if none fits. Returns the strategy that it
- * belongs to. Some pattern must suit. */
+/* Generate the input for t->step, which has no entry if none fits. Some pattern must suit. Returns
+ * the strategy that it belongs to, or MUSTER_STRATEGY_BASELINE without touching the plan if the
+ * input is deferred for its cost. */
 uint32_t plan_service_pattern(const struct muster_strategy_turn *t);
+/* Likewise, for an input that was deferred, if one is affordable by now. */
+uint32_t plan_deferred_pattern(const struct muster_strategy_turn *t);
 bool plan_has_burst(const struct muster_plan *p);
 
 #endif

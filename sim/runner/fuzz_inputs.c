@@ -61,9 +61,11 @@ static uint32_t teach_guide(struct muster_fuzz *x, uint32_t i)
         return 0;
     struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[i]];
     const struct muster_fuzz_told *told = &x->told[i];
-    /* A stretched run costs too much to be repeated with further faults. */
+    const struct muster_plan_frame *f = &x->frames[x->frame_of[i]];
+    /* A burst or a long outage costs too much to be repeated with further faults. */
     const bool passed = x->results[i].code == MUSTER_REPORT_PASSED && !told->excuse &&
-                        !plan_is_stretched(&x->plans[i], &x->frames[x->frame_of[i]]);
+                        plan_cost_kind(&x->plans[i], f) == MUSTER_COST_PLAIN;
+    plan_charge_run(b->guide, &x->plans[i], f, told->observed.waits.count, &told->operations);
     for (uint32_t node = 0; node < MUSTER_MEMBERS_MAX; node++)
         b->observed.waits.octaves[node] |= told->observed.waits.octaves[node];
     const uint32_t fresh =
