@@ -124,6 +124,8 @@ static void watch_cost(struct watch *x, const struct muster_world *w, muster_tim
 {
     const struct muster_stretch stretch = x->plan->stretch;
     const uint64_t waits = w->overtime->waits->count;
+    if (now <= x->plan->first)
+        x->observed->waits_until_first = waits;
     if (now <= x->plan->calm)
         x->observed->waits_until_calm = waits;
     const bool is_inside = now > stretch.at && now < stretch.at + stretch.by;
