@@ -125,7 +125,8 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->duration = s->duration;
     p->stretch = muster_stretch_of(s->root);
     if (f->real_programs && s->workload && f->scenario && f->scenario->workload &&
-        s->workload->until < f->scenario->workload->until)
+        muster_stretch_undo(p->stretch, s->workload->until) <
+            muster_stretch_undo(f->scenario->workload->stretch, f->scenario->workload->until))
         p->load_until = s->workload->until;
     p->scenario = f->adapts ? f->scenario : NULL;
     p->first = f->adapts || plan_sets(f, "from") ? f->bounds.from : PLAN_FIRST;

@@ -97,6 +97,12 @@ void plan_stretch(const struct aim *a, muster_time at, muster_dur by)
     p->stretch = (struct muster_stretch){at, by / MUSTER_SECOND * MUSTER_SECOND};
     p->duration += p->stretch.by;
     p->calm += p->stretch.by;
+    /* Its faults end within the stretch, and each request may start a program. So the full load
+     * resumes only for as long as other inputs leave after their faults. */
+    const struct muster_workload *load = p->scenario->workload;
+    const muster_time until = at + (p->duration - p->calm);
+    if (load && until > at && until < load->until)
+        p->load_until = until + p->stretch.by;
 }
 
 bool plan_is_stretched(const struct muster_plan *p, const struct muster_plan_frame *f)

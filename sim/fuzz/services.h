@@ -50,7 +50,8 @@ bool plan_is_worth_stretching(const struct muster_plan_frame *f, muster_dur by);
 muster_time plan_end_of_load(const struct muster_plan *p);
 /* A time soon after start-up at which a stretch may begin; before plan_end_of_load. */
 muster_time plan_stretch_start(const struct aim *a);
-/* Insert time at such a place. by: at most the baseline's `stretch_max`. */
+/* Insert time at such a place, and end the load soon after it. by: at most the baseline's
+ * `stretch_max`. */
 void plan_stretch(const struct aim *a, muster_time at, muster_dur by);
 /* Whether the fuzzer has done so. Works for any frame with a scenario. */
 bool plan_is_stretched(const struct muster_plan *p, const struct muster_plan_frame *f);
