@@ -5,6 +5,9 @@
 #include "sim/fuzz/plan_inside.h"
 
 #define CERTAIN 65536 /* a probability of 1 */
+/* A setting with so many false starts is hardly drawn any more, unless all settings fail. Waiting
+ * for each of its runs would then leave a campaign with one worker. */
+#define TRIALS_MAX 8
 
 static uint32_t victim_of(const struct muster_plan_entry *e, const struct muster_plan_frame *f)
 {
@@ -37,11 +40,42 @@ static uint64_t add_suspect(struct muster_avoidance *a, uint32_t any, uint64_t a
     return a->had[victim][kind] & among;
 }
 
+static void learn_settings(struct muster_avoidance *a, const struct muster_plan *p,
+                           bool is_false_start)
+{
+    a->false_starts += is_false_start;
+    for (uint32_t key = 0; key < MUSTER_FUZZ_CHOICES_MAX && p->setting[key] > 0; key++) {
+        struct muster_setting_runs *runs = &a->settings[key][p->setting[key]];
+        ++*(is_false_start ? &runs->false_starts : &runs->others);
+    }
+}
+
+/* All settings of a false start are suspects, so each gets further chances to clear itself. */
+bool muster_avoidance_rejects(const struct muster_avoidance *a, uint32_t key, uint8_t class,
+                              struct muster_random *r)
+{
+    assert(key < MUSTER_FUZZ_CHOICES_MAX && class <= MUSTER_SETTING_CLASSES);
+    const struct muster_setting_runs *runs = &a->settings[key][class];
+    return runs->false_starts > runs->others &&
+           muster_random_below(r, 2 * (runs->false_starts - runs->others) + 1) > 0;
+}
+
+bool muster_avoidance_doubts(const struct muster_avoidance *a, const struct muster_plan *p)
+{
+    for (uint32_t key = 0; key < MUSTER_FUZZ_CHOICES_MAX && p->setting[key] > 0; key++) {
+        const struct muster_setting_runs *runs = &a->settings[key][p->setting[key]];
+        if (runs->others <= runs->false_starts && runs->false_starts < TRIALS_MAX)
+            return true;
+    }
+    return false;
+}
+
 void muster_avoidance_learn(struct muster_avoidance *a, const struct muster_plan *p,
                             const struct muster_plan_frame *f, uint64_t effective, bool failed)
 {
     const uint64_t run = UINT64_C(1) << a->runs++ % MUSTER_AVOIDANCE_RUNS;
     const uint32_t any = f->members + 1;
+    learn_settings(a, p, failed && effective == 0);
     for (uint32_t victim = 0; victim <= any; victim++) {
         a->suspects[victim] = 0;
         for (uint32_t kind = 0; kind < MUSTER_FAULT_COUNT; kind++)

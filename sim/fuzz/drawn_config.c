@@ -2,12 +2,15 @@
 /* Draws the keys of the process's config that a scenario names in `fuzz: {config: …}`. */
 #include "sim/fuzz/plan_inside.h"
 
+#include "sim/fuzz/avoidance.h"
 #include "sim/scenario/config_choices.h"
 #include "sim/scenario/group_changes.h"
 
 #include <string.h>
 
 #define ENDS_ONE_IN 8 /* each end of a range is drawn so often: bugs live there */
+#define RANGE_PARTS 4 /* classes between the ends; few, so that each is soon known */
+#define DRAWS_MAX   8 /* for one key, because all its values may be rejected */
 
 /* Keep two significant digits, so that findings are easy to read. */
 static uint64_t round_down(uint64_t value)
@@ -18,6 +21,12 @@ static uint64_t round_down(uint64_t value)
     return value / unit * unit;
 }
 
+/* From 0 on, most orders of magnitude of a duration would be fractions of a millisecond. */
+static uint64_t least_inside(const struct muster_fuzz_choice *c)
+{
+    return c->low > 0 ? c->low : c->high / 1000 + 1;
+}
+
 static uint64_t draw_choice(const struct muster_fuzz_choice *c, struct muster_random *r)
 {
     if (c->node->kind == MUSTER_NODE_SEQUENCE)
@@ -25,10 +34,32 @@ static uint64_t draw_choice(const struct muster_fuzz_choice *c, struct muster_ra
     const uint64_t end = muster_random_below(r, ENDS_ONE_IN);
     if (end < 2 || c->low == c->high)
         return end == 0 ? c->low : c->high;
-    /* From 0 on, most orders of magnitude of a duration would be fractions of a millisecond. */
-    const uint64_t least = c->low > 0 ? c->low : c->high / 1000 + 1;
-    const uint64_t value = draw_wide(r, least, c->high);
+    const uint64_t value = draw_wide(r, least_inside(c), c->high);
     return c->is_duration && round_down(value) >= c->low ? round_down(value) : value;
+}
+
+/* The parts of a range have equally many orders of magnitude, as its draws do. */
+static uint8_t class_of(const struct muster_fuzz_choice *c, uint64_t value)
+{
+    if (c->node->kind == MUSTER_NODE_SEQUENCE)
+        return (uint8_t)(1 + value % MUSTER_SETTING_CLASSES);
+    if (value == c->low || value == c->high)
+        return value == c->low ? 1 : 2;
+    const int first = __builtin_clzll(least_inside(c));
+    const int octave = first - __builtin_clzll(muster_time_max(value, least_inside(c)));
+    return (uint8_t)(3 + octave * RANGE_PARTS / (first - __builtin_clzll(c->high) + 1));
+}
+
+static uint64_t draw_setting(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t key,
+                             struct muster_random *r)
+{
+    for (uint32_t draws = 1;; draws++) {
+        const uint64_t value = draw_choice(&f->bounds.choices[key], r);
+        p->setting[key] = class_of(&f->bounds.choices[key], value);
+        if (!f->avoidance || draws == DRAWS_MAX ||
+            !muster_avoidance_rejects(f->avoidance, key, p->setting[key], r))
+            return value;
+    }
 }
 
 /* Replace the line `cluster: …` of the plan. It stays if the new one does not fit. */
@@ -132,7 +163,7 @@ void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struc
     if (f->bounds.choice_count == 0)
         return;
     for (uint32_t i = 0; i < f->bounds.choice_count; i++)
-        value[i] = draw_choice(&f->bounds.choices[i], r);
+        value[i] = draw_setting(p, f, i, r);
     const struct muster_doc *cluster = muster_cluster_chosen(&f->bounds, f->cluster, value, &m);
     if (p->scenario) {
         struct muster_text t = muster_text_in(p->head, sizeof p->head);

@@ -18,6 +18,7 @@
 #include "sim/arena.h"
 #include "sim/fuzz/plan_entry.h"
 #include "sim/luck.h"
+#include "sim/scenario/config_choices.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/stretch.h"
 #include "sim/system.h"
@@ -48,6 +49,7 @@ struct muster_plan_frame {
     /* Set by the campaign: */
     bool unguided;                          /* use no fault patterns */
     const struct muster_baseline *baseline; /* null: none has run */
+    const struct muster_avoidance *avoidance; /* of settings; null: none are avoided */
     const struct muster_scenario *finding;  /* that it searches around; else null */
     muster_fault_set withheld;              /* kinds that are not due yet */
 };
@@ -74,6 +76,9 @@ struct muster_plan {
     const struct muster_scenario *scenario;
     struct muster_luck_change change[MUSTER_PLAN_CHANGES_MAX];
     uint32_t change_count;
+    /* For each key of `fuzz.config`, the class of its value (avoidance.h); 0: none was drawn. */
+    uint8_t setting[MUSTER_FUZZ_CHOICES_MAX];
+    bool is_trial; /* later inputs would share settings that may not start, so they wait for it */
     muster_dur duration;
     struct muster_stretch stretch; /* `duration`, `calm` and `load_until` include it */
     muster_time load_until;        /* replaces `workload.until`; 0: that stays */

@@ -134,8 +134,12 @@ void muster_fuzz_open_inputs(struct muster_fuzz *x)
     x->baselines = calloc(x->frame_count, sizeof *x->baselines);
     if (!x->baselines)
         muster_memory_short();
-    for (uint32_t i = 0; i < x->frame_count; i++)
+    const bool avoids =
+        !x->request.unguided && !(x->request.skipped >> MUSTER_STRATEGY_AVOIDANCE & 1);
+    for (uint32_t i = 0; i < x->frame_count; i++) {
         x->baselines[i].made = (x->next - x->request.first) / x->request.shards / x->frame_count;
+        x->frames[i].avoidance = avoids ? &x->baselines[i].avoidance : NULL;
+    }
 }
 
 void muster_fuzz_close_inputs(struct muster_fuzz *x)
@@ -144,6 +148,7 @@ void muster_fuzz_close_inputs(struct muster_fuzz *x)
         free(x->kept[i].plan);
     for (uint32_t i = 0; i < x->frame_count; i++) {
         x->frames[i].baseline = NULL;
+        x->frames[i].avoidance = NULL;
         free(x->baselines[i].guide);
     }
     free(x->baselines);

@@ -155,6 +155,15 @@ static void share_setup(struct muster_fuzz *x, uint32_t input)
     p->first_seed += (p->first_seed ^ start_seed) & 1; /* keep the file system */
 }
 
+/* After a false start, the rest of the group gets other settings. */
+static void share_config(struct muster_plan *p, const struct muster_plan_frame *f)
+{
+    const uint64_t false_starts = f->avoidance ? f->avoidance->false_starts : 0;
+    struct muster_random r = plan_generator(p->first_seed ^ false_starts << 32);
+    draw_config(p, f, &r);
+    p->is_trial = f->avoidance && muster_avoidance_doubts(f->avoidance, p);
+}
+
 void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input)
 {
     const struct muster_plan_frame *f = &x->frames[x->frame_of[input]];
@@ -164,6 +173,7 @@ void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input)
     b->owes_own_start |=
         b->made >= OWN_START_FIRST &&
         muster_fuzz_is_due(b->made - OWN_START_FIRST, OWN_START_EVERY);
+    p->is_trial = false;
     if (!can_share(f) || p->keeps_seed)
         return;
     p->change[0] = (struct muster_luck_change){.at = undisturbed_until(p, f), .seed = p->seed};
@@ -172,9 +182,7 @@ void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input)
     p->first_seed = seed_of_group(x, muster_fuzz_position(x, p->seed) / groups, has_config);
     p->change_count = p->change[0].at > 0 && !b->owes_own_start;
     b->owes_own_start = false;
-    if (p->change_count > 0 && has_config) {
-        struct muster_random r = plan_generator(p->first_seed);
-        draw_config(p, f, &r);
-    }
+    if (p->change_count > 0 && has_config)
+        share_config(p, f);
     share_setup(x, input);
 }
