@@ -57,6 +57,8 @@ static bool generate_input(struct muster_fuzz *x, uint32_t input)
     const struct muster_fuzz_request *r = &x->request;
     if (r->runs > 0 && x->entered == r->runs)
         return false;
+    if (x->merged < x->entered && x->plans[(x->entered - 1) % MUSTER_FUZZ_WINDOW].is_trial)
+        return false; /* the window is refilled when that input has been merged */
     while (x->next <= r->last && (x->next - r->first) % r->shards != r->shard)
         x->next++;
     if (x->next > r->last)
