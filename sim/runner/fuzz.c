@@ -52,6 +52,17 @@ static bool has_lost_items(const struct muster_fuzz *x, uint32_t frame)
     return false;
 }
 
+/* For real programs it begins with the second input, whose repeat also tests a snapshot in use. */
+static bool is_checked(const struct muster_fuzz *x)
+{
+    const struct muster_fuzz_request *r = &x->request;
+    const uint64_t position = muster_fuzz_position(x, x->next);
+    const bool has_second = r->runs != 1 && r->last - r->first >= r->shards + r->shard;
+    if (position < 2 && has_second && muster_fuzz_has_real_programs(x))
+        return position == 1;
+    return muster_fuzz_is_due(position, CHECKED_EVERY);
+}
+
 static bool generate_input(struct muster_fuzz *x, uint32_t input)
 {
     const struct muster_fuzz_request *r = &x->request;
@@ -63,8 +74,7 @@ static bool generate_input(struct muster_fuzz *x, uint32_t input)
         x->next++;
     if (x->next > r->last)
         return false;
-    x->orders[input].is_checked =
-        muster_fuzz_is_due(muster_fuzz_position(x, x->next), CHECKED_EVERY);
+    x->orders[input].is_checked = is_checked(x);
     muster_fuzz_make_input(x, input, x->next++);
     muster_fuzz_share_start(x, input);
     x->orders[input].early_end = muster_fuzz_early_end(x, input);

@@ -77,6 +77,7 @@ struct muster_fuzz_told {
     _Atomic uint8_t stage; /* enum muster_run_stage; the parent reads it during the run */
     muster_fault_set fired; /* the kinds of entries that did */
     struct muster_run_work work;
+    muster_dur cpu; /* of its runs from scratch, with their controls */
     uint32_t fresh_count;
     uint32_t fresh[MUSTER_FUZZ_FRESH_MAX];
     bool exercised;                              /* see muster_exercised_any */
@@ -156,6 +157,7 @@ struct muster_fuzz_failure {
     struct muster_fuzz_source source;
     struct muster_run_result result;
     struct muster_plan plan;
+    muster_dur cpu; /* as in `told` */
 };
 
 /* Failures of one scenario with one symptom. The first input is written at once, and shrunk while

@@ -137,6 +137,7 @@ static struct muster_fuzz_failure *enqueue(struct muster_fuzz *x, uint32_t input
     failure->faults = faults;
     failure->count = finding < x->finding_count;
     failure->text = x->text[input];
+    failure->cpu = x->told[input].cpu;
     failure->source = x->sources[input];
     failure->result = x->results[input];
     muster_plan_copy(&failure->plan, &x->plans[input]);

@@ -405,7 +405,9 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
     static char room[MUSTER_PLAN_TEXT_MAX];
     static struct muster_diagnostics d;
     struct muster_fuzz_told *told = &x->told[input];
+    const muster_dur before = muster_jobs_cpu();
     clear_told(told, 0);
+    told->cpu = 0;
     told->needs_full_length = told->gave_up_early = false;
     memset(&d, 0, sizeof d);
     const char *text = muster_fuzz_text_of(x, input, room);
@@ -430,6 +432,8 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
         job.purpose = MUSTER_FOR_REPEAT;
         run_and_confirm(job, text, result);
     }
+    if (result->code != MUSTER_REPORT_PASSED)
+        told->cpu = muster_time_since(muster_jobs_cpu(), before);
     muster_fuzz_excuse(x, input, s, result);
     muster_scenario_free(s);
 }

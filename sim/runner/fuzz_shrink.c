@@ -77,8 +77,9 @@ static void exchange_with_parent(const struct muster_shrink_pool *pool)
 bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file *file)
 {
     const bool timed = x->request.shrink_time > 0;
-    if (muster_time_min(muster_budget_left(), share_left(x)) <=
-        (MUSTER_RESERVED_RUNS + 1) * x->run_cost) {
+    const muster_dur last_runs = muster_time_max(MUSTER_RESERVED_RUNS * x->run_cost,
+                                                 x->queue->cpu + x->queue->cpu / 2);
+    if (muster_time_min(muster_budget_left(), share_left(x)) <= last_runs + x->run_cost) {
         x->say("note: no time was left to shrink '%s'; `muster shrink` does that", file->path);
         return false;
     }
@@ -86,6 +87,7 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file 
                                       .time_left = time_left,
                                       .is_punctual = timed,
                                       .run_cost = x->run_cost,
+                                      .last_runs = last_runs,
                                       .runs_max = timed ? 0 : RUNS_MAX,
                                       .events_max = timed ? 0 : EVENTS_MAX};
     pool.deadline = deadline(x);

@@ -35,7 +35,8 @@ static void plan_time(struct muster_shrink_pool *p, muster_dur left_before, must
     const muster_dur left = time_left(p);
     const muster_dur cost =
         muster_time_min(muster_time_since(left_before, left), muster_runner_now() - began);
-    p->reserve = 1 + MUSTER_RESERVED_RUNS * muster_time_max(cost, p->run_cost);
+    p->reserve = 1 + muster_time_max(MUSTER_RESERVED_RUNS * muster_time_max(cost, p->run_cost),
+                                     p->last_runs);
     p->sample_share = muster_time_min(muster_time_since(left, p->reserve) / 3, p->sample_time);
     if (p->sample_share < MUSTER_RATE_FAILURES * p->run_cost)
         p->sample_share = 0; /* too few runs to give a rate */

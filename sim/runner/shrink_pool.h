@@ -54,6 +54,7 @@ struct muster_shrink_pool {
     bool is_late;
     muster_dur reserve, sample_share; /* of the time that is left; 0 before the first batch */
     /* Set by the caller. */
+    muster_dur last_runs; /* ns that confirming the result takes at least; may be 0 */
     bool uses_snapshots; /* if they are open; then it must confirm the result from scratch */
     muster_dur (*time_left)(const struct muster_shrink_pool *p); /* a further limit; may be null */
 };

@@ -16,7 +16,7 @@
 
 #define SPARE_KEEPERS 3
 #define REFUSALS_MAX  64 /* after so many, no scenario gets a snapshot */
-#define CHECKED_RUN   3  /* late enough to see what earlier runs have left behind */
+#define CHECKED_RUN   2  /* late enough to see what an earlier run has left behind */
 #define FALLBACK      "runs are slower without a start-up snapshot: "
 #define PATH          "snapshot.yaml"
 
@@ -47,7 +47,7 @@ static struct keepers {
     pid_t parent;
     size_t size;
     bool checks_all;
-    _Atomic bool is_tested; /* a run has been repeated only to test its snapshot */
+    _Atomic bool is_tested; /* by the repeat of a run from a snapshot */
     _Atomic uint64_t requests, used, equal, missed;
     _Atomic uint32_t refusal_count;
     uint32_t reported, count;
@@ -332,10 +332,13 @@ static void note_comparison(const struct muster_scenario *s, bool is_equal)
 
 static bool needs_repeat(const struct muster_snapshot_job *job, const void *result)
 {
-    const bool is_due = ++keepers->used >= CHECKED_RUN && !job->is_costly;
-    return job->agrees &&
-           (keepers->checks_all || (job->needs_repeat && job->needs_repeat(result)) ||
-            (is_due && !atomic_exchange(&keepers->is_tested, true)));
+    const bool is_late = ++keepers->used >= CHECKED_RUN;
+    if (!job->agrees)
+        return false;
+    const bool is_needed = keepers->checks_all || (job->needs_repeat && job->needs_repeat(result));
+    const bool is_first_test =
+        is_late && (is_needed || !job->is_costly) && !atomic_exchange(&keepers->is_tested, true);
+    return is_needed || is_first_test;
 }
 
 bool muster_snapshots_run(const struct muster_snapshot_job *job)

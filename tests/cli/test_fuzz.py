@@ -89,7 +89,8 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         done = self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "found", code=1)
         self.assertRegex(done.stdout, r"silence +\d+ times? +.+ run found/silence-\d+\.yaml\n")
         self.assertRegex(done.stdout, r"\n40 runs, .*: 40 failed \(\d+ distinct failures?\)\n")
-        self.assertRegex(done.stderr, r"\Amuster: base fails without added faults.*\n\Z")
+        self.assertRegex(done.stderr, r"\Amuster: base fails without added faults.*\n"
+                                      r"(muster: found a failure of silence, .*\n)+\Z")
         name = self.listed("found")[0]
         text = self.read("found/" + name)
         self.assertTrue(text.startswith("# Fails: silence."), text)
@@ -182,7 +183,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         found = self.contents("out/1/found")
         done = self.run_("fuzz", "base.yaml", "--runs", "0", "--merge", "out", "-o", "found",
                          code=1)
-        self.assertEqual(done.stderr, "")
+        self.assertRegex(done.stderr, r"\Amuster: found a failure of silence, .*\n\Z")
         self.assertIn("silence  ", done.stdout)
         merged = self.contents("found")
         self.assertEqual(list(merged), list(found))  # both had the same
