@@ -65,9 +65,9 @@ void muster_doc_keys(const struct muster_doc *mapping, const char *const *known,
 
 /* Readers of scalars: return 0, or complain at the node's position, saying what is expected with an
  * example, and return MUSTER_E_INVALID leaving *value alone.
- * duration: "15s", "1.5s", "250ms", "100us", "5ns", "2m", "1h", "3d" -> ns, exact, no floating
- * point; a bare number counts seconds only when `bare_seconds` (AstraGuard's files), else it is an
- * error that proposes units.
+ * duration: "1.5s", "250ms", "100us", "5ns", "2m", "1h", "3d", or as reports print it: "14m50s",
+ * "9.0 s", "3 min" -> ns, exact, no floating point; a bare number counts seconds only when
+ * `bare_seconds` (AstraGuard's files), else it is an error that proposes units.
  * signed duration: the same with a leading + or -.
  * ppm: "0.8", "80%", "500ppm" -> parts per million, exact; more than six decimals is an error. */
 int muster_doc_duration(const struct muster_doc *node, muster_dur min, muster_dur max,

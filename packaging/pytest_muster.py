@@ -27,7 +27,8 @@ ALL_KEYS = {*KEYS, "name", "description", "defends", "tags", "origin", "env", "p
             "recovery", "strict", "assumptions", "expect_failure", "events_max", "trace_payloads",
             "lenient", "must_reach", "fuzz", "finding", "tolerates", "stretch", "never"}
 OUR_PROCESS = re.compile(r"""\bprocess["']? *: *["']?(command|lua|\S+\.lua)\b""")
-OUR_VALUES = {"version": r"[12](?![\w.])", "duration": r"[\d.]+(ns|us|ms|s|m|h)(?![a-z])|\$"}
+OUR_VALUES = {"version": r"[12](?![\w.])",
+              "duration": r"[\d.]+ ?(ns|us|µs|ms|s|min|m|h|d)(?![a-z])|\$"}
 REPORT_OPTIONS = {"--json", "--junit", "--html", "--code-coverage"}
 INVALID = 65  # muster's exit code
 NOT_OURS = "If this file is not for muster, pass --ignore PATH, or -p no:muster (`muster docs ci`)."

@@ -139,7 +139,8 @@ static enum scaled scale(const struct decimal *n, uint64_t unit, uint64_t *ret_v
 
 /* ---- durations ---- */
 
-static uint64_t duration_unit(const char *word)
+/* Take a unit off the front of a text, with the blank that reports put before it; 0 if none. */
+static uint64_t take_unit(const char **text)
 {
     static const struct {
         const char *word;
@@ -147,45 +148,55 @@ static uint64_t duration_unit(const char *word)
     } units[] = {
         {"ns", 1},
         {"us", MUSTER_MICROSECOND},
+        {"µs", MUSTER_MICROSECOND},
         {"ms", MUSTER_MILLISECOND},
         {"s", MUSTER_SECOND},
-        {"m", 60 * MUSTER_SECOND},
+        {"min", 60 * MUSTER_SECOND},
+        {"m", 60 * MUSTER_SECOND}, /* after the words that begin with it */
         {"h", 3600 * MUSTER_SECOND},
         {"d", 86400 * MUSTER_SECOND},
     };
+    const char *at = *text + (**text == ' ');
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        if (strcmp(units[i].word, word) == 0)
+        if (strncmp(at, units[i].word, strlen(units[i].word)) == 0) {
+            *text = at + strlen(units[i].word);
             return units[i].unit;
+        }
     }
     return 0;
 }
 
+/* A sum of parts with falling units, such as 14m50s. */
 static int read_duration(const struct muster_doc *node, const char *text, bool bare_seconds,
                          muster_dur *value, struct muster_diagnostics *d)
 {
     struct decimal n;
     const char *rest = take_decimal(text, &n);
-    uint64_t unit = rest && *rest ? duration_unit(rest) : 0;
-    bool bare = rest && !*rest;
-    if (bare && bare_seconds && !node->quoted)
-        unit = MUSTER_SECOND;
-    else if (bare)
+    const bool bare = rest && !*rest;
+    if (bare && (!bare_seconds || node->quoted))
         return muster_refuse(d, node->mark,
                              "'%.60s' needs a unit (ns, us, ms, s, m, h, d), such as %.20ss or "
                              "%.20sms",
                              node->text, node->text, node->text);
-    if (unit == 0)
-        return refuse_number(
-            node, d, "a duration; write a number and ns, us, ms, s, m, h or d, such as 15s");
-    switch (scale(&n, unit, value)) {
-    case SCALED_OK:
-        return 0;
-    case SCALED_FINE:
-        return refuse(node, d, "a whole number of nanoseconds");
-    case SCALED_HUGE:
-        break;
+    for (uint64_t sum = 0, previous = UINT64_MAX; rest; rest = take_decimal(rest, &n)) {
+        uint64_t part = 0;
+        const uint64_t unit = bare ? MUSTER_SECOND : take_unit(&rest);
+        if (unit == 0 || unit >= previous)
+            break;
+        const enum scaled scaled = scale(&n, unit, &part);
+        if (scaled == SCALED_FINE)
+            return refuse(node, d, "a whole number of nanoseconds");
+        if (scaled == SCALED_HUGE || part > UINT64_MAX - sum)
+            return refuse(node, d, "a duration that fits; the longest is 584 years");
+        sum += part;
+        previous = unit;
+        if (!*rest) {
+            *value = sum;
+            return 0;
+        }
     }
-    return refuse(node, d, "a duration that fits; the longest is 584 years");
+    return refuse_number(node, d,
+                         "a duration; write a number and ns, us, ms, s, m, h or d, such as 15s");
 }
 
 static void show_duration(muster_dur value, char *text, size_t size)

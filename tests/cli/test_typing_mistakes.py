@@ -115,7 +115,7 @@ class Configs(Mistakes):
         self.warned("--with", "ttl=5s")
         self.warned("--with", "pause=500")
         self.lock("local x = config.size")
-        for value in "5x", "5 sec", "1.5min":
+        for value in "5x", "5 sec", "1.5mins":
             self.warned("--with", f"size={value}", said=f"'{value}' is a text to the script")
         for value in "'\"5x\"'", "5", "v5", "5-6", "1e3", "5ms", "7f3e":
             self.warned("--with", f"size={value}")

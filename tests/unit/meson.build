@@ -236,6 +236,7 @@ unit_programs = {
       'numbers',
       'parsed_records',
       'plan',
+      'printed_times',
       'property_list',
       'queue',
       'raft',

@@ -202,44 +202,11 @@ bool muster_options_range(const char *word, uint64_t *first, uint64_t *last)
            muster_options_number(dots ? dots + 2 : low, *first, MUSTER_INTEGER_MAX, last);
 }
 
-/* A time as a scenario has it, or a bare number of seconds. */
-static bool parse_plain_time(const char *word, muster_time *value)
+bool muster_options_time(const char *word, muster_time *value)
 {
     struct muster_diagnostics d = {0};
     const struct muster_doc node = {.kind = MUSTER_NODE_SCALAR, .text = word};
     return muster_doc_duration(&node, 0, MUSTER_NEVER - 1, true, value, &d) == 0;
-}
-
-/* Take a number and its unit off the front of a text: "3h", "9.044 s", "3 min". */
-static bool take_time_part(const char **text, muster_dur *ret_part, muster_dur *ret_unit)
-{
-    char part[64], one[8];
-    const size_t digits = strspn(*text, "0123456789.");
-    const char *unit = *text + digits + ((*text)[digits] == ' ');
-    const size_t letters = strspn(unit, "abcdefghijklmnopqrstuvwxyz");
-    if (digits == 0 || digits > 40 || letters == 0 || letters > 3)
-        return false;
-    snprintf(one, sizeof one, "1%.*s", strncmp(unit, "min", 3) == 0 ? 1 : (int)letters, unit);
-    snprintf(part, sizeof part, "%.*s%s", (int)digits, *text, one + 1);
-    *text = unit + letters;
-    return parse_plain_time(one, ret_unit) && parse_plain_time(part, ret_part);
-}
-
-bool muster_options_time(const char *word, muster_time *value)
-{
-    muster_dur sum = 0, unit_before = MUSTER_NEVER;
-    if (parse_plain_time(word, value))
-        return true;
-    do {
-        muster_dur part, unit;
-        if (!take_time_part(&word, &part, &unit) || unit >= unit_before ||
-            part >= MUSTER_NEVER - sum)
-            return false;
-        sum += part;
-        unit_before = unit;
-    } while (*word);
-    *value = sum;
-    return true;
 }
 
 void muster_options_print_quoted(FILE *out, const char *word)

@@ -13,9 +13,9 @@
 
 #define VARIABLE "[$][{]" /* ${NAME} is allowed in place of any scalar */
 #define DIGITS   "([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][+-]?[0-9]+)?"
-#define UNIT     "(ns|us|ms|s|m|h|d)"
+#define PARTS    "(" DIGITS " ?(ns|us|µs|ms|s|min|m|h|d))+"
 #define DECIMAL  "[+]?" DIGITS
-#define LENGTH   DECIMAL UNIT
+#define LENGTH   "[+]?" PARTS
 
 static json_t *table(const struct muster_field *fields, const void *defaults);
 
@@ -91,7 +91,7 @@ static json_t *value(const struct muster_field *f, const void *defaults)
     case MUSTER_FIELD_RANGE:
         return text(NULL, LENGTH "( *[.][.] *" LENGTH ")?");
     case MUSTER_FIELD_STEP:
-        return text(NULL, "[+-]?" DIGITS UNIT);
+        return text(NULL, "[+-]?" PARTS);
     case MUSTER_FIELD_DRIFT:
         return drift();
     case MUSTER_FIELD_WORD:

@@ -3,6 +3,7 @@
  *
  * The work item is only the claim. The job therefore has the caller's user, environment and
  * output, and no timeout, failover or restart of a daemon interrupts it. */
+#include "config/document.h"
 #include "core/base/text.h"
 #include "tools/musterctl/subcommands.h"
 #include "tools/musterctl/terminal_text.h"
@@ -31,13 +32,13 @@ struct claim {
 /* Seconds; 0 after a message. */
 static long read_period(const char *text)
 {
-    static const char units[] = "smhd";
-    static const long seconds[] = {1, 60, 3600, DAY_S};
-    char *end;
-    const long count = strtol(text, &end, 10);
-    const char *unit = end[0] && !end[1] ? strchr(units, end[0]) : NULL;
-    if (unit && count > 0 && count <= DAYS_MAX * DAY_S / seconds[unit - units])
-        return count * seconds[unit - units];
+    struct muster_diagnostics unheard = {0};
+    const struct muster_doc node = {.kind = MUSTER_NODE_SCALAR, .text = text};
+    const muster_dur most = (muster_dur)DAYS_MAX * DAY_S * MUSTER_SECOND;
+    muster_dur period;
+    if (muster_doc_duration(&node, MUSTER_SECOND, most, false, &period, &unheard) == 0 &&
+        period % MUSTER_SECOND == 0)
+        return (long)(period / MUSTER_SECOND);
     ctl_complain("the period must be from 1s to %dd, such as 5m, 1h or 1d, not '%s'", DAYS_MAX,
                  text);
     return 0;

@@ -118,6 +118,12 @@ TEST(durations_are_exact)
         {"0.1us", 100},
         {"0.0000000005m", 30},
         {"18446744073.709551615s", UINT64_MAX},
+        {"14m50s", 890000000000},
+        {"1h02m03.5s", 3723500000000},
+        {"15 s", 15000000000},
+        {"3 min", 180000000000},
+        {"7 µs", 7000},
+        {"18446744073s709551615ns", UINT64_MAX},
     };
     parse("x: 1\n");
     struct muster_doc node = {.mark = f.doc.root->mark};
@@ -128,7 +134,8 @@ TEST(durations_are_exact)
         assert_true(value == good[i].value);
     }
     static const char *const bad[] = {
-        "15",  "s",   "15 s",  "-1s",   ".s", "++5s", "1es",
+        "15",  "s",   "15  s", "-1s",   ".s", "++5s", "1es",
+        "1m30", "1s1s", "1s1m", "1m 1s", "1m-1s", "1mins", "1s ", "18446744073s709551616ns",
         "15S", "0x1", "1.5ns", "1..2s", "",   "inf",  "18446744073.709551616s"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         muster_dur value = 77;
