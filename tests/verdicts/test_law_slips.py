@@ -200,7 +200,6 @@ def with_rule(project, kind, body, before=''):
     ('core', 'if e["action"] == "NAME" then end', 'safemode', 'safe_mode'),
     ('c', 'local name = e.event if e.at > 0 and name == "NAME" then end', 'Pause', 'pause'),
     ('lua', 'if e.event == "NAME" then end', 'worked', 'work'),
-    ('lua', 'local t = {left = 1} if e.at < 0 and e[1].NAME then end', 'lfet', 'left'),
     ('lua', 'for _ in NAME(nodes) do end', 'ipairs', 'pairs'),
     ('program', 'local who = e.NAME', 'node', 'member'),
     ('program', 'helper(1, e)', 'wrok', 'work')])
@@ -222,6 +221,12 @@ def test_a_name_that_cannot_occur(project, kind, body, wrong, right):
     'local f = function() return e end if e.event == "end" then end'])
 def test_other_names_are_left_alone(project, body):
     assert "'rule'" not in project.passes('lint', with_rule(project, 'core', body))
+
+
+@pytest.mark.parametrize('name, is_noted', [('lfet', True), ('gone', True), ('left', False)])
+def test_a_key_that_may_be_computed_only_gets_a_note(project, name, is_noted):
+    with_rule(project, 'lua', f'local t = {{left = 1}} if e.at < 0 and e[1].{name} then end')
+    assert ('nothing seems to set' in project.passes('run', '--strict', 's.yaml')) == is_noted
 
 
 def test_a_shared_rule_may_name_an_event_of_another_scenario(project):

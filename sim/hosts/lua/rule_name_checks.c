@@ -117,19 +117,20 @@ static void add_values(struct names *x, const char *field)
     }
 }
 
-/* What the scenario's files assign to, and `wanted` if they have it other than in a read. */
-static void add_keys(struct names *x, const char *wanted)
+/* Whether a file of the scenario assigns to a name, or has it other than in a read. */
+static bool may_be_set(const struct muster_scenario *s, const char *name)
 {
-    for (const struct muster_source *file = x->s->sources.first; file; file = file->next) {
+    for (const struct muster_source *file = s->sources.first; file; file = file->next) {
         for (const char *at = file->text; (at = strpbrk(at, NAME_BYTES));) {
             const size_t length = strspn(at, NAME_BYTES);
             const char *next = at + length + strspn(at + length, " ");
-            const bool is_wanted = length == strlen(wanted) && memcmp(at, wanted, length) == 0;
-            if (strspn(next, "=") == 1 || (is_wanted && at > file->text && at[-1] != '.'))
-                add(x, muster_memory_copy(&x->memory, at, length));
+            if (length == strlen(name) && memcmp(at, name, length) == 0 &&
+                (strspn(next, "=") == 1 || (at > file->text && at[-1] != '.')))
+                return true;
             at += length;
         }
     }
+    return false;
 }
 
 /* ---- the nearest ---- */
@@ -204,20 +205,10 @@ static void lint_field(struct names *x, const struct rule_name *n, struct muster
                          "names do not have", n->property, n->field);
 }
 
-/* A script may compute its keys, so this is only certain enough beside a nearly equal one. */
+/* Only a note, because a script may compute its keys. One with a digit is often a node's name. */
 static void lint_argument(struct names *x, const struct rule_name *n, struct muster_diagnostics *d)
 {
-    if (strpbrk(n->field, "0123456789"))
-        return; /* such as a node's name */
-    add_keys(x, n->field);
-    if (muster_word_is_one_of(n->field, x->at))
-        return;
-    const char *near = strlen(n->field) > 3 ? muster_suggest(n->field, x->at) : NULL;
-    if (near)
-        muster_complain(d, MUSTER_SEVERITY_WARNING, n->mark,
-                        "'%.40s' reads the field '%.60s', which nothing sets; did you mean '%s'?",
-                        n->property, n->field, near);
-    else
+    if (!strpbrk(n->field, "0123456789") && !may_be_set(x->s, n->field))
         muster_note_once(d, n->mark, "'%.40s' reads the field '%.60s', which nothing seems to set",
                          n->property, n->field);
 }
