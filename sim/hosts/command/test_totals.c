@@ -151,6 +151,47 @@ static void read_summary(struct test_totals *t, const char *text)
         note_trouble(t, text);
 }
 
+/* Why a runner ran no test. Cargo's "0 passed" and Maven's "No tests to run." do not count: both
+ * also appear when another harness of the same build runs the tests. */
+static const char *const explanations[] = {
+    /* Cargo */
+    "test result: ok. 0 passed; 0 failed; [1-9]* ignored; *",
+    "test result: ok. 0 passed; * measured; [1-9]* filtered out*",
+    /* pytest and unittest */
+    "no tests ran in [0-9]*",
+    "[1-9]* skipped* in [0-9]*",
+    "[1-9]* deselected* in [0-9]*",
+    "Ran 0 tests in [0-9]*",
+    "OK (skipped=[1-9]*",
+    "NO TESTS RAN*",
+    /* Jest, Vitest and Mocha */
+    "Tests:       [1-9]* skipped, *",
+    "Tests:       [1-9]* todo, *",
+    "Tests  [1-9]* skipped *",
+    "Tests  [1-9]* todo *",
+    "No test* found, exiting with code *",
+    "0 passing ([0-9]*",
+    /* node --test and TAP */
+    "ℹ tests 0",
+    "ℹ skipped [1-9]*",
+    "1..0",
+    "1..0 #*",
+    "ok * # [Ss][Kk][Ii][Pp]*",
+    /* JUnit and Surefire */
+    "OK (0 tests)",
+    "Tests run: *Skipped: [1-9]*",
+    "\\[ * 0 tests successful *]",
+    /* GoogleTest and CTest */
+    "\\[  PASSED  ] 0 tests.",
+    "No tests were found!!!",
+};
+
+static void read_explanation(struct test_totals *t, const char *text)
+{
+    for (size_t i = 0; !t->printed.is_explained && i < COUNT(explanations); i++)
+        t->printed.is_explained = matches(explanations[i], text);
+}
+
 /* ---- unittest ---- */
 
 /* `skipped` also counts classes and subtests, so the marks of progress are evidence, too. */
@@ -180,6 +221,7 @@ static void end_go_binary(struct test_totals *t)
 {
     const uint64_t ran = t->go.passed + t->go.failed;
     add_report(t, ran > 0 ? ran : t->go.skipped == 0, t->go.failed);
+    t->printed.is_explained |= t->go.skipped > 0;
     t->go.passed = t->go.skipped = t->go.failed = 0;
     t->go.has_ended = true;
 }
@@ -191,6 +233,7 @@ static void read_go_package(struct test_totals *t, const char *line)
         note_trouble(t, line);
     else if (!t->go.has_ended)
         add_report(t, !strstr(line, "[no test"), 0);
+    t->printed.is_explained |= strstr(line, "[no test") != NULL;
     t->go.has_failed_package |= has_failed;
     t->go.has_ended = false;
 }
@@ -242,8 +285,11 @@ static void read_go_event(struct test_totals *t, const char *event)
 static void read_tap(struct test_totals *t, const char *line)
 {
     const bool has_failed = matches("not ok [0-9]*", line);
-    if (matches("1..[0-9]*", line))
-        t->tap.reports++;
+    if (matches("1..[0-9]*", line)) { /* only a comment may follow a plan */
+        const char *rest = line + 3 + strspn(line + 3, "0123456789");
+        rest += strspn(rest, " \t\r");
+        t->tap.reports += !*rest || *rest == '#';
+    }
     if ((has_failed || matches("ok", line) || matches("ok [!\t ]*", line)) &&
         !strcasestr(line, " # skip")) {
         t->tap.ran++;
@@ -262,6 +308,7 @@ void test_totals_read(struct test_totals *t, const char *line)
         return;
     }
     read_summary(t, skip_decoration(line));
+    read_explanation(t, skip_decoration(line));
     read_unittest(t, line);
     read_go(t, line);
     read_tap(t, line);
@@ -272,6 +319,7 @@ struct test_counts test_totals_sum(const struct test_totals *t)
 {
     struct test_counts sum = t->printed;
     sum.reports += t->tap.reports + t->xml.reports;
+    sum.is_explained |= t->xml.reports > 0;
     if (t->tap.reports > 0) {
         sum.ran += t->tap.ran;
         sum.failed += t->tap.failed;

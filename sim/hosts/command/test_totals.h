@@ -10,6 +10,9 @@
 struct test_counts {
     uint32_t reports;     /* summaries, or XML suites, that were complete */
     uint64_t ran, failed; /* a skipped test is neither */
+    /* A runner has counted a skipped test, or said that it found none. Without that, a `ran` of 0
+     * may come from a script's own output, or omit the tests of a custom harness. */
+    bool is_explained;
 };
 
 /* Empty when zeroed. */
