@@ -15,6 +15,7 @@ FAILING = ['pytest-default', 'pytest-no-traceback', 'pytest-verbose-color', 'pyt
            'junit-java', 'jest-color', 'vitest', 'mocha', 'node-spec-nested', 'node-tap-nested']
 BROKEN = '--- FAIL: TestA (0s)\nFAIL\nFAIL\tx/a\t0.1s\n'
 NO_TEST = 'ran no test'
+DOUBT = 'may have run no test'
 
 
 def run(project, code, output, script='cat output', place='test', **config):
@@ -37,6 +38,33 @@ def test_each_runner_that_runs_nothing(project, sample):
     assert NO_TEST in run(project, 2, SAMPLES[sample])
 
 
+@pytest.mark.parametrize('output', [
+    'no tests ran in 0.01s\n', '3 deselected in 0.01s\n', 'Ran 0 tests in 0.000s\n\nOK\n',
+    'test result: ok. 0 passed; 0 failed; 0 ignored; 0 measured; 2 filtered out\n',
+    '?   \tx\t[no test files]\n', 'No tests found, exiting with code 0\n', 'OK (0 tests)\n',
+    '[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 2\n', '[  PASSED  ] 0 tests.\n',
+    '[         0 tests successful      ]\n', 'No tests were found!!!\n', '1..0 # SKIP no db\n',
+    '1..1\nok 1 # skip\n'])
+def test_a_runner_that_says_why_it_ran_nothing(project, output):
+    said = run(project, 2, output)
+    assert NO_TEST in said and DOUBT not in said
+
+
+@pytest.mark.parametrize('place', ['test', 'finally', 'check'])
+@pytest.mark.parametrize('output', [
+    'Tests: 57 ok, 0 failed, 57 total\n', 'Tests: 56 ok, 1 skipped, 57 total\n', '1..57\n',
+    'OK (3 replicas tested)\n', '[INFO] No tests to run.\nAll 57 specs hold\n',
+    'running 0 tests\ntest result: ok. 0 passed; 0 failed; 0 ignored\n57 scenarios (57 passed)\n'])
+def test_totals_that_may_be_misread_only_get_a_note(project, output, place):
+    said = run(project, 0, output, place=place)
+    assert DOUBT in said and NO_TEST not in said
+
+
+def test_muster_test_passes_totals_that_may_be_misread(project):
+    said = project.passes('test', '--strict', '--seed', 1, '--', 'echo', 'Tests: 5 ok, 5 total')
+    assert NO_TEST not in said
+
+
 @pytest.mark.parametrize('place', ['test', 'finally', 'check'])
 def test_each_kind_of_check(project, place):
     assert NO_TEST in run(project, 2, SAMPLES['none-pytest'], place=place)
@@ -51,9 +79,10 @@ def test_muster_test_warns(project):
 
 @pytest.mark.parametrize('output', [
     'done\n', '0 errors in 0.01s\n', '?   \tx\t[no test files]\nok  \tx/a\t0.1s\n', 'PASS\n',
-    's.\nRan 1 test in 0.1s\n\nOK (skipped=1)\n', '1..1\nok 1 - sum\n'])
+    's.\nRan 1 test in 0.1s\n\nOK (skipped=1)\n', '1..1\nok 1 - sum\n',
+    '1..57 are all present\n'])
 def test_other_successes_pass(project, output):
-    run(project, 0, output)
+    assert DOUBT not in run(project, 0, output)
 
 
 def test_one_run_with_a_test_is_enough(project):

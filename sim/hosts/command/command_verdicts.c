@@ -55,8 +55,11 @@ bool service_demand_tests(struct muster_world *w, const struct service_exit_quot
         return true;
     (void)snprintf(text, sizeof text, "%s ran no test: all were skipped, or none was found",
                    subject);
-    muster_pattern_goal(w, text, counts.ran > 0);
-    return counts.ran > 0;
+    if (counts.ran > 0 || counts.is_explained)
+        muster_pattern_goal(w, text, counts.ran > 0);
+    muster_remark(w, counts.ran > 0 || counts.is_explained,
+                  "%s may have run no test: it prints totals in which muster finds none", subject);
+    return counts.ran > 0 || !counts.is_explained;
 }
 
 static uint64_t count_faults(const struct muster_world *w)

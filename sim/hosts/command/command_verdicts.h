@@ -57,8 +57,8 @@ void service_identify(struct muster_world *w, const struct muster_property *p,
                       const struct service_exit_quote *quote, const char *how);
 /* A process has died of a fatal signal. Call this before its record violates no_fatal_signal. */
 void service_identify_fatal_signal(struct muster_world *w, const struct service_crash *crash);
-/* A check has succeeded. If it is a test runner, it gets a warning unless it runs a test in some
- * run. subject: names it in that. False if it has run none now. */
+/* A check has succeeded. If it is a test runner, it gets a warning, or in doubt a note, unless it
+ * runs a test in some run. subject: names it in that. False if it has certainly run none now. */
 bool service_demand_tests(struct muster_world *w, const struct service_exit_quote *quote,
                           const char *subject);
 
