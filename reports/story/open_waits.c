@@ -71,18 +71,6 @@ static void see_node_end(struct scan *x, const struct muster_record *r)
     }
 }
 
-/* A command that is killed at its timeout leaves no record of closing its connection. */
-static void see_failed_command(struct scan *x, const struct muster_record *r)
-{
-    for (struct connection **link = &x->open; *link;) {
-        struct connection *c = *link;
-        if (c->node == r->process && c->asked && !c->was_answered)
-            *link = c->next;
-        else
-            link = &c->next;
-    }
-}
-
 static void see_silent_reset(struct scan *x, const struct muster_record *r)
 {
     const uint64_t other = r->reset.endpoint; /* the node itself stands for all others */
@@ -110,8 +98,6 @@ static void read_trace(struct scan *x, const struct muster_trace *t)
             see_node_end(x, r);
         else if (r->kind == MUSTER_EVENT_RESET && r->reset.silent)
             see_silent_reset(x, r);
-        else if (r->kind == MUSTER_EVENT_WORKLOAD_FAILED)
-            see_failed_command(x, r);
     }
 }
 

@@ -221,7 +221,7 @@ void muster_supervisor_kill(int node, bool power_off)
     n->is_off |= power_off;
     n->boots += power_off;
     n->is_paused = false;
-    sv.is_killing = true;
+    sv.is_killing = sv.is_killing_node = true;
     while (!TAILQ_EMPTY(&n->processes)) /* the oldest has no parent, so it is no zombie */
         sv_process_end(TAILQ_FIRST(&n->processes), SIGKILL);
     sv_close_endpoints(n);
@@ -230,7 +230,7 @@ void muster_supervisor_kill(int node, bool power_off)
         sv_ipc_power_off(n);
         sv_mounts_power_off(n);
     }
-    sv.is_killing = false;
+    sv.is_killing = sv.is_killing_node = false;
 }
 
 void muster_supervisor_restart_container(int node, int first_pid)

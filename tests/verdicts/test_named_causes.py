@@ -73,6 +73,18 @@ def test_the_peer_of_a_hung_program_is_named(project, request_, clue):
     assert re.search(clue, said) if clue else 'db:7000' not in said
 
 
+def test_a_killed_command_waits_for_nothing(project):
+    project.write('ask.pl', "require './Pair.pm';" + CONNECT +
+                  "for (1, 2) { syswrite $db, 'x'; sysread $db, $reply, 1; nap(1) }")
+    write(project, 'idle();', {
+        'timeline': [{'at': '1s', 'exec': 'app', 'run': ['perl', 'ask.pl'], 'timeout': '2s',
+                      'may_fail': True},
+                     {'at': '1500ms', 'crash': 'db', 'for': '3s'}],
+        'finally': [{'on': 'app', 'run': ['false']}]})
+    said = project.fails('run', 's.yaml', '--seed', 1)
+    assert 'db → app: x' in said and not re.search('no reply|still holds', said)
+
+
 def test_a_hang_shows_its_dead_connection_before_the_files_of_the_peer(project):
     write(project, CONNECT + 'sysread $db, $_, 1; idle();',
           {'timeline': [{'at': '2s', 'crash': 'db', 'for': '1s'}],

@@ -9,7 +9,7 @@ static void notify(enum muster_supervisor_event_kind kind, const struct sv_packe
                    const void *data, bool is_client)
 {
     assert(kind >= MUSTER_SV_OPENED && kind <= MUSTER_SV_LOST);
-    if ((p->connection & BUILTIN_CLIENT) || sv.is_killing || p->route.from->is_off)
+    if ((p->connection & BUILTIN_CLIENT) || sv.is_killing_node || p->route.from->is_off)
         return;
     const bool is_call = kind == MUSTER_SV_SENT && sv.current && sv.current->node == p->route.from;
     sv_notify((struct muster_supervisor_event){
