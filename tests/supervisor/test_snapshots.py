@@ -61,6 +61,12 @@ class Quick(SnapshotCase):
         self.write({'run': ['./round']}, faults=['pause'])
         self.assertGreaterEqual(self.matching(FUZZ + '5'), 3)
 
+    def test_a_program_that_lowers_its_descriptor_limit(self):
+        for start in 'ulimit -n 256; exec 9>>f', 'exec 9>>f; ulimit -Sn 8':
+            script = f'cd; {start}; while ulimit -Sn; ulimit -Hn; do sleep 1; done'
+            self.write({'run': ['sh', '-c', script]}, faults=['crash', 'pause'])
+            self.assertGreaterEqual(self.matching(FUZZ + '5'), 3)
+
     def test_a_pending_aio_request(self):
         shutil.copy(HERE.parent / 'programs/disk/kernel_aio.py', self.work)
         code = """from kernel_aio import *

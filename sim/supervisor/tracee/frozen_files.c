@@ -6,6 +6,7 @@
 
 #include <sys/file.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/sysmacros.h>
 
 struct frozen_descriptor {
@@ -236,15 +237,31 @@ static void thaw_mapping(const struct sv_frozen_process *p, const struct frozen_
         INJECT(p->copy, madvise, m->start, m->size, m->advice);
 }
 
+/* The node's directory has no offset, and mostly outlasts a branch. Its descriptor is out of reach
+ * of dup3 if the program has lowered its hard limit. */
+static bool can_stay(const struct sv_frozen_process *p, const struct frozen_descriptor *d)
+{
+    struct stat its, ours;
+    return d->fd == DIRECTORY_FD && stat(sv_format("/proc/%d/fd/%d", p->copy, d->fd), &its) == 0 &&
+           fstat(d->replacement, &ours) == 0 && its.st_dev == ours.st_dev &&
+           its.st_ino == ours.st_ino;
+}
+
 void sv_thaw_files(const struct sv_frozen_process *p)
 {
+    struct rlimit limit; /* the program may have descriptors above the soft one, or no spare */
+    sv_require(prlimit(p->copy, RLIMIT_NOFILE, NULL, &limit), "prlimit");
+    prlimit(p->copy, RLIMIT_NOFILE, &(struct rlimit){limit.rlim_max, limit.rlim_max}, NULL);
     for (const struct frozen_descriptor *d = p->descriptors; d; d = d->next) {
+        if (can_stay(p, d))
+            continue;
         const int fd = sv_inject_descriptor(p->copy, d->replacement);
         INJECT(p->copy, dup3, fd, d->fd, d->flags);
         INJECT(p->copy, close, fd);
     }
     for (const struct frozen_mapping *m = p->mappings; m; m = m->next)
         thaw_mapping(p, m);
+    prlimit(p->copy, RLIMIT_NOFILE, &limit, NULL);
     for (const struct frozen_lock *l = p->locks; l; l = l->next) /* any close releases them */
         set_lock(p->copy, l, l->range.l_type);
     if (p->directory)
