@@ -116,8 +116,10 @@ const struct muster_field muster_scenario_fields[] = {
           .fields = muster_expect_fields),
     FIELD("always", TEXT, "safety properties that must have been exercised",
           .form = MUSTER_FIELD_LIST),
-    FIELD("never", TEXT, "events that must not occur, even under the faults of a search",
-          .form = MUSTER_FIELD_LIST, .example = "[crash]"),
+    FIELD("never", TEXT,
+          "events that must not occur, even under the faults of a search; a program declares its "
+          "own under `events`",
+          .form = MUSTER_FIELD_LIST, .example = "[corrupt]"),
     FIELD("eventually", TEXT, "liveness properties", .form = MUSTER_FIELD_LIST),
     FIELD("finally", MAPPING, "commands that must succeed once the system has recovered",
           .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),
@@ -337,6 +339,15 @@ static void check_daemons(struct loader *l)
                  "'daemons' needs 'process: muster', and a `muster` built on Linux with libuv");
 }
 
+/* After the other errors, because one in `cluster` leaves the host unknown. */
+static void check_stretch(struct loader *l)
+{
+    const struct muster_doc *section = muster_field_value(l->s->root, "stretch");
+    if (section && !muster_host_of(l->s)->check_recovery)
+        COMPLAIN(l, section->key_mark,
+                 "'stretch' needs 'process: command' with 'time: virtual'; raise 'duration'");
+}
+
 /* ---- the door ---- */
 
 static void load_all(struct loader *l, const struct muster_doc *root, const char *path)
@@ -422,6 +433,7 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     struct muster_scenario *s = l->s;
     if (root && d->errors == errors) {
         check_daemons(l);
+        check_stretch(l);
         muster_initial_configs_check(s, d);
     }
     if (root && d->errors == errors && muster_host_of(s)->validate)

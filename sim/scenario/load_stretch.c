@@ -56,10 +56,7 @@ void load_stretch(struct loader *l, const struct muster_doc *root)
     if (!section)
         return;
     const struct muster_stretch x = read_stretch(section, l->d);
-    if (!muster_host_of(l->s)->check_recovery)
-        COMPLAIN(l, section->key_mark,
-                 "'stretch' needs 'process: command' with 'time: virtual'; raise 'duration'");
-    else if (x.at >= l->s->duration)
+    if (x.at >= l->s->duration)
         COMPLAIN(l, section->key_mark, "'at' of 'stretch' must be before the end of 'duration'");
     l->s->duration = muster_stretch_apply(x, l->s->duration);
     l->s->fuzz.until = muster_stretch_apply(x, l->s->fuzz.until);
