@@ -46,8 +46,9 @@ static void add(struct service_matcher *m, const char *pattern, uint32_t note)
 }
 
 void service_matcher_open(struct service_matcher *m, const struct muster_service_config *config,
-                          const struct muster_process *process)
+                          struct muster_world *w)
 {
+    const struct muster_process *process = w->scenario->process;
     const struct muster_doc *events = config->events;
     const size_t most = BUILT_IN_PATTERNS + (events ? events->children : 0);
     service_matcher_close(m);

@@ -39,9 +39,9 @@ struct service_matcher {
     bool is_ambiguous;   /* SERVICE_AMBIGUOUS has happened; the caller clears this */
 };
 
-/* Compile the patterns, in place of any earlier ones. `process` is the scenario's. */
+/* Compile the patterns, in place of any earlier ones. */
 void service_matcher_open(struct service_matcher *m, const struct muster_service_config *config,
-                          const struct muster_process *process);
+                          struct muster_world *w);
 void service_matcher_close(struct service_matcher *m);
 /* Call `found` with a note for each match in a line, from left to right, and only once for a line
  * that comes again. In an unfinished line, a match is withheld if its captures could still grow. */

@@ -84,7 +84,6 @@ static void launch(struct native_node *n)
 void native_start(void *self, uint32_t node, const struct muster_input *in)
 {
     struct native_node *n = node_of(self, node);
-    const struct muster_scenario *s = n->run->scenario;
     n->config = muster_service_config_of(n->run->world, node);
     n->now = (struct native_incarnation){.phase = NATIVE_WAITING};
     n->early_messages.used = 0;
@@ -92,7 +91,7 @@ void native_start(void *self, uint32_t node, const struct muster_input *in)
         n->restarts.count = n->hooks_done = 0;
     n->restarts.is_automatic = false;
     service_matches_see(&n->run->leaders.matches, n->run->world, node, MUSTER_IN_START);
-    service_matcher_open(&n->matcher, n->config, s->process);
+    service_matcher_open(&n->matcher, n->config, n->run->world);
     (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_START,
                                                   .in_start.flags = in->start.flags});
     native_dns_start(n);

@@ -78,7 +78,7 @@ static void end_life(struct service_member *m)
 
 static void begin_life(struct service_member *m, const struct muster_service_config *config)
 {
-    service_matcher_open(&m->matcher, config, m->service->run->scenario->process);
+    service_matcher_open(&m->matcher, config, m->service->run->world);
     end_life(m);
     m->life.config = config;
 }
