@@ -25,6 +25,35 @@ def says(project, note, *command):
     return bool(re.search(note, ' '.join(said.split())))
 
 
+@pytest.mark.parametrize('script, is_noted', [
+    ('echo index is corrupt', True), (r'printf "index is \33[1mcorrupt\n"', True),
+    ('echo index is fine', False)])
+def test_a_forbidden_pattern_in_the_wrong_group(project, script, is_noted):
+    write(project, {'db': program('echo up') | FORBIDS, 'app': program(script)}, never=['corrupt'])
+    assert says(project, MISPLACED) == is_noted
+    assert says(project, MISPLACED, 'fuzz', '--runs', 2) == is_noted
+
+
+def test_a_group_may_have_its_own_pattern_for_the_event(project):
+    app = program('echo index is corrupt') | {'events': {'corrupt': 'cache is corrupt'}}
+    write(project, {'db': program('echo up') | FORBIDS, 'app': app}, never=['corrupt'])
+    assert not says(project, 'printed a line')
+
+
+@pytest.mark.parametrize('script, is_noted', [
+    ('echo index is corrupt >$HOME/log', True), ('echo up >&2', False), ('printf up', False),
+    ('[ $MUSTER_SEED = 1 ] || echo up', False)])
+def test_a_forbidden_pattern_that_sees_no_line(project, script, is_noted):
+    write(project, {'db': program(script) | FORBIDS, 'app': program('echo up')},
+          never=['corrupt'], seeds='1..2')
+    assert says(project, SILENT) == is_noted
+
+
+def test_a_group_without_a_forbidden_pattern_may_be_silent(project):
+    write(project, {'db': program('echo up') | FORBIDS, 'app': program(':')}, never=['corrupt'])
+    assert not says(project, 'printed nothing')
+
+
 def test_the_example_of_never_survives_a_search(project):
     page = (ROOT / 'docs/reference/scenario-keys.md').read_text()
     name, = re.findall(r'(?m)^\| `never` \|[^|]*`\[(\w+)]`', page)

@@ -3,6 +3,7 @@
 #include "sim/hosts/command/command_matches.h"
 
 #include "config/yaml/fields.h"
+#include "sim/hosts/command/forbidden_lines.h"
 #include "sim/world/forbidden_events.h"
 #include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
@@ -130,6 +131,8 @@ void service_matches_declare(const struct service_matches *m, struct muster_worl
         const struct config_matches *seen = &m->of[i];
         if (!seen->has_started)
             continue;
+        if (!w->failed)
+            forbidden_lines_expect(w, c);
         if (muster_service_can_lead(c))
             declare(w, i, "leads", "", seen->has_led);
         if (c->acts)

@@ -62,6 +62,7 @@ void service_matcher_open(struct service_matcher *m, const struct muster_service
         for (uint32_t i = 0; process->note_names[i]; i++)
             if (strcmp(process->note_names[i], e->key) == 0 && !muster_doc_is_null(e))
                 add(m, e->text, MUSTER_NOTE_CUSTOM + i);
+    forbidden_lines_open(&m->forbidden, w, config, &m->memory);
     m->may_abort_until = config->may_abort.always ? MUSTER_NEVER : 0;
     if (!config->may_abort.after)
         return;
@@ -74,6 +75,7 @@ void service_matcher_close(struct service_matcher *m)
 {
     for (uint32_t i = 0; i < m->count; i++)
         muster_pattern_free(&m->pattern[i].compiled);
+    forbidden_lines_close(&m->forbidden);
     if (m->abort_notice)
         muster_pattern_free(m->abort_notice);
     for (size_t i = 0; i < SERVICE_UNFINISHED_MAX; i++)
@@ -256,6 +258,7 @@ static bool scan(struct service_matcher *m, const char *text, bool is_unfinished
     struct scanned_line line = {.raw = text, .plain = text, .is_unfinished = is_unfinished};
     if (strchr(text, SERVICE_ESCAPE))
         remove_escapes(&line, &memory);
+    forbidden_lines_read(&m->forbidden, line.plain);
     report_matches(m, &line, found, cookie);
     muster_memory_free(&memory);
     return line.withholds;

@@ -4,6 +4,7 @@
 #define MUSTER_SIM_HOSTS_REAL_COMMAND_OUTPUT_H
 
 #include "sim/hosts/command/command_process.h"
+#include "sim/hosts/command/forbidden_lines.h"
 
 #define SERVICE_UNFINISHED_MAX   3 /* streams */
 #define SERVICE_AMBIGUOUS        "a line matches both `leads.output` and `leads.until`"
@@ -33,13 +34,14 @@ struct service_matcher {
         muster_time since; /* when it came */
         bool withholds;    /* it has a match that more text could change */
     } stream[SERVICE_UNFINISHED_MAX];
+    struct forbidden_lines forbidden;
     struct muster_pattern *abort_notice; /* of `may_abort`; null: none */
     muster_time may_abort_until;         /* 0: it has not announced that */
     const char *warning; /* about the line that was read last, for service_warn; null: none */
     bool is_ambiguous;   /* SERVICE_AMBIGUOUS has happened; the caller clears this */
 };
 
-/* Compile the patterns, in place of any earlier ones. */
+/* Compile the patterns, in place of any earlier ones. The world gets the notes about them. */
 void service_matcher_open(struct service_matcher *m, const struct muster_service_config *config,
                           struct muster_world *w);
 void service_matcher_close(struct service_matcher *m);
