@@ -62,6 +62,26 @@ def test_the_example_of_never_survives_a_search(project):
     project.passes('fuzz', 's.yaml', '--runs', 4)
 
 
+@pytest.mark.parametrize('words, is_noted', [
+    (['true', '&&', 'false'], True), (['echo', 'a', '|', 'grep', 'b'], True),
+    (['echo', 'a', '>', 'file'], True), (['sh', '-c', 'true', '||', 'false'], True),
+    (['sh', '-c', 'true && true'], False), (['cut', '-d', '|', '-f1', '/dev/null'], False),
+    (['echo', 'STREAMS', 'jobs', '>'], False), (['expr', '2', '>', '1'], False),
+    (['find', '/dev/null', '-exec', 'true', ';', '-print'], False)])
+def test_a_shell_operator_as_an_argument(project, words, is_noted):
+    write(project, {'app': program(':')}, **{'finally': [{'on': 'app', 'run': words}]})
+    assert says(project, 'note: .*is only an argument') == is_noted
+
+
+def test_each_kind_of_command_is_searched_for_operators(project):
+    words = ['true', '&&', 'false']
+    for config, keys in (({'run': words}, {}), ({'setup': words}, {}),
+                         ({}, {'timeline': [{'at': '1s', 'exec': 'app', 'run': words}]}),
+                         ({}, {'workload': {'commands': [{'on': 'app', 'run': words}]}})):
+        path = write(project, {'app': program(':') | config}, **keys)
+        assert "'&&' is only an argument of 'true'" in project.passes('lint', path)
+
+
 @pytest.mark.parametrize('cluster, error', [
     ({'process': 'comand'}, "unknown process 'comand'"), ({'proces': 'command'}, "'proces'"),
     ({'nodes': 1}, "'stretch' needs")])

@@ -7,6 +7,7 @@
 #include "sim/hosts/command/command_lifecycle.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/pattern.h"
+#include "sim/hosts/command/shell_operator.h"
 #include "sim/scenario.h"
 
 #include <signal.h>
@@ -291,6 +292,8 @@ bool muster_service_command_check(const struct muster_doc *list, struct muster_d
         muster_refuse(d, list->mark, "'%s' needs a program", list->key);
     for (const struct muster_doc *one = list->first; one; one = one->next)
         is_valid &= muster_doc_expect(one, MUSTER_NODE_SCALAR, "an argument", d) == 0;
+    if (is_valid)
+        shell_operator_note(list, d);
     return is_valid;
 }
 
