@@ -64,6 +64,13 @@ standalone = not meson.is_subproject()
 with_live = (get_option('live').enabled() or
   get_option('live').auto() and standalone and host_machine.system() == 'linux')
 
+# The simulator's sets of faults need a 128-bit integer, which older gcc lacks on 32-bit targets.
+has_simulator = cc.compiles('#include "sim/fault_kinds.h"', include_directories: root_inc,
+  name: 'a 128-bit integer type')
+if not has_simulator
+  warning('no simulator: it needs a little-endian target with __int128 or _BitInt(128)')
+endif
+
 subdir('core')
 subdir('config')
 subdir('trace')
@@ -91,9 +98,13 @@ if not standalone
 endif
 programs = []
 foreach name : ['muster', 'musterd', 'musterctl', 'fence', 'guard', 'lead']
-  programs += get_variable(name + '_exe', [])
+  if is_variable(name + '_exe') and not is_disabler(get_variable(name + '_exe'))
+    programs += get_variable(name + '_exe')
+  endif
 endforeach
-alias_target('programs', programs)
+if programs.length() > 0
+  alias_target('programs', programs)
+endif
 subdir('packaging')
 subdir('tests/bench')
 if get_option('tests')

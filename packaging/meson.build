@@ -74,7 +74,7 @@ cmake_values = {
   'LIBDIR': get_option('libdir'),
   'INCLUDEDIR': get_option('includedir'),
 }
-foreach name : ['muster-config.cmake', 'muster-config-version.cmake']
+foreach name : has_simulator ? ['muster-config.cmake', 'muster-config-version.cmake'] : []
   configure_file(input: 'cmake' / name + '.in', output: name, configuration: cmake_values,
     install_dir: cmake_dir)
 endforeach

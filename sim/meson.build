@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The virtual world. Its state lives in one arena; scenarios and traces live outside of it.
-lua_dep = dependency('lua5.1', 'lua-5.1', 'lua51')
+# A disabler leaves out every target that depends on it.
+lua_dep = has_simulator ? dependency('lua5.1', 'lua-5.1', 'lua51') : disabler()
 jansson_dep = dependency('jansson')
 
 sim_sources = files()

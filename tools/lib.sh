@@ -147,6 +147,12 @@ recent_rust_packages() {
     cargo clippy --version >/dev/null 2>&1 || echo rustc-web cargo-web rust-web-clippy
 }
 
+# For `-m32`. gcc-multilib itself conflicts with the cross compiler of tools/test-arm64.
+m32_packages() {
+    [ "$(uname -m)" = x86_64 ] || return 0
+    echo libc6-dev-i386 "lib32gcc-$(gcc -dumpversion 2>/dev/null || echo 12)-dev"
+}
+
 go_packages() {
     command -v go >/dev/null || echo golang-go
 }

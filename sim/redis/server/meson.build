@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-# The fake Redis as a server. Left out, like musterd, where libuv is missing.
+# The fake Redis as a server. Left out, like musterd, where libuv is missing;
+# and on 32-bit targets, because it reserves many GiB of address space.
 serve_dep = dependency('', required: false)
-if not uv_dep.found()
+if not uv_dep.found() or cc.sizeof('void *') < 8
   subdir_done()
 endif
 serve_lib = static_library('muster-serve', files(

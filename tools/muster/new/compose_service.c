@@ -58,10 +58,11 @@ long compose_milliseconds(const char *at)
                         : *unit == 'm'                ? 60e3
                                                       : 0);
     }
-    return ms > 1e12 ? 1000000000000 : ms >= 1 ? (long)(ms + 0.5) : 1;
+    const double most = sizeof(long) < 8 ? 2e9 : 1e12;
+    return (long)(ms > most ? most : ms >= 1 ? ms + 0.5 : 1);
 }
 
-/* Scenarios take one unit. Null if there is no value. */
+/* In one unit. Null if there is no value. */
 static const char *duration_of(struct compose *c, const json_t *value)
 {
     if (!json_is_string(value))
