@@ -233,6 +233,9 @@ always: [blast_radius_kept, voter_waits]
         self.write("idle.yaml", text + "lenient: true\n")
         done = self.run_("fuzz", "idle.yaml", "--runs", "9", "-o", "found", program="muster")
         self.assertIn("warning: base: blast_radius_kept was never exercised", done.stderr)
+        self.assertRegex(done.stdout, r"base: checked: \w+")
+        self.assertNotIn("blast_radius_kept", done.stdout)
+        done = self.run_("fuzz", "idle.yaml", "--runs", "9", "-o", "found", "-v", program="muster")
         self.assertRegex(done.stdout, r"exercised each check:.* blast_radius_kept 0")
 
     @pytest.mark.ci

@@ -116,13 +116,24 @@ class FaultModel(ScriptCase):
         self.assertIn("entries 4 -> 2", self.said("shrink x.yaml -j1 -o small.yaml"))
         self.assertNotIn("wall", self.read("small.yaml"))
 
+    def test_a_pass_prints_only_the_checks_the_untried_faults_and_the_verdict(self):
+        self.model(PASSES + GOSSIP, "fuzz: {faults: [pause, crash], count: 1}")
+        self.assertRegex(self.fuzz(0, 1), r"\Ax: checked: p\nx: never took effect: \w+\n"
+                                          r"1 run, .* simulated in .*: 0 failed\n\Z")
+        self.assertRegex(self.fuzz(0, 20, "--json r.json"),
+                         r"\Ax: checked: p\n20 runs, .* simulated in .*: 0 failed\n\Z")
+        report = json.loads(self.read("r.json"))
+        self.assertEqual(report["scenarios"][0]["exercised"], {"p": 20})
+        self.assertEqual({each["kind"] for each in report["search"]["faults"]}, {"pause", "crash"})
+
     def test_the_summary_says_what_had_an_effect_and_whether_coverage_grew(self):
         self.model(PASSES, "fuzz: {faults: [pause, partition], count: 1}")
-        said = self.fuzz(0, 1)
+        said = self.fuzz(0, 1, "-v")
         self.assertIn("1 of 1 added fault had an effect: pause 1/1\n", said)
         self.assertIn("coverage was still growing", said)
-        self.assertIn("too few runs to judge coverage: the last 10 runs added 0", self.fuzz(0, 40))
-        said = self.fuzz(0, 300, "--json r.json")
+        self.assertIn("too few runs to judge coverage: the last 10 runs added 0",
+                      self.fuzz(0, 40, "-v"))
+        said = self.fuzz(0, 300, "-v --json r.json")
         search = json.loads(self.read("r.json"))["search"]
         self.assertRegex(said, rf"partition 0/{search['faults'][1]['added']}\n"
                                rf"in {search['idle_runs']} runs no added fault had an effect\n"

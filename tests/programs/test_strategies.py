@@ -51,7 +51,7 @@ class Strategies(SearchCase):
         for often in {}, {"often": ["disk_full"]}:
             self.write({"run": ["perl", "-e", program]}, duration="5s",
                        fuzz={"from": "500ms", "faults": kinds, **often})
-            counts.append(int(re.search(r"disk_full (\d+)/", self.fuzz(0, 32))[1]))
+            counts.append(int(re.search(r"disk_full (\d+)/", self.fuzz(0, 32, "-v"))[1]))
         self.assertGreater(counts[1], counts[0])
 
     def test_without_any_strategy_no_fault_is_added(self):

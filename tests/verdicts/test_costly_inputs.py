@@ -80,7 +80,7 @@ def follow_advice(project, needed, output):
 @pytest.mark.parametrize('command, workload', [({'concurrency': 2}, {}), ({}, {'concurrency': 2})])
 def test_stated_concurrency_rules_out_bursts(project, command, workload):
     write(project, STOCK, command, workload, fuzz={'length': '1ms..5s'}, **{'finally': [REQUEST]})
-    assert not re.search(r'exec \d', project.passes(*fuzz(14)))
+    assert not re.search(r'exec \d', project.passes(*fuzz(14, '-v')))
 
 
 def test_stated_concurrency_rules_out_bursts_of_writes(project):
@@ -88,7 +88,7 @@ def test_stated_concurrency_rules_out_bursts_of_writes(project):
              'read': 'cat $MUSTER_STATE/all', 'every': '1s'}
     for stated in {}, {'concurrency': 2}:
         write(project, 1, {'concurrency': 1}, {**items, **stated}, fuzz={'nodes': ['app']})
-        assert bool(re.search(r'exec \d', project.passes(*fuzz(4)))) == (not stated)
+        assert bool(re.search(r'exec \d', project.passes(*fuzz(4, '-v')))) == (not stated)
 
 
 @pytest.mark.parametrize('shrink_time', [0, '10m'])

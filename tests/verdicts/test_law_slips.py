@@ -2,6 +2,7 @@
 """A check that checks nothing gets a message, and the corrected check gets none. A warning fails
 `--strict` in every command. A note changes no exit code, and reaches every report."""
 import json
+import re
 
 import pytest
 
@@ -55,7 +56,7 @@ def noted(project, text, *command):
 # ---- trials ----
 
 def test_each_final_check_is_tried(project):
-    output = project.passes(*FUZZ, '--strict', service(
+    output = project.passes(*FUZZ, '--strict', '-v', service(
         project, final('[ "$(curl -s app)" -gt 1 ]'), final('test -d /', on='app'),
         final('curl -s app'), final('curl -s app; echo done')))
     lines = [line.partition(') ')[2].partition(';')[0]
@@ -65,6 +66,12 @@ def test_each_final_check_is_tried(project):
         'missed lost disks, and could not run with stopped servers, so it may be unable to fail',
         'missed lost disks, and noticed stopped servers',
         'missed lost disks, and missed stopped servers, so it may be unable to fail']
+
+
+def test_a_trial_that_raises_no_doubt_is_only_in_the_reports(project):
+    output = project.passes(*FUZZ, '--json', 'r.json', service(project, final('curl -s app')))
+    assert re.fullmatch(r's: checked: [a-z_, ]*finally[a-z_, ]*\n4 runs, .*: 0 failed\n', output)
+    assert 'missed lost disks' in json.loads(project.read('r.json'))['scenarios'][0]['notes'][0]
 
 
 def test_trials_are_notes_and_can_be_turned_off(project):
@@ -88,7 +95,7 @@ def test_a_history_must_notice_lost_disks(project, missing):
         'cluster': {'process': 'command', 'nodes': 1, 'config': {
             'run': ['perl', 'client.pl', missing], 'ready': {'output': 'ready'}}}})
     assert noted(project, 'history missed' if missing == 'fail' else 'history noticed',
-                 *FUZZ, 's.yaml')
+                 *FUZZ, 's.yaml', *['-v'] * (missing == 'ok'))
     project.write('client.pl', project.read('client.pl').replace(
         'print "ready', 'save("value", 12345) if -e "value"; print "ready'))
     project.write('s.yaml', project.read('s.yaml').replace('pause', 'stop'))
@@ -98,7 +105,7 @@ def test_a_history_must_notice_lost_disks(project, missing):
 @pytest.mark.parametrize('pair', ['write-read-unsynced-item'], indirect=True)
 def test_a_trial_waits_for_slow_final_reads(pair):
     pair.fix()
-    assert 'history noticed' in pair.passes(*FUZZ, 'scenario.yaml')
+    assert 'history noticed' in pair.passes(*FUZZ, '-v', 'scenario.yaml')
 
 
 # ---- evidence ----

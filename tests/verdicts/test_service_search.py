@@ -103,7 +103,7 @@ def test_wipes_come_late_and_make_a_finding_of_their_own(project):
     count = ('while (sleep 1) { line_in_time(sub { redis("INCR n") }) =~ /^:(\\d+)/ or next;'
              'die "gap\\n" if $n && $1 != $n + 1; $n = $1 }')
     write(project, {'app': perl(count)}, fuzz={'length': '10ms..2s'})
-    assert not re.search(r'store_(flushall|evict|restore) \d', project.fails(*fuzz(20)))
+    assert not re.search(r'store_(flushall|evict|restore) \d', project.fails(*fuzz(20), '-v'))
     output = project.fails('fuzz', 's.yaml', '--runs', 90, '--json', 'out.json')
     ordinary, wiped = json.loads(project.read('out.json'))['findings']
     assert not WIPES & set(ordinary['faults']) and WIPES & set(wiped['faults'])

@@ -52,18 +52,22 @@ const struct muster_check *muster_checks_judge(struct muster_check_list *list,
     return failed;
 }
 
-static void print_counts(FILE *out, const struct muster_check_list *list, const char *name)
+static void print_exercised(FILE *out, const struct muster_check_list *list, const char *name)
 {
     uint32_t listed = 0, minor = 0;
     for (const struct muster_check *c = list->first; c; c = c->next) {
-        if (!c->is_counted)
+        if (!c->is_counted || (list->is_brief && c->runs == 0))
             continue;
         if (listed + minor == 0)
-            muster_inert_printf(out, "%s: runs that exercised each check:", name);
-        if (c->is_minor)
+            muster_inert_printf(out, "%s: %s:", name,
+                                list->is_brief ? "checked" : "runs that exercised each check");
+        if (c->is_minor) {
             minor++;
-        else
-            muster_inert_printf(out, "%s %s %" PRIu64, listed++ > 0 ? "," : "", c->name, c->runs);
+            continue;
+        }
+        muster_inert_printf(out, "%s %s", listed++ > 0 ? "," : "", c->name);
+        if (!list->is_brief)
+            fprintf(out, " %" PRIu64, c->runs);
     }
     if (minor > 0)
         fprintf(out, " (%" PRIu32 " more with --json)", minor);
@@ -110,7 +114,7 @@ static void print_off(FILE *out, const struct muster_check *first, const char *n
 void muster_checks_print_notes(FILE *out, const struct muster_check_list *list, const char *name)
 {
     for (const struct muster_check *c = list->first; c; c = c->next)
-        if (c->state == MUSTER_CHECK_NOTE)
+        if (c->state == MUSTER_CHECK_NOTE && !(list->is_brief && c->is_detail))
             muster_inert_printf(out, "%s%s %s%s\n", name ? name : "", name ? ":" : " ",
                                 c->is_fact ? "" : "note: ", c->reason);
 }
@@ -118,7 +122,7 @@ void muster_checks_print_notes(FILE *out, const struct muster_check_list *list, 
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name)
 {
     if (name)
-        print_counts(out, list, name);
+        print_exercised(out, list, name);
     for (const struct muster_check *c = list->first; c; c = c->next) {
         const struct muster_check *same = list->first;
         if (!is_off_for(c, c->reason))

@@ -52,7 +52,8 @@ struct muster_check {
     struct muster_mark mark;
     const char *entry; /* what stands at the mark, or advice; may be null */
     bool is_item;      /* of `timeline` or `expect` */
-    bool is_fact;      /* a note that raises no doubt */
+    bool is_fact;      /* a note that raises no doubt … */
+    bool is_detail;    /* … and needs no action */
     bool is_counted;   /* a property whose `runs` a search reports … */
     bool is_minor;     /* … but only in JSON */
     uint64_t runs;
@@ -62,6 +63,7 @@ struct muster_check {
 struct muster_check_list {
     struct muster_check *first, *last;
     struct muster_memory memory;
+    bool is_brief; /* it is printed without counts and details */
 };
 
 /* A tally in memory that workers share. Closing accepts null, and needs the scenario. */
@@ -76,8 +78,8 @@ void muster_checks_collect(struct muster_check_list *list, const struct muster_c
 const struct muster_check *muster_checks_judge(struct muster_check_list *list,
                                                const struct muster_check_runs *runs,
                                                struct muster_warnings *warnings);
-/* Print the counts of a search, what is off, and the notes. name: of the scenario; null indents
- * instead. */
+/* Print what a search has exercised, what is off, and the notes. name: of the scenario; null
+ * indents instead. */
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name);
 void muster_checks_print_notes(FILE *out, const struct muster_check_list *list, const char *name);
 /* The names of those that are off, ending with null. They are copies in *m. */

@@ -16,6 +16,7 @@
 #include "sim/world/private_traits.h"
 #include "sim/world/redaction.h"
 #include "sim/world/vacuity.h"
+#include "tools/muster/check_trials.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -305,7 +306,9 @@ static void add_goals(const struct rows *x)
     for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
         const bool is_pattern = g->kind == MUSTER_GOAL_PATTERN;
         if (g->kind >= MUSTER_GOAL_NOTE) {
-            add(x, MUSTER_CHECK_NOTE, "note", "%s", g->text)->is_fact = g->kind == MUSTER_GOAL_FACT;
+            struct muster_check *note = add(x, MUSTER_CHECK_NOTE, "note", "%s", g->text);
+            note->is_fact = g->kind == MUSTER_GOAL_FACT;
+            note->is_detail = note->is_fact && strstr(g->text, MUSTER_TRIAL_RESULT);
             continue;
         }
         if (!is_pattern && !x->is_search && (x->runs->has_failed || x->is_finding))

@@ -215,8 +215,9 @@ static void report_final(struct trials *x, uint32_t i)
     }
     const bool is_suspect = has_run && !has_noticed;
     muster_goals_remark(x->notes, is_suspect ? MUSTER_GOAL_NOTE : MUSTER_GOAL_FACT, false,
-                        "final check %u (%s) %s lost disks, and %s stopped servers%s", i + 1,
-                        name_of(&x->s->finals[i], &x->memory), verbs[TRIAL_WIPE], verbs[TRIAL_DOWN],
+                        "final check %u (%s) %s " MUSTER_TRIAL_RESULT ", and %s stopped servers%s",
+                        i + 1, name_of(&x->s->finals[i], &x->memory), verbs[TRIAL_WIPE],
+                        verbs[TRIAL_DOWN],
                         is_suspect ? ", so it may be unable to fail; " OPT_OUT : "");
 }
 
@@ -239,7 +240,8 @@ static void report_history(struct trials *x, enum muster_failure_cause cause)
     if (cause == MUSTER_CAUSE_NONE)
         doubt_history(x->notes, false);
     else
-        muster_goals_remark(x->notes, MUSTER_GOAL_FACT, false, "the history %s lost disks",
+        muster_goals_remark(x->notes, MUSTER_GOAL_FACT, false,
+                            "the history %s " MUSTER_TRIAL_RESULT,
                             cause == MUSTER_CAUSE_VIOLATION ? "noticed" : "was not checked with");
 }
 

@@ -7,6 +7,10 @@
 
 #include "tools/muster/written_run.h"
 
+/* Every result of a trial has these words. Most correct checks miss lost disks, so a result is
+ * only worth the user's attention as a note. */
+#define MUSTER_TRIAL_RESULT "lost disks"
+
 /* Make the runs that apply to a scenario that has passed as it is written, in a worker process,
  * and add the results to its tally. */
 enum muster_jobs_end muster_check_trials_run(const struct muster_written_run *written,

@@ -121,7 +121,7 @@ def test_fault_that_never_ends_excuses_the_policy(guide, fault, reason):
 
 
 def test_fuzzer_counts_the_runs_that_settled(guide):
-    assert re.search(r'policy_settles [1-9]', guide.passes('fuzz', GUIDE, '--runs', 5))
+    assert re.search(r'policy_settles [1-9]', guide.passes('fuzz', GUIDE, '--runs', 5, '-v'))
 
 
 def test_last_line_of_a_failed_campaign_says_so(guide):

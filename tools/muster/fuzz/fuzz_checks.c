@@ -220,6 +220,7 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
     if (sum.runs == 0 && runs.is_complete)
         muster_fuzz_warn(c, "%s got no run; raise '--runs' or '--time'", s->name);
     runs.is_complete &= sum.runs > 0;
+    c->checks[frame].is_brief = !c->verbose;
     const struct muster_check *failed = muster_checks_judge(&c->checks[frame], &runs, &c->warnings);
     if (failed)
         fail(c, "%s%s: %s", s->name, muster_cause_traits(failed->fails).note, failed->reason);

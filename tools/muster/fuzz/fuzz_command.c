@@ -214,7 +214,7 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         muster_fuzz_print_excluded(c);
     if (!c->quiet && !(x->request.stops_at_first && x->failed > 0)) {
         muster_fuzz_print_checks(c);
-        if (x->runs > 0) /* a rerun corpus says nothing about the search */
+        if (c->verbose && x->runs > 0) /* a rerun corpus says nothing about the search */
             muster_fuzz_print_search(x);
     }
     if (x->failed == 0 && !c->quiet)
