@@ -120,6 +120,16 @@ def test_long_outage_is_not_blamed_for_what_a_short_one_shows(project):
     assert 'long outage' not in output
 
 
+def test_long_outage_is_named_if_a_program_exits_without_its_dependency(project):
+    script = 'while [ $((n += 1)) -lt 30 ]; do timeout 4 ./p 10.0.0.1 && n=0; sleep 4; done; exit 1'
+    watch = {'run': ['sh', '-c', script], 'after': ['app']}
+    write(project, 1, {'concurrency': 1}, groups={'watch': watch},
+          fuzz={'faults': ['pause'], 'nodes': ['app']})
+    output = project.fails(*fuzz(9, '--fail-fast'))
+    assert 'watch exited while app was unavailable' in output
+    assert 'it needs a long outage' in output
+
+
 # ---- cost ----
 
 @pytest.mark.parametrize('every', ['1s', '50ms'])

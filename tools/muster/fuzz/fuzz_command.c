@@ -34,7 +34,6 @@ static void write_trace(const struct muster_finding_file *f)
     muster_scenario_free(s);
 }
 
-/* If a program exits for lack of its dependency, a restart is the remedy, whatever the fault. */
 static void examine(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
                     const struct muster_finding_file *file)
 {
@@ -43,8 +42,7 @@ static void examine(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
     const char *path = muster_finding_trace_path(file->path, file->memory);
     struct muster_trace *t =
         x->frames[f->frame].real_programs ? muster_trace_file_verified(path, &unheard) : NULL;
-    if (!t || !muster_clues_blame_dependency(t))
-        muster_fuzz_find_debatable(x, f, file);
+    muster_fuzz_find_debatable(x, f, file, t && muster_clues_blame_dependency(t));
     muster_trace_free(t);
 }
 

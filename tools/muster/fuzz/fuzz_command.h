@@ -80,7 +80,7 @@ bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fau
 
 /* fuzz_exclusion.c: set f->debatable for a saved finding. This may take a run for each fault. */
 void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
-                                const struct muster_finding_file *file);
+                                const struct muster_finding_file *file, bool blames_dependency);
 /* Print how to exclude the debatable faults of a finding that has a file. */
 void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);
 

@@ -47,16 +47,21 @@ static uint32_t find_extras(const struct muster_finding_file *file, bool is_mini
 }
 
 void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
-                                const struct muster_finding_file *file)
+                                const struct muster_finding_file *file, bool blames_dependency)
 {
     const struct muster_plan_frame *frame = &x->frames[f->frame];
     if (!frame->adapts || f->code > MUSTER_REPORT_UNMET)
+        return;
+    const bool is_minimal = f->shrunk[0] && file->shrunk.stats.complete;
+    if (frame->real_programs)
+        f->debatable.variants |= find_extras(file, is_minimal);
+    /* If a program exits for lack of its dependency, a restart is the remedy for every kind. */
+    if (blames_dependency)
         return;
     const bool forgets = frame->scenario->store.persistence != MUSTER_PERSIST_ALWAYS;
     const muster_fault_set kinds = f->faults & (DEBATABLE | (forgets ? FAULT(STORE_CRASH) : 0));
     const uint32_t variants =
         (f->faults & FAULT(CRASH)) ? find_variants(x, f) & frame->crash_variants : 0;
-    const bool is_minimal = f->shrunk[0] && file->shrunk.stats.complete;
     for (muster_fault_set left = kinds; left; left &= left - 1) {
         const struct muster_fault_list one = {.kinds = muster_fault_only(muster_fault_first(left))};
         if ((is_minimal && one.kinds == f->faults) || muster_fuzz_needs(file, one))
@@ -70,8 +75,6 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
     for (uint32_t bit = 1; bit <= variants; bit <<= 1)
         if ((variants & bit) && muster_fuzz_needs(file, (struct muster_fault_list){0, bit}))
             f->debatable.variants |= bit;
-    if (frame->real_programs)
-        f->debatable.variants |= find_extras(file, is_minimal);
 }
 
 /* Each line states what the scenario had by default, so that it keeps its other inputs. */
