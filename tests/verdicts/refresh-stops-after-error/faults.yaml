@@ -1,0 +1,6 @@
+# failure: recovery
+# tier: slow
+version: 2
+include: [scenario.yaml]
+timeline:
+  - {at: 3s, crash: issuer, for: 3s}
