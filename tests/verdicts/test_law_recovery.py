@@ -26,15 +26,18 @@ MEANINGLESS = {('fails_key', 'register'), ('fails_key', 'mutex')}
 SHORT = {('run', 'read_only', 'set'), ('run', 'fails_share', 'kv'),
          ('run', 'sheds', 'commands'), ('run', 'warms_up', 'queue'),
          ('run', 'follower', 'register')}
+CI = {('run', 'read_only', 'write'), ('run', 'fails_share', 'commands'),
+      ('run', 'limits_rate', 'commands'), ('run', 'sheds', 'write'),
+      ('fuzz', 'relapses', 'register'), ('fuzz', 'fails_key', 'transactions'),
+      ('fuzz', 'holds_items', 'kv'), ('fuzz', 'fills_up', 'queue')}
 RUNS_TO_FIND, RUNS_TO_PASS = 8, 6
 
 
 def is_in_ci(command, mode, load):
-    """Takes diagonals of the matrix, so that every mode and every load has its turn."""
-    diagonal = (LOADS.index(load) - (BROKEN + CORRECT).index(mode)) % len(LOADS)
-    if command == 'run':
-        return diagonal % 3 == 0
-    return diagonal == 1
+    """Histories start no process for a request, so CI can afford every third diagonal of them."""
+    diagonal = LOADS.index(load) - (BROKEN + CORRECT).index(mode)
+    return (command, mode, load) in CI or (
+        command == 'run' and load in HISTORIES and diagonal % 3 == 0)
 
 
 def cells(modes):
@@ -89,6 +92,9 @@ def scenario_of(mode, load):
         program = ({'run': ['./store', 'client', HISTORIES[load][1]], 'after': servers}
                    if load in HISTORIES else {'idle': True})
         groups[client] = {**program, 'env': {'SERVER': server}}
+    if (mode, load) == ('follower', 'commands'):
+        # A command that never succeeds on one of its nodes gets a warning, which fails `--strict`.
+        groups['c3']['env'] = {'SERVER': 'follower', 'SECOND_SERVER': 'app'}
     return servers, {'version': 2, 'seeds': 1, 'duration': '16s', 'recovery': True,
                      'cluster': {'process': 'command', 'groups': groups},
                      'workload': workload_of(load, list(clients))}

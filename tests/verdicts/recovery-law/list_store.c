@@ -7,8 +7,8 @@
  *   store ids              prints the items as `workload.read` must
  *   store client READ      a history's client, which sends `read` as READ: last, list or count
  *
- * Clients connect to $SERVER. A request is the line "FUNCTION KEY JSON", and its reply is "ok JSON"
- * or "fail REASON". */
+ * Clients connect to $SERVER. Half the random items go to $SECOND_SERVER instead, if that is set.
+ * A request is the line "FUNCTION KEY JSON", and its reply is "ok JSON" or "fail REASON". */
 #include <fcntl.h>
 #include <netdb.h>
 #include <signal.h>
@@ -435,6 +435,8 @@ static int update(const char *id)
     unsigned short number = 0;
     if (!id && getrandom(&number, sizeof number, 0) < 0)
         return 1;
+    if (getenv("SECOND_SERVER") && number % 2)
+        setenv("SERVER", getenv("SECOND_SERVER"), 1);
     sprintf(request, "add 1 %d", id ? first_number(id) : number);
     require(request);
     return 0;
