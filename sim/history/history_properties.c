@@ -183,8 +183,6 @@ const char *muster_history_unexercised(const struct muster_world *w,
 
 static void check_progress(void *self, struct muster_world *w)
 {
-    uint32_t tried = 0;
-    bool succeeded = false;
     (void)self;
     if (!w->recorder || w->recorder->clients == 0)
         return;
@@ -192,16 +190,13 @@ static void check_progress(void *self, struct muster_world *w)
     const muster_time calm = muster_world_calm_since(w), until = w->scenario->workload->until;
     const bool is_generated = !w->recorder->client[0].process;
     const muster_time from = is_generated && calm < until ? calm + (until - calm) / 2 : calm;
-    for (uint32_t i = 0; i < w->recorder->history.count; i++) {
-        const struct muster_op *op = &w->recorder->history.op[i];
-        tried += op->began >= from && op->type != MUSTER_OP_INVOKE;
-        succeeded |= op->began >= from && op->type == MUSTER_OP_OK;
-    }
-    if (tried > 0)
+    const struct request_tally t =
+        requests_tally(w, (struct request_query){REQUESTS_OF_HISTORY, .from = from});
+    if (t.requests > 0)
         muster_judged(w);
-    if (tried > 0 && !succeeded)
+    if (t.requests > 0 && t.successes == 0)
         muster_violated(w, "none of the last %" PRIu32 " operations succeeded after the last fault",
-                        tried);
+                        t.requests);
 }
 
 static const uint16_t no_events[] = {0};

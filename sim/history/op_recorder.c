@@ -152,9 +152,10 @@ static void complete(struct muster_world *w, struct muster_op *op, enum muster_o
     op->completed = ++w->recorder->events;
     op->ended = w->now;
     c->open = 0;
-    if (w->overtime && (op->final || w->recorder->awaits_write) && error &&
-        !(c->final_error && strcmp(c->final_error, error) == 0) && keep(w, &error))
+    if (op->final && error && !(c->final_error && strcmp(c->final_error, error) == 0) &&
+        keep(w, &error))
         c->final_error = error;
+    workload_report(w, op, error);
     emit(w, op, error, cause);
     if (!c->process)
         workload_completed(w, op);

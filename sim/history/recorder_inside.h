@@ -7,6 +7,7 @@
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 /* A sequential client: it has at most one open operation. */
@@ -22,7 +23,7 @@ struct history_client {
     muster_time finals_began;      /* when the first of the `finals_done` was invoked */
     muster_time first_ok, last_ok; /* before the first fault, if `recovery` is checked; 0: none */
     bool is_answered;              /* its last final read has succeeded, or was rejected */
-    const char *final_error;       /* JSON, of its last final read or awaited write; or null */
+    const char *final_error;       /* JSON, of its last final read; or null */
 };
 
 /* The last two integers that a key was seen to have; 0: none. */
@@ -42,7 +43,7 @@ struct recorder {
     struct muster_lua_model *lua; /* the generator of a Lua model */
     uint32_t victim;              /* 1 + the last result of variation_victim; 0: none */
     bool has_leading_client;      /* a node with clients has led */
-    bool awaits_write;            /* see muster_workload_awaits_write */
+    muster_time lock_was_taken;   /* most recently; MUSTER_NEVER: it may be for good */
     char unexercised[MUSTER_HISTORY_RULES][64]; /* for muster_history_unexercised */
 };
 
@@ -70,6 +71,8 @@ struct muster_random workload_random(struct muster_world *w, uint32_t client);
 
 /* workload.c */
 bool workload_start(struct muster_world *w);
+/* Add an operation that has just completed to the table of requests. error: JSON, or null. */
+void workload_report(struct muster_world *w, const struct muster_op *op, const char *error);
 void workload_completed(struct muster_world *w, const struct muster_op *op);
 /* Whether the workload has final operations, and no client has completed them all. */
 bool workload_lacks_final_reads(const struct muster_world *w);

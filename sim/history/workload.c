@@ -5,7 +5,6 @@
 #include "sim/history/variation.h"
 #include "sim/world/calm.h"
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
 
 #define BACKOFF_DIVISOR 16
 #define SOLE_KIND_MIN   16 /* so many operations of one kind in a row are no accident */
@@ -69,8 +68,21 @@ static bool has_final_work(const struct muster_world *w, uint32_t client)
 
 static muster_time end_of_load(const struct muster_world *w)
 {
-    return muster_time_max(w->scenario->workload->until,
-                           w->overtime ? w->overtime->majority.judged_at : 0);
+    return muster_time_max(w->scenario->workload->until, w->overtime->majority.judged_at);
+}
+
+/* Such operations follow the final reads, so that they cannot change what those see. */
+static bool is_due(struct muster_world *w, uint32_t client)
+{
+    return client % w->scenario->workload->concurrency == 0 &&
+           request_wait_is_due(w, REQUESTS_OF_HISTORY, w->recorder->client[client].node);
+}
+
+void muster_workload_wake_due(struct muster_world *w)
+{
+    for (uint32_t i = 0; i < w->recorder->clients && !w->recorder->client[i].process; i++)
+        if (w->recorder->client[i].due < w->now && is_due(w, i))
+            wake_at(w, i, w->now + 1);
 }
 
 void muster_workload_wake(struct muster_world *w, uint32_t client)
@@ -83,8 +95,7 @@ void muster_workload_wake(struct muster_world *w, uint32_t client)
         recorder_abandon(w, client, "\"timeout\"");
         return;
     }
-    const bool is_over =
-        w->now >= load->until && !majority_is_awaited(w) && !w->recorder->awaits_write;
+    const bool is_over = w->now >= load->until && !majority_is_awaited(w) && !is_due(w, client);
     if (is_over && !has_final_work(w, client))
         return;
     const bool final = is_over && load->model.kind != MUSTER_MODEL_MUTEX;
@@ -135,6 +146,34 @@ static void remember_value(struct recorder *r, const struct muster_op *op)
         *v = (struct key_values){.latest = value, .previous = v->latest};
 }
 
+/* Whether a working service may answer an operation with `fail`. */
+static bool may_be_refused(const struct recorder *r, const struct muster_op *op)
+{
+    if (op->function == MUSTER_F_RELEASE)
+        return r->client[op->client].lock != LOCK_HELD;
+    if (op->function != MUSTER_F_ACQUIRE)
+        return op->function == MUSTER_F_CAS || op->function == MUSTER_F_DEQUEUE;
+    for (uint32_t i = 0; i < r->clients; i++)
+        if (i != op->client && (r->client[i].lock != LOCK_FREE || r->client[i].open > 0))
+            return true;
+    return r->lock_was_taken >= op->began;
+}
+
+void workload_report(struct muster_world *w, const struct muster_op *op, const char *error)
+{
+    struct recorder *r = w->recorder;
+    const bool is_of_lock = op->function == MUSTER_F_ACQUIRE || op->function == MUSTER_F_RELEASE;
+    const enum request_outcome outcome =
+        op->type == MUSTER_OP_OK                              ? REQUEST_SUCCEEDED
+        : op->type == MUSTER_OP_FAIL && may_be_refused(r, op) ? REQUEST_REFUSED
+                                                              : REQUEST_FAILED;
+    if (is_of_lock && op->type != MUSTER_OP_FAIL) /* a dead holder may keep a lock */
+        r->lock_was_taken =
+            muster_time_max(r->lock_was_taken, op->type == MUSTER_OP_OK ? w->now : MUSTER_NEVER);
+    requests_report(w, op->final ? REQUEST_OTHER : requests_source_of(w, op->f),
+                    r->client[op->client].node, op->began, outcome, error);
+}
+
 void workload_completed(struct muster_world *w, const struct muster_op *op)
 {
     struct recorder *r = w->recorder;
@@ -148,9 +187,7 @@ void workload_completed(struct muster_world *w, const struct muster_op *op)
         r->commits += !failed;
     else if (ok)
         remember_value(r, op);
-    if (ok && w->overtime)
-        w->overtime->has_served = true;
-    if (ok && w->overtime && w->overtime->first_fault == MUSTER_NEVER) {
+    if (ok && w->overtime->first_fault == MUSTER_NEVER) {
         c->first_ok = c->first_ok ? c->first_ok : w->now;
         c->last_ok = w->now;
     }
@@ -159,6 +196,8 @@ void workload_completed(struct muster_world *w, const struct muster_op *op)
         if (c->finals_done++ == 0)
             c->finals_began = op->began;
         wake_at(w, op->client, w->now);
+    } else if (w->overtime->request_wait.is_active && (ok || c->lock == LOCK_FREE)) {
+        pause_from(w, op->client, w->now); /* the wait has its own pauses */
     } else { /* a run may wait for minutes, and each open operation slows the checker */
         const struct muster_scenario *s = w->scenario;
         const muster_time end = muster_time_max(s->duration, s->workload->until);
@@ -226,7 +265,7 @@ static const char *commonest_update(const struct muster_op_history *h)
         uint32_t i = 0;
         while (i < KINDS_MAX && kinds[i].f && strcmp(kinds[i].f, op->f) != 0)
             i++;
-        if (i == 0 || i == KINDS_MAX)
+        if (i == 0 || i == KINDS_MAX || op->final)
             continue;
         kinds[i].f = op->f;
         kinds[i].count += op->type == MUSTER_OP_OK;
@@ -282,16 +321,11 @@ enum workload_reads muster_workload_reads(const struct muster_world *w, muster_t
     return reads == 0 || has_stopped ? READS_FINE : READS_UNTRIED;
 }
 
-bool muster_workload_has_progressed(const struct muster_world *w, muster_time since)
+const char *muster_workload_main_update(const struct muster_world *w, muster_time since)
 {
     const struct muster_op_history *h = &w->recorder->history;
     const char *f = sole_update(h, since);
-    if (!f && h->count > 0)
-        f = commonest_update(h);
-    for (uint32_t i = h->count; i-- > 0 && h->op[i].began >= since;)
-        if (h->op[i].type == MUSTER_OP_OK && strcmp(h->op[i].f, f) == 0)
-            return true;
-    return false;
+    return f || h->count == 0 ? f : commonest_update(h);
 }
 
 /* ---- recovery ---- */
@@ -337,31 +371,6 @@ static const char *final_function(const struct recorder *r, uint32_t client)
     return "read";
 }
 
-bool muster_workload_awaits_write(const struct muster_world *w)
-{
-    return w->recorder && w->recorder->awaits_write;
-}
-
-/* A server that comes back read-only has not recovered. These writes follow the final reads, so
- * that they cannot change what those see. */
-static void check_writes(struct muster_world *w, struct recovery_status *status)
-{
-    const struct muster_workload *load = w->scenario->workload;
-    struct recorder *r = w->recorder;
-    r->awaits_write = load->write && status->level == RECOVERY_DONE &&
-                      w->overtime->first_fault != MUSTER_NEVER && !overtime_excuse(w) &&
-                      !muster_workload_has_progressed(w, world_undisturbed_since(w));
-    for (uint32_t i = 0; r->awaits_write && i < count_readers(w); i += load->concurrency) {
-        const struct history_client *c = &r->client[i];
-        if (overtime_spares(w, c->node))
-            continue;
-        if (c->due < w->now)
-            wake_at(w, i, w->now + 1);
-        recovery_report(status, RECOVERY_STUCK, "reads work, but no write succeeds%s%s",
-                        c->final_error ? ": " : "", c->final_error ? c->final_error : "");
-    }
-}
-
 void muster_workload_check_recovery(struct muster_world *w, struct recovery_status *status)
 {
     const struct muster_workload *load = w->scenario->workload;
@@ -397,5 +406,4 @@ void muster_workload_check_recovery(struct muster_world *w, struct recovery_stat
                             final_function(w->recorder, i), w->process[c->node].name,
                             c->final_error ? ": " : "", c->final_error ? c->final_error : "");
     }
-    check_writes(w, status);
 }

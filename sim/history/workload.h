@@ -81,13 +81,13 @@ void muster_workload_wake(struct muster_world *w, uint32_t client);
  * yet to succeed. */
 struct recovery_status;
 void muster_workload_check_recovery(struct muster_world *w, struct recovery_status *status);
-/* Whether all that recovery lacks is a success of `write` since the last fault. */
-bool muster_workload_awaits_write(const struct muster_world *w);
+/* For sim/world/request_wait.h: wake the clients that may send a request now. */
+void muster_workload_wake_due(struct muster_world *w);
 /* For sim/world/majority_wait.h: wake the clients that had finished. */
 void muster_workload_continue(struct muster_world *w);
-/* Whether an operation that began at or after this time has succeeded. It must be of the kind that
- * succeeded most often, apart from reads, which a node may serve alone. */
-bool muster_workload_has_progressed(const struct muster_world *w, muster_time since);
+/* The function whose success shows progress since a time: the one that succeeded most often, apart
+ * from reads, which a node may serve alone. Null if the history is empty; the history owns it. */
+const char *muster_workload_main_update(const struct muster_world *w, muster_time since);
 enum workload_reads {
     READS_FINE,    /* one has succeeded, or the workload sends none */
     READS_UNTRIED, /* too few have ended to tell */

@@ -22,6 +22,22 @@ static bool is_in_old_words(const struct muster_known_finding *known,
     return muster_failure_is(&known->key, &key);
 }
 
+/* Findings of 0.7.0 do not begin with the time waited for requests. */
+static bool is_older_request_failure(const struct muster_known_finding *known,
+                                     const struct muster_run_result *result)
+{
+    static const char *const claims[] = {"a workload command that succeeds without faults",
+                                         "the service stays degraded",
+                                         "the service recovers only when the load stops"};
+    bool was_claimed = false, is_claimed = false;
+    for (size_t i = 0; i < sizeof claims / sizeof *claims; i++) {
+        const char *old = strstr(known->key.message, claims[i]);
+        was_claimed |= old && !strstr(known->key.message, "waited");
+        is_claimed |= strstr(result->text, claims[i]) != NULL;
+    }
+    return was_claimed && is_claimed;
+}
+
 /* An edit may have moved its assertions, in which case the known finding follows them. A fatal
  * signal that was saved without an identity gets one, so that it excuses no other crash. */
 static bool shows_again(struct muster_known_finding *known, const struct muster_scenario *s,
@@ -33,7 +49,7 @@ static bool shows_again(struct muster_known_finding *known, const struct muster_
                                                : strstr(now.message, " died of ") != NULL;
     if (may_follow && muster_failure_resembles(&known->key, &now))
         known->key = now;
-    if (is_in_old_words(known, s, result))
+    if (is_in_old_words(known, s, result) || is_older_request_failure(known, result))
         known->key = now;
     return muster_failure_is(&known->key, &now);
 }

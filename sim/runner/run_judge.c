@@ -126,12 +126,9 @@ static bool settle_questions(const struct muster_run_order *order, struct muster
     bool has_presumed = false;
     for (struct muster_question *q; (q = muster_world_next_question(w));) {
         const bool is_for_notes = q->topic == MUSTER_ASK_DEAD_THREADS;
-        /* A run that has given up early can only show a failure that is established. */
-        const bool is_needless =
-            q->topic == MUSTER_ASK_SPENT_COMMANDS && w->overtime->gave_up_early;
         if (!is_for_notes)
             suspect(order);
-        if (end.is_cut_short || is_needless || order->skipped >> q->topic & 1)
+        if (end.is_cut_short || order->skipped >> q->topic & 1)
             q->answer = MUSTER_SKIPPED;
         else
             answer(w, q, order->purpose);

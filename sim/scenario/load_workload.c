@@ -80,7 +80,7 @@ const struct muster_field muster_workload_fields[] = {
           .otherwise = "1s for set, queue and transactions, else 1ms"),
     FIELD("within", TIME,
           "`read` is repeated for so long while it lacks an acknowledged id, even after `duration`;"
-          " at most half of the wait for recovery",
+          " it extends the wait for recovery",
           INTO(muster_workload, within), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
           .otherwise = "it is not repeated"),
     FIELD("steps", NUMBER, "step budget of the linearizability search, per key",
@@ -378,11 +378,6 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
         COMPLAIN(l, section->key_mark, "'from' must be before 'until'");
     else if (load->until + load->settle >= duration)
         complain_of_settle(l, section, load);
-    const muster_dur longest = overtime_patience(l->s) / 2;
-    if (load->within > longest)
-        COMPLAIN(l, muster_field_value(section, "within")->mark,
-                 "'within' may be at most %s, half of the wait for recovery; raise 'duration'",
-                 time_text(l, longest));
 }
 
 void load_workload(struct loader *l, const struct muster_doc *root)

@@ -239,6 +239,12 @@ static bool is_aimed_at(const struct muster_scenario *s, const struct muster_doc
     return false;
 }
 
+static bool has_succeeded(const struct muster_world *w, uint32_t source, muster_time since)
+{
+    const struct request_query q = {REQUESTS_OF(source), .from = since};
+    return requests_tally(w, q).successes > 0;
+}
+
 /* Each must succeed, or one that only reads would hide the failures of one that writes. But where
  * each server has its own command, those of the absent ones cannot. */
 static void require_commands(struct progress *x, struct muster_world *w,
@@ -248,13 +254,13 @@ static void require_commands(struct progress *x, struct muster_world *w,
     struct majority_command *state = w->overtime->majority.command;
     bool has_any_succeeded = false;
     for (uint32_t i = 0; i < s->workload->command_count; i++)
-        has_any_succeeded |= !s->workload->commands[i].may_fail && state[i].began >= since;
+        has_any_succeeded |= !s->workload->commands[i].may_fail && has_succeeded(w, i, since);
     for (uint32_t i = 0; i < s->workload->command_count; i++) {
         const struct muster_workload_command *c = &s->workload->commands[i];
         bool is_owed = false;
         for (uint32_t p = 0; p < s->members && !c->may_fail; p++)
             is_owed |= c->runs_on[p] && !muster_member_set_has(away, p);
-        state[i].is_lacking = is_owed && state[i].began < since &&
+        state[i].is_lacking = is_owed && !has_succeeded(w, i, since) &&
                               !(has_any_succeeded && is_aimed_at(s, c->entry.exec.words, away));
         if (is_owed && has_any_succeeded && is_aimed_at(s, c->entry.exec.words, away))
             muster_remark(w, false, "`tolerates` excused workload command %u, because it names "
@@ -280,7 +286,9 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
     }
     if (has_client) {
         const enum workload_reads reads = muster_workload_reads(w, since);
-        require(&x, muster_workload_has_progressed(w, since), "no client makes progress");
+        const char *update = muster_workload_main_update(w, since);
+        require(&x, update && has_succeeded(w, requests_source_of(w, update), since),
+                "no client makes progress");
         require(&x, reads != READS_FAIL, "every read fails");
         x.awaits_reads = reads == READS_UNTRIED && w->now < since + overtime_patience(s);
         if (reads == READS_UNTRIED && !x.awaits_reads && !x.lack)
@@ -405,7 +413,7 @@ static const char *find_lacking_command(const struct muster_world *w)
 {
     const struct majority_command *state = w->overtime->majority.command;
     for (uint32_t i = 0; i < w->scenario->workload->command_count; i++)
-        if (state[i].is_lacking && !state[i].is_spent)
+        if (state[i].is_lacking && !state[i].fails_without_faults)
             return w->scenario->workload->commands[i].entry.text;
     return NULL;
 }

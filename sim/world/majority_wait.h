@@ -33,10 +33,9 @@ struct majority_wait {
     enum majority_stage stage;
     muster_time judged_at;
     struct majority_command {
-        muster_time began; /* its latest success */
         bool is_lacking;
-        bool is_spent; /* it also stops succeeding without faults */
-    } command[MUSTER_WORKLOAD_COMMANDS_MAX]; /* the host sets `began` and `is_spent` */
+        bool fails_without_faults; /* the host sets this */
+    } command[MUSTER_WORKLOAD_COMMANDS_MAX];
     bool was_demanded, lacks_only_commands;
     bool may_be_corrupt; /* a node may have run after it lost synced data, or was duplicated */
     char failure[512]; /* empty: none */

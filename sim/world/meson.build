@@ -30,6 +30,8 @@ sim_sources += files(
   'initial_config.c',
   'layers.c',
   'majority_wait.c',
+  'request_wait.c',
+  'requests.c',
   'merge_mistakes.c',
   'missed_entry.c',
   'must_reach.c',

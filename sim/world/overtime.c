@@ -43,9 +43,8 @@ bool overtime_create(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
     const bool is_demanded = s->recovery == MUSTER_RECOVERY_REQUIRED || s->final_count > 0;
-    bool can_wait = is_demanded || w->host->check_recovery || w->host->script_suffix || s->rules;
-    for (uint32_t p = 0; s->workload && p < s->members; p++)
-        can_wait |= s->workload->is_client[p];
+    const bool can_wait = is_demanded || w->host->check_recovery || w->host->script_suffix ||
+                          s->rules || s->workload;
     if (!can_wait)
         return true;
     w->overtime = muster_arena_take(w->arena, sizeof *w->overtime);
@@ -101,11 +100,17 @@ bool overtime_has_had_fault(const struct muster_world *w)
     return w->overtime && w->overtime->first_fault != MUSTER_NEVER;
 }
 
+static muster_dur time_for_late_items(const struct muster_scenario *s)
+{
+    return s->workload ? s->workload->within : 0;
+}
+
 muster_dur overtime_patience(const struct muster_scenario *s)
 {
     const struct muster_stretch stretch = muster_stretch_of(s->root);
     const muster_dur usual = PATIENCE_FACTOR * muster_stretch_undo(stretch, s->duration);
-    return muster_time_max(usual, PATIENCE_MIN) + stretch.by; /* a back-off grows with an outage */
+    const muster_dur least = muster_time_max(PATIENCE_MIN, 2 * time_for_late_items(s));
+    return muster_time_max(usual, least) + stretch.by; /* a back-off grows with an outage */
 }
 
 bool overtime_is_overdue(struct muster_world *w, muster_time since)
@@ -157,8 +162,10 @@ void overtime_note_entry(struct muster_world *w, uint32_t entry)
         return;
     const struct muster_scenario *s = w->scenario;
     const enum muster_entry_role role = muster_entry_role(s, &s->timeline[entry]);
-    const bool is_set_up = s->workload && !x->has_served;
-    if (role == MUSTER_ROLE_NAME || (role == MUSTER_ROLE_COMMAND && is_set_up))
+    const bool is_set_up =
+        s->workload && role == MUSTER_ROLE_COMMAND &&
+        requests_tally(w, (struct request_query){UINT64_MAX}).successes == 0;
+    if (role == MUSTER_ROLE_NAME || is_set_up)
         return;
     x->first_fault = muster_time_min(x->first_fault, w->now);
     if (role == MUSTER_ROLE_COMMAND)
@@ -274,6 +281,14 @@ static void check_system(struct muster_world *w, struct recovery_status *status)
         muster_workload_check_recovery(w, status);
 }
 
+static bool awaits_requests(struct muster_world *w, bool precedes_finals)
+{
+    const bool waits = request_wait_advance(w, precedes_finals);
+    if (waits && w->recorder)
+        muster_workload_wake_due(w);
+    return waits;
+}
+
 static void await_recovery(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
@@ -288,7 +303,7 @@ static void await_recovery(struct muster_world *w)
         majority_advance(w);
         return;
     }
-    if (x->sustains_load)
+    if (request_wait_sustains_load(w))
         return;
     const char *lasting =
         !overtime_is_impaired(w) && !world_is_disturbed(w) ? NULL
@@ -302,7 +317,11 @@ static void await_recovery(struct muster_world *w)
         return;
     check_system(w, &status);
     const char *excuse = status.is_inexcusable ? NULL : lasting ? lasting : overtime_excuse(w);
-    if (x->is_trial && status.level != RECOVERY_DONE && w->now < calm + TRIAL_PATIENCE)
+    if (x->is_trial && status.level != RECOVERY_DONE &&
+        w->now < calm + TRIAL_PATIENCE + 2 * time_for_late_items(s))
+        return;
+    if (status.level == RECOVERY_DONE && !excuse && s->final_count > 0 && s->workload &&
+        s->workload->write && awaits_requests(w, true))
         return;
     if (x->is_trial || status.level == RECOVERY_DONE)
         x->stage = OVERTIME_CHECKING;
@@ -322,19 +341,21 @@ static bool awaits_progress(struct muster_world *w)
     if (s->luck_count > 0)
         return false; /* a counterexample must end where the model checker's run did */
     x->last_step = x->last_step ? x->last_step : w->now;
-    if (overtime_is_overdue(w, x->last_step))
-        return false;
-    bool waits = x->awaits_commands && x->stage == OVERTIME_PASSED && !overtime_excuse(w);
+    const bool awaits = x->stage == OVERTIME_PASSED && !overtime_excuse(w) &&
+                        awaits_requests(w, false);
+    bool waits = false;
     for (struct recovery_condition *c = x->conditions; c; c = c->next) {
         if ((c->is_recovery && x->is_demanded) ||
             w->use[c->property].property == s->expect_failure || holds(w, c))
             continue;
+        if (overtime_is_overdue(w, x->last_step))
+            return awaits;
         waits = true;
         if (c->is_recovery && w->recorder) /* this repeats the final operations */
             muster_workload_check_recovery(w, &(struct recovery_status){RECOVERY_STUCK});
     }
     x->was_late |= waits;
-    return waits;
+    return waits || awaits;
 }
 
 static bool is_watched(struct muster_world *w)
@@ -356,6 +377,8 @@ bool overtime_extend(struct muster_world *w)
     }
     if (x->awaits_host && !overtime_has_begun(w)) /* a test template expects all faults to end */
         timeline_keep_quiet(w, MUSTER_NEVER);
+    if (request_wait_sustains_load(w) && !request_wait_advance(w, false))
+        return false;
     if (x->stage == OVERTIME_RECOVERING)
         await_recovery(w);
     if (x->stage == OVERTIME_CHECKING)
@@ -435,14 +458,14 @@ static void judge_recovery(void *self, struct muster_world *w)
 const struct muster_property muster_recovery_property = {
     .name = "recovery",
     .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
-    .rule = "after the faults, nodes are ready, none is in a crash loop, and final reads and "
-            "workload commands succeed",
+    .rule = "after the faults, nodes are ready, none is in a crash loop, and requests succeed "
+            "as they do without faults",
     .explain = "Checked by searches, and by scenarios with `recovery: true` or `finally`; any "
                "other run checks only nodes that end it unready or in a crash loop. Before "
                "it fails, the run continues for four times its `duration`, and at least two "
-               "minutes. A fault that never ends, or that destroys synced data, excuses the "
-               "system. Under a load that goes on, workload commands and `write` must succeed "
-               "more than 70% as often as without faults. `recovery: false` turns the check off.",
+               "minutes. Requests to programs that idle cheaply get nine minutes more. If your "
+               "system needs longer, raise `duration`. A fault that never ends, or that destroys "
+               "synced data, excuses the system. `recovery: false` turns the check off.",
     .class = MUSTER_LIVENESS,
     .kinds = (const uint16_t[]){0},
     .end = judge_recovery,

@@ -5,8 +5,8 @@
  *   0. progress without the nodes that are away (majority_wait.h);
  *   1. the nodes, `recovers_when` and the final operations of a history;
  *   2. the commands under `finally`;
- *   3. `eventually`, and workload commands that must succeed again. They come last so that waiting
- *      for them does not change what `finally` sees;
+ *   3. `eventually`, and requests that must succeed again (request_wait.h). They come last so that
+ *      waiting for them does not change what `finally` sees;
  *   4. a property that has its own patience (overtime_watch).
  *
  * A scenario that demands recovery has it probed. Any other only waits for what is visibly open at
@@ -20,6 +20,7 @@
 
 #include "sim/world/flood_guard.h"
 #include "sim/world/majority_wait.h"
+#include "sim/world/request_wait.h"
 
 #define OVERTIME_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
 
@@ -73,7 +74,7 @@ struct recovery_condition {
 /* What a run was not held to, as bits. Commands list these among the checks that are off. */
 enum overtime_waiver {
     OVERTIME_SPARED_FOLLOWERS = 1, /* from the final operations of a history */
-    OVERTIME_SPENT_COMMAND = 2,    /* a workload command has stopped succeeding by itself */
+    OVERTIME_SPENT_COMMAND = 2,    /* a source of requests has stopped succeeding by itself */
     OVERTIME_EXCUSED_COMMAND = 4,  /* or after a fault that excuses the system */
     OVERTIME_LATE_START = 8,       /* a node was first ready after `duration` */
     OVERTIME_LATE_EXEC = 16,       /* an `exec` command ended after it */
@@ -86,7 +87,6 @@ struct overtime {
     enum overtime_stage stage;
     muster_time first_fault;       /* or command that is no set-up; MUSTER_NEVER: none so far */
     uint32_t late_command;         /* 1 + the index of the latest such command; 0: none */
-    bool has_served;               /* a request of the workload has succeeded */
     char caveat[400];              /* what a control run adds to a failure at the end of the run */
     char text[OVERTIME_TEXT_SIZE]; /* why the run has not passed */
     struct {
@@ -99,7 +99,6 @@ struct overtime {
     bool awaits_host; /* it runs a check of its own after those, and then clears this */
     struct recovery_condition *conditions;
     bool is_demanded;                 /* by `recovery`, `finally` or a workload of commands */
-    bool awaits_commands;             /* in step 3; the host keeps this current */
     uint8_t waivers;                  /* enum overtime_waiver */
     muster_time last_step;            /* when step 3 began; 0: it has not */
     struct muster_member_set damaged; /* nodes that lost synced data, or were duplicated */
@@ -107,13 +106,14 @@ struct overtime {
         const struct muster_property *property; /* null: none */
         char text[OVERTIME_TEXT_SIZE];
     } deferred;
+    struct request_table requests;
+    struct request_wait request_wait;
     struct majority_wait majority;
     struct flood_guard flood;
     const struct muster_waits *waits; /* of the programs, from their host; else null */
     bool is_trial;      /* see OVERTIME_TRIAL */
     bool gave_up_early; /* see overtime_is_overdue */
-    bool sustains_load; /* step 1 lasts until the host ends the run */
-    bool is_degraded;   /* the host has waited in vain in such a repetition of this run */
+    bool is_degraded;   /* requests still failed after the wait for them */
     bool was_late;      /* step 3 had to wait */
     bool (*keeps_watching)(struct muster_world *w); /* step 4; may be null */
     uint32_t watcher;                               /* the property that this belongs to */

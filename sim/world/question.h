@@ -8,14 +8,12 @@
 
 /* A run asks at most one question on each. */
 enum muster_topic {
-    MUSTER_ASK_LOST_ITEMS,     /* do `write` and `read` go wrong without faults, too? */
-    MUSTER_ASK_WITHOUT_FINALS, /* would workload commands recover without the final checks? */
-    MUSTER_ASK_SPENT_COMMANDS, /* do they stop succeeding without faults, too? */
-    MUSTER_ASK_BRIEF_LOAD,     /* how many requests succeed if the load goes on? */
-    MUSTER_ASK_BRIEF_CONTROL,  /* and without faults? */
-    MUSTER_ASK_LONG_LOAD,      /* the same two, for the whole wait for recovery */
-    MUSTER_ASK_LONG_CONTROL,
-    MUSTER_ASK_DEAD_THREADS,   /* which threads die without faults? This only leads to notes */
+    MUSTER_ASK_LOST_ITEMS,        /* do `write` and `read` go wrong without faults, too? */
+    MUSTER_ASK_WITHOUT_FINALS,    /* would requests recover without the final checks? */
+    MUSTER_ASK_REQUESTS_CONTROL,  /* do they fail without faults, too? */
+    MUSTER_ASK_FULL_LOAD,         /* how many succeed if the load goes on? */
+    MUSTER_ASK_FULL_LOAD_CONTROL, /* and without faults? */
+    MUSTER_ASK_DEAD_THREADS,      /* which threads die without faults? This only leads to notes */
     MUSTER_TOPICS,
 };
 #define MUSTER_TOPIC(name) (1U << MUSTER_ASK_##name) /* a set with one topic */

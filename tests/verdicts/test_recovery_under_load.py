@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""After the faults, requests must succeed about as often as without them. See also the pairs."""
+"""The damage to requests must end. See also test_law_recovery.py and the pairs."""
+import re
 from pathlib import Path
 
 import pytest
@@ -24,13 +25,26 @@ def failure_of(project):
     return ' '.join(project.fails('run', 's.yaml').split())
 
 
-def test_a_small_gap_is_a_note(project):
-    write(project, 'ill && n % 5 == 0')
-    assert 'still succeeds less often' in project.passes('run', 's.yaml', '--strict')
+def test_a_small_share_that_fails_for_ever_is_a_violation(project):
+    write(project, 'ill && n % 12 == 0')
+    assert '% of the requests succeed, against 100% without faults' in failure_of(project)
+
+
+def test_a_slow_recovery_passes_with_its_length(project):
+    write(project, 'ill && n % 2', again='sleep 330; rm /ill')
+    output = ' '.join(project.passes('run', 's.yaml', '--strict').split())
+    assert re.findall(r'recovers slowly: it still failed (\d+) min', output) in (['4'], ['5'])
+
+
+def test_a_busy_program_gets_the_short_wait_and_advice(project):
+    project.write('busy.c', '#include <unistd.h>\nint main(void) { for (;;) usleep(5000); }')
+    project.compile('busy.c', 'busy')
+    write(project, 'ill', again='./busy & sleep 330; rm /ill')
+    assert 'if they need longer, raise `duration`' in failure_of(project)
 
 
 @pytest.mark.parametrize('fails_if, keys', [
-    ('ill && n % 2', {'again': 'sleep 85; rm /ill'}),
+    ('ill && n % 2', {'again': 'sleep 45; rm /ill'}),
     ('ill && n % 2', {'may_fail': True}),
     ('n > 6 && n % 2', {})], ids=['heals late', 'may fail', 'also without faults'])
 def test_no_finding(project, fails_if, keys):
@@ -52,7 +66,7 @@ def test_a_first_success_is_no_recovery(project):
 
 def test_a_block_of_successes_is_no_recovery(project):
     write(project, 'ill && n % 100 > 9 && n % 100 < 85')
-    assert 'against 100% without faults' in failure_of(project)
+    assert 'recovery not met' in failure_of(project)
 
 
 def test_a_fault_at_the_end_of_the_load_is_judged(project):
@@ -73,7 +87,7 @@ def test_writes_are_judged_too(project):
                 'clients': 'all'}
 
     write(project, '', workload=writes('ill && n % 2'))
-    assert 'against 100% without faults: `write` exited' in failure_of(project)
+    assert 'against 100% without faults: "`write` exited' in failure_of(project)
     write(project, '', workload=writes('n > 6 && n % 2'))
     assert 'no_duplicate_items' not in project.passes('run', 's.yaml')
 
@@ -102,17 +116,17 @@ def test_a_healthy_server_passes_a_campaign(project, work):
 
 @pytest.mark.parametrize('read', ['cat /ids', 'grep $ID /ids; true'])
 def test_a_read_waits_for_late_items(project, read):
-    def queue(**keys):
+    def queue(delay=30, **keys):
         write(project, '', at='1ms', workload={
-            'write': ': >>/ids; (sleep 30; echo $ID >>/ids) &', 'read': read, 'clients': 'all',
-            'from': '1s', 'until': '4s', **keys})
+            'write': f': >>/ids; (sleep {delay}; echo $ID >>/ids) &', 'read': read,
+            'clients': 'all', 'from': '1s', 'until': '4s', **keys})
 
     queue(within='40s')
     project.passes('run', 's.yaml')
     queue(within='10s')
     assert 'no acknowledged id' in failure_of(project)
-    queue(within='61s')
-    assert "'within' may be at most" in project.exits([65], 'lint', 's.yaml')
+    queue(delay=200, within='4m')
+    project.passes('run', 's.yaml')
     queue(settle='30s')
     assert "(4s) plus 'settle' (30s)" in project.exits([65], 'lint', 's.yaml')
 

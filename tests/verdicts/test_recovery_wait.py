@@ -176,13 +176,20 @@ def test_a_final_check_may_shut_the_system_down(project):
 def test_stock_may_run_out_before_at_or_after_a_fault(project, stock):
     sell = orders(f'read n </sold; [ "$n" != {stock} ] && echo $((n + 1)) >/sold')
     write(project, after_restart(':'), sell)
-    output = project.passes('run', 's.yaml', '--strict', '--json', 'r.json')
-    assert ('not checked: `recovery of a workload command`' in output) == (stock < 3)
-    [run] = json.loads(project.read('r.json'))[0]['runs']
-    assert (run['simulated_ns'] > 100e9) == (stock == 2), 'only a coincidence needs the wait'
+    output = project.passes('run', 's.yaml', '--strict')
+    assert 'not checked: `recovery of a workload command`' in output
     if stock == 2:
         write(project, sell, {'fuzz': {'from': '1s'}})
         assert 'slower' not in project.passes('fuzz', 's.yaml', *FAST)
+
+
+@pytest.mark.ci
+def test_stock_that_has_run_out_before_the_fault_needs_no_wait(project):
+    write(project, after_restart(':'), orders('[ ! -e /sold ] && : >/sold'),
+          {'duration': '6s', 'timeline': [{'at': '4s', 'stop': 'n1', 'for': '200ms'}]})
+    project.passes('run', 's.yaml', '--strict', '--json', 'r.json')
+    [run] = json.loads(project.read('r.json'))[0]['runs']
+    assert run['simulated_ns'] < 10e9
 
 
 @pytest.mark.ci

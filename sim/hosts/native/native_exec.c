@@ -103,7 +103,9 @@ static void conclude(struct native_node *n, struct native_command *c, const char
             count_tests(n, c);
         final_check_ended(n->run->world, n->index, problem ? text : NULL);
     } else if (worker) {
-        native_retries_note(n->run, worker, c->started, problem ? text : NULL);
+        if (worker->role == WORKER_LOAD)
+            requests_report(n->run->world, worker->command, n->index, c->started,
+                            problem ? REQUEST_FAILED : REQUEST_SUCCEEDED, problem ? text : NULL);
         native_worker_ended(n->run, worker, !problem);
     } else if (overtime_has_begun(n->run->world) && !e->exec.may_fail && !e->optional) {
         n->run->world->overtime->waivers |= OVERTIME_LATE_EXEC;

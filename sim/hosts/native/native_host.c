@@ -11,7 +11,6 @@
 #include "sim/hosts/native/native_java.h"
 #include "sim/hosts/native/native_place_stalls.h"
 #include "sim/hosts/native/native_replies.h"
-#include "sim/hosts/native/native_sustained_load.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/hosts/native/native_workload.h"
 #include "sim/luck.h"
@@ -184,7 +183,6 @@ static void open_run(struct muster_world *w)
     native_dns_open(&x->run);
     native_faults_open(&x->run);
     native_workload_open(&x->run);
-    native_load_open(&x->run);
     native_failpoints_open(&x->run);
     check_supervisor(w);
     if (config->check.word[0])
@@ -201,8 +199,6 @@ static void tick(struct native_run *run)
         native_node_tick(&run->node[p]);
     if (run->workload)
         native_workload_tick(run);
-    if (run->load)
-        native_load_tick(run);
 }
 
 static void run_until(void *self, muster_time until)

@@ -14,7 +14,6 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_variables.h"
-#include "sim/hosts/native/native_sustained_load.h"
 #include "sim/runner/external_tool.h"
 #include "sim/world/calm.h"
 #include "sim/world/goals.h"
@@ -48,7 +47,6 @@ struct native_item_client {
     bool has_lost;     /* an item is missing, so others need no retries */
     int program;       /* 0: the command has yet to start */
     muster_time due;   /* its start, and then its timeout */
-    muster_time started;
     /* A read's ids, by number up to `known`: printed by the current command, and by any that has
      * succeeded. An error message may quote the id that it has not found. */
     uint8_t *seen;
@@ -93,11 +91,6 @@ static void report(struct native_node *n, struct native_item_client *c, const ch
     char *line = json_dumps(object, JSON_COMPACT);
     if (!line)
         muster_memory_short();
-    if (c->step == WRITE) {
-        const bool has_failed = strcmp(type, "ok") != 0;
-        n->run->items.has_last_write_failed = has_failed;
-        native_load_ended(n->run, LOAD_WRITES, c->started, has_failed ? n->run->write_error : NULL);
-    }
     c->operation = 0;
     native_report(n, line);
     free(line);
@@ -255,10 +248,7 @@ static void start_command(struct native_node *n, struct native_item_client *c)
     muster_doc_append(overrides, "env", env, &m);
     c->quote = (struct service_exit_quote){0};
     c->tail[0] = 0;
-    c->started = native_now();
-    c->due = c->started + load->timeout;
-    if (c->step == WRITE)
-        native_load_started(n->run, LOAD_WRITES);
+    c->due = native_now() + load->timeout;
     c->program = native_launch_as(
         n, &(struct muster_service_command){.word = words, .file = n->config->run.file}, overrides);
     muster_memory_free(&m);
@@ -323,8 +313,6 @@ void native_items_tick(struct native_node *n)
 {
     for (uint32_t i = 0; i < count_clients(n); i++) {
         struct native_item_client *c = &n->now.item_clients[i];
-        if (c->step == WRITE && !c->program && !native_load_admits(n->run, LOAD_WRITES))
-            continue;
         if (c->operation && c->due <= native_now() && c->program) {
             muster_supervisor_kill_program((int)n->index, c->program);
             report_error(n, c, "took longer than `workload.timeout`");
@@ -417,21 +405,15 @@ void native_items_judge(struct native_run *run)
         "fails on an error, and that `read` prints it as plain text, without paging. If visibility "
         "is delayed, raise `workload.within`";
     struct overtime *x = run->world->overtime;
-    const bool lacks_write = muster_workload_awaits_write(run->world) && run->write_error &&
-                             x->stage == OVERTIME_NOT_RECOVERED;
-    if ((run->items.missing == 0 && !lacks_write) || run->world->failed)
+    if (run->items.missing == 0 || run->world->failed)
         return;
     const struct native_loss *loss = loss_in_control(run);
-    if (!loss || (loss->missing == 0 && (run->items.missing > 0 || !loss->has_last_write_failed)))
+    if (!loss || loss->missing == 0)
         return;
     if (x->late_command > 0)
         (void)snprintf(x->caveat, sizeof x->caveat,
                        "this needs no other fault than `exec` entries such as %s",
                        run->scenario->timeline[x->late_command - 1].text);
-    else if (loss->missing > 0)
-        reject(run, run->scenario->workload->read, loss->missing < loss->acknowledged ? some : all);
     else
-        reject(run, run->scenario->workload->write,
-               muster_tool_format(&run->memory, "writes end up failing even without faults: %s",
-                                  run->write_error));
+        reject(run, run->scenario->workload->read, loss->missing < loss->acknowledged ? some : all);
 }

@@ -86,7 +86,7 @@ void native_set_ready(struct native_node *n)
         muster_supervisor_log_disk((int)n->index, !n->config->is_idle);
     n->now.is_ready = n->was_ready = n->is_initialized = true;
     if (n->run->workload)
-        native_retries_note_ready(n);
+        native_workload_note_ready(n);
     native_wake_at(n->run, 0);
     if (n->config->ready.is_given || service_awaits_ready(n->run->world, n->index, native_now()))
         native_note(n, MUSTER_SERVICE_READY, "");

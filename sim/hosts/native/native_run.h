@@ -160,7 +160,6 @@ struct native_run {
     struct native_failpoint *failpoints;
     struct native_evidence *evidence; /* of native_replies.c */
     struct native_workload *workload; /* null: the run has no workload commands */
-    struct native_load *load;         /* see native_sustained_load.h; may be null */
     struct muster_buffer files;       /* an identifier of each file whose hash is recorded */
     struct muster_buffer requests;    /* see native_maelstrom.c */
     const struct muster_entry *entry; /* it has just begun or ended; null: none has */
@@ -171,7 +170,6 @@ struct native_run {
     const char *write_error; /* the latest of `workload.write`, or null */
     struct native_loss {
         uint32_t acknowledged, missing; /* in the `workload.read` that lacked the most ids */
-        bool has_last_write_failed;
     } items;
     bool is_collecting; /* the world has ended, but programs and Redis run on */
     struct {

@@ -3,13 +3,13 @@
 #include "sim/hosts/native/native_workload.h"
 
 #include "sim/history/workload.h"
-#include "sim/hosts/native/native_sustained_load.h"
 #include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 #define POLL        (100 * MUSTER_MILLISECOND)
 #define SERIAL_WAIT (5 * MUSTER_SECOND) /* a parallel driver may never end */
+#define BACKOFF_DIVISOR 8 /* each attempt costs real time, so pauses grow with the time waited */
 
 struct muster_random native_workload_random(struct native_run *run)
 {
@@ -40,10 +40,6 @@ void native_workload_open(struct native_run *run)
         return;
     run->world->overtime->is_demanded = true;
     run->workload = muster_memory_take(&run->memory, sizeof all);
-    all.records = muster_memory_take(
-        &run->memory, sizeof *all.records * all.commands * (run->scenario->members + 1));
-    all.is_control =
-        run->world->question && run->world->question->topic == MUSTER_ASK_SPENT_COMMANDS;
     *run->workload = all;
     for (uint32_t i = 0; load && i < all.commands; i++) {
         const struct muster_workload_command *c = &load->commands[i];
@@ -93,7 +89,7 @@ static bool is_overdue(const struct native_run *run)
 {
     const muster_time end =
         muster_time_max(run->scenario->duration, run->world->overtime->majority.judged_at);
-    return !majority_is_awaited(run->world) && !run->world->overtime->sustains_load &&
+    return !majority_is_awaited(run->world) && !request_wait_sustains_load(run->world) &&
            native_now() >= end + overtime_patience(run->scenario) / 2;
 }
 
@@ -112,15 +108,23 @@ void native_workers_kill(struct native_run *run, uint32_t roles)
 
 /* ---- scheduling ---- */
 
+/* Whether a workload command may start although the load is over. */
+static bool is_awaited(const struct native_run *run, const struct native_worker *x)
+{
+    if (majority_is_awaited(run->world))
+        return native_now() >=
+               x->due + muster_time_since(x->due, run->scenario->duration) / BACKOFF_DIVISOR;
+    return request_wait_is_due(run->world, REQUESTS_OF(x->command), x->node);
+}
+
 static bool is_available(const struct native_run *run, const struct native_worker *x)
 {
     const struct native_incarnation *node = &run->node[x->node].now;
     const muster_time until = x->role == WORKER_LOAD         ? run->scenario->workload->until
                               : WORKER_CHECKS >> x->role & 1 ? MUSTER_NEVER
                                                              : run->scenario->duration;
-    if (x->role == WORKER_LOAD && !native_load_admits(run, x->command))
-        return false;
-    return x->due <= native_now() && (native_now() < until || native_retries_allow(run, x)) &&
+    return x->due <= native_now() &&
+           (native_now() < until || (x->role == WORKER_LOAD && is_awaited(run, x))) &&
            node->phase >= NATIVE_RUNNING && !node->is_paused && !node->kill_at;
 }
 
@@ -154,7 +158,7 @@ static void start_next(struct native_run *run)
     next->is_running = next->has_started = true;
     next->due = MUSTER_NEVER;
     if (next->role == WORKER_LOAD)
-        native_load_started(run, next->command);
+        request_wait_note_start(run->world, next->command, next->node);
     native_exec(run, next->node, &next->entry);
 }
 
@@ -185,9 +189,14 @@ void native_workload_tick(struct native_run *run)
     }
     if (is_overdue(run) && run->world->overtime->last_step == 0)
         native_workers_kill(run, ~WORKER_CHECKS);
-    native_retries_tick(run);
     start_next(run);
     native_wake_at(run, (native_now() / POLL + 1) * POLL);
+}
+
+void native_workload_note_ready(const struct native_node *n)
+{
+    if (n->run->saw_fault && n->config->ready.is_given && !n->config->ready.exits)
+        n->run->world->overtime->requests.last_ready = native_now();
 }
 
 void native_workload_check_recovery(const struct native_node *n, struct recovery_status *status)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs commands over and over during the faults: those under `workload.commands`, and those of an
  * Antithesis test template. Each is started like the command of an `exec` entry.
- * native_workload.c, native_retries.c and native_template.c are one mechanism. */
+ * native_workload.c and native_template.c are one mechanism. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_WORKLOAD_H
 #define MUSTER_SIM_HOSTS_NATIVE_NATIVE_WORKLOAD_H
 
@@ -43,21 +43,7 @@ enum workload_stage {
     WORKLOAD_CHECKING,
 };
 
-/* The results of one of `workload.commands`, on one node or on all of them. */
-struct command_record {
-    muster_time succeeded;    /* the start of the latest run that did */
-    uint32_t successes;       /* before the retries */
-    uint32_t retry_successes;
-    bool is_spent;            /* it has begun to fail, with no fault since that success */
-    bool is_intermittent;     /* it has succeeded after such a failure, so those mean nothing */
-    bool was_simultaneous;    /* it has worked on all its nodes, with no fault in between */
-    char failure[400];        /* the latest; empty: none since that success */
-};
-
 struct native_workload {
-    struct command_record *records; /* per command: one for each node, and then one for all */
-    muster_time last_ready;         /* when a service last met its `ready` condition */
-    bool is_control; /* this is the run without faults of native_retries.c */
     enum workload_stage stage;
     struct native_worker *workers;
     uint32_t commands;
@@ -75,6 +61,8 @@ struct native_workload {
 void native_workload_open(struct native_run *run); /* once the nodes are added */
 void native_workload_tick(struct native_run *run);
 void native_workload_finish(struct native_run *run); /* the run has reached its end */
+/* A node has become ready. What succeeded before that does not show its recovery. */
+void native_workload_note_ready(const struct native_node *n);
 /* Report commands that are still running as a reason to wait. */
 void native_workload_check_recovery(const struct native_node *n, struct recovery_status *status);
 /* The worker that owns an entry; null if there is none, or no workload. */
@@ -89,19 +77,10 @@ void native_worker_schedule(struct native_run *run, struct native_worker *x);
 void native_workers_kill(struct native_run *run, uint32_t roles);
 struct muster_random native_workload_random(struct native_run *run);
 
-/* ---- native_retries.c ---- */
+/* ---- native_request_damage.c ---- */
 
-/* A command that began at `started` has ended. problem: null if it has succeeded. */
-void native_retries_note(struct native_run *run, const struct native_worker *x, muster_time started,
-                         const char *problem);
-/* A node has become ready. What succeeded before that does not show its recovery. */
-void native_retries_note_ready(const struct native_node *n);
-/* Tell the world whether a command has yet to succeed again. */
-void native_retries_tick(struct native_run *run);
-/* Whether a worker may start now, although the workload is over. */
-bool native_retries_allow(const struct native_run *run, const struct native_worker *x);
-/* Violate `recovery` if the faults are why a command still fails. The supervisor must be closed. */
-void native_retries_judge(struct native_run *run);
+/* Violate `recovery` if the faults are why requests still fail. The supervisor must be closed. */
+void native_request_damage_judge(struct native_run *run);
 
 /* ---- native_template.c ---- */
 

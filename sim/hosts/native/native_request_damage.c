@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Judges the survey of sim/world/request_wait.h. Requests may also fail by design, as when stock
+ * runs out, so damage violates `recovery` only if a control run without the faults has none. */
+#include "sim/control.h"
+#include "sim/hosts/native/native_workload.h"
+#include "sim/world/goals.h"
+#include "sim/world/overtime.h"
+#include "sim/world/world_inside.h"
+
+#include <inttypes.h>
+
+#define MINUTE       (60 * MUSTER_SECOND)
+#define STORM_LENGTH MINUTE /* of the full load before its sample, or twice `duration` */
+#define IMPATIENCE   6      /* divides that */
+
+/* Where the control has failures too: a note, and a violation. */
+static const struct request_gap SMALL = {90, 3}, LARGE = {70, 4};
+
+static void observe_survey(const void *host, void *ret)
+{
+    const struct native_run *run = host;
+    const struct request_survey *survey = run->world->overtime->request_wait.survey;
+    if (survey)
+        memcpy(ret, survey, sizeof *survey);
+}
+
+static bool has_damage(const struct request_survey *survey, enum request_damage least,
+                       enum request_damage most)
+{
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++)
+        if (survey->sample[i].damage >= least && survey->sample[i].damage <= most)
+            return true;
+    return false;
+}
+
+/* Ask for these samples of a survey. An order has no results, so that more of them are equal. */
+static const struct muster_question *order(struct native_run *run, struct muster_question q,
+                                           const struct request_survey *survey,
+                                           enum request_damage least, enum request_damage most)
+{
+    struct request_survey *wanted = muster_memory_take(&run->memory, sizeof *wanted);
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++) {
+        const struct request_sample *s = &survey->sample[i];
+        if (s->damage < least || s->damage > most)
+            continue;
+        struct request_sample *to = &wanted->sample[i];
+        to->damage = s->damage;
+        to->node = s->node;
+        to->from = s->from;
+        to->size = s->size;
+        memcpy(to->function, s->function, sizeof to->function);
+    }
+    q.data = wanted;
+    q.size = sizeof *wanted;
+    return native_ask(run, &q);
+}
+
+/* Null if the other run has not got as far. */
+static const struct request_survey *result_of(const struct muster_question *q)
+{
+    const struct request_survey *survey = q->data;
+    return q->answer == MUSTER_ANSWERED && survey->is_complete ? survey : NULL;
+}
+
+/* ---- messages ---- */
+
+static const char *name_of(struct native_run *run, const struct request_survey *survey, uint32_t i)
+{
+    const size_t size = REQUEST_NAME_SIZE + 32;
+    char *name = muster_memory_take(&run->memory, size);
+    if (i < REQUEST_COMMANDS)
+        (void)snprintf(name, size, "workload command %u", i + 1);
+    else if (run->scenario->workload->write)
+        (void)snprintf(name, size, "`write`");
+    else
+        (void)snprintf(name, size, "the '%s' operation", survey->sample[i].function);
+    return name;
+}
+
+static void violate(struct native_run *run, const struct request_survey *survey, uint32_t i,
+                    const char *claim)
+{
+    const struct request_sample *s = &survey->sample[i];
+    const bool names_itself = i < REQUEST_COMMANDS || run->scenario->workload->write;
+    const char *error = s->error[0] || i >= REQUEST_COMMANDS
+                            ? s->error
+                            : run->scenario->workload->commands[i].entry.text;
+    char text[OVERTIME_TEXT_SIZE];
+    (void)snprintf(text, sizeof text, "waited %" PRIu64 " s after the last fault, and %s: %s%s%s",
+                   survey->waited / MUSTER_SECOND, claim,
+                   names_itself ? "" : name_of(run, survey, i),
+                   names_itself ? "" : error[0] ? " fails: " : " fails", error);
+    overtime_defer(run->world, &muster_recovery_property, text);
+    run->world->overtime->is_degraded = true;
+    if (survey->was_busy)
+        muster_remark(run->world, false, "the wait for requests was short, because the programs "
+                                         "are busy; if they need longer, raise `duration`");
+}
+
+static void report_outage(struct native_run *run, const struct request_survey *survey, uint32_t i)
+{
+    const struct request_sample *s = &survey->sample[i];
+    violate(run, survey, i,
+            i >= REQUEST_COMMANDS && run->scenario->workload->write
+                ? "reads work, but no write succeeds"
+            : i >= REQUEST_COMMANDS ? "an operation that succeeds without faults no longer does"
+            : s->error[0] ? "a workload command that succeeds without faults no longer does"
+                          : "a workload command that succeeds without faults no longer ends");
+}
+
+/* A gap is certain if the control has no failure, and otherwise a matter of statistics. */
+static void judge_gap(struct native_run *run, const struct request_survey *survey, uint32_t i,
+                      struct request_rate usual)
+{
+    const struct request_sample *s = &survey->sample[i];
+    const bool is_storm = s->damage == DAMAGE_UNDER_LOAD;
+    char claim[192];
+    if ((!is_storm && usual.answers == usual.requests) ||
+        requests_fall_short(s->rate, usual, LARGE)) {
+        (void)snprintf(claim, sizeof claim,
+                       "the service %s: %" PRIu64 "%% of the requests succeed, against %" PRIu64
+                       "%% without faults",
+                       is_storm ? "recovers only when the load stops" : "stays degraded",
+                       100 * s->rate.answers / s->rate.requests,
+                       100 * usual.answers / usual.requests);
+        violate(run, survey, i, claim);
+    } else if (requests_fall_short(s->rate, usual, SMALL)) { /* no figures, so runs share it */
+        muster_remark(run->world, false, "long after the last fault, %s still succeeds less often "
+                                         "than without faults; the gap is too small to violate "
+                                         "`recovery`", name_of(run, survey, i));
+    }
+}
+
+/* Of the notes of many runs, only that with the longest time is left. */
+static void note_slowness(struct native_run *run, const struct request_survey *survey, uint32_t i)
+{
+    const uint64_t minutes = survey->sample[i].slowness / MINUTE;
+    for (uint64_t n = 1; n <= minutes; n++)
+        muster_remark(run->world, n < minutes, "%s recovers slowly: it still failed %" PRIu64
+                      " min after the last fault", name_of(run, survey, i), n);
+}
+
+/* ---- comparisons ---- */
+
+static void waive(struct native_run *run, uint32_t source)
+{
+    struct overtime *x = run->world->overtime;
+    x->waivers |= OVERTIME_SPENT_COMMAND;
+    if (source < REQUEST_COMMANDS)
+        x->majority.command[source].fails_without_faults = true;
+}
+
+static void compare(struct native_run *run, const struct request_survey *survey, uint32_t i,
+                    const struct request_sample *control)
+{
+    const uint32_t late = run->world->overtime->late_command;
+    /* Only a Lua model knows which of its failures are refusals, such as those of a held lock. */
+    const bool may_be_refused =
+        i >= REQUEST_COMMANDS && run->scenario->workload->model.kind == MUSTER_MODEL_LUA;
+    if (control->has_stopped || (may_be_refused && control->has_relapsed)) {
+        waive(run, i);
+        if (late > 0 && control->has_stopped)
+            muster_remark(run->world, false, "%s also stops succeeding with no other fault than "
+                                             "`exec` entries such as %s",
+                          i < REQUEST_COMMANDS ? "a workload command" : name_of(run, survey, i),
+                          run->scenario->timeline[late - 1].text);
+    } else if (survey->sample[i].damage == DAMAGE_TOTAL) {
+        report_outage(run, survey, i);
+    } else {
+        judge_gap(run, survey, i, control->rate);
+    }
+}
+
+/* Returns false while a question is open, as the next two do. */
+static bool judge_damage(struct native_run *run, const struct request_survey *survey)
+{
+    /* A run that has given up early only looks for a failure that is established. */
+    const bool is_presumed =
+        run->world->overtime->gave_up_early && !has_damage(survey, DAMAGE_PARTIAL, DAMAGE_PARTIAL);
+    const struct muster_question *q =
+        is_presumed ? &(struct muster_question){.answer = MUSTER_SKIPPED}
+                    : order(run, (struct muster_question){MUSTER_ASK_REQUESTS_CONTROL,
+                                     muster_without_faults(run->scenario, &run->memory)},
+                            survey, DAMAGE_PARTIAL, DAMAGE_TOTAL);
+    if (!q)
+        return false;
+    const struct request_survey *control = result_of(q);
+    if (!control && q->answer != MUSTER_SKIPPED)
+        muster_remark(run->world, false, "the workload could not be checked without faults, "
+                                         "because that run fails: %s",
+                      q->problem[0] ? q->problem : "it does not recover");
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++) {
+        if (control && survey->sample[i].damage >= DAMAGE_PARTIAL)
+            compare(run, survey, i, &control->sample[i]);
+        else if (survey->sample[i].damage == DAMAGE_TOTAL)
+            report_outage(run, survey, i);
+    }
+    return true;
+}
+
+static const struct muster_question *ask_full_load(struct native_run *run, enum muster_topic topic,
+                                                   struct muster_scenario s,
+                                                   struct request_survey *survey)
+{
+    struct muster_workload *load = muster_memory_take(&run->memory, sizeof *load);
+    *load = *s.workload;
+    const muster_dur length =
+        muster_time_max(STORM_LENGTH, 2 * muster_stretch_undo(load->stretch, s.duration)) /
+        (s.is_impatient ? IMPATIENCE : 1);
+    const muster_time from = run->world->overtime->request_wait.began + length;
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++)
+        survey->sample[i].from = from;
+    load->until = from + 2 * STORM_LENGTH;
+    s.workload = load;
+    s.expect_count = 0;
+    return order(run, (struct muster_question){topic, s}, survey, DAMAGE_UNDER_LOAD,
+                 DAMAGE_UNDER_LOAD);
+}
+
+/* A thin load heals a retry storm, so only a repetition with more of the full load shows one. */
+static bool judge_storm(struct native_run *run, struct request_survey survey)
+{
+    const struct muster_question *q =
+        ask_full_load(run, MUSTER_ASK_FULL_LOAD, *run->scenario, &survey);
+    const struct request_survey *loaded = q ? result_of(q) : NULL;
+    if (loaded && has_damage(loaded, DAMAGE_UNDER_LOAD, DAMAGE_UNDER_LOAD))
+        q = ask_full_load(run, MUSTER_ASK_FULL_LOAD_CONTROL,
+                          muster_without_faults(run->scenario, &run->memory), &survey);
+    if (!q)
+        return false;
+    if (!result_of(q) && q->answer != MUSTER_SKIPPED)
+        muster_remark(run->world, false, "recovery under load was not judged, because the run "
+                                         "fails when its load goes on; raise `duration` to see "
+                                         "why");
+    for (uint32_t i = 0; result_of(q) && i < REQUEST_SOURCES; i++)
+        if (loaded->sample[i].damage != DAMAGE_NONE)
+            judge_gap(run, loaded, i, result_of(q)->sample[i].rate);
+    run->world->overtime->gave_up_early |=
+        run->scenario->is_impatient && run->world->overtime->is_degraded;
+    return true;
+}
+
+/* A final check may repair the system or shut it down, so the wait that counts has none. */
+static bool remove_finals(struct native_run *run, const struct request_survey **survey)
+{
+    struct muster_scenario s = *run->scenario;
+    const bool is_healed = !has_damage(*survey, DAMAGE_PARTIAL, DAMAGE_TOTAL);
+    if (s.final_count == 0 || (is_healed && !(*survey)->needed_retries))
+        return true;
+    s.final_count = 0;
+    s.recovery = MUSTER_RECOVERY_REQUIRED;
+    const struct muster_question *q =
+        native_ask(run, &(struct muster_question){MUSTER_ASK_WITHOUT_FINALS, s,
+                                                  .size = sizeof **survey,
+                                                  .observe = observe_survey});
+    if (q && q->answer != MUSTER_SKIPPED)
+        *survey = q->data;
+    run->world->overtime->gave_up_early |= s.is_impatient; /* that run may have */
+    return q;
+}
+
+static void note_waivers(struct native_run *run)
+{
+    struct muster_world *w = run->world;
+    const struct muster_workload *load = run->scenario->workload;
+    for (uint32_t i = 0; i < load->command_count; i++) {
+        const struct request_query q = {REQUESTS_OF(i), .from = requests_last_fault_end(w)};
+        if (request_wait_fails_without_faults(w, i))
+            waive(run, i);
+        else if (run->saw_fault && requests_tally(w, q).answers == 0)
+            w->overtime->waivers |= load->commands[i].may_fail ? OVERTIME_OPTIONAL_COMMAND
+                                    : overtime_excuse(w)       ? OVERTIME_EXCUSED_COMMAND
+                                                               : 0;
+    }
+}
+
+void native_request_damage_judge(struct native_run *run)
+{
+    struct muster_world *w = run->world;
+    const struct overtime *x = w->overtime;
+    if (!run->scenario->workload || !x || w->failed || w->now < w->end ||
+        run->scenario->recovery == MUSTER_RECOVERY_WAIVED)
+        return;
+    note_waivers(run);
+    const struct request_survey *survey = x->request_wait.survey;
+    if (!survey || !survey->is_complete || !remove_finals(run, &survey))
+        return;
+    if (has_damage(survey, DAMAGE_PARTIAL, DAMAGE_TOTAL) && !judge_damage(run, survey))
+        return;
+    const bool has_failure = x->deferred.property || x->majority.failure[0] || run->items.missing;
+    if (!has_failure && has_damage(survey, DAMAGE_UNDER_LOAD, DAMAGE_UNDER_LOAD) &&
+        muster_has_faults(run->scenario) && !judge_storm(run, *survey))
+        return;
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++)
+        note_slowness(run, survey, i);
+}

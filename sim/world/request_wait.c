@@ -1,0 +1,506 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See request_wait.h. */
+#include "sim/world/request_wait.h"
+
+#include "sim/supervisor/wait_counts.h"
+#include "sim/world/goals.h"
+#include "sim/world/overtime.h"
+#include "sim/world/question.h"
+#include "sim/world/world_inside.h"
+
+#include <stdio.h>
+
+/* So many answers in a row end a doubt: */
+#define STREAK_AFTER_OUTAGE  4  /* if none has failed since the first */
+#define STREAK_AFTER_RELAPSE 12 /* else more than this, plus twice the longest gap in failures */
+#define STREAK_MAX           40 /* by chance, one broken key in eight allows 0.5% of these */
+#define STREAK_UNDER_LOAD    20 /* plus the failures, which come in blocks there */
+
+#define SAMPLE_SIZE   48  /* tells 25% from 75% by four standard errors */
+#define CONTROL_MAX   400 /* requests */
+#define STOPPED_AFTER 10  /* failures in a row, over a minute and a half */
+#define UNSENT_AFTER  32  /* operations of other functions: the generator has dropped this one */
+#define COMPARED_MIN  16  /* requests, to tell that as many fail as before the faults */
+
+#define PAUSE_MIN          (100 * MUSTER_MILLISECOND)
+#define PAUSE_MAX          (60 * MUSTER_SECOND)
+#define SLOW_PAUSE         (5 * MUSTER_SECOND) /* slow enough for usual rate limits */
+#define SAMPLE_PAUSE       MUSTER_SECOND
+#define FAILING_PAUSE      (15 * MUSTER_SECOND) /* in a sample, from the fourth failure in a row */
+
+/* Holds and leases often last five or ten minutes. Only a program that idles cheaply gets them. */
+#define EXTRA_PATIENCE (9 * 60 * MUSTER_SECOND)
+#define CHEAP_WAITS    20000
+#define CONTROL_TIME   (30 * 60 * MUSTER_SECOND)
+#define STORM_END_MIN  (30 * MUSTER_SECOND) /* a retry storm ends this soon after its load */
+
+static const struct request_gap DOUBTFUL = {80, 1};
+
+struct request_probe {
+    bool is_wanted;
+    muster_time started; /* the latest; 0: none */
+};
+
+/* ---- sources ---- */
+
+static bool is_command(uint32_t source)
+{
+    return source < REQUEST_COMMANDS;
+}
+
+static struct muster_member_set only(uint32_t node)
+{
+    struct muster_member_set nodes = {{0}};
+    muster_member_set_add(&nodes, node);
+    return nodes;
+}
+
+static struct request_tally tally(const struct muster_world *w, uint32_t source,
+                                  struct muster_member_set nodes, muster_time from)
+{
+    return requests_tally(w, (struct request_query){REQUESTS_OF(source), nodes, from});
+}
+
+/* Those that send a source's requests, and must recover. */
+static struct muster_member_set senders_of(const struct muster_world *w, uint32_t source)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    struct muster_member_set nodes = {{0}};
+    if (is_command(source) ? source >= load->command_count || load->commands[source].may_fail
+                           : !w->overtime->requests.function[source - REQUEST_COMMANDS][0])
+        return nodes;
+    for (uint32_t p = 0; p < w->scenario->members; p++)
+        if ((is_command(source) ? load->commands[source].runs_on[p] : load->is_client[p]) &&
+            !overtime_spares(w, p))
+            muster_member_set_add(&nodes, p);
+    return nodes;
+}
+
+/* How many nodes must get answers. Followers may refuse everything, so one suffices unless the
+ * source has shown that it needs no such role. */
+static uint32_t count_peers(const struct muster_world *w, uint32_t source)
+{
+    const struct muster_member_set senders = senders_of(w, source);
+    const uint32_t count = muster_member_set_count(senders);
+    const bool has_roles = !is_command(source) && overtime_has_condition(w) && w->counting.has_led;
+    return count > 1 && !has_roles && requests_worked_everywhere(w, source, senders) ? count : 1;
+}
+
+/* MUSTER_ANY stands for all those, or for the node with the latest answer. */
+static struct request_query query_of(const struct muster_world *w, uint32_t source, uint32_t node,
+                                     muster_time from, muster_time until)
+{
+    struct request_query q = {REQUESTS_OF(source), senders_of(w, source), from, until};
+    const struct request_tally all = requests_tally(w, q);
+    if (node != MUSTER_ANY || (all.answers > 0 && count_peers(w, source) == 1))
+        q.nodes = only(node != MUSTER_ANY ? node : all.answering_node);
+    return q;
+}
+
+static struct request_tally tally_on(const struct muster_world *w, uint32_t source, uint32_t node,
+                                     muster_time from, muster_time until)
+{
+    return requests_tally(w, query_of(w, source, node, from, until));
+}
+
+static struct request_tally before_faults(const struct muster_world *w, uint32_t source)
+{
+    return tally_on(w, source, MUSTER_ANY, 0, muster_time_max(w->overtime->first_fault, 1));
+}
+
+bool request_wait_fails_without_faults(const struct muster_world *w, uint32_t source)
+{
+    const struct request_tally t = before_faults(w, source);
+    return t.relapses >= (overtime_has_had_fault(w) ? 3 : 1) && t.relapses == t.failure_streak &&
+           tally(w, source, senders_of(w, source), t.last_ended).answers == 0;
+}
+
+static bool is_unsent(const struct muster_world *w, struct request_query q)
+{
+    const muster_time began = w->overtime->request_wait.began;
+    const bool is_function = q.sources & REQUESTS_OF_HISTORY;
+    q.from = began;
+    q.from = muster_time_max(requests_tally(w, q).last_ended, began);
+    q.sources = REQUESTS_OF_HISTORY;
+    return began > 0 && is_function && requests_tally(w, q).requests > UNSENT_AFTER;
+}
+
+/* ---- doubts ---- */
+
+static uint32_t smaller(uint32_t a, uint32_t b)
+{
+    return a < b ? a : b;
+}
+
+/* is_owed: it must get an answer, even if none of its requests has failed. */
+static enum request_damage find_damage(const struct muster_world *w, uint32_t source, uint32_t node,
+                                       bool is_owed)
+{
+    const struct request_query q = query_of(w, source, node, requests_last_fault_end(w), 0);
+    const struct request_tally t = requests_tally(w, q);
+    const uint32_t share = STREAK_AFTER_RELAPSE / (node == MUSTER_ANY ? 1 : count_peers(w, source));
+    const uint32_t streak = t.relapses == 0
+                                ? smaller(1 + t.requests - t.answers, STREAK_AFTER_OUTAGE)
+                                : smaller(1 + share + 2 * t.longest_gap, STREAK_MAX);
+    if (t.streak >= streak || (t.requests == 0 && !is_owed) || is_unsent(w, q))
+        return DAMAGE_NONE;
+    if (t.answers == 0)
+        return DAMAGE_TOTAL;
+    if (w->overtime->request_wait.precedes_finals)
+        return DAMAGE_NONE;
+    const struct request_tally before = before_faults(w, source);
+    const struct request_rate after = requests_rate(tally_on(w, source, MUSTER_ANY, q.from, 0));
+    if (before.relapses > 0 && after.requests >= COMPARED_MIN && t.streak > 0 &&
+        !requests_fall_short(after, requests_rate(before), DOUBTFUL))
+        return DAMAGE_NONE;
+    return DAMAGE_PARTIAL;
+}
+
+/* With a node or a link that stays changed, the run without faults is no standard. */
+static bool is_system_restored(const struct muster_world *w)
+{
+    for (uint32_t p = 0; p < w->process_count; p++)
+        if (overtime_spares(w, p) || w->process[p].removed)
+            return false;
+    for (uint32_t i = 0; i < w->endpoints * w->endpoints; i++)
+        if (w->traffic[i].layers)
+            return false;
+    return true;
+}
+
+static bool open_survey(struct muster_world *w)
+{
+    struct request_wait *x = &w->overtime->request_wait;
+    if (!x->survey) {
+        const size_t probes = (size_t)REQUEST_SOURCES * w->scenario->members;
+        x->probe = muster_world_allocate(w, probes * sizeof *x->probe);
+        x->survey = x->probe ? muster_world_allocate(w, sizeof *x->survey) : NULL;
+    }
+    return x->survey;
+}
+
+static struct request_probe *probe_of(const struct muster_world *w, uint32_t source, uint32_t node)
+{
+    return &w->overtime->request_wait.probe[source * w->scenario->members + node];
+}
+
+static void want(struct muster_world *w, uint32_t source, uint32_t node)
+{
+    const struct muster_member_set senders = senders_of(w, source);
+    for (uint32_t p = 0; p < w->scenario->members; p++)
+        if (muster_member_set_has(senders, p) && (node == MUSTER_ANY || node == p))
+            probe_of(w, source, p)->is_wanted = true;
+    w->overtime->request_wait.is_active = true;
+}
+
+static void doubt(struct muster_world *w, uint32_t source, uint32_t node, bool is_owed)
+{
+    struct request_wait *x = &w->overtime->request_wait;
+    const enum request_damage damage = find_damage(w, source, node, is_owed);
+    if (damage == DAMAGE_PARTIAL && !is_system_restored(w)) {
+        if (tally_on(w, source, node, requests_last_fault_end(w), 0).relapses > 0)
+            muster_remark(w, false, "requests still failed at the end, but their share is not "
+                                    "judged while a node stays down or a link stays changed");
+        return;
+    }
+    if (damage == DAMAGE_NONE || !open_survey(w))
+        return;
+    struct request_sample *s = &x->survey->sample[source];
+    x->survey->needed_retries |= damage == DAMAGE_TOTAL && is_command(source);
+    if (damage >= s->damage) {
+        s->damage = damage;
+        s->node = node;
+    }
+    want(w, source, node);
+}
+
+static void review_source(struct muster_world *w, uint32_t source, uint32_t main_update)
+{
+    const struct muster_member_set senders = senders_of(w, source);
+    const bool is_owed = is_command(source) || source == main_update;
+    if (muster_member_set_count(senders) == 0 || request_wait_fails_without_faults(w, source) ||
+        (!is_owed && tally(w, source, senders, 0).successes == 0))
+        return;
+    doubt(w, source, MUSTER_ANY, is_owed);
+    if (count_peers(w, source) == 1)
+        return;
+    for (uint32_t p = 0; p < w->scenario->members; p++)
+        if (muster_member_set_has(senders, p))
+            doubt(w, source, p, is_command(source));
+}
+
+/* ---- samples ---- */
+
+static uint32_t source_of_sample(struct muster_world *w, const struct request_survey *survey,
+                                 uint32_t i)
+{
+    return is_command(i) ? i : requests_source_of(w, survey->sample[i].function);
+}
+
+static bool has_stopped(const struct muster_world *w, struct request_query q, uint32_t failures)
+{
+    return requests_tally(w, q).failure_streak >= failures * muster_member_set_count(q.nodes);
+}
+
+static void record_sample(const struct muster_world *w, uint32_t source, struct request_sample *s)
+{
+    const struct request_query q = query_of(w, source, s->node, s->from, 0);
+    const struct request_tally t = requests_tally(w, q);
+    const char *error = tally_on(w, source, s->node, requests_last_fault_end(w), 0).error;
+    s->rate = (struct request_rate){t.requests, t.answers};
+    s->has_stopped = t.answers == 0 || has_stopped(w, q, STOPPED_AFTER);
+    s->has_relapsed = tally_on(w, source, s->node, 0, 0).relapses > 0;
+    (void)snprintf(s->error, sizeof s->error, "%s", error ? error : "");
+}
+
+static struct request_survey *order_of(const struct muster_world *w)
+{
+    const struct muster_question *q = w->question;
+    return q && q->topic >= MUSTER_ASK_REQUESTS_CONTROL && q->topic <= MUSTER_ASK_FULL_LOAD_CONTROL
+               ? q->data
+               : NULL;
+}
+
+bool request_wait_sustains_load(const struct muster_world *w)
+{
+    return order_of(w) && w->question->topic != MUSTER_ASK_REQUESTS_CONTROL;
+}
+
+/* In a run that follows an order. */
+static bool needs_more(struct muster_world *w, uint32_t source, struct request_sample *s)
+{
+    const struct request_query q = query_of(w, source, s->node, s->from, 0);
+    const struct request_tally t = requests_tally(w, q);
+    if (w->question->topic == MUSTER_ASK_FULL_LOAD) {
+        const struct request_tally all =
+            tally_on(w, source, s->node, requests_last_fault_end(w), 0);
+        if (all.streak >= STREAK_UNDER_LOAD + all.requests - all.answers)
+            s->damage = DAMAGE_NONE;
+    }
+    if (request_wait_sustains_load(w))
+        return s->damage != DAMAGE_NONE && t.requests < SAMPLE_SIZE &&
+               w->now < w->scenario->workload->until;
+    if (has_stopped(w, q, STOPPED_AFTER) || t.requests >= CONTROL_MAX ||
+        w->now >= s->from + CONTROL_TIME || is_unsent(w, q))
+        return false;
+    return t.answers < s->size || t.streak == 0;
+}
+
+static void follow_order(struct muster_world *w, struct request_survey *order)
+{
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++) {
+        struct request_sample *s = &order->sample[i];
+        const uint32_t source = s->damage ? source_of_sample(w, order, i) : REQUEST_OTHER;
+        if (source == REQUEST_OTHER || !open_survey(w))
+            continue;
+        w->overtime->request_wait.survey->sample[source] = *s;
+        if (needs_more(w, source, s))
+            want(w, source, s->node);
+    }
+}
+
+static void complete_order(struct muster_world *w, struct request_survey *order)
+{
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++)
+        if (order->sample[i].damage && source_of_sample(w, order, i) != REQUEST_OTHER)
+            record_sample(w, source_of_sample(w, order, i), &order->sample[i]);
+    order->waited = w->now - requests_last_fault_end(w);
+    order->is_complete = true;
+}
+
+static bool is_sample_complete(const struct muster_world *w)
+{
+    const struct request_wait *x = &w->overtime->request_wait;
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++) {
+        const struct request_sample *s = &x->survey->sample[i];
+        if (s->damage == DAMAGE_NONE)
+            continue;
+        const struct request_query q = query_of(w, i, s->node, x->sample_began, 0);
+        const bool is_total = tally_on(w, i, s->node, x->began, 0).answers == 0;
+        if (!has_stopped(w, q, is_total ? 2 : STOPPED_AFTER) &&
+            requests_tally(w, q).requests < SAMPLE_SIZE)
+            return false;
+    }
+    return true;
+}
+
+/* ---- the result ---- */
+
+/* Whether the written load ended badly, although single requests soon worked again. */
+static bool may_be_storm(const struct muster_world *w, uint32_t source)
+{
+    const struct muster_scenario *s = w->scenario;
+    const muster_time calm = requests_last_fault_end(w), until = s->workload->until;
+    if (until < calm + 2 * MUSTER_SECOND || !is_system_restored(w))
+        return false;
+    struct request_query q = query_of(w, source, MUSTER_ANY, calm, 0);
+    const muster_dur usual = muster_stretch_undo(s->workload->stretch, s->duration);
+    if (requests_tally(w, q).last_failed > s->duration + muster_time_max(usual, STORM_END_MIN))
+        return false;
+    q.from = calm + (until - calm) / 2;
+    q.until = w->overtime->request_wait.began;
+    const struct request_tally late = requests_tally(w, q);
+    const struct request_tally before = before_faults(w, source);
+    const struct request_rate rate = {late.requests, late.answers};
+    return late.requests >= 3 && 10 * late.answers <= 7 * late.requests &&
+           late.streak < STREAK_AFTER_OUTAGE &&
+           (before.relapses == 0 || requests_fall_short(rate, requests_rate(before), DOUBTFUL));
+}
+
+static void conclude_healed(const struct muster_world *w, uint32_t source, struct request_sample *s)
+{
+    const muster_time calm = requests_last_fault_end(w);
+    const struct request_tally t = tally_on(w, source, MUSTER_ANY, calm, 0);
+    *s = (struct request_sample){.node = MUSTER_ANY};
+    if (t.streak == 0)
+        return;
+    if (before_faults(w, source).relapses == 0)
+        s->slowness = muster_time_since(t.last_failed, calm);
+    if (may_be_storm(w, source))
+        s->damage = DAMAGE_UNDER_LOAD;
+}
+
+/* Failed requests may have used up stock too, so a control run must have some to spare. */
+static void conclude_damaged(const struct muster_world *w, uint32_t source,
+                             struct request_sample *s)
+{
+    const struct request_wait *x = &w->overtime->request_wait;
+    const struct request_tally waited = tally_on(w, source, s->node, x->began, 0);
+    const uint32_t earlier = tally_on(w, source, s->node, 0, 0).answers;
+    s->damage = waited.answers == 0 ? DAMAGE_TOTAL : DAMAGE_PARTIAL;
+    s->from = waited.answers == 0 ? x->began : x->sample_began;
+    s->size = smaller(2 + (waited.answers == 0 ? earlier / 2 : waited.requests), CONTROL_MAX / 2);
+    record_sample(w, source, s);
+    const uint64_t failures = s->rate.requests - s->rate.answers;
+    if (failures < 2 && !(s->damage == DAMAGE_TOTAL && is_command(source))) /* that one hangs */
+        s->damage = DAMAGE_NONE;
+}
+
+static void conclude(struct muster_world *w)
+{
+    struct request_survey *survey = w->overtime->request_wait.survey;
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++) {
+        struct request_sample *s = &survey->sample[i];
+        if (s->damage != DAMAGE_NONE)
+            conclude_damaged(w, i, s);
+        else if (muster_member_set_count(senders_of(w, i)) > 0)
+            conclude_healed(w, i, s);
+        if (!is_command(i))
+            memcpy(s->function, w->overtime->requests.function[i - REQUEST_COMMANDS],
+                   sizeof s->function);
+    }
+    survey->waited = w->now - requests_last_fault_end(w);
+    survey->is_complete = true;
+}
+
+/* ---- the wait ---- */
+
+/* Decide anew which sources to send. */
+static void review(struct muster_world *w)
+{
+    struct request_wait *x = &w->overtime->request_wait;
+    const char *update = w->recorder ? muster_workload_main_update(w, w->scenario->duration) : NULL;
+    const uint32_t main_update = update ? requests_source_of(w, update) : REQUEST_OTHER;
+    x->rows_seen = w->overtime->requests.count;
+    x->is_active = false;
+    for (uint32_t i = 0; x->survey && i < REQUEST_SOURCES; i++) {
+        x->survey->sample[i].damage = DAMAGE_NONE;
+        for (uint32_t p = 0; p < w->scenario->members; p++)
+            probe_of(w, i, p)->is_wanted = false;
+    }
+    if (order_of(w))
+        follow_order(w, order_of(w));
+    for (uint32_t i = 0; !order_of(w) && i < REQUEST_SOURCES; i++)
+        if (!x->precedes_finals || i == main_update)
+            review_source(w, i, main_update);
+}
+
+static bool has_waited_enough(struct muster_world *w)
+{
+    const struct request_wait *x = &w->overtime->request_wait;
+    const bool is_cheap = w->overtime->waits->count - x->waits_before < CHEAP_WAITS;
+    if (!overtime_is_overdue(w, x->began))
+        return false;
+    x->survey->was_busy = !is_cheap;
+    return w->scenario->is_impatient || !is_cheap ||
+           w->now >= x->began + overtime_patience(w->scenario) + EXTRA_PATIENCE;
+}
+
+static bool applies(const struct muster_world *w)
+{
+    const struct overtime *x = w->overtime;
+    return w->scenario->workload && x->waits && !x->is_trial &&
+           (order_of(w) || (x->is_demanded && overtime_has_had_fault(w)));
+}
+
+bool request_wait_advance(struct muster_world *w, bool precedes_finals)
+{
+    struct request_wait *x = &w->overtime->request_wait;
+    struct request_survey *order = order_of(w);
+    if (!applies(w) || (order ? order->is_complete : x->survey && x->survey->is_complete))
+        return false;
+    if (!x->is_active && (x->began == 0 || x->precedes_finals)) {
+        x->began = w->now;
+        x->sample_began = 0;
+        x->waits_before = w->overtime->waits->count;
+    }
+    x->precedes_finals = precedes_finals;
+    if (!x->is_active || x->rows_seen != w->overtime->requests.count || w->now % MUSTER_SECOND == 0)
+        review(w);
+    if (x->is_active && !order && x->sample_began == 0 && has_waited_enough(w))
+        x->sample_began = w->now;
+    const bool is_over = x->is_active && x->sample_began > 0 &&
+                         (is_sample_complete(w) || overtime_is_overdue(w, x->sample_began));
+    if (x->is_active && !is_over)
+        return true;
+    x->is_active = false;
+    if (order)
+        complete_order(w, order);
+    else if (x->survey && (is_over || !precedes_finals))
+        conclude(w);
+    return false;
+}
+
+/* Each request costs real time, so pauses grow with the time waited, and most after a failure. */
+static muster_dur pause_after(const struct muster_world *w, uint32_t source, struct request_tally t)
+{
+    const struct request_wait *x = &w->overtime->request_wait;
+    const struct request_sample *s = &x->survey->sample[source];
+    const muster_dur waited = muster_time_since(t.last_ended, x->began);
+    if (order_of(w) && w->now < s->from)
+        return PAUSE_MAX;
+    if (order_of(w) && s->damage == DAMAGE_TOTAL && t.streak > 0)
+        return PAUSE_MIN;
+    if (order_of(w) || x->sample_began > 0)
+        return t.failure_streak >= 4 ? FAILING_PAUSE : SAMPLE_PAUSE;
+    if (t.streak > 0)
+        return count_peers(w, source) * muster_time_min(PAUSE_MIN + waited / 32, SLOW_PAUSE);
+    return muster_time_min(t.answers == 0 ? PAUSE_MIN + waited / 4 : SLOW_PAUSE + waited,
+                           PAUSE_MAX);
+}
+
+bool request_wait_is_due(struct muster_world *w, uint64_t sources, uint32_t node)
+{
+    const struct request_wait *x = &w->overtime->request_wait;
+    if (x->is_active && x->rows_seen != w->overtime->requests.count)
+        review(w);
+    for (uint32_t i = 0; x->is_active && i < REQUEST_SOURCES; i++) {
+        const struct request_probe *p = probe_of(w, i, node);
+        if (!(sources & REQUESTS_OF(i)) || !p->is_wanted)
+            continue;
+        const struct request_sample *s = &x->survey->sample[i];
+        const muster_time from = order_of(w) && w->now >= s->from ? s->from : x->sample_began;
+        const struct request_tally t = tally(w, i, only(node), muster_time_max(from, x->began));
+        const bool is_open = p->started > t.last_ended && p->started >= from;
+        if (is_open ? w->now >= p->started + PAUSE_MAX
+                    : t.requests == 0 || w->now >= t.last_ended + pause_after(w, i, t))
+            return true;
+    }
+    return false;
+}
+
+void request_wait_note_start(struct muster_world *w, uint32_t source, uint32_t node)
+{
+    if (w->overtime->request_wait.is_active)
+        probe_of(w, source, node)->started = w->now;
+}
