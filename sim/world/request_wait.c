@@ -207,7 +207,8 @@ static void doubt(struct muster_world *w, uint32_t source, uint32_t node, bool i
         return;
     struct request_sample *s = &x->survey->sample[source];
     x->survey->needed_retries |= damage == DAMAGE_TOTAL && is_command(source);
-    if (damage >= s->damage) {
+    /* A control run must show that the very node gets answers. */
+    if (damage > s->damage || (damage == s->damage && damage == DAMAGE_PARTIAL)) {
         s->damage = damage;
         s->node = node;
     }
@@ -360,6 +361,17 @@ static void conclude_healed(const struct muster_world *w, uint32_t source, struc
         s->damage = DAMAGE_UNDER_LOAD;
 }
 
+/* Whether no run of a command without a timeout has ended in the second half of the sample. */
+static bool hangs(const struct muster_world *w, uint32_t source, uint32_t node)
+{
+    const muster_time began = w->overtime->request_wait.sample_began;
+    if (!is_command(source) || w->scenario->workload->commands[source].entry.exec.timeout > 0)
+        return false;
+    const muster_dur pause = w->scenario->workload->commands[source].pause_max + FAILING_PAUSE;
+    return tally_on(w, source, node, 0, 0).last_ended + pause < began + (w->now - began) / 2 &&
+           !has_stopped(w, query_of(w, source, node, began, 0), 2);
+}
+
 /* Failed requests may have used up stock too, so a control run must have some to spare. */
 static void conclude_damaged(const struct muster_world *w, uint32_t source,
                              struct request_sample *s)
@@ -367,12 +379,14 @@ static void conclude_damaged(const struct muster_world *w, uint32_t source,
     const struct request_wait *x = &w->overtime->request_wait;
     const struct request_tally waited = tally_on(w, source, s->node, x->began, 0);
     const uint32_t earlier = tally_on(w, source, s->node, 0, 0).answers;
-    s->damage = waited.answers == 0 ? DAMAGE_TOTAL : DAMAGE_PARTIAL;
+    const bool is_hung = hangs(w, source, s->node), is_total = waited.answers == 0 || is_hung;
+    s->damage = is_total ? DAMAGE_TOTAL : DAMAGE_PARTIAL;
     s->from = waited.answers == 0 ? x->began : x->sample_began;
     s->size = smaller(2 + (waited.answers == 0 ? earlier / 2 : waited.requests), CONTROL_MAX / 2);
     record_sample(w, source, s);
-    const uint64_t failures = s->rate.requests - s->rate.answers;
-    if (failures < 2 && !(s->damage == DAMAGE_TOTAL && is_command(source))) /* that one hangs */
+    if (is_hung)
+        s->error[0] = 0;
+    else if (s->rate.requests - s->rate.answers < 2 && !(is_total && is_command(source)))
         s->damage = DAMAGE_NONE;
 }
 

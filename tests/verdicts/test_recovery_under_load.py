@@ -30,6 +30,12 @@ def test_a_small_share_that_fails_for_ever_is_a_violation(project):
     assert '% of the requests succeed, against 100% without faults' in failure_of(project)
 
 
+def test_a_share_that_hangs_is_a_violation(project):
+    write(project, '', workload={'commands': [{'concurrency': 1, 'run': [
+        'sh', '-c', REQUEST % 'ill && n % 3 == 0' + ' || sleep 9999']}]})
+    assert 'no longer ends' in failure_of(project)
+
+
 def test_a_slow_recovery_passes_with_its_length(project):
     write(project, 'ill && n % 2', again='sleep 330; rm /ill')
     output = ' '.join(project.passes('run', 's.yaml', '--strict').split())

@@ -100,12 +100,17 @@ static void violate(struct native_run *run, const struct request_survey *survey,
 static void report_outage(struct native_run *run, const struct request_survey *survey, uint32_t i)
 {
     const struct request_sample *s = &survey->sample[i];
-    violate(run, survey, i,
-            i >= REQUEST_COMMANDS && run->scenario->workload->write
-                ? "reads work, but no write succeeds"
-            : i >= REQUEST_COMMANDS ? "an operation that succeeds without faults no longer does"
-            : s->error[0] ? "a workload command that succeeds without faults no longer does"
-                          : "a workload command that succeeds without faults no longer ends");
+    const bool is_one_node = s->node != MUSTER_ANY && i >= REQUEST_COMMANDS;
+    char claim[128 + MUSTER_NODE_NAME_MAX];
+    (void)snprintf(claim, sizeof claim, "%s%s%s",
+                   i >= REQUEST_COMMANDS && run->scenario->workload->write
+                       ? "reads work, but no write succeeds"
+                   : i >= REQUEST_COMMANDS
+                       ? "an operation that succeeds without faults no longer does"
+                   : s->error[0] ? "a workload command that succeeds without faults no longer does"
+                                 : "a workload command that succeeds without faults no longer ends",
+                   is_one_node ? " on " : "", is_one_node ? run->node[s->node].name : "");
+    violate(run, survey, i, claim);
 }
 
 /* A gap is certain if the control has no failure, and otherwise a matter of statistics. */
