@@ -113,7 +113,7 @@ static void report_violation(struct muster_world *w, const struct muster_history
 }
 
 /* Final reads that are under way may yet return what seems to be lost. */
-void muster_history_check_so_far(struct muster_world *w)
+bool muster_history_check_so_far(struct muster_world *w, bool fails_run)
 {
     const struct muster_op_history *h = &w->recorder->history;
     bool has_final = false;
@@ -125,9 +125,11 @@ void muster_history_check_so_far(struct muster_world *w)
             rule == MUSTER_RULE_NO_LOST || (rule == MUSTER_RULE_ISOLATION && has_final))
             continue;
         const struct muster_history_result result = run_checker(w, rule);
-        if (result.verdict == MUSTER_HISTORY_VIOLATED)
+        if (result.verdict == MUSTER_HISTORY_VIOLATED && fails_run)
             report_violation(w, &result);
+        return result.verdict == MUSTER_HISTORY_VIOLATED;
     }
+    return false;
 }
 
 static void check_history(void *self, struct muster_world *w)

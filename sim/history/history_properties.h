@@ -10,8 +10,8 @@
 extern const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES];
 extern const struct muster_property muster_clients_progress;
 
-/* If the property being judged is one of the first, report a violation that no later operation can
- * undo. Any other result has no effect on the run. */
-void muster_history_check_so_far(struct muster_world *w);
+/* If the property being judged is one of the first, return whether it has a violation that no later
+ * operation can undo. Only that result affects the run, and only with fails_run. */
+bool muster_history_check_so_far(struct muster_world *w, bool fails_run);
 
 #endif

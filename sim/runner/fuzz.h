@@ -75,6 +75,7 @@ struct muster_fuzz_source {
 /* Data that a run reports besides its result, in memory that worker and parent share. */
 struct muster_fuzz_told {
     _Atomic uint8_t stage; /* enum muster_run_stage; the parent reads it during the run */
+    _Atomic bool is_late;  /* the parent sets this when the time is up */
     muster_fault_set fired; /* the kinds of entries that did */
     struct muster_run_work work;
     muster_dur cpu; /* of its runs from scratch, with their controls */

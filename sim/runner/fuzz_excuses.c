@@ -75,7 +75,7 @@ static void report_flood(struct muster_fuzz *x, uint32_t input)
     struct muster_memory m = {0};
     const char *path =
         x->floods++ < FLOODS_SAVED ? muster_fuzz_save_input(x, input, "flood", &m) : NULL;
-    x->say("note: input %" PRIu64 " has only had its history so far checked: %s%s%s",
+    x->say("note: input %" PRIu64 " was checked only in part: %s%s%s",
            x->plans[input].seed, x->told[input].excused, path ? "; see " : "", path ? path : "");
     muster_memory_free(&m);
 }

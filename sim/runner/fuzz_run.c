@@ -34,6 +34,7 @@ struct watch {
     uint64_t waits_max;                 /* of a stretched run; 0: no limit */
     muster_time *stopped_at;            /* receives the time at which it exceeds that */
     _Atomic uint8_t *stage;
+    const _Atomic bool *is_late;
     struct muster_recent_activity *recent; /* null: no programs run */
 };
 
@@ -136,6 +137,17 @@ static void watch_cost(struct watch *x, const struct muster_world *w, muster_tim
                "its programs are too busy", (struct muster_mark){0});
 }
 
+/* A run that is still in the first stage soon after the time is up gets no verdict. */
+static void watch_stage(struct watch *x, const struct muster_world *w,
+                        const struct muster_record *r)
+{
+    if (r->time > w->scenario->duration + OVERDUE_AFTER)
+        *x->stage = MUSTER_STAGE_OVERDUE;
+    else if (*x->is_late && r->kind > MUSTER_EVENT_OP_INVOKE && r->kind <= MUSTER_EVENT_OP_INFO &&
+             world_check_history_so_far((struct muster_world *)(uintptr_t)w, false))
+        *x->stage = MUSTER_STAGE_SUSPECTED;
+}
+
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct watch *x = cookie;
@@ -143,9 +155,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         muster_run_log_keep(x->log, w, r);
     if (x->recent)
         muster_recent_activity_add(x->recent, r);
-    if (x->recent && *x->stage == MUSTER_STAGE_RUNNING &&
-        r->time > w->scenario->duration + OVERDUE_AFTER)
-        *x->stage = MUSTER_STAGE_OVERDUE;
+    if (x->recent && *x->stage == MUSTER_STAGE_RUNNING)
+        watch_stage(x, w, r);
     if (x->lines.result)
         start_lines(x, w, r);
     if (x->plan && w->overtime && w->overtime->waits)
@@ -281,6 +292,7 @@ static bool run_scenario(struct input_job *job, struct muster_scenario *s,
     watch.coverage.fresh_count = told->fresh_count;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
     watch.stage = &told->stage;
+    watch.is_late = &told->is_late;
     watch.recent = muster_runner_confirms(s) ? &recent : NULL;
     start_observing(&watch, x, input);
     if (!start && (x->orders[input].is_checked || muster_runner_confirms(s)))

@@ -75,6 +75,7 @@ static void slide(struct muster_fuzz *x)
         while (x->entered - x->merged < width(x) &&
                muster_fuzz_next_input(x, slot_of(x->entered))) {
             x->told[slot_of(x->entered)].stage = MUSTER_STAGE_RUNNING;
+            x->told[slot_of(x->entered)].is_late = false;
             x->done[slot_of(x->entered++)] = false;
         }
         if (x->merged == x->assigned || !x->done[slot_of(x->merged)])
@@ -169,8 +170,11 @@ static bool abandons(void *cookie, const struct muster_jobs_range *range)
     struct muster_fuzz *x = cookie;
     const uint32_t slot = slot_of(range->first);
     if (range->scenario != TASK_RUN || !x->draws || range->first == 0 ||
-        x->told[slot].stage != MUSTER_STAGE_RUNNING ||
-        !x->frames[x->frame_of[slot]].real_programs || muster_budget_overrun() < RUN_OVERRUN)
+        x->told[slot].stage != MUSTER_STAGE_RUNNING || !x->frames[x->frame_of[slot]].real_programs)
+        return false;
+    const muster_dur overrun = muster_budget_overrun();
+    x->told[slot].is_late = overrun > 0;
+    if (overrun < RUN_OVERRUN)
         return false;
     x->say("note: the time was up during input %" PRIu64 ", which has no verdict",
            x->plans[slot].seed);

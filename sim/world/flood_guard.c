@@ -30,7 +30,7 @@ void flood_guard_poll(struct muster_world *w)
     if (work.units < FIRST_CHECK << x->checks || w->failed)
         return;
     x->checks++;
-    world_check_history_so_far(w);
+    (void)world_check_history_so_far(w, true);
     /* A run that waits for recovery is longer, and may do as much more. */
     const uint64_t usual = x->baseline.units * (1 + work.time / (x->baseline.time + 1));
     if (usual == 0 || work.units < FACTOR * usual || w->failed ||

@@ -39,13 +39,16 @@ bool steering_finish(struct muster_world *w, muster_time until)
     return !w->failed;
 }
 
-void world_check_history_so_far(struct muster_world *w)
+bool world_check_history_so_far(struct muster_world *w, bool fails_run)
 {
-    for (uint32_t i = 0; w->recorder && i < w->use_count && !w->failed; i++) {
+    const uint32_t judging = w->judging;
+    bool is_violated = false;
+    for (uint32_t i = 0; w->recorder && i < w->use_count && !w->failed && !is_violated; i++) {
         w->judging = i;
-        if (w->use[i].in_force)
-            muster_history_check_so_far(w);
+        is_violated = w->use[i].in_force && muster_history_check_so_far(w, fails_run);
     }
+    w->judging = judging;
+    return is_violated;
 }
 
 const char *muster_unexercised_reason(const struct muster_world *w, uint32_t property)

@@ -49,3 +49,32 @@ def test_a_violation_before_the_flood_is_a_finding(project):
     assert 'linearizable' in project.fails('fuzz', 's.yaml', '--runs', 1, '--shrink-time', 0)
     [finding] = project.glob('findings/*.yaml')
     assert 'linearizable' in project.fails('run', finding)
+
+
+# After a pause it has lost its register, and soon computes for long on each request.
+SLOW_SERVER = r'''
+    $| = 1;
+    my ($value, $last, $since_pause) = (readlink('value') // 'null', time, 0);
+    while (<STDIN>) {
+        my ($id, $f, $new) = (/"id":\s*(\d+)/, /"f":\s*"(\w+)"/, /"value":\s*(\d+)/);
+        $since_pause++ if $since_pause || time > $last + 1;
+        $last = time;
+        if ($f eq 'write') { $value = $new; symlink $new, "to$new"; rename "to$new", 'value' }
+        if ($since_pause > 20) { my $sum; $sum += $_ for 1 .. 2e6 }
+        my $reply = $f eq 'write' ? $new : $since_pause ? 'null' : $value;
+        print qq({"id": $id, "type": "ok", "value": $reply}\n);
+    }
+'''
+
+
+@pytest.mark.slow
+def test_a_time_limit_does_not_drop_a_history_that_is_already_invalid(project):
+    project.write('server.pl', SLOW_SERVER)
+    project.write('s.yaml', {
+        'version': 2, 'duration': '20s', 'disk': {'model': 'durable'},
+        'cluster': {'process': 'command', 'nodes': 1, 'config': {'run': ['perl', 'server.pl']}},
+        'workload': {'model': 'register', 'clients': ['n1'], 'concurrency': 1, 'every': '100ms',
+                     'timeout': '20s', 'operations': {'read': 1, 'write': 1}},
+        'fuzz': {'faults': ['crash', 'pause'], 'try_checks': False}})
+    said = project.fails('fuzz', 's.yaml', '-j1', '--cpu-time', '2s', '--shrink-time', 0)
+    assert 'linearizable' in said and 'has no verdict' not in said
