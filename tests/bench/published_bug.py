@@ -149,7 +149,7 @@ class Version:
             except FileNotFoundError:  # the fuzzer has moved it
                 continue
             number = int(re.findall(r'^name: .*-(\d+)', text, re.M)[0])
-            if number not in seen:
+            if number not in seen and not path.name.startswith(('suspected-', 'flood-')):
                 new[number] = path.with_suffix('.yml'), text
         for number, (copy, text) in sorted(new.items()):
             seen.add(number)

@@ -173,6 +173,8 @@ class Search:
     def has_found(self, counts: dict[str, int]) -> bool:
         new = {}
         for path in self.campaign.out.glob('findings/**/*.yaml'):
+            if path.name.startswith(('suspected-', 'flood-')):  # it has no verdict
+                continue
             with contextlib.suppress(FileNotFoundError):  # the fuzzer has moved it
                 text = path.read_text()
                 new[int(re.findall(r'^name: .*-(\d+)', text, re.M)[0])] = path, text
