@@ -265,6 +265,9 @@ enum muster_shrinking muster_finding_shrink(struct muster_finding_file *f,
     /* It may have failed only from a snapshot, or be slow to recover rather than stuck. */
     if (end != MUSTER_SHRUNK && request.takes_shortcuts && request.ops && !pool->failed &&
         !muster_interrupted && f->rerun.cause != MUSTER_CAUSE_DIVERGED) {
+        if (end == MUSTER_SHRUNK_DOES_NOT_REPEAT)
+            f->say("the shrunk scenario fails only from a start-up snapshot, or with a shorter "
+                   "wait; shrinking it again without those");
         request.takes_shortcuts = false;
         end = shrink_and_confirm(f, pool, &request);
     }

@@ -9,6 +9,7 @@
 #include "sim/shrink/one_try.h"
 
 #include <assert.h>
+#include <string.h>
 
 struct try_job {
     const struct muster_registry *registry;
@@ -31,6 +32,14 @@ static void run_try(void *data, const char *text, struct muster_shared_start *st
     }
     assert(order.scenario);
     (void)muster_judge_run(&order, &(struct muster_verdict){0});
+}
+
+/* Only for MUSTER_SNAPSHOTS=check; the result of shrinking is confirmed from scratch anyway. */
+static bool agrees(void *data, const void *from_snapshot)
+{
+    const struct try_job *job = data, *other = from_snapshot;
+    const struct muster_shrink_outcome *a = job->order.outcome, *b = &other->outcome;
+    return a->failed_at == b->failed_at && a->events == b->events && strcmp(a->text, b->text) == 0;
 }
 
 /* Somewhat before the first fault, which later tries may round down. 0: there is none. */
@@ -66,6 +75,8 @@ static void simulate(struct muster_shrink_pool *p, const struct muster_shrink_tr
                                             .run = run_try,
                                             .data = &data,
                                             .size = sizeof data,
+                                            .agrees = agrees,
+                                            .is_costly = true,
                                             .purpose = data.order.purpose};
     if (muster_snapshots_run(&job))
         *o = data.outcome;
@@ -76,9 +87,11 @@ void muster_shrink_run_in_pool(struct muster_shrink_pool *p, const struct muster
 {
     struct muster_memory m = {0};
     struct muster_scenario *s = muster_shrink_load(t, p->registry, o);
+    /* Programs are shrunk without snapshots once an outcome from one has proved wrong. */
+    const bool trusts_cache = s && (p->uses_snapshots || !muster_runner_confirms(s));
     if (s && t->is_control)
         muster_judge_control(s, muster_finding_own_entries(s->root, &m), t->seed, &p->arena, o);
-    else if (s && !muster_judge_recall(s, t, o))
+    else if (s && !(trusts_cache && muster_judge_recall(s, t, o)))
         simulate(p, t, s, o);
     muster_memory_free(&m);
     muster_scenario_free(s);

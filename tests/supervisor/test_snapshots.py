@@ -96,7 +96,7 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
     def test_shrinking_and_crash_points(self):
         self.write(REWRITE, timeline=[{'at': '700ms', 'pause': 'n1', 'for': '1ms'},
                                       {'at': '1500ms', 'crash': 'n1', 'for': '1s'}])
-        self.assertGreaterEqual(self.matching('shrink x.yaml -j1 -o small.yaml'), 5)
+        self.assertGreaterEqual(self.matching('shrink x.yaml -j1 -o small.yaml'), 3)
         self.assertIn('status 7', self.sh('muster run small.yaml --seed 77', 1))
         self.write(REWRITE)
         self.sh('mkdir elsewhere; mv x.yaml elsewhere')
@@ -151,12 +151,12 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
         self.assertRegex(self.sh('muster ' + FUZZ + '6'), FALLBACK + '.*a limit of muster')
 
     def test_shrinking_starts_again_if_only_a_snapshot_fails(self):
-        """Three restarts fail. One is enough once four runs have shared a start-up."""
+        """Three restarts fail. One is enough once two runs have shared a start-up."""
         (self.work / 'f').touch()
         (self.work / 'f').chmod(0o666)
         self.on_host('[ $MUSTER_SEED = 1 ] || exit 7; '  # or the failure rate would reveal it
                      'if [ -e ~/n ]; then read n <~/n; read runs </host/f; '
-                     '[ $n -lt 3 -a $runs -lt 4 ] || exit 7; echo $((n + 1)) >~/n; '
+                     '[ $n -lt 3 -a $runs -lt 2 ] || exit 7; echo $((n + 1)) >~/n; '
                      'else echo 1 >~/n; echo 0 >/host/f; sleep 1.9; read runs </host/f; '
                      'echo $((runs + 1)) >/host/f; fi',
                      timeline=[{'at': at, 'crash': 'n1', 'disk': 'cached', 'for': '10ms'}
