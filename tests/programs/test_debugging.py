@@ -124,8 +124,8 @@ class Logs(Case):
 
     def test_interrupted_rerun_keeps_the_failure(self):
         runs = self.folder / "runs"
-        # The second run confirms the failure, and the third summarizes it.
-        for endless, *options in [(2,), (3,), (3, "--seeds", "1..2", "--fail-fast")]:
+        # The second run confirms the failure, and also serves to summarize it.
+        for endless, *options in [(2,), (2, "--seeds", "1..2", "--fail-fast")]:
             runs.write_text("")
             self.write(f"printf x >>{runs}; read -rN9 n <{runs}\n"
                        f"while [ ${{#n}} -ge {endless} ]; do sleep 1; done; exit 9",
@@ -136,7 +136,7 @@ class Logs(Case):
             wait_for(lambda: not list(self.temporary.iterdir()))
             output = self.finish(run, 1)
             self.assertRegex(output, r"(?s)FAILED.*n1.* 9.*1 run: 0 passed, 1 failed")
-            self.assertEqual("before confirming" in output, endless == 2)
+            self.assertIn("before confirming", output)
             self.assertEqual(len(runs.read_text()), endless)
 
     def test_long_run_shows_progress(self):

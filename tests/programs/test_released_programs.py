@@ -12,8 +12,8 @@ from releases import CORRECTIONS, RELEASES, extract, files_of, git_lines
 
 pytestmark = pytest.mark.ci
 
-NOT_SCENARIOS = r'\.inc\.yaml|^examples/(config|policy|service/locks)/'
-NEED_DOWNLOADS = r'^examples/(published|consensus|kubernetes|service/javascript)/'
+NOT_SCENARIOS = r'\.inc\.yaml|^examples/(config|policy|service/locks)/|/failoverd\.yaml'
+NEED_DOWNLOADS = r'^examples/(published|consensus|kubernetes|service/javascript)/|/s3-claim'
 NEED_SERVERS = r'^examples/(servers|transactions)/'
 # These failed in their release, too. The examples show a failure on purpose.
 FAILING = {

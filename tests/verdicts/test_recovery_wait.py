@@ -185,7 +185,7 @@ def test_stock_may_run_out_before_at_or_after_a_fault(project, stock):
 
 @pytest.mark.ci
 def test_stock_that_has_run_out_before_the_fault_needs_no_wait(project):
-    write(project, after_restart(':'), orders('[ ! -e /sold ] && : >/sold'),
+    write(project, orders('[ ! -e /sold ] && : >/sold'),
           {'duration': '6s', 'timeline': [{'at': '4s', 'stop': 'n1', 'for': '200ms'}]})
     project.passes('run', 's.yaml', '--strict', '--json', 'r.json')
     [run] = json.loads(project.read('r.json'))[0]['runs']
