@@ -43,7 +43,7 @@ struct recorder {
     struct muster_lua_model *lua; /* the generator of a Lua model */
     uint32_t victim;              /* 1 + the last result of variation_victim; 0: none */
     bool has_leading_client;      /* a node with clients has led */
-    muster_time lock_was_taken;   /* most recently; MUSTER_NEVER: it may be for good */
+    muster_time lock_was_taken;   /* most recently; MUSTER_NEVER: it may stay taken */
     char unexercised[MUSTER_HISTORY_RULES][64]; /* for muster_history_unexercised */
 };
 

@@ -409,7 +409,7 @@ static void conclude(struct muster_world *w)
 
 /* ---- the wait ---- */
 
-/* Decide anew which sources to send. */
+/* Decide again which sources to send. */
 static void review(struct muster_world *w)
 {
     struct request_wait *x = &w->overtime->request_wait;
