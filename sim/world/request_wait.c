@@ -119,8 +119,8 @@ static bool is_unsent(const struct muster_world *w, struct request_query q)
 {
     const muster_time began = w->overtime->request_wait.began;
     const bool is_function = q.sources & REQUESTS_OF_HISTORY;
-    q.from = began;
-    q.from = muster_time_max(requests_tally(w, q).last_ended, began);
+    const struct request_query own = {q.sources, q.nodes, began};
+    q.from = muster_time_max(requests_tally(w, own).last_ended, began);
     q.sources = REQUESTS_OF_HISTORY;
     return began > 0 && is_function && requests_tally(w, q).requests > UNSENT_AFTER;
 }

@@ -182,11 +182,12 @@ static bool judge_damage(struct native_run *run, const struct request_survey *su
     /* A run that has given up early only looks for a failure that is established. */
     const bool is_presumed =
         run->world->overtime->gave_up_early && !has_damage(survey, DAMAGE_PARTIAL, DAMAGE_PARTIAL);
-    const struct muster_question *q =
-        is_presumed ? &(struct muster_question){.answer = MUSTER_SKIPPED}
-                    : order(run, (struct muster_question){MUSTER_ASK_REQUESTS_CONTROL,
-                                     muster_without_faults(run->scenario, &run->memory)},
-                            survey, DAMAGE_PARTIAL, DAMAGE_TOTAL);
+    const struct muster_question skipped = {.answer = MUSTER_SKIPPED}, *q = &skipped;
+    if (!is_presumed) {
+        const struct muster_question ask = {MUSTER_ASK_REQUESTS_CONTROL,
+                                            muster_without_faults(run->scenario, &run->memory)};
+        q = order(run, ask, survey, DAMAGE_PARTIAL, DAMAGE_TOTAL);
+    }
     if (!q)
         return false;
     const struct request_survey *control = result_of(q);
