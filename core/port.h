@@ -126,6 +126,8 @@ enum muster_verb {
 #define MUSTER_START_0_6 UINT64_C(32)
 /* And without this one, as version 0.6.0 did. */
 #define MUSTER_START_0_7 UINT64_C(64)
+/* And without this one, as version 0.7.0 did. */
+#define MUSTER_START_0_8 UINT64_C(128)
 /* For replays: the bits from this one on are the number of the scenario's config, from 0. */
 #define MUSTER_START_CONFIG_SHIFT 8
 

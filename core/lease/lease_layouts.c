@@ -68,6 +68,7 @@ const struct muster_layout muster_lease_layout =
                   KEPT(struct muster_lease, trusts_store, shares_settings, state, known, active,
                        draining, is_stuck, is_kept, publish, wake, since_0_3, since_0_5, since_0_6,
                        since_0_7, prompt),
+                  KEPT(struct muster_lease, since_0_8),
                   PART(struct muster_lease, incarnation, muster_incarnation_layout),
                   PART(struct muster_lease, pair, muster_pair_layout),
                   PART(struct muster_lease, pause, muster_pause_layout),

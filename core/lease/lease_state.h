@@ -143,6 +143,7 @@ struct muster_lease {
     bool since_0_5;       /* false: those of 0.4.0 or earlier */
     bool since_0_6;       /* false: those of 0.5.0 or earlier */
     bool since_0_7;       /* false: those of 0.6.0 or earlier */
+    bool since_0_8;       /* false: those of 0.7.0 or earlier */
     enum muster_lease_state state;
     struct muster_pair pair;   /* of the attempt to lead, or of the leadership */
     uint64_t known;            /* highest epoch heard of */

@@ -53,6 +53,7 @@ static inline struct muster_authority authority_with(const struct muster_node *n
                                      .refusal = s.refusal,
                                      .holds = waits,
                                      .lacks_holders = n->since_0_3 && s.lacks_holders,
+                                     .as_0_7 = !n->since_0_8,
                                      .as_0_6 = !n->since_0_7,
                                      .as_0_4 = !n->since_0_5,
                                      .as_0_2 = !n->since_0_3,
@@ -195,12 +196,7 @@ static void start(struct muster_node *n, const struct muster_input *in, struct m
 {
     assert(!n->started);
     n->started = true;
-    n->stops_program_last = (in->start.flags & MUSTER_START_0_3) != 0;
-    n->since_0_3 = (in->start.flags & MUSTER_START_0_3) && !n->cfg.release_0_1;
-    n->since_0_5 = (in->start.flags & MUSTER_START_0_5) && !n->cfg.release_0_1;
-    n->since_0_7 = (in->start.flags & MUSTER_START_0_7) && !n->cfg.release_0_1;
-    n->may_assign = (in->start.flags & MUSTER_START_0_6) && !n->cfg.release_0_1;
-    n->as_0_1 = !(in->start.flags & MUSTER_START_SETTINGS);
+    node_select_release(n, in->start.flags);
     n->sample_at = in->now;
     muster_put_note(out, MUSTER_NOTE_STARTED, 0);
     /* Intents are unique across members and incarnations: 44 random bits, and 256 intents for

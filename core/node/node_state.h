@@ -37,6 +37,7 @@ struct muster_node {
     bool since_0_3;                                 /* MUSTER_START_0_3 */
     bool since_0_5;                                 /* MUSTER_START_0_5 */
     bool since_0_7;                                 /* MUSTER_START_0_7 */
+    bool since_0_8;                                 /* MUSTER_START_0_8 */
     bool as_0_1;                                    /* no MUSTER_START_SETTINGS */
     muster_time drain_by;
     struct muster_standing standing; /* a cache, valid while `standing_known` is set */
@@ -59,6 +60,18 @@ static inline bool node_orchestrator_is(const struct muster_node *n,
                                         const struct muster_orchestrator_kind *kind)
 {
     return n->plan->init == kind->init;
+}
+
+/* Decide as the release did that sent these flags of START, so that its recordings replay. */
+static inline void node_select_release(struct muster_node *n, uint64_t flags)
+{
+    n->stops_program_last = (flags & MUSTER_START_0_3) != 0;
+    n->since_0_3 = (flags & MUSTER_START_0_3) && !n->cfg.release_0_1;
+    n->since_0_5 = (flags & MUSTER_START_0_5) && !n->cfg.release_0_1;
+    n->since_0_7 = (flags & MUSTER_START_0_7) && !n->cfg.release_0_1;
+    n->since_0_8 = (flags & MUSTER_START_0_8) && !n->cfg.release_0_1;
+    n->may_assign = (flags & MUSTER_START_0_6) && !n->cfg.release_0_1;
+    n->as_0_1 = !(flags & MUSTER_START_SETTINGS);
 }
 
 /* True if no action and no work item is under way. */
