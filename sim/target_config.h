@@ -28,6 +28,13 @@ enum muster_target_busy {
     MUSTER_BUSY_ALWAYS,
 };
 
+/* What becomes of an action when the node that runs it crashes. */
+enum muster_target_crash {
+    MUSTER_ON_CRASH_CONTINUES,
+    MUSTER_ON_CRASH_DIES,
+    MUSTER_ON_CRASH_RANDOM,
+};
+
 #define MUSTER_HEALS_SUBJECT (UINT32_MAX - 1) /* the member that the action is for */
 
 struct muster_health_state;
@@ -43,6 +50,7 @@ struct muster_target_config {
     uint32_t harms;                      /* 1: an action's subject is FAILED while it runs … */
     muster_dur recovers_in, recovers_by; /* … and afterwards, for a time in this range */
     const struct muster_health_state *sets; /* of the subject, by a success; may be null */
+    enum muster_target_crash on_crash;
 };
 
 #ifdef __cplusplus

@@ -106,7 +106,7 @@ void musterd_draw_cluster(struct muster_plan *p, const struct muster_plan_frame 
     p->assumptions = PLAN_ASSUMPTIONS & ~profile.dropped;
     draw_assumptions(p, r);
     draw_cluster(p, f, &o, change, r);
-    plan_append(&o, "targets: {things: {runs: default, takes: %ums}}\n",
+    plan_append(&o, "targets: {things: {runs: default, takes: %ums, on_crash: random}}\n",
                 (unsigned)draw_wide(r, 1, 1000));
     plan_append(&o, "eventually: [leader_returns, members_listed, leadership_stable, intents_end, "
                     "faults_answered");

@@ -49,7 +49,7 @@ const struct muster_fault_keys muster_fault_keys[] = {
     {"dns", "move", "for as alias to", "all", "all"},
     {"answer", "", "for as error", "all", "all"},
     {"short_reads", "", "for as", "all", "all"},
-    {"target", "", "for runs result takes heals recovers_in fences deduplicates busy",
+    {"target", "", "for runs result takes heals recovers_in fences deduplicates busy on_crash",
      "heals recovers_in", "all"},
     {"command", "", "as to", "", "all"},
     {"exec", "", "as run may_fail timeout", "all", "all"},

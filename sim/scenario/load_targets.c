@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Targets of actions and how they behave. */
 #include "sim/scenario/scenario_inside.h"
+#include "sim/target_defaults.h"
 
 #include <string.h>
 
 static const char *const results[] = {"success", "fail", "hang", NULL};
 static const char *const harmed[] = {"none", "subject", NULL};
 static const char *const busy[] = {"never", "for_other_leaders", "always", NULL};
+static const char *const fates[] = {"continues", "dies", "random", NULL};
 
 #define TARGET_FIELDS                                                                              \
     FIELD("runs", TEXT,                                                                            \
@@ -27,7 +29,10 @@ static const char *const busy[] = {"never", "for_other_leaders", "always", NULL}
               "with `fences`: while it runs a leader's action, other leaders' actions and seals "  \
               "wait; `always`: its own too, as with `muster-fence`",                               \
               INTO(muster_target_config, busy), .words = busy,                                     \
-              .otherwise = "`for_other_leaders` with `process: muster`, else `never`")
+              .otherwise = "`for_other_leaders` with `process: muster`, else `never`"),            \
+        FIELD("on_crash", WORD, "what becomes of an action when the node that runs it crashes",    \
+              INTO(muster_target_config, on_crash), .words = fates,                                \
+              .otherwise = "`random` with `process: muster` in version 2, else `continues`")
 
 const struct muster_field muster_target_fields[] = {TARGET_FIELDS, {0}};
 
@@ -139,6 +144,7 @@ static struct muster_target_config usual_target(const struct muster_scenario *s)
     struct muster_target_config t = {.takes = 100 * MUSTER_MILLISECOND, .heals = MUSTER_ANY};
     muster_fields_default(muster_target_fields, &t);
     t.busy = muster_system_of(s)->target_busy;
+    t.on_crash = target_default_on_crash(s);
     return t;
 }
 

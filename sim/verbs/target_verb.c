@@ -3,10 +3,11 @@
 #include "sim/verbs/verb_helpers.h"
 
 enum target_parameter {
-    RUNS, RESULT, TAKES, HEALS, FENCES, DEDUPLICATES, BUSY, RECOVERS_IN, PARAMETERS
+    RUNS, RESULT, TAKES, HEALS, FENCES, DEDUPLICATES, BUSY, RECOVERS_IN, ON_CRASH, PARAMETERS
 };
-static const char *const keys[PARAMETERS] = {"runs",   "result",       "takes", "heals",
-                                             "fences", "deduplicates", "busy",  "recovers_in"};
+static const char *const keys[PARAMETERS] = {
+    "runs", "result", "takes", "heals", "fences", "deduplicates", "busy", "recovers_in", "on_crash",
+};
 
 static uint32_t read_target(struct loader *l, const struct muster_doc *node,
                             const struct muster_doc *value, struct muster_entry *e)
@@ -43,8 +44,9 @@ static uint64_t value_of(const struct muster_target_config *c, uint32_t paramete
     /* A name does not fit into a layer, so compare hashes. */
     const uint64_t runs = muster_random_named(0, c->runs, 0).state;
     const uint64_t recovery = muster_random_named(c->recovers_in, "", c->recovers_by).state;
-    const uint64_t values[PARAMETERS] = {runs,      c->result,       c->takes, c->heals,
-                                         c->fences, c->deduplicates, c->busy,  recovery};
+    const uint64_t values[PARAMETERS] = {runs,     c->result, c->takes,
+                                         c->heals, c->fences, c->deduplicates,
+                                         c->busy,  recovery,  c->on_crash};
     return values[parameter];
 }
 
@@ -68,6 +70,7 @@ static void update_target(struct muster_world *w, uint32_t target)
     c->fences = source_of(w, target, FENCES)->fences;
     c->deduplicates = source_of(w, target, DEDUPLICATES)->deduplicates;
     c->busy = source_of(w, target, BUSY)->busy;
+    c->on_crash = source_of(w, target, ON_CRASH)->on_crash;
     c->recovers_in = source_of(w, target, RECOVERS_IN)->recovers_in;
     c->recovers_by = source_of(w, target, RECOVERS_IN)->recovers_by;
 }

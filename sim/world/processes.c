@@ -484,6 +484,7 @@ void process_retire(struct muster_world *w, uint32_t p)
 void process_crash(struct muster_world *w, uint32_t p, enum muster_disk_crash how)
 {
     struct process *x = &w->process[p];
+    const uint32_t runs = x->run_mask;
     x->start_due = false;
     if (x->running)
         process_retire(w, p);
@@ -492,6 +493,7 @@ void process_crash(struct muster_world *w, uint32_t p, enum muster_disk_crash ho
     if (w->outside)
         w->host->kill(w->outside, p, how);
     world_say(w, MUSTER_EVENT_CRASH, (uint16_t)p, how, 0, 0, 0, NULL);
+    action_crash(w, p, runs);
     programs_orphan(w, p, how != MUSTER_DISK_CACHED);
 }
 

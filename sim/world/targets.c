@@ -5,6 +5,7 @@
  * the lease clock again before it starts an action (R14). A target compares the epoch of an action
  * with the highest one it knows, and recognizes repeated ones by intent and attempt. An action that
  * has left the executor arrives even if the sender cancels it: only the target can stop it.
+ * A crash of the sender can, too, if the action is a command on that machine (`on_crash`).
  *
  * A target may be busy, as the lock of muster-fence makes it: while it runs an action of a leader,
  * other actions and seals wait. An action that is still waiting at its not_after ends as FENCED.
@@ -12,6 +13,7 @@
 #include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "sim/system.h"
+#include "sim/target_defaults.h"
 #include "sim/world/action_harm.h"
 #include "sim/world/action_labels.h"
 #include "sim/world/entry_effects.h"
@@ -75,6 +77,7 @@ bool target_create(struct muster_world *w)
     other->takes = 100 * MUSTER_MILLISECOND;
     other->heals = MUSTER_ANY;
     other->fences = other->deduplicates = true;
+    other->on_crash = target_default_on_crash(s);
     return true;
 }
 
@@ -175,6 +178,7 @@ static void send_to_target(struct muster_world *w, uint32_t p, uint32_t i, uint6
     struct run *run = &x->run[i];
     uint32_t slot = world_event(w, EV_TARGET, (uint16_t)p);
     struct event *e = world_at(w, slot);
+    run->end_slot = slot;
     e->other = run->target;
     e->generation = run->generation;
     e->incarnation = x->incarnation;
@@ -416,7 +420,7 @@ void action_arrive(struct muster_world *w, uint32_t slot)
     uint32_t from = endpoint_of_process(w, e->process), to = endpoint_of_target(w, e->other);
     if (e->type == EV_TARGET && network_holds(w, from, to, slot))
         return;
-    if (e->type == EV_TARGET_WAIT && gives_up(w, e)) {
+    if (e->type == EV_TARGET_WAIT ? gives_up(w, e) : e->late) {
         world_release(w, slot);
         return;
     }
@@ -479,6 +483,18 @@ void action_end(struct muster_world *w, uint32_t slot)
     world_release(w, slot);
 }
 
+/* End an action wherever it is: in flight, waiting at its target, or running. */
+static void kill_run(struct muster_world *w, uint32_t p, const struct run *run,
+                     enum muster_result result)
+{
+    struct event *e = world_at(w, run->end_slot);
+    e->late = true;
+    release_lock(w, e);
+    if (run->state == RUN_RUNNING)
+        world_say(w, MUSTER_EVENT_TARGET_ENDED, (uint16_t)p, run->intent, result, run->attempt,
+                  run->target, NULL);
+}
+
 /* Stop a run: kill the action if its target can be reached; else its result is UNKNOWN. */
 static void stop_run(struct muster_world *w, uint32_t p, uint32_t i, enum muster_result result,
                      uint64_t cause)
@@ -486,16 +502,10 @@ static void stop_run(struct muster_world *w, uint32_t p, uint32_t i, enum muster
     struct run *run = &w->process[p].run[i];
     bool reachable =
         !network_blocked(w, endpoint_of_process(w, p), endpoint_of_target(w, run->target));
-    if (run->state == RUN_RUNNING && reachable) {
-        world_at(w, run->end_slot)->late = true;
-        release_lock(w, world_at(w, run->end_slot));
-        world_say(w, MUSTER_EVENT_TARGET_ENDED, (uint16_t)p, run->intent, result, run->attempt,
-                  run->target, NULL);
-    } else if (run->state == RUN_QUEUED && reachable) {
-        world_at(w, run->end_slot)->late = true;
-    } else if (run->state != RUN_WAITING) {
+    if ((run->state == RUN_RUNNING || run->state == RUN_QUEUED) && reachable)
+        kill_run(w, p, run, result);
+    else if (run->state != RUN_WAITING)
         result = MUSTER_RESULT_UNKNOWN;
-    }
     report_result(w, p, i, w->now, result, 0, cause);
 }
 
@@ -522,6 +532,25 @@ void action_timeouts(struct muster_world *w, uint32_t p)
         uint32_t i = (uint32_t)__builtin_ctz(left);
         if (x->run[i].due <= clock)
             stop_run(w, p, i, MUSTER_RESULT_TIMED_OUT, 0);
+    }
+}
+
+static bool dies_in_crash(const struct muster_world *w, const struct run *run)
+{
+    const struct muster_target_config *c = &w->target[run->target].config;
+    if (run->state == RUN_WAITING || run->state == RUN_DONE || run->attempt == 0)
+        return false;
+    struct muster_random r = muster_random_named(w->seed, c->name, run->intent + run->attempt);
+    return c->on_crash == MUSTER_ON_CRASH_DIES ||
+           (c->on_crash == MUSTER_ON_CRASH_RANDOM && muster_random_chance(&r, MUSTER_PPM / 2));
+}
+
+void action_crash(struct muster_world *w, uint32_t p, uint32_t runs)
+{
+    for (; runs != 0; runs &= runs - 1) {
+        const struct run *run = &w->process[p].run[__builtin_ctz(runs)];
+        if (dies_in_crash(w, run))
+            kill_run(w, p, run, MUSTER_RESULT_CANCELLED);
     }
 }
 

@@ -121,7 +121,7 @@ struct run {
     uint8_t state;
     uint16_t target;
     uint32_t generation;
-    uint32_t end_slot; /* QUEUED, RUNNING: its event at the target */
+    uint32_t end_slot; /* SENT, QUEUED, RUNNING: its event at the target */
     uint64_t intent, attempt, epoch, message;
     muster_time not_after, due; /* lease clock */
     muster_time caller_leaves;  /* true time, with `answers_caller` (sim/system.h); else 0 */
@@ -405,6 +405,7 @@ void action_execute(struct muster_world *w, uint32_t slot);
 void action_arrive(struct muster_world *w, uint32_t slot);
 void action_end(struct muster_world *w, uint32_t slot);
 void action_orphan(struct muster_world *w, uint32_t p);
+void action_crash(struct muster_world *w, uint32_t p, uint32_t runs); /* its `run_mask` before */
 bool action_waits(const struct process *x, uint32_t run, uint32_t generation);
 /* The earliest timeout of the running actions, on the lease clock. */
 muster_time action_due(const struct process *p);
@@ -455,8 +456,7 @@ bool select_matches_any(struct muster_world *w, const struct muster_selector *s)
  * belongs to its former role; an election also belongs to `leader`. */
 bool select_matches_record(struct muster_world *w, const struct muster_selector *s,
                            const struct muster_record *r);
-/* The process that says it leads, with the highest epoch; if equal, the last one to say so.
- * MUSTER_ANY: none. */
+/* The process that claims the highest epoch; if equal, the last to do so. MUSTER_ANY: none. */
 uint32_t select_leader(const struct muster_world *w);
 /* Find the endpoints of one side of a partition. Returns their number. */
 #define SIDE_MAX (2 * (2 * MUSTER_PROCESSES_MAX + STORES_MAX + MUSTER_TARGETS_MAX))

@@ -53,12 +53,14 @@ VALUES = {
     "value": 7, "runs": "close", "result": "fail", "takes": "1s", "heals": "n1", "fences": "false",
     "busy": "always", "exits_after": "2s", "code": 7, "stops_in": "1ms", "on_change_takes": "1s",
     "reason": "why", "floor": 9, "member": "n2", "text": "y", "recovers_in": "1s",
+    "on_crash": "dies",
 }
 # `endpoint` has only one value, and no node here repeats an attempt.
 NOT_COMPARED = {"endpoint", "deduplicates"}
 # Entries without which a fault or key has nothing to act on.
 CONTEXT = {"restart": "{at: 1s, crash: n1}", "resume": "{at: 1s, pause: n1}",
            "recovers_in": "{at: 6s, trigger: safe_mode}",
+           "on_crash": "{at: 6s, trigger: safe_mode}, {at: 6500ms, crash: leader}",
            "stops_in": "{at: 5001ms, step_down: leader}",
            "on_change_takes": "{at: 5001ms, step_down: leader}",
            "stale_address": "{at: 6s, store: demote}, {at: 8s, store: reset}"}
@@ -99,7 +101,7 @@ class Keys(Case):
             for key in sorted(set(keys) - NOT_COMPARED):
                 entry = {**usual, "clock": "store"} if (name, key) == ("clock", "master") else usual
                 file = f"{next(iter(entry))}-{name}-{key}"
-                is_for_lua = not not_lua or (name == "target" and key != "recovers_in")
+                is_for_lua = not not_lua or (name == "target" and key not in CONTEXT)
                 cluster = LUA if is_for_lua else MUSTERD
                 context = [CONTEXT[word] for word in (name, key) if word in CONTEXT]
                 store = "masters: 2" if key == "master" else "replicas: 2"

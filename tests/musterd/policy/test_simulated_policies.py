@@ -162,11 +162,33 @@ def test_event_names_the_action_and_its_subject(project, event):
 
 def test_trace_names_an_action_that_outlives_its_leader(project):
     crash = {'when': 'target_started', 'action': 'safe_mode', 'subject': 'n2', 'crash': 'leader'}
-    project.passes('run', write(project, {}, timeline=[*SICK, crash]), '--seed', 1, '--strict',
-                   '--trace-dir', 't')
+    targets = {'t': {'runs': 'safe_mode', 'on_crash': 'continues'}}
+    project.passes('run', write(project, {}, timeline=[*SICK, crash], targets=targets),
+                   '--seed', 1, '--strict', '--trace-dir', 't')
     ended, = records(project, 'target_ended')
     assert (ended['action'], ended['subject']) == ('safe_mode', 'n2')
     assert 'identical' in project.passes('replay', *project.glob('t/*.jsonl'))
+
+
+@pytest.mark.parametrize('version, target, event, results', [
+    (2, {}, 'target_started', {'success', 'cancelled'}),
+    (2, None, 'target_started', {'success', 'cancelled'}),
+    (1, {}, 'target_started', {'success'}),
+    (2, {'on_crash': 'continues'}, 'executor_started', {'success'}),
+    (1, {'on_crash': 'dies'}, 'target_started', {'cancelled'}),
+    (1, {'on_crash': 'dies'}, 'executor_started', set())])
+def test_action_can_die_with_its_machine(project, version, target, event, results):
+    targets = {} if target is None else {'t': {'runs': 'safe_mode', 'takes': '2s', **target}}
+    path = write(project, {}, version=version, duration='30s', seeds='1..12', targets=targets,
+                 timeline=[{'at': '25s', 'trigger': 'safe_mode'},
+                           {'when': event, 'crash': 'leader'}])
+    project.passes('run', path, '-j1', '--trace-dir', 't')
+    lines = [json.loads(line) for trace in project.glob('t/*.jsonl')
+             for line in project.read(trace).splitlines()]
+    assert sum(line.get('k') == 'crash' for line in lines) == 12
+    names = {0: 'success', 5: 'cancelled'}
+    assert {names[line.get('result', 0)] for line in lines
+            if line.get('k') == 'target_ended'} == results
 
 
 @pytest.mark.parametrize('keys, message', [
