@@ -110,6 +110,7 @@ def test_run_waits_for_unfinished_work(guide):
 @pytest.mark.parametrize('fault, reason', [
     ({'pause_recovery': True}, 'recovery stays paused'), ({'crash': 'n2'}, 'n2 stays down'),
     ({'target': 'balancer', 'result': 'fail'}, 'a target stays broken'),
+    ({'target': 'balancer', 'takes': '1h'}, 'a target stays broken'),
     ({'partition': [['n2'], ['store']]}, 'a fault is still in effect'),
     ({'health': {'n2': {'system': 'DEGRADED'}}}, 'n2 stays unhealthy; unfinished work: n2.dr')])
 def test_fault_that_never_ends_excuses_the_policy(guide, fault, reason):
@@ -178,6 +179,10 @@ def test_hanging_policy_fails_unless_recovery_is_waived(project):
     assert 'unfinished work (n3.drained)' in flat(output)
     output = project.passes('run', extend(project, GUIDE, LOST_UNDRAIN, recovery=False))
     assert '`policy_settles`' in output
+    repaired = extend(project, GUIDE, LOST_UNDRAIN,
+                      {'at': '50s', 'target': 'machines', 'result': 'success'},
+                      targets={'machines': {'result': 'fail'}})
+    assert 'unfinished work (n3.drained)' in flat(project.fails('run', repaired))
 
 
 @compiles
