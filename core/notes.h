@@ -199,12 +199,16 @@ extern "C" {
       "the leader has decided on another member's anomaly (text: its type, and why)")              \
     X(RECORD_RESTORED, record_restored, (epoch, HEX(attempt)),                                     \
       "Redis lost the leader record, and the leader has written it again")                         \
-    X(POLICY_ACCEPTED, policy_accepted, (NONE),                                                    \
+    X(POLICY_ACCEPTED, policy_accepted, (number),                                                  \
       "the policy has accepted an operator's request or message (text)")                           \
-    X(POLICY_REFUSED, policy_refused, (by_policy),                                                 \
+    X(POLICY_REFUSED, policy_refused, (by_policy, number),                                         \
       "an operator's request or message was refused (text: the command, and why)")                 \
-    X(POLICY_STORED, policy_stored, (NONE),                                                        \
-      "the ledger durably holds the policy's state after all accepted commands")
+    X(POLICY_STORED, policy_stored, (number),                                                      \
+      "the ledger durably holds the policy's state after an accepted command (text)")              \
+    X(POLICY_UNCONFIRMED, policy_unconfirmed, (number),                                            \
+      "the leadership ended before an accepted command (text) was known to be stored")             \
+    X(PREDECESSOR_RELEASED, predecessor_released, (epoch, HEX(attempt)),                           \
+      "has released the lease of its previous incarnation, which has exited")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */

@@ -110,6 +110,9 @@ enum muster_verb {
     MUSTER_VERB_REQUEST,   /* ask the policy for an action: "<action> <member> [reason…]" */
     MUSTER_VERB_TELL,      /* send the policy a message: "<message> [member] [text…]" */
     MUSTER_VERB_RELOAD,    /* the simulator has given the process another config: its name */
+    /* From the host: an earlier incarnation ran in this kernel with this disk, and it and its
+     * program have exited. The text is the `incarnation_low` of its START, in hexadecimal. */
+    MUSTER_VERB_PREDECESSOR,
 };
 
 /* Flags of START. */

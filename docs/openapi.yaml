@@ -84,7 +84,7 @@ paths:
           in: query
           description: Only rows with a lower id. Pass the last id of a page to get the next one.
           schema: {type: integer, minimum: 1}
-        - {name: kind, in: query, schema: {enum: [started, ended, skipped, leader, mode, work]}}
+        - {name: kind, in: query, schema: {enum: [started, ended, skipped, leader, mode, work, command]}}
         - {name: action, in: query, schema: {type: string, maxLength: 31}}
       responses:
         "200":
@@ -307,7 +307,7 @@ paths:
               required: [message]
               properties:
                 message: {type: string, maxLength: 31}
-                member: {type: string, maxLength: 63}
+                member: {type: string, maxLength: 63, description: Only if the message names one}
                 text: {type: string, maxLength: 255}
       responses: *outcomes
   /reload:
@@ -362,7 +362,7 @@ components:
       description: The command was refused and nothing changed
       content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
     Failed:
-      description: The command started but failed
+      description: The command started but failed, or its outcome is unknown
       content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
     Error:
       description: 400, 401, 403, 404, 405, 413, 429 or 503
@@ -388,7 +388,7 @@ components:
       properties:
         command: {type: string}
         member: {type: string}
-        outcome: {enum: [done, pending, refused, failed]}
+        outcome: {enum: [done, pending, refused, failed, unknown]}
         message: {type: string}
         intent: {type: [integer, "null"], description: "The triggered action's ID in the history, or a claim's in the log"}
         taken: {const: true, description: "Returned by /claim if another caller was first"}
@@ -455,13 +455,16 @@ components:
         policy:
           type: [object, "null"]
           description: The custom policy that the config selects.
-          required: [name, version, faults, differs_at, numbers, state]
+          required: [name, version, faults, differs_at, numbers, messages, state]
           properties:
             name: {type: string}
             version: {type: integer}
             faults: {type: integer, description: Dropped decisions since the start.}
             differs_at: {type: array, items: {type: string}}
             numbers: {type: object, description: "By member and name; null if unknown."}
+            messages:
+              type: object
+              description: By name, whether it names a `member` and may have a `text`.
             state:
               type: [object, "null"]
               description: Its fields by key. A time is an age in seconds, or null if unset.
@@ -563,7 +566,7 @@ components:
             properties:
               id: {type: integer}
               time: {type: string, format: date-time}
-              kind: {enum: [started, ended, skipped, leader, mode, work]}
+              kind: {enum: [started, ended, skipped, leader, mode, work, command]}
               action: {type: [string, "null"]}
               subject: {type: [string, "null"], description: "The member being recovered"}
               result: {type: [string, "null"]}

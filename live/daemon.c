@@ -9,6 +9,7 @@
 #include "core/node/status_exchange.h"
 #include "live/admin/admin_api.h"
 #include "live/duty_port.h"
+#include "live/exit_evidence.h"
 #include "live/health/health_probe.h"
 #include "live/history_notes.h"
 #include "live/host.h"
@@ -40,6 +41,8 @@ struct daemon {
     struct muster_live_reload *reload;     /* null: the member has not started */
     struct muster_admin *admin;            /* null: there is no API */
     struct muster_lead_result lead_result;
+    struct muster_exit_evidence exit_evidence;
+    uint64_t incarnation; /* its lower half */
     int signal; /* that asked for the shutdown; 0: none */
     bool asked, stopped;
 };
@@ -75,6 +78,8 @@ static void record(void *cookie, const struct muster_record *r)
     struct daemon *d = cookie;
     struct muster_live_history_line line;
     muster_live_log_record(&d->log, r);
+    if (r->kind == MUSTER_IN_START)
+        d->incarnation = r->in_start.low;
     if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION && muster_work_is_intent(r->tag))
         warn_of_work(d, r);
     muster_live_notify_record(d->notify, r);
@@ -154,6 +159,22 @@ static void on_operator_command(void *cookie, uint64_t verb, const char *text)
             "this command needs 'orchestrator: enhanced'");
     else if (!d->stopped)
         muster_live_host_command(d->host, verb, text);
+}
+
+static void on_predecessor_exited(void *cookie, const char *predecessor)
+{
+    on_operator_command(cookie, MUSTER_VERB_PREDECESSOR, predecessor);
+}
+
+/* Without a ledger, the next daemon could not tell whether this one has left an action running. */
+static void watch_predecessor(struct daemon *d)
+{
+    const struct muster_config *c = &d->config->core;
+    if (c->local)
+        return;
+    d->exit_evidence = (struct muster_exit_evidence){.tell = on_predecessor_exited, .cookie = d};
+    muster_exit_evidence_open(&d->exit_evidence, &d->loop, d->config->state,
+                              c->hold_history ? d->incarnation : 0, c->lease_ttl);
 }
 
 static void on_host_closed(void *cookie)
@@ -255,6 +276,7 @@ static void close_all(struct daemon *d)
 {
     muster_admin_close(d->admin);
     muster_live_fifo_close(d->tell);
+    muster_exit_evidence_close(&d->exit_evidence, d->stopped);
     muster_live_reload_close(d->reload);
     muster_live_notify_close(d->notify);
     muster_live_log_stop_limiting(&d->log);
@@ -287,6 +309,7 @@ int muster_daemon_run(const struct muster_live_config *config, int log_fd)
         watch_signal(&d, &d.reopen, on_reopen, SIGUSR1);
         say(&d, MUSTER_LIVE_INFO, "starting", "musterd " MUSTER_VERSION);
         muster_live_host_start(d.host);
+        watch_predecessor(&d);
         const struct muster_live_fifo_sink sink = {on_operator_command, say, &d};
         d.tell = muster_live_fifo_open(&d.loop, config->state, &sink);
         muster_live_notify_ready(d.notify);

@@ -14,7 +14,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LOCK_NAME "program.lock"
 #define TEXT_MAX  (PATH_MAX + 128)
 #define HOOK_GRACE MUSTER_SECOND /* from TERM to KILL */
 #define KILL_TAKES (2 * MUSTER_MILLISECOND)
@@ -179,7 +178,7 @@ static void start_program(struct muster_live_duty *d, const struct muster_effect
     char lock[PATH_MAX];
     const bool has_terminal = d->config.has_terminal;
     assert(d->config.program && !d->guarded);
-    (void)snprintf(lock, sizeof lock, "%s/" LOCK_NAME, d->config.state);
+    (void)snprintf(lock, sizeof lock, "%s/" MUSTER_GUARD_LOCK_NAME, d->config.state);
     struct muster_guarded_options options = {
         .kind = MUSTER_GUARD_PROGRAM,
         .lock = lock,

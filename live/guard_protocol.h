@@ -14,6 +14,8 @@
 #define MUSTER_GUARD_NAME "muster-guard"
 #define MUSTER_GUARD_FD   3
 
+#define MUSTER_GUARD_LOCK_NAME "program.lock" /* LOCK, in the state directory */
+
 #define MUSTER_GUARD_ACTION_OPTION "--action"
 #define MUSTER_GUARD_HOOK_OPTION   "--hook"
 #define MUSTER_GUARD_PROBE_OPTION  "--probe"

@@ -69,6 +69,18 @@ static void fill_work(struct muster_live_history_line *line, const struct muster
     line->began_ns = r->time;
 }
 
+/* The note's text stays whole in `reason`, since a refused name may be of any length. */
+static void fill_command(struct muster_live_history_line *line, const struct muster_record *r,
+                         const char *outcome)
+{
+    const size_t name = strcspn(line->reason, " :");
+    copy_text(line->kind, sizeof line->kind, "command");
+    copy_text(line->result, sizeof line->result, outcome);
+    if (name < sizeof line->action)
+        memcpy(line->action, line->reason, name);
+    line->began_ns = r->time;
+}
+
 bool muster_live_history_note_line(const struct muster_record *r, const struct muster_words *words,
                                    uint64_t wall, struct muster_live_history_line *line)
 {
@@ -96,6 +108,15 @@ bool muster_live_history_note_line(const struct muster_record *r, const struct m
     case MUSTER_EVENT_NOTE + MUSTER_NOTE_WORK_ENDED:
         fill_work(line, r);
         return !r->work_ended.restated;
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_POLICY_STORED:
+        fill_command(line, r, "applied");
+        return true;
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_POLICY_REFUSED:
+        fill_command(line, r, "refused");
+        return true;
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_POLICY_UNCONFIRMED:
+        fill_command(line, r, "unknown");
+        return true;
     default:
         return false;
     }

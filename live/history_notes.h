@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns notes of a member into lines of the history for people: started and skipped actions,
- * changes of leader and of the fallback mode. The core itself writes the actions that have ended.
- */
+ * changes of leader and of the fallback mode, and commands to a policy. The core itself writes the
+ * actions that have ended. */
 #ifndef MUSTER_LIVE_HISTORY_NOTES_H
 #define MUSTER_LIVE_HISTORY_NOTES_H
 

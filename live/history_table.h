@@ -7,7 +7,8 @@
  *
  *   kind      `ended`: the terminal record of an intent, written by the core; `started`: replaced
  *             by the `ended` row of the same intent; `skipped`: ended_ns is when the block ends;
- *             `leader`; `mode`; `work`: the final result of the item whose ID is in `subject`.
+ *             `leader`; `mode`; `work`: the final result of the item whose ID is in `subject`;
+ *             `command`: the outcome of a request or message, whose name is in `action`.
  *             Only `ended` and `started` have an intent.
  *   id        grows in the order of writing; an intent's row moves to where it ended
  *   wall      ISO 8601 in UTC with milliseconds, for people only
@@ -37,7 +38,7 @@ struct muster_live_history_line {
     uint64_t intent; /* 0: none */
     uint64_t epoch, attempts;
     uint64_t began_ns, ended_ns;
-    char reason[256];
+    char reason[1400]; /* a command to a policy and the reason for its refusal fit */
 };
 
 /* Open or create the database. Null, with an explanation in `text`, if it is no SQLite database,

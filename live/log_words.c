@@ -65,6 +65,7 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_DRY_RUN_REFUSED:
     case MUSTER_NOTE_VOTER_INIT_REFUSED:
     case MUSTER_NOTE_POLICY_REFUSED:
+    case MUSTER_NOTE_POLICY_UNCONFIRMED:
         return MUSTER_LIVE_WARNING;
     case MUSTER_NOTE_LEADER_LOST:
         return is_planned(r->leader_lost.reason) ? MUSTER_LIVE_INFO : MUSTER_LIVE_WARNING;

@@ -34,6 +34,7 @@ live_sources = files(
   'disk.c',
   'disk_files.c',
   'duty_port.c',
+  'exit_evidence.c',
   'file_io.c',
   'guarded.c',
   'health/health_anomalies.c',

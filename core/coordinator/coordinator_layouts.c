@@ -102,7 +102,7 @@ static const struct muster_layout muster_redis_coordinator_layout =
                   KEPT(struct muster_redis_coordinator, life, bootstrap, found_is_ours, disk_is_new,
                        adopts, new_state, replicates_ledger, all_ledgers_epoch, sequence,
                        watch_until, published, next_tag, tag, poll_at, poll_sent, heartbeat_at),
-                  KEPT(struct muster_redis_coordinator, doubts_until, disk_fails),
+                  KEPT(struct muster_redis_coordinator, doubts_until, disk_fails, predecessor),
                   KEPT(struct muster_redis_coordinator, answered, store_lost, unpublished,
                        poll_again, whole_script, yielding, decision_sequence, decision_epoch, apply,
                        leader_text, leader_renews),
@@ -146,4 +146,29 @@ void muster_redis_state(void *self, struct muster_state *s)
     c->lease.place = c->place;
     muster_state_add(s, "redis", &muster_redis_coordinator_layout, c, 1);
     muster_state_add(s, "member", &muster_member_layout, c->member, c->place->count);
+}
+
+void muster_redis_describe(const void *self, struct muster_text *t)
+{
+    static const char *const lives[] = {"loading", "watching", "active",
+                                        "refused", "leaving",  "left"};
+    static const char *const leases[] = {"idle", "acquiring", "confirming", "leading"};
+    const struct muster_redis_coordinator *c = self;
+    muster_text_add(t, "life=");
+    muster_text_add(t, lives[c->life]);
+    muster_text_add(t, " lease=");
+    muster_text_add(t, leases[c->lease.state]);
+    muster_text_add(t, " epoch=");
+    muster_text_add_u64(t, c->lease.state >= MUSTER_LEASE_CONFIRMING ? c->lease.pair.epoch : 0);
+    muster_text_add(t, " promise=");
+    muster_text_add_u64(t, muster_lease_promise(&c->lease).epoch);
+    muster_text_add(t, " known=");
+    muster_text_add_u64(t, c->lease.known);
+    muster_text_add(t, " fit=");
+    muster_text_add(t, muster_lease_is_fit(&c->lease) ? "yes" : "no");
+    muster_text_add(t, " store=");
+    muster_text_add(t, c->store_lost ? "lost" : "answers");
+    muster_text_add(t, muster_pause_is_on(c->lease.pause) ? " recovery=paused" : " recovery=on");
+    muster_text_add(t, " ");
+    muster_bulk_describe(&c->bulk, t);
 }

@@ -10,5 +10,6 @@ extern const struct muster_layout muster_self_layout, muster_members_layout, mus
 
 /* For struct muster_coordinator_kind: of a struct muster_redis_coordinator. */
 void muster_redis_state(void *self, struct muster_state *s);
+void muster_redis_describe(const void *self, struct muster_text *t);
 
 #endif

@@ -14,6 +14,7 @@ core_sources += files(
   'newcomer.c',
   'operator_commands.c',
   'poll_reply.c',
+  'predecessor.c',
   'reconnect.c',
   'redis_coordinator.c',
   'redis_disk.c',

@@ -4,6 +4,7 @@
 
 #include "core/coordinator/neighbours.h"
 #include "core/coordinator/newcomer.h"
+#include "core/coordinator/predecessor.h"
 #include "core/coordinator/settings_exchange.h"
 #include "core/coordinator/twin.h"
 #include "core/flat.h"
@@ -145,6 +146,7 @@ void poll_reply_done(struct muster_redis_coordinator *c, muster_time now, struct
         learn_decision(c, &v, decision);
     if (c->replicates_ledger)
         muster_replication_polled(&c->replication, now, &c->lease, &v, out);
+    predecessor_polled(c, now, &v);
     try_bootstrap(c, &v, out);
     try_adopt(c);
     newcomer_check(c, now, &v, out);

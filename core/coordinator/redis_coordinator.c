@@ -9,6 +9,7 @@
 #include "core/coordinator/operator_commands.h"
 #include "core/coordinator/poll_pace.h"
 #include "core/coordinator/poll_reply.h"
+#include "core/coordinator/predecessor.h"
 #include "core/coordinator/redis_disk.h"
 #include "core/coordinator/redis_ledger.h"
 #include "core/coordinator/redis_rest.h"
@@ -241,10 +242,11 @@ static void heartbeat(struct muster_redis_coordinator *c, muster_time now,
 /* Poll as soon as R5's wait ends: this voter may be able to promise then. */
 static inline muster_time next_poll(const struct muster_redis_coordinator *c)
 {
-    if (muster_lease_waits_until(&c->lease, c->poll_at))
-        return c->poll_at;
+    const muster_time at = muster_time_min(c->poll_at, predecessor_poll_at(c));
+    if (muster_lease_waits_until(&c->lease, at))
+        return at;
     muster_time wait = muster_lease_wait_end(&c->lease);
-    return wait > c->poll_sent ? muster_time_min(c->poll_at, wait) : c->poll_at;
+    return wait > c->poll_sent ? muster_time_min(at, wait) : at;
 }
 
 /* Compare the time as well as the flag: a delayed input can arrive before the timer that sets the
@@ -377,9 +379,11 @@ static void handle(void *self, const struct muster_input *in, struct muster_effe
 static bool command(void *self, const struct muster_input *in, struct muster_effects *out)
 {
     struct muster_redis_coordinator *c = self;
-    if (in->command.verb != MUSTER_VERB_VOTER_INIT)
+    if (in->command.verb == MUSTER_VERB_PREDECESSOR)
+        predecessor_exited(c, in->data);
+    else if (in->command.verb != MUSTER_VERB_VOTER_INIT)
         return operator_command(c, in, out);
-    if (c->adopts)
+    else if (c->adopts)
         muster_voter_init_refuse(MUSTER_INIT_NEEDLESS, 0, c->lease.known, out);
     else if (c->life == MUSTER_LIFE_WATCHING || c->life == MUSTER_LIFE_ACTIVE)
         muster_voter_init_ask(&c->init, &c->lease, in->now, in->data, muster_redis_is_sure(c), out);
@@ -439,6 +443,7 @@ void muster_redis_standing(const void *self, muster_time now, struct muster_stan
     const struct muster_ledger_version *stored = &c->replication.stored;
     const bool lost = has_lost_store(c, now);
     const bool leads = muster_lease_leads(l, now) && !c->yielding;
+    const bool stores = leads || (l->since_0_8 && l->state == MUSTER_LEASE_LEADING);
     const bool lacks_state = !muster_lease_is_fit(l) && c->place->index < c->place->voters;
     *ret_standing = (struct muster_standing){
         .leads = leads,
@@ -449,7 +454,7 @@ void muster_redis_standing(const void *self, muster_time now, struct muster_stan
         .paused = muster_lease_is_paused(l),
         .knows_newest_ledger = leads && c->replication.knows_newest_in == l->pair.epoch,
         .lacks_holders = c->settings.lacks_holders,
-        .ledger_stored = leads && stored->epoch == l->pair.epoch ? stored->count : 0,
+        .ledger_stored = stores && stored->epoch == l->pair.epoch ? stored->count : 0,
         .frozen = lost && c->cfg->store_lost_freezes,
         .yielding = c->yielding,
         .question = c->stuck.question,
@@ -523,31 +528,6 @@ static bool decision(void *self, struct muster_agreement *ret_agreement)
     return true;
 }
 
-static void describe(const void *self, struct muster_text *t)
-{
-    static const char *const lives[] = {"loading", "watching", "active",
-                                        "refused", "leaving",  "left"};
-    static const char *const leases[] = {"idle", "acquiring", "confirming", "leading"};
-    const struct muster_redis_coordinator *c = self;
-    muster_text_add(t, "life=");
-    muster_text_add(t, lives[c->life]);
-    muster_text_add(t, " lease=");
-    muster_text_add(t, leases[c->lease.state]);
-    muster_text_add(t, " epoch=");
-    muster_text_add_u64(t, c->lease.state >= MUSTER_LEASE_CONFIRMING ? c->lease.pair.epoch : 0);
-    muster_text_add(t, " promise=");
-    muster_text_add_u64(t, muster_lease_promise(&c->lease).epoch);
-    muster_text_add(t, " known=");
-    muster_text_add_u64(t, c->lease.known);
-    muster_text_add(t, " fit=");
-    muster_text_add(t, muster_lease_is_fit(&c->lease) ? "yes" : "no");
-    muster_text_add(t, " store=");
-    muster_text_add(t, c->store_lost ? "lost" : "answers");
-    muster_text_add(t, muster_pause_is_on(c->lease.pause) ? " recovery=paused" : " recovery=on");
-    muster_text_add(t, " ");
-    muster_bulk_describe(&c->bulk, t);
-}
-
 static bool has_lease(const void *self)
 {
     const struct muster_redis_coordinator *c = self;
@@ -589,7 +569,7 @@ const struct muster_coordinator_kind muster_coordinator_redis = {
     .standing = standing,
     .member = member,
     .decision = decision,
-    .describe = describe,
+    .describe = muster_redis_describe,
     .state = muster_redis_state,
     .has_lease = has_lease,
     .leadership = known_leader,

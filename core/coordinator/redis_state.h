@@ -190,6 +190,7 @@ struct muster_redis_coordinator {
     uint64_t sequence;          /* of the own member record */
     muster_time watch_until;
     struct muster_twin twin;
+    uint64_t predecessor; /* lower half of a dead incarnation (predecessor.h); 0: none is known */
     struct muster_neighbours neighbours;
     bool published;
 

@@ -162,6 +162,10 @@ void muster_lease_step_down(struct muster_lease *l, muster_time now, enum muster
 void muster_lease_hand_over(struct muster_lease *l, muster_time now, enum muster_lost reason,
                             const char *successor, muster_dur release_after,
                             struct muster_effects *out);
+/* Replace the record that a poll has shown by a tombstone, unless this member campaigns or releases
+ * already. The caller has made sure that its writer is dead (coordinator/predecessor.h). */
+void muster_lease_release_predecessor(struct muster_lease *l, muster_time now,
+                                      const struct muster_lease_view *v);
 /* True if this member has no record in the store, and no script on its way. For the shutdown. */
 bool muster_lease_is_released(const struct muster_lease *l);
 /* When the actions of this member's last leadership have stopped; 0: it has not led. */

@@ -17,6 +17,16 @@ void lease_release_zombie(struct muster_lease *l, muster_time now,
     muster_put_note(out, MUSTER_NOTE_ZOMBIE_RELEASED, v->leader.pair.epoch, v->leader.pair.attempt);
 }
 
+void muster_lease_release_predecessor(struct muster_lease *l, muster_time now,
+                                      const struct muster_lease_view *v)
+{
+    assert(v->has_leader && !v->leader.released && !lease_wrote(l, &v->leader));
+    if (!muster_lease_is_released(l))
+        return;
+    lease_remember_record(l, v->leader_text);
+    lease_want_release(l, muster_time_max(now, l->record.release_from));
+}
+
 void lease_want_script(struct muster_lease *l, enum muster_lease_script script)
 {
     assert(!l->script.running);
@@ -132,6 +142,9 @@ void muster_lease_script_done(struct muster_lease *l, muster_time now, struct mu
             muster_put_note(out, MUSTER_NOTE_RELEASED, r.pair.epoch, r.pair.attempt);
             l->wake = true;
             l->leader.successor[0] = 0; /* if a store brings the record back, that was long ago */
+        } else if (valid && muster_text_equal(record, l->script.written)) {
+            muster_put_note(out, MUSTER_NOTE_PREDECESSOR_RELEASED, r.pair.epoch, r.pair.attempt);
+            l->wake = true;
         }
         lease_forget_record(l);
         break;

@@ -58,6 +58,7 @@ static inline struct muster_authority authority_with(const struct muster_node *n
                                      .as_0_4 = !n->since_0_5,
                                      .as_0_2 = !n->since_0_3,
                                      .as_0_1 = n->as_0_1,
+                                     .may_resume = s.leadership_lasts && !s.yielding,
                                      .held = s.ledger_stored,
                                      .epoch = s.epoch,
                                      .not_after = s.until};
@@ -230,6 +231,8 @@ static void shut_down(struct muster_node *n, struct muster_effects *out)
 static void command(struct muster_node *n, const struct muster_input *in,
                     struct muster_effects *out)
 {
+    if (in->command.verb == MUSTER_VERB_PREDECESSOR && !has_ledger(n))
+        return; /* only the ledger shows whether its actions have ended */
     if (in->command.verb == MUSTER_VERB_SHUTDOWN && !n->draining) {
         shut_down(n, out);
     } else if (in->command.verb == MUSTER_VERB_WORK && n->cfg.work_items > 0) {

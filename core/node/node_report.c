@@ -197,6 +197,7 @@ static void report_recovery(const struct muster_node *n, struct muster_node_repo
     r->dry_run = basic->intents.restrictions.dry_run ||
                  (basic->intents.restrictions.none_given && authority.unfit && !authority.forming);
     r->hands_orders_on = authority.leads && authority.holds;
+    report->policy.commands = basic->intents.inbox.received;
     r->mode = basic->fallback.mode;
     r->storm = basic->intents.blast.storm;
     r->action_count = basic->cfg->action_count;
@@ -243,6 +244,16 @@ void muster_node_report(const struct muster_node *n, muster_time now, struct mus
     muster_node_report_votes(n, view_of(n), now, &r->votes);
     report_recovery(n, r);
     report_policy(n, now, &r->policy);
+}
+
+void muster_report_policy_values(const struct muster_node_report *r,
+                                 struct muster_policy_values *ret_values)
+{
+    const char *names[MUSTER_MEMBERS_MAX];
+    for (uint32_t i = 0; i < r->member_count; i++)
+        names[i] = r->members[i].name;
+    const struct muster_place place = {.count = r->member_count, .names = names};
+    (void)muster_policy_decode(r->policy.policy, &place, r->policy.state.text, ret_values);
 }
 
 const struct muster_member_report *muster_report_member(const struct muster_node_report *r,

@@ -57,6 +57,7 @@ struct muster_policy_report {
     bool knows_state; /* false: it has none, or this member has no vote and so no ledger */
     struct muster_policy_state state; /* in the newest ledger that this member has */
     muster_time now;                  /* on the policy's clock */
+    uint64_t commands;                /* the `number` of the newest request or message */
 };
 
 struct muster_node_report {
@@ -84,6 +85,10 @@ struct muster_node_report {
 /* Fill *r. Call it after START and between two inputs. now: not before the last input. The member
  * stays as it is. */
 void muster_node_report(const struct muster_node *n, muster_time now, struct muster_node_report *r);
+
+/* Decode the policy's state. The report must have a policy. */
+void muster_report_policy_values(const struct muster_node_report *r,
+                                 struct muster_policy_values *ret_values);
 
 /* The member with this name; null if there is none. */
 const struct muster_member_report *muster_report_member(const struct muster_node_report *r,

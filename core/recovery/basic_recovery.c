@@ -33,6 +33,7 @@ void muster_basic_recovery_use_policy(struct muster_basic_recovery *r,
     r->intents.policy = muster_deciding_policy(cfg);
     r->intents.policy_settings = cfg->policy_settings;
     r->intents.labels = cfg->labels;
+    r->intents.handover_wait = cfg->renew_every;
 }
 
 bool muster_basic_recovery_poll(void *self, muster_time now)
@@ -170,13 +171,16 @@ static bool is_free(struct muster_basic_recovery *r, const struct muster_turn *t
 void muster_basic_recovery_look_again(struct muster_basic_recovery *r, const struct muster_turn *t)
 {
     bool any = false;
-    if (!muster_policy_inbox_is_empty(&r->intents.inbox))
-        muster_policy_advance_commands(&r->intents, t);
+    if (!muster_policy_inbox_is_empty(&r->intents.inbox) &&
+        muster_policy_advance_commands(&r->intents, t))
+        r->next_poll = muster_time_add(t->now, 1);
     if (t->authority->as_0_1) /* it waited for the next poll, and its recordings must replay */
         return;
     /* A new leader has its epoch, and the ledger, while it still seals its targets. */
     const bool leads = t->authority->leads || (t->authority->epoch > 0 && !t->authority->as_0_2);
     r->again_at = muster_intents_tell_free(&r->intents, t->now, leads);
+    if (r->intents.inbox.awaited_until != 0)
+        r->again_at = muster_time_min(r->again_at, r->intents.inbox.awaited_until);
     if (!r->is_blocked || r->looks_again)
         return;
     for (uint32_t i = 0; i < MUSTER_ACTION_SAFE_MODE; i++)
@@ -322,6 +326,7 @@ void muster_basic_recovery_ended(void *self, struct muster_turn *t, const struct
 void muster_basic_recovery_lost(void *self, struct muster_turn *t)
 {
     struct muster_basic_recovery *r = self;
+    muster_policy_end_commands(&r->intents, t);
     muster_intents_lost(&r->intents, t);
 }
 

@@ -378,7 +378,6 @@ bool muster_intents_look(struct muster_intents *intents, struct muster_turn *t,
 void muster_intents_lost(struct muster_intents *intents, struct muster_turn *t)
 {
     struct muster_end end;
-    intents->inbox.version = 0;
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++) {
         struct muster_run *run = &intents->run[i];
         if (!is_cluster(intents, run))

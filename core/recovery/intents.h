@@ -111,11 +111,24 @@ struct muster_assumed_runs {
 #define MUSTER_COMMAND_LINE_MAX                                                                    \
     (MUSTER_NAME_MAX + 1 + MUSTER_NODE_NAME_MAX + 1 + MUSTER_COMMAND_TEXT_MAX)
 
+#define MUSTER_COMMANDS_WAITING_MAX 32
+
 /* The commands to a policy that are not finished (policy_commands.h). */
 struct muster_policy_inbox {
-    uint64_t verb; /* of the one that waits for a decision; 0: none does */
+    /* The current command. It waits for a decision, and then for the ledger. */
+    uint64_t verb; /* 0: none waits for a decision */
     char line[MUSTER_COMMAND_LINE_MAX + 1];
-    uint64_t epoch, version; /* of the ledger that accepted ones wait for; version 0: none do */
+    uint64_t number;           /* for its notes */
+    bool is_due;               /* a decision has been asked for */
+    uint64_t epoch, version;   /* of the ledger that it waits for; version 0: it does not */
+    muster_time awaited_until; /* a handover waits for that ledger until then; 0: it does not */
+
+    uint64_t received; /* the number of the newest command: 1, 2, … in each incarnation */
+    uint32_t queued;
+    struct muster_queued_command {
+        uint64_t verb, number;
+        char line[MUSTER_COMMAND_LINE_MAX + 1];
+    } queue[MUSTER_COMMANDS_WAITING_MAX - 1]; /* behind the current one, oldest first */
 };
 
 /* Part of its orchestrator's block. Queries and tests read the fields; only intents write them, but
@@ -128,6 +141,7 @@ struct muster_intents {
     const struct muster_policy *policy; /* null: the built-in thresholds decide */
     const void *policy_settings;
     const struct muster_labels *labels; /* may be null */
+    muster_dur handover_wait;           /* at most, for an accepted command to be stored */
 
     uint64_t next_intent;
     bool news;      /* the ledger must be written anew */
@@ -263,10 +277,11 @@ struct muster_recent_runs muster_intents_recent(const struct muster_intents *int
 /* The epoch of an enter_safe_mode of the cluster that is under way and has not succeeded yet; 0:
  * there is none. */
 uint64_t muster_intents_enters_safe_mode(const struct muster_intents *intents);
-/* True if no action is running or waiting. Verification does not count. */
+/* True if no action is running or waiting, and no accepted command is awaited. Verification does
+ * not count. */
 bool muster_intents_drained(const struct muster_intents *intents);
-/* True if no cluster action is at its target. A handover does not wait for one that is prepared or
- * waits for its next attempt. */
+/* True if no cluster action is at its target, and no accepted command is awaited. A handover does
+ * not wait for an action that is prepared or waits for its next attempt. */
 bool muster_intents_idle(const struct muster_intents *intents);
 
 /* True if no intent is under way: then time alone changes nothing. Remembers that until the next

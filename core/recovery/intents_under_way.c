@@ -25,7 +25,7 @@ static bool has_free_place(const struct muster_intents *intents)
 
 bool muster_intents_drained(const struct muster_intents *intents)
 {
-    return count_running(intents) == 0;
+    return count_running(intents) == 0 && intents->inbox.awaited_until == 0;
 }
 
 uint64_t muster_intents_runs(const struct muster_intents *intents, uint32_t action,
@@ -55,7 +55,7 @@ bool muster_intents_idle(const struct muster_intents *intents)
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
         if (is_cluster(intents, &intents->run[i]) && intents->run[i].state == MUSTER_RUN_RUNNING)
             return false;
-    return true;
+    return intents->inbox.awaited_until == 0;
 }
 
 uint64_t muster_intents_enters_safe_mode(const struct muster_intents *intents)

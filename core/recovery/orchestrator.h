@@ -37,6 +37,7 @@ struct muster_authority {
     bool as_0_4;        /* decide as version 0.4.0 did (MUSTER_START_0_5) */
     bool as_0_6;        /* likewise for 0.6.0 (MUSTER_START_0_7) */
     bool as_0_7;        /* likewise for 0.7.0 (MUSTER_START_0_8) */
+    bool may_resume;    /* it keeps its lease: `leads` is false only for a stall or a takeover */
     uint64_t held;      /* the newest stored version of those written in this epoch */
     uint64_t epoch;
     muster_time not_after; /* lease clock; no cluster action starts at or after it */

@@ -101,50 +101,83 @@ bool muster_policy_reserves(const struct muster_policy *p, struct muster_bytes a
 
 /* ---- the inbox ---- */
 
-static void note_refusal(const struct muster_turn *t, const char *line, const char *why,
-                         bool by_policy)
+#define NOT_LEADER "this member is not the acting leader"
+
+static void note_refusal(const struct muster_turn *t, const char *line, uint64_t number,
+                         const char *why, bool by_policy)
 {
     char room[MUSTER_COMMAND_LINE_MAX + sizeof ": " + REFUSAL_MAX];
     struct muster_text text = muster_text_in(room, sizeof room);
     muster_text_add(&text, line);
     muster_text_add(&text, ": ");
     muster_text_add(&text, why);
-    muster_put_note_text(t->out, MUSTER_NOTE_POLICY_REFUSED, room, by_policy);
+    muster_put_note_text(t->out, MUSTER_NOTE_POLICY_REFUSED, room, by_policy, number);
 }
 
 /* Why no decision will come; null if one will. */
 static const char *find_obstacle(const struct muster_intents *intents, const struct muster_turn *t)
 {
-    if (!t->authority->leads)
-        return "this member is not the acting leader";
+    const struct muster_authority *a = t->authority;
+    if (!a->leads && (a->as_0_7 || !a->may_resume))
+        return NOT_LEADER;
     if (!intents->policy)
         return "the config has no policy that decides";
-    if (t->authority->draining)
+    if (a->draining)
         return "this member is shutting down";
     return intents->cfg->enabled ? NULL : "the config has `enabled: false`";
+}
+
+static const char *find_no_space(const struct muster_policy_inbox *inbox, bool as_0_7)
+{
+    _Static_assert(MUSTER_COMMANDS_WAITING_MAX == 32, "the refusal states the limit");
+    if (as_0_7)
+        return inbox->verb != 0 ? "another command is being decided; try again" : NULL;
+    return inbox->queued == MUSTER_COMMANDS_WAITING_MAX - 1 ? "32 commands wait; try again" : NULL;
+}
+
+static void make_oldest_current(struct muster_policy_inbox *inbox)
+{
+    assert(inbox->verb == 0 && inbox->queued > 0);
+    inbox->verb = inbox->queue[0].verb;
+    inbox->number = inbox->queue[0].number;
+    memcpy(inbox->line, inbox->queue[0].line, sizeof inbox->line);
+    memmove(inbox->queue, inbox->queue + 1, --inbox->queued * sizeof *inbox->queue);
+    memset(&inbox->queue[inbox->queued], 0, sizeof *inbox->queue);
+}
+
+/* True once each time that the current command can be decided. */
+static bool ask_for_decision(struct muster_policy_inbox *inbox, const struct muster_authority *a)
+{
+    const bool was_due = inbox->is_due;
+    if (inbox->queued > 0 && inbox->verb == 0 && (inbox->version == 0 || a->as_0_7))
+        make_oldest_current(inbox);
+    inbox->is_due = inbox->verb != 0 && a->leads;
+    return inbox->is_due && !was_due;
 }
 
 bool muster_policy_take_command(struct muster_intents *intents, const struct muster_turn *t,
                                 uint64_t verb, struct muster_bytes text)
 {
-    char line[sizeof intents->inbox.line] = "", invalid[REFUSAL_MAX];
-    struct muster_text copy = muster_text_in(line, sizeof line);
+    struct muster_policy_inbox *inbox = &intents->inbox;
+    inbox->received += !t->authority->as_0_7;
+    struct muster_queued_command taken = {.verb = verb, .number = inbox->received};
+    char invalid[REFUSAL_MAX];
+    struct muster_text copy = muster_text_in(taken.line, sizeof taken.line);
     struct muster_text why = muster_text_in(invalid, sizeof invalid);
     struct muster_policy_command command;
     muster_text_add_bytes(&copy, text);
     const char *refusal = muster_text_is_cut(&copy) ? "it is too long" : find_obstacle(intents, t);
-    if (!refusal &&
-        !muster_policy_parse_command(intents->policy, intents->place, verb, line, &command, &why))
+    if (!refusal && !muster_policy_parse_command(intents->policy, intents->place, verb, taken.line,
+                                                 &command, &why))
         refusal = invalid;
-    if (!refusal && intents->inbox.verb != 0)
-        refusal = "another command is being decided; try again";
+    if (!refusal)
+        refusal = find_no_space(inbox, t->authority->as_0_7);
     if (refusal) {
-        note_refusal(t, line, refusal, false);
+        note_refusal(t, taken.line, taken.number, refusal, false);
         return false;
     }
-    intents->inbox.verb = verb;
-    memcpy(intents->inbox.line, line, sizeof line);
-    return true;
+    inbox->queue[inbox->queued++] = taken;
+    return ask_for_decision(inbox, t->authority);
 }
 
 bool muster_policy_waiting_command(const struct muster_intents *intents,
@@ -157,38 +190,77 @@ bool muster_policy_waiting_command(const struct muster_intents *intents,
                                        ret_command, &unused);
 }
 
-static void remove_command(struct muster_policy_inbox *inbox)
+static void mark_decided(struct muster_policy_inbox *inbox)
 {
     assert(inbox->verb != 0);
     inbox->verb = 0;
-    memset(inbox->line, 0, sizeof inbox->line);
+    inbox->is_due = false;
 }
 
 void muster_policy_accept_command(struct muster_intents *intents, const struct muster_turn *t)
 {
-    muster_put_note_text(t->out, MUSTER_NOTE_POLICY_ACCEPTED, intents->inbox.line, 0);
-    remove_command(&intents->inbox);
-    intents->inbox.epoch = t->authority->epoch;
-    intents->inbox.version = NEXT_LEDGER_VERSION;
+    struct muster_policy_inbox *inbox = &intents->inbox;
+    muster_put_note_text(t->out, MUSTER_NOTE_POLICY_ACCEPTED, inbox->line, inbox->number);
+    mark_decided(inbox);
+    inbox->epoch = t->authority->epoch;
+    inbox->version = NEXT_LEDGER_VERSION;
+    if (!t->authority->as_0_7)
+        inbox->awaited_until = muster_time_add(t->now, intents->handover_wait);
     intents->news = true; /* even an unchanged state may not be stored yet */
 }
 
 void muster_policy_refuse_command(struct muster_intents *intents, const struct muster_turn *t,
                                   const char *why, bool by_policy)
 {
-    note_refusal(t, intents->inbox.line, why, by_policy);
-    remove_command(&intents->inbox);
+    note_refusal(t, intents->inbox.line, intents->inbox.number, why, by_policy);
+    mark_decided(&intents->inbox);
 }
 
-void muster_policy_advance_commands(struct muster_intents *intents, const struct muster_turn *t)
+static void refuse_undecided(struct muster_intents *intents, const struct muster_turn *t,
+                             const char *why)
 {
     struct muster_policy_inbox *inbox = &intents->inbox;
-    const struct muster_authority *a = t->authority;
+    if (inbox->verb != 0)
+        muster_policy_refuse_command(intents, t, why, false);
+    for (uint32_t i = 0; i < inbox->queued; i++)
+        note_refusal(t, inbox->queue[i].line, inbox->queue[i].number, why, false);
+    memset(inbox->queue, 0, inbox->queued * sizeof *inbox->queue);
+    inbox->queued = 0;
+}
+
+static void end_accepted(struct muster_policy_inbox *inbox, const struct muster_turn *t,
+                         enum muster_note outcome)
+{
+    const bool is_old = t->authority->as_0_7;
+    inbox->version = inbox->awaited_until = 0;
+    if (!is_old || outcome == MUSTER_NOTE_POLICY_STORED)
+        muster_put_note_text(t->out, outcome, is_old ? NULL : inbox->line, inbox->number);
+}
+
+/* During a handover or after a stall the epoch reads as 0, but `held` is still of that epoch. */
+static bool is_stored(const struct muster_policy_inbox *inbox, const struct muster_authority *a)
+{
+    return inbox->version != 0 && (a->epoch == inbox->epoch || (a->epoch == 0 && !a->as_0_7)) &&
+           (!a->holds || a->held >= inbox->version);
+}
+
+bool muster_policy_advance_commands(struct muster_intents *intents, const struct muster_turn *t)
+{
+    struct muster_policy_inbox *inbox = &intents->inbox;
     const char *obstacle = find_obstacle(intents, t);
-    if (inbox->verb != 0 && obstacle)
-        muster_policy_refuse_command(intents, t, obstacle, false);
-    if (inbox->version == 0 || inbox->epoch != a->epoch || (a->holds && a->held < inbox->version))
-        return;
-    inbox->version = 0;
-    muster_put_note(t->out, MUSTER_NOTE_POLICY_STORED, 0);
+    if (obstacle)
+        refuse_undecided(intents, t, obstacle);
+    if (is_stored(inbox, t->authority))
+        end_accepted(inbox, t, MUSTER_NOTE_POLICY_STORED);
+    if (t->now >= inbox->awaited_until)
+        inbox->awaited_until = 0;
+    return !t->authority->as_0_7 && ask_for_decision(inbox, t->authority);
+}
+
+void muster_policy_end_commands(struct muster_intents *intents, const struct muster_turn *t)
+{
+    if (intents->inbox.version != 0)
+        end_accepted(&intents->inbox, t, MUSTER_NOTE_POLICY_UNCONFIRMED);
+    if (!t->authority->as_0_7)
+        refuse_undecided(intents, t, NOT_LEADER);
 }

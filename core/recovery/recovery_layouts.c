@@ -66,14 +66,21 @@ static const struct muster_layout muster_recent_runs_layout =
 static const struct muster_layout muster_policy_state_layout =
     MUSTER_LAYOUT(struct muster_policy_state, KEPT(struct muster_policy_state, is_lost, text));
 
+static const struct muster_layout muster_queued_command_layout =
+    MUSTER_LAYOUT(struct muster_queued_command,
+                  KEPT(struct muster_queued_command, verb, number, line));
+
 static const struct muster_layout muster_policy_inbox_layout =
     MUSTER_LAYOUT(struct muster_policy_inbox,
-                  KEPT(struct muster_policy_inbox, verb, line, epoch, version));
+                  KEPT(struct muster_policy_inbox, verb, line, epoch, version),
+                  KEPT(struct muster_policy_inbox, number, is_due, awaited_until, received),
+                  INDEX(struct muster_policy_inbox, queued, MUSTER_COMMANDS_WAITING_MAX - 1),
+                  PART(struct muster_policy_inbox, queue, muster_queued_command_layout));
 
 static const struct muster_layout muster_intents_layout =
     MUSTER_LAYOUT(struct muster_intents,
                   LEFT_OUT(struct muster_intents, cfg, place, options, is_empty),
-                  LEFT_OUT(struct muster_intents, policy, policy_settings, labels),
+                  LEFT_OUT(struct muster_intents, policy, policy_settings, labels, handover_wait),
                   KEPT(struct muster_intents, next_intent, news, withdrawn, unstored_epoch,
                        unstored, local_version, cooling, counts),
                   PART(struct muster_intents, restrictions, muster_restrictions_layout),

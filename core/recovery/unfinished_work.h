@@ -18,4 +18,16 @@ static inline bool muster_unfinished_covers(const char *item, const struct muste
     return item[length] == 0 && value != 0;
 }
 
+/* Whether any of the items, which end with null, covers a field of a struct. fields may be null. */
+static inline bool muster_unfinished_covers_any(const char *const *items,
+                                                const struct muster_field *fields,
+                                                const void *values)
+{
+    for (const struct muster_field *f = fields; f && f->key; f++)
+        for (const char *const *item = items; *item; item++)
+            if (muster_unfinished_covers(*item, f, muster_field_get(f, values)))
+                return true;
+    return false;
+}
+
 #endif

@@ -81,6 +81,12 @@ groups:
         annotations:
           summary: "The recovery policy of {{ $labels.job }} makes invalid decisions"
           runbook_url: docs/monitoring.md#musterpolicyfaulty
+      - alert: MusterPolicyStuck
+        expr: max by (job, member) (muster_policy_unfinished_seconds) > 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The recovery policy of {{ $labels.job }} does not finish its work"
+          runbook_url: docs/monitoring.md#musterpolicystuck
       - alert: MusterUnhealthy
         expr: >-
           muster_health_score <= 0.6

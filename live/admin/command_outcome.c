@@ -24,8 +24,8 @@ struct note {
 
 void admin_command_end(struct admin_command *c, enum admin_outcome outcome, const char *format, ...)
 {
-    static const char *const words[] = {"done", "pending", "refused", "failed"};
-    static const unsigned statuses[] = {200, 202, 409, 502};
+    static const char *const words[] = {"done", "pending", "refused", "failed", "unknown"};
+    static const unsigned statuses[] = {200, 202, 409, 502, 502};
     char message[ADMIN_MESSAGE_MAX];
     struct admin_request *r = c->request;
     va_list arguments;
@@ -85,30 +85,33 @@ static void follow_trigger(struct admin_command *c, const struct note *n)
                           n->text);
     } else if (n->kind == MUSTER_NOTE_ACTION_ENDED && r->action_ended.intent == c->intent) {
         const uint64_t result = r->action_ended.result;
-        admin_command_end(c, result == MUSTER_RESULT_SUCCESS ? ADMIN_DONE : ADMIN_FAILED,
-                          "%s has ended: %s", c->request->subject, muster_result_text(result));
+        const enum admin_outcome outcome = result == MUSTER_RESULT_SUCCESS   ? ADMIN_DONE
+                                           : result == MUSTER_RESULT_UNKNOWN ? ADMIN_UNKNOWN
+                                                                             : ADMIN_FAILED;
+        admin_command_end(c, outcome, "%s has ended: %s", c->request->subject,
+                          muster_result_text(result));
     }
 }
 
 static void follow_policy_command(struct admin_command *c, const struct note *n)
 {
-    const bool is_accepted = c->awaits_voters;
+    const struct muster_record *r = n->record;
     if (!c->awaited)
         c->awaited = "the policy has not decided yet";
-    if (n->kind == MUSTER_NOTE_POLICY_REFUSED && !is_accepted && !n->is_other) {
+    if (n->kind == MUSTER_NOTE_POLICY_REFUSED && r->policy_refused.number == c->number) {
         if (c->report->lease_until == 0 && c->report->leader[0])
             refuse_for_leadership(c, n, MUSTER_REFUSAL_NOT_LEADER);
         else
             admin_command_end(c, ADMIN_REFUSED, "%s", n->text);
-    } else if (n->kind == MUSTER_NOTE_POLICY_ACCEPTED) {
-        c->awaits_voters = true;
+    } else if (n->kind == MUSTER_NOTE_POLICY_ACCEPTED && r->policy_accepted.number == c->number) {
         c->awaited = "the policy has accepted it, and its state is not stored yet";
-    } else if (n->kind == MUSTER_NOTE_POLICY_STORED && is_accepted) {
+    } else if (n->kind == MUSTER_NOTE_POLICY_STORED && r->policy_stored.number == c->number) {
         admin_command_end(c, ADMIN_DONE, "the policy has accepted '%s'", c->request->text);
-    } else if (n->kind == MUSTER_NOTE_LEADER_LOST && is_accepted) {
-        admin_command_end(c, ADMIN_FAILED,
+    } else if (n->kind == MUSTER_NOTE_POLICY_UNCONFIRMED &&
+               r->policy_unconfirmed.number == c->number) {
+        admin_command_end(c, ADMIN_UNKNOWN,
                           "the policy accepted it, but the leadership ended before its state was "
-                          "known to be stored; see the status of the next leader");
+                          "known to be stored; see the status of the next leader before you retry");
     }
 }
 
@@ -178,7 +181,7 @@ static void follow_pause(struct admin_command *c, const struct note *n)
         refuse_for_leadership(c, n, r->pause_refused.reason);
     else if (n->kind == MUSTER_NOTE_PAUSE_REFUSED &&
              r->pause_refused.reason == MUSTER_REFUSAL_ENDED)
-        admin_command_end(c, ADMIN_FAILED,
+        admin_command_end(c, ADMIN_UNKNOWN,
                           "the leadership ended before a majority was known to have stored it; "
                           "ask the next leader");
 }
@@ -222,7 +225,7 @@ static void follow_orders(struct admin_command *c, const struct note *n)
     } else if (n->kind == MUSTER_NOTE_ORDERS_HELD) {
         c->awaits_voters = false;
     } else if (n->kind == MUSTER_NOTE_LEADER_LOST && c->awaits_voters) {
-        admin_command_end(c, ADMIN_FAILED,
+        admin_command_end(c, ADMIN_UNKNOWN,
                           "it applies here, but the leadership ended before the voters had stored "
                           "it; tell the next leader");
     }
@@ -304,6 +307,18 @@ static void check_phase(struct admin_command *c)
     (void)find_subject(c, "phase", names);
 }
 
+/* The core gets one line, in which a text could pass for a member, or a member for a text. */
+static void check_message(struct admin_command *c)
+{
+    const struct muster_policy *p = c->report->policy.policy;
+    const struct admin_request *r = c->request;
+    for (const struct muster_policy_message *m = p ? p->messages : NULL; m && m->name; m++)
+        if (strcmp(m->name, r->subject) == 0 && m->has_member != r->names_member)
+            admin_command_end(c, ADMIN_REFUSED, "%s: %s", m->name,
+                              m->has_member ? "it needs a member, in the field 'member'"
+                                            : "it takes no member");
+}
+
 /* Choose the healthiest other voter. A member that does not lead gets its refusal from the core. */
 static void choose_successor(struct admin_command *c)
 {
@@ -329,12 +344,15 @@ uint64_t admin_command_begin(struct admin_command *c, struct admin_request *requ
     const enum admin_route route = request->route;
     assert(commands[route].verb != 0);
     *c = (struct admin_command){request, report, muster_time_add(report->now, request->wait)};
+    c->number = report->policy.commands + 1;
     c->warning = muster_live_reason_warning(commands[route].verb, request->text);
     if (commands[route].needs_enhanced && !report->recovery.is_enhanced &&
         (route != ADMIN_ANOMALY || !report->policy.policy))
         admin_command_end(c, ADMIN_REFUSED, "this command needs 'orchestrator: enhanced'");
     else if (route == ADMIN_TRIGGER)
         check_action(c);
+    else if (route == ADMIN_TELL)
+        check_message(c);
     else if (route == ADMIN_PHASE)
         check_phase(c);
     else if (route == ADMIN_SWITCHOVER && !request->subject[0])

@@ -6,6 +6,7 @@
  *   202 pending  the member has taken it, and the client's time to wait is over
  *   409 refused  nothing has changed
  *   502 failed   the member has begun it, and it did not end well
+ *   502 unknown  it may have had its effect, and this member will never know
  *
  * The request has a status as soon as the command needs no more following. */
 #ifndef MUSTER_LIVE_ADMIN_COMMAND_OUTCOME_H
@@ -15,7 +16,7 @@
 #include "live/admin/admin_request.h"
 #include "trace/record.h"
 
-enum admin_outcome { ADMIN_DONE, ADMIN_PENDING, ADMIN_REFUSED, ADMIN_FAILED };
+enum admin_outcome { ADMIN_DONE, ADMIN_PENDING, ADMIN_REFUSED, ADMIN_FAILED, ADMIN_UNKNOWN };
 
 struct admin_command {
     struct admin_request *request;           /* null: a free place */
@@ -27,7 +28,8 @@ struct admin_command {
     uint32_t action;     /* trigger */
     uint64_t intent;     /* trigger, claim */
     uint64_t epoch;      /* switchover: of the leadership that has ended; 0: it lasts */
-    bool awaits_disk, awaits_voters; /* phase, dry run, request, tell */
+    uint64_t number;     /* request, tell: in the notes about it */
+    bool awaits_disk, awaits_voters; /* phase, dry run */
     const char *warning;             /* is added to the message; may be null */
 };
 

@@ -132,6 +132,7 @@ static void add_field(struct admin_request *r, struct muster_text *t, const stru
         admin_request_fail(r, 400, "invalid", "'%s' is missing: %s", f->name, expected[f->type]);
     if (is_missing && !f->otherwise)
         return;
+    r->names_member |= f->type == A_NODE;
     muster_text_add(t, t->length > 0 ? " " : "");
     muster_text_add(t, f->prefix);
     if (is_missing)

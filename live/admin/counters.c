@@ -3,6 +3,7 @@
 #include "live/admin/counters.h"
 
 #include "core/flat.h"
+#include "core/recovery/unfinished_work.h"
 
 const uint32_t admin_bucket_bounds_ms[ADMIN_HISTOGRAMS][ADMIN_BUCKETS] = {
     [ADMIN_RECOVERY_TIME] = {1000, 5000, 10000, 30000, 60000, 120000, 300000},
@@ -280,11 +281,29 @@ static void follow_leader(struct admin_counters *c, const struct muster_node_rep
     c->leaderless_since = 0;
 }
 
+static void follow_unfinished_work(struct admin_counters *c, const struct muster_node_report *r)
+{
+    const struct muster_policy *p = r->policy.policy;
+    struct muster_policy_values values;
+    if (!p || !p->unfinished || strcmp(c->policy_state.text, r->policy.state.text) == 0)
+        return;
+    c->policy_state = r->policy.state;
+    muster_report_policy_values(r, &values);
+    for (uint32_t i = 0; i <= r->member_count; i++) {
+        if (!muster_unfinished_covers_any(p->unfinished, i == 0 ? p->state : p->member_state,
+                                          i == 0 ? values.cluster : values.member[i - 1]))
+            c->unfinished_since[i] = 0;
+        else if (c->unfinished_since[i] == 0)
+            c->unfinished_since[i] = r->now;
+    }
+}
+
 void admin_count_changes(struct admin_counters *c, const struct muster_node_report *r)
 {
     const enum muster_circuit_state state = r->health.circuit;
     c->renew_every = r->renew_every;
     follow_leader(c, r);
+    follow_unfinished_work(c, r);
     c->circuit_trips += state == MUSTER_CIRCUIT_OPEN && c->circuit_state != MUSTER_CIRCUIT_OPEN;
     c->circuit_state = state == MUSTER_CIRCUIT_UNKNOWN ? c->circuit_state : state;
     follow_circuit(&c->circuit, state);

@@ -81,6 +81,11 @@ struct admin_counters {
     struct muster_agreement applied;
     muster_time applied_at;
 
+    /* Since when this daemon has seen the policy's state hold unfinished work without a break: of
+     * the cluster, then of each member. 0: it holds none. */
+    muster_time unfinished_since[1 + MUSTER_MEMBERS_MAX];
+    struct muster_policy_state policy_state; /* that these were last derived from */
+
     /* What later records are measured against. */
     muster_dur renew_every;
     muster_time renewed_until; /* 0: this leadership has had no renewal */

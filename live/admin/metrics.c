@@ -106,6 +106,33 @@ static void write_recovery(struct exposition *e, const struct admin_snapshot *s)
     }
 }
 
+static void write_health_numbers(struct exposition *e, const struct muster_node_report *r)
+{
+    const struct muster_policy_number *read = r->policy.policy ? r->policy.policy->numbers : NULL;
+    exposition_family(e, "muster_health_number", "gauge",
+                      "The health numbers that the policy reads, where they are known.");
+    for (const struct muster_member_report *m = r->members; m < r->members + r->member_count; m++)
+        for (uint32_t i = 0; read && read[i].name; i++)
+            if (m->is_fresh && m->numbers[i].known)
+                exposition_sample(e, LABELS("member", m->name, "name", read[i].name),
+                                  (double)m->numbers[i].value);
+}
+
+/* A member without Redis would go on reporting work that the others have finished. */
+static void write_unfinished_work(struct exposition *e, const struct admin_snapshot *s)
+{
+    const struct muster_node_report *r = &s->report;
+    exposition_family(e, "muster_policy_unfinished_seconds", "gauge",
+                      "The age of the policy's unfinished work for a member, or for the cluster.");
+    if (!r->policy.knows_state || !r->policy.policy->unfinished || r->is_stale)
+        return;
+    for (uint32_t i = 0; i <= r->member_count; i++) {
+        const muster_time since = s->counters.unfinished_since[i];
+        exposition_sample(e, LABELS("member", i == 0 ? "" : r->members[i - 1].name),
+                          since == 0 ? 0 : exposition_seconds(r->now - since));
+    }
+}
+
 static void write_work(struct exposition *e, const struct admin_counters *c)
 {
     exposition_family(e, "muster_work_results_total", "counter",
@@ -164,6 +191,8 @@ char *admin_metrics_text(const struct admin_snapshot *s, const struct admin_http
     write_leadership(&e, s);
     write_members(&e, s);
     write_recovery(&e, s);
+    write_health_numbers(&e, &s->report);
+    write_unfinished_work(&e, s);
     write_work(&e, &s->counters);
     write_events(&e, &s->counters);
     write_server(&e, http);

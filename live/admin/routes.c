@@ -115,7 +115,7 @@ static uint64_t read_number(struct admin_request *r, const char *key, const char
 static void read_kind(struct admin_request *r, const char *value)
 {
     static const char *const kinds[] = {"started", "ended", "skipped", "leader",
-                                        "mode",    "work",  NULL};
+                                        "mode",    "work",  "command", NULL};
     char hint[MUSTER_SUGGEST_TEXT_MAX];
     for (size_t i = 0; kinds[i]; i++) {
         if (strcmp(kinds[i], value) == 0) {

@@ -163,17 +163,14 @@ static json_t *policy_fields(const struct muster_field *fields, const void *valu
 static json_t *policy_state(const struct muster_node_report *r)
 {
     const struct muster_policy_report *p = &r->policy;
-    const char *names[MUSTER_MEMBERS_MAX];
     struct muster_policy_values values;
-    for (uint32_t i = 0; i < r->member_count; i++)
-        names[i] = r->members[i].name;
-    const struct muster_place place = {.count = r->member_count, .names = names};
-    (void)muster_policy_decode(p->policy, &place, p->state.text, &values);
+    muster_report_policy_values(r, &values);
     json_t *answer = json_object(), *by_member = json_object();
     put(answer, "lost", json_boolean(p->state.is_lost));
     put(answer, "cluster", policy_fields(p->policy->state, values.cluster, p->now));
     for (uint32_t i = 0; i < r->member_count && p->policy->member_state; i++)
-        put(by_member, names[i], policy_fields(p->policy->member_state, values.member[i], p->now));
+        put(by_member, r->members[i].name,
+            policy_fields(p->policy->member_state, values.member[i], p->now));
     put(answer, "members", by_member);
     return answer;
 }
@@ -184,6 +181,14 @@ static json_t *policy_numbers(const struct muster_policy *p, const struct muster
     json_t *answer = json_object();
     for (uint32_t i = 0; p->numbers[i].name; i++)
         put(answer, p->numbers[i].name, admin_json_count(m->numbers[i].value, m->numbers[i].known));
+    return answer;
+}
+
+static json_t *policy_messages(const struct muster_policy *p)
+{
+    json_t *answer = json_object();
+    for (const struct muster_policy_message *m = p->messages; m && m->name; m++)
+        put(answer, m->name, json_pack("{sb sb}", "member", m->has_member, "text", m->has_text));
     return answer;
 }
 
@@ -204,6 +209,7 @@ static json_t *policy(const struct admin_snapshot *s)
     for (uint32_t i = 0; i < r->member_count && r->policy.policy->numbers; i++)
         put(numbers, r->members[i].name, policy_numbers(r->policy.policy, &r->members[i]));
     put(answer, "numbers", numbers);
+    put(answer, "messages", policy_messages(r->policy.policy));
     put(answer, "state", r->policy.knows_state ? policy_state(r) : json_null());
     return answer;
 }

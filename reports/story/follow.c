@@ -485,7 +485,7 @@ static void on_record(struct scan *f, const struct muster_record *r)
     f->now = r->time;
     if (r->kind == MUSTER_IN_START)
         on_started(f, r);
-    else if (r->kind == MUSTER_IN_COMMAND)
+    else if (r->kind == MUSTER_IN_COMMAND && r->in_command.verb != MUSTER_VERB_PREDECESSOR)
         on_struck(f, r);
     else if (r->kind >= MUSTER_EVENT_NOTE && r->process != MUSTER_NOBODY)
         on_note(f, r);

@@ -442,11 +442,12 @@ void process_start(struct muster_world *w, uint32_t p)
     e->arg[3] = (w->now == 0 || x->bootstraps ? MUSTER_START_BOOTSTRAP : 0) |
                 (x->electorate == MUSTER_ELECTORATE_NEXT ? MUSTER_START_NEXT : 0) |
                 s->process->start_flags | (uint64_t)x->config << MUSTER_START_CONFIG_SHIFT;
-    if (x->power_cuts == 0)
-        return;
-    name = muster_text_in(boot, sizeof boot);
-    muster_text_add_u64(&name, x->power_cuts);
-    world_data(w, e, muster_text_written(&name));
+    if (x->power_cuts > 0) {
+        name = muster_text_in(boot, sizeof boot);
+        muster_text_add_u64(&name, x->power_cuts);
+        world_data(w, e, muster_text_written(&name));
+    }
+    programs_inherit(w, p, e->arg[1]);
 }
 
 static void drop_backlog(struct muster_world *w, struct process *x)

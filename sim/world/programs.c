@@ -42,12 +42,27 @@ static void report_end(struct muster_world *w, uint32_t p, struct guard *g,
     g->exists = false;
 }
 
+static void tell_of_predecessor(struct muster_world *w, uint32_t p)
+{
+    struct process *x = &w->process[p];
+    char room[sizeof "ffffffffffffffff"];
+    struct muster_text text = muster_text_in(room, sizeof room);
+    if (x->programs.predecessor == 0 || !x->running || x->programs.running.exists)
+        return;
+    muster_text_add_hex(&text, x->programs.predecessor, 1);
+    struct event *e = process_input(w, p, w->now, MUSTER_IN_COMMAND, 0, w->numbers);
+    e->arg[0] = MUSTER_VERB_PREDECESSOR;
+    world_data(w, e, muster_text_written(&text));
+    x->programs.predecessor = 0;
+}
+
 static void end_program(struct muster_world *w, uint32_t p, enum muster_program_end end,
                         uint64_t code)
 {
     struct guard *g = &w->process[p].programs.running;
     g->cause = emit(w, p, MUSTER_EVENT_PROGRAM_DOWN, end, code);
     report_end(w, p, g, end, code);
+    tell_of_predecessor(w, p);
 }
 
 /* Unless the scenario says how long the program takes to stop, one run in five needs KILL. */
@@ -214,11 +229,26 @@ void programs_order(struct muster_world *w, uint32_t p, const struct muster_effe
     programs_arm(w, p);
 }
 
+void programs_inherit(struct muster_world *w, uint32_t p, uint64_t incarnation)
+{
+    struct process *x = &w->process[p];
+    if (w->outside || !(w->scenario->process->start_flags & MUSTER_START_0_8))
+        return;
+    if (x->config != x->programs.config) /* the other one may have kept no ledger */
+        x->programs.predecessor = 0;
+    x->programs.incarnation = incarnation;
+    x->programs.config = x->config;
+    tell_of_predecessor(w, p);
+}
+
 void programs_orphan(struct muster_world *w, uint32_t p, bool power_cut)
 {
     struct process *x = &w->process[p];
     struct guard *g = &x->programs.running;
     x->programs.waiting.exists = false;
+    if (power_cut || x->stopped)
+        x->programs.incarnation = 0;
+    x->programs.predecessor = x->programs.incarnation;
     if (!g->exists)
         return;
     g->cause = w->numbers;

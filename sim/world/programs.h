@@ -30,6 +30,10 @@ struct programs {
     struct guard running;
     struct guard waiting;                 /* its program has not started yet */
     muster_time wake;                     /* of the guards' event in the queue; 0: none */
+    /* As live/exit_evidence.h: the lower halves of incarnations; 0: none. */
+    uint64_t incarnation; /* of the member's newest START */
+    uint32_t config;      /* that it started with */
+    uint64_t predecessor; /* has crashed in this boot, and the running member does not know yet */
 };
 
 /* Carry out a PROGRAM effect of a process. cause: the number of its record. */
@@ -39,6 +43,9 @@ void programs_order(struct muster_world *w, uint32_t p, const struct muster_effe
 void programs_wake(struct muster_world *w, uint32_t p);
 /* The machine's lease clock or the programs' behaviour has changed: plan the next step anew. */
 void programs_arm(struct muster_world *w, uint32_t p);
+/* The member starts with this `incarnation_low`. If its predecessor has crashed in this boot, it is
+ * told so once that one's program has ended. */
+void programs_inherit(struct muster_world *w, uint32_t p, uint64_t incarnation);
 /* The member has crashed; power_cut: with its machine. */
 void programs_orphan(struct muster_world *w, uint32_t p, bool power_cut);
 

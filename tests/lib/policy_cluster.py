@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Daemons with the test policies on a real Redis."""
 import json
+import os
+import signal
 import subprocess
 from pathlib import Path
 
@@ -11,6 +13,7 @@ from live_checks import TOOLS
 DAEMON, SIMULATOR = (built('tests/musterd/policy/policy_' + name) for name in ('daemon', 'sim'))
 ACTION = '''#!/bin/sh
 cd "$(dirname "$0")"
+echo $$ >action.pid
 echo "$MUSTER_ACTION $MUSTER_SUBJECT" >>actions
 while [ -e "hold-$MUSTER_ACTION" ]; do sleep 0.05; done
 '''
@@ -40,15 +43,19 @@ class PolicyCluster(Cluster):
         (self.path / 'act').chmod(0o755)
         (self.path / 'actions').touch()
 
-    def start(self, keys, *names, program=DAEMON):
+    def start(self, keys, *names, program=DAEMON, times=SHORT_TIMES):
         for name in names or self.daemons:
-            text = CONFIG.format(node=name, port=self.master.port) + SHORT_TIMES + keys
+            text = CONFIG.format(node=name, port=self.master.port) + times + keys
             Path(self.daemons[name].config).write_text(text)
             self.daemons[name].musterd = program
             self.daemons[name].start()
 
     def actions(self):
         return (self.path / 'actions').read_text().splitlines()
+
+    def kill_action(self):
+        """The one that started last, which must still run."""
+        os.kill(int((self.path / 'action.pid').read_text()), signal.SIGKILL)
 
     def logged(self, event, text=''):
         return [e for e in list(self.events) if e['event'] == event and text in e.get('text', '')]

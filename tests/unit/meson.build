@@ -160,6 +160,7 @@ unit_programs = {
       'policy_commands',
       'policy_records',
       'policy_registry',
+      'predecessor',
       'random',
       'reconnect',
       'record_fields',

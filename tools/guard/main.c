@@ -184,6 +184,7 @@ static bool wait_for_lock(struct guard *g, const char *path)
             return false;
         wait_until(g, now + RETRY);
     }
+    read_limits(g); /* if the member has died, its successor may have found the lock free */
     return muster_live_clock() < g->limits.term_at;
 }
 

@@ -69,7 +69,9 @@ static void begin_transfer(struct transfer *t, const struct ctl_request *r,
 static void read_answer(const struct transfer *t, CURLcode code)
 {
     struct ctl_exchange *x = t->exchange;
-    long error = 0, status = 0;
+    long error = 0, status = 0, sent = 0;
+    (void)curl_easy_getinfo(t->curl, CURLINFO_REQUEST_SIZE, &sent);
+    x->was_sent = sent > 0;
     if (code != CURLE_OK) {
         (void)curl_easy_getinfo(t->curl, CURLINFO_OS_ERRNO, &error);
         (void)snprintf(x->trouble, sizeof x->trouble, "%s",
@@ -108,6 +110,7 @@ void ctl_send(const struct ctl_request *request, struct ctl_exchange *exchanges,
     CURLM *multi = live_need(curl_multi_init());
     for (size_t i = 0; i < count; i++) {
         exchanges[i].status = 0;
+        exchanges[i].was_sent = false;
         exchanges[i].answer = NULL;
         transfers[i].exchange = &exchanges[i];
         begin_transfer(&transfers[i], request, request->body ? headers : NULL);

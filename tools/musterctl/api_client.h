@@ -20,6 +20,7 @@ struct ctl_exchange {
     char address[CTL_ADDRESS_ROOM]; /* the path of a socket, or a URL without a path */
     long status;                    /* of HTTP; 0: there is no answer … */
     char trouble[256];              /* … for this reason */
+    bool was_sent;                  /* the request may have reached the member */
     json_t *answer;                 /* an object, if there is a status; the caller releases it */
 };
 

@@ -9,6 +9,7 @@ enum ctl_exit {
     CTL_OK = 0,
     CTL_NO = 1,      /* refused or failed; no leader; not ready */
     CTL_PENDING = 2, /* the member has taken the command, and its outcome is not known yet */
+    CTL_UNKNOWN = 3, /* the command may have been applied, and no answer will say so */
     CTL_USAGE = 64,
     CTL_UNREACHABLE = 69,
     CTL_UNDECIDED = 75, /* once: no caller is known to have the period */

@@ -38,7 +38,6 @@ static const struct command commands[] = {
      THE_LEADER,
      2,
      {{"action", A_WORD}, {"member", A_WORD}, {"reason", THE_REST}}},
-    /* Only the policy knows whether the text begins with a member. */
     {"tell", "MESSAGE [MEMBER] [TEXT]", THE_LEADER, 1, {{"message", A_WORD}, {"text", THE_REST}}},
     {"work",
      "ID ACTION [PARAMETERS]",
@@ -59,6 +58,10 @@ static const struct command commands[] = {
     {"log-level", "LEVEL", EVERY_MEMBER, 1, {{"level", A_WORD}}},
     {"voter-init", "FLOOR", ONE_BY_NAME, 1, {{"floor", A_JSON_VALUE}}},
 };
+
+/* The form of `tell` for a message that names a member. */
+static const struct command tell_with_member = {
+    .operands = {{"message", A_WORD}, {"member", A_WORD}, {"text", THE_REST}}};
 
 const char *ctl_command_name(size_t i)
 {
@@ -121,14 +124,29 @@ static bool fill_body(json_t *body, const struct command *c, const struct ctl_ar
     return true;
 }
 
-/* Returns the text for free(); null after a message. */
-static char *make_body(const struct command *c, const struct ctl_arguments *a)
+static bool check_arguments(const struct command *c, const struct ctl_arguments *a)
 {
     int most = 0;
     while (most < OPERANDS_MAX && c->operands[most].field)
         most = c->operands[most].type == THE_REST ? INT_MAX : most + 1;
-    if (!ctl_check_arguments(a, c->options | CTL_BIT(WAIT), c->least, most, c->form))
-        return NULL;
+    return ctl_check_arguments(a, c->options | CTL_BIT(WAIT), c->least, most, c->form);
+}
+
+/* Only the policy knows whether a message names a member. A daemon before 0.8.0 does not say, and
+ * takes the member from the text. */
+static bool is_message_with_member(const struct ctl_survey *s)
+{
+    const json_t *policy = json_object_get(s->chosen->answer, "policy");
+    if (strcmp(s->arguments->command, "tell") != 0)
+        return false;
+    const json_t *form =
+        json_object_get(json_object_get(policy, "messages"), s->arguments->operands[0]);
+    return json_is_true(json_object_get(form, "member"));
+}
+
+/* Returns the text for free(); null after a message. */
+static char *make_body(const struct command *c, const struct ctl_arguments *a)
+{
     json_t *body = json_object();
     char *text = fill_body(body, c, a) ? json_dumps(body, JSON_REAL_PRECISION(15)) : NULL;
     json_decref(body);
@@ -140,6 +158,10 @@ static char *make_body(const struct command *c, const struct ctl_arguments *a)
 static enum ctl_exit show_outcome(const struct ctl_exchange *x, bool as_json)
 {
     const enum ctl_exit trouble = ctl_report_trouble(x);
+    if (x->status == 0 && x->was_sent) {
+        ctl_complain("the command was sent, so it may have been applied; check before you retry");
+        return CTL_UNKNOWN;
+    }
     if (trouble != CTL_OK)
         return trouble;
     if (as_json)
@@ -147,6 +169,8 @@ static enum ctl_exit show_outcome(const struct ctl_exchange *x, bool as_json)
     else
         ctl_say("%s: %s: %s", ctl_text(x->answer, "member"), ctl_text(x->answer, "outcome"),
                 ctl_text(x->answer, "message"));
+    if (strcmp(ctl_text(x->answer, "outcome"), "unknown") == 0)
+        return CTL_UNKNOWN;
     return x->status == 200 ? CTL_OK : x->status == 202 ? CTL_PENDING : CTL_NO;
 }
 
@@ -186,11 +210,15 @@ enum ctl_exit ctl_give_command(struct ctl_survey *s)
         c++;
     if (!ctl_number_option(s->arguments, OPTION_WAIT, 0, CTL_WAIT_MOST_S, &wait_s))
         return CTL_USAGE;
-    char *body = make_body(c, s->arguments);
+    char *body = check_arguments(c, s->arguments) ? make_body(c, s->arguments) : NULL;
     if (!body)
         return CTL_USAGE;
     ctl_survey_run(s, CTL_TIMEOUT_S);
     enum ctl_exit code = ctl_survey_check(s);
+    if (code == CTL_OK && is_message_with_member(s)) {
+        free(body);
+        body = live_need(make_body(&tell_with_member, s->arguments)); /* the same valid words */
+    }
     if (code == CTL_OK)
         code = send_command(s, c, body, wait_s);
     free(body);

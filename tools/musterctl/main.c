@@ -53,9 +53,10 @@ static const char usage[] =
     "  --wait SECONDS          wait for an outcome [30], a leader or readiness [0]\n"
     "  --json                  print the API's answers, one line each\n"
     "  --version               print the version\n\n"
-    "exit: 0 done, 1 refused or failed, 2 taken but not done yet, 64 usage,\n"
-    "      69 no answer, 74 output lost, 77 not allowed; once: the status of\n"
-    "      COMMAND, 0 if another caller has the period, 75 undecided, 78 config\n";
+    "exit: 0 done, 1 refused or failed, 2 taken but not done yet, 3 unknown (it\n"
+    "      may have been applied), 64 usage, 69 unreachable or busy, 74 output\n"
+    "      lost, 77 not allowed; once: the status of COMMAND, 0 if another caller\n"
+    "      has the period, 75 undecided, 78 config\n";
 
 static const struct {
     const char *name;

@@ -257,3 +257,18 @@ tests:
             exp_annotations:
               summary: n1 is unhealthy
               runbook_url: docs/monitoring.md#musterunhealthy
+  - interval: 1m
+    input_series:  # n2 is restarted halfway, and counts from 0 again
+      - series: 'muster_policy_unfinished_seconds{job="muster", instance="n1", member="n3"}'
+        values: 0+60x70
+      - series: 'muster_policy_unfinished_seconds{job="muster", instance="n2", member="n3"}'
+        values: 0+60x30 0+60x39
+    alert_rule_test:
+      - {eval_time: 59m, alertname: MusterPolicyStuck, exp_alerts: []}
+      - eval_time: 65m
+        alertname: MusterPolicyStuck
+        exp_alerts:
+          - exp_labels: {job: muster, member: n3, severity: warning}
+            exp_annotations:
+              summary: The recovery policy of muster does not finish its work
+              runbook_url: docs/monitoring.md#musterpolicystuck

@@ -76,7 +76,7 @@ def check_pages(texts, folder):
     panels = json.loads(read('docs/monitoring/dashboard.json'))['panels']
     queries = [target['expr'] for panel in panels for target in panel['targets']]
     used = ' '.join(queries + [rule['expr'] for rule in rules])
-    unknown = set(re.findall(NAME, used)) - names
+    unknown = set(re.findall(NAME, used)) - names - families  # some need a policy
     for label, values in re.findall(r'\b(event|result|le|code)=~?"([^"]+)"', used):
         unknown |= {v for v in values.split('|') if f'{label}="{v}"' not in texts[0]}
     check(not unknown, f'rules and dashboard use only what is served: {unknown or ""}')

@@ -118,8 +118,6 @@ TEST(a_command_is_refused_if_no_decision_will_see_it)
 {
     begin();
     command(MUSTER_VERB_TELL, "go", &leader);
-    command(MUSTER_VERB_TELL, "skip n1", &leader);
-    assert_refused("skip n1: another command", false);
     advance(S, &follower);
     assert_refused("go: this member is not the acting leader", false);
     config.recovery.enabled = false;
@@ -131,6 +129,33 @@ TEST(a_command_is_refused_if_no_decision_will_see_it)
     r.intents.policy = NULL;
     command(MUSTER_VERB_TELL, "go", &leader);
     assert_refused("no policy", false);
+}
+
+TEST(a_replay_of_0_7_queues_no_command)
+{
+    begin();
+    leader.as_0_7 = follower.as_0_7 = follower.may_resume = true;
+    command(MUSTER_VERB_TELL, "go", &leader);
+    command(MUSTER_VERB_TELL, "skip n1", &leader);
+    assert_refused("skip n1: another command", false);
+    advance(S, &follower);
+    assert_refused("go: this member is not the acting leader", false);
+}
+
+TEST(the_next_command_is_decided_once_the_last_is_stored)
+{
+    begin();
+    command(MUSTER_VERB_TELL, "go", &leader);
+    command(MUSTER_VERB_TELL, "skip n1", &leader);
+    decision(S, muster_policy_accept);
+    muster_intents_entrusted(&r.intents, 1);
+    for (leader.held = 0; leader.held <= 1; leader.held++) {
+        advance(S, &leader);
+        assert_int_equal(muster_basic_recovery_idle(&r), leader.held);
+        decision(S, NULL);
+        assert_int_equal(count_notes(MUSTER_NOTE_POLICY_REFUSED), leader.held);
+    }
+    assert_refused("skip n1: the policy has not accepted it", true);
 }
 
 TEST(an_acceptance_is_stored_with_the_next_ledger)

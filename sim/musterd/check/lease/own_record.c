@@ -8,6 +8,7 @@
 
 struct process {
     struct muster_incarnation incarnation;
+    struct muster_incarnation predecessor; /* of this very process, so it is dead; 0: none */
     muster_time gone; /* own clock: when its record was flushed; 0: it was not */
     bool acquired;
 };
@@ -21,7 +22,7 @@ HANDLER(on_start, struct process, p)
 {
     const struct muster_incarnation life =
         muster_work_marked(r->in_start.high, r->in_start.low, r->in_start.flags, config_of(w, r));
-    *p = (struct process){.incarnation = life};
+    *p = (struct process){.incarnation = life, .predecessor = p->incarnation};
 }
 
 /* A campaign takes a new record. */
@@ -33,7 +34,7 @@ HANDLER(on_campaign, struct process, p)
 
 HANDLER(on_request, const struct process, p)
 {
-    enum { EVALSHA, SCRIPT, KEYS, KEY, EXPECTED }; /* the words of a script that replaces */
+    enum { EVALSHA, SCRIPT, KEYS, KEY, EXPECTED, WRITTEN }; /* of a script that replaces */
     if (r->out_request.endpoint != MUSTER_ENDPOINT_STORE || (r->tag & 0xff) != MUSTER_ASK_SCRIPT)
         return;
     /* A restore has a second key. So has an acquire, but no record in that place. */
@@ -42,7 +43,11 @@ HANDLER(on_request, const struct process, p)
         muster_check_leader(w, muster_check_word(r->data, EXPECTED + more));
     if (!record)
         return;
-    JUDGE(w, r, muster_incarnation_equal(record->incarnation, p->incarnation),
+    const struct muster_bytes written = muster_check_word(r->data, WRITTEN + more);
+    const bool releases = written.size > 0 && written.at[0] == 'R';
+    JUDGE(w, r,
+          muster_incarnation_equal(record->incarnation, p->incarnation) ||
+              (releases && muster_incarnation_equal(record->incarnation, p->predecessor)),
           "replaces the leader record of %s, which leads or campaigns with epoch " U64, record->id,
           record->pair.epoch);
 }
@@ -112,7 +117,8 @@ const struct muster_property muster_check_own_record = {
         "tombstone on another member's record would end a healthy leadership (rule R1; deleting "
         "without checking the owner is the classic Redis lock bug). Checked against the record "
         "that a command expects to replace and, unless Redis is split, against renewals that "
-        "succeed although sent after a FLUSHALL, other than with `restore_record` (rule R20).",
+        "succeed although sent after a FLUSHALL, other than with `restore_record` (rule R20). A "
+        "restarted process may release the record of its own previous incarnation (rule R22).",
     .by_default = true,
     .applies = muster_to_native_wire,
     .shared = sizeof(struct state),

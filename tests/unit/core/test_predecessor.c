@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Each doubt keeps a restarted member from releasing its previous incarnation's lease (R22). */
+#include <stdio.h>
+
+#include "tests/lib/node_fixture.h"
+
+#define SINCE_0_7                                                                                  \
+    (MUSTER_START_SETTINGS | MUSTER_START_0_3 | MUSTER_START_0_5 | MUSTER_START_0_6 |              \
+     MUSTER_START_0_7)
+#define HOLDER "1" /* the incarnation in the record of node_foreign_leader */
+
+static void restart(uint64_t flags, const char *predecessor)
+{
+    n->flags = flags;
+    n->config.hold_history = true;
+    node_foreign_leader(n, 4, 0xa, 7);
+    node_start(n, false);
+    node_command(n, MUSTER_VERB_PREDECESSOR, predecessor);
+    node_wait(n, 100 * MUSTER_MILLISECOND);
+}
+
+/* The channel delivers the member's own question. Returns the text after "Q". */
+static const char *hear_question(void)
+{
+    const struct node_entry *asked = node_request(n, "PUBLISH {muster:muster}:state Q ");
+    assert_non_null(asked);
+    const char *question = strstr(asked->text, "Q n1");
+    node_push(n, question);
+    return question + 1;
+}
+
+static bool releases(void)
+{
+    node_wait(n, S(4));
+    assert_int_equal(n->leader[0] == 'R', node_notes(n, MUSTER_NOTE_PREDECESSOR_RELEASED));
+    return n->leader[0] == 'R';
+}
+
+TEST_IN(set_up, the_release_waits_for_the_channel_and_for_an_answer)
+{
+    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    assert_false(releases());
+    (void)hear_question();
+    node_wait(n, n->config.request_timeout / 4 - 1);
+    assert_null(node_note(n, MUSTER_NOTE_PREDECESSOR_RELEASED));
+    assert_true(releases());
+}
+
+TEST_IN(set_up, a_duplicate_node_that_answers_prevents_it)
+{
+    char answer[200];
+    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    snprintf(answer, sizeof answer, "A%.36s %016x%016x A", hear_question(), 101, 1);
+    node_push(n, answer);
+    assert_false(releases());
+    assert_non_null(node_note(n, MUSTER_NOTE_DUPLICATE_ID));
+}
+
+TEST_IN(set_up, a_renewal_prevents_it)
+{
+    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    (void)hear_question();
+    node_foreign_leader(n, 4, 0xa, 8);
+    assert_false(releases());
+}
+
+TEST_IN(set_up, a_newer_ledger_that_cannot_be_read_prevents_it)
+{
+    n->peer[1].ledger = (struct muster_ledger_version){4, 1};
+    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    (void)hear_question();
+    assert_false(releases());
+}
+
+TEST(another_incarnation_or_an_older_release_leaves_the_record_alone)
+{
+    static const struct {
+        uint64_t flags;
+        const char *predecessor;
+    } cases[] = {{SINCE_0_7 | MUSTER_START_0_8, "2"},
+                 {SINCE_0_7 | MUSTER_START_0_8, "1x"},
+                 {SINCE_0_7, HOLDER}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        set_up(NULL);
+        restart(cases[i].flags, cases[i].predecessor);
+        assert_null(node_request(n, "PUBLISH {muster:muster}:state Q "));
+        assert_false(releases());
+        tear_down(NULL);
+    }
+}
