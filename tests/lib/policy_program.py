@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Builds a simulator with one policy, against a build directory."""
+"""Builds a simulator or a daemon with one policy, against a build directory."""
 import subprocess
 from pathlib import Path
 
@@ -21,4 +21,14 @@ def build_simulator(build: Path, program: Path, name: str, text: str) -> Path:
         ['pkg-config', '--libs', 'yaml-0.1', 'lua5.1', 'jansson', 'zlib'], text=True).split()
     subprocess.run(['cc', '-O2', '-g', '-I', ROOT, '-o', program, source,
                     build / 'tools/libmuster.a', *libraries, '-lm'], check=True)
+    return program
+
+
+def build_daemon(build: Path, program: Path, *sources: Path) -> Path:
+    """The sources have a `main` that starts the daemon if DAEMON is defined."""
+    libraries = subprocess.check_output(
+        ['pkg-config', '--libs', 'yaml-0.1', 'libuv', 'hiredis', 'sqlite3', 'jansson', 'openssl',
+         'libmicrohttpd', 'libcurl'], text=True).split()
+    subprocess.run(['cc', '-DDAEMON', '-I', ROOT, '-o', program, *sources,
+                    build / 'tools/libmusterd.a', *libraries, '-lm', '-pthread'], check=True)
     return program

@@ -417,7 +417,7 @@ static int shrink_incident(struct run_search *x)
     const int code = write_incident(x);
     if (code == 0)
         fprintf(strcmp(x->output, "-") == 0 ? stderr : stdout,
-                "%s  entries %u -> %u (%" PRIu64 " runs%s): the same leaders in the same order\n",
+                "%s  entries %u -> %u (%" PRIu64 " runs%s): the same leaders and recovery\n",
                 x->output, (unsigned)s->entries_before, (unsigned)s->entries, s->runs,
                 s->complete ? "" : ", not finished");
     return code;

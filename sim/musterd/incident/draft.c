@@ -16,6 +16,15 @@ static int compare_moments(const void *a, const void *b)
     return *x < *y ? -1 : *x > *y;
 }
 
+/* The time before a new action is not quiet: a timer may have been running. */
+static muster_time quiet_from(const struct findings *f, struct span gap)
+{
+    for (size_t i = 0; i < f->runs.count && f->runs.at[i].at < gap.to; i++)
+        if (f->runs.at[i].is_first)
+            gap.from = muster_time_max(gap.from, f->runs.at[i].at);
+    return gap.from;
+}
+
 void time_axis_make(struct time_axis *a, const struct findings *f)
 {
     const struct muster_config *c = findings_config(f);
@@ -34,10 +43,11 @@ void time_axis_make(struct time_axis *a, const struct findings *f)
         *LIST_ADD(&moments) = muster_time_min(f->timeline.at[i].until, f->end);
     }
     qsort(moments.at, moments.count, sizeof *moments.at, compare_moments);
-    for (size_t i = 1; i < moments.count; i++)
-        if (moments.at[i] - moments.at[i - 1] > a->quiet_max)
-            *LIST_ADD(&a->left_out) =
-                (struct span){moments.at[i - 1] + a->quiet_max, moments.at[i]};
+    for (size_t i = 1; i < moments.count; i++) {
+        const muster_time from = quiet_from(f, (struct span){moments.at[i - 1], moments.at[i]});
+        if (moments.at[i] - from > a->quiet_max)
+            *LIST_ADD(&a->left_out) = (struct span){from + a->quiet_max, moments.at[i]};
+    }
     free(moments.at);
 }
 
@@ -90,13 +100,13 @@ struct writer {
     uint32_t entries, tie_breaks; /* written so far */
 };
 
-static void begin_entry(struct writer *w, const char *why, muster_time at)
+static void begin_entry(struct writer *w, const char *why, const char *key, muster_time at)
 {
     if (w->entries == 0)
         fputs("\ntimeline:\n", w->out);
     if (w->with_comments)
         draft_write_comment(why, 2, w->out);
-    write_time(DRAFT_ENTRY, at, w->out);
+    write_time(key, at, w->out);
 }
 
 static void end_entry(struct writer *w)
@@ -116,7 +126,7 @@ static void write_tie_breaks_before(struct writer *w, muster_time t)
                                                       "Not in the recordings. Chance made %s the "
                                                       "first candidate there; this keeps %s back.",
                                                       e->names[one->winner], e->names[one->rival]),
-                    one->at);
+                    DRAFT_ENTRY, one->at);
         write_time(", for: ", one->length, w->out);
         fprintf(w->out, ", pause: %s", e->names[one->rival]);
         end_entry(w);
@@ -129,12 +139,18 @@ static void write_finding(struct writer *w, size_t index)
     const muster_time exact = one->is_setup ? 0 : draft_time(w->k, w->d, one->at);
     const muster_time at = exact - exact % MUSTER_MILLISECOND;
     write_tie_breaks_before(w, at);
-    begin_entry(w, one->why, at);
+    if (one->trigger) {
+        begin_entry(w, one->why, DRAFT_TRIGGERED,
+                    one->not_before > 0 ? draft_time(w->k, w->d, one->not_before) : 0);
+        fprintf(w->out, ", %s", one->trigger);
+    } else {
+        begin_entry(w, one->why, DRAFT_ENTRY, at);
+    }
     if (one->kind == FOUND_LASTING && one->until < w->d->horizon)
         write_time(", for: ",
                    muster_time_max(draft_time(w->k, w->d, one->until) - at, MUSTER_MILLISECOND),
                    w->out);
-    const char *mark = one->member != MUSTER_NOBODY ? strchr(one->what, '@') : NULL;
+    const char *mark = one->member != MUSTER_NOBODY ? strrchr(one->what, '@') : NULL;
     if (mark)
         fprintf(w->out, ", %.*s%s%s", (int)(mark - one->what), one->what,
                 w->d->by_role[index] ? "leader" : w->k->f->e->names[one->member], mark + 1);
@@ -169,8 +185,9 @@ static void write_world(const struct findings *f, FILE *out)
     if (f->replicas > 0)
         fprintf(out, "store: {replicas: %u}\n", (unsigned)f->replicas);
     for (size_t i = 0; i < f->targets.count; i++)
-        fprintf(out, "%s  %s: {runs: %s, %s}\n", i == 0 ? "targets:\n" : "",
-                f->targets.at[i].action, f->targets.at[i].action, f->targets.at[i].behaviour);
+        fprintf(out, "%s  %s: {runs: %s, %s%s}\n", i == 0 ? "targets:\n" : "",
+                f->targets.at[i].action, f->targets.at[i].action, f->targets.at[i].behaviour,
+                f->targets.at[i].dies ? ", on_crash: dies" : "");
     write_assumptions(f, out);
 }
 

@@ -4,10 +4,10 @@
 #ifndef MUSTER_TOOLS_INCIDENT_DRAFT_H
 #define MUSTER_TOOLS_INCIDENT_DRAFT_H
 
-#include "sim/musterd/incident/findings.h"
-#include "sim/musterd/incident/trial.h"
+#include "sim/musterd/incident/recovery_goal.h"
 
-#define DRAFT_ENTRY          "  - {at: " /* begins the line of each entry */
+#define DRAFT_ENTRY          "  - {at: " /* begins the line of an entry … */
+#define DRAFT_TRIGGERED      "  - {after: " /* … or of one that waits for an event */
 #define DRAFT_FINDINGS_MAX   1000
 #define DRAFT_ELECTIONS_MAX  200
 #define DRAFT_TIE_BREAKS_MAX (2 * DRAFT_ELECTIONS_MAX)
@@ -35,6 +35,7 @@ struct tie_break {
 struct sketch {
     struct findings *f;
     struct time_axis axis;
+    struct recovery_goal goal;
     const char *cluster; /* the section */
 };
 

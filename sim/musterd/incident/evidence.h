@@ -33,6 +33,9 @@ enum sighting_kind {
     SEEN_HEALTH,        /* its health source said something new; `since`: the sample before */
     SEEN_ORDER,         /* an operator, or the health source, told it something */
     SEEN_ACTION,        /* an attempt of an action, or a seal, ended */
+    SEEN_RUN,           /* it started an action, for all its attempts */
+    SEEN_RUN_END,       /* such a run ended */
+    SEEN_ACCEPTED,      /* its policy accepted a request or message */
     SEEN_PROGRAM_START, /* of `while_leading` */
     SEEN_PROGRAM_EXIT,  /* that program ended by itself */
     SEEN_PROGRAM_STOP,  /* that program ended after it was told to stop */
@@ -97,6 +100,11 @@ struct sighting {
             bool is_seal;
         } action;
         struct {
+            uint64_t intent;
+            const char *action; /* only of SEEN_RUN, like the subject */
+            uint16_t subject;
+        } run;
+        struct {
             uint8_t code;
         } program;
     };
@@ -113,6 +121,7 @@ struct life {
     muster_dur jumped;             /* how far its lease clock has jumped; times leave that out */
     muster_time shutdown;          /* when it was asked to shut down; 0: never */
     bool stopped;                  /* it ended in order */
+    bool has_predecessor;          /* it learned that only the process before it had died (R22) */
     bool blank_disk;               /* it found no voter state when it started */
     bool has_state;                /* it has read or written one */
     LIST_OF(struct sighting) seen; /* by time; moved into the evidence's own when it is aligned */

@@ -63,6 +63,18 @@ static bool is_of_incident(const struct findings *f, const struct sighting *s)
     return false;
 }
 
+/* The run that a sighting starts, if a crash has interrupted it; else null. */
+static const struct recorded_run *interrupted_run(const struct findings *f,
+                                                  const struct sighting *s)
+{
+    for (size_t i = 0; s->kind == SEEN_RUN && i < f->runs.count; i++) {
+        const struct recorded_run *run = &f->runs.at[i];
+        if (run->killed_after > 0 && run->at == s->at && run->action == s->run.action)
+            return run;
+    }
+    return NULL;
+}
+
 static void follow_target(struct findings *f, const char *action)
 {
     struct evidence *e = f->e;
@@ -70,22 +82,30 @@ static void follow_target(struct findings *f, const char *action)
     muster_time last = 0; /* the start of the attempt before */
     for (size_t i = 0; i < e->seen.count; i++) {
         const struct sighting *s = &e->seen.at[i];
-        if (!is_of_incident(f, s) || strcmp(s->action.name, action) != 0)
+        const struct recorded_run *killed = interrupted_run(f, s);
+        if ((!killed && !is_of_incident(f, s)) ||
+            strcmp(killed ? killed->action : s->action.name, action) != 0)
             continue;
-        const struct behaviour b = behaviour_of(s);
+        const struct behaviour b =
+            killed ? (struct behaviour){"success", killed->takes} : behaviour_of(s);
         struct seen_target *t = b.result ? target_of(f, action) : NULL;
         if (!t)
             continue;
+        const bool changes = !present.result || differs(f, present, b) ||
+                             (killed && present.takes < b.takes);
+        const char *end = killed ? "is interrupted by a crash"
+                                 : evidence_text(e, "ends as %s",
+                                                 muster_result_text(s->action.result));
+        t->dies |= killed != NULL;
         if (!present.result)
             t->behaviour = write_behaviour(e, b);
-        else if (differs(f, present, b))
+        else if (changes)
             findings_add_instant(f, time_between(last, s->since),
                                  evidence_text(e, "target: %s, %s", action, write_behaviour(e, b)),
-                                 evidence_text(e, "The attempt that %s starts at %s ends as %s.",
+                                 evidence_text(e, "The attempt that %s starts at %s %s.",
                                                e->names[s->member],
-                                               evidence_time(e, s->since, false),
-                                               muster_result_text(s->action.result)));
-        present = !present.result || differs(f, present, b) ? b : present;
+                                               evidence_time(e, s->since, false), end));
+        present = changes ? b : present;
         last = s->since;
     }
 }

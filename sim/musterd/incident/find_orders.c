@@ -91,10 +91,9 @@ static const char *write_verb(struct evidence *e, uint64_t verb, const char *tex
     return verb == MUSTER_VERB_WORK ? write_work(e, text) : NULL;
 }
 
-/* The keys of an order's entry; null: a scenario cannot say it. */
-static const char *write_order(struct evidence *e, const struct sighting *s)
+/* The keys of an order's entry; null: a scenario cannot say it. name: who is told. */
+static const char *write_order(struct evidence *e, const struct sighting *s, const char *name)
 {
-    const char *name = e->names[s->member];
     if (s->order.verb == MUSTER_VERB_STEP_DOWN)
         return evidence_text(e, "step_down: %s", name);
     if (s->order.verb == MUSTER_VERB_ACKNOWLEDGE)
@@ -104,6 +103,36 @@ static const char *write_order(struct evidence *e, const struct sighting *s)
                              write_number(e, s->order.text, "floor", "floor", ""));
     const char *verb = write_verb(e, s->order.verb, s->order.text);
     return verb ? evidence_text(e, "%s, on: %s", verb, name) : NULL;
+}
+
+static bool is_for_policy(uint64_t verb)
+{
+    return verb == MUSTER_VERB_REQUEST || verb == MUSTER_VERB_TELL;
+}
+
+static bool is_for_leader(uint64_t verb)
+{
+    return is_for_policy(verb) || verb == MUSTER_VERB_TRIGGER || verb == MUSTER_VERB_STEP_DOWN ||
+           verb == MUSTER_VERB_SWITCHOVER || verb == MUSTER_VERB_PAUSE ||
+           verb == MUSTER_VERB_RESUME;
+}
+
+/* The last election before a time; null: there is none. */
+static const struct election *election_before(const struct findings *f, muster_time t)
+{
+    size_t count = f->elections.count;
+    while (count > 0 && f->elections.at[count - 1].at > t)
+        count--;
+    return count > 0 ? &f->elections.at[count - 1] : NULL;
+}
+
+/* With another seed the election can be late, and nobody would lead at the recorded time. */
+static void follow_election(struct findings *f, struct finding *one, const struct election *last)
+{
+    if (!last->earlier && one->at - last->at < findings_election_spread(f))
+        one->trigger = evidence_text(f->e, "when: leader_elected, nth: %zu, then: %s",
+                                     (size_t)(last - f->elections.at) + 1,
+                                     evidence_duration(f->e, one->at - last->at));
 }
 
 /* True if an order stays in force, so that one from before the incident counts. */
@@ -120,12 +149,20 @@ void find_orders(struct findings *f)
         const struct sighting *s = &e->seen.at[i];
         if (s->kind != SEEN_ORDER || (s->at < f->begin && !is_standing(s->order.verb)))
             continue;
-        const char *what = write_order(e, s);
+        const muster_time at = muster_time_max(s->at, f->begin);
+        const struct election *last = election_before(f, at);
+        const bool to_leader = is_for_leader(s->order.verb) && last && last->member == s->member;
+        const bool to_follower = is_for_policy(s->order.verb) && last && !to_leader;
+        const char *what =
+            write_order(e, s, to_leader ? "@" : to_follower ? "follower" : e->names[s->member]);
         const char *why = evidence_text(e, "%s is told so at %s.", e->names[s->member],
                                         evidence_time(e, s->at, false));
-        if (what)
-            findings_add_instant(f, muster_time_max(s->at, f->begin), what, why);
-        else
+        struct finding *one = what ? findings_add_instant(f, at, what, why) : NULL;
+        if (one && to_leader) {
+            one->member = s->member;
+            follow_election(f, one, last);
+        }
+        if (!one)
             evidence_remark(e, evidence_text(e, "A scenario cannot say what %s is told at %s: %s.",
                                              e->names[s->member], evidence_time(e, s->at, false),
                                              evidence_quote(e, muster_text_bytes(s->order.text))));

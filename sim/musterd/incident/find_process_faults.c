@@ -255,10 +255,12 @@ static void add_end(struct history *h, const struct incarnation *one,
                                             restarts ? "it starts again" : "a new process is there",
                                             evidence_time(f->e, next->begin, false))
                             : "; it does not come back";
+    const char *crash = restarts && next->first->has_predecessor ? "crash: @, disk: cached"
+                                                                 : "crash: @";
     struct finding *added =
-        add_absence(h, *config ? FOUND_STATE : FOUND_LASTING, down,
-                    in_order ? "stop: @" : "crash: @",
+        add_absence(h, *config ? FOUND_STATE : FOUND_LASTING, down, in_order ? "stop: @" : crash,
                     evidence_text(f->e, "%s%s.", explain_end(h, one, in_order), back));
+    added->is_crash = !in_order;
     if (*config) {
 
         added->what = evidence_text(f->e, "%s: %s", in_order ? "stop" : "crash", h->name);

@@ -118,6 +118,7 @@ void findings_make(struct findings *f, struct evidence *e, muster_time begin, mu
     find_unrecorded_step_downs(f);
     find_health(f);
     find_orders(f);
+    find_runs(f);
     find_action_results(f);
     find_program_exits(f);
     find_leaderless_times(f);
@@ -130,5 +131,6 @@ void findings_free(struct findings *f)
     free(f->targets.at);
     free(f->timeline.at);
     free(f->elections.at);
+    free(f->runs.at);
     free(f->leaderless.at);
 }

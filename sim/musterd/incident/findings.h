@@ -24,12 +24,16 @@ enum side_effect {
 struct finding {
     enum finding_kind kind;
     muster_time at, until; /* until MUSTER_NEVER: to the end */
-    const char *what;      /* its keys as YAML; '@' stands for the member, if there is one */
+    const char *what;      /* its keys as YAML; the last '@' stands for the member, if it has one */
     const char *why;       /* the evidence, in sentences */
     uint16_t member;       /* whom it hits; MUSTER_NOBODY: Redis, or several */
     enum side_effect side_effect;
     uint32_t breaks; /* MUSTER_ASSUME_* that the scenario has to give up */
     bool is_setup;   /* it happens at time 0 of the scenario */
+    bool is_crash;
+    /* The keys of the event that it follows, from `when` to `then`; null: it comes at `at`. */
+    const char *trigger;
+    muster_time not_before; /* for that event; 0: from the start */
     size_t number;   /* in the order of finding; decides ties */
 };
 
@@ -48,6 +52,17 @@ struct span {
 struct seen_target {
     const char *action;
     const char *behaviour; /* at first, as keys of a target */
+    bool dies;             /* a crash has interrupted its action */
+};
+
+/* A run of an action, with all its attempts. */
+struct recorded_run {
+    muster_time at;
+    const char *action;
+    uint16_t member, subject; /* who started it, and for whom */
+    bool is_first;            /* of this action for this subject */
+    muster_dur killed_after;  /* its member crashed this long after its start; 0: it did not */
+    muster_dur takes;         /* with that: a length that the crash interrupts */
 };
 
 struct findings {
@@ -62,6 +77,9 @@ struct findings {
     LIST_OF(struct seen_target) targets;
     LIST_OF(struct finding) timeline;      /* by time */
     LIST_OF(struct election) elections;    /* by time */
+    LIST_OF(struct recorded_run) runs;     /* by time */
+    uint32_t accepted;                     /* requests and messages, by the policy */
+    muster_dur time_to_retry;              /* for the interrupted runs; 0: there are none */
     LIST_OF(struct span) leaderless;       /* from the first leader on */
     bool knows_leaderless;                 /* false: a leader's own recording is missing */
     uint32_t results[MUSTER_RESULT_COUNT]; /* attempts of actions, by how they ended */
@@ -84,6 +102,7 @@ void find_disk_trouble(struct findings *f);
 void find_unrecorded_step_downs(struct findings *f);
 void find_health(struct findings *f);
 void find_orders(struct findings *f);
+void find_runs(struct findings *f);
 void find_action_results(struct findings *f);
 void find_program_exits(struct findings *f);
 void find_leaderless_times(struct findings *f);
@@ -115,6 +134,14 @@ static inline muster_dur findings_silence_limit(const struct findings *f)
 {
     const struct muster_config *c = findings_config(f);
     return c->heartbeat_every + 2 * c->poll_every + c->request_timeout;
+}
+
+/* By how much the time of an election varies: a fault comes at any point between two renewals, and
+ * each member polls and waits at random. */
+static inline muster_dur findings_election_spread(const struct findings *f)
+{
+    const struct muster_config *c = findings_config(f);
+    return c->renew_every + c->poll_every + c->jitter;
 }
 
 static inline muster_time time_between(muster_time a, muster_time b)

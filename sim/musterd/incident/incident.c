@@ -29,6 +29,7 @@ struct muster_incident *muster_incident_new(const struct muster_registry *regist
 void muster_incident_free(struct muster_incident *x)
 {
     free(x->sketch.axis.left_out.at);
+    free(x->sketch.goal.steps.at);
     findings_free(&x->f);
     evidence_free(&x->e);
     free(x);
@@ -59,26 +60,45 @@ static const char *or_nobody(const char *names)
     return *names ? names : "nobody";
 }
 
+/* ", with drain for n2, 1 accepted command"; empty if the incident has no recovery. */
+static const char *list_recovery(struct muster_incident *x)
+{
+    const struct recovery_goal *g = &x->sketch.goal;
+    const char *text = "";
+    for (size_t i = 0; i < g->steps.count; i++)
+        text = evidence_text(&x->e, "%s, %s%s", text, i == 0 ? "with " : "",
+                             recovery_goal_text(&x->e, &g->steps.at[i]));
+    return text;
+}
+
 static const char *write_verdict(struct muster_incident *x)
 {
     const struct reproduction *r = &x->r;
     const char *recorded = or_nobody(list_leaders(x, false));
-    if (!r->is_complete)
+    if (!r->has_elections)
         return evidence_text(&x->e,
                              "Not reproduced: the recordings elect %s, the simulator at best %s; "
                              "they part at election %u. Either a fault left no trace, or the "
                              "members did what the simulator's do not.",
                              recorded, or_nobody(list_leaders(x, true)), (unsigned)r->matched + 1);
+    if (!r->is_complete)
+        return evidence_text(&x->e,
+                             "Not reproduced: the simulator elects %s, as the recordings do, but "
+                             "its recovery lacks %s. Either a cause left no trace or lies before "
+                             "the incident, or the policy or its config differs.",
+                             recorded, recovery_goal_text(&x->e, r->recovery.first));
     if (r->seeds_complete > 0)
         return evidence_text(&x->e,
-                             "Reproduced: the simulator elects %s, as the recordings do (%u of "
+                             "Reproduced: the simulator elects %s%s, as the recordings do (%u of "
                              "the first %u seeds do).",
-                             recorded, (unsigned)r->seeds_complete, (unsigned)r->seeds_tried);
+                             recorded, list_recovery(x), (unsigned)r->seeds_complete,
+                             (unsigned)r->seeds_tried);
     return evidence_text(&x->e,
-                         "Reproduced: the simulator elects %s, as the recordings do. None of %u "
+                         "Reproduced: the simulator elects %s%s, as the recordings do. None of %u "
                          "seeds does so by itself: %u short pauses are added to break ties, and "
                          "entries wait for elections that are late.",
-                         recorded, (unsigned)r->seeds_tried, (unsigned)r->draft.tie_breaks);
+                         recorded, list_recovery(x), (unsigned)r->seeds_tried,
+                         (unsigned)r->draft.tie_breaks);
 }
 
 /* On the scenario's axis, where long quiet times are shortened. */
@@ -93,12 +113,10 @@ static muster_dur recorded_leaderless(const struct muster_incident *x)
     return longest;
 }
 
-/* The lengths that the longest time without a leader may have, if it is the recorded one: a fault
- * comes at any point between two renewals, and each member polls and waits by chance. */
+/* The lengths that the longest time without a leader may have, if it is the recorded one. */
 static struct span leaderless_range(const struct muster_incident *x)
 {
-    const struct muster_config *c = findings_config(&x->f);
-    const muster_dur chance = c->renew_every + c->poll_every + c->jitter;
+    const muster_dur chance = findings_election_spread(&x->f);
     return (struct span){muster_time_since(recorded_leaderless(x), chance),
                          recorded_leaderless(x) + chance};
 }
@@ -201,6 +219,7 @@ static void write_file(struct muster_incident *x, FILE *out)
             findings_config(&x->f)->cluster, evidence_time(e, x->f.begin, true));
     draft_write(&x->sketch, &x->r.draft, true, out);
     draft_write_leaders(&x->sketch, x->f.elections.count, out);
+    recovery_goal_write(&x->sketch.goal, e, out);
     if (has_same_leaderless(x) && x->f.leaderless.count > 0)
         fprintf(out, "  - {leaderless: {longest: %s..%s}}\n",
                 evidence_duration(e, leaderless_range(x).from),
@@ -275,6 +294,8 @@ struct muster_incident_result muster_incident_write(struct muster_incident *x,
     const char *why = find_incident(x, since, until);
     if (!why) {
         x->sketch.f = &x->f;
+        recovery_goal_make(&x->sketch.goal, &x->f, x->sketch.axis.left_out.at,
+                           x->sketch.axis.left_out.count);
         x->sketch.cluster = cluster_section_write(&x->f, x->registry);
         why = reproduce(&x->sketch, x->registry, &x->r);
     }

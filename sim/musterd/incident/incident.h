@@ -5,7 +5,8 @@
  *   read_recording.c, align_clocks.c   the evidence: what each member saw, on one time axis
  *   find_*.c                           the findings: faults with their reasons, and the elections
  *   draft.c, cluster_section.c         the findings as a scenario
- *   reproduce.c, trial.c               the seed with which the simulator elects the same leaders
+ *   recovery_goal.c                    the actions and commands that it must repeat
+ *   reproduce.c, trial.c               the seed with which it does, and elects the same leaders
  *   incident.c                         the file, with a report on how well it fits
  *   needed_faults.c                    the fewest entries with which it still does */
 #ifndef MUSTER_TOOLS_INCIDENT_INCIDENT_H
@@ -40,7 +41,7 @@ struct muster_incident_limit {
 struct muster_incident_result {
     const char *text;    /* the scenario; null: there is none … */
     const char *summary; /* … and this says why; else lines that say what it reproduces */
-    bool is_reproduced;  /* the same leaders in the same order */
+    bool is_reproduced;  /* the same leaders in the same order, and the same recovery */
 };
 
 /* Make the scenario, once, after all recordings were added. The same recordings give the same

@@ -13,6 +13,7 @@ incident_sources = files(
   'find_orders.c',
   'find_process_faults.c',
   'find_program_exits.c',
+  'find_runs.c',
   'find_slow_links.c',
   'find_split_store.c',
   'find_store_trouble.c',
@@ -20,6 +21,7 @@ incident_sources = files(
   'incident.c',
   'needed_faults.c',
   'read_recording.c',
+  'recovery_goal.c',
   'reproduce.c',
   'trial.c',
 )

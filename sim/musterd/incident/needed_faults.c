@@ -164,8 +164,7 @@ static void write_result(struct shrinking *x, struct muster_shrink_result *ret)
     char seed[24], head[160];
     snprintf(seed, sizeof seed, "%" PRIu64, x->seed);
     snprintf(head, sizeof head,
-             "An incident, shrunk: the same leaders come in the same order with %u of its %u "
-             "entries.",
+             "An incident, shrunk: the same leaders and recovery with %u of its %u entries.",
              (unsigned)ret->stats.entries, (unsigned)ret->stats.entries_before);
     struct muster_doc *root = muster_doc_collection(MUSTER_NODE_MAPPING, x->memory);
     for (const struct muster_doc *one = x->best->first; one; one = one->next) {

@@ -364,12 +364,16 @@ static void on_input(struct reader *r, const struct muster_record *in)
         end_effect(r, OUT(DISK), in);
     else if (in->kind == MUSTER_IN_ACTION)
         end_effect(r, OUT(ACTION), in);
-    if (in->kind == MUSTER_IN_COMMAND && in->in_command.verb != MUSTER_VERB_SHUTDOWN) {
+    if (in->kind != MUSTER_IN_COMMAND)
+        return;
+    if (in->in_command.verb == MUSTER_VERB_PREDECESSOR) {
+        r->life->has_predecessor = true;
+    } else if (in->in_command.verb != MUSTER_VERB_SHUTDOWN) {
         struct sighting *s = add_sighting(r, SEEN_ORDER, r->now);
         s->order.verb = in->in_command.verb;
         s->order.text = keep_text(r, in->data);
         r->seen_before++; /* an order counts also after a stall */
-    } else if (in->kind == MUSTER_IN_COMMAND && r->life->shutdown == 0) {
+    } else if (r->life->shutdown == 0) {
         r->life->shutdown = r->now;
     }
 }
@@ -414,6 +418,22 @@ static void watch_programs(struct reader *r, const struct muster_record *x)
     }
 }
 
+static void watch_recovery(struct reader *r, const struct muster_record *x)
+{
+    const struct muster_recovery_config *c = &config_of(r)->recovery;
+    if (x->kind == NOTE(ACTION_STARTED) && x->action_started.action < c->action_count &&
+        x->action_started.subject < r->e->members) {
+        struct sighting *s = add_sighting(r, SEEN_RUN, r->now);
+        s->run.intent = x->action_started.intent;
+        s->run.action = keep_text(r, muster_text_bytes(c->action[x->action_started.action].name));
+        s->run.subject = (uint16_t)x->action_started.subject;
+    } else if (x->kind == NOTE(ACTION_ENDED)) {
+        add_sighting(r, SEEN_RUN_END, r->now)->run.intent = x->action_ended.intent;
+    } else if (x->kind == NOTE(POLICY_ACCEPTED)) {
+        (void)add_sighting(r, SEEN_ACCEPTED, r->now);
+    }
+}
+
 static void on_record(struct reader *r, const struct muster_record *record)
 {
     if (record->kind == MUSTER_IN_START) {
@@ -426,12 +446,14 @@ static void on_record(struct reader *r, const struct muster_record *record)
         if (record->state.epoch > 0)
             begin_leadership(r, record->state.attempt, record->state.until, true);
     }
-    if (r->life && record->kind < MUSTER_EVENT_EFFECT)
+    if (!r->life)
+        return;
+    if (record->kind < MUSTER_EVENT_EFFECT)
         on_input(r, record);
-    else if (r->life)
+    else
         on_output(r, record);
-    if (r->life)
-        watch_programs(r, record);
+    watch_programs(r, record);
+    watch_recovery(r, record);
 }
 
 /* The member of a process. A twin in a simulated run is named after its member, with an ending. */

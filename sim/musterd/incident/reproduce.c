@@ -32,7 +32,8 @@ static uint32_t count_entries(const char *text, uint32_t lines)
 {
     uint32_t entries = 0;
     for (; lines > 0 && *text; lines--, text += strcspn(text, "\n") + 1)
-        entries += strncmp(text, DRAFT_ENTRY, strlen(DRAFT_ENTRY)) == 0;
+        entries += strncmp(text, DRAFT_ENTRY, strlen(DRAFT_ENTRY)) == 0 ||
+                   strncmp(text, DRAFT_TRIGGERED, strlen(DRAFT_TRIGGERED)) == 0;
     return entries;
 }
 
@@ -66,12 +67,14 @@ static const struct trial_outcome *run_draft(struct search *x, const struct draf
     return o;
 }
 
-/* Let a draft go on to a time of the evidence, and for long enough that a late election is seen. */
+/* Let a draft go on to a time of the evidence, and for long enough that a late election or action
+ * is seen. */
 static void set_horizon(const struct search *x, struct draft *d, muster_time horizon)
 {
+    const struct muster_config *c = findings_config(x->f);
     d->horizon = horizon;
-    d->duration = draft_time(x->k, d, muster_time_min(horizon, x->f->end)) +
-                  2 * findings_config(x->f)->lease_ttl;
+    d->duration = draft_time(x->k, d, muster_time_min(horizon, x->f->end)) + 2 * c->lease_ttl +
+                  (x->f->runs.count > 0 ? c->recovery.poll_interval : 0) + x->f->time_to_retry;
 }
 
 /* Members are told all kinds of things, and refuse some; a scenario with these does not load.
@@ -106,13 +109,15 @@ static muster_dur time_error(const struct search *x, const struct draft *d,
            muster_time_min(recorded, o->election[i].at);
 }
 
-/* An election that is more than a lease away is another one, whoever wins it. */
+/* An election that is more than a lease away is another one, whoever wins it. A crash that waits
+ * for an action moves it by the decision's place in the poll_interval. */
 static bool is_in_time(const struct search *x, const struct draft *d, const struct trial_outcome *o,
                        uint32_t i)
 {
     const struct muster_config *c = findings_config(x->f);
     const muster_dur lease = c->wire == MUSTER_WIRE_NATIVE ? c->lease_ttl : MUSTER_ASTRA_LOCK_TTL;
-    return i < o->elections && time_error(x, d, o, i) <= lease;
+    const muster_dur moved = x->f->time_to_retry > 0 ? c->recovery.poll_interval : 0;
+    return i < o->elections && time_error(x, d, o, i) <= lease + moved;
 }
 
 static uint32_t count_matched(const struct search *x, const struct draft *d,
@@ -125,29 +130,36 @@ static uint32_t count_matched(const struct search *x, const struct draft *d,
     return i;
 }
 
-/* The scenario ends with the incident, or just after its last election if that is late. */
+/* The scenario ends with the incident, or just after its last election or action if that is late.
+ * After an interrupted action it goes on, so that a fixed policy can retry it and do the rest. */
 static muster_dur final_duration(const struct search *x, const struct draft *d,
-                                 const struct trial_outcome *o, uint32_t matched)
+                                 const struct trial_outcome *o, uint32_t matched,
+                                 muster_time recovered)
 {
-    const muster_time last = matched > 0 ? o->election[matched - 1].at : 0;
-    return muster_time_max(draft_time(x->k, d, x->f->end), last) + 2 * MUSTER_MILLISECOND;
+    const muster_time last =
+        muster_time_max(matched > 0 ? o->election[matched - 1].at : 0, recovered);
+    return muster_time_max(draft_time(x->k, d, x->f->end), last) + x->f->time_to_retry +
+           2 * MUSTER_MILLISECOND;
 }
 
-/* Keep a draft if it is the best so far: complete, then more elections right, then fewer
- * tie-breaks, then nearer to the recorded times. Returns whether it is complete. */
+/* Keep a draft if it is the best so far: more elections right, then more of the recovery, then
+ * fewer tie-breaks, then nearer to the recorded times. Returns whether it is complete. */
 static bool consider(struct search *x, const struct draft *d, const struct trial_outcome *o)
 {
     struct reproduction *best = x->best;
     const uint32_t matched = count_matched(x, d, o);
-    const muster_dur duration = final_duration(x, d, o, matched);
-    const bool is_complete = matched == x->f->elections.count &&
-                             (o->elections == matched || o->election[matched].at > duration);
+    const struct goal_fit recovery = recovery_goal_fit(&x->k->goal, o);
+    const muster_dur duration = final_duration(x, d, o, matched, recovery.reached);
+    const bool has_elections = matched == x->f->elections.count &&
+                               (o->elections == matched || o->election[matched].at > duration);
+    const bool is_complete = has_elections && recovery.missing == 0;
     muster_dur error = 0;
     for (uint32_t i = 0; i < matched; i++)
         error += time_error(x, d, o, i);
-    const uint64_t rank[] = {!is_complete, UINT32_MAX - matched, d->tie_breaks, error};
-    const uint64_t old[] = {!best->is_complete, UINT32_MAX - best->matched, best->draft.tie_breaks,
-                            x->best_error};
+    const uint64_t rank[] = {!has_elections, UINT32_MAX - matched, recovery.missing, d->tie_breaks,
+                             error};
+    const uint64_t old[] = {!best->has_elections, UINT32_MAX - best->matched,
+                            best->recovery.missing, best->draft.tie_breaks, x->best_error};
     size_t i = 0;
     while (i + 1 < sizeof rank / sizeof *rank && rank[i] == old[i])
         i++;
@@ -157,6 +169,8 @@ static bool consider(struct search *x, const struct draft *d, const struct trial
     best->draft.duration = duration;
     best->outcome = *o;
     best->matched = matched;
+    best->has_elections = has_elections;
+    best->recovery = recovery;
     best->is_complete = is_complete;
     x->best_error = error;
     x->has_best = true;
@@ -278,13 +292,13 @@ static void try_tie_breaks(struct search *x, struct draft *d)
 
 /* ---- the last touches ---- */
 
-static bool has_same_elections(const struct trial_outcome *a, const struct trial_outcome *b)
+static bool is_same_run(const struct trial_outcome *a, const struct trial_outcome *b)
 {
     for (uint32_t i = 0; i < a->elections && i < b->elections; i++)
         if (a->election[i].member != b->election[i].member ||
             a->election[i].at != b->election[i].at)
             return false;
-    return a->elections == b->elections && a->passed == b->passed;
+    return a->elections == b->elections && a->steps == b->steps && a->passed == b->passed;
 }
 
 static bool hits_leader(const struct findings *f, const struct finding *one)
@@ -300,7 +314,7 @@ static bool hits_leader(const struct findings *f, const struct finding *one)
 }
 
 /* Write `leader` for a victim that leads, where that changes nothing in this run. Then the fault
- * hits the leader with other seeds and settings, too. */
+ * or command hits the leader with other seeds and settings, too. */
 static void name_roles(struct search *x)
 {
     struct reproduction *r = x->best;
@@ -309,7 +323,7 @@ static void name_roles(struct search *x)
             continue;
         r->draft.by_role[i] = true;
         const struct trial_outcome *o = run_draft(x, &r->draft, TO_THE_END);
-        r->draft.by_role[i] = o && has_same_elections(o, &r->outcome);
+        r->draft.by_role[i] = o && is_same_run(o, &r->outcome);
     }
 }
 

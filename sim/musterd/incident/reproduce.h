@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Searches the draft with which the simulator elects the leaders of the incident, in their order.
+/* Searches the draft with which the simulator elects the leaders of the incident, in their order,
+ * and repeats its recovery.
  *
  * The faults are known, the members' random waits are not. So seeds are tried first. With many
  * elections no seed wins them all by chance; then the search goes from one election to the next,
@@ -14,7 +15,9 @@ struct reproduction {
     struct draft draft;
     struct trial_outcome outcome;         /* of that draft */
     uint32_t matched;                     /* so many of the incident's elections come as recorded */
-    bool is_complete;                     /* all do, and there is no other */
+    bool has_elections;                   /* all do, and there is no other */
+    struct goal_fit recovery;
+    bool is_complete;                     /* it has the elections and the recovery */
     uint32_t seeds_tried, seeds_complete; /* without tie-breaks */
 };
 

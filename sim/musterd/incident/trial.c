@@ -79,11 +79,24 @@ static bool is_unlisted(const struct muster_scenario *s, uint32_t index, struct 
     return false;
 }
 
+static void note_step(struct trial_outcome *o, const struct muster_record *r)
+{
+    const bool starts = r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_STARTED && r->action;
+    if ((!starts && r->kind != MUSTER_EVENT_NOTE + MUSTER_NOTE_POLICY_ACCEPTED) ||
+        o->steps == TRIAL_STEPS_MAX)
+        return;
+    struct trial_step *step = &o->step[o->steps++];
+    step->at = r->time;
+    step->subject = starts ? (uint16_t)r->action_started.subject : 0;
+    snprintf(step->action, sizeof step->action, "%s", starts ? r->action->name : "");
+}
+
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct watcher *x = cookie;
     struct trial_outcome *o = x->o;
     o->ended = r->time;
+    note_step(o, r);
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_CAMPAIGN)
         x->campaign[r->process] = r->time;
     if (r->kind == MUSTER_IN_ACTION && r->in_action.attempt > 0)

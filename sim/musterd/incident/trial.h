@@ -1,18 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs a scenario with one seed in a child process, and tells who was elected when. An incident may
- * be a bug that ends the core with an assert; then only the child dies. */
+/* Runs a scenario with one seed in a child process, and tells its elections and actions. An
+ * incident may be a bug that ends the core with an assert; then only the child dies. */
 #ifndef MUSTER_TOOLS_INCIDENT_TRIAL_H
 #define MUSTER_TOOLS_INCIDENT_TRIAL_H
 
 #include "sim/world.h"
 
 #define TRIAL_ELECTIONS_MAX 256  /* further ones are not noted */
+#define TRIAL_STEPS_MAX     1024 /* likewise */
 #define TRIAL_ENTRIES_MAX   4096 /* as many as a scenario can have */
 
 struct trial_election {
     muster_time at;
     muster_time campaign; /* when the winner asked for the leader record */
     uint16_t member;
+};
+
+/* A step of the recovery: an action starts, or the policy accepts a command. */
+struct trial_step {
+    muster_time at;
+    char action[MUSTER_NAME_MAX + 1]; /* empty: a command */
+    uint16_t subject;
 };
 
 /* It has no pointers: the child writes it while it runs. */
@@ -24,6 +32,8 @@ struct trial_outcome {
     muster_dur leaderless_longest;
     uint32_t elections;
     struct trial_election election[TRIAL_ELECTIONS_MAX];
+    uint32_t steps;
+    struct trial_step step[TRIAL_STEPS_MAX];
     uint32_t results[MUSTER_RESULT_COUNT]; /* attempts of actions, by how they ended */
     uint8_t deeds[TRIAL_ENTRIES_MAX];      /* by entry: enum muster_entry_deed */
 };

@@ -96,6 +96,10 @@ class Processes(Incident):
     def test_crash_for_good(self):
         self.round_trip('{at: 30s, crash: follower}', (30, 0, r'crash: n\d'))
 
+    def test_crash_of_the_daemon_alone(self):
+        self.round_trip('{at: 30s, for: 2s, crash: leader, disk: cached}',
+                        (30, 2, 'crash: leader, disk: cached'))
+
     def test_stop(self):
         self.round_trip('{at: 30s, for: 5s, stop: leader}', (30, 5, 'stop: leader'), within=0.01)
 
@@ -247,15 +251,16 @@ class Inputs(Incident):
                         '{at: 70s, trigger: safe_mode, reason: "\\"}]: $${x} #"}, '
                         '{at: 75s, anomaly: {type: power_fault, severity: 0.9}, on: n2}, '
                         '{at: 80s, work: {id: job, action: safe_mode}, on: n3}',
-                        (30, 0, r'switchover: n\d, on: n\d'),
-                        (40, 0, r'pause_recovery: true, on: n\d'), (45, 0, 'dry_run: true, on: n1'),
-                        (50, 0, r'step_down: n\d'), (70, 0, r'trigger: "?safe_mode"?, on: n\d'),
+                        (30, 0, r'switchover: n\d, on: leader'),
+                        (40, 0, 'pause_recovery: true, on: leader'),
+                        (45, 0, 'dry_run: true, on: n1'), (50, 0, 'step_down: leader'),
+                        (70, 0, r'trigger: "?safe_mode"?, on: leader'),
                         (75, 0, 'anomaly: {type: "?power_fault"?, severity: 900000ppm}, on: n2'),
                         (80, 0, 'work: {id: "?job"?, action: "?safe_mode"?}, on: n3'),
                         head=ENHANCED)
 
     def test_an_order_that_was_refused_is_a_remark(self):
-        self.record('{at: 30s, trigger: safe_mode}')
+        self.record('{at: 30s, trigger: safe_mode, on: follower}')
         self.rewrite(lambda line: line.replace('"safe_mode scenario"', '"\\"]} ${x}\\u00ff #"'))
         self.infer()
         self.finds()
