@@ -21,7 +21,6 @@ struct history_client {
     muster_time prompted; /* when `workload.when` last ended its pause; 0: never */
     enum { LOCK_FREE, LOCK_UNKNOWN, LOCK_HELD } lock;
     muster_time finals_began;      /* when the first of the `finals_done` was invoked */
-    muster_time first_ok, last_ok; /* before the first fault, if `recovery` is checked; 0: none */
     bool is_answered;              /* its last final read has succeeded, or was rejected */
     const char *final_error;       /* JSON, of its last final read; or null */
 };

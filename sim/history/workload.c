@@ -7,9 +7,6 @@
 #include "sim/world/goals.h"
 
 #define BACKOFF_DIVISOR 16
-#define SOLE_KIND_MIN   16 /* so many operations of one kind in a row are no accident */
-#define FAILED_READS_MIN 8 /* fewer may all have gone to an absent node */
-#define KINDS_MAX       16 /* of operations, among which the commonest is sought */
 #define FINALS_INTERVAL (30 * MUSTER_SECOND)
 #define PROMPT_GOAL     "the event of workload.when ends the pause of a client"
 
@@ -187,10 +184,6 @@ void workload_completed(struct muster_world *w, const struct muster_op *op)
         r->commits += !failed;
     else if (ok)
         remember_value(r, op);
-    if (ok && w->overtime->first_fault == MUSTER_NEVER) {
-        c->first_ok = c->first_ok ? c->first_ok : w->now;
-        c->last_ok = w->now;
-    }
     c->is_answered = op->final && muster_op_is_answered(op);
     if (ok && op->final) {
         if (c->finals_done++ == 0)
@@ -255,79 +248,6 @@ void muster_workload_continue(struct muster_world *w)
     }
 }
 
-static const char *commonest_update(const struct muster_op_history *h)
-{
-    struct {
-        const char *f;
-        uint32_t count;
-    } kinds[KINDS_MAX] = {{"read"}}, *best = kinds;
-    for (const struct muster_op *op = h->op; op < h->op + h->count; op++) {
-        uint32_t i = 0;
-        while (i < KINDS_MAX && kinds[i].f && strcmp(kinds[i].f, op->f) != 0)
-            i++;
-        if (i == 0 || i == KINDS_MAX || op->final)
-            continue;
-        kinds[i].f = op->f;
-        kinds[i].count += op->type == MUSTER_OP_OK;
-        best = best == kinds || kinds[i].count > best->count ? &kinds[i] : best;
-    }
-    return best->f;
-}
-
-static bool is_read(const struct muster_op *op)
-{
-    return strcmp(op->f, "read") == 0;
-}
-
-/* A generator that sends only one kind of update during the wait has chosen what counts. Otherwise
- * null. */
-static const char *sole_update(const struct muster_op_history *h, muster_time since)
-{
-    const char *f = NULL;
-    uint32_t count = 0;
-    for (uint32_t i = h->count; i-- > 0 && h->op[i].began >= since;) {
-        if (is_read(&h->op[i]))
-            continue;
-        if (count++ > 0 && strcmp(h->op[i].f, f) != 0)
-            return NULL;
-        f = h->op[i].f;
-    }
-    return count >= SOLE_KIND_MIN ? f : NULL;
-}
-
-enum workload_reads muster_workload_reads(const struct muster_world *w, muster_time since)
-{
-    const struct muster_op_history *h = &w->recorder->history;
-    uint32_t reads = 0, failures = 0, late_failures = 0, updates = 0;
-    bool has_updated = false;
-    for (const struct muster_op *op = h->op; op < h->op + h->count; op++) {
-        reads += is_read(op);
-        if (op->began < w->calm_since)
-            continue;
-        if (is_read(op) && op->type == MUSTER_OP_OK && op->began >= since)
-            return READS_FINE;
-        has_updated |= op->type == MUSTER_OP_OK;
-        if (has_updated && is_read(op) && op->type != MUSTER_OP_INVOKE) {
-            failures = op->type == MUSTER_OP_OK ? 0 : failures + 1;
-            late_failures += op->began >= since;
-        }
-        updates = is_read(op) ? 0 : updates + 1;
-    }
-    if (failures >= FAILED_READS_MIN && late_failures >= FAILED_READS_MIN / 2)
-        return READS_FAIL;
-    /* A generator may stop reading. The rarer its reads were, the longer it takes to tell. */
-    const bool has_stopped = w->recorder->lua && late_failures == 0 && updates >= SOLE_KIND_MIN &&
-                             (uint64_t)updates * reads >= UINT64_C(8) * (h->count - updates);
-    return reads == 0 || has_stopped ? READS_FINE : READS_UNTRIED;
-}
-
-const char *muster_workload_main_update(const struct muster_world *w, muster_time since)
-{
-    const struct muster_op_history *h = &w->recorder->history;
-    const char *f = sole_update(h, since);
-    return f || h->count == 0 ? f : commonest_update(h);
-}
-
 /* ---- recovery ---- */
 
 /* Clients that the workload drives come first. Returns how many of them may do final reads. */
@@ -356,10 +276,13 @@ static bool do_all_serve(const struct muster_world *w, uint32_t readers)
 {
     muster_time all_began = 0, first_ended = MUSTER_NEVER;
     for (uint32_t i = 0; i < readers; i += w->scenario->workload->concurrency) {
-        all_began = muster_time_max(all_began, w->recorder->client[i].first_ok);
-        first_ended = muster_time_min(first_ended, w->recorder->client[i].last_ok);
+        struct request_query q = {REQUESTS_OF_HISTORY, .until = w->overtime->first_fault};
+        muster_member_set_add(&q.nodes, w->recorder->client[i].node);
+        const struct request_tally t = requests_tally(w, q);
+        all_began = muster_time_max(all_began, t.first_success);
+        first_ended = muster_time_min(first_ended, t.last_success);
     }
-    return all_began < first_ended;
+    return w->overtime->first_fault > 0 && all_began < first_ended;
 }
 
 /* The name of a client's latest final operation. Those of the built-in models all read. */

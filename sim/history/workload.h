@@ -85,15 +85,5 @@ void muster_workload_check_recovery(struct muster_world *w, struct recovery_stat
 void muster_workload_wake_due(struct muster_world *w);
 /* For sim/world/majority_wait.h: wake the clients that had finished. */
 void muster_workload_continue(struct muster_world *w);
-/* The function whose success shows progress since a time: the one that succeeded most often, apart
- * from reads, which a node may serve alone. Null if the history is empty; the history owns it. */
-const char *muster_workload_main_update(const struct muster_world *w, muster_time since);
-enum workload_reads {
-    READS_FINE,    /* one has succeeded, or the workload sends none */
-    READS_UNTRIED, /* too few have ended to tell */
-    READS_FAIL,    /* although updates succeed */
-};
-/* Of those that began at or after this time. */
-enum workload_reads muster_workload_reads(const struct muster_world *w, muster_time since);
 
 #endif

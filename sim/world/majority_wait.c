@@ -12,7 +12,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAME_ENDS " \t,|"
+#define NAME_ENDS    " \t,|"
+#define FAILED_READS 8 /* fewer may all have gone to an absent node */
 
 static const char no_command[] = "a workload command does not succeed: ";
 
@@ -239,10 +240,14 @@ static bool is_aimed_at(const struct muster_scenario *s, const struct muster_doc
     return false;
 }
 
+static struct request_tally tally(const struct muster_world *w, uint64_t sources, muster_time from)
+{
+    return requests_tally(w, (struct request_query){sources, .from = from});
+}
+
 static bool has_succeeded(const struct muster_world *w, uint32_t source, muster_time since)
 {
-    const struct request_query q = {REQUESTS_OF(source), .from = since};
-    return requests_tally(w, q).successes > 0;
+    return tally(w, REQUESTS_OF(source), since).successes > 0;
 }
 
 /* Each must succeed, or one that only reads would hide the failures of one that writes. But where
@@ -270,6 +275,32 @@ static void require_commands(struct progress *x, struct muster_world *w,
     }
 }
 
+/* Reads count from the first operation that has succeeded without the absent nodes. */
+static void require_reads(struct progress *x, struct muster_world *w, muster_time since)
+{
+    const uint64_t reads = requests_reads(w), others = REQUESTS_OF_HISTORY & ~reads;
+    if (!reads || tally(w, reads, since).successes > 0)
+        return;
+    const muster_time first = tally(w, REQUESTS_OF_HISTORY, w->calm_since).first_success;
+    const muster_time working = first ? first : w->now;
+    const uint32_t late = tally(w, reads, muster_time_max(working, since)).requests;
+    if (tally(w, reads, working).failure_streak >= FAILED_READS && late >= FAILED_READS / 2) {
+        require(x, false, "every read fails");
+        return;
+    }
+    /* A generator may stop reading. The rarer its reads were, the longer it takes to tell. */
+    const struct request_tally all = tally(w, reads, 0);
+    const uint64_t run = tally(w, others, muster_time_max(all.last_ended, w->calm_since)).requests;
+    if (w->scenario->workload->model.kind == MUSTER_MODEL_LUA && late == 0 &&
+        run >= REQUESTS_DELIBERATE &&
+        run * all.requests >= 8 * (tally(w, REQUESTS_OF_HISTORY, 0).requests - run))
+        return;
+    x->awaits_reads = w->now < since + overtime_patience(w->scenario);
+    if (!x->awaits_reads && !x->lack)
+        muster_remark(w, false, "no read succeeded while nodes were away, but too few were sent to "
+                                "judge that");
+}
+
 static struct progress find_progress(struct muster_world *w, struct muster_member_set away)
 {
     const struct muster_scenario *s = w->scenario;
@@ -285,15 +316,9 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
         has_client |= is_present && load && load->is_client[p];
     }
     if (has_client) {
-        const enum workload_reads reads = muster_workload_reads(w, since);
-        const char *update = muster_workload_main_update(w, since);
-        require(&x, update && has_succeeded(w, requests_source_of(w, update), since),
+        require(&x, has_succeeded(w, requests_main_update(w, since), since),
                 "no client makes progress");
-        require(&x, reads != READS_FAIL, "every read fails");
-        x.awaits_reads = reads == READS_UNTRIED && w->now < since + overtime_patience(s);
-        if (reads == READS_UNTRIED && !x.awaits_reads && !x.lack)
-            muster_remark(w, false, "no read succeeded while nodes were away, but too few were "
-                                    "sent to judge that");
+        require_reads(&x, w, since);
     }
     if (load)
         require_commands(&x, w, away, since);

@@ -413,8 +413,7 @@ static void conclude(struct muster_world *w)
 static void review(struct muster_world *w)
 {
     struct request_wait *x = &w->overtime->request_wait;
-    const char *update = w->recorder ? muster_workload_main_update(w, w->scenario->duration) : NULL;
-    const uint32_t main_update = update ? requests_source_of(w, update) : REQUEST_OTHER;
+    const uint32_t main_update = requests_main_update(w, w->scenario->duration);
     x->rows_seen = w->overtime->requests.count;
     x->is_active = false;
     for (uint32_t i = 0; x->survey && i < REQUEST_SOURCES; i++) {

@@ -74,8 +74,11 @@ static void add(struct request_tally *t, const struct request_row *r)
 {
     t->requests++;
     t->last_ended = r->ended;
+    if (r->outcome == REQUEST_SUCCEEDED) {
+        t->first_success = t->successes++ ? t->first_success : r->ended;
+        t->last_success = r->ended;
+    }
     if (r->outcome != REQUEST_FAILED) {
-        t->successes += r->outcome == REQUEST_SUCCEEDED;
         t->answers++;
         t->streak++;
         t->failure_streak = 0;
@@ -128,6 +131,35 @@ bool requests_worked_everywhere(const struct muster_world *w, uint32_t source,
             return true;
     }
     return false;
+}
+
+uint64_t requests_reads(const struct muster_world *w)
+{
+    for (uint32_t i = 0; i < REQUEST_FUNCTIONS; i++)
+        if (strcmp(w->overtime->requests.function[i], "read") == 0)
+            return REQUESTS_OF(REQUEST_COMMANDS + i);
+    return 0;
+}
+
+uint32_t requests_main_update(const struct muster_world *w, muster_time since)
+{
+    const struct request_table *t = &w->overtime->requests;
+    const uint64_t updates = REQUESTS_OF_HISTORY & ~requests_reads(w) & ~REQUESTS_OF(REQUEST_OTHER);
+    uint32_t successes[REQUEST_SOURCES] = {0}, best = REQUEST_OTHER, last = 0, late = 0;
+    uint64_t late_sources = 0;
+    for (const struct request_row *r = t->row; r && r < t->row + t->count; r++) {
+        if (!(updates & REQUESTS_OF(r->source)))
+            continue;
+        successes[r->source] += r->outcome == REQUEST_SUCCEEDED;
+        best = best == REQUEST_OTHER || successes[r->source] > successes[best] ? r->source : best;
+        if (r->began >= since) {
+            late++;
+            late_sources |= REQUESTS_OF(last = r->source);
+        }
+    }
+    if (late >= REQUESTS_DELIBERATE && late_sources == REQUESTS_OF(last))
+        return last;
+    return best == REQUEST_OTHER && requests_reads(w) ? REQUEST_COMMANDS : best;
 }
 
 /* ---- statistics ---- */

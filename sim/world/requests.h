@@ -13,6 +13,7 @@
 #define REQUEST_SOURCES   (REQUEST_COMMANDS + REQUEST_FUNCTIONS)
 #define REQUEST_OTHER     REQUEST_SOURCES /* final operations, and those of further functions */
 #define REQUEST_NAME_SIZE 48
+#define REQUESTS_DELIBERATE 16 /* so many in a row without another function are no accident */
 
 /* Sets of sources. */
 #define REQUESTS_OF(source) (UINT64_C(1) << (source))
@@ -47,7 +48,7 @@ struct request_tally {
     uint32_t failure_streak; /* failures after the last answer */
     uint32_t longest_gap;    /* the most answers between two relapses */
     uint32_t answering_node; /* that sent the last request with an answer */
-    muster_time last_ended, last_failed;
+    muster_time last_ended, last_failed, first_success, last_success; /* 0: none */
     const char *error; /* of the last failure after `duration`, or null; the table owns it */
 };
 
@@ -70,6 +71,11 @@ muster_time requests_last_fault_end(const struct muster_world *w);
 /* Whether a source has at some time worked on all these nodes, with no fault in between. */
 bool requests_worked_everywhere(const struct muster_world *w, uint32_t source,
                                 struct muster_member_set nodes);
+/* The set of the function "read", which a node may serve alone; empty if none was sent. */
+uint64_t requests_reads(const struct muster_world *w);
+/* The function whose success shows progress since a time: the only update that a generator has sent
+ * since then, else the most successful one, else the reads. REQUEST_OTHER if there is none. */
+uint32_t requests_main_update(const struct muster_world *w, muster_time since);
 /* The rate from the first answer on. */
 struct request_rate requests_rate(struct request_tally t);
 bool requests_fall_short(struct request_rate rate, struct request_rate usual,

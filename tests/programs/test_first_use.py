@@ -240,11 +240,11 @@ def test_writes_must_work_again(project, cleanup, code):
     assert ('no write succeeds: "`write` exited with status 1' in output) == bool(code)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_quota_is_not_blamed_on_a_fault(project):
     file = scenario(project, 'quota=1', workload={},
                     timeline=[{'at': '2s', 'pause': 'app', 'for': '100ms'}])
-    assert 'failing even without faults' in unwrapped(project.exits([2], 'run', file))
+    assert 'also stops succeeding without a fault' in unwrapped(project.passes('run', file))
 
 
 # ---- no empty pass ----
