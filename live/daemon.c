@@ -18,6 +18,7 @@
 #include "live/notify.h"
 #include "live/operator_fifo.h"
 #include "live/recorder.h"
+#include "live/recovery_log.h"
 #include "live/reload.h"
 #include "live/work_warning.h"
 
@@ -43,6 +44,7 @@ struct daemon {
     struct muster_lead_result lead_result;
     struct muster_exit_evidence exit_evidence;
     uint64_t incarnation; /* its lower half */
+    char policy_work[MUSTER_LIVE_WORK_ROOM]; /* as it was last logged */
     int signal; /* that asked for the shutdown; 0: none */
     bool asked, stopped;
 };
@@ -80,6 +82,7 @@ static void record(void *cookie, const struct muster_record *r)
     muster_live_log_record(&d->log, r);
     if (r->kind == MUSTER_IN_START)
         d->incarnation = r->in_start.low;
+    muster_live_log_work(&d->log, muster_live_host_self(d->host), r, d->policy_work);
     if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION && muster_work_is_intent(r->tag))
         warn_of_work(d, r);
     muster_live_notify_record(d->notify, r);
@@ -308,6 +311,7 @@ int muster_daemon_run(const struct muster_live_config *config, int log_fd)
         watch_signal(&d, &d.hangup, on_hangup, SIGHUP);
         watch_signal(&d, &d.reopen, on_reopen, SIGUSR1);
         say(&d, MUSTER_LIVE_INFO, "starting", "musterd " MUSTER_VERSION);
+        muster_live_log_actions(&d.log, config);
         muster_live_host_start(d.host);
         watch_predecessor(&d);
         const struct muster_live_fifo_sink sink = {on_operator_command, say, &d};

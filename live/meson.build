@@ -74,6 +74,7 @@ live_sources = files(
   'redis/store_tls.c',
   'reload.c',
   'reload_report.c',
+  'recovery_log.c',
   'work_warning.c',
   'saved_json.c',
   'segments.c',

@@ -20,6 +20,7 @@ subdir('musterd/check/duty')
 sim_sources += files(
   'hosts/command/command_cluster.c',
   'hosts/command/command_config.c',
+  'hosts/command/command_daemon.c',
   'hosts/command/command_directory.c',
   'hosts/command/command_elections.c',
   'hosts/command/command_image.c',

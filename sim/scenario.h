@@ -510,7 +510,6 @@ struct muster_scenario {
 
     struct muster_sources sources; /* all files that were read, for the header of traces */
     void *memory;                  /* owns the loader's memory */
-
     const struct muster_luck *luck; /* sim/luck.h; ordered by time */
     uint32_t luck_count;
     const struct muster_luck_change *changes; /* of luck; likewise */
@@ -539,6 +538,7 @@ struct muster_scenario {
     const struct muster_tolerance *tolerance; /* `tolerates`; null: the key is missing */
     bool is_impatient; /* set by a search: see overtime_is_overdue */
     bool selects_subject; /* an entry or expectation has that selector */
+    const uint16_t *machine; /* sim/shared_machines.h; null: each member has its own */
 };
 
 /* The index of a member's group, up to and including group_count. */

@@ -6,6 +6,7 @@ sim_sources += files(
   'aimed_faults.c',
   'avoidance.c',
   'baseline.c',
+  'deployment_patterns.c',
   'dns_faults.c',
   'draw.c',
   'drawn_config.c',

@@ -199,6 +199,7 @@ static void make_in_turn(struct muster_strategy_turn t, uint64_t skipped,
 #define SERVICE_EVERY_LATER  36 /* after as many inputs */
 #define SERVICE_EVERY_NEARBY 3  /* all together, in the search around a finding */
 #define SERVICE_FIRST        2  /* the number of the first such input */
+#define DEPLOYMENT_CYCLE     4  /* inputs with daemons, of which all but one cause a recovery */
 
 /* How many of the first so many inputs have such a pattern. */
 static uint64_t count_service_turns(const struct muster_strategy_turn *t, uint64_t inputs)
@@ -229,6 +230,16 @@ static void make_for_programs(struct muster_strategy_turn t, uint64_t skipped,
     struct muster_plan_frame frame = *t.frame;
     frame.withheld = plan_withheld(&t);
     t.frame = &frame;
+    if (!frame.finding && muster_member_set_count(plan_daemons(&frame)) > 0) {
+        t.step = (t.number - t.number / DEPLOYMENT_CYCLE) * t.shards + t.shard;
+        if ((t.number + 1) % DEPLOYMENT_CYCLE != 0) {
+            plan_deployment_pattern(&t);
+            if (t.plan->count > 0 && complete_fixed(&t, muster_strategy_transitions, skipped))
+                return;
+        } else {
+            t.number /= DEPLOYMENT_CYCLE;
+        }
+    }
     const bool opens = !frame.finding && t.shard == 0 && (frame.base->allowed & FAULT(CRASH));
     if (opens && t.number == 0) {
         plan_late_power_failure(&t);

@@ -11,6 +11,14 @@
 
 #include "sim/fuzz/aimed_faults.h"
 
+/* ---- deployment_patterns.c ---- */
+
+/* The nodes of groups with the key `daemon`. */
+struct muster_member_set plan_daemons(const struct muster_plan_frame *f);
+/* Generate the input for t->step, in which one of their services fails for long enough to cause a
+ * recovery. It has no entry if none fits. */
+void plan_deployment_pattern(const struct muster_strategy_turn *t);
+
 /* ---- service_cost.c ---- */
 
 /* Works for any frame with a scenario. */

@@ -336,7 +336,8 @@ static void check_daemons(struct loader *l)
         COMPLAIN(l, muster_date_of(l->s->root)->key_mark, "'date' does not work with 'daemons'");
     else if (!host->open || host->process)
         COMPLAIN(l, node->key_mark,
-                 "'daemons' needs 'process: muster', and a `muster` built on Linux with libuv");
+                 "'daemons' needs 'process: muster', and `muster` on Linux; for a custom daemon, "
+                 "write a scenario with `muster new --daemon`");
 }
 
 /* After the other errors, because one in `cluster` leaves the host unknown. */

@@ -4,6 +4,7 @@
 
 #include "config/node/member_names.h"
 #include "sim/scenario/group_changes.h"
+#include "sim/shared_machines.h"
 
 static void add_node(struct loader *l, const char *name, struct muster_mark mark)
 {
@@ -21,13 +22,45 @@ static void add_node(struct loader *l, const char *name, struct muster_mark mark
         l->s->names[l->s->members++] = muster_memory_copy(&l->memory, name, strlen(name));
 }
 
-static void add_nodes(struct loader *l, const struct muster_doc *group)
+/* The group that the key `machine` names; null without that key, or after a complaint. */
+static const struct muster_group *find_machines(struct loader *l, const struct muster_doc *group)
+{
+    const struct muster_doc *name = muster_field_value(group, "machine");
+    for (uint32_t g = 0; name && name->text && g < l->s->group_count; g++)
+        if (strcmp(l->s->groups[g].name, name->text) == 0)
+            return &l->s->groups[g];
+    if (name)
+        COMPLAIN(l, name->mark, "'machine' names a group that stands above this one");
+    return NULL;
+}
+
+/* Put the nodes from `first` on beside those of a group, in order. */
+static void share_machines(struct loader *l, const struct muster_doc *group, uint32_t first,
+                           const struct muster_group *hosts)
+{
+    struct muster_scenario *s = l->s;
+    if (s->members - first > hosts->count) {
+        COMPLAIN(l, group->key_mark, "'%.60s' has more nodes than '%.60s' has machines; remove "
+                                     "its 'nodes'", group->key, hosts->name);
+        return;
+    }
+    uint16_t *machine = muster_memory_take(&l->memory, MUSTER_MEMBERS_MAX * sizeof *machine);
+    for (uint32_t p = 0; p < MUSTER_MEMBERS_MAX; p++)
+        machine[p] = (uint16_t)muster_machine_of(
+            s, p >= first && p < s->members ? hosts->first + p - first : p);
+    s->machine = machine;
+}
+
+/* usual: how many there are without the key `nodes`. */
+static void add_nodes(struct loader *l, const struct muster_doc *group, uint32_t usual)
 {
     const struct muster_doc *nodes = muster_field_value(group, "nodes");
     const uint32_t errors = l->d->errors;
     uint32_t count = 0;
     char name[96];
-    if (!nodes) {
+    if (!nodes && usual > 1) {
+        count = usual;
+    } else if (!nodes) {
         if (!muster_member_names_reserved(group->key)) /* load_groups reports that */
             add_node(l, group->key, group->key_mark);
     } else if (nodes->kind == MUSTER_NODE_SEQUENCE && nodes->first) {
@@ -66,7 +99,10 @@ void load_groups(struct loader *l, const struct muster_doc *cluster)
         if (muster_doc_is_null(one) ||
             muster_doc_expect(one, MUSTER_NODE_MAPPING, "a group such as {run: [etcd]}", l->d))
             continue;
-        add_nodes(l, one);
+        const struct muster_group *hosts = find_machines(l, one);
+        add_nodes(l, one, hosts ? hosts->count : 1);
+        if (hosts)
+            share_machines(l, one, first, hosts);
         groups[s->group_count++] = (struct muster_group){one->key, first, s->members - first};
     }
     for (const struct muster_group *g = groups; g->name; g++) {

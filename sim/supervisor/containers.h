@@ -25,6 +25,10 @@ void muster_supervisor_publish_names(int node, bool is_published);
 /* Give a node the addresses, ports and links of another, which has its own. Call this before the
  * first start. Neither can change its address afterwards. */
 void muster_supervisor_share_network(int node, int owner);
+/* Likewise with the owner's files, clocks, process ids and power. Both still pause alone, and are
+ * killed alone unless the power fails; their built-in connections then stay open. Events of output
+ * and processes name the node that has started the program, and all others the owner. */
+void muster_supervisor_share_machine(int node, int owner);
 
 /* Empty the node's tmpfs mounts and shared memory, and count its pids from `first_pid` again. Does
  * nothing while the node has a process. */

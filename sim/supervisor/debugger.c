@@ -49,7 +49,7 @@ static const struct sv_thread *choose_thread(const struct sv_node *n, pid_t pid)
 
 int muster_supervisor_choose_process(int node, int pid)
 {
-    const struct sv_thread *t = choose_thread(sv.nodes[node], pid);
+    const struct sv_thread *t = choose_thread(sv_machine(node), pid);
     return t ? t->process->id : 0;
 }
 
@@ -186,5 +186,5 @@ const char *muster_supervisor_hand_over(int node, int pid)
     sv.error[0] = 0;
     if (setjmp(sv.on_error))
         return sv_format("%s\n", sv.error);
-    return hand_over(sv.nodes[node], pid);
+    return hand_over(sv_machine(node), pid);
 }

@@ -7,7 +7,7 @@
 
 int muster_supervisor_program_of(int node, int thread)
 {
-    const struct sv_thread *t = sv_thread_of(sv.nodes[node], thread);
+    const struct sv_thread *t = sv_thread_of(sv_machine(node), thread);
     return t ? t->process->program : 0;
 }
 
@@ -27,7 +27,7 @@ FILE *muster_supervisor_open_file(int node, const char *path)
         return NULL;
     if (setjmp(sv.on_rejection))
         return NULL;
-    return open_file(sv.nodes[node], path);
+    return open_file(sv_machine(node), path);
 }
 
 static struct muster_supervisor_file find_file(const struct sv_thread *t, const char *path)
@@ -47,7 +47,7 @@ static struct muster_supervisor_file find_file(const struct sv_thread *t, const 
 struct muster_supervisor_file muster_supervisor_find_file(int node, int pid, const char *path)
 {
     static const struct muster_supervisor_file missing = {0};
-    const struct sv_thread *t = sv_thread_of(sv.nodes[node], pid);
+    const struct sv_thread *t = sv_thread_of(sv_machine(node), pid);
     if (!t || sv.error[0])
         return missing;
     if (setjmp(sv.on_error))
@@ -59,7 +59,7 @@ struct muster_supervisor_file muster_supervisor_find_file(int node, int pid, con
 
 const char *muster_supervisor_real_root(int node)
 {
-    return sv_source_path(sv.nodes[node]->mounts, "");
+    return sv_source_path(sv_machine(node)->mounts, "");
 }
 
 void muster_supervisor_set_file_time(const char *real, long seconds)
@@ -73,7 +73,7 @@ void muster_supervisor_set_file_time(const char *real, long seconds)
 
 void muster_supervisor_lend_file(int node, const char *path, const char *real)
 {
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
     struct sv_mount *m = (struct sv_mount *)sv_mount_of(n, path);
     if (strcmp(m->name, path) != 0) {
         struct sv_mount *added = sv_alloc(sizeof *added);

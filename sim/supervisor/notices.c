@@ -60,7 +60,7 @@ void sv_note_obstacle(struct sv_node *n, const char *text)
 
 const char *const *muster_supervisor_obstacles(int node)
 {
-    return (const char *const *)sv.nodes[node]->obstacles;
+    return (const char *const *)sv_machine(node)->obstacles;
 }
 
 long sv_refuse_probe(const struct sv_thread *t, const char *feature, int error)
@@ -99,7 +99,7 @@ void sv_notify_process(const struct sv_process *p, enum muster_supervisor_event_
                        const char *text)
 {
     sv_notify((struct muster_supervisor_event){.kind = kind,
-                                               .node = p->node->index,
+                                               .node = p->service->index,
                                                .data = text,
                                                .size = strlen(text),
                                                .stack = p->code.fatal_stack,
@@ -117,9 +117,9 @@ void sv_notify_busy(const struct sv_thread *t)
     const char *text = sv_format("at %ld.%03ld s, thread %d of process %d on %s has run for a "
                                  "second without waiting; it may be in a busy loop",
                                  sv_now() / SECOND, sv_now() % SECOND / MILLISECOND, t->id,
-                                 t->process->id, t->node->name);
-    sv_notify((struct muster_supervisor_event){
-        .kind = MUSTER_SV_BUSY, .node = t->node->index, .data = text, .size = strlen(text)});
+                                 t->process->id, t->process->service->name);
+    sv_notify((struct muster_supervisor_event){MUSTER_SV_BUSY, .node = t->process->service->index,
+                                               .data = text, .size = strlen(text)});
 }
 
 void sv_deliver_notices(void)

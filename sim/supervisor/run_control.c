@@ -12,6 +12,8 @@
 #include "sim/supervisor/tracee/tracee.h"
 #include "sim/supervisor/wait_counts.h"
 
+#include <assert.h>
+
 #define DEFAULT_EPOCH      (2000000000 * SECOND)
 #define DEFAULT_SPIN_LIMIT (10 * SECOND)
 #define FIRST_ID           5000000 /* above the kernel's limit: no virtual pid is a real one */
@@ -156,6 +158,13 @@ int muster_supervisor_add_node(const char *name)
     return n->index;
 }
 
+void muster_supervisor_share_machine(int node, int owner)
+{
+    assert(sv_machine(owner) == sv.nodes[owner]);
+    sv.nodes[node]->machine = sv.nodes[owner]->machine = sv.nodes[owner];
+    muster_supervisor_share_network(node, sv_network_of(sv.nodes[owner])->index);
+}
+
 static const char *real_directory(struct sv_node *n, const char *directory)
 {
     if (setjmp(sv.on_rejection))
@@ -171,13 +180,13 @@ int muster_supervisor_start(int node, const struct muster_supervisor_program *pr
         return 0;
     if (setjmp(sv.on_error))
         return 0;
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
     struct muster_supervisor_program on_host = *program;
     if (n->has_private_root && program->directory)
         on_host.directory = real_directory(n, program->directory);
     if (n->is_off) /* the machine boots */
         muster_supervisor_step_monotonic(node, boot_uptime(n) - sv_read_clock(n, CLOCK_MONOTONIC));
-    struct sv_process *p = sv_process_new(n, NULL, sv_spawn(n, &on_host))->process;
+    struct sv_process *p = sv_process_new(sv.nodes[node], NULL, sv_spawn(n, &on_host))->process;
     sv_credentials_start(p, program->user);
     n->is_off = false;
     if (program->has_input)
@@ -189,7 +198,7 @@ int muster_supervisor_start(int node, const struct muster_supervisor_program *pr
 
 void muster_supervisor_signal(int node, int program, int number)
 {
-    struct sv_process *p = sv_process_of(sv.nodes[node], program);
+    struct sv_process *p = sv_process_of(sv_machine(node), program);
     if (p)
         sv_signal_send(p, NULL, (siginfo_t){.si_signo = number});
 }
@@ -197,30 +206,42 @@ void muster_supervisor_signal(int node, int program, int number)
 bool muster_supervisor_program_runs(int node, int program)
 {
     const struct sv_process *p;
-    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
+    TAILQ_FOREACH (p, &sv_machine(node)->processes, in_node)
         if (p->program == program && !p->has_ended)
             return true;
     return false;
 }
 
-void muster_supervisor_kill_program(int node, int program)
+/* program 0: all that the node has started. */
+static void kill_programs(int node, int program)
 {
     sv.is_killing = true;
-    for (struct sv_process *p = TAILQ_FIRST(&sv.nodes[node]->processes); p;) {
-        const bool ends = p->program == program && !p->has_ended;
+    for (struct sv_process *p = TAILQ_FIRST(&sv_machine(node)->processes); p;) {
+        const bool ends =
+            !p->has_ended && (program ? p->program == program : p->service == sv.nodes[node]);
         if (ends)
             sv_process_end(p, SIGKILL); /* which can remove others from the list */
-        p = ends ? TAILQ_FIRST(&sv.nodes[node]->processes) : TAILQ_NEXT(p, in_node);
+        p = ends ? TAILQ_FIRST(&sv_machine(node)->processes) : TAILQ_NEXT(p, in_node);
     }
     sv.is_killing = false;
 }
 
+void muster_supervisor_kill_program(int node, int program)
+{
+    if (program)
+        kill_programs(node, program);
+}
+
 void muster_supervisor_kill(int node, bool power_off)
 {
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
+    sv.nodes[node]->is_paused = false;
+    if (n->machine && !power_off) {
+        kill_programs(node, 0);
+        return;
+    }
     n->is_off |= power_off;
     n->boots += power_off;
-    n->is_paused = false;
     sv.is_killing = sv.is_killing_node = true;
     while (!TAILQ_EMPTY(&n->processes)) /* the oldest has no parent, so it is no zombie */
         sv_process_end(TAILQ_FIRST(&n->processes), SIGKILL);
@@ -235,7 +256,7 @@ void muster_supervisor_kill(int node, bool power_off)
 
 void muster_supervisor_restart_container(int node, int first_pid)
 {
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
     if (!TAILQ_EMPTY(&n->processes))
         return;
     n->next_id = first_pid;
@@ -246,38 +267,39 @@ void muster_supervisor_restart_container(int node, int first_pid)
 void muster_supervisor_pause(int node, bool paused)
 {
     sv.nodes[node]->is_paused = paused;
-    sv_enqueue(sv.nodes[node]);
+    sv_enqueue(sv_machine(node));
 }
 
 bool muster_supervisor_is_idle(int node)
 {
     const struct sv_thread *t;
-    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
-        if ((t->wait == RUNNABLE || t->wait == FOR_CPU) && !t->process->is_stopped)
+    TAILQ_FOREACH (t, &sv_machine(node)->threads, in_node)
+        if ((t->wait == RUNNABLE || t->wait == FOR_CPU) && !t->process->is_stopped &&
+            t->process->service == sv.nodes[node])
             return false;
     return true;
 }
 
 void muster_supervisor_slow(int node, int64_t delay)
 {
-    sv.nodes[node]->delay = delay;
+    sv_machine(node)->delay = delay;
 }
 
 void muster_supervisor_step_clock(int node, int64_t by)
 {
-    sv.nodes[node]->clock.wall += by;
-    sv_events_follow_clock(sv.nodes[node]);
+    sv_machine(node)->clock.wall += by;
+    sv_events_follow_clock(sv_machine(node));
 }
 
 void muster_supervisor_step_monotonic(int node, int64_t by)
 {
-    sv.nodes[node]->clock.reading += by;
+    sv_machine(node)->clock.reading += by;
     muster_supervisor_step_clock(node, -by);
 }
 
 void muster_supervisor_drift(int node, int64_t ppm)
 {
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
     n->clock = (struct sv_clock){sv_now(), sv_read_clock(n, CLOCK_MONOTONIC), MAX(ppm, 1 - MILLION),
                                  n->clock.wall, n->clock.reading_cost};
     sv_events_follow_clock(n);
@@ -289,10 +311,10 @@ static int break_connections(int node, int other, bool is_silent)
     for (int i = 0; i < sv.node_count; i++) {
         if (other < 0 ? i == node : i != other)
             continue;
-        if (other == MUSTER_SUPERVISOR_REMOTE && sv_share_network(sv.nodes[node], sv.nodes[i]))
+        if (other == MUSTER_SUPERVISOR_REMOTE && sv_share_network(sv_machine(node), sv.nodes[i]))
             continue;
-        const int here = sv_tcp_break(sv.nodes[node], sv.nodes[i], is_silent);
-        const int there = sv_tcp_break(sv.nodes[i], sv.nodes[node], is_silent);
+        const int here = sv_tcp_break(sv_machine(node), sv.nodes[i], is_silent);
+        const int there = sv_tcp_break(sv.nodes[i], sv_machine(node), is_silent);
         count += MAX(here, there);
     }
     return count;

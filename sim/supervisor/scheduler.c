@@ -257,13 +257,17 @@ static void take_turn(struct sv_thread *t)
         sv_enqueue(t->node);
 }
 
+static bool can_run(const struct sv_thread *t)
+{
+    return t->wait == RUNNABLE && !t->process->is_stopped && !t->process->service->is_paused;
+}
+
 static struct sv_thread *choose_in(struct sv_node *n)
 {
     struct sv_thread *t, *chosen = NULL;
     unsigned ready = 0;
     TAILQ_FOREACH (t, &n->threads, in_node)
-        if (t->wait == RUNNABLE && !t->process->is_stopped &&
-            (++ready == 1 || muster_random_below(&n->schedule, ready) == 0))
+        if (can_run(t) && (++ready == 1 || muster_random_below(&n->schedule, ready) == 0))
             chosen = t;
     return chosen;
 }
@@ -275,7 +279,7 @@ static bool resume_turn(void)
     if (!t)
         return false;
     sv.suspended = NULL;
-    if (t->wait != RUNNABLE || t->node->is_paused || t->process->is_stopped) {
+    if (!can_run(t)) {
         sv_enqueue(t->node);
         return false;
     }
@@ -291,7 +295,7 @@ void sv_schedule(int64_t until)
     for (struct sv_node *n; (n = TAILQ_FIRST(&sv.run_queue));) {
         TAILQ_REMOVE(&sv.run_queue, n, in_queue);
         n->is_queued = false;
-        struct sv_thread *t = n->is_paused ? NULL : choose_in(n);
+        struct sv_thread *t = choose_in(n);
         if (t) {
             sv.ends_turn = false;
             take_turn(t);

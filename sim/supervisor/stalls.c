@@ -12,7 +12,7 @@
 void muster_supervisor_watch_calls(int node, unsigned calls)
 {
     assert(node < sv.node_count && sv.options.callbacks.stall);
-    sv.nodes[node]->watched_calls = calls;
+    sv_machine(node)->watched_calls = calls;
 }
 
 static bool splices_from_pipe(const struct sv_thread *t)

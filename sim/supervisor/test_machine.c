@@ -9,7 +9,7 @@
 
 void muster_supervisor_prepare_tests(int node, const char *home, void (*on_begin)(int64_t at))
 {
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
     n->clock.reading_cost = MICROSECOND; /* tests assert that one timestamp follows another */
     n->test.home = home && home[0] == '/' && !strpbrk(home, ":\n") ? sv_copy_text(home) : NULL;
     n->test.on_begin = on_begin;

@@ -25,7 +25,7 @@ unsigned muster_supervisor_count_threads(int node)
 {
     const struct sv_thread *t;
     unsigned count = 0;
-    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+    TAILQ_FOREACH (t, &sv_machine(node)->threads, in_node)
         count++;
     return count;
 }
@@ -34,7 +34,7 @@ unsigned muster_supervisor_count_spawned(int node)
 {
     const struct sv_thread *t;
     unsigned count = 0;
-    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+    TAILQ_FOREACH (t, &sv_machine(node)->threads, in_node)
         count += t->id != t->process->id;
     return count;
 }
@@ -95,11 +95,11 @@ void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const 
     struct sv_process *p;
     if (setjmp(sv.on_error))
         return;
-    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+    TAILQ_FOREACH (t, &sv_machine(node)->threads, in_node)
         if (!dump_signal(t->process))
             dump_thread(t, print, cookie);
     sv_bytes_drop(&sv.dump, sv.dump.size);
-    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
+    TAILQ_FOREACH (p, &sv_machine(node)->processes, in_node)
         if (!p->has_ended && dump_signal(p))
             request_dump(p);
 }
@@ -132,7 +132,7 @@ static bool take_parting(const struct sv_thread *t, const char *text, size_t siz
 void muster_supervisor_request_parting_dump(int node)
 {
     struct sv_process *p;
-    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
+    TAILQ_FOREACH (p, &sv_machine(node)->processes, in_node)
         if (!p->has_ended && !p->go.monitor && dump_signal(p) == SIGQUIT)
             request_dump(p);
     parting[node].is_awaited = true;
@@ -185,7 +185,7 @@ static void take_last_dump(int node, bool includes_go)
 {
     struct sv_process *p;
     bool is_requested = false;
-    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node) {
+    TAILQ_FOREACH (p, &sv_machine(node)->processes, in_node) {
         if (p->has_ended || dump_signal(p) != SIGQUIT || (p->go.monitor && !includes_go))
             continue;
         request_dump(p);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* partition, heal: which ways through the network are blocked. */
 #include "sim/verbs/verb_helpers.h"
+#include "sim/world/fault_targets.h"
 
 #define SIDES_MAX 16
 
@@ -78,6 +79,25 @@ static void warn_of_partition(const struct muster_scenario *s, uint32_t entry,
 
 /* ---- doing and undoing ---- */
 
+/* A machine whose nodes stand on several sides, as with [[leader], [followers]], is on the side
+ * with the fewest nodes, or else the first. */
+static uint32_t select_side(struct muster_world *w, const struct muster_entry *e, uint32_t side,
+                            uint16_t found[SIDE_MAX])
+{
+    uint32_t n = select_endpoints(w, &e->partition.side[side], found), nodes[SELECTION_MAX];
+    if (!w->scenario->machine)
+        return n;
+    const uint32_t size = select_processes(w, &e->partition.side[side], nodes);
+    for (uint32_t other = 0; other < e->partition.sides; other++) {
+        const uint32_t count = select_processes(w, &e->partition.side[other], nodes);
+        for (uint32_t i = 0; i < count && (count != size ? count < size : other < side); i++)
+            for (uint32_t k = n; k-- > 0;)
+                if (found[k] == muster_machine_of(w->scenario, nodes[i]))
+                    found[k] = found[--n];
+    }
+    return n;
+}
+
 static void set_sides(struct muster_world *w, const struct muster_entry *e)
 {
     uint16_t found[SIDE_MAX];
@@ -86,7 +106,7 @@ static void set_sides(struct muster_world *w, const struct muster_entry *e)
         w->scratch; /* all sides are resolved before any is set: a selector may ask for them */
     memset(side, UINT8_MAX, w->process_capacity);
     for (uint32_t i = 0; i < e->partition.sides; i++) {
-        uint32_t n = select_endpoints(w, &e->partition.side[i], found);
+        uint32_t n = select_side(w, e, i, found);
         for (uint32_t k = 0; k < n; k++) {
             if (found[k] < w->process_count)
                 side[found[k]] = (uint8_t)i;
@@ -94,7 +114,8 @@ static void set_sides(struct muster_world *w, const struct muster_entry *e)
                 store_group = i;
         }
     }
-    memcpy(w->side, side, w->process_capacity);
+    for (uint32_t p = 0; p < w->process_capacity; p++)
+        w->side[p] = side[muster_machine_of(w->scenario, p)];
     w->sides = e->partition.sides;
     w->store_group = store_group;
 }
@@ -117,11 +138,11 @@ static bool begin_partition(struct muster_world *w, const struct muster_entry *e
     uint16_t *pairs = (uint16_t *)(void *)w->scratch;
     uint32_t count = 0;
     for (uint32_t i = 0; i < e->partition.sides; i++) {
-        uint32_t na = select_endpoints(w, &e->partition.side[i], a);
+        uint32_t na = select_side(w, e, i, a);
         for (uint32_t j = 0; j < e->partition.sides; j++) {
             if (i == j || (e->partition.one_way && i > 0))
                 continue;
-            uint32_t nb = select_endpoints(w, &e->partition.side[j], b);
+            uint32_t nb = select_side(w, e, j, b);
             assert((count + 2 * na * nb) * sizeof *pairs <= SCRATCH);
             count = cross(a, na, b, nb, pairs, count);
         }

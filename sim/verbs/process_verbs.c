@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* crash, restart, pause, resume, slow, stop, twin: the life of a process; and its name. */
 #include "sim/verbs/verb_helpers.h"
+#include "sim/world/fault_targets.h"
 
 #include <string.h>
 
@@ -48,7 +49,7 @@ static bool hold(struct muster_world *w, const struct muster_entry *e, struct en
 {
     uint32_t found[SELECTION_MAX], struck = MUSTER_ANY, prolonged = MUSTER_ANY;
     uint16_t held[SELECTION_MAX];
-    const uint32_t count = select_processes(w, &e->who, found);
+    const uint32_t count = select_targets(w, e, found);
     for (uint32_t i = count; i-- > 0;) {
         held[i] = (uint16_t)found[i];
         struck = strikes(w, &w->process[held[i]], e) ? held[i] : struck;

@@ -3,6 +3,7 @@
  * their `for` ends. */
 #include "sim/verb.h"
 #include "sim/world/entry_effects.h"
+#include "sim/world/fault_targets.h"
 #include "sim/world/world_inside.h"
 
 void entry_remember(struct muster_world *w, struct entry_state *state, const uint16_t *found,
@@ -41,7 +42,7 @@ bool act_on_processes(struct muster_world *w, const struct muster_entry *e,
     const struct muster_timeline_verb *verb = muster_verbs[e->verb];
     uint32_t found[SELECTION_MAX];
     uint16_t kept[SELECTION_MAX];
-    uint32_t n = select_processes(w, &e->who, found), count = 0;
+    uint32_t n = select_targets(w, e, found), count = 0;
     for (uint32_t i = 0; i < n; i++)
         if (can_be_hit(&w->process[found[i]], verb->hits))
             kept[count++] = (uint16_t)found[i];

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the processes that an entry or an expectation names, at the moment when it is needed. */
+#include "sim/world/fault_targets.h"
 #include "sim/world/world_inside.h"
 
 /* True if claim a is newer: it has the higher epoch or, for processes without epochs, came later.
@@ -137,12 +138,62 @@ uint32_t select_processes(struct muster_world *w, const struct muster_selection 
     return n;
 }
 
+static uint32_t add_once(uint32_t found[SELECTION_MAX], uint32_t n, uint32_t p)
+{
+    for (uint32_t i = 0; i < n; i++)
+        if (found[i] == p)
+            return n;
+    found[n] = p;
+    return n + 1;
+}
+
+uint32_t select_machines(struct muster_world *w, const struct muster_selection *s,
+                         uint32_t found[SELECTION_MAX])
+{
+    const uint32_t count = select_processes(w, s, found);
+    uint32_t n = 0;
+    if (!w->scenario->machine)
+        return count;
+    for (uint32_t i = 0; i < count; i++)
+        n = add_once(found, n, muster_machine_of(w->scenario, found[i]));
+    return n;
+}
+
+static bool is_power_failure(const struct muster_entry *e)
+{
+    return e->verb == MUSTER_DO_CRASH && e->crash.disk != MUSTER_DISK_CACHED;
+}
+
+static bool lacks_power(const struct muster_world *w, uint32_t p)
+{
+    const uint32_t by = layers_owner(w->process[p].layers, NODE_DOWN);
+    return by > 0 && is_power_failure(&w->scenario->timeline[by - 1]);
+}
+
+uint32_t select_targets(struct muster_world *w, const struct muster_entry *e,
+                        uint32_t found[SELECTION_MAX])
+{
+    const struct muster_scenario *s = w->scenario;
+    const bool is_of_node = e->verb == MUSTER_DO_CRASH || e->verb == MUSTER_DO_RESTART ||
+                            e->verb == MUSTER_DO_STOP || e->verb == MUSTER_DO_PAUSE ||
+                            e->verb == MUSTER_DO_RESUME || e->verb == MUSTER_DO_EXEC ||
+                            e->verb == MUSTER_DO_NAME;
+    const uint32_t named = (is_of_node ? select_processes : select_machines)(w, &e->who, found);
+    uint32_t n = named;
+    for (uint32_t i = 0; s->machine && i < named; i++)
+        for (uint32_t p = 0; p < s->members; p++)
+            if (muster_machine_of(s, p) == muster_machine_of(s, found[i]) &&
+                (is_power_failure(e) || (e->verb == MUSTER_DO_RESTART && lacks_power(w, p))))
+                n = add_once(found, n, p);
+    return n;
+}
+
 static uint32_t add_endpoint(const struct muster_world *w, const struct muster_endpoint_ref *e,
                              uint16_t *found, uint32_t n)
 {
     switch (e->kind) {
     case MUSTER_AT_MEMBER:
-        found[n++] = (uint16_t)e->index;
+        found[n++] = (uint16_t)muster_machine_of(w->scenario, e->index);
         break;
     case MUSTER_AT_STORE:
         for (uint32_t i = 0; i < w->store.count; i++)
@@ -167,7 +218,7 @@ uint32_t select_endpoints(struct muster_world *w, const struct muster_selection 
                           uint16_t found[SIDE_MAX])
 {
     uint32_t process[SELECTION_MAX];
-    uint32_t n = select_processes(w, s, process);
+    uint32_t n = select_machines(w, s, process);
     assert(n + w->endpoints <= SIDE_MAX);
     for (uint32_t i = 0; i < n; i++)
         found[i] = (uint16_t)process[i];

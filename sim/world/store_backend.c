@@ -4,6 +4,7 @@
 
 #include "sim/redis/keyspace.h"
 #include "sim/world/entry_effects.h"
+#include "sim/world/fault_targets.h"
 #include "sim/world/store_client.h"
 #include "sim/world/store_durability.h"
 #include "sim/world/store_effects.h"
@@ -134,7 +135,7 @@ static void select_clients(struct muster_world *w, const struct muster_selection
                            struct store_layer *l)
 {
     uint32_t found[SELECTION_MAX];
-    const uint32_t count = select_processes(w, who, found);
+    const uint32_t count = select_machines(w, who, found);
     memset(l->spared, 0xff, sizeof l->spared);
     for (uint32_t i = 0; i < count; i++)
         l->spared[found[i] / 64] &= ~(UINT64_C(1) << found[i] % 64);

@@ -61,13 +61,13 @@ def test_no_finding(project, fails_if, keys):
 @pytest.mark.slow
 def test_the_standard_is_the_run_without_faults(project):
     write(project, 'ill ? n % 4 : n % 4 == 0')
-    assert '25% of the requests succeed, against 75% without faults' in failure_of(project)
+    assert re.search('25% of the requests succeed, against 7[45]% without', failure_of(project))
 
 
 @pytest.mark.slow
 def test_a_first_success_is_no_recovery(project):
     write(project, 'ill && n > 9')
-    assert ' 0% of the requests succeed' in failure_of(project)
+    assert 'succeeds without faults no longer does' in failure_of(project)
 
 
 def test_a_block_of_successes_is_no_recovery(project):

@@ -5,8 +5,10 @@
 
 #include "config/node/include.h"
 #include "config/yaml/fields.h"
+#include "sim/hosts/command/command_daemon.h"
 #include "sim/hosts/command/command_lifecycle.h"
 #include "sim/hosts/command/command_variables.h"
+#include "sim/shared_machines.h"
 #include "sim/world.h"
 
 #define NOTES_MAX  MUSTER_SERVICE_NOTES_MAX
@@ -115,6 +117,26 @@ static void check_env(const struct muster_scenario *s, const struct muster_servi
     }
 }
 
+/* The first node of a machine provides its files and its network. */
+static void check_machine(const struct muster_scenario *s, const struct muster_service_config *c,
+                          struct muster_diagnostics *d)
+{
+    static const char *const of_machines[] = {"image",   "root", "mounts", "setup",
+                                              "network", "test", NULL};
+    const struct muster_doc *name = muster_field_value(c->keys, "machine");
+    if (!name || !s->machine)
+        return;
+    const uint32_t owner = muster_group_of(s, muster_machine_of(s, s->groups[c->group].first));
+    for (const char *const *key = of_machines; *key; key++)
+        if (muster_field_value(c->keys, *key))
+            muster_refuse(d, muster_field_value(c->keys, *key)->key_mark,
+                          "'%s' belongs to the group that has the machine; move it to '%s'", *key,
+                          s->groups[owner].name);
+    if (muster_service_group_config(s, owner)->image.name)
+        muster_refuse(d, name->mark, "a container has a disk of its own; to share only its "
+                                     "address, write 'network: %s'", s->groups[owner].name);
+}
+
 static void check_commands(const struct muster_doc *commands, struct muster_diagnostics *d)
 {
     if (commands && commands->kind == MUSTER_NODE_MAPPING)
@@ -143,7 +165,8 @@ static const struct muster_doc *overridden(const struct muster_doc *group, const
                                            struct muster_memory *memory,
                                            struct muster_diagnostics *d)
 {
-    static const char *const fixed[] = {"nodes", "configs", "aliases", "network", NULL};
+    static const char *const fixed[] = {"nodes", "configs", "aliases", "network", "machine",
+                                        NULL};
     const struct muster_doc *over = muster_field_value(muster_doc_get(group, "configs"), name);
     if (!over || muster_doc_expect(over, MUSTER_NODE_MAPPING, "keys such as {run: [./v2]}", d))
         return NULL;
@@ -171,6 +194,7 @@ static void list_configs(struct muster_scenario *s, const struct muster_doc *gro
                 keys = overridden(keys, s->config_names[variant], memory, d);
             if (!keys)
                 continue;
+            keys = service_daemon_keys(keys, memory, d);
             struct muster_service_config *c = muster_memory_take(memory, sizeof *c);
             *c = (struct muster_service_config){.keys = keys, .group = g, .variant = variant};
             first->all[count++] = c;
@@ -220,6 +244,7 @@ void muster_service_configure(struct muster_scenario *s, const struct muster_doc
     for (uint32_t i = 0; (c = first->all[i]); i++) {
         add_events(names, c->events, d);
         check_after(s, c->after, c->group, memory, d);
+        check_machine(s, c, d);
     }
     if (s->group_count > 0 && first->timing != MUSTER_SERVICE_VIRTUAL_TIME)
         muster_refuse(d, groups->key_mark, "'groups' needs 'time: virtual' in 'cluster.config'");

@@ -206,11 +206,19 @@ static const struct muster_field cluster_fields[] = {
 static const struct muster_field group_fields[] = {
     FIELD("nodes", NUMBER,
           "number of nodes, named GROUP1, GROUP2, …; at most 249 in the cluster",
-          .least = 1, .most = MUSTER_MEMBERS_MAX, .otherwise = "one, named GROUP"),
+          .least = 1, .most = MUSTER_MEMBERS_MAX,
+          .otherwise = "one, named GROUP; with `machine`, one for each"),
     FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1),
     FIELD("idle", BOOLEAN, "its nodes start no program, and only run commands",
           INTO(muster_service_config, is_idle)),
     FIELD("network", TEXT, "a group whose first node shares its address and localhost with these"),
+    FIELD("machine", TEXT,
+          "an earlier group: each node runs on the machine of one of its nodes, in order, and "
+          "shares its address, disk, clock and power"),
+    FIELD("daemon", ANY,
+          "its nodes run musterd, or the daemon in `run`, with this config: `include` and any "
+          "keys that replace the file's",
+          .form = MUSTER_FIELD_BY_NAME, .example = "{include: musterd.yaml}"),
     FIELD("configs", MAPPING, "named overrides of the group's keys, for `restart`",
           .form = MUSTER_FIELD_BY_NAME, .fields = fields),
     {0},

@@ -38,6 +38,8 @@ static struct muster_doc_edit pin(const struct muster_doc *config, bool inherits
         origin = muster_field_value(config, "check");
     if (!origin)
         origin = muster_field_value(config, "idle");
+    if (!origin)
+        origin = muster_field_value(config, "daemon");
     if (!origin || (given ? !given->text : inherits) ||
         !realpath(muster_path_beside(m, muster_service_file_of(origin), given ? given->text : "."),
                   path))

@@ -251,9 +251,10 @@ static const struct muster_property *const *properties(const struct muster_scena
 
 static bool emits(const struct muster_scenario *s, uint16_t kind)
 {
-    bool can_lead = false, sends = false;
+    bool can_lead = false, sends = false, has_daemon = false;
     for (uint32_t i = 0; muster_service_config_at(s, i); i++) {
         can_lead |= muster_service_can_lead(muster_service_config_at(s, i));
+        has_daemon |= muster_doc_get(muster_service_config_at(s, i)->keys, "daemon") != NULL;
         sends |= muster_service_config_at(s, i)->protocol == MUSTER_SERVICE_MAELSTROM;
     }
     if (kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND)
@@ -261,6 +262,8 @@ static bool emits(const struct muster_scenario *s, uint16_t kind)
     const int note = kind - MUSTER_EVENT_NOTE;
     if (note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST)
         return can_lead;
+    if (note >= 0 && (muster_event_has_action(kind) || note == MUSTER_NOTE_POLICY_STATE))
+        return has_daemon;
     return note == MUSTER_NOTE_STOPPED || kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST;
 }
 

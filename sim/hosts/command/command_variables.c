@@ -3,6 +3,7 @@
 #include "sim/hosts/command/command_variables.h"
 
 #include "core/base/text.h"
+#include "sim/shared_machines.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -123,6 +124,8 @@ void service_environment_finish(struct service_environment *e, const struct must
     (void)snprintf(index, sizeof index, "%u", node - group->first + 1);
     service_environment_set(e, "MUSTER_NODE", s->names[node]);
     service_environment_set(e, "MUSTER_INDEX", index);
+    if (s->machine || service_mentions_variable(c->keys, "MUSTER_MACHINE")) /* keeps run hashes */
+        service_environment_set(e, "MUSTER_MACHINE", s->names[muster_machine_of(s, node)]);
     service_environment_set(e, "MUSTER_PEERS", peers + strspn(peers, " "));
     for (uint32_t i = 0; i < c->env_count; i++)
         set_from_config(e, c, s->names[node], i, visited);
@@ -242,7 +245,7 @@ static void check_text(const struct muster_scenario *s, const char *text, struct
         "MUSTER_NODE",  "MUSTER_INDEX", "MUSTER_ADDRESS", "MUSTER_PEERS", "MUSTER_PORTS",
         "MUSTER_STATE", "MUSTER_SEED",  "REDIS_URL",      "REDIS_URLS",   "REDIS_HOST",
         "REDIS_PORT",   "PORT",         "HOME",           "TMPDIR",       "PATH",
-        NULL};
+        "MUSTER_MACHINE", NULL};
     for (struct reference r = {.end = text}; text && find_reference(r.end, &r);) {
         char name[64];
         (void)snprintf(name, sizeof name, "%.*s", (int)r.name_size, r.name);

@@ -27,7 +27,7 @@ void service_environment_put(struct service_environment *e, const char *assignme
 void service_environment_set(struct service_environment *e, const char *name, const char *value);
 /* Null if it is not set. */
 const char *service_environment_get(const struct service_environment *e, const char *name);
-/* Set MUSTER_NODE, MUSTER_INDEX and MUSTER_PEERS, and then the config's `env`. Its values may refer
+/* Set MUSTER_NODE, MUSTER_PEERS and the like, and then the config's `env`. Its values may refer
  * to each other in any order; in its own value, a name means the value that it replaces. */
 void service_environment_finish(struct service_environment *e, const struct muster_scenario *s,
                                 const struct muster_service_config *c, uint32_t node);

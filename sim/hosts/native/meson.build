@@ -71,6 +71,7 @@ native_lib = static_library('muster-native', python_hooks, node_hook, java_agent
     'native_restarts.c',
     'native_request_damage.c',
     'native_clues.c',
+    'native_daemon.c',
     'native_dead_threads.c',
     'native_stale_binaries.c',
     'build_record.c',

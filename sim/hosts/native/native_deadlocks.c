@@ -50,7 +50,8 @@ void native_deadlocks_finish(struct native_run *run)
     if (run->is_collecting || (!fails && config->check.word[0]))
         return;
     for (struct native_node *n = run->node; n < run->node + run->scenario->members; n++) {
-        if (n->config->is_test || n->now.phase == NATIVE_DOWN || n->now.is_paused)
+        if (n->config->is_test || n->now.phase == NATIVE_DOWN || n->now.is_paused ||
+            n != n->machine)
             continue;
         if (judge(n, muster_supervisor_last_dump((int)n->index, fails), fails))
             return;
@@ -59,12 +60,13 @@ void native_deadlocks_finish(struct native_run *run)
 
 void native_deadlocks_stopping(const struct native_node *n)
 {
-    if (!muster_finding_is_old(n->run->scenario->root)) /* a dump changes the schedule */
+    /* A dump changes the schedule, and covers a whole machine. */
+    if (!muster_finding_is_old(n->run->scenario->root) && n == n->machine)
         muster_supervisor_request_parting_dump((int)n->index);
 }
 
 void native_deadlocks_stopped(struct native_node *n)
 {
-    if (!muster_finding_is_old(n->run->scenario->root) && !n->run->world->failed)
+    if (!muster_finding_is_old(n->run->scenario->root) && !n->run->world->failed && n == n->machine)
         (void)judge(n, muster_supervisor_parting_dump((int)n->index), false);
 }

@@ -52,7 +52,8 @@ static int disk_error(void *self, int node, enum muster_supervisor_disk_operatio
         const struct muster_entry *e = &run->scenario->timeline[l->by - 1];
         if (error_of(e, operation) && covers(e, node, path)) {
             error = error_of(e, operation);
-            run->node[node].now.has_met_disk_error = true;
+            for (uint32_t p = (uint32_t)node; p < run->scenario->members; p++)
+                run->node[p].now.has_met_disk_error |= run->node[p].machine == &run->node[node];
             muster_outside_acted(run->world, e);
         }
     }
@@ -116,7 +117,7 @@ bool native_has_read_faults(const struct muster_scenario *s)
 
 bool native_disk_is_failing(const struct native_node *n)
 {
-    const struct layer *l = n->run->world->process[n->index].layers;
+    const struct layer *l = n->run->world->process[n->machine->index].layers;
     while (l && !(LAYER_BIT(l->sets.parameter) & REFUSALS))
         l = l->above;
     return l != NULL;
@@ -127,7 +128,8 @@ bool native_disk_excuses(const struct native_node *n, int status)
     const bool aborts = WIFSIGNALED(status) ? WTERMSIG(status) == SIGABRT
                                             : WEXITSTATUS(status) == 128 + SIGABRT;
     const bool is_recent = native_now() <= world_undisturbed_since(n->run->world) + EXCUSE_MAX;
-    return ((n->now.has_met_disk_error && is_recent) || (n->disk.is_damaged && status != 0)) &&
+    const bool is_damaged = n->machine->disk.is_damaged && status != 0;
+    return ((n->now.has_met_disk_error && is_recent) || is_damaged) &&
            (aborts || !service_is_fatal(status));
 }
 
@@ -178,6 +180,14 @@ static void replace_disk(struct native_node *n)
     n->disk.waiting.used = 0;
 }
 
+static bool has_running_neighbor(const struct native_node *n)
+{
+    for (const struct native_node *x = n + 1; x < n->run->node + n->run->scenario->members; x++)
+        if (x->machine == n && x->now.phase > NATIVE_WAITING)
+            return true;
+    return false;
+}
+
 void native_alter_disk(void *self, uint32_t node, const struct muster_entry *e)
 {
     struct native_node *n = &((struct native_run *)self)->node[node];
@@ -192,7 +202,7 @@ void native_alter_disk(void *self, uint32_t node, const struct muster_entry *e)
         n->disk.was_rendered = n->rendered;
     } else {
         muster_buffer_append(&n->disk.waiting, &index, sizeof index);
-        if (n->now.phase <= NATIVE_WAITING)
+        if (n->now.phase <= NATIVE_WAITING && !has_running_neighbor(n))
             replace_disk(n);
     }
 }
@@ -211,6 +221,8 @@ void native_disk_crash(struct native_node *n, enum muster_disk_crash how)
     if (spared && how != MUSTER_DISK_CACHED)
         service_warn(n->run->world, "a crash spared the volume '%.24s', which has other mounts; to "
                                     "accept that: `shared: true`", spared);
+    if (how == MUSTER_DISK_CACHED && has_running_neighbor(n))
+        return;
     if (how == MUSTER_DISK_GONE || native_is_setting_up(n))
         alter(n, MUSTER_SV_ERASE, NULL);
     else if (how == MUSTER_DISK_KEPT)

@@ -124,8 +124,13 @@ static uint32_t network_owner(const struct muster_scenario *s, uint32_t group)
 {
     for (uint32_t steps = 0; steps < s->group_count && group < s->group_count; steps++) {
         const struct muster_doc *name = muster_service_group_config(s, group)->network;
-        if (!name)
-            return s->groups[group].first;
+        const uint32_t first = muster_machine_of(s, s->groups[group].first);
+        if (!name && first == s->groups[group].first)
+            return first;
+        if (!name) {
+            group = muster_group_of(s, first);
+            continue;
+        }
         for (group = 0; group < s->group_count; group++)
             if (name->text && strcmp(name->text, s->groups[group].name) == 0)
                 break;
@@ -176,6 +181,9 @@ void native_dns_open(struct native_run *run)
             muster_supervisor_share_network((int)p,
                                             (int)network_owner(s, run->node[p].config->group));
     }
+    for (uint32_t p = 0; p < s->members; p++)
+        if (muster_machine_of(s, p) != p)
+            muster_supervisor_share_machine((int)p, (int)muster_machine_of(s, p));
 }
 
 /* ---- changes ---- */

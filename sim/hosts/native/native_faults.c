@@ -162,6 +162,8 @@ void native_faults_open(struct native_run *run)
 {
     native_coverage_open();
     for (uint32_t p = 0; p < run->scenario->members; p++) {
+        if (muster_machine_of(run->scenario, p) != p)
+            continue;
         muster_supervisor_step_clock((int)p, run->scenario->clock[p].wall_offset);
         muster_supervisor_step_monotonic((int)p, (int64_t)run->scenario->clock[p].offset);
         muster_supervisor_drift((int)p, run->scenario->clock[p].drift_ppm);

@@ -124,6 +124,7 @@ static void add_nodes(struct native_run *run)
         run->node[p] = (struct native_node){.run = run,
                                             .index = p,
                                             .name = s->names[p],
+                                            .machine = &run->node[muster_machine_of(s, p)],
                                             .config = muster_service_config_of(run->world, p)};
         run->random[p] = muster_random_named(run->seed, s->names[p], 1);
         (void)muster_supervisor_add_node(s->names[p]);

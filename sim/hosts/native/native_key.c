@@ -35,9 +35,12 @@ static void update(struct native_run *run, const char *key, const struct native_
     for (uint32_t p = 0; hash && p < run->scenario->members; p++) {
         struct native_node *n = &run->node[p];
         const bool competes = competes_for(n, key);
-        if (competes && writer && hash != *value && (n == writer || n->now.key_value == hash))
-            n->now.key_value = n == writer ? hash : 0;
-        if (muster_text_equal(text, n->name) || (competes && !owner && n->now.key_value == hash))
+        if (competes && writer && hash != *value &&
+            (n->machine == writer || n->now.key_value == hash))
+            n->now.key_value = n->machine == writer ? hash : 0;
+        if (muster_text_equal(text, n->name) ||
+            (competes && muster_text_equal(text, n->machine->name)) ||
+            (competes && !owner && n->now.key_value == hash))
             owner = n;
     }
     *value = hash;

@@ -189,7 +189,7 @@ static bool mount_config(struct native_node *n, struct muster_memory *m)
 bool native_mount(struct native_node *n, const struct muster_service_command *command,
                   const char *directory, struct native_view *view, struct muster_memory *m)
 {
-    const struct muster_service_config *c = n->config;
+    const struct muster_service_config *c = n->machine->config;
     *view = (struct native_view){.directory = directory, .state = MUSTER_SUPERVISOR_DIRECTORY};
     if (n->has_started && n->has_private_root != (c->root.lower != NULL)) {
         native_fail(n, "cannot switch between a shared and a private root; give all its configs "
@@ -205,7 +205,7 @@ bool native_mount(struct native_node *n, const struct muster_service_command *co
     n->has_private_root = c->root.lower != NULL;
     if (!n->has_private_root)
         return true;
-    if (!mount_config(n, m))
+    if (!mount_config(n->machine, m))
         return false;
     mount_project(n, command, directory, view, m);
     return true;

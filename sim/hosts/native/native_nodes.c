@@ -5,6 +5,7 @@
 #include "sim/history/op_recorder.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/guard.h"
+#include "sim/hosts/native/native_daemon.h"
 #include "sim/hosts/native/native_deadlocks.h"
 #include "sim/hosts/native/native_lifecycle.h"
 #include "sim/hosts/native/native_test_nodes.h"
@@ -53,6 +54,15 @@ static void complete(struct native_node *n)
     native_set_ready(n);
 }
 
+/* What the commands of an idle node write down must last. */
+static bool has_durable_disk(const struct native_node *n)
+{
+    for (const struct native_node *x = n; x < n->run->node + n->run->scenario->members; x++)
+        if (x->machine == n && !x->config->is_idle)
+            return false;
+    return true;
+}
+
 static void launch(struct native_node *n)
 {
     if (n->restarts.finished == n->config) { /* Docker does not run it again after a reboot */
@@ -62,7 +72,7 @@ static void launch(struct native_node *n)
     if (n->now.phase == NATIVE_WAITING)
         native_container_start(n);
     const bool sets_up = n->config->setup.word[0] && !n->is_set_up;
-    const bool is_idle = n->config->is_idle; /* what its commands write down must last */
+    const bool is_idle = n->config->is_idle;
     n->now.phase = sets_up ? NATIVE_SETTING_UP : is_idle ? NATIVE_FINISHED : NATIVE_RUNNING;
     n->now.quote = (struct service_exit_quote){0};
     n->has_launched = true;
@@ -70,7 +80,9 @@ static void launch(struct native_node *n)
     muster_outside_advance(n->run->world, native_now());
     service_incarnation_begin(&n->incarnations, n->run->world);
     n->restarts.finished = NULL;
-    muster_supervisor_log_disk((int)n->index, !sets_up && !is_idle && !native_is_initializing(n));
+    if (n == n->machine)
+        muster_supervisor_log_disk((int)n->index,
+                                   !sets_up && !has_durable_disk(n) && !native_is_initializing(n));
     n->now.program = native_launch(n, sets_up ? &n->config->setup : &n->config->run);
     if (!sets_up && !n->first_program)
         n->first_program = n->now.program;
@@ -201,16 +213,31 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
         native_report(n, line);
     service_exit_quote_add(&n->now.quote, line, native_now());
     native_dead_threads_read(n, line);
+    native_daemon_read(n, line);
     match_line(n, (struct service_line){line, stream, false, native_now()});
 }
 
 /* ---- ending ---- */
 
+/* On a shared machine they would outlive the node, or end before the others have noticed. */
+static void cancel_probes(struct native_node *n, bool of_machine)
+{
+    for (struct native_node *x = n->machine; x < n->run->node + n->run->scenario->members; x++) {
+        if (x == n || (of_machine && x->machine == n->machine)) {
+            native_ready_cancel(x);
+            native_probe_cancel(x);
+        }
+    }
+}
+
 void native_crash(struct native_node *n, enum muster_disk_crash how)
 {
     native_judge_incarnation(n);
+    if (n->run->scenario->machine)
+        cancel_probes(n, how != MUSTER_DISK_CACHED);
     muster_supervisor_kill((int)n->index, how != MUSTER_DISK_CACHED);
-    native_disk_crash(n, how);
+    if (n == n->machine)
+        native_disk_crash(n, how);
     native_dns_set_running(n, false);
     n->now = (struct native_incarnation){0};
     leader_forget(&n->run->leaders, n->index);

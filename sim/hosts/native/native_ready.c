@@ -31,16 +31,21 @@ static void pass(struct native_node *n)
     native_set_ready(n);
 }
 
+void native_ready_cancel(struct native_node *n)
+{
+    if (n->now.readiness.connection)
+        muster_supervisor_disconnect(n->now.readiness.connection, false);
+    n->now.readiness.connection = NULL;
+}
+
 /* End the probe in progress. problem: what it did instead of succeeding, or null. */
 static void conclude(struct native_node *n, const char *problem, const char *detail)
 {
     struct native_readiness *r = &n->now.readiness;
     assert(r->connection || r->program);
-    if (r->connection)
-        muster_supervisor_disconnect(r->connection, false);
+    native_ready_cancel(n);
     if (r->program)
         muster_supervisor_kill_program((int)n->index, r->program);
-    r->connection = NULL;
     r->program = 0;
     native_wake_at(n->run, r->next);
     if (!problem)

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_workload.h"
 
 #include "sim/hosts/command/command_recovery.h"
+#include "sim/hosts/native/native_daemon.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -80,6 +81,8 @@ void native_check_recovery(void *self, uint32_t node, struct recovery_status *st
     if (n->now.phase != NATIVE_DOWN)
         check_readiness(n, status);
     status->is_inexcusable |= is_inexcusable(n, status->level);
-    if (is_demanded)
-        native_exec_check_recovery(n, status);
+    if (!is_demanded)
+        return;
+    native_exec_check_recovery(n, status);
+    native_daemon_check_recovery(n, status);
 }

@@ -18,7 +18,8 @@ static bool has_remote_clients(const struct native_run *run)
         return false;
     for (uint32_t p = 0; p < run->scenario->members; p++) {
         const struct muster_service_config *c = run->node[p].config;
-        if (load->is_client[p] && (!c->is_idle || muster_doc_get(c->keys, "mounts")))
+        if (load->is_client[p] &&
+            (!c->is_idle || muster_doc_get(c->keys, "mounts") || run->node[p].machine->index != p))
             return false;
     }
     return true;

@@ -10,6 +10,7 @@
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/command/leader_tracker.h"
 #include "sim/redis/server/resp.h"
+#include "sim/shared_machines.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/world/outside.h"
 #include "sim/world/question.h"
@@ -89,6 +90,7 @@ struct native_incarnation {
     } stall; /* of one thread */
     struct native_command hook; /* of `post_start`; it has no entry */
     struct native_item_client *item_clients; /* one for each of `concurrency`; may be null */
+    struct native_daemon *daemon;            /* may be null */
     struct dead_threads *dead_threads;       /* may be null */
     uint32_t lost_server; /* 1 + the node to which a connection has last failed; 0: none */
     struct native_probe probe;
@@ -100,6 +102,7 @@ struct native_node {
     struct native_run *run;
     uint32_t index;
     const char *name;
+    struct native_node *machine; /* the first node on its machine, which has the disk */
     const struct muster_service_config *config;
     struct service_matcher matcher;
     const struct muster_service_config *rendered; /* whose `files` are on its disk, or null */
@@ -359,6 +362,7 @@ bool native_owes_probe(const struct native_node *n);
 /* Returns whether the program is the probe, whose output is not recorded. */
 bool native_ready_printed(struct native_node *n, int program, const char *line);
 void native_ready_ended(struct native_node *n, int program, int status);
+void native_ready_cancel(struct native_node *n); /* close the connection of its probe */
 
 /* ---- native_probe.c ---- */
 

@@ -38,6 +38,9 @@ static bool waits_for(const struct native_node *n, const struct native_node *oth
 struct native_node *native_find_blocker(const struct native_node *n)
 {
     const struct muster_scenario *s = n->run->scenario;
+    const struct native_node *m = n->machine;
+    if (m != n && (!m->has_launched || (m->config->setup.word[0] && !m->is_set_up)))
+        return n->machine;
     for (uint32_t g = 0; g < s->group_count; g++)
         for (uint32_t i = 0; i < s->groups[g].count; i++)
             if (waits_for(n, &n->run->node[s->groups[g].first + i], s->groups[g].name))

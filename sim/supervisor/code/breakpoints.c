@@ -22,7 +22,7 @@ static struct sv_node_code *code_of(struct sv_node *n)
 static struct sv_node_code *choose_again(int node, uint8_t mark)
 {
     assert(node < sv.node_count);
-    struct sv_node_code *code = code_of(sv.nodes[node]);
+    struct sv_node_code *code = code_of(sv_machine(node));
     code->generation++;
     for (struct sv_node_binary *x = code->binaries; x; x = x->next)
         x->chosen &= ~mark;
@@ -85,8 +85,8 @@ void muster_supervisor_visit_code(int node,
 {
     if (setjmp(sv.on_error))
         return;
-    add_running_binaries(sv.nodes[node]);
-    for (const struct sv_node_binary *x = code_of(sv.nodes[node])->binaries; x; x = x->next)
+    add_running_binaries(sv_machine(node));
+    for (const struct sv_node_binary *x = code_of(sv_machine(node))->binaries; x; x = x->next)
         visit(cookie, &x->binary->map);
 }
 
@@ -100,7 +100,7 @@ uint64_t muster_supervisor_count_places(int node)
     uint64_t sum = 0;
     const struct sv_process *p;
     /* Its agent loads only in runs that have stalls, so its places cannot be counted. */
-    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
+    TAILQ_FOREACH (p, &sv_machine(node)->processes, in_node)
         if (p->executable && strcmp(basename(p->executable), "java") == 0)
             return SV_HOOK_ASSUMED_PLACES;
     muster_supervisor_visit_code(node, add_places, &sum);

@@ -307,7 +307,7 @@ const char *muster_supervisor_busy_stack(int node)
     if (setjmp(sv.on_error))
         return NULL;
     const struct sv_thread *t;
-    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+    TAILQ_FOREACH (t, &sv_machine(node)->threads, in_node)
         if (t->wait == FOR_DISK || t->hook.place ||
             (t->wait == FOR_CPU && (t->breakpoint || t->call.has_stalled)))
             return sv_stack_of(t, USER_FRAMES);

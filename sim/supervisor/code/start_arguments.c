@@ -66,7 +66,7 @@ static void write_stack(struct sv_thread *t, struct initial_stack *s, size_t ind
 void muster_supervisor_prepend_variable(int node, int pid, const char *name, const char *value,
                                         char separator)
 {
-    struct sv_thread *t = sv_thread_of(sv.nodes[node], pid);
+    struct sv_thread *t = sv_thread_of(sv_machine(node), pid);
     const char *old;
     if (!t)
         return;
@@ -78,7 +78,7 @@ void muster_supervisor_prepend_variable(int node, int pid, const char *name, con
 
 void muster_supervisor_prepend_argument(int node, int pid, const char *argument)
 {
-    struct sv_thread *t = sv_thread_of(sv.nodes[node], pid);
+    struct sv_thread *t = sv_thread_of(sv_machine(node), pid);
     if (!t)
         return;
     struct initial_stack s = read_stack(t);
@@ -90,7 +90,7 @@ void muster_supervisor_visit_start(int node, int pid,
                                    void (*visit)(void *cookie, const char *text, bool is_argument),
                                    void *cookie)
 {
-    const struct sv_thread *t = sv_thread_of(sv.nodes[node], pid);
+    const struct sv_thread *t = sv_thread_of(sv_machine(node), pid);
     if (!t)
         return;
     const struct initial_stack s = read_stack(t);
@@ -103,5 +103,5 @@ void muster_supervisor_visit_start(int node, int pid,
 
 void muster_supervisor_show_jar_times(int node)
 {
-    sv.nodes[node]->shows_jar_times = true;
+    sv_machine(node)->shows_jar_times = true;
 }

@@ -33,5 +33,5 @@ void sv_damage_see_open(struct sv_disk *d, const char *real, uint64_t flags)
 
 const char *muster_supervisor_last_damage_met(int node)
 {
-    return sv.nodes[node]->disk->damage_met;
+    return sv_machine(node)->disk->damage_met;
 }

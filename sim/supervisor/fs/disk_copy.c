@@ -284,6 +284,6 @@ bool muster_supervisor_alter_disk(int node, enum muster_supervisor_alteration ho
     if (setjmp(sv.on_rejection))
         sv_fail_with(NULL, sv.rejection,
                      sv_format("cannot restore a file of %s: %s; restore the whole disk",
-                               sv.nodes[node]->name, strerror(sv.rejection)));
-    return alter_disk(sv.nodes[node], how, files) > 0;
+                               sv_machine(node)->name, strerror(sv.rejection)));
+    return alter_disk(sv_machine(node), how, files) > 0;
 }

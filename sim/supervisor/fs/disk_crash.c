@@ -413,5 +413,5 @@ void muster_supervisor_lose_unsynced(int node, enum muster_supervisor_survivors 
     if (sv.error[0])
         return;
     if (setjmp(sv.on_error) == 0)
-        lose_unsynced(sv.nodes[node]->disk, survivors);
+        lose_unsynced(sv_machine(node)->disk, survivors);
 }

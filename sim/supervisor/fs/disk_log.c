@@ -443,7 +443,7 @@ void sv_disk_clear(struct sv_disk *d)
 
 void muster_supervisor_log_disk(int node, bool is_logging)
 {
-    struct sv_disk *d = sv.nodes[node]->disk;
+    struct sv_disk *d = sv_machine(node)->disk;
     struct sv_disk_file *f;
     if (sv.options.disk_model == MUSTER_SV_DURABLE || d->is_logging == is_logging)
         return;

@@ -100,6 +100,6 @@ static bool selects(const struct sv_node *n, const struct muster_supervisor_file
 bool muster_supervisor_selects(int node, const struct muster_supervisor_files *files,
                                const char *path, size_t size, bool follows)
 {
-    assert(node >= 0 && node < MUSTER_SUPERVISOR_NODES_MAX && sv.nodes[node]);
-    return selects(sv.nodes[node], files, sv_format("%.*s", (int)size, path), follows, CHAIN_MAX);
+    assert(node >= 0 && node < MUSTER_SUPERVISOR_NODES_MAX && sv_machine(node));
+    return selects(sv_machine(node), files, sv_format("%.*s", (int)size, path), follows, CHAIN_MAX);
 }

@@ -185,5 +185,5 @@ const char *muster_supervisor_container_changes(int node, const char *const *spa
         return NULL;
     if (setjmp(sv.on_error))
         return NULL;
-    return find_changes(sv.nodes[node], spared, discards);
+    return find_changes(sv_machine(node), spared, discards);
 }

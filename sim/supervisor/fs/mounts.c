@@ -208,7 +208,7 @@ void sv_format_root(const struct sv_node *n)
 void muster_supervisor_set_root(int node, const char *lower,
                                 const struct muster_supervisor_image *image)
 {
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
     if (sv.error[0])
         return;
     if (setjmp(sv.on_error))
@@ -232,7 +232,7 @@ void muster_supervisor_set_root(int node, const char *lower,
 
 void muster_supervisor_expose(int node, const char *path)
 {
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
     const char *rest = sv_below(path, "/tmp") ? sv_below(path, "/tmp") : sv_below(path, "/run");
     if (!n->has_private_root || n->mounts->source[0] || !rest || !rest[0] || !rest[1] ||
         access(path, F_OK) != 0)
@@ -244,7 +244,7 @@ void muster_supervisor_expose(int node, const char *path)
 
 const char *muster_supervisor_mount_project(int node, const char *real)
 {
-    struct sv_node *n = sv.nodes[node];
+    struct sv_node *n = sv_machine(node);
     int count = 0;
     for (const struct sv_mount *m = n->mounts; m; m = m->next) {
         if (m->is_project && sv_below(real, m->source))
@@ -283,7 +283,7 @@ int muster_supervisor_make_directory(int node, const char *path)
         return EIO;
     if (setjmp(sv.on_rejection))
         return sv.rejection;
-    sv_make_parents(sv.nodes[node], sv_join(path, ""));
+    sv_make_parents(sv_machine(node), sv_join(path, ""));
     return 0;
 }
 
@@ -377,7 +377,7 @@ int muster_supervisor_mount(int node, const char *path, const struct muster_supe
         return EIO;
     if (setjmp(sv.on_rejection))
         return sv.rejection;
-    return mount_at(sv.nodes[node], path, s);
+    return mount_at(sv_machine(node), path, s);
 }
 
 static void set_container(struct sv_node *n, const struct muster_supervisor_container *c)
@@ -405,7 +405,7 @@ int muster_supervisor_set_container(int node, const struct muster_supervisor_con
         return EIO;
     if (setjmp(sv.on_rejection))
         return sv.rejection;
-    set_container(sv.nodes[node], c);
+    set_container(sv_machine(node), c);
     return 0;
 }
 
@@ -425,7 +425,7 @@ int muster_supervisor_set_permissions(int node, const char *path, uint32_t uid, 
         return EIO;
     if (setjmp(sv.on_rejection))
         return sv.rejection;
-    set_permissions(sv.nodes[node], path, uid, gid, mode);
+    set_permissions(sv_machine(node), path, uid, gid, mode);
     return 0;
 }
 
@@ -469,5 +469,5 @@ int muster_supervisor_write_file(int node, const char *path, const void *data, s
         return EIO;
     if (setjmp(sv.on_rejection))
         return sv.rejection;
-    return write_file(sv.nodes[node], path, data, size, replace);
+    return write_file(sv_machine(node), path, data, size, replace);
 }

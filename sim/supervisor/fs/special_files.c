@@ -18,7 +18,7 @@
 
 struct output {
     struct sv_file file;
-    int program;
+    int service, program;
     int writer; /* the process that wrote last */
     enum muster_supervisor_stream stream;
     struct sv_bytes line;
@@ -40,7 +40,7 @@ static void notify_line(struct output *o, bool is_whole)
     o->line.size = size;
     sv_notify((struct muster_supervisor_event){
         .kind = is_whole ? MUSTER_SV_PRINTED : MUSTER_SV_UNFINISHED,
-        .node = o->file.node->index,
+        .node = o->service,
         .data = o->line.at,
         .size = size,
         .output = {.program = o->program, .stream = o->stream}});
@@ -92,6 +92,7 @@ static const struct sv_file_type output_type = {output_events, NULL, output_writ
 struct sv_file *sv_output_new(const struct sv_process *p, enum muster_supervisor_stream stream)
 {
     struct output *o = sv_file_new(p->node, &output_type, sizeof *o, 0);
+    o->service = p->service->index;
     o->program = p->program;
     o->stream = stream;
     if (stream == MUSTER_STREAM_CHANNEL) /* so that a writer that never flushes is noticed */

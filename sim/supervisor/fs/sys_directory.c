@@ -180,8 +180,8 @@ void muster_supervisor_list(int node, const char *path,
         return;
     if (setjmp(sv.on_rejection))
         return;
-    const struct sv_place p = sv_find(sv.nodes[node], path, true);
-    for (const struct entry *e = entries_of(sv.nodes[node], &p, 2); e->name[0]; e++)
+    const struct sv_place p = sv_find(sv_machine(node), path, true);
+    for (const struct entry *e = entries_of(sv_machine(node), &p, 2); e->name[0]; e++)
         if (strcmp(e->name, e[1].name) != 0)
-            visit(cookie, e->name, mode_of(sv.nodes[node], p.name, e->name));
+            visit(cookie, e->name, mode_of(sv_machine(node), p.name, e->name));
 }

@@ -180,7 +180,7 @@ void sv_volume_mounted(const struct sv_mount *m)
 
 void muster_supervisor_release_volumes(int node)
 {
-    const struct sv_node *n = sv.nodes[node];
+    const struct sv_node *n = sv_machine(node);
     if (!TAILQ_EMPTY(&n->processes))
         return;
     bool has_changed = false;
@@ -195,7 +195,7 @@ void muster_supervisor_release_volumes(int node)
 
 void muster_supervisor_discard_volumes(int node)
 {
-    for (struct sv_mount **at = &sv.nodes[node]->mounts; *at;) {
+    for (struct sv_mount **at = &sv_machine(node)->mounts; *at;) {
         if (sv_is_own_volume(*at) && (*at)->volume->origin == VOLUME_NEW) {
             sv_remove_tree((*at)->source);
             *at = (*at)->next;
@@ -225,7 +225,7 @@ static bool is_declared_shared(const char *real)
 
 const char *muster_supervisor_spared_volume(int node)
 {
-    for (const struct sv_mount *m = sv.nodes[node]->mounts; m; m = m->next) {
+    for (const struct sv_mount *m = sv_machine(node)->mounts; m; m = m->next) {
         const struct sv_volume_use *use = m->volume;
         if (use && !use->is_own && !use->is_released && use->changed_at &&
             sv_now() < use->changed_at + WRITEBACK_TIME && !is_declared_shared(m->source))

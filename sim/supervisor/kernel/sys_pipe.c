@@ -144,7 +144,7 @@ void sv_input_open(struct sv_process *p)
 
 bool muster_supervisor_input(int node, int program, const void *data, size_t size)
 {
-    struct sv_process *p = sv_process_of(sv.nodes[node], program);
+    struct sv_process *p = sv_process_of(sv_machine(node), program);
     struct sv_pipe *pipe = p && p->input ? ((struct end *)p->input)->pipe : NULL;
     if (!pipe || !pipe->open[READS])
         return false;

@@ -92,7 +92,9 @@ pid_t sv_parent_id(const struct sv_process *p)
 struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, pid_t real_pid)
 {
     struct sv_process *p = sv_alloc(sizeof *p);
-    p->node = n;
+    p->node = n->machine ? n->machine : n;
+    p->service = parent ? parent->service : n;
+    n = p->node;
     p->parent = parent;
     p->real_pid = p->real_group = real_pid;
     p->id = p->program = p->group = p->session = n->next_id;

@@ -113,7 +113,7 @@ bool muster_supervisor_listen(int node, uint16_t port, const struct muster_super
 void muster_supervisor_unlisten(int node, uint16_t port)
 {
     struct sv_socket *s;
-    TAILQ_FOREACH (s, &sv.nodes[node]->sockets, in_node)
+    TAILQ_FOREACH (s, &sv_machine(node)->sockets, in_node)
         if (s->endpoint && s->state == LISTENING && s->local.port == port)
             muster_supervisor_disconnect(s->endpoint, false);
 }
@@ -121,7 +121,7 @@ void muster_supervisor_unlisten(int node, uint16_t port)
 struct muster_supervisor_connection *muster_supervisor_connect(
     int from, int to, uint16_t port, const struct muster_supervisor_endpoint *e, void *cookie)
 {
-    struct sv_socket *s = sv_socket_new(sv.nodes[from], &sv_tcp, AF_INET, SOCK_STREAM);
+    struct sv_socket *s = sv_socket_new(sv_machine(from), &sv_tcp, AF_INET, SOCK_STREAM);
     struct muster_supervisor_connection *c = wrap(s, e, cookie);
     const uint32_t host =
         to == MUSTER_SUPERVISOR_LOOPBACK ? INADDR_LOOPBACK : sv_host_of(sv.nodes[to]);
@@ -142,7 +142,7 @@ void muster_supervisor_send(struct muster_supervisor_connection *c, const void *
 bool muster_supervisor_listener(int node, size_t index, struct muster_listener *ret)
 {
     const struct sv_socket *s;
-    TAILQ_FOREACH (s, &sv.nodes[node]->sockets, in_node) {
+    TAILQ_FOREACH (s, &sv_machine(node)->sockets, in_node) {
         if (s->state != LISTENING || s->family == AF_UNIX || index-- > 0)
             continue;
         *ret = (struct muster_listener){
@@ -157,7 +157,7 @@ bool muster_supervisor_listener(int node, size_t index, struct muster_listener *
 bool muster_supervisor_is_listening(int node)
 {
     const struct sv_socket *s;
-    TAILQ_FOREACH (s, &sv.nodes[node]->sockets, in_node)
+    TAILQ_FOREACH (s, &sv_machine(node)->sockets, in_node)
         if (s->state == LISTENING && s->family != AF_UNIX && !sv_is_loopback(s->local.host))
             return true;
     return false;

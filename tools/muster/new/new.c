@@ -3,6 +3,7 @@
  * reproduces an incident. */
 #include "sim/musterd/incident/incident.h"
 #include "tools/muster/new/new_compose.h"
+#include "tools/muster/new/new_deployment.h"
 #include "tools/muster/new/new_example.h"
 #include "tools/muster/new/new_program.h"
 #include "tools/muster/options.h"
@@ -20,7 +21,7 @@
 #define RECORDINGS_MAX 4096
 
 struct request {
-    const char *path, *example, *compose;
+    const char *path, *example, *compose, *daemon;
     struct muster_new_client client;
     char *const *command; /* after "--"; null: none */
     const char *recordings[RECORDINGS_MAX + 1];
@@ -261,6 +262,10 @@ static const struct muster_option options[] = {
      "convert this Compose file, or the output of `docker compose config --format json` (- reads "
      "that output)",
      MUSTER_OPTION_INTO(TEXT, request, compose), .parse = check_compose},
+    {"--daemon", "CONFIG",
+     "run musterd as deployed with this config, beside any PROGRAM; for a custom daemon, give its "
+     "command line, such as './mydaemon --config FILE'",
+     MUSTER_OPTION_INTO(TEXT, request, daemon)},
     {"--recording", "FILE",
      "reproduce the incident in this recording of musterd; one for each member. Its older files, "
      "FILE.1, FILE.2, …, are read, too",
@@ -306,9 +311,11 @@ static int check_request(const struct muster_options *o, const struct request *r
         return muster_options_usage(o, "'--example' takes neither a program nor another input");
     if (r->compose && (r->command || r->recordings[0]))
         return muster_options_usage(o, "'--compose' takes neither a program nor '--recording'");
+    if (r->daemon && (r->example || r->compose || r->recordings[0]))
+        return muster_options_usage(o, "'--daemon' takes a program after '--', but no other input");
     if (!r->client.write != !r->client.read)
         return muster_options_usage(o, "'--write' and '--read' go together");
-    if (r->client.write && !r->command && !r->compose)
+    if (r->client.write && !r->command && !r->compose && !r->daemon)
         return muster_options_usage(o, "'--write' needs a program after '--', or '--compose'");
     if (!r->recordings[0] && (r->since.kind || r->until.kind))
         return muster_options_usage(o, "'--since' and '--until' go with '--recording'");
@@ -332,7 +339,13 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     muster_new_client_lint(r.client);
     if (r.recordings[0])
         return reproduce_incident(&r, registry);
-    char *text = r.command ? muster_new_program(r.path, r.command, r.client, registry) : NULL;
+    char *text = NULL;
+    if (r.daemon)
+        text = muster_new_deployment(r.path, r.daemon, r.command, r.client, registry);
+    else if (r.command)
+        text = muster_new_program(r.path, r.command, r.client, registry);
+    if (r.daemon && !text)
+        return MUSTER_EXIT_INVALID;
     int code = r.compose ? muster_new_compose(r.compose, r.path, r.client, &text) : 0;
     if (code == 0)
         code = write_file(r.path, text);
@@ -345,8 +358,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_new = {
     .name = "new",
     .operands = "[PATH] [-- PROGRAM ARGUMENT…]",
-    .summary = "write a scenario for a program or a Compose file (scenario.yaml), an example, or "
-               "a recorded incident (incident.yaml); - is standard output",
+    .summary = "write a scenario for a program, a deployment or a Compose file (scenario.yaml), an "
+               "example, or a recorded incident (incident.yaml); - is standard output",
     .options = options,
     .run = run,
 };

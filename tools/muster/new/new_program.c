@@ -60,12 +60,12 @@ static void write_indented(FILE *out, const char *indent, const struct muster_do
     muster_memory_free(&m);
 }
 
-static void write_list(FILE *out, const char *indent, const char *key,
-                       const struct muster_doc *list)
+void muster_new_write_key(FILE *out, const char *indent, const char *key,
+                          const struct muster_doc *value)
 {
     struct muster_memory m = {0};
     struct muster_doc *mapping = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
-    muster_doc_append(mapping, key, list, &m);
+    muster_doc_append(mapping, key, value, &m);
     write_indented(out, indent, mapping);
     muster_memory_free(&m);
 }
@@ -75,7 +75,7 @@ static void write_text(FILE *out, const char *indent, const char *key, const cha
     struct muster_memory m = {0};
     struct muster_doc *value = muster_doc_scalar(text, false, &m);
     value->quoted = muster_doc_is_null(value);
-    write_list(out, indent, key, value);
+    muster_new_write_key(out, indent, key, value);
     muster_memory_free(&m);
 }
 
@@ -98,9 +98,9 @@ void muster_new_durability_sections(FILE *out, struct muster_new_client client, 
     write_text(out, "  ", "read", client.read);
     fprintf(out, "  clients: [%s]\n%s", node, keys);
     if (loads && loads->first)
-        write_list(out, "  ", "commands", loads);
+        muster_new_write_key(out, "  ", "commands", loads);
     if (checks && checks->first)
-        write_list(out, "", "finally", checks);
+        muster_new_write_key(out, "", "finally", checks);
 }
 
 void muster_new_test_sections(FILE *out, const struct muster_doc *loads,
@@ -112,14 +112,14 @@ void muster_new_test_sections(FILE *out, const struct muster_doc *loads,
           "# Let it append what was acknowledged to a file, for the final check.\n", out);
     if (loads->first) {
         fputs("workload:\n", out);
-        write_list(out, "  ", "commands", loads);
+        muster_new_write_key(out, "  ", "commands", loads);
     } else {
         fprintf(out, "# workload: {commands: [{on: %s, run: [sh, load.sh]}]}\n", node);
     }
     fputs("# Decide: what must hold once the system has recovered? `within: 20s` allows retries.\n",
           out);
     if (checks->first)
-        write_list(out, "", "finally", checks);
+        muster_new_write_key(out, "", "finally", checks);
     else
         fprintf(out, "# finally: [{on: %s, run: [sh, check.sh]}]\n", node);
 }
@@ -241,7 +241,7 @@ static void write_groups(FILE *out, struct program_draft *d)
     struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, &d->memory);
     for (char *const *word = d->command; *word; word++)
         muster_doc_append(run, NULL, muster_doc_scalar(*word, true, &d->memory), &d->memory);
-    write_list(out, "      ", "run", run);
+    muster_new_write_key(out, "      ", "run", run);
     muster_new_directory_key(out, d->path);
     if (d->shape == DRAFT_WORKER)
         fputs(worker_keys, out);

@@ -51,6 +51,13 @@ struct program_draft {
 /* The scenario, which the caller frees. */
 char *draft_text(struct program_draft *d);
 
+/* ---- program_survey.c ---- */
+
+/* Set `listener` and `ready` from the port that clients most likely use, if the trial saw any. */
+void draft_choose_listener(struct program_draft *d, const struct trial *t);
+/* Print a warning, and add it to `comments`, because the user has something to do in the file. */
+void draft_warn(struct program_draft *d, const char *text);
+
 /* ---- program_databases.c ---- */
 
 /* Add the database that has this port, unless the draft has it. Returns whether it will run. */

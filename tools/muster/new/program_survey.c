@@ -122,7 +122,7 @@ static long rank_listener(const struct program_draft *d, struct muster_listener 
     return (rank << 16) - l.port;
 }
 
-static void choose_shape(struct program_draft *d, const struct trial *t)
+void draft_choose_listener(struct program_draft *d, const struct trial *t)
 {
     for (const struct trial_listener *l = t->listener; l < t->listener + t->listeners; l++) {
         if (l == t->listener || rank_listener(d, l->socket) > rank_listener(d, d->listener)) {
@@ -130,6 +130,11 @@ static void choose_shape(struct program_draft *d, const struct trial *t)
             d->ready = l->since;
         }
     }
+}
+
+static void choose_shape(struct program_draft *d, const struct trial *t)
+{
+    draft_choose_listener(d, t);
     if (t->listeners == 0 && (t->failure[0] || t->is_slow)) {
         const char *url = d->client.write ? strstr(d->client.write, "app:") : NULL;
         d->listener.port =
@@ -202,8 +207,7 @@ static void note(const struct program_draft *d, const char *text)
         muster_inert_printf(stderr, "%s: note: %s\n", d->path, text);
 }
 
-/* The file has it too, because the user has something to do there. */
-static void warn(struct program_draft *d, const char *text)
+void draft_warn(struct program_draft *d, const char *text)
 {
     char *rest = TEXT(d, "Warning: %s", text);
     muster_inert_printf(stderr, "%s: warning: %s\n", d->path, text);
@@ -229,13 +233,15 @@ static void report_dependencies(struct program_draft *d, const struct trial *t)
         const char *key = strcmp(a->host, "localhost") == 0 ? "network: app"
                           : t->missed[i].port ? TEXT(d, "network: %s", a->host)
                                               : TEXT(d, "aliases: [%s]", a->host);
-        warn(d, TEXT(d, "app tries to reach %s%s, which is not in the simulation. If it needs that "
-                        "server, add a group: `other: {run: [PROGRAM], %s}`",
-                     a->host, a->port ? TEXT(d, ":%u", a->port) : "", key));
+        draft_warn(d,
+                   TEXT(d, "app tries to reach %s%s, which is not in the simulation. If it needs "
+                           "that server, add a group: `other: {run: [PROGRAM], %s}`",
+                        a->host, a->port ? TEXT(d, ":%u", a->port) : "", key));
     }
     if (t->misses_postgres_socket || t->misses_mysql_socket)
-        warn(d, "app looks for its database at a Unix socket, which nodes do not share; make it "
-                "connect over TCP");
+        draft_warn(d,
+                   "app looks for its database at a Unix socket, which nodes do not share; make it "
+                   "connect over TCP");
 }
 
 static void report(struct program_draft *d, const struct trial *t)
@@ -250,19 +256,22 @@ static void report(struct program_draft *d, const struct trial *t)
                     ? "app opens no TCP port, so the scenario runs three copies as workers"
                     : "app opens no TCP port, so the commands run on its own node");
     if (d->listener.is_ipv6_only)
-        warn(d, "app listens only on IPv6, which `ready.port` cannot probe; make it listen on "
-                "0.0.0.0");
+        draft_warn(d,
+                   "app listens only on IPv6, which `ready.port` cannot probe; make it listen on "
+                   "0.0.0.0");
     else if (d->has_local_client && d->listener.port)
         note(d, "the client connects over localhost, where there are no network faults. For those, "
                 "make app serve other hosts on 0.0.0.0, and address it as 'app'");
     report_dependencies(d, t);
     if (d->proxy == DRAFT_PROXY_IS_IGNORED)
-        warn(d, "`write` exits with 0 even if it gets HTTP status 503, so an error would look like "
-                "lost data; make it fail, as `curl -f` does");
+        draft_warn(d,
+                   "`write` exits with 0 even if it gets HTTP status 503, so an error would look "
+                   "like lost data; make it fail, as `curl -f` does");
     if (t->is_slow)
-        warn(d, "the trial run took too long and was stopped, so this file may be incomplete");
+        draft_warn(d,
+                   "the trial run took too long and was stopped, so this file may be incomplete");
     if (t->failure[0])
-        warn(d, TEXT(d, "the scenario does not pass yet: %s", t->failure));
+        draft_warn(d, TEXT(d, "the scenario does not pass yet: %s", t->failure));
     if (t->failure[0] && !t->ready)
         note(d, "the program must stay in the foreground, and gets your shell's variables only if "
                 "you set them under `env`");

@@ -8,6 +8,7 @@
 #include "sim/runner/run_judge.h"
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/subprocess.h"
+#include "sim/shared_machines.h"
 #include "sim/scenario/stored_finding.h"
 #include "sim/world/run_order.h"
 
@@ -76,6 +77,18 @@ static void see_payload(struct trial *t, const struct muster_record *r, const ch
     (void)take_name(t->postgres_database, at ? at + sizeof database : t->postgres_user, "");
 }
 
+/* Take a line that may be from the log of a daemon. */
+static void see_probe(struct trial *t, const char *line)
+{
+    static const char failure[] = "\"event\":\"probe_failed\",\"text\":\"";
+    const char *text = strstr(line, failure);
+    if (text)
+        (void)snprintf(t->probe_error, sizeof t->probe_error, "%.*s",
+                       (int)strcspn(text + strlen(failure), "\""), text + strlen(failure));
+    else if (strstr(line, "\"event\":\"health\"") && strstr(line, "\"class\":\"healthy\""))
+        t->probe_error[0] = 0;
+}
+
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct trial *t = ((struct observer *)cookie)->trial;
@@ -88,6 +101,10 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     t->has_sent |= r->kind == MUSTER_EVENT_NET_SENT && s->workload && r->process < s->members &&
                    s->workload->is_client[r->process];
     t->has_written |= r->kind == MUSTER_EVENT_OP_OK && strstr(data, "\"add\"");
+    t->has_leader |= r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED;
+    if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED &&
+        muster_machine_of(s, r->process) == OBSERVED)
+        see_probe(t, data);
     if (r->process != OBSERVED)
         return;
     if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_NET_OPENED) {

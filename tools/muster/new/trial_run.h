@@ -30,6 +30,8 @@ struct trial {
     bool has_written;     /* a write of any node was acknowledged */
     bool has_sent;        /* a node that runs `write` and `read` has used the network */
     bool uses_store;      /* it has connected to the simulated Redis */
+    bool has_leader;      /* any node was elected */
+    char probe_error[200]; /* of a daemon that has not been healthy since; empty: none */
     unsigned http_status; /* of its last response; 0: it has sent none */
     bool misses_postgres_socket, misses_mysql_socket; /* as its output says */
     char postgres_user[TRIAL_NAME_SIZE], postgres_database[TRIAL_NAME_SIZE];

@@ -18,7 +18,8 @@
 #define DAEMONS      16 /* the same of musterd */
 #define LATE_NOTABLE (200 * MUSTER_MILLISECOND)
 #define NO_PROGRAMS                                                                                \
-    "this program runs no real processes; `muster` does, if built on Linux with libuv"
+    "this program runs no real processes; use `muster` on Linux, and for a custom daemon the "     \
+    "scenario from `muster new --daemon`"
 
 static const struct muster_real_runner *runner;
 

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See recovery_log.h. */
+#include "live/recovery_log.h"
+
+#include "core/node/node_state.h"
+#include "core/node/policy_work.h"
+#include "core/recovery/policy.h"
+
+static void add_word(struct muster_text *t, const char *word)
+{
+    muster_text_add(t, t->length > 0 ? " " : "");
+    muster_text_add(t, word);
+}
+
+void muster_live_log_actions(struct muster_live_log *log, const struct muster_live_config *c)
+{
+    char room[MUSTER_LIVE_ACTIONS_MAX * sizeof c->actions.command->name];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    const struct muster_policy *p = c->core.policy;
+    for (const char *const *name = p ? p->actions : NULL; name && *name; name++)
+        add_word(&t, *name);
+    for (uint32_t i = 0; !(p && p->actions) && i < c->actions.count; i++)
+        if (strcmp(c->actions.command[i].name, "default") != 0)
+            add_word(&t, c->actions.command[i].name);
+    if (t.length > 0)
+        muster_live_log_say(log, MUSTER_LIVE_INFO, "actions_loaded", room);
+}
+
+void muster_live_log_work(struct muster_live_log *log, const struct muster_node *n,
+                          const struct muster_record *r, char last[MUSTER_LIVE_WORK_ROOM])
+{
+    const bool takes_over = r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEDGER_INHERITED;
+    char work[MUSTER_LIVE_WORK_ROOM];
+    if ((!takes_over && r->kind != MUSTER_EVENT_NOTE + MUSTER_NOTE_POLICY_STATE) ||
+        !n->cfg.policy || !n->cfg.policy->unfinished)
+        return;
+    (void)muster_policy_work_list(n, work, sizeof work);
+    if (takes_over || strcmp(work, last) != 0)
+        muster_live_log_say(log, MUSTER_LIVE_INFO, "policy_work", work);
+    memcpy(last, work, strlen(work) + 1);
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Inputs for a scenario with a `daemon` group: see services.h. Its policy acts only once a service
+ * has failed for longer than most faults last, and its bugs need a second fault during an action,
+ * or a replica that has fallen behind. */
+#include "sim/fuzz/services.h"
+#include "sim/shared_machines.h"
+
+#define PLAIN_ROUNDS 2 /* with nothing but the failure, which show whether recovery works at all */
+#define ACTIONS_MAX  3 /* a fault waits for one of the first so many */
+
+enum failure { KILL, POWER_OFF, ISOLATE, HANG };
+
+struct muster_member_set plan_daemons(const struct muster_plan_frame *f)
+{
+    const struct muster_scenario *s = f->scenario;
+    const struct muster_doc *groups = muster_doc_get(muster_doc_get(s->root, "cluster"), "groups");
+    struct muster_member_set daemons = {{0}};
+    for (uint32_t p = 0; groups && p < s->members; p++) {
+        const char *group = s->groups[muster_group_of(s, p)].name;
+        if (group && muster_doc_get(muster_doc_get(groups, group), "daemon"))
+            muster_member_set_add(&daemons, p);
+    }
+    return daemons;
+}
+
+/* The first node of each machine with a daemon: the user's service, or else that daemon. */
+static struct muster_member_set find_services(const struct muster_plan_frame *f)
+{
+    const struct muster_member_set daemons = plan_daemons(f);
+    struct muster_member_set services = {{0}};
+    for (uint32_t i = 0; i < muster_member_set_count(daemons); i++)
+        muster_member_set_add(&services,
+                              muster_machine_of(f->scenario, muster_member_set_at(daemons, i)));
+    return muster_member_set_common(services, plan_members(f));
+}
+
+/* A primary, or a leader's program, has the most traffic. */
+static uint32_t find_busiest(const struct aim *a, struct muster_member_set nodes)
+{
+    uint32_t best = muster_member_set_at(nodes, 0);
+    for (uint32_t i = 1; i < muster_member_set_count(nodes); i++)
+        if (a->f->baseline->rate[muster_member_set_at(nodes, i)] > a->f->baseline->rate[best])
+            best = muster_member_set_at(nodes, i);
+    return best;
+}
+
+/* who: a node or a role; a partition puts its machine on the smaller side. Null if the plan does
+ * not allow it. */
+static struct muster_plan_entry *add_failure(const struct aim *a, enum failure how, const char *who,
+                                             struct plan_period period)
+{
+    static const uint8_t faults[] = {MUSTER_FAULT_CRASH, MUSTER_FAULT_CRASH, MUSTER_FAULT_PARTITION,
+                                     MUSTER_FAULT_PAUSE};
+    struct muster_plan_entry *e = plan_next_entry(a->p, a->f, faults[how], period, a->r);
+    const char *const near[] = {who, NULL};
+    const struct plan_names far = plan_names(a->f, find_services(a->f), "store");
+    if (!e || !(how == ISOLATE ? entry_partition(e, near, far.at)
+                               : ENTRY_SET(e, WORD(muster_fault_names[faults[how]], who),
+                                           WORD("disk", how == KILL ? "cached" : NULL))))
+        return NULL;
+    a->p->count++;
+    return e;
+}
+
+static void fail_service(const struct aim *a, enum failure how, uint32_t node,
+                         struct plan_period period)
+{
+    struct muster_plan_entry *e = add_failure(a, how, a->f->names[node], period);
+    if (e && how == ISOLATE)
+        (void)entry_cut(e, a->f, plan_only(node), plan_others(a->f, node), false);
+}
+
+/* Between the decision for an action and the storing of its result, its leader or subject fails. */
+static void interrupt_action(const struct aim *a, struct plan_period outage)
+{
+    static const uint16_t steps[] = {NOTE(ACTION_PREPARED), NOTE(ACTION_STARTED),
+                                     NOTE(ACTION_STARTED), NOTE(ACTION_ENDED)};
+    const struct muster_member_set needed =
+        muster_member_set_without(plan_daemons(a->f), plan_members(a->f));
+    const enum failure how = (enum failure)below(a->r, HANG + 1);
+    const char *who = one_in(a->r, 2) ? "subject" : "leader";
+    const muster_dur length = draw_length(a->r, outage.length / 8, outage.length / 3);
+    struct muster_plan_entry *e =
+        muster_member_set_count(needed) == 0
+            ? add_failure(a, how, who, (struct plan_period){outage.from, length})
+            : NULL;
+    if (!e)
+        return;
+    e->when.event = steps[below(a->r, sizeof steps / sizeof *steps)];
+    e->when.nth = 1 + below(a->r, ACTIONS_MAX);
+    e->when.then = one_in(a->r, 2) ? 0 : draw_length(a->r, MUSTER_MILLISECOND, MUSTER_SECOND);
+}
+
+/* A replica is away before the victim fails, and returns meanwhile. It may then be the only one. */
+static struct plan_period add_stale_replica(const struct aim *a, struct muster_member_set others,
+                                            struct plan_period outage)
+{
+    const uint32_t stale = draw_among(others, a->r);
+    const muster_dur lag = outage.length / 5;
+    const struct plan_period later = {outage.from + lag, outage.length - lag};
+    const muster_dur length = lag + draw_length(a->r, lag / 4, 2 * lag);
+    fail_service(a, KILL, stale, (struct plan_period){outage.from, length});
+    muster_member_set_remove(&others, stale);
+    for (uint32_t i = one_in(a->r, 2) ? muster_member_set_count(others) : 0; i-- > 0;)
+        fail_service(a, KILL, muster_member_set_at(others, i), later);
+    return later;
+}
+
+void plan_deployment_pattern(const struct muster_strategy_turn *t)
+{
+    static const enum failure failures[] = {KILL, POWER_OFF, HANG, KILL, ISOLATE};
+    struct muster_random r = plan_begin(t->plan, t->frame, t->seed);
+    const struct aim a = aim_of(t->plan, t->frame, t->guide, &r);
+    struct muster_member_set others = find_services(a.f);
+    if (muster_member_set_count(others) == 0)
+        return;
+    const bool is_plain = t->step < PLAIN_ROUNDS;
+    const uint32_t victim =
+        is_plain || !one_in(&r, 8) ? find_busiest(&a, others) : draw_among(others, &r);
+    const muster_time start = a.from + draw_length(&r, a.span / 32, a.span / 8);
+    struct plan_period outage = {start, muster_time_since(a.p->calm, start)};
+    muster_member_set_remove(&others, victim);
+    if (!is_plain && one_in(&r, 3))
+        outage.length = draw_length(&r, outage.length / 4, outage.length);
+    if (!is_plain && muster_member_set_count(others) > 0 && one_in(&r, 3))
+        outage = add_stale_replica(&a, others, outage);
+    fail_service(&a, failures[t->step % (sizeof failures / sizeof *failures)], victim, outage);
+    if (!is_plain && !one_in(&r, 3))
+        interrupt_action(&a, outage);
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The key `daemon` of a group, whose nodes then run musterd or a custom daemon as it is deployed.
+ * Each gets a small config file beside the user's, which includes that one and replaces what only
+ * the real site has: the member's name, Redis, the state directory and the log file. */
+#ifndef MUSTER_SIM_HOSTS_COMMAND_COMMAND_DAEMON_H
+#define MUSTER_SIM_HOSTS_COMMAND_COMMAND_DAEMON_H
+
+#include "config/document.h"
+#include "config/yaml/memory.h"
+
+/* The keys of a group with those that `daemon` implies beneath them; without that key, or after a
+ * complaint, `keys` itself. The result lives in *m. */
+const struct muster_doc *service_daemon_keys(const struct muster_doc *keys, struct muster_memory *m,
+                                             struct muster_diagnostics *d);
+/* The path of that small file, for the path of the user's. It lives in *m. */
+const char *service_daemon_config_path(const char *included, struct muster_memory *m);
+
+#endif

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See native_daemon.h. */
+#include "sim/hosts/native/native_daemon.h"
+
+#include "sim/world/goals.h"
+#include "sim/world/observed.h"
+#include "sim/world/overtime.h"
+
+#include <jansson.h>
+#include <string.h>
+
+#define NOTE(id)   (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
+#define LINE_START "{\"time\":"
+#define QUIET_TIME (10 * MUSTER_SECOND) /* after its last action, a policy has stopped acting */
+
+#define NEVER_RAN       "the action '%.*s' never ran"
+#define NEVER_SUCCEEDED "the action '%s' never succeeded; `muster logs` shows its output"
+
+/* Of one incarnation. */
+struct native_daemon {
+    bool is_healthy;
+    bool declares_work; /* its policy has `unfinished` */
+    char work[256];     /* that is unfinished; empty: none */
+    char action[64];    /* the last one that it has started */
+    muster_time acted;  /* when it did */
+    char failure[128];  /* a clause about the last action that has ended; empty: it has succeeded */
+};
+
+static bool is_daemon(const struct native_node *n)
+{
+    return muster_doc_get(n->config->keys, "daemon");
+}
+
+static const char *text_of(const json_t *line, const char *key)
+{
+    const char *text = json_string_value(json_object_get(line, key));
+    return text ? text : "";
+}
+
+/* The log has some numbers in hexadecimal. */
+static uint64_t number_of(const json_t *line, const char *key)
+{
+    const json_t *value = json_object_get(line, key);
+    return json_is_integer(value) ? (uint64_t)json_integer_value(value)
+                                  : strtoull(text_of(line, key), NULL, 0);
+}
+
+/* A member is named after its machine. */
+static uint64_t subject_of(const struct native_node *n, const json_t *line)
+{
+    const struct muster_scenario *s = n->run->scenario;
+    const struct muster_open_action *open = muster_world_observed(n->run->world, n->index)->open;
+    for (uint32_t p = 0; p < s->members; p++)
+        if (strcmp(s->names[p], text_of(line, "subject")) == 0)
+            return p;
+    for (uint32_t i = 0; json_object_get(line, "intent") && i < MUSTER_RUNS_MAX; i++)
+        if (open[i].intent == number_of(line, "intent"))
+            return open[i].subject;
+    return MUSTER_ANY;
+}
+
+static uint64_t result_of(const json_t *line)
+{
+    for (uint32_t i = 0; i < MUSTER_RESULT_COUNT; i++)
+        if (strcmp(muster_result_text(i), text_of(line, "result")) == 0)
+            return i;
+    return MUSTER_RESULT_UNKNOWN;
+}
+
+/* Only the daemon knows the index of an action, so the record has its name as a label. */
+static void record_action(struct native_node *n, uint16_t kind, const json_t *line)
+{
+    const struct muster_scenario *s = n->run->scenario;
+    const uint64_t subject = subject_of(n, line), result = result_of(line);
+    const uint64_t intent = number_of(line, "intent"), epoch = number_of(line, "epoch");
+    const struct muster_action_label label = {text_of(line, "action"),
+                                              subject < s->members ? s->names[subject] : ""};
+    struct muster_record r = {.kind = kind, .action = &label, .arg = {intent, epoch, 0, subject}};
+    if (kind == NOTE(ACTION_ENDED))
+        memcpy(r.arg, (uint64_t[]){intent, epoch, result, 0}, 4 * sizeof *r.arg);
+    else if (kind == NOTE(ACTION_SKIPPED))
+        memcpy(r.arg, (uint64_t[]){result, 0, 0, subject}, 4 * sizeof *r.arg);
+    r.data = muster_text_bytes(text_of(line, "text"));
+    (void)native_record(n, r);
+}
+
+static void take_action(struct native_node *n, uint16_t kind, const json_t *line)
+{
+    struct native_daemon *x = n->now.daemon;
+    struct muster_world *w = n->run->world;
+    const char *action = text_of(line, "action");
+    record_action(n, kind, line);
+    if (kind == NOTE(ACTION_STARTED)) {
+        (void)snprintf(x->action, sizeof x->action, "%s", action);
+        x->acted = native_now();
+        muster_remark(w, true, NEVER_RAN, (int)strlen(action), action);
+        muster_remark(w, false, NEVER_SUCCEEDED, action);
+    } else if (kind == NOTE(ACTION_ENDED) && result_of(line) == MUSTER_RESULT_SUCCESS) {
+        muster_remark(w, true, NEVER_SUCCEEDED, action);
+        x->failure[0] = 0;
+    } else if (kind == NOTE(ACTION_ENDED)) {
+        (void)snprintf(x->failure, sizeof x->failure, "; '%s' has ended as %s", action,
+                       text_of(line, "result"));
+    }
+}
+
+static void take_line(struct native_node *n, const json_t *line)
+{
+    struct native_daemon *x = n->now.daemon;
+    const char *event = text_of(line, "event"), *text = text_of(line, "text");
+    const uint16_t kind = muster_event_by_name(event);
+    if (kind >= MUSTER_EVENT_NOTE && muster_event_has_action(kind)) {
+        take_action(n, kind, line);
+    } else if (kind == NOTE(POLICY_STATE)) {
+        (void)native_record(n, (struct muster_record){.kind = kind,
+                                                      .arg = {number_of(line, "lost")},
+                                                      .data = muster_text_bytes(text)});
+    } else if (strcmp(event, "health") == 0) {
+        x->is_healthy = strcmp(text_of(line, "class"), "healthy") == 0;
+    } else if (strcmp(event, "policy_work") == 0) {
+        x->declares_work = true;
+        (void)snprintf(x->work, sizeof x->work, "%s", text);
+    } else if (strcmp(event, "actions_loaded") == 0) {
+        for (const char *at = text; *(at += strspn(at, " ")); at += strcspn(at, " "))
+            muster_remark(n->run->world, false, NEVER_RAN, (int)strcspn(at, " "), at);
+    }
+}
+
+void native_daemon_read(struct native_node *n, const char *line)
+{
+    if (strncmp(line, LINE_START, strlen(LINE_START)) != 0 || !is_daemon(n))
+        return;
+    json_t *parsed = native_parse_json(line, NULL);
+    if (!n->now.daemon) {
+        n->now.daemon = muster_memory_take(&n->run->memory, sizeof *n->now.daemon);
+        n->now.daemon->is_healthy = true; /* if it has no probe */
+    }
+    if (parsed)
+        take_line(n, parsed);
+    json_decref(parsed);
+}
+
+void native_daemon_check_recovery(const struct native_node *n, struct recovery_status *status)
+{
+    const struct native_run *run = n->run;
+    const struct native_daemon *x = n->now.daemon;
+    const struct native_node *unhealthy = NULL;
+    bool has_leader = false;
+    if (!x)
+        return;
+    for (const struct native_node *p = run->node; p < run->node + run->scenario->members; p++) {
+        has_leader |= is_daemon(p) && run->leaders.node[p->index].leads;
+        unhealthy = is_daemon(p) && !(p->now.daemon && p->now.daemon->is_healthy) ? p : unhealthy;
+    }
+    if (!has_leader)
+        recovery_report(status, RECOVERY_STUCK, "no daemon leads");
+    if (!run->leaders.node[n->index].leads || !x->declares_work)
+        return;
+    const bool is_acting = x->acted > 0 && native_now() < x->acted + QUIET_TIME;
+    if (unhealthy && x->work[0]) /* it may rightly wait for that member, or for an operator */
+        muster_remark(run->world, false, "the policy's unfinished work was not judged in runs that "
+                                         "left a member unhealthy");
+    else if (x->work[0])
+        recovery_report(status, RECOVERY_STUCK, "the policy has not finished its work: %s%s",
+                        x->work, x->failure);
+    else if (is_acting && !unhealthy)
+        recovery_report(status, RECOVERY_STUCK, "the policy still starts '%s'%s", x->action,
+                        x->failure);
+}

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the log of a `daemon` group says about recovery (command_daemon.h): it becomes events, notes
+ * about actions that never ran or never succeeded, and a condition of `recovery`. Elections are
+ * matched by the `leads` that the key implies. Both functions ignore other nodes. */
+#ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_DAEMON_H
+#define MUSTER_SIM_HOSTS_NATIVE_NATIVE_DAEMON_H
+
+#include "sim/hosts/native/native_run.h"
+
+/* Take a line of the node's own program. */
+void native_daemon_read(struct native_node *n, const char *line);
+/* Report what is left to do: a missing leader, or work of its policy. */
+void native_daemon_check_recovery(const struct native_node *n, struct recovery_status *status);
+
+#endif

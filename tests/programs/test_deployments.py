@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`muster new --daemon`, and groups with the key `daemon`: real daemons beside a service."""
+import os
+import re
+import shutil
+
+import pytest
+
+from build_directory import ROOT, built
+
+pytestmark = [pytest.mark.ci, pytest.mark.needs('musterd'),
+              pytest.mark.uninstrumented('b_sanitize')]
+
+SITE = {'node': '${NODE}', 'members': ['a', 'b', 'c'], 'lease_ttl': '3s', 'heartbeat_every': '1s',
+        'state': '/var/lib/muster/${NODE}', 'log': {'file': '/var/log/muster/d.log'},
+        'store': {'url': 'rediss://muster:hunter2@redis.internal:6380/1'}}
+DRAIN = {'policy': {'name': 'drain', 'grace': '2s'}, 'poll_interval': '1s',
+         'health': {'tcp': 'localhost:3000', 'interval': '500ms'},
+         'cooldowns': {'drain': '1s', 'restart': '5s', 'undrain': '1s'}}
+SERVER = ['--', 'perl', 'item_server.pl']
+OUTAGE = {'at': '10s', 'crash': 'b', 'disk': 'cached', 'for': '15s'}
+
+
+@pytest.fixture(autouse=True)
+def site(project, monkeypatch):
+    monkeypatch.setenv('PATH', os.path.dirname(built('tools/musterd')), prepend=':')
+    monkeypatch.delenv('NODE', raising=False)
+    shutil.copy(ROOT / 'tests/programs/item_server.pl', project.path)
+    shutil.copy(built('tests/musterd/policy/policy_daemon'), project.path / 'draind')
+
+
+def new(project, config, *words, daemon='etc/d.yaml'):
+    project.write('etc/d.yaml', SITE | config)
+    return ' '.join(project.passes('new', '--daemon', daemon, *words).split())
+
+
+def new_drain(project, undrain='true'):
+    actions = {'actions': {'default': ['true'], 'undrain': ['sh', '-c', undrain]}}
+    output = new(project, DRAIN | actions, *SERVER, daemon='./draind --config etc/d.yaml')
+    assert 'warning' not in output
+
+
+def variant(project, **keys):
+    return project.write('v.yaml', {'include': 'scenario.yaml', 'recovery': True} | keys)
+
+
+def test_the_config_is_included_and_its_secrets_stay_out(project, monkeypatch):
+    monkeypatch.setenv('API_KEY', 'hunter3')
+    monkeypatch.setenv('REGION', 'north')
+    job = ['sh', '-c', 'echo leading ${REGION} ${API_KEY} on $MUSTER_NODE; exec sleep 999']
+    assert 'warning' not in new(project, {'while_leading': job})
+    text = project.read('scenario.yaml')
+    assert 'hunter' not in text and 'lease_ttl' not in text and len(text.splitlines()) <= 25
+    project.passes('run', 'scenario.yaml', '--strict', '--check-determinism')
+    project.write('etc/d.yaml', project.read('etc/d.yaml').replace('leading $', 'edited $'))
+    assert re.search(r'(\w) \| edited north placeholder on \1\n',
+                     project.passes('logs', 'scenario.yaml'))
+    assert [path.name for path in project.glob('etc/*')] == ['d.yaml']
+
+
+@pytest.mark.parametrize('config, message', [
+    ({'while_leading': ['/opt/missing']}, '/opt/missing'),
+    ({'while_leading': ['sleep', '${UNSET_HERE}999']}, 'needs a value for UNSET_HERE'),
+    ({'health': {'url': 'http://status.internal/'}, 'actions': {'default': ['true']}},
+     'looks up status.internal'),
+    ({'health': {'tcp': 'localhost:81'}, 'actions': {'default': ['true']}}, 'localhost:81')])
+def test_what_is_missing_is_named(project, config, message):
+    output = new(project, config)
+    assert 'warning' in output and message in output
+
+
+@pytest.mark.parametrize('daemon, message', [
+    ('none.yaml', 'none.yaml'), ('s.yaml', "has no 'members'"), ('./d --config', 'such as')])
+def test_bad_input_writes_nothing(project, daemon, message):
+    project.write('s.yaml', {'duration': '1s'})
+    assert message in project.exits([65], 'new', '--daemon', daemon)
+    assert not project.glob('scenario.yaml')
+
+
+@pytest.mark.parametrize('group, message', [
+    ({'daemon': {'node': 'a'}}, 'includes one config file'),
+    ({'daemon': 'd.yaml'}, 'includes one config file'),
+    ({'daemon': {'include': 'd.yaml'}, 'run': ['musterd', '--config', 'x']}, 'remove it here')])
+def test_bad_keys(project, group, message):
+    file = project.write('s.yaml', {'version': 2, 'duration': '1s',
+                                    'cluster': {'process': 'command', 'groups': {'d': group}}})
+    assert message in project.exits([65], 'lint', file)
+
+
+def test_actions_and_state_are_events(project):
+    new_drain(project)
+    timeline = [OUTAGE, {'when': 'action_started', 'action': 'restart', 'name': 'subject',
+                         'as': 'repaired'}, {'at': '30s', 'pause': 'repaired', 'for': '1ms'}]
+    expect = [{'event': 'action_ended', 'action': 'undrain', 'subject': 'b', 'count': 1},
+              {'event': 'policy_state', 'at_least': 2}, {'event': 'leader_elected', 'count': 1},
+              {'event': 'pause', 'of': 'b', 'count': 1}]
+    output = project.passes('run', variant(project, timeline=timeline, expect=expect), '--strict',
+                            '--trace-dir', 'traces')
+    assert 'never' not in output
+    project.passes('replay', *project.glob('traces/*.jsonl'))
+
+
+def test_a_pass_names_the_actions_that_never_ran(project):
+    new_drain(project)
+    assert re.findall("the action '(.*)' never ran", project.passes('run', 'scenario.yaml')) == [
+        'drain', 'restart', 'undrain']
+
+
+def test_a_campaign_finds_a_broken_action_at_once(project):
+    new_drain(project, undrain='/opt/wrong-path')
+    output = ' '.join(project.exits([2], 'fuzz', 'scenario.yaml', '--runs', 2, '--fail-fast',
+                                    '--shrink-time', 0).split())
+    assert re.search(r'has not finished its work: \w\.drained', output)
+    assert "'undrain' has ended as failed" in output
+
+
+def test_a_pass_names_the_actions_that_never_succeeded(project):
+    new_drain(project, undrain='/opt/wrong-path')
+    output = project.passes('run', variant(project, timeline=[OUTAGE], recovery=False), '--strict')
+    assert re.findall("the action '(.*)' never succeeded", output) == ['undrain']
+
+
+def test_a_campaign_passes_a_correct_deployment(project):
+    new_drain(project)
+    output = project.passes('fuzz', 'scenario.yaml', '--runs', 8)
+    assert 'the action' not in output

@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See deployed_config.h. */
+#include "tools/muster/new/deployed_config.h"
+
+#include "config/daemon/admin_config.h"
+#include "config/node/include.h"
+#include "config/node/member_names.h"
+#include "config/yaml/fields.h"
+#include "config/yaml/secrets.h"
+#include "sim/runner/external_tool.h"
+#include "sim/scenario/document_parts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define USUAL_LEASE (15 * MUSTER_SECOND)
+#define TIME_MAX    (3600 * MUSTER_SECOND)
+#define PLACEHOLDER "placeholder"
+
+static bool has_secret(const char *line)
+{
+    return muster_secret_find(line, line + strlen(line)).begin;
+}
+
+/* section: the top-level key under which it stands; key: the innermost one. */
+static const char *value_of(const char *name, const char *section, const char *key,
+                            struct muster_memory *m)
+{
+    const char *value = getenv(name);
+    if (strcmp(section, "node") == 0)
+        return "$(MUSTER_MACHINE)";
+    if (strcmp(section, "store") == 0 || strcmp(section, "redis") == 0 ||
+        has_secret(muster_tool_format(m, "%s: x", key)) ||
+        has_secret(muster_tool_format(m, "%s=%s", name, value && *value ? value : "x")))
+        return PLACEHOLDER;
+    return value ? value : "";
+}
+
+static void add_variables(struct muster_doc *env, const struct muster_doc *node,
+                          const char *section, const char *key, struct muster_memory *m)
+{
+    for (const char *at = node->text; at && (at = strstr(at, "${")); at += strlen("${")) {
+        const char *start = at + strlen("${");
+        const char *name = muster_memory_copy(m, start, strcspn(start, ":}"));
+        const bool has_default = start[strlen(name)] != '}';
+        const bool is_escaped = at > node->text && at[-1] == '$';
+        if (!is_escaped && (!has_default || strcmp(section, "node") == 0) &&
+            !muster_doc_get(env, name))
+            muster_doc_append(env, name,
+                              muster_doc_scalar(value_of(name, section, key, m), true, m), m);
+    }
+    for (const struct muster_doc *child = node->first; child; child = child->next)
+        add_variables(env, child, section, child->key ? child->key : key, m);
+}
+
+/* A variable that several sections use gets the value that the first of these needs. */
+static const struct muster_doc *find_variables(const struct muster_doc *raw,
+                                               struct muster_memory *m)
+{
+    static const char *const first[] = {"node", "store", "redis", NULL};
+    struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    for (const char *const *key = first; *key; key++)
+        if (muster_doc_get(raw, *key))
+            add_variables(env, muster_doc_get(raw, *key), *key, *key, m);
+    for (const struct muster_doc *section = raw->first; section; section = section->next)
+        add_variables(env, section, section->key, section->key, m);
+    return env;
+}
+
+/* Any other value is the daemon's to refuse. */
+static muster_dur time_of(const struct muster_doc *node, muster_dur usual)
+{
+    static struct muster_diagnostics unheard;
+    if (node && node->text)
+        (void)muster_doc_duration(node, 0, TIME_MAX, false, &usual, &unheard);
+    return usual;
+}
+
+static const struct muster_doc *overrides_of(const struct muster_doc *root, const char *path,
+                                             struct muster_memory *m)
+{
+    const struct muster_doc *bootstrap = muster_field_value(root, "bootstrap");
+    const struct muster_doc *listen = muster_field_value(muster_doc_get(root, "api"), "listen");
+    const struct muster_doc *type = muster_field_value(muster_doc_get(root, "coordinator"), "type");
+    const char *port = listen && listen->text ? strrchr(listen->text, ':') : NULL;
+    struct muster_doc *keys = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    union muster_admin_address address;
+    bool has_port;
+    muster_doc_append(keys, "include", muster_doc_scalar(path, true, m), m);
+    if (!bootstrap || !bootstrap->text || strcmp(bootstrap->text, "false") == 0)
+        muster_doc_append_text(keys, "bootstrap", "all", m); /* each run founds its cluster */
+    if (type && type->text && strcmp(type->text, "local") == 0)
+        muster_doc_append_text(keys, "store", "~", m);
+    if (port && muster_admin_address_parse(listen->text, &address, &has_port) &&
+        !muster_admin_address_is_loopback(&address)) { /* machines have other addresses here */
+        const struct muster_doc *any =
+            muster_doc_scalar(muster_tool_format(m, "0.0.0.0%s", port), true, m);
+        muster_doc_append(keys, "api", muster_doc_with(NULL, "listen", any, m), m);
+    }
+    return keys;
+}
+
+static bool read_members(struct deployed_config *ret, const struct muster_doc *root,
+                         struct muster_memory *m, struct muster_diagnostics *d)
+{
+    const char *names[MUSTER_MEMBERS_MAX];
+    uint32_t count;
+    const struct muster_doc *members = muster_field_value(root, "members");
+    if (!members)
+        muster_refuse(d, root->mark, "this is no daemon's config: it has no 'members'");
+    if (!members || muster_member_names_load(members, names, &count, d) != 0)
+        return false;
+    ret->members = muster_doc_copy(members, NULL, 0, m);
+    return true;
+}
+
+bool deployed_config_read(struct deployed_config *ret, const char *path, struct muster_memory *m)
+{
+    struct muster_sources sources = {0};
+    struct muster_diagnostics *d = muster_memory_take(m, sizeof *d);
+    struct muster_reading r = {&sources, .memory = m, .d = d, .raw = true,
+                               .what = "a mapping such as node: n1"};
+    const struct muster_doc *root = muster_read_file(&r, path);
+    *ret = (struct deployed_config){0};
+    if (root && d->errors == 0) {
+        ret->env = find_variables(root, m);
+        r = (struct muster_reading){&sources, ret->env, m, d, .what = r.what};
+        *d = (struct muster_diagnostics){0};
+        root = muster_read_file(&r, path);
+    }
+    const bool is_valid = root && d->errors == 0 && read_members(ret, root, m, d);
+    if (is_valid) {
+        const struct muster_doc *policy = muster_field_value(root, "policy");
+        ret->overrides = overrides_of(root, path, m);
+        ret->lease = time_of(muster_field_value(root, "lease_ttl"), USUAL_LEASE);
+        for (const struct muster_doc *one = policy ? policy->first : NULL; one; one = one->next)
+            ret->policy_time += time_of(one, 0);
+    } else {
+        muster_diagnostics_print(d, stderr);
+    }
+    muster_sources_free(&sources);
+    return is_valid;
+}
