@@ -27,7 +27,7 @@ extern "C" {
 
 enum muster_scope {
     MUSTER_SCOPE_LOCAL = 0,   /* runs on each member, without a lease */
-    MUSTER_SCOPE_CLUSTER = 1, /* runs on the leader alone, with its epoch */
+    MUSTER_SCOPE_CLUSTER = 1, /* only the leader starts it, with its epoch */
 };
 
 /* Whether a run of a cluster action for one member delays it for the others, too. */
@@ -35,6 +35,13 @@ enum muster_cooldown_per {
     MUSTER_COOLDOWN_DEFAULT = 0, /* cluster */
     MUSTER_COOLDOWN_PER_CLUSTER = 1,
     MUSTER_COOLDOWN_PER_MEMBER = 2,
+};
+
+/* Which machine runs the command of a cluster action (node/delegation_message.h). */
+enum muster_runs_on {
+    MUSTER_RUNS_ON_DEFAULT = 0, /* leader */
+    MUSTER_RUNS_ON_LEADER = 1,
+    MUSTER_RUNS_ON_SUBJECT = 2,
 };
 
 /* An action of the recovery orchestrator. */
@@ -46,6 +53,7 @@ struct muster_action_config {
     muster_dur timeout;   /* for each attempt, from its start at the target */
     uint32_t max_retries; /* attempts after a failure */
     enum muster_cooldown_per cooldown_per;
+    enum muster_runs_on runs_on;
 };
 
 /* The basic recovery orchestrator (docs/musterd/recovery.md). */
@@ -172,6 +180,15 @@ struct muster_config {
 static inline bool muster_config_fails_over(const struct muster_config *c)
 {
     return c->health_failover >= MUSTER_FAILOVER_NODE;
+}
+
+/* True if a leader with this config has actions run by other members, and if they run its own. */
+static inline bool muster_config_delegates(const struct muster_config *c)
+{
+    for (uint32_t i = 0; i < c->recovery.action_count; i++)
+        if (c->recovery.action[i].runs_on == MUSTER_RUNS_ON_SUBJECT)
+            return !c->local;
+    return false;
 }
 
 /* The place of a process in its cluster. The caller owns the names, which outlive the process. The

@@ -208,7 +208,13 @@ extern "C" {
     X(POLICY_UNCONFIRMED, policy_unconfirmed, (number),                                            \
       "the leadership ended before an accepted command (text) was known to be stored")             \
     X(PREDECESSOR_RELEASED, predecessor_released, (epoch, HEX(attempt)),                           \
-      "has released the lease of its previous incarnation, which has exited")
+      "has released the lease of its previous incarnation, which has exited")                      \
+    X(ACTION_DELEGATED, action_delegated, (intent, epoch, attempt, not_after),                     \
+      "the leader asks a subject to run an attempt (text: the action and the subject)")            \
+    X(DELEGATION_ACCEPTED, delegation_accepted, (intent, epoch, attempt, action),                  \
+      "this member runs the leader's action for itself (text: the reason)")                        \
+    X(DELEGATION_ENDED, delegation_ended, (intent, result, attempt, epoch),                        \
+      "the leader has the result of a delegated attempt (text: why, if no command reported it)")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */

@@ -41,6 +41,7 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_FOREIGN_CLUSTER:
     case MUSTER_NOTE_POLICY_FAULT:
         return MUSTER_LIVE_ERROR;
+    case MUSTER_NOTE_DELEGATION_ENDED:
     case MUSTER_NOTE_TWO_VOTERS:
         return r->data.size > 0 ? MUSTER_LIVE_WARNING : MUSTER_LIVE_INFO;
     case MUSTER_NOTE_POLICY_STATE:

@@ -3,6 +3,7 @@
 #include "live/notify.h"
 
 #include "core/base/text.h"
+#include "core/coordinator/coordinator.h"
 #include "live/memory_or_exit.h"
 
 #include <inttypes.h>
@@ -147,6 +148,9 @@ static void follow_commands(struct muster_live_notify *n, const struct muster_re
         n->busy_until = muster_time_max(n->busy_until, muster_time_add(r->time, e.action.timeout));
     else if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_PROGRAM)
         n->busy_until = muster_time_max(n->busy_until, e.program.kill_at);
+    else if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST &&
+             (uint8_t)r->tag == MUSTER_TAG_DELEGATION) /* repeated while a subject is busy */
+        n->busy_until = muster_time_max(n->busy_until, muster_time_add(r->time, e.request.timeout));
     else
         return;
     extend_stop_timeout(n, r->time);

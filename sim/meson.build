@@ -16,6 +16,7 @@ subdir('musterd/check/legacy_wire')
 subdir('musterd/check/member')
 subdir('musterd/check/recovery')
 subdir('musterd/check/work')
+subdir('musterd/check/delegation')
 subdir('musterd/check/duty')
 sim_sources += files(
   'hosts/command/command_cluster.c',

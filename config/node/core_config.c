@@ -48,6 +48,9 @@ static void load_actions(struct muster_recovery_config *r, const struct muster_d
             muster_fields_read(muster_action_fields, one, "a mapping such as {timeout: 30s}", a, d);
         if (a && a->scope == MUSTER_SCOPE_LOCAL && a->cooldown_per == MUSTER_COOLDOWN_PER_CLUSTER)
             muster_refuse(d, one->key_mark, "'cooldown_per: cluster' needs 'scope: cluster'");
+        if (a && a->scope == MUSTER_SCOPE_LOCAL && a->runs_on != MUSTER_RUNS_ON_DEFAULT)
+            muster_refuse(d, one->key_mark,
+                          "'runs_on' needs 'scope: cluster'; each member runs its local actions");
     }
 }
 
@@ -131,6 +134,17 @@ static void check_native_key(const struct muster_config *c, const struct muster_
     if (key && on && (c->local || c->wire != MUSTER_WIRE_NATIVE || c->release_0_1))
         muster_refuse(d, key->key_mark, "'%s' needs %s", key->key,
                       c->release_0_1 ? "'release: this'" : "Redis and 'wire: native'");
+}
+
+static void check_runs_on(const struct muster_config *c, const struct muster_doc *mapping,
+                          struct muster_diagnostics *d)
+{
+    const struct muster_doc *actions = muster_doc_get(mapping, "recovery_actions");
+    for (uint32_t i = 0; i < c->recovery.action_count && !c->local; i++) {
+        const struct muster_action_config *a = &c->recovery.action[i];
+        check_native_key(c, muster_doc_get(muster_doc_get(actions, a->name), "runs_on"),
+                         a->runs_on == MUSTER_RUNS_ON_SUBJECT, d);
+    }
 }
 
 static void check_failover(const struct muster_config *c, const struct muster_doc *mapping,
@@ -231,6 +245,7 @@ int muster_core_config_load(struct muster_config *c, const struct muster_doc *ma
         muster_duty_config_load(c, mapping, d);
         warn_of_wire(c, mapping, d);
         check_failover(c, mapping, d);
+        check_runs_on(c, mapping, d);
         check_native_key(c, muster_doc_get(mapping, "witness"), c->witness, d);
         check_native_key(c, muster_doc_get(mapping, "restore_record"), c->restore_record, d);
     }

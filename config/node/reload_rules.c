@@ -218,6 +218,8 @@ int muster_reload_check(const struct muster_config *next, const struct muster_co
     check_scopes(&next->recovery, &running->recovery, d);
     check_switch(next->duty.has_program, running->duty.has_program, "while_leading", d);
     check_switch(next->duty.has_on_change, running->duty.has_on_change, "on_change", d);
+    check_switch(muster_config_delegates(next), muster_config_delegates(running),
+                 "runs_on: subject", d);
     check_switch(muster_config_shares_status(next), muster_config_shares_status(running),
                  next->recovery.system_failed != running->recovery.system_failed
                      ? "thresholds.system_failed"

@@ -14,6 +14,7 @@ static const char *const store_lost[] = {"local_only", "freeze", NULL};
 static const char *const failovers[] = {"none", "node", "program", NULL};
 static const char *const scopes[] = {"local", "cluster", NULL};
 static const char *const cooldown_units[] = {"cluster", "member", NULL};
+static const char *const runners[] = {"leader", "subject", NULL};
 static const char *const on_exits[] = {"restart", "stop", NULL};
 
 static const struct muster_field coordinator_fields[] = {
@@ -61,6 +62,10 @@ const struct muster_field muster_action_fields[] = {
           INTO(muster_action_config, scope), .words = scopes, .usual = MUSTER_SCOPE_CLUSTER,
           .otherwise =
               "`cluster`; `circuit_restart`, `cache_purge` and `log_detailed_state` `local`"),
+    FIELD("runs_on", WORD,
+          "which member runs a cluster action's command: the leader, or the one that it is for",
+          INTO(muster_action_config, runs_on), .words = runners, .least = MUSTER_RUNS_ON_LEADER,
+          .otherwise = "`leader`"),
     FIELD("description", IDLE, "has no effect"),
     FIELD("phase_restrictions", BOOLEAN, "false: not in that phase; enhanced orchestrator only",
           .form = MUSTER_FIELD_BY_NAME, .example = "{LAUNCH: false}"),

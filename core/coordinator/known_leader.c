@@ -24,3 +24,9 @@ struct muster_leadership known_leader(const void *self)
         return (struct muster_leadership){c->leader.pair.epoch, c->leader.id, 0};
     return (struct muster_leadership){0, "", 0};
 }
+
+uint64_t known_leader_floor(const void *self)
+{
+    const struct muster_redis_coordinator *c = self;
+    return c->lease.trusts_store ? c->lease.known : muster_lease_promise(&c->lease).epoch;
+}

@@ -9,5 +9,8 @@
  * poll has shown its record, and a majority of the voters that has promised it. The record alone
  * may be a candidate's, unless the store is the authority. */
 struct muster_leadership known_leader(const void *self);
+/* The epoch below which this member takes no leader's word. Where voters elect, that is its
+ * promise: the highest epoch heard of may be a failed candidate's, or only the store's counter. */
+uint64_t known_leader_floor(const void *self);
 
 #endif

@@ -13,19 +13,6 @@
 
 #include <assert.h>
 
-/* The parts ask for the standing about twelve times per input, but it changes once or twice. */
-static inline const struct muster_standing *standing(struct muster_node *n)
-{
-    if (n->standing_known)
-        return &n->standing;
-    if (n->kind == &muster_coordinator_redis)
-        muster_redis_standing(n->coordinator, n->now, &n->standing);
-    else
-        n->standing = n->kind->standing(n->coordinator, n->now);
-    n->standing_known = true;
-    return &n->standing;
-}
-
 /* ---- what the orchestrator may do ---- */
 
 /* True if leaders hand the ledger on. */
@@ -537,9 +524,12 @@ static muster_time next_deadline(struct muster_node *n)
 {
     if (n->stopped)
         return MUSTER_NEVER;
+    muster_time t = n->drain_by;
+    if (n->delegation)
+        t = muster_time_min(t, node_delegation_deadline(n->delegation));
     if (standing(n)->refused)
-        return n->drain_by;
-    muster_time t = muster_time_min(n->sample_at, n->drain_by);
+        return t;
+    t = muster_time_min(t, n->sample_at);
     t = muster_time_min(t, muster_seal_deadline(&n->seal));
     t = muster_time_min(t, muster_seal_deadline(&n->probe.seal));
     t = muster_time_min(t, muster_duty_deadline(&n->duty));
@@ -563,7 +553,8 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     notice_stall(n, in, out);
     if (muster_store_errors_may_change(&n->store_errors, in))
         muster_store_errors_check(&n->store_errors, in, out);
-    take_input(n, in, out);
+    if (!n->delegation || !node_delegation_take(n, in, out))
+        take_input(n, in, out);
     if (n->now >= n->sample_at && !standing(n)->refused)
         sample(n, out);
     apply_decision(n, out);
@@ -579,6 +570,8 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     advance_coordinator(n, out);
     end_with_leadership(n, out);
     end_with_refusal(n, out);
+    if (n->delegation)
+        node_delegation_advance(n, out);
     seal(n, out);
     if (n->work)
         advance_work(n, out);

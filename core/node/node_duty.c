@@ -4,30 +4,14 @@
 
 #include "core/node/node_rest.h"
 
-/* A released lease lets another member lead at once, so the program must have ended first. */
-static void keep_lease_for_program(struct muster_node *n)
-{
-    if (n->kind->keep_lease)
-        n->kind->keep_lease(n->coordinator, muster_duty_may_run(&n->duty));
-}
-
 bool node_duty_ended(struct muster_node *n, const struct muster_input *in,
                      struct muster_effects *out)
 {
     const enum muster_duty_wish wish = muster_duty_ended(&n->duty, in, out);
-    keep_lease_for_program(n);
+    node_keep_lease(n);
     if (wish == MUSTER_DUTY_HAND_OVER && n->kind->give_up)
         n->kind->give_up(touch(n), n->now, out);
     return wish == MUSTER_DUTY_SHUT_DOWN;
-}
-
-static struct muster_leadership leadership(const struct muster_node *n,
-                                           const struct muster_standing *s)
-{
-    if (n->kind->leadership)
-        return n->kind->leadership(n->coordinator);
-    return (struct muster_leadership){s->epoch, s->epoch > 0 ? n->place.names[n->place.index] : "",
-                                      s->until};
 }
 
 /* No other member can start the program while this one keeps the lease for its actions. So a
@@ -44,7 +28,7 @@ static bool waits_for_actions(const struct muster_node *n, const struct muster_s
 void node_duty_advance(struct muster_node *n, const struct muster_standing *s,
                        struct muster_effects *out)
 {
-    const struct muster_leadership known = leadership(n, s);
+    const struct muster_leadership known = node_leadership(n, s);
     const bool waits = waits_for_actions(n, s);
     const struct muster_duty_view view = {.now = n->now,
                                           .epoch = known.epoch,
@@ -55,7 +39,7 @@ void node_duty_advance(struct muster_node *n, const struct muster_standing *s,
                                           .yielding = s->yielding && !waits,
                                           .draining = n->draining && !waits};
     muster_duty_advance(&n->duty, &view, out);
-    keep_lease_for_program(n);
+    node_keep_lease(n);
 }
 
 const struct muster_leader_program *muster_node_program(const struct muster_node *n)

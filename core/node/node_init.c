@@ -43,6 +43,11 @@ static size_t status_size(const struct muster_config *cfg, const struct muster_p
     return muster_config_shares_status(cfg) ? aligned(muster_status_size(place)) : 0;
 }
 
+static size_t delegation_size(const struct muster_config *cfg)
+{
+    return muster_config_delegates(cfg) ? aligned(node_delegation_size()) : 0;
+}
+
 /* A member that can lead must be able to assign the others' items. */
 static size_t work_size(const struct muster_config *cfg, const struct muster_place *place)
 {
@@ -62,7 +67,7 @@ size_t muster_node_size(const struct muster_config *cfg, const struct muster_pla
     parts = parts_of(cfg, parts);
     return sizeof(struct muster_node) + aligned(orchestrator_of(cfg, parts)->size(cfg, place)) +
            aligned(coordinator_of(cfg, parts)->size(place)) + status_size(cfg, place) +
-           work_size(cfg, place);
+           delegation_size(cfg) + work_size(cfg, place);
 }
 
 void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
@@ -90,9 +95,14 @@ void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
         n->status = (void *)rest;
         muster_status_init(n->status, &n->cfg, &n->place);
     }
+    rest += status_size(cfg, place);
+    if (muster_config_delegates(cfg)) {
+        n->delegation = (void *)rest;
+        node_delegation_init(n->delegation, &n->cfg, &n->place);
+    }
     if (work_size(cfg, place) == 0)
         return;
-    n->work_room = (void *)(rest + status_size(cfg, place));
+    n->work_room = (void *)(rest + delegation_size(cfg));
     n->work = cfg->work_items > 0 ? n->work_room : NULL;
     muster_work_init(n->work_room, &n->cfg, &n->place,
                      parts && parts->work_strategy ? parts->work_strategy

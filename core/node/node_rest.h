@@ -21,6 +21,19 @@ static inline bool coordinator_rests(const struct muster_node *n)
     return n->now < n->coordinator_rest.until;
 }
 
+/* The parts ask for the standing about twelve times per input, but it changes once or twice. */
+static inline const struct muster_standing *standing(struct muster_node *n)
+{
+    if (n->standing_known)
+        return &n->standing;
+    if (n->kind == &muster_coordinator_redis)
+        muster_redis_standing(n->coordinator, n->now, &n->standing);
+    else
+        n->standing = n->kind->standing(n->coordinator, n->now);
+    n->standing_known = true;
+    return &n->standing;
+}
+
 /* The coordinator, for a call that may change it. */
 static inline void *touch(struct muster_node *n)
 {

@@ -46,7 +46,7 @@ static const struct muster_layout muster_node_layout =
     MUSTER_LAYOUT(struct muster_node,
                   LEFT_OUT(struct muster_node, cfg, place, kind, plan, standing, standing_known,
                            orchestrator_rests, coordinator_rest, inside, coordinator, orchestrator,
-                           work, work_room, duty, status),
+                           work, work_room, duty, status, delegation),
                   KEPT(struct muster_node, now, promised_deadline, sample_at, sample_tag, samples,
                        sampled, inherited, drain_by, started, led, draining, stopped, cycle_due,
                        stops_program_last, passed_run, since_0_3),
@@ -74,6 +74,8 @@ bool muster_node_list_parts(struct muster_node *n, struct muster_state *s)
         muster_duty_state(&n->duty, s);
     if (n->status)
         muster_status_state(n->status, s);
+    if (n->delegation)
+        node_delegation_state(n->delegation, s);
     return true;
 }
 

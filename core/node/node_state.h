@@ -7,6 +7,7 @@
 #include "core/coordinator/redis_rest.h"
 #include "core/node/local_ledger.h"
 #include "core/node/node.h"
+#include "core/node/node_delegation.h"
 #include "core/node/probe.h"
 #include "core/node/seal.h"
 #include "core/node/store_errors.h"
@@ -52,6 +53,7 @@ struct muster_node {
     struct muster_work *work_room;    /* becomes `work` when that is needed; null: it never is */
     bool may_assign, assigns;         /* with `work_items: 0`: since 0.6.0; others have work */
     struct muster_status_exchange *status; /* in `block`; null: the config needs none */
+    struct muster_delegation *delegation;  /* likewise */
     _Alignas(16) unsigned char block[];
 };
 
@@ -77,7 +79,18 @@ static inline void node_select_release(struct muster_node *n, uint64_t flags)
 /* True if no action and no work item is under way. */
 static inline bool node_is_drained(const struct muster_node *n)
 {
-    return n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work));
+    return n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work)) &&
+           (!n->delegation || node_delegation_is_drained(n->delegation));
+}
+
+/* The leadership that this member knows of. */
+static inline struct muster_leadership node_leadership(const struct muster_node *n,
+                                                       const struct muster_standing *s)
+{
+    if (n->kind->leadership)
+        return n->kind->leadership(n->coordinator);
+    return (struct muster_leadership){s->epoch, s->epoch > 0 ? n->place.names[n->place.index] : "",
+                                      s->until};
 }
 
 /* Another member has work, and this one has `work_items: 0`. Until now it has left the board alone,

@@ -45,12 +45,11 @@ static void open_intent(struct admin_counters *c, const struct muster_record *r)
                                            (uint32_t)r->action_started.action, r->time};
 }
 
-static void count_attempt(struct admin_counters *c, const struct muster_record *r)
+static void count_attempt(struct admin_counters *c, uint64_t intent, uint64_t result)
 {
-    const struct admin_open_intent *open = r->tag != 0 ? find_intent(c, r->tag) : NULL;
-    const uint64_t result = r->in_action.result;
+    const struct admin_open_intent *open = intent != 0 ? find_intent(c, intent) : NULL;
     if (!open)
-        return; /* a seal, or a work item */
+        return; /* a seal, a work item, or the leader's action */
     c->actions[open->action].attempts_succeeded += result == MUSTER_RESULT_SUCCESS;
     c->actions[open->action].attempts_failed += result == MUSTER_RESULT_FAILED ||
                                                 result == MUSTER_RESULT_TIMED_OUT ||
@@ -208,6 +207,9 @@ static void count_note(struct admin_counters *c, const struct muster_record *r, 
     case MUSTER_NOTE_ACTION_ENDED:
         close_intent(c, r);
         break;
+    case MUSTER_NOTE_DELEGATION_ENDED:
+        count_attempt(c, r->delegation_ended.intent, r->delegation_ended.result);
+        break;
     case MUSTER_NOTE_ACTION_SKIPPED:
         count_result(c, r->action_skipped.action, r->action_skipped.result);
         break;
@@ -235,7 +237,7 @@ void admin_count_record(struct admin_counters *c, const struct muster_record *r)
     if (r->kind >= MUSTER_EVENT_NOTE && r->kind < MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT) {
         count_note(c, r, (uint32_t)(r->kind - MUSTER_EVENT_NOTE));
     } else if (r->kind == MUSTER_IN_ACTION) {
-        count_attempt(c, r);
+        count_attempt(c, r->tag, r->in_action.result);
     } else if (r->kind == MUSTER_IN_DISK) {
         c->disk_failures += r->status != MUSTER_STATUS_OK;
     } else if (r->kind == MUSTER_IN_REPLY && r->in_reply.endpoint == MUSTER_ENDPOINT_HEALTH) {

@@ -7,6 +7,7 @@
 
 #define DURATION (60 * MUSTER_SECOND)
 #define CHANGED  6   /* settings change in one cluster of so many */
+#define DELEGATING 5 /* likewise, of the others, for an action that runs on its subject */
 #define QUICK    800 /* ms: renew_every in those clusters, which need more renewals */
 
 /* Write the lease's times. renewals: lease_ttl in renewals; 0: the usual number. */
@@ -61,6 +62,10 @@ static void draw_cluster(struct muster_plan *p, const struct muster_plan_frame *
         plan_append(o, ", bootstrap: all");
     if (!change && p->voters >= 3 && one_in(r, 2))
         plan_append(o, ", restore_record: true");
+    struct muster_random own = side_generator(r, UINT64_C(0x2d358dccaa6c78a5));
+    if (!change && one_in(&own, DELEGATING))
+        plan_append(o, ", recovery_actions: {safe_mode: {runs_on: subject, max_retries: %u}}",
+                    (unsigned)below(&own, 2));
     if (change && change->first)
         plan_append(o, ", %s", change->first);
     plan_append(o, "}");

@@ -79,11 +79,11 @@ static void open_action(struct muster_observed *o, const struct muster_record *r
                                              .since = r->time};
 }
 
-static void verify_action(struct muster_observed *o, const struct muster_record *r)
+static void verify_action(struct muster_observed *o, uint64_t intent, uint64_t result)
 {
-    struct muster_open_action *place = place_of(o, r->tag);
-    if (place && place->intent == r->tag)
-        place->being_verified = r->in_action.result == MUSTER_RESULT_SUCCESS;
+    struct muster_open_action *place = place_of(o, intent);
+    if (place && place->intent == intent)
+        place->being_verified = result == MUSTER_RESULT_SUCCESS;
 }
 
 static void end_action(struct muster_observed *o, const struct muster_record *r)
@@ -159,7 +159,10 @@ void muster_observe(struct muster_observed *o, const struct muster_world *w,
         end_action(o, r);
         break;
     case MUSTER_EVENT_INPUT + MUSTER_IN_ACTION:
-        verify_action(o, r);
+        verify_action(o, r->tag, r->in_action.result);
+        break;
+    case NOTE(DELEGATION_ENDED):
+        verify_action(o, r->delegation_ended.intent, r->delegation_ended.result);
         break;
     default:
         break;

@@ -7,6 +7,7 @@ fuzz_targets = {
   'compose': schema_dep,
   'condition': core_dep,
   'core_config': config_dep,
+  'delegation': core_dep,
   'document': config_dep,
   'env_file': schema_dep,
   'exit_quote': sim_dep,

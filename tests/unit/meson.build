@@ -58,6 +58,7 @@ unit_programs = {
       'coordinator_outage',
       'coordinator_polls',
       'coordinator_requests',
+      'delegation',
       'core_config',
       'digits',
       'document',

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The properties; here what several of them share.
 sim_sources += files(
+  'attempt_records.c',
   'check.c',
   'disturbances.c',
   'given_keys.c',

@@ -89,3 +89,51 @@ void story_given_up_action(struct muster_plan *p, const struct muster_plan_frame
                                                 WORD("trigger", "safe_mode"), WORD("on", "leader"));
     set_moment(again, NOTE(LEDGER_INHERITED), draw_length(r, MUSTER_MILLISECOND, p->pace / 2));
 }
+
+/* A fault of the leader or the subject, soon after a step of their exchange. */
+static void add_interruption(struct muster_plan *p, const struct muster_plan_frame *f,
+                             const char *subject, muster_time at, struct muster_random *r)
+{
+    static const uint16_t steps[] = {NOTE(ACTION_DELEGATED), NOTE(DELEGATION_ACCEPTED),
+                                     NOTE(DELEGATION_ACCEPTED), MUSTER_EVENT_TARGET_ENDED};
+    const muster_fault_set kinds =
+        p->allowed & (FAULT(CRASH) | FAULT(STOP) | FAULT(PAUSE) | FAULT(PARTITION) | FAULT(TWIN) |
+                      FAULT(STEP_DOWN) | FAULT(DISK_RESTORE));
+    if (kinds == 0 || plan_room(p) < 3)
+        return;
+    const uint32_t kind = draw_bit(r, kinds);
+    const char *who = one_in(r, 3) ? "leader" : subject;
+    const muster_dur stay = draw_stay(f, p->pace / 8, 8 * p->pace, r);
+    const uint16_t step = steps[below(r, sizeof steps / sizeof *steps)];
+    const muster_dur then = one_in(r, 2) ? 0 : draw_length(r, MUSTER_MILLISECOND, p->pace);
+    const uint32_t first = p->count;
+    if (kind == MUSTER_FAULT_PARTITION) {
+        add_entry(p, kind, at, stay, CUT(who, "store"));
+    } else if (kind == MUSTER_FAULT_STEP_DOWN) {
+        add_entry(p, kind, at, 0, WORD("step_down", "leader"));
+    } else if (kind != MUSTER_FAULT_DISK_RESTORE) {
+        add_entry(p, kind, at, stay, WORD(muster_fault_names[kind], who));
+    } else if (has_room(p, FAULT(DISK_DUMP) | FAULT(CRASH), 3)) {
+        add_entry(p, MUSTER_FAULT_CRASH, at, stay, WORD("crash", subject));
+        add_entry(p, kind, at, 0, WORD("disk", "restore"), WORD("on", subject));
+    }
+    for (uint32_t i = first; i < p->count; i++)
+        set_moment(&p->entry[i], step, then);
+    if (kind == MUSTER_FAULT_DISK_RESTORE && p->count > first)
+        add_entry(p, MUSTER_FAULT_DISK_DUMP, at, 0, WORD("disk", "dump"), WORD("on", subject));
+}
+
+/* A member falls ill, and the action that is to run on it meets one or two faults. */
+void story_troubled_subject(struct muster_plan *p, const struct muster_plan_frame *f,
+                            struct muster_random *r)
+{
+    const char *subject = draw_member(f, r);
+    const muster_time at = draw_early_time(p, r);
+    if (plan_room(p) == 0)
+        return;
+    add_entry(p, MUSTER_FAULT_HEALTH, at, draw_stay(f, 4 * p->pace, 24 * p->pace, r),
+              MAP("health",
+                  MAP(subject, WORD("system", "FAILED"), WORD("failed_components", "3"))));
+    for (uint32_t left = 1 + below(r, 2); left > 0; left--)
+        add_interruption(p, f, subject, at, r);
+}

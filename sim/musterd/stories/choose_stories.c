@@ -84,6 +84,9 @@ static const struct story of_rules[] = {
 _Static_assert((sizeof of_rules / sizeof *of_rules - 1) * ASKED_MORE <= RULES_SHARES,
                "every story gets its shares");
 
+/* For a config whose actions run on their subjects. */
+static const struct story of_subjects = {story_troubled_subject, 1, ACTIONS, 0, FAULT(HEALTH)};
+
 /* A scenario gets these only if it asks for them. */
 static const struct story on_request[] = {
     /* elections, Redis and settings */
@@ -253,6 +256,11 @@ static bool tell_alone(struct muster_plan *p, const struct muster_plan_frame *f,
 void plan_add_stories(struct muster_plan *p, const struct muster_plan_frame *f,
                       const struct muster_plan_frame *aimed, struct muster_random *r)
 {
+    if (strstr(p->head, "runs_on") && is_possible(&of_subjects, p, f) && one_in(r, 2)) {
+        keep_few(p, p->count, r);
+        of_subjects.tell(p, f, r);
+        return;
+    }
     if (plan_has_own_recovery(f) && one_in(r, 2)) {
         keep_few(p, p->count, r);
         story_interrupted_actions(p, f, r);

@@ -37,7 +37,7 @@ story_function story_opposite_orders, story_overruled_action, story_untold_phase
     story_repeated_end, story_two_phases;
 /* action_stories.c */
 story_function story_unfinished_action, story_relapse, story_power_cut, story_worsening_anomaly,
-    story_shutdown_during_action, story_given_up_action;
+    story_shutdown_during_action, story_given_up_action, story_troubled_subject;
 /* storm_stories.c */
 story_function story_outbreak, story_acknowledged_storm, story_last_heartbeats, story_worse_storm;
 /* ledger_stories.c */

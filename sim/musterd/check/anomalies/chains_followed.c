@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: each step of an escalation chain is started, or refused with a reason. */
 #include "core/base/text.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 #define CHAINS MUSTER_CHECK_ANOMALIES
@@ -279,7 +280,7 @@ static void go_on(struct process *p, uint64_t intent, muster_time now)
 }
 
 /* Whether a success will be verified: the next step need not wait for that. */
-HANDLER(on_came_back, void, own)
+ATTEMPT_HANDLER(on_came_back, void, own)
 {
     if (r->in_action.result == MUSTER_RESULT_SUCCESS &&
         config_of(w, r)->enhanced->intents.verify_delay > 0)
@@ -344,7 +345,7 @@ static void end(void *self, struct muster_world *w)
 
 static const struct muster_on on[] = {
     {INPUT(COMMAND), on_command},
-    {INPUT(ACTION), on_came_back},
+    ON_RESULT(on_came_back),
     {NOTE(ACTION_PREPARED), on_begun},
     {NOTE(ACTION_STARTED), on_begun},
     {NOTE(ACTION_SKIPPED), on_skipped},

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a process in dry run hands no action out. */
 #include "core/base/text.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* By what it was told. */
@@ -87,7 +88,7 @@ HANDLER(on_skipped, const struct process, p)
         muster_judged(w);
 }
 
-HANDLER(on_handed_out, const struct process, p)
+ATTEMPT_HANDLER(on_handed_out, const struct process, p)
 {
     uint64_t epoch = r->out_action.epoch;
     if (!muster_check_is_action(r))
@@ -106,7 +107,7 @@ HANDLER(on_handed_out, const struct process, p)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out},
+    ON_ATTEMPT(on_handed_out),
     {NOTE(ACTION_SKIPPED), on_skipped},
     {INPUT(COMMAND), on_command},
     {NOTE(ORDERS_KEPT), on_kept},

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: no action is handed out in a phase that does not allow it. */
 #include "core/base/text.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* The phase of a cluster: a majority has it on disk that the leader is in this one. */
@@ -166,7 +167,7 @@ static void judge_entering(struct muster_world *w, const struct muster_record *r
              x->entering);
 }
 
-HANDLER(on_handed_out, struct process, p)
+ATTEMPT_HANDLER(on_handed_out, struct process, p)
 {
     const struct muster_enhanced_config *c = config_of(w, r)->enhanced;
     uint32_t action = muster_check_action(muster_check_config(w), r);
@@ -185,7 +186,7 @@ HANDLER(on_handed_out, struct process, p)
     judge_phase(w, r, p, action);
 }
 
-HANDLER(on_came_back, struct process, p)
+ATTEMPT_HANDLER(on_came_back, struct process, p)
 {
     for (uint64_t i = 0; i < RING_KEPT(&p->entering); i++) {
         if (r->tag == 0 || p->entering.at[i] != r->tag)
@@ -199,8 +200,8 @@ HANDLER(on_came_back, struct process, p)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out},
-    {INPUT(ACTION), on_came_back},
+    ON_ATTEMPT(on_handed_out),
+    ON_RESULT(on_came_back),
     {INPUT(COMMAND), on_command},
     {NOTE(PHASE), on_phase},
     {NOTE(ORDERS_KEPT), on_kept},

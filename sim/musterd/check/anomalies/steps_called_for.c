@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a step of a chain is taken if its condition is true, and passed over if it is false. */
 #include "core/base/text.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* An anomaly at one member: its reports, and its failed actions. Times are lease clock. */
@@ -209,7 +210,7 @@ HANDLER(on_skipped, const struct process, p)
 }
 
 /* While a success is being verified, the action has not failed. */
-HANDLER(on_came_back, struct process, p)
+ATTEMPT_HANDLER(on_came_back, struct process, p)
 {
     const struct run *run = r->tag ? find_run(p, r->tag) : NULL;
     if (run && r->in_action.result == MUSTER_RESULT_SUCCESS)
@@ -244,7 +245,7 @@ HANDLER_DOES(on_start, struct process, p, *p = (struct process){0})
 static const struct muster_on on[] = {
     {INPUT(START), on_start},
     {INPUT(COMMAND), on_command},
-    {INPUT(ACTION), on_came_back},
+    ON_RESULT(on_came_back),
     {NOTE(ANOMALY), on_decided},
     {NOTE(ACTION_PREPARED), on_begun},
     {NOTE(ACTION_STARTED), on_begun},

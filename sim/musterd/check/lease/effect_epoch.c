@@ -2,6 +2,7 @@
 /* Property: an action carries the epoch of the lease under which it is handed out. */
 #include "core/node/seal.h"
 #include "core/work/work_record.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 #include "sim/scenario.h"
 
@@ -99,7 +100,7 @@ static void judge_cluster(const struct process *p, struct muster_world *w,
                         name, r->tag, epoch, SECONDS_OF(p->fresh_from));
 }
 
-HANDLER(on_handed_out, void, own)
+ATTEMPT_HANDLER(on_handed_out, void, own)
 {
     const struct state *s = muster_shared(w);
     bool ours = config_of(w, r) != NULL;
@@ -112,7 +113,7 @@ HANDLER(on_handed_out, void, own)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out},
+    ON_ATTEMPT(on_handed_out),
     {NOTE(LEASE_EXTENDED), on_lease},
     {NOTE(LEADER_ELECTED), on_lease},
     {EVENT(PAUSE), on_pause},

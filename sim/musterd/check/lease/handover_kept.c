@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a leader that is asked to give the leadership up does it as it was asked. */
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 #include "sim/scenario.h"
 
@@ -65,13 +66,16 @@ HANDLER(on_stuck, struct process, p)
         p->successor = (uint16_t)r->stuck.successor;
 }
 
-HANDLER(on_handed_out, struct process, p)
+ATTEMPT_HANDLER(on_handed_out, struct process, p)
 {
     if (r->out_action.epoch != 0 && muster_check_is_action(r))
         muster_check_replace(&p->runs, 0, r->tag);
 }
 
-HANDLER_DOES(on_came_back, struct process, p, muster_check_replace(&p->runs, r->tag, 0))
+ATTEMPT_HANDLER(on_came_back, struct process, p)
+{
+    muster_check_replace(&p->runs, r->tag, 0);
+}
 
 /* A refusal of a further switchover is taken for the end of this one. */
 HANDLER_DOES(on_refused, struct process, p, p->yields = false)
@@ -224,8 +228,8 @@ HANDLER(on_restart, struct process, p)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out},
-    {INPUT(ACTION), on_came_back},
+    ON_ATTEMPT(on_handed_out),
+    ON_RESULT(on_came_back),
     {NOTE(HANDOVER), on_handover},
     {NOTE(HANDOVER_REFUSED), on_refused},
     {NOTE(LEASE_EXTENDED), on_extended},

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a leader that loses its lease cancels what runs under it. */
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* A cluster action at its target. */
@@ -24,7 +25,7 @@ static struct run *find_run(struct process *p, uint64_t intent)
     return NULL;
 }
 
-HANDLER(on_handed_out, void, own)
+ATTEMPT_HANDLER(on_handed_out, void, own)
 {
     struct run *run = find_run(own, r->tag);
     run = run ? run : find_run(own, 0);
@@ -68,7 +69,7 @@ static void end_run(struct run *run, struct muster_world *w, uint32_t process)
 }
 
 /* This input is later than the end of the lease: by now all is said that came of that. */
-HANDLER(on_came_back, void, own)
+ATTEMPT_HANDLER(on_came_back, void, own)
 {
     struct run *run = r->tag != 0 ? find_run(own, r->tag) : NULL;
     if (run)
@@ -97,8 +98,8 @@ static void end(void *self, struct muster_world *w)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out}, {EFFECT(CANCEL), on_cancelled},
-    {INPUT(ACTION), on_came_back},   {NOTE(LEADER_LOST), on_lost},
+    ON_ATTEMPT(on_handed_out), {EFFECT(CANCEL), on_cancelled},
+    ON_RESULT(on_came_back),   {NOTE(LEADER_LOST), on_lost},
     {NOTE(RELEASED), on_released},   {EVENT(CRASH), muster_forget},
     {EVENT(RESTART), muster_forget}, {0},
 };

@@ -14,6 +14,7 @@ struct process {
     bool failed;           /* a script has failed since that campaign began */
     uint64_t attempt;      /* of the record that it goes by; 0: none */
     bool runs_program;     /* of `while_leading`: until it has ended the record must stay (R17) */
+    uint32_t delegated;    /* attempts without a result: likewise, for their grants (R23) */
     uint64_t idle;         /* polls that showed another record of its own, and it did nothing */
     muster_time idle_from; /* the first of them: several can come within milliseconds of a loss */
 };
@@ -48,6 +49,8 @@ HANDLER_DOES(on_given_up, struct process, p, p->attempt = 0)
 
 HANDLER_DOES(on_program_started, struct process, p, p->runs_program = true)
 HANDLER_DOES(on_program_ended, struct process, p, p->runs_program = false)
+HANDLER_DOES(on_delegated, struct process, p, p->delegated++)
+HANDLER_DOES(on_delegation_ended, struct process, p, p->delegated--)
 
 /* It wants no record any more. */
 HANDLER_DOES(on_leaving, struct process, p, p->waits = false)
@@ -102,7 +105,7 @@ HANDLER(on_reply, struct process, p)
 {
     uint64_t shown = (r->tag & 0xff) == MUSTER_ASK_POLL ? shown_attempt(p, w, r) : 0;
     p->failed |= (r->tag & 0xff) == MUSTER_ASK_SCRIPT && r->status != MUSTER_STATUS_OK;
-    if (shown == 0 || shown == p->attempt || p->runs_program) {
+    if (shown == 0 || shown == p->attempt || p->runs_program || p->delegated > 0) {
         p->idle = 0;
         return;
     }
@@ -134,6 +137,8 @@ static const struct muster_on on[] = {
     {NOTE(LEADER_LOST), on_given_up},
     {NOTE(PROGRAM_STARTED), on_program_started},
     {NOTE(PROGRAM_ENDED), on_program_ended},
+    {NOTE(ACTION_DELEGATED), on_delegated},
+    {NOTE(DELEGATION_ENDED), on_delegation_ended},
     {NOTE(DRAINING), on_leaving},
     {NOTE(DUPLICATE_ID), on_leaving},
     {NOTE(ORIGIN_LOCK), on_legacy_lock},

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a leader acts only when it has told its targets of its epoch, or tried to. */
 #include "core/node/seal.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 struct process {
@@ -24,7 +25,7 @@ static uint64_t count_targets(const struct muster_config *c)
     return n;
 }
 
-HANDLER(on_handed_out, struct process, p)
+ATTEMPT_HANDLER(on_handed_out, struct process, p)
 {
     uint64_t epoch = r->out_action.epoch;
     if (epoch != 0 && r->out_action.attempt == 0 && !muster_seal_is_probe(r->tag)) {
@@ -53,7 +54,7 @@ HANDLER(on_sealed, struct process, p)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out},
+    ON_ATTEMPT(on_handed_out),
     {NOTE(SEALED), on_sealed},
     {0},
 };

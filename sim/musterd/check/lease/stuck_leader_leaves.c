@@ -4,6 +4,7 @@
 #include "core/records/ledger.h"
 #include "core/records/member_settings.h"
 #include "core/recovery/action_names.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/check.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
@@ -136,6 +137,8 @@ HANDLER(on_disk, struct process, p)
 HANDLER(on_action, struct process, p)
 {
     uint64_t result = r->in_action.result;
+    if (muster_check_is_granted(w, r))
+        return;
     p->unanswered |= result == MUSTER_RESULT_TIMED_OUT || result == MUSTER_RESULT_UNKNOWN;
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: the attempts of an intent wait between each other, and behind an open circuit. */
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* An intent whose newest attempt is at its target, or has come back. Times are of the lease clock.
@@ -73,7 +74,7 @@ static void judge_circuit(struct muster_world *w, const struct muster_record *r,
           r->tag, SECONDS_OF(age), circuit->failures, SECONDS_OF(closes_after));
 }
 
-HANDLER(on_handed_out, struct process, p)
+ATTEMPT_HANDLER(on_handed_out, struct process, p)
 {
     const struct muster_config *c = config_of(w, r);
     const struct muster_intents_options *o = muster_check_options(c);
@@ -91,7 +92,7 @@ HANDLER(on_handed_out, struct process, p)
         *run = (struct run){r->tag, r->out_action.attempt, action, now, 0};
 }
 
-HANDLER(on_came_back, struct process, p)
+ATTEMPT_HANDLER(on_came_back, struct process, p)
 {
     uint64_t result = r->in_action.result;
     struct run *run = find_run(p, r->tag);
@@ -126,8 +127,8 @@ HANDLER(on_clock, void, own)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out},
-    {INPUT(ACTION), on_came_back},
+    ON_ATTEMPT(on_handed_out),
+    ON_RESULT(on_came_back),
     {NOTE(ACTION_ENDED), on_ended},
     {EVENT(CLOCK), on_clock},
     {EVENT(CRASH), muster_forget},

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an action waits for its circuit breaker only after enough of its attempts have failed,
  * and no longer than the breaker's timeout. */
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* The attempts of one action, in this life of the process. */
@@ -13,7 +14,7 @@ struct process {
     struct attempts of[MUSTER_ACTIONS_MAX];
 };
 
-HANDLER(on_attempt_ended, struct process, p)
+ATTEMPT_HANDLER(on_attempt_ended, struct process, p)
 {
     const struct muster_observed *o = muster_world_observed(w, r->process);
     if (r->in_action.result == MUSTER_RESULT_SUCCESS)
@@ -45,7 +46,7 @@ HANDLER(on_skipped, const struct process, p)
 }
 
 static const struct muster_on on[] = {
-    {INPUT(ACTION), on_attempt_ended},
+    ON_RESULT(on_attempt_ended),
     {NOTE(ACTION_SKIPPED), on_skipped},
     {EVENT(RESTART), muster_forget},
     {0},

@@ -3,6 +3,7 @@
 #include "core/lease/electorate.h"
 #include "core/lease/voter_state.h"
 #include "core/records/ledger.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* A ledger: its version, and the intents that are open in it. */
@@ -98,7 +99,7 @@ static bool knows(const struct muster_world *w, uint32_t voter, uint64_t intent)
 }
 
 /* While one electorate gives way to another, only the new one is looked at here. */
-HANDLER(on_handed_out, void, own)
+ATTEMPT_HANDLER(on_handed_out, void, own)
 {
     const struct muster_config *c = config_of(w, r);
     const struct muster_place *place = muster_world_place(w, r->process);
@@ -145,7 +146,7 @@ HANDLER(on_inherited, const struct process, p)
 static const struct muster_on on[] = {
     {EFFECT(DISK), on_write},
     {INPUT(DISK), on_disk},
-    {EFFECT(ACTION), on_handed_out},
+    ON_ATTEMPT(on_handed_out),
     {NOTE(LEDGER_DURABLE), on_stored},
     {NOTE(LEDGER_INHERITED), on_inherited},
     {EVENT(CRASH), on_new_life},

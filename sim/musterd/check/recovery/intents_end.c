@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: every action that was started gets its terminal record in time. */
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 #include "sim/world.h"
 
@@ -10,14 +11,14 @@ struct process {
         succeeded; /* 1 + when it did during a shutdown, and has no end yet; 0: it has not */
 };
 
-HANDLER(on_handed_out, struct process, p)
+ATTEMPT_HANDLER(on_handed_out, struct process, p)
 {
     *p = (struct process){r->tag, r->out_action.attempt, 0};
     if (!muster_check_is_action(r))
         p->intent = 0;
 }
 
-HANDLER(on_came_back, struct process, p)
+ATTEMPT_HANDLER(on_came_back, struct process, p)
 {
     if (muster_world_observed(w, r->process)->drains && p->intent == r->tag &&
         p->attempt == r->in_action.attempt && r->in_action.result == MUSTER_RESULT_SUCCESS)
@@ -69,6 +70,8 @@ static muster_dur time_to_end(const struct muster_config *c, uint64_t action)
     const struct muster_intents_options *o = muster_check_options(c);
     uint32_t retries = c->recovery.action[action].max_retries;
     muster_dur sum = (timeout_of(c, action) + c->request_timeout) * (retries + 1);
+    if (c->recovery.action[action].runs_on == MUSTER_RUNS_ON_SUBJECT) /* asked, then silent */
+        sum += (2 * c->renew_every + c->lease_ttl) * (retries + 1);
     if (o && o->backs_off)
         sum += o->retry.cap * retries;
     if (o)
@@ -86,6 +89,8 @@ static muster_dur longest_time_to_end(const struct muster_world *w, uint64_t act
         const struct muster_config *c = s->configs[i];
         const struct muster_action_config *other = &c->recovery.action[action];
         own->timeout = muster_time_max(own->timeout, other->timeout);
+        if (other->runs_on == MUSTER_RUNS_ON_SUBJECT)
+            own->runs_on = other->runs_on;
         if (other->max_retries > own->max_retries)
             own->max_retries = other->max_retries;
     }
@@ -114,7 +119,7 @@ static void end(void *self, struct muster_world *w)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out}, {INPUT(ACTION), on_came_back}, {NOTE(ACTION_ENDED), on_ended},
+    ON_ATTEMPT(on_handed_out), ON_RESULT(on_came_back), {NOTE(ACTION_ENDED), on_ended},
     {NOTE(STOPPED), on_life_over},   {EVENT(CRASH), on_life_over},  {0},
 };
 

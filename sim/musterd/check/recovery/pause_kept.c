@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: while recovery is paused, no cluster action is handed out; and a leader pauses and
  * resumes when it is told to. */
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 struct process {
@@ -36,7 +37,7 @@ HANDLER(on_asked, void, own)
         cluster_of(w, r)->paused = false;
 }
 
-HANDLER(on_handed_out, void, own)
+ATTEMPT_HANDLER(on_handed_out, void, own)
 {
     const struct process *cluster = cluster_of(w, r);
     if (!cluster->paused)
@@ -80,7 +81,7 @@ HANDLER(on_refused, const struct process, p)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out},
+    ON_ATTEMPT(on_handed_out),
     {NOTE(PAUSE_ASKED), on_asked},
     {NOTE(PAUSE_DURABLE), on_acknowledged},
     {NOTE(PAUSE_REFUSED), on_refused},

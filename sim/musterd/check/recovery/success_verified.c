@@ -2,6 +2,7 @@
 /* Property: an action whose fault persists is no success. */
 #include "core/coordinator/coordinator.h"
 #include "core/health/health.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* An action that its target has reported as a success. */
@@ -29,7 +30,7 @@ HANDLER(on_reply, struct process, p)
         p->failed = heard->system == MUSTER_SYSTEM_FAILED;
 }
 
-HANDLER(on_came_back, struct process, p)
+ATTEMPT_HANDLER(on_came_back, struct process, p)
 {
     const struct muster_observed *o = muster_world_observed(w, r->process);
     for (const struct muster_open_action *a = o->open; a < o->open + MUSTER_RUNS_MAX; a++)
@@ -55,7 +56,7 @@ HANDLER(on_ended, const struct process, p)
 
 static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},
-    {INPUT(ACTION), on_came_back},
+    ON_RESULT(on_came_back),
     {NOTE(ACTION_ENDED), on_ended},
     {EVENT(RESTART), muster_forget},
     {0},

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an attempt with an unknown result is the last one of its intent. */
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/check.h"
 
 struct process {
@@ -7,7 +8,7 @@ struct process {
     struct muster_check_intents unknown; /* those whose last attempt has an unknown result */
 };
 
-HANDLER(on_handed_out, struct process, p)
+ATTEMPT_HANDLER(on_handed_out, struct process, p)
 {
     if (!muster_check_is_action(r))
         return;
@@ -18,7 +19,7 @@ HANDLER(on_handed_out, struct process, p)
                  r->tag, r->out_action.attempt - 1);
 }
 
-HANDLER(on_came_back, struct process, p)
+ATTEMPT_HANDLER(on_came_back, struct process, p)
 {
     if (r->in_action.result != MUSTER_RESULT_UNKNOWN || !muster_check_has(&p->open, r->tag))
         return;
@@ -33,8 +34,8 @@ HANDLER(on_ended, struct process, p)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(ACTION), on_handed_out},
-    {INPUT(ACTION), on_came_back},
+    ON_ATTEMPT(on_handed_out),
+    ON_RESULT(on_came_back),
     {NOTE(ACTION_ENDED), on_ended},
     {EVENT(RESTART), muster_forget},
     {0},
