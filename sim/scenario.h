@@ -19,7 +19,7 @@ extern "C" {
 
 #define MUSTER_PROCESSES_MAX (MUSTER_MEMBERS_MAX + 8) /* members and twins */
 #define MUSTER_TARGETS_MAX   16
-#define MUSTER_JUDGED_MAX    128 /* properties of one scenario; a multiple of 64 */
+#define MUSTER_JUDGED_MAX    192 /* properties of one scenario; a multiple of 64 */
 #define MUSTER_REPLICAS_MAX  4
 #define MUSTER_MASTERS_MAX   5
 #define MUSTER_SELECTOR_MAX  (2 * MUSTER_MEMBERS_MAX) /* names in one list */

@@ -222,7 +222,7 @@ TEST(no_more_properties_than_can_be_judged)
         f.s = muster_scenario_load("s.yml", &f.sources, &own, &f.d);
         assert_int_equal(f.s == NULL, more);
         if (more)
-            assert_non_null(strstr(printed(), "error: 129 properties would be checked, and 128 "
+            assert_non_null(strstr(printed(), "error: 193 properties would be checked, and 192 "
                                               "is the most: name fewer"));
     }
 }
