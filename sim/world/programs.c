@@ -234,7 +234,8 @@ void programs_inherit(struct muster_world *w, uint32_t p, uint64_t incarnation)
     struct process *x = &w->process[p];
     if (w->outside || !(w->scenario->process->start_flags & MUSTER_START_0_8))
         return;
-    if (x->config != x->programs.config) /* the other one may have kept no ledger */
+    /* A graceful stop removes the evidence, and another config may have kept no ledger. */
+    if (x->programs.predecessor != x->programs.incarnation || x->config != x->programs.config)
         x->programs.predecessor = 0;
     x->programs.incarnation = incarnation;
     x->programs.config = x->config;
