@@ -1,4 +1,4 @@
-# Only the leader's daemon dies, and it is restarted after 2 s, as by the packaged unit.
+# Only the leader's daemon dies, and it is restarted after 2 s.
 version: 1
 name: restart-releases-the-lease
 defends: R22, a restarted member releases the lease of its previous incarnation
