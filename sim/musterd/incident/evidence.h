@@ -103,6 +103,7 @@ struct sighting {
             uint64_t intent;
             const char *action; /* only of SEEN_RUN, like the subject */
             uint16_t subject;
+            uint64_t result; /* only of SEEN_RUN_END */
         } run;
         struct {
             uint8_t code;

@@ -59,10 +59,10 @@ struct seen_target {
 struct recorded_run {
     muster_time at;
     const char *action;
-    uint16_t member, subject; /* who started it, and for whom */
-    bool is_first;            /* of this action for this subject */
-    muster_dur killed_after;  /* its member crashed this long after its start; 0: it did not */
-    muster_dur takes;         /* with that: a length that the crash interrupts */
+    uint16_t subject;
+    bool is_first;           /* of this action for this subject */
+    muster_dur killed_after; /* a crash interrupted it this long after its start; 0: none did */
+    muster_dur takes;        /* with that: a length that the crash interrupts */
 };
 
 struct findings {

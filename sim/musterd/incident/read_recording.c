@@ -428,7 +428,9 @@ static void watch_recovery(struct reader *r, const struct muster_record *x)
         s->run.action = keep_text(r, muster_text_bytes(c->action[x->action_started.action].name));
         s->run.subject = (uint16_t)x->action_started.subject;
     } else if (x->kind == NOTE(ACTION_ENDED)) {
-        add_sighting(r, SEEN_RUN_END, r->now)->run.intent = x->action_ended.intent;
+        struct sighting *s = add_sighting(r, SEEN_RUN_END, r->now);
+        s->run.intent = x->action_ended.intent;
+        s->run.result = x->action_ended.result;
     } else if (x->kind == NOTE(POLICY_ACCEPTED)) {
         (void)add_sighting(r, SEEN_ACCEPTED, r->now);
     }

@@ -213,6 +213,18 @@ class Inputs(Incident):
                         head=self.SICK + '\ntargets: {modes: {runs: safe_mode, takes: 2s}}')
         self.assertRegex(self.text, r'safe_mode: \{runs: safe_mode, result: success, takes: 2\.0')
 
+    def test_a_subject_dies_with_its_action(self):
+        self.record('{at: 29s, name: follower, as: sick}',
+                    '{at: 30s, health: {sick: {failed_components: 3}}}',
+                    '{when: target_started, then: 2s, for: 20s, crash: sick}',
+                    head='cluster: {nodes: 3, config: {poll_interval: 2s, recovery_actions: '
+                         '{safe_mode: {runs_on: subject}}}}\n'
+                         'targets: {modes: {runs: safe_mode, takes: 9s}}')
+        self.infer()
+        self.assertRegex(self.text, r'when: target_started, action: safe_mode, .* crash: n\d')
+        self.assertIn('on_crash: dies', self.text)
+        self.muster('run', '--strict', 'incident.yaml')
+
     def test_a_program_that_keeps_failing(self):
         self.record('{at: 40s, for: 40s, program: leader, exits_after: 2s, code: 3}',
                     head='cluster: {nodes: 3, config: {while_leading: [scheduler]}}')
