@@ -44,6 +44,7 @@ live_sources = files(
   'health/health_probe.c',
   'health/health_request.c',
   'health/health_sample.c',
+  'health/probe_output.c',
   'history_notes.c',
   'history_open.c',
   'history_table.c',

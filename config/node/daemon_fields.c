@@ -59,7 +59,8 @@ const struct muster_field muster_health_source_fields[] = {
           "probe: a GET of this HTTP or HTTPS URL returns 200 to 399, and no failure "
           "in a JSON body"),
     FIELD("tcp", SCALAR, "probe: `HOST:PORT`, or a port of localhost, accepts a connection"),
-    FIELD("command", SCALAR, "probe: this program, with arguments, exits with 0",
+    FIELD("command", SCALAR,
+          "probe: this program, with arguments, exits with 0; it may print JSON with `numbers`",
           .form = MUSTER_FIELD_LIST, .least = 1, .example = "[pg_isready, -q]"),
     FIELD("interval", TIME, "time between probes", INTO(muster_live_health_config, interval),
           .usual = 2 * MUSTER_SECOND, .least = 10 * MUSTER_MILLISECOND,

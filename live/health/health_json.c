@@ -579,3 +579,16 @@ const char *muster_health_body_status(struct muster_bytes body, char *why, size_
     json_decref(root);
     return word ? word : UNKNOWN;
 }
+
+bool muster_health_has_numbers(struct muster_bytes body)
+{
+    static const char key[] = "\"numbers\"";
+    char why[1];
+    if (body.size == 0 || !memmem(body.at, body.size, key, sizeof key - 1) ||
+        !begins_like_object(body))
+        return false;
+    json_t *root = muster_saved_json_parse(body, why, sizeof why);
+    const bool has = !root || json_object_get(root, "numbers");
+    json_decref(root);
+    return has;
+}

@@ -4,11 +4,13 @@
 
 #include "live/guarded.h"
 #include "live/health/health_request.h"
+#include "live/health/probe_output.h"
 #include "live/memory_or_exit.h"
 #include "live/program_path.h"
 
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #define GRACE (500 * MUSTER_MILLISECOND) /* for a probe to end after its timeout */
 
@@ -22,6 +24,7 @@ struct muster_health_probe {
     uv_timer_t timer;
     char guard[PATH_MAX];
     struct muster_health_sample sample;
+    muster_time measured_at; /* its numbers, at the latest; by muster_live_clock */
     bool awaits_first;
     bool is_starting; /* the program has not passed yet */
 
@@ -30,8 +33,10 @@ struct muster_health_probe {
     bool is_wanted;      /* its result counts */
     bool is_next_due;    /* the interval has passed meanwhile */
     uint64_t overdue_at; /* by uv_hrtime */
+    muster_time ends_by; /* by muster_live_clock */
     struct muster_health_request *request;
     struct muster_guarded command;
+    struct muster_probe_output *output; /* of the command */
     uint32_t handles; /* of the command, still to be closed */
 };
 
@@ -50,6 +55,7 @@ static void schedule(struct muster_health_probe *p)
 static void count_result(struct muster_health_probe *p, const char *error, struct muster_bytes body)
 {
     p->is_wanted = p->awaits_first = false;
+    p->measured_at = muster_time_min(muster_live_clock(), p->ends_by);
     muster_health_sample_add(&p->sample, error, body, p->config.failure_threshold);
     if (p->is_starting && p->sample.failures == 0) {
         p->is_starting = false;
@@ -105,7 +111,11 @@ static void on_command_closed(void *owner)
         (void)snprintf(error, sizeof error, "killed by signal %d", end->signal);
     else if (end->exit_code != 0)
         (void)snprintf(error, sizeof error, "exit status %d", end->exit_code);
-    on_result(p, error, no_body);
+    struct muster_probe_output *output = p->output;
+    const bool has_exited = output && end->how == MUSTER_END_EXITED && end->signal == 0;
+    p->output = NULL;
+    on_result(p, error, has_exited ? muster_probe_output_report(output) : no_body);
+    muster_probe_output_close(output);
 }
 
 static void close_command(void *owner)
@@ -117,15 +127,19 @@ static void close_command(void *owner)
 
 static void start_command(struct muster_health_probe *p)
 {
-    const muster_time end = muster_time_add(muster_live_clock(), p->config.timeout);
+    int out = -1;
+    int error = muster_probe_output_open(p->timer.loop, &p->output, &out);
     const struct muster_guarded_options options = {.kind = MUSTER_GUARD_PROBE,
                                                    .guard = p->guard,
                                                    .argument = p->config.command,
-                                                   .stdio = {-1, -1, -1},
+                                                   .stdio = {-1, out, -1},
                                                    .result_fd = -1,
-                                                   .limits = {end, end, 0}};
+                                                   .limits = {p->ends_by, p->ends_by, 0}};
     p->command = (struct muster_guarded){.owner = p, .ended = close_command};
-    const int error = muster_guarded_start(&p->command, p->timer.loop, &options);
+    if (error == 0) {
+        error = muster_guarded_start(&p->command, p->timer.loop, &options);
+        (void)close(out);
+    }
     p->command.end.start_error = error;
     if (error != 0)
         close_command(p);
@@ -144,6 +158,7 @@ static void on_timer(uv_timer_t *timer)
     }
     p->is_busy = p->is_wanted = true;
     p->overdue_at = uv_hrtime() + p->config.timeout + GRACE;
+    p->ends_by = muster_time_add(muster_live_clock(), p->config.timeout);
     if (p->config.source == MUSTER_HEALTH_FROM_COMMAND)
         start_command(p);
     else
@@ -185,8 +200,11 @@ void muster_health_probe_run(struct muster_health_probe *p, bool runs)
         uv_timer_stop(&p->timer);
 }
 
-const struct muster_health_sample *muster_health_probe_sample(const struct muster_health_probe *p)
+const struct muster_health_sample *muster_health_probe_sample(struct muster_health_probe *p)
 {
+    const muster_dur age = muster_time_since(muster_live_clock(), p->measured_at);
+    if (age > muster_time_add(p->config.interval, p->config.timeout))
+        muster_health_sample_drop_numbers(&p->sample);
     return p->awaits_first ? NULL : &p->sample;
 }
 

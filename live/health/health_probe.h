@@ -17,8 +17,9 @@ void muster_health_probe_configure(struct muster_health_probe *p,
                                    const struct muster_live_health_config *config);
 /* Start or stop probing. Either forgets the sample and any probe under way. */
 void muster_health_probe_run(struct muster_health_probe *p, bool runs);
-/* The probe owns it. Null while the first result since the start is awaited. */
-const struct muster_health_sample *muster_health_probe_sample(const struct muster_health_probe *p);
+/* The probe owns it. Null while the first result since the start is awaited. It loses its numbers
+ * one interval and one timeout after their probe, as when the daemon has stalled. */
+const struct muster_health_sample *muster_health_probe_sample(struct muster_health_probe *p);
 /* The loop calls `closed` when the probe under way has been cancelled and *p freed. */
 void muster_health_probe_close(struct muster_health_probe *p, void (*closed)(void *owner));
 

@@ -3,12 +3,51 @@
 #include "live/health/health_sample.h"
 
 #include "core/health/health.h"
+#include "core/recovery/policy_numbers.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define HEALTHY  "system=HEALTHY"
 #define DEGRADED "system=DEGRADED"
+
+/* Keep only the numbers, each after a blank, or only the other tokens. */
+static void filter_tokens(char *text, bool keeps_numbers)
+{
+    char *to = text;
+    for (const char *at = text; *at;) {
+        const char *token = at + (*at == ' ');
+        const size_t size = (size_t)(token - at) + strcspn(token, " ");
+        const bool is_number =
+            strncmp(token, MUSTER_NUMBER_PREFIX, sizeof MUSTER_NUMBER_PREFIX - 1) == 0;
+        if (is_number == keeps_numbers) {
+            memmove(to, at, size);
+            to += size;
+        }
+        at += size;
+    }
+    *to = 0;
+}
+
+void muster_health_sample_drop_numbers(struct muster_health_sample *s)
+{
+    filter_tokens(s->text, false);
+}
+
+/* A body without a status leaves that to the probe's result. Its numbers count all the same. */
+static void keep_numbers(struct muster_health_sample *s)
+{
+    static const char passed[] = HEALTHY MUSTER_HEALTH_REST_GOOD " ";
+    filter_tokens(s->text, true);
+    const char *numbers = s->text + (s->text[0] == ' ');
+    const size_t size = strlen(numbers) + 1;
+    if (size == 1 || sizeof passed + size > sizeof s->text) { /* with room for degrade() */
+        s->text[0] = 0;
+        return;
+    }
+    memmove(s->text + sizeof passed - 1, numbers, size);
+    memcpy(s->text, passed, sizeof passed - 1);
+}
 
 /* Returns the system's status; UNKNOWN if the body does not give one. An endpoint may have any
  * format, so values that are not understood leave the text empty instead of the member unknown. */
@@ -18,10 +57,12 @@ static enum muster_system_status read_body(struct muster_health_sample *s, struc
     struct muster_text text = muster_text_in(s->text, sizeof s->text - 1); /* room for degrade() */
     if (body.size > 0 && muster_health_text(body, &text, &s->anomalies, s->why, sizeof s->why) == 0)
         muster_health_parse(&h, muster_text_written(&text));
-    if (h.system == MUSTER_SYSTEM_UNKNOWN)
+    if (h.system == MUSTER_SYSTEM_UNKNOWN && !muster_health_has_numbers(body))
         s->why[0] = 0;
-    if (h.system == MUSTER_SYSTEM_UNKNOWN || h.member_unknown)
+    if (h.member_unknown)
         s->text[0] = 0;
+    else if (h.system == MUSTER_SYSTEM_UNKNOWN)
+        keep_numbers(s);
     return h.system;
 }
 
@@ -74,10 +115,12 @@ void muster_health_sample_add(struct muster_health_sample *s, const char *error,
                        error[0]                         ? "system=FAILED"
                        : said == MUSTER_SYSTEM_DEGRADED ? DEGRADED
                                                         : HEALTHY MUSTER_HEALTH_REST_GOOD);
-    if (failures > 0 && failures < threshold)
+    if (failures > 0 && failures < threshold) {
         degrade(s->text);
-    else
+        muster_health_sample_drop_numbers(s);
+    } else {
         *s = next;
+    }
     s->failures = failures;
     (void)snprintf(s->error, sizeof s->error, "%s", error);
 }

@@ -16,8 +16,10 @@ struct muster_health_sample {
 
 /* Add a result. error: empty if the probe has passed; a body that says FAILED or is broken JSON
  * fails it all the same. Fewer failures than `threshold` only turn a HEALTHY system into a DEGRADED
- * one. */
+ * one, and drop its numbers. */
 void muster_health_sample_add(struct muster_health_sample *s, const char *error,
                               struct muster_bytes body, uint32_t threshold);
+/* Make the numbers unknown. A reader takes those of a sample for new. */
+void muster_health_sample_drop_numbers(struct muster_health_sample *s);
 
 #endif
