@@ -37,6 +37,21 @@ muster_fault_set musterd_policy_faults(const struct muster_scenario *s)
     return set;
 }
 
+/* A limit, a value at or next to one of the policy's settings, or any. */
+static uint64_t draw_value(const struct muster_config *c, uint64_t most, struct muster_random *r)
+{
+    const uint64_t any = muster_random_between(r, 0, most);
+    uint64_t near = any, total = 0;
+    for (const struct muster_field *f = c->policy->settings; f && f->key; f++) {
+        const bool is_number = f->type == MUSTER_FIELD_NUMBER;
+        const uint64_t setting = is_number ? muster_field_get(f, c->policy_settings) : 0;
+        if (draw_replaces(r, setting > 0 && setting < most, &total))
+            near = setting - 1 + below(r, 3);
+    }
+    const uint64_t values[] = {0, most, any, any, near};
+    return values[below(r, sizeof values / sizeof *values)];
+}
+
 static bool write_number(struct muster_plan_entry *e, const struct muster_policy *p,
                          const struct muster_plan_frame *f, struct muster_random *r)
 {
@@ -48,9 +63,9 @@ static bool write_number(struct muster_plan_entry *e, const struct muster_policy
     if (count == 0 || one_in(r, 2))
         return false;
     const struct muster_policy_number *n = varied[below(r, count)];
-    const uint64_t values[] = {0, n->fuzz_max, muster_random_between(r, 0, n->fuzz_max)};
-    const struct plan_scalar value = plan_format("%llu", (unsigned long long)values[below(r, 3)]);
-    const char *text = one_in(r, 4) ? "UNKNOWN" : value.text;
+    const uint64_t number = draw_value(own_config(f->scenario), n->fuzz_max, r);
+    const struct plan_scalar value = plan_format("%llu", (unsigned long long)number);
+    const char *text = one_in(r, 5) ? "UNKNOWN" : value.text;
     const char *who = draw_member(f, r);
     return ENTRY_SET(e, MAP("health", MAP(who, MAP("numbers", WORD(n->name, text)))));
 }
@@ -66,7 +81,7 @@ static bool write_request(struct muster_plan_entry *e, const struct muster_polic
 static bool write_message(struct muster_plan_entry *e, const struct muster_policy *p,
                           const struct muster_plan_frame *f, struct muster_random *r)
 {
-    static const char *const texts[] = {NULL, "0", "1", "text"};
+    static const char *const texts[] = {NULL, "0", "1", "2", "30", "text"};
     const struct muster_policy_message *m = &p->messages[below(r, count_messages(p))];
     const char *member = m->has_member ? draw_member(f, r) : NULL;
     const char *text = m->has_text ? texts[below(r, sizeof texts / sizeof *texts)] : NULL;

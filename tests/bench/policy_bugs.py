@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Twelve bugs for three policies, each as one replacement in the policy's source.
+"""Two lists of twelve bugs in policies, each as one replacement in the policy's source.
 
-The list was written before any of them was run. Do not adjust a bug so that it is found."""
+A language model wrote each list before any of its bugs was run. Do not adjust a bug so that it is
+found."""
 from pathlib import Path
 from typing import NamedTuple
 
@@ -37,7 +38,10 @@ FAILOVER = Policy('failover', 'examples/failover/failover.c',
                   'examples/failover/primary-fails.yaml')
 ROLLING = Policy('rolling', 'tests/musterd/policy/rolling_policy.c',
                  'tests/musterd/policy/scenarios/restart-by-zone.yaml')
-POLICIES = [DRAIN, FAILOVER, ROLLING]
+ROLLOUT = Policy('rollout', 'tests/bench/policies/rollout.c', 'tests/bench/policies/rollout.yaml')
+CARETAKER = Policy('caretaker', 'tests/bench/policies/caretaker.c',
+                   'tests/bench/policies/caretaker.yaml')
+POLICIES = [DRAIN, FAILOVER, ROLLING, ROLLOUT, CARETAKER]
 
 BUGS = [
     Bug(DRAIN, 'restarts-after-a-failed-undrain', 'safety',
@@ -72,4 +76,34 @@ BUGS = [
     Bug(ROLLING, 'restarts-a-starting-member', 'storm',
         'm->last.result != MUSTER_RESULT_SUCCESS',
         'm->last.result != MUSTER_RESULT_SUCCESS || (has_soaked && m->status == MUSTER_IS_FAILED)'),
+
+    # The second list. Here `kind` is what a bug needs.
+    Bug(ROLLOUT, 'approval-ends-the-soak', 'timer',
+        'c->is_approved = true;',
+        'c->is_approved = true; c->phase = c->phase == SOAKING ? ROLLING : c->phase;'),
+    Bug(ROLLOUT, 'unknown-errors-are-none', 'number',
+        'else if (!errors.known)', 'else if (false)'),
+    Bug(ROLLOUT, 'approval-survives-an-abort', 'commands',
+        'c->is_approved = false; /* aborted */', ''),
+    Bug(ROLLOUT, 'start-ends-a-hold', 'commands',
+        'c->canary = command->member;', 'c->canary = command->member; c->is_held = false;'),
+    Bug(ROLLOUT, 'failed-upgrade-is-not-rolled-back', 'commands',
+        'else if (*stage(s, i) == ROLLING_BACK && succeeded)',
+        'else if ((*stage(s, i) == ROLLING_BACK && succeeded) || *stage(s, i) == UPGRADING)'),
+    Bug(ROLLOUT, 'ignores-a-failed-peer', 'health',
+        's->members[k].status != MUSTER_IS_HEALTHY',
+        's->members[k].status != MUSTER_IS_HEALTHY && s->members[k].status != MUSTER_IS_FAILED'),
+    Bug(CARETAKER, 'timer-survives-a-dip', 'number',
+        'else\n        x->full_since = 0;', ''),
+    Bug(CARETAKER, 'compacts-at-the-limit', 'number',
+        'value > settings->limit', 'value >= settings->limit'),
+    Bug(CARETAKER, 'second-snooze-is-ignored', 'commands',
+        'else\n        x->quiet_until =', 'else if (s->now >= x->quiet_until) x->quiet_until ='),
+    Bug(CARETAKER, 'success-keeps-the-failures', 'results',
+        'x->full_since = x->failures = 0;', 'x->full_since = 0;'),
+    Bug(CARETAKER, 'readmit-frees-the-place-early', 'commands',
+        'if (stage >= EVACUATING)', 'if (stage >= EVACUATING && stage <= OUT)'),
+    Bug(CARETAKER, 'grace-begins-when-degraded', 'timer',
+        'm->status_for >= settings->grace',
+        'muster_time_since(s->now, x->ill_since) >= settings->grace'),
 ]

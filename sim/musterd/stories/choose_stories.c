@@ -253,6 +253,29 @@ static bool tell_alone(struct muster_plan *p, const struct muster_plan_frame *f,
     return alone;
 }
 
+/* A policy gets a workload in half of its plans, and reboots in some. A scenario that varies its
+ * surroundings is also a test of the core, and keeps more plans for that. False: neither. */
+static bool tell_of_policy(struct muster_plan *p, const struct muster_plan_frame *f,
+                           const struct muster_random *r)
+{
+    const struct muster_config *c = f->scenario ? own_config(f->scenario) : NULL;
+    struct muster_random own = side_generator(r, UINT64_C(0x2d358dccaa6c78a5));
+    const bool has_workload = one_in(&own, plan_has_own_surroundings(f) ? 4 : 2);
+    const bool has_reboots = one_in(&own, 12);
+    if (!c || !muster_deciding_policy(c) || (!has_workload && !has_reboots))
+        return false;
+    if (has_workload && !one_in(&own, 4))
+        plan_remove_entries(p, 0, p->count);
+    keep_few(p, p->count, &own);
+    if (has_reboots)
+        story_rolling_reboots(p, f, &own);
+    if (has_workload && one_in(&own, 4))
+        story_interrupted_actions(p, f, &own);
+    if (has_workload)
+        story_policy_workload(p, f, &own);
+    return p->count > 0;
+}
+
 void plan_add_stories(struct muster_plan *p, const struct muster_plan_frame *f,
                       const struct muster_plan_frame *aimed, struct muster_random *r)
 {
@@ -261,6 +284,8 @@ void plan_add_stories(struct muster_plan *p, const struct muster_plan_frame *f,
         of_subjects.tell(p, f, r);
         return;
     }
+    if (tell_of_policy(p, f, r))
+        return;
     if (plan_has_own_recovery(f) && one_in(r, 2)) {
         keep_few(p, p->count, r);
         story_interrupted_actions(p, f, r);

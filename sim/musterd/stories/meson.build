@@ -9,6 +9,7 @@ sim_sources += files(
   'machine_stories.c',
   'order_stories.c',
   'policy_stories.c',
+  'policy_workload.c',
   'restart_stories.c',
   'settings_stories.c',
   'store_stories.c',

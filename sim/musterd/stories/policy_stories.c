@@ -235,8 +235,7 @@ static void add_commands(struct muster_plan *p, const struct muster_plan_frame *
     }
 }
 
-/* A member that stays unhealthy would excuse a policy that hangs. */
-static void add_final_recovery(struct muster_plan *p, const struct muster_plan_frame *f)
+void plan_add_final_recovery(struct muster_plan *p, const struct muster_plan_frame *f)
 {
     const struct muster_config *c = f->scenario->config;
     if (c->policy && c->policy->unfinished && (p->allowed & FAULT(HEALTH)) && is_everybody(f))
@@ -263,5 +262,5 @@ void story_interrupted_actions(struct muster_plan *p, const struct muster_plan_f
             add_commands(p, f, moment, r);
     }
     if (one_in(r, 2))
-        add_final_recovery(p, f);
+        plan_add_final_recovery(p, f);
 }

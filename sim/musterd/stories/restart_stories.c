@@ -51,3 +51,24 @@ void story_second_leader(struct muster_plan *p, const struct muster_plan_frame *
     if (is_everybody(f) && has_room(p, FAULT(TWIN), 1))
         add_entry(p, MUSTER_FAULT_TWIN, draw_start(p, 0, r), 0, WORD("twin", "leader"));
 }
+
+/* Every machine boots in turn, as for an update of its kernel, so that none knows how long ago
+ * anything was. Sometimes one stays down meanwhile, and the others must remember it. */
+void story_rolling_reboots(struct muster_plan *p, const struct muster_plan_frame *f,
+                           struct muster_random *r)
+{
+    if (!is_everybody(f) || !has_room(p, FAULT(CRASH), f->members))
+        return;
+    const muster_dur gap = draw_length(r, p->pace / 4, 4 * p->pace);
+    const muster_dur round = f->members * gap;
+    const muster_time early = draw_led_start(p, round, r), late = draw_led_start(p, round, r);
+    const muster_time start = muster_time_max(early, late);
+    const uint32_t first = draw_index(f, r);
+    const bool first_stays = f->members > 2 && one_in(r, 3);
+    for (uint32_t i = 0; i < f->members; i++) {
+        const muster_dur down = draw_stay(f, gap / 16, gap, r);
+        const bool stays = i == 0 && first_stays && !plan_sets(f, "length");
+        add_entry(p, MUSTER_FAULT_CRASH, start + i * gap, stays ? p->calm : down,
+                  WORD("crash", f->names[(first + i) % f->members]));
+    }
+}

@@ -24,7 +24,7 @@ story_function story_failed_campaigns, story_late_release, story_failed_release,
     story_late_heartbeats, story_record_of_the_past, story_restored_successor, story_stale_proxy,
     story_short_of_memory, story_foreign_cluster;
 /* restart_stories.c */
-story_function story_short_life, story_missed_crashes, story_second_leader;
+story_function story_short_life, story_missed_crashes, story_second_leader, story_rolling_reboots;
 /* disk_stories.c */
 story_function story_killed_during_sync, story_failed_sync, story_torn_founding, story_full_disks,
     story_leader_disk, story_follower_disk;
@@ -51,8 +51,13 @@ story_function story_changed_settings, story_forgotten_leader, story_short_ttl,
 /* voter_init_stories.c */
 story_function story_missed_restart, story_evicted_settings, story_late_informant;
 
+/* policy_workload.c: it needs a policy that decides. */
+story_function story_policy_workload;
 /* policy_stories.c */
 story_function story_interrupted_actions;
+/* Heal all members at the end: one that stays unhealthy would excuse a policy that hangs. The plan
+ * must have room for an entry. */
+void plan_add_final_recovery(struct muster_plan *p, const struct muster_plan_frame *f);
 /* Whether the scenario has a policy, rules of its own, or recovery for each member. */
 bool plan_has_own_recovery(const struct muster_plan_frame *f);
 
