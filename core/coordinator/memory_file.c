@@ -20,7 +20,8 @@ static bool has_news(const struct muster_memory_file *m)
 {
     const size_t used = offsetof(struct muster_cluster_memory, voter) +
                         m->place->voters * sizeof m->known.voter[0];
-    return memcmp(&m->known, &m->disk, used) != 0 || m->known.under_voters != m->disk.under_voters;
+    return memcmp(&m->known, &m->disk, used) != 0 ||
+           m->known.under_voters != m->disk.under_voters || m->known.witnesses != m->disk.witnesses;
 }
 
 muster_time muster_memory_file_deadline(const struct muster_memory_file *m)

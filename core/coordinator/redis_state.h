@@ -239,9 +239,12 @@ static inline bool muster_redis_is_sure(const struct muster_redis_coordinator *c
 
 static inline bool muster_redis_is_witness(const struct muster_redis_coordinator *c, uint32_t i)
 {
-    return i == c->place->index ? c->cfg->witness
-                                : i < c->place->voters && c->settings.known[i] &&
-                                      (c->settings.of[i].uses & MUSTER_USES_WITNESS);
+    if (i == c->place->index)
+        return c->cfg->witness;
+    if (i >= c->place->voters)
+        return false;
+    return c->settings.known[i] ? c->settings.of[i].uses & MUSTER_USES_WITNESS
+                                : c->settings.memory.known.witnesses >> i & 1;
 }
 
 /* A recording of version 0.6.0 has that version's words. */

@@ -27,6 +27,8 @@ void settings_start(struct muster_redis_coordinator *c, muster_time now, bool sh
 
 static struct muster_member_settings own_settings(const struct muster_redis_coordinator *c)
 {
+    struct muster_cluster_memory memory = c->settings.memory.disk;
+    memory.witnesses = 0;
     return (struct muster_member_settings){
         .incarnation = c->incarnation,
         .lease_ttl = c->cfg->lease_ttl,
@@ -38,7 +40,7 @@ static struct muster_member_settings own_settings(const struct muster_redis_coor
         .asks = c->stuck.asks,
         .answers = c->stuck.answers,
         .unreached = c->stuck.unreached,
-        .memory = c->settings.memory.disk,
+        .memory = memory,
         .uses = settings_own_uses(c) | (c->disk_fails ? MUSTER_USES_FAILING_DISK : 0U),
     };
 }
@@ -172,6 +174,15 @@ static void remember_disk(struct muster_redis_coordinator *c, uint32_t i)
         *disk = s->memory.disk;
 }
 
+/* A witness stays one while it is down, even after its settings have expired in the store. */
+static void remember_role(struct muster_redis_coordinator *c, uint32_t i)
+{
+    uint64_t *witnesses = &c->settings.memory.known.witnesses;
+    const uint64_t bit = UINT64_C(1) << i;
+    if (c->lease.since_0_8 && c->settings.known[i])
+        *witnesses = (*witnesses & ~bit) | (c->settings.of[i].uses & MUSTER_USES_WITNESS ? bit : 0);
+}
+
 /* ---- the lease_ttl of version 0.1.0 ---- */
 
 /* A longer or unknown lease_ttl is always safe. Use a shorter one only once it is on disk. */
@@ -292,6 +303,7 @@ void settings_polled(struct muster_redis_coordinator *c, muster_time now, bool h
         if (c->members.present[i]) {
             remember_lease(c, i);
             remember_disk(c, i);
+            remember_role(c, i);
             settings_compare(c, i, runs_old_version(c, i), out);
         }
     }

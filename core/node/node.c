@@ -85,6 +85,8 @@ static void sample(struct muster_node *n, struct muster_effects *out)
     n->sample_at = muster_time_min(muster_time_add(n->now, n->cfg.heartbeat_every), wanted_at(n));
     if (n->sample_tag != 0)
         return;
+    if (n->status)
+        muster_status_asked(n->status, n->now);
     struct muster_effect *e = muster_effects_add(out, MUSTER_OUT_REQUEST);
     e->tag = n->sample_tag = ++n->samples << 8 | MUSTER_TAG_SAMPLE;
     e->request.endpoint = MUSTER_ENDPOINT_HEALTH;

@@ -17,7 +17,13 @@ enum { TAG_WRITE = MUSTER_TAG_STATUS, TAG_READ };
 struct status_peer {
     struct muster_status_head head; /* of its newest record */
     muster_time read_at;            /* sending of the last answered read; 0: none */
-    muster_time written_after;      /* that of the read before the newest record; 0: unknown */
+    muster_time written_after;      /* the earliest time of that record's sample; 0: unknown */
+    /* The last dated record in its key, even if it does not count. */
+    uint64_t seen_life, seen_sequence;
+    muster_time seen_after, seen_at; /* sending of the read before it, and of the last with it */
+    /* It has started, and is not silent until then. Only a sample that counts resets this, so a
+     * daemon that keeps crashing is silent. */
+    muster_time starts_until;
     muster_time bare_since;         /* it has a heartbeat but no status; 0: not so */
     bool differs;
 };
@@ -33,6 +39,9 @@ struct muster_status_exchange {
     uint32_t read_from;           /* first member of that read */
     muster_time read_sent;
     muster_time hears_since; /* the own record has come back without a gap; 0: it does not */
+    bool dates;              /* MUSTER_START_0_8 */
+    muster_time sampled_at, acked_at; /* as in the head of a record */
+    uint64_t acked;
     struct muster_recurrence recurrence;
     char command[MUSTER_STATUS_TEXT_MAX + 2 * MUSTER_KEY_MAX]; /* of the last write */
 };
@@ -64,6 +73,10 @@ static struct muster_status_head own_head(const struct muster_status_exchange *x
 {
     const struct muster_config *c = x->cfg;
     struct muster_status_head head = {x->life, x->serial + 1, c->heartbeat_every};
+    head.is_dated = x->dates;
+    head.sampled_at = x->sampled_at;
+    head.acked = x->acked;
+    head.acked_at = x->acked_at;
     if (c->policy) {
         memcpy(head.policy, c->policy->name, strlen(c->policy->name) + 1);
         head.policy_version = c->policy->version;
@@ -77,6 +90,7 @@ static struct muster_status_head own_head(const struct muster_status_exchange *x
 static muster_dur fresh_for(const struct muster_status_exchange *x, uint32_t member)
 {
     const muster_dur own = x->cfg->heartbeat_every;
+    _Static_assert(MUSTER_POLICY_SAMPLE_BEATS == 4, "as policy.h states");
     return 2 * (own + muster_time_max(own, x->peer[member].head.heartbeat_every));
 }
 
@@ -174,20 +188,60 @@ static uint64_t report_id(uint64_t life, uint64_t serial)
     return (life >> 24) + serial;
 }
 
+/* The earliest time at which a record's sample can have been taken; 0: unknown. */
+static muster_time date_sample(const struct muster_status_exchange *x, const struct status_peer *p,
+                               const struct muster_status_head *head)
+{
+    if (head->life != p->seen_life || head->acked < p->seen_sequence)
+        return 0;
+    const muster_time executed = head->acked > p->seen_sequence ? p->seen_at : p->seen_after;
+    const muster_dur later = muster_time_since(head->sampled_at, head->acked_at);
+    const muster_dur earlier = muster_time_since(head->acked_at, head->sampled_at);
+    const muster_dur drift = (later + earlier) / MUSTER_PPM * 2 * x->cfg->max_clock_drift_ppm;
+    if (executed == 0)
+        return 0;
+    const muster_time sampled =
+        muster_time_since(muster_time_add(executed, later), muster_time_add(earlier, drift));
+    return muster_time_min(sampled, p->read_at);
+}
+
+/* Take note of a dated record. Returns as date_sample. */
+static muster_time see_record(const struct muster_status_exchange *x, struct status_peer *p,
+                              const struct muster_status_head *head)
+{
+    muster_time sampled = 0;
+    if (head->life != p->seen_life || head->sequence > p->seen_sequence) {
+        sampled = date_sample(x, p, head);
+        if (sampled > 0)
+            p->starts_until = 0;
+        else if (head->life != p->seen_life && p->read_at > 0 && p->starts_until == 0)
+            p->starts_until = x->read_sent + fresh_for(x, (uint32_t)(p - x->peer));
+        p->seen_life = head->life;
+        p->seen_sequence = head->sequence;
+        p->seen_after = p->read_at;
+    }
+    if (head->sequence == p->seen_sequence)
+        p->seen_at = x->read_sent;
+    return sampled;
+}
+
 static void take_record(struct muster_status_exchange *x, muster_time now, uint32_t member,
                         struct muster_bytes text)
 {
     struct status_peer *p = &x->peer[member];
     struct muster_status_head head;
     struct muster_member_status status;
-    /* A delayed write can replace a newer one. */
-    if (!muster_status_parse(text, &head, &status) ||
-        (head.life == p->head.life && head.sequence <= p->head.sequence))
+    if (!muster_status_parse(text, &head, &status))
         return;
-    if (head.life == p->head.life && is_fresh(x, now, member))
+    const bool is_dated = x->dates && head.is_dated, is_same_life = head.life == p->head.life;
+    const muster_time sampled = is_dated ? see_record(x, p, &head) : p->read_at;
+    /* A delayed write can replace a newer one. */
+    if (is_same_life ? head.sequence <= p->head.sequence : is_dated && sampled == 0)
+        return;
+    if (is_same_life && is_fresh(x, now, member))
         keep_ages(&status, &x->status[member], report_id(head.life, p->head.sequence));
     p->head = head;
-    p->written_after = p->read_at;
+    p->written_after = is_same_life ? muster_time_max(p->written_after, sampled) : sampled;
     status.status = x->status[member].status;
     status.status_for = x->status[member].status_for;
     if (member != x->place->index)
@@ -251,14 +305,32 @@ static void take_numbers(struct muster_status_exchange *x, const struct muster_i
     muster_policy_filter_numbers(policy, sample.bytes, x->status[x->place->index].numbers);
 }
 
+static void take_acknowledgement(struct muster_status_exchange *x, const struct muster_input *in)
+{
+    struct muster_flat_value v;
+    struct muster_flat_reader r = muster_flat_reader_of(in->data);
+    x->write_tag = 0;
+    if (!x->dates || in->status != MUSTER_STATUS_OK || muster_flat_next(&r, &v) != 0 ||
+        v.type == MUSTER_FLAT_ERROR)
+        return;
+    x->acked = in->tag >> 8; /* a write and its record have the same number */
+    x->acked_at = in->now;
+}
+
+void muster_status_asked(struct muster_status_exchange *x, muster_time now)
+{
+    x->sampled_at = x->dates ? now : 0;
+}
+
 void muster_status_handle(struct muster_status_exchange *x, const struct muster_input *in,
                           struct muster_effects *out)
 {
     if (in->kind == MUSTER_IN_START) {
         x->life = in->start.incarnation_low;
         x->aged_at = in->now;
+        x->dates = (in->start.flags & MUSTER_START_0_8) && !x->cfg->release_0_1;
     } else if (in->kind == MUSTER_IN_REPLY && in->tag == x->write_tag) {
-        x->write_tag = 0;
+        take_acknowledgement(x, in);
     } else if (in->kind == MUSTER_IN_REPLY && in->tag == x->read_tag) {
         take_records(x, in, out);
     } else if (in->kind == MUSTER_IN_REPLY && (uint8_t)in->tag == MUSTER_TAG_SAMPLE) {
@@ -293,24 +365,31 @@ static void update_member(struct muster_status_exchange *x, muster_time now,
 {
     struct muster_member_status *m = &x->status[i];
     struct status_peer *p = &x->peer[i];
-    const bool has_record = i == x->place->index || is_fresh(x, now, i);
-    const bool has_heartbeat = sight->member[i].fresh && !sight->member[i].maybe_old;
+    const bool is_own = i == x->place->index;
+    const muster_time own_sample = x->dates ? x->sampled_at : now; /* a stall can make it old */
+    const bool has_record = is_own ? now - own_sample <= fresh_for(x, i) : is_fresh(x, now, i);
+    const bool has_heartbeat = !is_own && sight->member[i].fresh && !sight->member[i].maybe_old;
     const bool is_missed =
-        !has_record && x->hears_since > 0 && now - x->hears_since > fresh_for(x, i);
-    if (i == x->place->index)
+        !has_record && !is_own && x->hears_since > 0 && now - x->hears_since > fresh_for(x, i);
+    /* A heartbeat does not tell DEGRADED from HEALTHY, so wait for the record if there is one. */
+    const bool awaits_record = x->dates && sight->member[i].failed_components == 0 &&
+                               !sight->member[i].is_witness &&
+                               (!is_missed || p->seen_life == sight->member[i].life);
+    if (is_own)
         m->health = *sight->own;
-    m->published_ago = i == x->place->index ? 0 : now - p->written_after;
+    m->published_ago = now - (is_own ? own_sample : p->written_after);
     if (!has_record) {
         m->published_ago = MUSTER_NEVER;
         memset(m->numbers, 0, sizeof m->numbers);
-        muster_status_age(m, 0, 0);
+        if (!is_own)
+            muster_status_age(m, 0, 0);
         muster_health_unknown(&m->health);
-        if (has_heartbeat)
+        if (has_heartbeat && !awaits_record)
             m->health.failed_components = sight->member[i].failed_components;
     }
     p->bare_since = !is_missed || !has_heartbeat ? 0 : p->bare_since > 0 ? p->bare_since : now;
-    const enum muster_member_health status =
-        is_missed && !has_heartbeat ? MUSTER_IS_SILENT : classify(&m->health);
+    const bool is_silent = is_missed && !has_heartbeat && now >= p->starts_until;
+    const enum muster_member_health status = is_silent ? MUSTER_IS_SILENT : classify(&m->health);
     m->status_for = status == m->status ? m->status_for : 0;
     m->status = status;
 }
@@ -393,7 +472,8 @@ const struct muster_member_status *muster_status_sampled(struct muster_status_ex
     compare_policies(x, now, sight, out);
     if (x->cfg->local || standing->refused || standing->leaving)
         return x->status;
-    if (x->write_tag == 0 && standing->joined) /* before that, the key may be a duplicate's */
+    const bool has_duplicate = sight->member[own].fresh && sight->member[own].life != x->life;
+    if (x->write_tag == 0 && (standing->joined || (x->dates && !has_duplicate)))
         send_write(x, out);
     if (x->read_tag == 0 && own < x->place->voters)
         send_read(x, now, 0, out);
@@ -405,13 +485,15 @@ const struct muster_member_status *muster_status_sampled(struct muster_status_ex
 static const struct muster_layout status_peer_layout =
     MUSTER_LAYOUT(struct status_peer,
                   KEPT(struct status_peer, read_at, written_after, bare_since, differs),
+                  KEPT(struct status_peer, seen_life, seen_sequence, seen_after, seen_at,
+                       starts_until),
                   PART(struct status_peer, head, muster_status_head_layout));
 
 static const struct muster_layout muster_status_exchange_layout =
     MUSTER_LAYOUT(struct muster_status_exchange,
                   LEFT_OUT(struct muster_status_exchange, cfg, place, peer, status, command),
                   KEPT(struct muster_status_exchange, aged_at, life, serial, write_tag, read_tag,
-                       read_sent, hears_since),
+                       read_sent, hears_since, dates, sampled_at, acked_at, acked),
                   INDEX(struct muster_status_exchange, read_from, MUSTER_MEMBERS_MAX),
                   PART(struct muster_status_exchange, recurrence, muster_recurrence_layout));
 

@@ -7,7 +7,15 @@
  *
  * A record counts while its sequence keeps advancing, by the reader's clock. A member without such
  * a record is known only by its heartbeat, if it has one. It counts as silent only if the reader
- * has seen its own record advance meanwhile, so a Redis outage silences nobody. */
+ * has seen its own record advance meanwhile, so a Redis outage silences nobody.
+ *
+ * The network can hold a write back for any time, so its arrival does not date its sample. A record
+ * therefore names the writer's last acknowledged write, and the time from that to the sample. The
+ * reader knows the earliest time at which Redis can have executed that write. So the first record
+ * that it sees of an incarnation does not count.
+ *
+ * A member publishes before it has joined, or every restart would look like a long outage. It stops
+ * while another process sends heartbeats with its id. */
 #ifndef MUSTER_CORE_NODE_STATUS_EXCHANGE_H
 #define MUSTER_CORE_NODE_STATUS_EXCHANGE_H
 
@@ -36,6 +44,8 @@ void muster_status_init(struct muster_status_exchange *x, const struct muster_co
 /* Show it any input. It takes START, anomalies, health samples and replies to its own requests. */
 void muster_status_handle(struct muster_status_exchange *x, const struct muster_input *in,
                           struct muster_effects *out);
+/* The member asks its source for the next sample. */
+void muster_status_asked(struct muster_status_exchange *x, muster_time now);
 /* A member's numbers, as tokens of a health text. Valid until the next call into x. */
 const char *muster_status_numbers(const struct muster_status_exchange *x, uint32_t member);
 /* A health sample has come: publish it, and report members whose policy differs. Returns the status

@@ -11,7 +11,7 @@
 
 /* Escaping can triple the length of a string. */
 #define MUSTER_STATUS_TEXT_MAX                                                                     \
-    (1024 + 3 * MUSTER_NUMBERS_TEXT_MAX +                                                          \
+    (1152 + 3 * MUSTER_NUMBERS_TEXT_MAX +                                                          \
      MUSTER_ANOMALIES_MAX * (256 + 3 * (MUSTER_NAME_MAX + MUSTER_METADATA_MAX)))
 
 struct muster_status_head {
@@ -22,6 +22,11 @@ struct muster_status_head {
     uint32_t policy_version;
     uint32_t policy_settings; /* a checksum */
     uint32_t policy_labels;   /* likewise; 0 without labels */
+    /* These date the sample (status_exchange.h). Times are on the writer's lease clock. */
+    bool is_dated;          /* false: written before 0.8.0 */
+    muster_time sampled_at; /* when it asked its health source */
+    uint64_t acked;         /* the sequence of its last acknowledged write; 0: none … */
+    muster_time acked_at;   /* … and when the acknowledgement came */
 };
 
 extern const struct muster_layout muster_status_head_layout, muster_member_status_layout;

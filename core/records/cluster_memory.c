@@ -2,7 +2,42 @@
 /* The memory of the cluster as text: see cluster_memory.h. */
 #include "core/records/cluster_memory.h"
 
+#include "core/base/crc32c.h"
+
 #define DIGITS 16
+
+static uint32_t hash_of(const char *name)
+{
+    return muster_crc32c(0, name, strlen(name));
+}
+
+static void write_witnesses(const struct muster_cluster_memory *m, const struct muster_place *place,
+                            struct muster_text *t)
+{
+    const char *before = " witnesses=";
+    for (uint32_t i = 0; i < place->voters; i++) {
+        if ((m->witnesses >> i & 1) == 0)
+            continue;
+        muster_text_add(t, before);
+        muster_text_add_hex(t, hash_of(place->names[i]), 1);
+        before = ",";
+    }
+}
+
+static bool parse_witnesses(struct muster_cluster_memory *m, const struct muster_place *place,
+                            struct muster_bytes list)
+{
+    while (list.size > 0) {
+        struct muster_bytes digits;
+        uint64_t hash;
+        (void)muster_text_split(&list, ',', &digits);
+        if (muster_text_parse_hex(digits, &hash) != 0)
+            return false;
+        for (uint32_t i = 0; i < place->voters; i++)
+            m->witnesses |= (uint64_t)(hash_of(place->names[i]) == hash) << i;
+    }
+    return true;
+}
 
 void muster_cluster_memory_write(const struct muster_cluster_memory *m,
                                  const struct muster_place *place, struct muster_text *t)
@@ -25,6 +60,7 @@ void muster_cluster_memory_write(const struct muster_cluster_memory *m,
         muster_text_add(t, ":");
         muster_text_add_hex(t, m->voter[i], DIGITS);
     }
+    write_witnesses(m, place, t);
 }
 
 static bool parse_voter(struct muster_cluster_memory *m, const struct muster_place *place,
@@ -58,6 +94,8 @@ bool muster_cluster_memory_parse(struct muster_cluster_memory *m, const struct m
         m->under_voters = muster_text_equal(value, "1");
     if (muster_text_equal(key, "voter"))
         return parse_voter(m, place, value);
+    if (muster_text_equal(key, "witnesses"))
+        return parse_witnesses(m, place, value);
     return true;
 }
 

@@ -9,7 +9,7 @@
  * The memory is a text, in a file (core/coordinator/memory_file.h) and in the store
  * (member_settings.h):
  *   disk=<16 hexadecimal digits> [leases=<ms>] [old_least=<ms> old_most=<ms>]
- *     [under_voters=1] [voter=<name>:<its disk>]… */
+ *     [under_voters=1] [voter=<name>:<its disk>]… [witnesses=<hash of a name>,…] */
 #ifndef MUSTER_CORE_RECORDS_CLUSTER_MEMORY_H
 #define MUSTER_CORE_RECORDS_CLUSTER_MEMORY_H
 
@@ -38,6 +38,9 @@ struct muster_cluster_memory {
     /* The first disk of each voter; 0: it has never had a vote. */
     uint64_t voter[MUSTER_VOTERS_MAX];
     uint64_t under_voters; /* 1: a majority may have `authority: voters` (R21) */
+    /* A bit for each other voter that was a witness when it was last heard from. Only in the file:
+     * the record in the store has no space for it. */
+    uint64_t witnesses;
 };
 
 /* Append the words of the memory, each after a blank. */

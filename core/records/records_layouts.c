@@ -35,6 +35,7 @@ const struct muster_layout muster_member_record_layout =
 const struct muster_layout muster_cluster_memory_layout =
     MUSTER_LAYOUT(struct muster_cluster_memory,
                   KEPT(struct muster_cluster_memory, disk, leases, voter, under_voters),
+                  KEPT(struct muster_cluster_memory, witnesses),
                   PART(struct muster_cluster_memory, old_lease, muster_old_lease_layout));
 
 const struct muster_layout muster_question_layout =

@@ -34,6 +34,7 @@ void muster_basic_recovery_use_policy(struct muster_basic_recovery *r,
     r->intents.policy_settings = cfg->policy_settings;
     r->intents.labels = cfg->labels;
     r->intents.handover_wait = cfg->renew_every;
+    r->intents.clock_save_every = MUSTER_POLICY_CLOCK_LEASES * cfg->lease_ttl;
 }
 
 bool muster_basic_recovery_poll(void *self, muster_time now)

@@ -142,6 +142,13 @@ struct muster_intents {
     const void *policy_settings;
     const struct muster_labels *labels; /* may be null */
     muster_dur handover_wait;           /* at most, for an accepted command to be stored */
+    muster_dur clock_save_every;        /* the policy's clock goes into the ledger that often */
+    muster_time clock_saved;            /* its reading at the last such time */
+    /* A simulator's property sees each situation before the policy does. `see` may be null. */
+    struct muster_situation_observer {
+        void (*see)(void *cookie, const struct muster_situation *s);
+        void *cookie;
+    } observer;
 
     uint64_t next_intent;
     bool news;      /* the ledger must be written anew */

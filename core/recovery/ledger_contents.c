@@ -9,8 +9,9 @@
  * intents that were prepared or started and have not ended. Nobody knows when those will end, so a
  * member that takes the ledger over counts them as ended, and started, just now. A new version is
  * due when an intent of the cluster is prepared or ends, when a cooldown is over, and when the
- * storm rule's state changes. A leader that loses its office before a prepared intent has started
- * writes one version more, without it. Its successor accepts that version until it writes its own.
+ * storm rule's state changes; with a policy also to save its clock. A leader that loses its office
+ * before a prepared intent has started writes one version more, without it. Its successor accepts
+ * that version until it writes its own.
  *
  * The recent runs (recent_runs.h) and a policy's state (policy_state.h) are entries of `ended`.
  * Members that need neither, including older releases, pass over them as unknown actions.
@@ -329,6 +330,9 @@ void muster_intents_inherit(struct muster_intents *intents, const struct muster_
         names.as_0_6 = t->authority->as_0_6;
         muster_recent_inherit(&intents->recent, names, t->now, text, passed);
         intents->recent.epoch = t->authority->epoch;
+        if (!t->authority->as_0_7)
+            intents->clock_saved =
+                muster_time_since(muster_recent_clock(&intents->recent, t->now), passed);
     }
 }
 

@@ -4,7 +4,11 @@
  * It replaces the built-in `thresholds`. Leases, fencing, cooldowns, retries, limits, the history,
  * the API and reload work beneath it. Register the policy, then call muster_main (sim/process.h) or
  * muster_daemon_main (live/daemon_main.h). A config selects it with `policy: {name: NAME, …}`.
- * `muster docs policies` is the guide. All times are in ns. */
+ * `muster docs policies` is the guide. All times are in ns.
+ *
+ * The simulator checks the bounds below at every decision (situation_is_true). They allow for
+ * `max_clock_drift`. A "beat" is `heartbeat_every`, and a member takes a health sample every beat
+ * or `poll_interval`, whichever is shorter. */
 #ifndef MUSTER_CORE_RECOVERY_POLICY_H
 #define MUSTER_CORE_RECOVERY_POLICY_H
 
@@ -24,6 +28,9 @@ extern "C" {
 #define MUSTER_POLICY_LABELS_MAX 4
 #define MUSTER_COMMAND_TEXT_MAX  255 /* bytes of an operator's text, or of a refusal */
 
+#define MUSTER_POLICY_CLOCK_LEASES 4 /* see `now` */
+#define MUSTER_POLICY_SAMPLE_BEATS 4 /* see `published_ago` */
+
 /* A run of one of the policy's actions, under any leader. An operator may have triggered it. */
 struct muster_policy_run {
     uint32_t action; /* index into the policy's `actions` */
@@ -41,11 +48,17 @@ struct muster_policy_run {
 enum muster_member_role {
     MUSTER_MEMBER_VOTER,
     MUSTER_MEMBER_NON_VOTER,
-    MUSTER_MEMBER_WITNESS, /* one that the leader has never heard from counts as a voter */
+    /* Also while it is down. One that the leader has never heard from, with its present state
+     * directory, counts as a voter. */
+    MUSTER_MEMBER_WITNESS,
 };
 
 struct muster_policy_member {
     const char *name;
+    /* That of `health`. While Redis answers in time, it follows a change within four samples. It is
+     * SILENT within eight beats of the daemon's end, and until two samples after its restart at
+     * most; then UNKNOWN for two more. A leader that has just started or lost Redis sees UNKNOWN.
+     * A member that runs no policy is known only by its number of failed components. */
     enum muster_member_health status;
     muster_dur status_for;              /* how long the leader's daemon has seen that status */
     const struct muster_health *health; /* its last sample; never null */
@@ -57,8 +70,10 @@ struct muster_policy_member {
     enum muster_member_role role;
     const char *const *labels; /* by index into the policy's `labels`; "" if the config has none */
     const struct muster_health_number *numbers; /* by index into the policy's `numbers` */
-    /* The member published `health` and `numbers` at most this long ago; MUSTER_NEVER if it has
-     * not. Its health source may have measured them one probe interval earlier. */
+    /* The member read `health` and `numbers` from its source at most this long ago, which is at
+     * most MUSTER_POLICY_SAMPLE_BEATS beats. Otherwise this is MUSTER_NEVER, and the numbers are
+     * unknown. A probe may have measured the numbers one `interval` and `timeout` earlier.
+     * Only a Redis that goes back to older data, or a member before 0.8.0, can exceed this. */
     muster_dur published_ago;
 };
 
@@ -81,8 +96,10 @@ struct muster_situation {
     const struct muster_policy_run *history;
     uint32_t history_count;
     muster_dur history_span;
-    /* A clock that passes from leader to leader, so the state can hold its readings. A failover or
-     * restart can make it lag. The time 0 is years ago. */
+    /* A clock that passes from leader to leader, so the state can hold its readings. It never runs
+     * fast. A new leader whose machine has booted can miss the time without a leader, and set the
+     * clock back by MUSTER_POLICY_CLOCK_LEASES times `lease_ttl` (a minute by default), but not to
+     * before the last change of the state. The time 0 is years ago. */
     muster_time now;
     void *state; /* your struct for `state`, which the decision may change */
     /* Some or all of the state is missing and reads as 0: the ledger was damaged, or a leader

@@ -81,6 +81,8 @@ static const struct muster_layout muster_intents_layout =
     MUSTER_LAYOUT(struct muster_intents,
                   LEFT_OUT(struct muster_intents, cfg, place, options, is_empty),
                   LEFT_OUT(struct muster_intents, policy, policy_settings, labels, handover_wait),
+                  LEFT_OUT(struct muster_intents, clock_save_every, observer),
+                  KEPT(struct muster_intents, clock_saved),
                   KEPT(struct muster_intents, next_intent, news, withdrawn, unstored_epoch,
                        unstored, local_version, cooling, counts),
                   PART(struct muster_intents, restrictions, muster_restrictions_layout),

@@ -30,7 +30,7 @@ static const struct muster_property *const of_coordinator[] = {
     P(waits_for_deadline), P(vote_kept), P(votes_heard), P(stranger_named), P(subscription_watched),
     P(past_votes_ignored), P(twin_leaves_lock), P(health_failover_kept), P(cooldown_ends),
     P(leader_returns), P(members_listed), P(leadership_stable), P(lock_not_left),
-    P(campaign_repeated), P(voters_back_leader),
+    P(campaign_repeated), P(voters_back_leader), P(situation_is_true),
     NULL};
 
 /* These also follow what one leader passes on to the next. */

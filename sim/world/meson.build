@@ -32,6 +32,7 @@ sim_sources += files(
   'majority_wait.c',
   'request_wait.c',
   'requests.c',
+  'resume_judging.c',
   'merge_mistakes.c',
   'missed_entry.c',
   'must_reach.c',

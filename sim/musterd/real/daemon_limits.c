@@ -32,8 +32,8 @@ static bool needs_bounds(const struct muster_property *p)
 
 bool daemon_needs_simulator(const struct muster_scenario *s, const struct muster_property *p)
 {
-    if (p == &muster_check_policy_settles) /* it reads the memory of the leader */
-        return true;
+    if (p == &muster_check_policy_settles || p == &muster_check_situation_is_true)
+        return true; /* they read the memory of the leader */
     return needs_instants(p) || (needs_bounds(p) && !muster_runs_daemons(s));
 }
 

@@ -5,14 +5,15 @@
 #include "sim/process.h"
 
 extern const struct muster_policy drain_policy, budget_policy, budget_policy_2, responder_policy,
-    faulty_policy, fixed_leader_policy, watcher_policy, failover_policy, rolling_policy;
+    faulty_policy, fixed_leader_policy, watcher_policy, failover_policy, rolling_policy,
+    sentry_policy;
 
 int main(int argc, char **argv)
 {
     const struct muster_policy *const all[] = {
         &drain_policy,  &budget_policy,       &budget_policy_2, &responder_policy,
         &faulty_policy, &fixed_leader_policy, &watcher_policy,  &failover_policy,
-        &rolling_policy, NULL};
+        &rolling_policy, &sentry_policy, NULL};
     for (size_t i = 0; all[i]; i++)
         if (!muster_policy_register(all[i]))
             return 1;

@@ -14,6 +14,7 @@ REPAIR = ROOT / 'scenarios/policy/repair.inc.yaml'
 HANGS = ('if (m->last.running)', 'if (m->last.running || m->last.result == MUSTER_RESULT_UNKNOWN)')
 TRUSTS_TIMEOUTS = ('== MUSTER_RESULT_SUCCESS;',
                    '== MUSTER_RESULT_SUCCESS || m->last.result == MUSTER_RESULT_TIMED_OUT;')
+SEED = 3  # n3 does not lead, so n2 is repaired first
 LOST_UNDRAIN = {'when': 'target_started', 'action': 'undrain', 'subject': 'n3', 'crash': 'leader',
                 'for': '20s'}
 
@@ -32,7 +33,7 @@ def extend(project, base, *timeline, **keys):
     """Adds to a scenario, without its expectations."""
     text = re.sub(r'expect:\n(  - .*\n)+', '', base.read_text())
     project.write('base.yaml', text.replace('include: ', f'include: {base.parent}/'))
-    return project.write('s.yaml', {'include': 'base.yaml', 'seeds': 1,
+    return project.write('s.yaml', {'include': 'base.yaml', 'seeds': SEED,
                                     'timeline': timeline, **keys})
 
 

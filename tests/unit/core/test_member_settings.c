@@ -144,3 +144,21 @@ TEST(attempt_says_at_least_the_length_of_its_lease)
     }
     assert_int_equal(muster_attempt_length(UINT64_C(0xffffffffffff)), 0); /* of version 0.1.0 */
 }
+
+TEST(witnesses_are_remembered_by_name)
+{
+    static const char *const reversed[] = {"n3", "new", "n1"};
+    const struct muster_place other = {.count = 3, .voters = 3, .names = reversed};
+    struct muster_cluster_memory back = {0}, m = {.witnesses = 6};
+    char room[128];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    muster_cluster_memory_write(&m, &place, &t);
+    const struct muster_bytes key = muster_text_bytes("witnesses");
+    const struct muster_bytes list = muster_text_bytes(strrchr(room, '=') + 1);
+    assert_true(muster_cluster_memory_parse(&back, &place, key, list));
+    assert_int_equal(back.witnesses, 6);
+    back.witnesses = 0;
+    assert_true(muster_cluster_memory_parse(&back, &other, key, list));
+    assert_int_equal(back.witnesses, 1);
+    assert_false(muster_cluster_memory_parse(&back, &place, key, muster_text_bytes("1,x")));
+}
