@@ -1,7 +1,7 @@
 # Writers of what a suite came to: for people, for CI, for programs.
 zlib_dep = dependency('zlib')
 story_source = files('story/causes.c', 'story/fault_words.c', 'story/follow.c',
-  'story/clues.c', 'story/lasting_errors.c', 'story/open_waits.c',
+  'story/clues.c', 'story/lasting_errors.c', 'story/lost_item.c', 'story/open_waits.c',
   'story/run_phases.c', 'story/sentences.c',
   'story/client_operations.c', 'story/partitions.c', 'story/spans.c', 'story/story_lines.c',
   'story/tell.c', 'story/activity_words.c', 'story/recovery_steps.c')

@@ -5,6 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "reports/story/lasting_errors.h"
+#include "reports/story/lost_item.h"
 #include "reports/story/open_waits.h"
 #include "sim/runner/external_tool.h"
 #include "sim/trace/stored_failure.h"
@@ -19,7 +20,7 @@
 
 #define TEXT(x, ...) muster_tool_format((x)->memory, __VA_ARGS__)
 
-enum topic { DEPENDENCY, THREADS, DAMAGE, WAITS, ERRORS, REFUSALS, LOOKUPS, TOPICS };
+enum topic { DEPENDENCY, THREADS, ITEM, DAMAGE, WAITS, ERRORS, REFUSALS, LOOKUPS, TOPICS };
 
 /* The rank of a damaged file is the sum of these. */
 enum { HAS_NAME = 1, OPENED_LAST = 2, IN_MESSAGE = 4 };
@@ -176,6 +177,9 @@ static void read_trace(struct clues *x)
             see_damage(x, r->process, data_after(x, r, ""), false);
         else if (muster_record_is_clue(r, MUSTER_CLUE_FILE))
             see_damage(x, r->process, data_after(x, r, MUSTER_CLUE_FILE), true);
+        else if (muster_record_is_clue(r, MUSTER_CLUE_ITEM) && x->count[ITEM] < 2 &&
+                 strcmp(t->property, "no_lost_items") == 0)
+            see_sentence(x, ITEM, 0, data_after(x, r, MUSTER_CLUE_ITEM));
         else if (muster_record_is_clue(r, MUSTER_CLUE_THREAD))
             see_sentence(x, THREADS, r->process, data_after(x, r, MUSTER_CLUE_THREAD));
         else if (muster_record_is_clue(r, MUSTER_CLUE_DEPENDENCY))
@@ -195,12 +199,12 @@ static struct subject *find_next(struct clues *x, enum topic topic)
 
 const char *const *muster_clues_find(const struct muster_trace *t, struct muster_memory *m)
 {
-    static const char *const plurals[] = {"such exits", "dead threads", "damaged files",
-                                          "silent peers", "repeated errors", "refused ports",
-                                          "failed lookups"};
+    static const char *const plurals[] = {"such exits", "dead threads", "such reads",
+                                          "damaged files", "silent peers", "repeated errors",
+                                          "refused ports", "failed lookups"};
     /* Most power failures damage files that no program misses, and that explain no hang. */
-    static const enum topic order_of_hang[TOPICS] = {DEPENDENCY, THREADS,  WAITS,  ERRORS,
-                                                     DAMAGE,     REFUSALS, LOOKUPS};
+    static const enum topic order_of_hang[TOPICS] = {DEPENDENCY, THREADS, ITEM,     WAITS,
+                                                     ERRORS,     DAMAGE,  REFUSALS, LOOKUPS};
     const char **all = muster_memory_take(m, (TOPICS * (SHOWN_MAX + 1) + 1) * sizeof *all);
     const char **next = all;
     if (!t->property)
@@ -208,6 +212,9 @@ const char *const *muster_clues_find(const struct muster_trace *t, struct muster
     struct clues *x = muster_memory_take(m, sizeof *x);
     x->trace = t;
     x->memory = m;
+    const char *last_seen = muster_lost_item_last_seen(t, m);
+    if (last_seen)
+        see_sentence(x, ITEM, 0, last_seen);
     read_trace(x);
     see_waits(x);
     weigh_damage(x);

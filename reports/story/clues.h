@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The likely causes of a program's failure, which summaries show first: a missing dependency, dead
- * threads, damaged files, peers that do not reply, ports that refused connections, and failed
+ * threads, a lost item, damaged files, peers that do not reply, refused connections, and failed
  * lookups. Repetitions are folded, and a port or name that worked afterwards is left out. */
 #ifndef MUSTER_REPORTS_STORY_CLUES_H
 #define MUSTER_REPORTS_STORY_CLUES_H

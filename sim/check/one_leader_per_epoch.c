@@ -13,10 +13,11 @@ HANDLER(on_elected, void, elections)
     const uint64_t election = host->election_of ? host->election_of(w, r->process, true) : 0;
     if (election == MUSTER_ANY)
         return;
+    const bool is_term = host->election_of; /* of a real program, which may count from 0 */
     struct muster_record stored = *r;
-    stored.leader_elected.epoch ^= election << ELECTION_SHIFT;
+    stored.leader_elected.epoch ^= (election + is_term) << ELECTION_SHIFT; /* no key is 0 */
     muster_judged(w);
-    if (epoch == 0) {
+    if (epoch == 0 && !is_term) {
         VIOLATED(w, r, "was elected for epoch 0, which is nobody's");
         return;
     }

@@ -8,6 +8,7 @@ sim_sources += files(
   'generators.c',
   'history_file.c',
   'history_properties.c',
+  'http_request.c',
   'item_models.c',
   'linearize.c',
   'lua_model.c',

@@ -3,6 +3,7 @@
 #include "sim/history/lua_model.h"
 #include "sim/history/models.h"
 #include "sim/history/variation.h"
+#include "sim/shared_machines.h"
 #include "sim/world/calm.h"
 #include "sim/world/goals.h"
 
@@ -38,7 +39,7 @@ bool workload_start(struct muster_world *w)
             pause_from(w, r->clients - 1, load->from);
         }
     }
-    if (load->when != 0)
+    if (muster_doc_get(muster_doc_get(w->scenario->root, "workload"), "when") && load->when != 0)
         muster_goal(w, PROMPT_GOAL, false);
     r->history.marks_final = r->clients > 0;
     r->finals = load->model.kind == MUSTER_MODEL_TRANSACTIONS ? 1 : load->keys;
@@ -121,7 +122,8 @@ void muster_history_on_record(struct muster_world *w, const struct muster_record
     for (uint32_t i = 0; i < w->recorder->clients; i++) {
         struct history_client *c = &w->recorder->client[i];
         const bool pauses =
-            c->node == r->process && !c->process && c->open == 0 && c->due > w->now;
+            muster_machine_of(w->scenario, c->node) == muster_machine_of(w->scenario, r->process) &&
+            !c->process && c->open == 0 && c->due > w->now;
         /* The operation may cause the event again, and time must advance. */
         if (pauses && w->now > (c->prompted ? c->prompted + load->pause_min : 0)) {
             c->prompted = w->now;

@@ -30,7 +30,7 @@ static const struct muster_group *find_machines(struct loader *l, const struct m
         if (strcmp(l->s->groups[g].name, name->text) == 0)
             return &l->s->groups[g];
     if (name)
-        COMPLAIN(l, name->mark, "'machine' names a group that stands above this one");
+        COMPLAIN(l, name->mark, "'machine' names another group, which has no 'machine'");
     return NULL;
 }
 
@@ -76,6 +76,25 @@ static void add_nodes(struct loader *l, const struct muster_doc *group, uint32_t
     }
 }
 
+/* The first node on a machine is its owner, so groups with the key `machine` come last. */
+static void add_groups(struct loader *l, const struct muster_doc *all, struct muster_group *groups,
+                       bool have_machine)
+{
+    struct muster_scenario *s = l->s;
+    for (const struct muster_doc *one = all->first; one; one = one->next) {
+        const uint32_t first = s->members;
+        const bool has_machine = muster_field_value(one, "machine");
+        if (muster_doc_is_null(one) || has_machine != have_machine ||
+            muster_doc_expect(one, MUSTER_NODE_MAPPING, "a group such as {run: [etcd]}", l->d))
+            continue;
+        const struct muster_group *hosts = find_machines(l, one);
+        add_nodes(l, one, hosts ? hosts->count : 1);
+        if (hosts)
+            share_machines(l, one, first, hosts);
+        groups[s->group_count++] = (struct muster_group){one->key, first, s->members - first};
+    }
+}
+
 void load_groups(struct loader *l, const struct muster_doc *cluster)
 {
     struct muster_scenario *s = l->s;
@@ -94,17 +113,8 @@ void load_groups(struct loader *l, const struct muster_doc *cluster)
     if (muster_cluster_has_only_groups(cluster))
         while (s->members > 0)
             s->names[--s->members] = NULL;
-    for (const struct muster_doc *one = all->first; one; one = one->next) {
-        const uint32_t first = s->members;
-        if (muster_doc_is_null(one) ||
-            muster_doc_expect(one, MUSTER_NODE_MAPPING, "a group such as {run: [etcd]}", l->d))
-            continue;
-        const struct muster_group *hosts = find_machines(l, one);
-        add_nodes(l, one, hosts ? hosts->count : 1);
-        if (hosts)
-            share_machines(l, one, first, hosts);
-        groups[s->group_count++] = (struct muster_group){one->key, first, s->members - first};
-    }
+    add_groups(l, all, groups, false);
+    add_groups(l, all, groups, true);
     for (const struct muster_group *g = groups; g->name; g++) {
         const uint32_t namesake = find_member(s, g->name);
         if (muster_member_names_reserved(g->name) ||

@@ -4,6 +4,7 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
+#include "sim/history/http_request.h"
 #include "sim/history/lua_model.h"
 #include "sim/history/models.h"
 #include "sim/history/notation.h"
@@ -11,6 +12,7 @@
 #include "sim/history/workload.h"
 #include "sim/scenario/load_finally.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/mentioned_variables.h"
 #include "sim/world/overtime.h"
 
 static const struct muster_field command_fields[] = {
@@ -19,6 +21,8 @@ static const struct muster_field command_fields[] = {
     FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
           .otherwise = "the program of an idle group", .example = "[sh, order.sh]"),
     FIELD("run", TEXT, "the name of one of `cluster.commands`"),
+    FIELD("run", MAPPING, "an HTTP request, which needs no process",
+          .fields = muster_request_fields),
     FIELD("concurrency", NUMBER, "copies that run at a time on each of these nodes",
           INTO(muster_workload_command, concurrency), .least = 1,
           .most = MUSTER_WORKLOAD_COPIES_MAX, .otherwise = "that of `workload` if given, or 2"),
@@ -37,7 +41,11 @@ const struct muster_field muster_workload_fields[] = {
           .form = MUSTER_FIELD_LIST, .fields = command_fields),
     FIELD("write", TEXT,
           "a shell command that stores `$ID`, and exits with 0 if that was acknowledged"),
-    FIELD("read", TEXT, "a shell command that prints all stored ids; if it uses `$ID`, that one"),
+    FIELD("write", MAPPING, "… or an HTTP request", .fields = muster_request_fields),
+    FIELD("read", TEXT,
+          "a shell command that prints all stored ids, or looks up and prints `$ID`; if both use "
+          "`$KEY`, it prints the id under that key, and the model is `kv`"),
+    FIELD("read", MAPPING, "… or an HTTP request", .fields = muster_request_fields),
     FIELD("template", TEXT, "the Antithesis test template to run, or `none`",
           .otherwise = "the seed chooses among those on the nodes"),
     FIELD("model", TEXT,
@@ -65,7 +73,8 @@ const struct muster_field muster_workload_fields[] = {
           INTO(muster_workload, varies)),
     FIELD("when", TEXT,
           "`leader_elected` or one of your own events; it ends this pause for the node's clients, "
-          "at most once per shortest pause"),
+          "at most once per shortest pause",
+          .otherwise = "with `$KEY`, `leader_elected`"),
     FIELD("timeout", TIME, "time after which an operation's outcome is unknown",
           INTO(muster_workload, timeout), .usual = MUSTER_SECOND, .least = 1, .most = TIME_MAX),
     FIELD("from", TIME, "when operations start", INTO(muster_workload, from), .most = TIME_MAX),
@@ -120,12 +129,32 @@ static bool has_item_commands(const struct muster_doc *section)
     return muster_field_value(section, "write") || muster_field_value(section, "read");
 }
 
-static bool load_model(struct loader *l, const struct muster_doc *section,
-                       struct muster_model *model)
+static bool defines_key(const struct muster_doc *node)
 {
+    bool defines = node && ((node->key && strcmp(node->key, "KEY") == 0) ||
+                            (node->text && strstr(node->text, "KEY=")));
+    for (const struct muster_doc *child = node ? node->first : NULL; child; child = child->next)
+        defines |= defines_key(child);
+    return defines;
+}
+
+/* A scenario may have a variable of that name for its own use. */
+static bool uses_keys(const struct muster_doc *root)
+{
+    const struct muster_doc *section = muster_field_value(root, "workload");
+    const struct muster_doc *read = muster_field_value(section, "read");
+    return service_mentions_variable(muster_field_value(section, "write"), "KEY") &&
+           service_mentions_variable(read, "KEY") && !service_mentions_variable(read, "ID") &&
+           !defines_key(section) && !defines_key(muster_doc_get(root, "cluster"));
+}
+
+static bool load_model(struct loader *l, const struct muster_doc *root, struct muster_model *model)
+{
+    const struct muster_doc *section = muster_field_value(root, "workload");
     const struct muster_doc *name = muster_field_value(section, "model");
     const char *names[MUSTER_MODEL_NONE + 2] = {0};
     uint32_t kind = name                         ? MUSTER_MODEL_LUA
+                    : uses_keys(root)            ? MUSTER_MODEL_KV
                     : has_item_commands(section) ? MUSTER_MODEL_SET
                                                  : MUSTER_MODEL_NONE;
     for (size_t i = 0; i <= MUSTER_MODEL_NONE; i++)
@@ -251,6 +280,8 @@ static void load_command(struct loader *l, const struct muster_doc *item,
     const struct muster_doc *run = muster_field_value(item, "run");
     const struct muster_doc *on = muster_field_value(item, "on");
     c->entry.exec.words = run ? load_command_words(l, run) : NULL;
+    if (muster_is_request(run))
+        muster_request_check(run, l->d);
     load_pause(l, item, &c->pause_min, &c->pause_max);
     c->runs_on[0] = !on;
     c->entry.who = on ? load_nodes(l, on, c->runs_on) : selection_of(l, first);
@@ -295,6 +326,10 @@ static void load_commands(struct loader *l, const struct muster_doc *section,
 
 static const struct muster_doc *load_command_line(struct loader *l, const struct muster_doc *node)
 {
+    if (muster_is_request(node)) {
+        muster_request_check(node, l->d);
+        return node;
+    }
     if (!node || muster_doc_expect(node, MUSTER_NODE_SCALAR, "a shell command as text", l->d) != 0)
         return NULL;
     if (!node->text[strspn(node->text, " \t\n")])
@@ -307,7 +342,13 @@ static void load_item_commands(struct loader *l, const struct muster_doc *sectio
 {
     const struct muster_doc *read = muster_field_value(section, "read");
     (void)value_if(l, section, "read", muster_field_value(section, "write"), "'write'");
-    (void)value_if(l, section, "write", load->model.kind == MUSTER_MODEL_SET, "'model: set'");
+    const bool has_keys = load->model.kind == MUSTER_MODEL_KV;
+    (void)value_if(l, section, "write", has_keys || load->model.kind == MUSTER_MODEL_SET,
+                   "'model: set' or 'model: kv'");
+    (void)value_if(l, section, "within", !has_keys, "a 'read' without $KEY");
+    (void)value_if(l, section, "initial", false, "a client program instead of 'write'");
+    (void)value_if(l, section, "read", !has_keys || !service_mentions_variable(read, "ID"),
+                   "$KEY instead of $ID for 'model: kv'");
     (void)value_if(l, section, "write", muster_field_value(section, "clients"),
                    "'clients': the nodes that run it, such as an idle group");
     (void)value_if(l, section, "operations", false, "a client program instead of 'write'");
@@ -361,7 +402,10 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
     load->pause_max = (load->write ? 600 : 100) * MUSTER_MILLISECOND;
     load_pause(l, section, &load->pause_min, &load->pause_max);
     const struct muster_doc *when = muster_field_value(section, "when");
-    load->when = when ? load_event(l, when) : 0;
+    const bool has_keys = load->write && load->model.kind == MUSTER_MODEL_KV;
+    load->when = when       ? load_event(l, when)
+                 : has_keys ? MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED
+                            : 0;
     if (load->when != 0 && load->when < MUSTER_EVENT_NOTE)
         COMPLAIN(l, when->mark,
                  "'when' needs an event that a node reports, such as leader_elected or one of "
@@ -392,7 +436,7 @@ void load_workload(struct loader *l, const struct muster_doc *root)
     muster_fields_default(muster_workload_fields, load);
     if (!muster_fields_read(muster_workload_fields, section, "a mapping such as {model: register}",
                             load, l->d) ||
-        !load_model(l, section, &load->model))
+        !load_model(l, root, &load->model))
         return;
     const enum muster_model_kind kind = load->model.kind;
     const struct muster_model_row *row = &muster_models[kind];
@@ -424,6 +468,8 @@ void load_workload(struct loader *l, const struct muster_doc *root)
                  value_if(l, section, "operations", row->weight,
                           "the model register, kv, set or queue"),
                  load);
+    if (load->write)
+        load->weight[MUSTER_F_CAS] = 0;
     load_schedule(l, section, load);
 }
 

@@ -106,6 +106,14 @@ static int64_t boot_uptime(const struct sv_node *n)
     return UPTIME + (n->boots > 0 ? extra * MILLISECOND : 0);
 }
 
+void sv_boot(struct sv_node *n)
+{
+    if (n->is_off)
+        muster_supervisor_step_monotonic(n->index,
+                                         boot_uptime(n) - sv_read_clock(n, CLOCK_MONOTONIC));
+    n->is_off = false;
+}
+
 static struct sv_node *node_new(const char *name)
 {
     struct sv_node *n = sv_alloc(sizeof *n);
@@ -184,11 +192,9 @@ int muster_supervisor_start(int node, const struct muster_supervisor_program *pr
     struct muster_supervisor_program on_host = *program;
     if (n->has_private_root && program->directory)
         on_host.directory = real_directory(n, program->directory);
-    if (n->is_off) /* the machine boots */
-        muster_supervisor_step_monotonic(node, boot_uptime(n) - sv_read_clock(n, CLOCK_MONOTONIC));
+    sv_boot(n);
     struct sv_process *p = sv_process_new(sv.nodes[node], NULL, sv_spawn(n, &on_host))->process;
     sv_credentials_start(p, program->user);
-    n->is_off = false;
     if (program->has_input)
         sv_input_open(p);
     sv_install(p, STDOUT_FILENO, sv_output_new(p, MUSTER_STREAM_STDOUT));

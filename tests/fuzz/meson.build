@@ -45,7 +45,7 @@ endif
 if has_supervisor
   fuzz_targets += {'elf_summary': supervisor_dep, 'jar_file': jar_reader_dep}
   fuzz_targets += {'socket_messages': supervisor_dep, 'dns_query': supervisor_dep}
-  fuzz_targets += {'http_stream': supervisor_dep}
+  fuzz_targets += {'http_stream': supervisor_dep, 'http_response': http_response_dep}
 endif
 if has_images
   fuzz_targets += {'image_files': [images_dep, supervisor_dep]}

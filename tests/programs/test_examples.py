@@ -36,7 +36,7 @@ class Examples(RealCase):
             1, "run", EXAMPLES / "python/redis-py.yaml", "--with", "time=real"))
 
     def test_servers(self):
-        self.assertIn("9 passed", self.muster(0, "run", ROOT / "examples/servers", "--strict"))
+        self.assertIn("12 passed", self.muster(0, "run", ROOT / "examples/servers", "--strict"))
 
     def test_fuzzing_real_servers(self):
         for name, code, result in [("etcd-register", 0, "2 runs"),

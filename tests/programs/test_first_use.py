@@ -79,13 +79,14 @@ def test_a_probe_explains_a_listener_on_loopback(project):
 
 
 @pytest.mark.parametrize('trait, option, passes', [
-    ('status=200', '-fsS', True), ('dies=1', '-c', False),
+    ('status=200', 'url', True), ('dies=1', '-c', False),
     pytest.param('status=404', '-sS', True, marks=pytest.mark.slow),
-    pytest.param('status=503', '-fsS', False, marks=pytest.mark.slow),
+    pytest.param('status=503', 'url', False, marks=pytest.mark.slow),
     pytest.param('silent=1', '-c', True, marks=pytest.mark.slow)])
 def test_a_server_gets_a_client(project, trait, option, passes):
     output, keys = new(project, trait, client=[])
-    assert keys['workload']['commands'][0]['run'][1] == option
+    command = keys['workload']['commands'][0]
+    assert (command['run'][1] if 'run' in command else 'url') == option
     assert ('does not pass' not in output) == passes
     assert (project.muster('run', 'scenario.yaml', '--strict').code == 0) == passes
 

@@ -10,8 +10,8 @@ REACH = ('while sleep 1; do timeout 0.5 bash -c ": </dev/tcp/$REDIS_HOST/$REDIS_
 
 
 def write(project, timeline=(), db=TICK, agent=TICK, agent_keys=None, db_keys=None, **keys):
-    groups = {'db': {'nodes': ['n1', 'n2'], 'run': ['bash', '-c', db]} | (db_keys or {}),
-              'agent': {'machine': 'db', 'run': ['bash', '-c', agent]} | (agent_keys or {})}
+    groups = {'agent': {'machine': 'db', 'run': ['bash', '-c', agent]} | (agent_keys or {}),
+              'db': {'nodes': ['n1', 'n2'], 'run': ['bash', '-c', db]} | (db_keys or {})}
     return project.write('s.yaml', {'version': 2, 'duration': '9500ms', 'timeline': list(timeline),
                                     'cluster': {'process': 'command', 'groups': groups}} | keys)
 
@@ -111,7 +111,7 @@ def test_the_fuzzer_kills_one_service(project, cleanup, code):
 
 
 @pytest.mark.parametrize('keys, message', [
-    ({'machine': 'agent'}, 'a group that stands above this one'),
+    ({'machine': 'agent'}, 'names another group'),
     ({'nodes': 3}, "more nodes than 'db' has machines"),
     ({'setup': ['true']}, "move it to 'db'"),
     ({'network': 'db'}, "move it to 'db'")])

@@ -213,7 +213,7 @@ static const struct muster_field group_fields[] = {
           INTO(muster_service_config, is_idle)),
     FIELD("network", TEXT, "a group whose first node shares its address and localhost with these"),
     FIELD("machine", TEXT,
-          "an earlier group: each node runs on the machine of one of its nodes, in order, and "
+          "another group: each node runs on the machine of one of its nodes, in order, and "
           "shares its address, disk, clock and power"),
     FIELD("daemon", ANY,
           "its nodes run musterd, or the daemon in `run`, with this config: `include` and any "

@@ -49,11 +49,33 @@ static bool was_due(const struct muster_world *w, const char *key, const char *n
                         w->verdict.cause == MUSTER_CAUSE_TIMELINE);
 }
 
+static const struct muster_doc *pattern_of(const struct muster_service_config *c, const char *key,
+                                           const char *name)
+{
+    if (strcmp(key, "events.") == 0)
+        return c->events ? muster_field_value(c->events, name) : NULL;
+    return muster_field_value(c->keys, *key ? key : name);
+}
+
+/* A pattern that a config inherits belongs to its group: one match in either is enough. */
+static const struct muster_service_config *
+owner_of(const struct muster_scenario *s, uint32_t config, const char *key, const char *name)
+{
+    const struct muster_service_config *own = muster_service_config_at(s, config), *c;
+    const struct muster_doc *pattern = pattern_of(own, key, name);
+    for (uint32_t i = 0; pattern && (c = muster_service_config_at(s, i)) != own; i++) {
+        const struct muster_doc *other = c->group == own->group ? pattern_of(c, key, name) : NULL;
+        if (other && other->text && pattern->text && strcmp(other->text, pattern->text) == 0)
+            return c;
+    }
+    return own;
+}
+
 static void describe(const struct muster_scenario *s, uint32_t config, const char *key,
                      const char *name, char goal[GOAL_SIZE])
 {
     char owner[64] = "";
-    const struct muster_service_config *c = muster_service_config_at(s, config);
+    const struct muster_service_config *c = owner_of(s, config, key, name);
     const char *group = s->groups[c->group].name, *variant = s->config_names[c->variant];
     if (group && variant)
         (void)snprintf(owner, sizeof owner, " of config '%.20s' of '%.20s'", variant, group);

@@ -123,12 +123,11 @@ static struct muster_record elected(const struct service_matcher *m, const char 
                                     const regmatch_t *group)
 {
     uint64_t term = 0;
-    if (m->term == 0 ||
-        (muster_text_parse_u64(captured(line, group[m->term]), &term) == 0 && term > 0))
+    if (m->term == 0 || muster_text_parse_u64(captured(line, group[m->term]), &term) == 0)
         return service_leader_record(true, term);
     return (struct muster_record){
         .kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_FAILED,
-        .data = muster_text_bytes("the term that `leads` has captured is not a positive integer")};
+        .data = muster_text_bytes("the term that `leads` has captured is not a whole number")};
 }
 
 static struct muster_record record_of(const struct service_matcher *m,

@@ -213,20 +213,6 @@ const char *const *service_expand_command(struct service_environment *e,
 
 /* ---- loading ---- */
 
-bool service_mentions_variable(const struct muster_doc *node, const char *name)
-{
-    const char *text = node && node->text ? node->text : "";
-    for (const char *at = strchr(text, '$'); at; at = strchr(at, '$')) {
-        at += at[1] == '(' || at[1] == '{' ? 2 : 1;
-        if (strspn(at, NAME_CHARS) == strlen(name) && strncmp(at, name, strlen(name)) == 0)
-            return true;
-    }
-    for (const struct muster_doc *child = node ? node->first : NULL; child; child = child->next)
-        if (service_mentions_variable(child, name))
-            return true;
-    return false;
-}
-
 static bool is_in_any_config(const struct muster_scenario *s, const struct reference *r)
 {
     const struct muster_service_config *c;

@@ -11,6 +11,7 @@
 #define MUSTER_SIM_COMMAND_COMMAND_VARIABLES_H
 
 #include "sim/hosts/command/command_process.h"
+#include "sim/scenario/mentioned_variables.h"
 
 #define SERVICE_TOO_LONG "variables make a command, value or template grow by more than 1 MiB"
 
@@ -42,8 +43,6 @@ size_t service_count_words(const char *const *words);
 const char **service_join_words(const char *const *a, const char *const *b,
                                 struct muster_memory *m);
 
-/* Whether any text in a document, which may be null, has $(NAME), ${NAME} or $NAME. */
-bool service_mentions_variable(const struct muster_doc *node, const char *name);
 /* Report references in a document, which may be null, that look misspelled. */
 void service_check_references(const struct muster_scenario *s, const struct muster_doc *node,
                               struct muster_diagnostics *d);

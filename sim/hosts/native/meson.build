@@ -3,6 +3,8 @@
 native_dep = dependency('', required: false)
 java_rewriter = files('java/class_rewriter.c', 'java/method_rewriter.c')
 java_rewriter_dep = declare_dependency(sources: java_rewriter, include_directories: root_inc)
+http_response_dep = declare_dependency(sources: files('http_response.c'),
+  include_directories: root_inc)
 jar_reader_dep = declare_dependency(dependencies: [config_dep, dependency('zlib')],
   sources: files('class_archive/class_list.c', 'class_archive/jar_file.c'))
 if not real_dep.found()
@@ -72,6 +74,10 @@ native_lib = static_library('muster-native', python_hooks, node_hook, java_agent
     'native_request_damage.c',
     'native_clues.c',
     'native_daemon.c',
+    'http_response.c',
+    'native_http.c',
+    'native_http_commands.c',
+    'native_key_values.c',
     'native_dead_threads.c',
     'native_stale_binaries.c',
     'build_record.c',

@@ -5,6 +5,7 @@
 #include "sim/hosts/native/native_workload.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/history/http_request.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/native/native_replies.h"
 #include "sim/world/must_reach.h"
@@ -22,6 +23,12 @@ static struct muster_service_command command_of(const struct native_node *n,
 {
     if (!e->exec.words)
         return n->config->run;
+    if (muster_is_request(e->exec.words)) { /* only to describe it */
+        const char **words = muster_memory_take(m, 3 * sizeof *words);
+        words[0] = muster_request_method(e->exec.words);
+        words[1] = muster_doc_get(e->exec.words, "url")->text;
+        return (struct muster_service_command){words};
+    }
     struct muster_service_command command = muster_service_command_of(e->exec.words, m);
     command.file = n->config->run.file;
     return command;
@@ -125,7 +132,7 @@ void native_exec_kill(struct native_node *n, const struct muster_entry *e, const
 {
     for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++) {
         if (c->entry == e && c->program)
-            muster_supervisor_kill_program((int)n->index, c->program);
+            native_command_kill(n, c->program);
         if (c->entry == e)
             conclude(n, c, reason);
     }
@@ -180,7 +187,9 @@ static void start(struct native_node *n, struct native_command *c)
     record(n, MUSTER_EVENT_EXEC_STARTED, c->entry, describe(n, c->entry, text));
     c->started = native_now();
     const struct muster_service_command command = command_of(n, c->entry, &m);
-    c->program = native_launch(n, &command);
+    c->program = muster_is_request(c->entry->exec.words)
+                     ? native_http_start(n, c->entry->exec.words, NULL)
+                     : native_launch(n, &command);
     muster_memory_free(&m);
 }
 
@@ -195,7 +204,7 @@ void native_exec_tick(struct native_node *n)
         if (native_now() < deadline) {
             native_wake_at(n->run, deadline);
         } else {
-            muster_supervisor_kill_program((int)n->index, c->program);
+            native_command_kill(n, c->program);
             conclude(n, c, "timed out");
         }
     }
@@ -227,7 +236,7 @@ void native_exec_ended(struct native_node *n, int program, int status)
                              final_check_is(w, c->entry) ? "finally" : "commands_succeed");
     }
     if (c)
-        conclude(n, c, status == 0 ? NULL : child_end(status, how));
+        conclude(n, c, status == 0 ? NULL : native_command_end(program, status, how));
 }
 
 void native_exec_finish(struct native_node *n)

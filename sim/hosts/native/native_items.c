@@ -4,21 +4,23 @@
  * A read that uses $ID is run for each acknowledged id. Its exit code cannot tell a missing item
  * from a server that is down, so a failure counts as "missing" only once it has lasted for a while,
  * and has recurred after the server took a new write. */
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_items.h"
 
-#include "config/yaml/document_edit.h"
 #include "config/yaml/inert_text.h"
 #include "sim/control.h"
+#include "sim/history/http_request.h"
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/runner/external_tool.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/world/calm.h"
 #include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
+#include "trace/clue_topics.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -29,32 +31,6 @@
 #define EXTRA_WRITES  64 /* on one node at a time */
 #define DIGITS_MAX    9
 #define LINE_PART     (1 << 19) /* bytes; a line this long may continue in the next event */
-
-enum step {
-    WRITE,
-    READ_ALL,
-    READ_UNWRITTEN, /* a read that echoes its id could never fail */
-    READ_ONE,
-    WRITE_PROBE, /* stores the number of the read, which is no item */
-};
-
-struct native_item_client {
-    uint32_t operation; /* its number in the history; 0: the client is idle */
-    enum step step;
-    uint32_t item; /* that a read asks for */
-    uint32_t retries;
-    bool is_server_up; /* WRITE_PROBE has succeeded */
-    bool has_lost;     /* an item is missing, so others need no retries */
-    int program;       /* 0: the command has yet to start */
-    muster_time due;   /* its start, and then its timeout */
-    /* A read's ids, by number up to `known`: printed by the current command, and by any that has
-     * succeeded. An error message may quote the id that it has not found. */
-    uint8_t *seen;
-    uint32_t known;
-    uint32_t stray; /* a printed id above `known`, or 0 */
-    char tail[32];  /* of the previous part of a long line */
-    struct service_exit_quote quote;
-};
 
 enum { PRINTED = 1, FOUND = 2 };
 
@@ -73,7 +49,7 @@ static bool is_owed(const struct native_run *run, const struct native_item_clien
            op->completed < operation_of(run, c->operation)->invoked;
 }
 
-static void reject(struct native_run *run, const struct muster_doc *command, const char *text)
+void items_reject(struct native_run *run, const struct muster_doc *command, const char *text)
 {
     if (!run->world->failed) /* no search is of use until the user has changed the command */
         run->world->verdict.cannot_start = true;
@@ -82,9 +58,8 @@ static void reject(struct native_run *run, const struct muster_doc *command, con
 
 /* ---- results ---- */
 
-/* Complete the operation. Takes over the reference to `value`. */
-static void report(struct native_node *n, struct native_item_client *c, const char *type,
-                   const char *key, json_t *value)
+void items_report(struct native_node *n, struct native_item_client *c, const char *type,
+                  const char *key, json_t *value)
 {
     json_t *object = json_pack("{sIssso?}", "id", (json_int_t)c->operation, "type", type, key,
                                value);
@@ -98,15 +73,15 @@ static void report(struct native_node *n, struct native_item_client *c, const ch
 }
 
 /* A write that has failed may still take effect. */
-static void report_error(struct native_node *n, struct native_item_client *c, const char *problem)
+void items_report_error(struct native_node *n, struct native_item_client *c, const char *problem)
 {
     char *text = muster_tool_format(&n->run->memory, "`%s` %s%s",
-                                    c->step == WRITE || c->step == WRITE_PROBE ? "write" : "read",
+                                    c->step <= WRITE_PROBE ? "write" : "read",
                                     problem, c->quote.text);
     muster_inert_comment(text); /* JSON needs valid UTF-8 */
     if (c->step == WRITE)
         n->run->write_error = text;
-    report(n, c, "info", "error", json_string(text));
+    items_report(n, c, "info", "error", json_string(text));
 }
 
 static void report_items(struct native_node *n, struct native_item_client *c)
@@ -122,17 +97,19 @@ static void report_items(struct native_node *n, struct native_item_client *c)
     }
     if (c->stray > muster_history_of(run->world)->count)
         json_array_append_new(list, json_sprintf(MUSTER_ITEM_FORMAT, c->stray));
+    if (missing > 0 && c->evidence)
+        native_clue(n, MUSTER_CLUE_ITEM, c->evidence);
     if (missing > run->items.missing) {
         run->items.missing = missing;
         run->items.acknowledged = owed;
     }
-    report(n, c, "ok", "value", list);
+    items_report(n, c, "ok", "value", list);
 }
 
 /* ---- steps ---- */
 
-static void schedule(struct native_node *n, struct native_item_client *c, enum step step,
-                     muster_dur delay)
+void items_schedule(struct native_node *n, struct native_item_client *c, enum item_step step,
+                    muster_dur delay)
 {
     c->step = step;
     c->due = native_now() + delay;
@@ -143,8 +120,9 @@ static void begin_read(struct native_node *n, struct native_item_client *c, must
 {
     const bool reads_one = service_mentions_variable(n->run->scenario->workload->read, "ID");
     c->item = NEVER_WRITTEN;
+    c->evidence = NULL;
     memset(c->seen, 0, (size_t)c->known + 1); /* an earlier attempt's items may be gone by now */
-    schedule(n, c, reads_one ? READ_UNWRITTEN : READ_ALL, delay);
+    items_schedule(n, c, reads_one ? READ_UNWRITTEN : READ_ALL, delay);
 }
 
 /* Each attempt costs real time, so pauses grow with the time already spent. */
@@ -163,6 +141,17 @@ static void finish_read(struct native_node *n, struct native_item_client *c)
         report_items(n, c);
 }
 
+/* Keep what the read has printed instead of an item. */
+static void note_absence(struct native_node *n, struct native_item_client *c, const char *outcome)
+{
+    struct muster_memory *m = &n->run->memory;
+    if (!c->evidence)
+        c->evidence = muster_tool_format(
+            m, "`read`%s %s%s",
+            c->step == READ_ONE ? muster_tool_format(m, " of " MUSTER_ITEM_FORMAT, c->item) : "",
+            outcome, c->quote.text[0] ? c->quote.text : " and printed nothing");
+}
+
 static void read_next(struct native_node *n, struct native_item_client *c)
 {
     c->retries = 0;
@@ -171,7 +160,7 @@ static void read_next(struct native_node *n, struct native_item_client *c)
         c->item++;
     while (c->item <= c->known && !is_owed(n->run, c, c->item));
     if (c->item <= c->known)
-        schedule(n, c, READ_ONE, 0);
+        items_schedule(n, c, READ_ONE, 0);
     else
         finish_read(n, c);
 }
@@ -180,14 +169,15 @@ static void on_failed_read(struct native_node *n, struct native_item_client *c, 
 {
     const struct muster_world *w = n->run->world;
     if (muster_world_calm_since(w) > operation_of(n->run, c->operation)->began) {
-        report_error(n, c, problem); /* the workload repeats it after the fault */
+        items_report_error(n, c, problem); /* the workload repeats it after the fault */
     } else if (c->has_lost || c->is_server_up) {
         c->has_lost = true;
+        note_absence(n, c, problem);
         read_next(n, c);
     } else if (c->retries < RETRIES) {
-        schedule(n, c, READ_ONE, FIRST_RETRY << c->retries++);
+        items_schedule(n, c, READ_ONE, FIRST_RETRY << c->retries++);
     } else {
-        schedule(n, c, WRITE_PROBE, 0);
+        items_schedule(n, c, WRITE_PROBE, 0);
     }
 }
 
@@ -195,33 +185,45 @@ static void on_success(struct native_node *n, struct native_item_client *c)
 {
     switch (c->step) {
     case WRITE:
-        report(n, c, "ok", "value", NULL);
+        items_report(n, c, "ok", "value", NULL);
         break;
     case READ_ALL:
+        note_absence(n, c, "succeeded");
         finish_read(n, c);
         break;
     case READ_UNWRITTEN:
         if (c->seen[NEVER_WRITTEN])
-            reject(n->run, n->run->scenario->workload->read,
-                   "`read` prints an id that was never written, so it cannot show a loss; make it "
-                   "fail for a missing item, as `curl -f` does, or print only what is stored");
+            items_reject(n->run, n->run->scenario->workload->read,
+                         "`read` prints an id that was never written, so it cannot show a loss; "
+                         "make it fail for a missing item, as `curl -f` does, or print only what "
+                         "is stored");
         read_next(n, c);
         break;
     case READ_ONE:
+        if (!c->seen[c->item])
+            note_absence(n, c, "succeeded");
         read_next(n, c);
         break;
     case WRITE_PROBE:
         c->is_server_up = true;
-        schedule(n, c, READ_ONE, 0);
+        items_schedule(n, c, READ_ONE, 0);
         break;
+    case READ_KEY:
+    case READ_PROBE:
+        assert(!"the kv model has its own steps");
     }
 }
 
 static void on_exit_status(struct native_node *n, struct native_item_client *c, int status)
 {
     char how[CHILD_END_ROOM];
+    const char *problem = status == 0 ? NULL : native_command_end(c->program, status, how);
     c->program = 0;
     c->stray = status == 0 ? c->stray : 0;
+    if (c->step != WRITE && operation_of(n->run, c->operation)->key) {
+        key_values_step_ended(n, c, problem);
+        return;
+    }
     for (uint32_t i = 0; c->step != WRITE && i <= c->known; i++)
         c->seen[i] = status == 0 && c->seen[i] != 0 ? FOUND : c->seen[i] & FOUND;
     if (status == 0)
@@ -229,28 +231,38 @@ static void on_exit_status(struct native_node *n, struct native_item_client *c, 
     else if (c->step == READ_UNWRITTEN && status != SERVICE_NOT_EXECUTED)
         read_next(n, c);
     else if (c->step == READ_ONE)
-        on_failed_read(n, c, child_end(status, how));
+        on_failed_read(n, c, problem);
     else
-        report_error(n, c, child_end(status, how));
+        items_report_error(n, c, problem);
 }
 
 static void start_command(struct native_node *n, struct native_item_client *c)
 {
     const struct muster_workload *load = n->run->scenario->workload;
-    const bool writes = c->step == WRITE || c->step == WRITE_PROBE;
-    const char *const words[] = {"sh", "-c", (writes ? load->write : load->read)->text, NULL};
+    const bool writes = c->step <= WRITE_PROBE;
+    const struct muster_doc *command = writes ? load->write : load->read;
+    const char *const words[] = {"sh", "-c", command->text, NULL};
+    const char *key = operation_of(n->run, c->operation)->key; /* as JSON */
     struct muster_memory m = {0};
     struct muster_doc *overrides = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     const char *id = muster_tool_format(&m, MUSTER_ITEM_FORMAT, writes ? c->operation : c->item);
-    if (c->step != READ_ALL)
-        muster_doc_append(env, "ID", muster_doc_scalar(id, true, &m), &m);
+    if (writes || (!key && c->step != READ_ALL))
+        muster_doc_append_text(env, "ID", id, &m);
+    if (key) {
+        c->stray = c->ids = 0;
+        muster_doc_append_text(env, "KEY",
+                               c->step == WRITE || c->step == READ_KEY
+                                   ? muster_memory_copy(&m, key + 1, strlen(key) - 2)
+                                   : muster_tool_format(&m, "probe%u", c->operation), &m);
+    }
     muster_doc_append(overrides, "env", env, &m);
     c->quote = (struct service_exit_quote){0};
     c->tail[0] = 0;
     c->due = native_now() + load->timeout;
-    c->program = native_launch_as(
-        n, &(struct muster_service_command){.word = words, .file = n->config->run.file}, overrides);
+    const struct muster_service_command shell = {.word = words, .file = n->config->run.file};
+    c->program = muster_is_request(command) ? native_http_start(n, command, env)
+                                            : native_launch_as(n, &shell, overrides);
     muster_memory_free(&m);
 }
 
@@ -258,7 +270,7 @@ static bool has_written(const struct native_run *run)
 {
     const struct muster_op_history *h = muster_history_of(run->world);
     for (uint32_t i = 0; i < h->count; i++)
-        if (h->op[i].function == MUSTER_F_ADD && h->op[i].type == MUSTER_OP_OK)
+        if (h->op[i].function != MUSTER_F_READ && h->op[i].type == MUSTER_OP_OK)
             return true;
     return false;
 }
@@ -287,18 +299,22 @@ void native_items_begin(struct native_node *n, uint32_t operation)
         return; /* the node went down meanwhile */
     struct native_item_client *c = find_client(n, op->client);
     if (!c) {
-        report(n, &(struct native_item_client){.operation = operation}, "fail", "error",
-               json_string("not sent, because too many extra writes are open"));
+        items_report(n, &(struct native_item_client){.operation = operation}, "fail", "error",
+                     json_string("not sent, because too many extra writes are open"));
         return;
     }
     *c = (struct native_item_client){.operation = operation, .item = NEVER_WRITTEN};
-    if (op->function == MUSTER_F_ADD) {
-        schedule(n, c, WRITE, 0);
+    if (op->function != MUSTER_F_READ) {
+        items_schedule(n, c, WRITE, 0);
         return;
     }
-    if (run->write_error && run->scenario->entry_count == 0 && !has_written(run))
-        reject(run, load->write,
-               muster_tool_format(&run->memory, "no write succeeded: %s", run->write_error));
+    if (op->final && run->write_error && run->scenario->entry_count == 0 && !has_written(run))
+        items_reject(run, load->write,
+                     muster_tool_format(&run->memory, "no write succeeded: %s", run->write_error));
+    if (op->key) {
+        items_schedule(n, c, READ_KEY, 0);
+        return;
+    }
     c->known = operation;
     c->seen = muster_memory_take(&run->memory, (size_t)c->known + 1);
     begin_read(n, c, 0);
@@ -314,8 +330,8 @@ void native_items_tick(struct native_node *n)
     for (uint32_t i = 0; i < count_clients(n); i++) {
         struct native_item_client *c = &n->now.item_clients[i];
         if (c->operation && c->due <= native_now() && c->program) {
-            muster_supervisor_kill_program((int)n->index, c->program);
-            report_error(n, c, "took longer than `workload.timeout`");
+            native_command_kill(n, c->program);
+            items_report_error(n, c, "took longer than `workload.timeout`");
         } else if (c->operation && c->due <= native_now()) {
             start_command(n, c);
         }
@@ -335,6 +351,11 @@ static void find_ids(struct native_item_client *c, const char *text)
             strncasecmp(text + digits, MUSTER_ITEM_SUFFIX, strlen(MUSTER_ITEM_SUFFIX)) != 0)
             continue;
         const uint32_t number = (uint32_t)strtoul(text, NULL, 10);
+        if (c->step >= READ_KEY) {
+            c->ids += number != c->stray;
+            c->stray = number;
+            continue;
+        }
         if (c->step != READ_ALL && number != c->item && number <= c->known)
             continue; /* a client whose replies are out of step prints other items */
         if (number <= c->known)
@@ -348,28 +369,35 @@ static void on_line(struct native_item_client *c, const struct muster_supervisor
 {
     char seam[2 * sizeof c->tail];
     service_exit_quote_add(&c->quote, e->data, native_now());
-    if (e->output.stream != MUSTER_STREAM_STDOUT || c->step == WRITE || c->step == WRITE_PROBE)
+    if (e->output.stream != MUSTER_STREAM_STDOUT || c->step <= WRITE_PROBE)
         return;
     (void)snprintf(seam, sizeof seam, "%s%.*s", c->tail, (int)sizeof c->tail, e->data);
-    find_ids(c, seam);
+    if (c->tail[0])
+        find_ids(c, seam);
     find_ids(c, e->data);
     c->tail[0] = 0;
     if (e->size >= LINE_PART)
         memcpy(c->tail, e->data + e->size + 1 - sizeof c->tail, sizeof c->tail);
 }
 
-void native_items_see(struct native_run *run, const struct muster_supervisor_event *e)
+static struct native_item_client *client_of(const struct native_node *n, int program)
 {
-    if (e->kind != MUSTER_SV_PRINTED && e->kind != MUSTER_SV_EXITED)
-        return;
-    struct native_node *n = &run->node[e->node];
-    for (uint32_t i = 0; i < count_clients(n); i++) {
-        struct native_item_client *c = &n->now.item_clients[i];
-        if (c->operation && e->kind == MUSTER_SV_PRINTED && e->output.program == c->program)
-            on_line(c, e);
-        else if (c->operation && e->kind == MUSTER_SV_EXITED && e->process.id == c->program)
-            on_exit_status(n, c, e->process.status);
-    }
+    for (uint32_t i = 0; i < count_clients(n); i++)
+        if (n->now.item_clients[i].operation && n->now.item_clients[i].program == program)
+            return &n->now.item_clients[i];
+    return NULL;
+}
+
+void native_items_printed(struct native_node *n, const struct muster_supervisor_event *e)
+{
+    if (client_of(n, e->output.program))
+        on_line(client_of(n, e->output.program), e);
+}
+
+void native_items_ended(struct native_node *n, int program, int status)
+{
+    if (client_of(n, program))
+        on_exit_status(n, client_of(n, program), status);
 }
 
 /* ---- commands that go wrong without faults ---- */
@@ -415,5 +443,6 @@ void native_items_judge(struct native_run *run)
                        "this needs no other fault than `exec` entries such as %s",
                        run->scenario->timeline[x->late_command - 1].text);
     else
-        reject(run, run->scenario->workload->read, loss->missing < loss->acknowledged ? some : all);
+        items_reject(run, run->scenario->workload->read,
+                     loss->missing < loss->acknowledged ? some : all);
 }

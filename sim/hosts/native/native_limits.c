@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/fields.h"
+#include "sim/history/http_request.h"
 #include "sim/history/models.h"
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
@@ -86,9 +87,10 @@ static bool has_idle_program(const struct muster_scenario *s, struct muster_sele
 }
 
 static void check_command(const struct muster_scenario *s, const struct muster_entry *e,
-                          struct muster_diagnostics *d)
+                          bool is_load, struct muster_diagnostics *d)
 {
-    (void)muster_service_command_check(e->exec.words, d);
+    if (!muster_is_request(e->exec.words) || !is_load)
+        (void)muster_service_command_check(e->exec.words, d);
     service_check_references(s, e->exec.words, d);
     for (uint32_t i = 0; !e->exec.words && i < e->who.count; i++)
         if (!has_idle_program(s, e->who.at[i].selector))
@@ -113,13 +115,13 @@ void native_validate(const struct muster_scenario *s, struct muster_diagnostics 
         muster_refuse(d, muster_doc_get(s->root, "schedule")->mark,
                       "'schedule' cannot order the events of a real program; try other seeds");
     for (uint32_t i = 0; i < s->final_count; i++)
-        check_command(s, &s->finals[i], d);
+        check_command(s, &s->finals[i], false, d);
     for (uint32_t i = 0; s->workload && i < s->workload->command_count; i++)
-        check_command(s, &s->workload->commands[i].entry, d);
+        check_command(s, &s->workload->commands[i].entry, true, d);
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
         if (e->verb == MUSTER_DO_EXEC && !muster_is_extra_request(e))
-            check_command(s, e, d);
+            check_command(s, e, false, d);
         check_fault(s, muster_fault_of(e), e->mark, d);
         for (uint32_t g = 0; e->binding != MUSTER_ANY && g < s->group_count; g++)
             if (strcmp(s->bindings[e->binding], s->groups[g].name) == 0)

@@ -220,11 +220,12 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
 /* ---- ending ---- */
 
 /* On a shared machine they would outlive the node, or end before the others have noticed. */
-static void cancel_probes(struct native_node *n, bool of_machine)
+static void close_connections(struct native_node *n, bool of_machine)
 {
     for (struct native_node *x = n->machine; x < n->run->node + n->run->scenario->members; x++) {
         if (x == n || (of_machine && x->machine == n->machine)) {
-            native_ready_cancel(x);
+            native_http_close(&x->now.readiness.http);
+            native_http_cancel(x);
             native_probe_cancel(x);
         }
     }
@@ -234,7 +235,7 @@ void native_crash(struct native_node *n, enum muster_disk_crash how)
 {
     native_judge_incarnation(n);
     if (n->run->scenario->machine)
-        cancel_probes(n, how != MUSTER_DISK_CACHED);
+        close_connections(n, how != MUSTER_DISK_CACHED);
     muster_supervisor_kill((int)n->index, how != MUSTER_DISK_CACHED);
     if (n == n->machine)
         native_disk_crash(n, how);
@@ -468,6 +469,7 @@ void native_node_tick(struct native_node *n)
         native_ready_tick(n);
         native_exec_tick(n);
         native_items_tick(n);
+        native_http_tick(n);
     }
     if (n->now.phase == NATIVE_RUNNING)
         native_probe_tick(n);

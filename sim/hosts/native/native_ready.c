@@ -12,10 +12,7 @@
 #include "sim/world/world_inside.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
-
-#define STATUS_AT (sizeof "HTTP/1.1 " - 1)
 
 #define LISTENER_POLL (50 * MUSTER_MILLISECOND)
 #define LISTENER_WAIT (5 * MUSTER_SECOND) /* after which an exposed port may be unused */
@@ -31,19 +28,12 @@ static void pass(struct native_node *n)
     native_set_ready(n);
 }
 
-void native_ready_cancel(struct native_node *n)
-{
-    if (n->now.readiness.connection)
-        muster_supervisor_disconnect(n->now.readiness.connection, false);
-    n->now.readiness.connection = NULL;
-}
-
 /* End the probe in progress. problem: what it did instead of succeeding, or null. */
 static void conclude(struct native_node *n, const char *problem, const char *detail)
 {
     struct native_readiness *r = &n->now.readiness;
-    assert(r->connection || r->program);
-    native_ready_cancel(n);
+    assert(r->http.connection || r->program);
+    native_http_close(&r->http);
     if (r->program)
         muster_supervisor_kill_program((int)n->index, r->program);
     r->program = 0;
@@ -59,46 +49,13 @@ static void conclude(struct native_node *n, const char *problem, const char *det
 
 /* ---- ports and URLs ---- */
 
-static void *on_opened(void *cookie, struct muster_supervisor_connection *c, int peer)
-{
-    struct native_node *n = cookie;
-    char request[512];
-    (void)peer;
-    if (!n->config->ready.path) {
-        conclude(n, NULL, "");
-        return n;
-    }
-    (void)snprintf(request, sizeof request,
-                   "GET %s HTTP/1.1\r\nHost: %s:%u\r\nConnection: close\r\n\r\n",
-                   n->config->ready.path, n->config->ready.is_loopback ? "localhost" : n->name,
-                   port_of(n));
-    muster_supervisor_send(c, request, strlen(request));
-    return n;
-}
-
-static void on_received(void *cookie, const void *data, size_t size)
-{
-    struct native_readiness *r = &((struct native_node *)cookie)->now.readiness;
-    size_t used = strlen(r->answer);
-    for (const char *at = data, *end = at + size; at < end; at++) {
-        if (used < sizeof r->answer - 1)
-            r->answer[used++] = *at;
-        if (*at == '\n' && r->column == 0 && used > STATUS_AT && r->answer[STATUS_AT] == '1')
-            used = 0; /* an interim response, such as 103 Early Hints, has ended */
-        r->column = *at == '\n' ? 0 : r->column + (*at != '\r');
-    }
-    r->answer[used] = 0;
-}
-
 /* The status counts only when the server has closed or the time is up. Hanging up earlier would
  * give the server a broken pipe. */
 static void check_response(struct native_node *n)
 {
-    char *line = n->now.readiness.answer;
-    line[strcspn(line, "\r\n")] = 0;
-    const bool is_http = strlen(line) > STATUS_AT && strncmp(line, "HTTP/", strlen("HTTP/")) == 0;
-    const unsigned long status = is_http ? strtoul(line + STATUS_AT, NULL, 10) : 0;
-    conclude(n, status >= 200 && status < 400 ? NULL : "got the answer", line);
+    struct http_response *r = &n->now.readiness.http.response;
+    http_response_end(r);
+    conclude(n, r->status >= 200 && r->status < 400 ? NULL : "got the answer", r->status_line);
 }
 
 static bool listens_on_loopback(const struct native_node *n)
@@ -110,10 +67,15 @@ static bool listens_on_loopback(const struct native_node *n)
     return false;
 }
 
-static void on_closed(void *cookie, int error)
+static void on_change(struct native_http *x)
 {
-    struct native_node *n = cookie;
-    if (n->now.readiness.answer[0])
+    struct native_node *n = x->node;
+    const int error = x->error;
+    if (x->is_open && !x->request)
+        conclude(n, NULL, "");
+    else if (!x->is_closed)
+        return;
+    else if (x->response.status_line[0])
         check_response(n);
     else if (error == ECONNREFUSED && !n->config->ready.is_loopback && listens_on_loopback(n))
         conclude(n, "was refused", "the program listens only on localhost; make it listen on "
@@ -145,16 +107,16 @@ void native_ready_ended(struct native_node *n, int program, int status)
 
 static void start_probe(struct native_node *n)
 {
-    static const struct muster_supervisor_endpoint client = {on_opened, on_received, on_closed};
     struct native_readiness *r = &n->now.readiness;
-    const int to = n->config->ready.is_loopback ? MUSTER_SUPERVISOR_LOOPBACK : (int)n->index;
+    const bool is_loopback = n->config->ready.is_loopback;
     r->asked = native_now();
     r->next = r->asked + n->config->ready.every;
     r->answer[0] = 0;
     if (n->config->ready.command.word[0])
         r->program = native_launch(n, &n->config->ready.command);
     else
-        r->connection = muster_supervisor_connect((int)n->index, to, port_of(n), &client, n);
+        native_http_probe(&r->http, n, is_loopback ? "localhost" : n->name, port_of(n),
+                          n->config->ready.path, is_loopback, on_change);
 }
 
 static bool has_probe(const struct muster_service_config *c)
@@ -214,9 +176,9 @@ void native_ready_tick(struct native_node *n)
     const struct muster_service_config *c = n->config;
     const struct native_readiness *r = &n->now.readiness;
     const bool is_late = native_now() >= r->asked + c->ready.timeout;
-    if (is_late && r->connection && r->answer[0])
+    if (is_late && r->http.connection && r->http.response.status_line[0])
         check_response(n);
-    else if (is_late && (r->connection || r->program))
+    else if (is_late && (r->http.connection || r->program))
         conclude(n, "exceeded `ready.timeout`", r->answer);
     if (n->now.is_ready ? !native_owes_probe(n) : !has_probe(c))
         return;
@@ -225,7 +187,8 @@ void native_ready_tick(struct native_node *n)
         native_wake_at(n->run, final_probes_begin(n));
         return;
     }
-    if (!r->connection && !r->program && native_now() >= r->next)
+    if (!r->http.connection && !r->program && native_now() >= r->next)
         poll_node(n);
-    native_wake_at(n->run, r->connection || r->program ? r->asked + c->ready.timeout : r->next);
+    native_wake_at(n->run,
+                   r->http.connection || r->program ? r->asked + c->ready.timeout : r->next);
 }

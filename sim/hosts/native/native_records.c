@@ -166,7 +166,10 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     native_requests_see(run, e);
     native_clues_see(run, e);
     native_replies_see(run, e);
-    native_items_see(run, e);
+    if (e->kind == MUSTER_SV_PRINTED)
+        native_items_printed(&run->node[e->node], e);
+    if (e->kind == MUSTER_SV_EXITED)
+        native_items_ended(&run->node[e->node], e->process.id, e->process.status);
     if (e->kind == MUSTER_SV_PRINTED)
         native_printed(run, e->node, e->output.program, e->output.stream, e->data, e->size);
     else if (e->kind == MUSTER_SV_UNFINISHED &&

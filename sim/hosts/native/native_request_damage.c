@@ -64,6 +64,11 @@ static const struct request_survey *result_of(const struct muster_question *q)
 
 /* ---- messages ---- */
 
+static bool reads(const struct request_sample *s)
+{
+    return strcmp(s->function, "read") == 0;
+}
+
 static const char *name_of(struct native_run *run, const struct request_survey *survey, uint32_t i)
 {
     const size_t size = REQUEST_NAME_SIZE + 32;
@@ -71,7 +76,7 @@ static const char *name_of(struct native_run *run, const struct request_survey *
     if (i < REQUEST_COMMANDS)
         (void)snprintf(name, size, "workload command %u", i + 1);
     else if (run->scenario->workload->write)
-        (void)snprintf(name, size, "`write`");
+        (void)snprintf(name, size, reads(&survey->sample[i]) ? "`read`" : "`write`");
     else
         (void)snprintf(name, size, "the '%s' operation", survey->sample[i].function);
     return name;
@@ -103,7 +108,7 @@ static void report_outage(struct native_run *run, const struct request_survey *s
     const bool is_one_node = s->node != MUSTER_ANY && i >= REQUEST_COMMANDS;
     char claim[128 + MUSTER_NODE_NAME_MAX];
     (void)snprintf(claim, sizeof claim, "%s%s%s",
-                   i >= REQUEST_COMMANDS && run->scenario->workload->write
+                   i >= REQUEST_COMMANDS && run->scenario->workload->write && !reads(s)
                        ? "reads work, but no write succeeds"
                    : i >= REQUEST_COMMANDS
                        ? "an operation that succeeds without faults no longer does"

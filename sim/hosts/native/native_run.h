@@ -9,6 +9,7 @@
 #include "sim/hosts/command/command_verdicts.h"
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/command/leader_tracker.h"
+#include "sim/hosts/native/native_http.h"
 #include "sim/redis/server/resp.h"
 #include "sim/shared_machines.h"
 #include "sim/supervisor/supervisor.h"
@@ -52,19 +53,16 @@ struct native_trap {
 
 /* The polling of `ready.port`, `ready.url` or `ready.command`. */
 struct native_readiness {
-    struct muster_supervisor_connection *connection; /* of the probe in progress, or null */
-    int program;                                     /* likewise, or 0 */
+    struct native_http http; /* the probe in progress has a connection, … */
+    int program;             /* … or this is not 0 */
     muster_time asked, next;
-    size_t column;    /* bytes in the current line of the response, without CR */
-    char answer[120]; /* the start of the HTTP response, or the command's last line */
+    char answer[120];  /* the command's last line */
     char problem[192]; /* "; " and why the last probe failed; empty: none has */
 };
 
 /* A connection that asks for `leads.url`. */
 struct native_probe {
-    struct muster_supervisor_connection *connection; /* null: none is open */
-    char answer[sizeof "HTTP/1.1 200 "];
-    size_t used;
+    struct native_http http;
     muster_time asked, next;
 };
 
@@ -90,6 +88,7 @@ struct native_incarnation {
     } stall; /* of one thread */
     struct native_command hook; /* of `post_start`; it has no entry */
     struct native_item_client *item_clients; /* one for each of `concurrency`; may be null */
+    struct native_request *requests;         /* see native_http.h */
     struct native_daemon *daemon;            /* may be null */
     struct dead_threads *dead_threads;       /* may be null */
     uint32_t lost_server; /* 1 + the node to which a connection has last failed; 0: none */
@@ -170,6 +169,7 @@ struct native_run {
     struct leader_tracker leaders;
     uint64_t trigger; /* the number of the record that has fired `entry`, or 0 */
     bool saw_fault, saw_request;
+    int requests_started; /* see native_http.h */
     const char *write_error; /* the latest of `workload.write`, or null */
     struct native_loss {
         uint32_t acknowledged, missing; /* in the `workload.read` that lacked the most ids */
@@ -306,8 +306,9 @@ void native_exec_interrupt(struct native_node *n);
 
 void native_items_begin(struct native_node *n, uint32_t operation);
 void native_items_tick(struct native_node *n);
-/* Takes output and exits, and ignores those of other programs. */
-void native_items_see(struct native_run *run, const struct muster_supervisor_event *e);
+/* Both ignore other programs. */
+void native_items_printed(struct native_node *n, const struct muster_supervisor_event *e);
+void native_items_ended(struct native_node *n, int program, int status);
 /* Fail the run if reads or writes go wrong even without faults. The supervisor must be closed. */
 void native_items_judge(struct native_run *run);
 
@@ -362,7 +363,6 @@ bool native_owes_probe(const struct native_node *n);
 /* Returns whether the program is the probe, whose output is not recorded. */
 bool native_ready_printed(struct native_node *n, int program, const char *line);
 void native_ready_ended(struct native_node *n, int program, int status);
-void native_ready_cancel(struct native_node *n); /* close the connection of its probe */
 
 /* ---- native_probe.c ---- */
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* TCP servers and clients in the caller's process. They use the same sockets as programs. */
+#include "sim/supervisor/clients.h"
 #include "sim/supervisor/listeners.h"
 #include "sim/supervisor/net/socket_state.h"
 
@@ -8,6 +9,7 @@ struct muster_supervisor_connection {
     const struct muster_supervisor_endpoint *callbacks;
     void *cookie;
     bool has_changed, has_opened, has_closed;
+    bool is_client; /* see clients.h */
     TAILQ_ENTRY(muster_supervisor_connection) in_changed;
 };
 
@@ -118,14 +120,19 @@ void muster_supervisor_unlisten(int node, uint16_t port)
             muster_supervisor_disconnect(s->endpoint, false);
 }
 
-struct muster_supervisor_connection *muster_supervisor_connect(
-    int from, int to, uint16_t port, const struct muster_supervisor_endpoint *e, void *cookie)
+bool sv_endpoint_is_silent(const struct muster_supervisor_connection *c)
+{
+    return c && !c->is_client;
+}
+
+static struct muster_supervisor_connection *connect_to(int from, struct sv_address to,
+                                                       const struct muster_supervisor_endpoint *e,
+                                                       void *cookie, bool is_client)
 {
     struct sv_socket *s = sv_socket_new(sv_machine(from), &sv_tcp, AF_INET, SOCK_STREAM);
     struct muster_supervisor_connection *c = wrap(s, e, cookie);
-    const uint32_t host =
-        to == MUSTER_SUPERVISOR_LOOPBACK ? INADDR_LOOPBACK : sv_host_of(sv.nodes[to]);
-    const long result = sv_tcp_connect(s, (struct sv_address){host, port});
+    c->is_client = is_client;
+    const long result = sv_tcp_connect(s, to);
     if (result != -EINPROGRESS) {
         s->error = (int)-result;
         s->input_ended = true;
@@ -133,9 +140,26 @@ struct muster_supervisor_connection *muster_supervisor_connect(
     return c;
 }
 
+struct muster_supervisor_connection *muster_supervisor_connect(
+    int from, int to, uint16_t port, const struct muster_supervisor_endpoint *e, void *cookie)
+{
+    const uint32_t host =
+        to == MUSTER_SUPERVISOR_LOOPBACK ? INADDR_LOOPBACK : sv_host_of(sv.nodes[to]);
+    return connect_to(from, (struct sv_address){host, port}, e, cookie, false);
+}
+
+struct muster_supervisor_connection *muster_supervisor_connect_client(
+    int from, uint32_t host, uint16_t port, const struct muster_supervisor_endpoint *e,
+    void *cookie)
+{
+    sv_boot(sv_machine(from));
+    return connect_to(from, (struct sv_address){host, port}, e, cookie, true);
+}
+
 void muster_supervisor_send(struct muster_supervisor_connection *c, const void *data, size_t size)
 {
-    if (c->socket->state == CONNECTED)
+    if (c->socket->state == CONNECTED &&
+        !(c->is_client && sv_proxy_takes_output(c->socket, data, size)))
         sv_tcp_write(c->socket, data, size);
 }
 

@@ -2,8 +2,14 @@
 /* The DNS server: a machine without processes that serves UDP and, for long answers, TCP. */
 #include "sim/supervisor/net/host_names.h"
 
+#include "sim/supervisor/clients.h"
+
+#include <arpa/inet.h>
 #include <arpa/nameser.h>
 #include <assert.h>
+#include <resolv.h>
+
+#define RESOLVER_PATIENCE (10 * SECOND) /* two attempts, as in glibc */
 
 /* Returns null if there is to be no reply. Otherwise it leaves at *due. */
 static const struct sv_dns_reply *serve(struct sv_node *client, const void *query, size_t size,
@@ -51,6 +57,40 @@ void sv_dns_on_datagram(const struct sv_packet *p, const char *data)
                                        .size = reply->size,
                                        .ttl = DEFAULT_TTL},
                     reply->data, due);
+}
+
+/* Without a DNS server, /etc/hosts has the same names. */
+struct muster_supervisor_addresses muster_supervisor_resolve(int node, const char *name)
+{
+    struct muster_supervisor_addresses all = {1, {INADDR_LOOPBACK}, sv_now()};
+    uint8_t query[NS_HFIXEDSZ + NS_MAXCDNAME + NS_QFIXEDSZ] = {[5] = 1}; /* one question */
+    struct in_addr literal;
+    ns_msg message;
+    ns_rr answer;
+    if (inet_pton(AF_INET, name, &literal) == 1)
+        all.host[0] = ntohl(literal.s_addr);
+    if (all.host[0] != INADDR_LOOPBACK || strcmp(name, "127.0.0.1") == 0 ||
+        strcasecmp(name, "localhost") == 0)
+        return all;
+    all.count = 0;
+    const int size = dn_comp(name, query + NS_HFIXEDSZ, NS_MAXCDNAME, NULL, NULL);
+    if (size < 0)
+        return all;
+    ns_put16(ns_t_a, query + NS_HFIXEDSZ + size);
+    ns_put16(ns_c_in, query + NS_HFIXEDSZ + size + NS_INT16SZ);
+    const size_t length = NS_HFIXEDSZ + (size_t)size + NS_QFIXEDSZ;
+    const struct sv_dns_reply *reply =
+        sv.dns && strcasecmp(name, sv_machine(node)->name) != 0
+            ? serve(sv_machine(node), query, length, DNS_TCP_BYTES, &all.due)
+            : sv_dns_answer(query, length, DNS_TCP_BYTES, (struct muster_supervisor_dns_fault){0},
+                            0);
+    if (!reply || all.due > sv_now() + RESOLVER_PATIENCE)
+        all.due = sv_now() + RESOLVER_PATIENCE;
+    else if (ns_initparse(reply->data, (int)reply->size, &message) == 0)
+        while (all.count < COUNT(all.host) &&
+               ns_parserr(&message, ns_s_an, (int)all.count, &answer) == 0)
+            all.host[all.count++] = (uint32_t)ns_get32(ns_rr_rdata(answer));
+    return all;
 }
 
 /* ---- TCP: each message follows its 16-bit length ---- */

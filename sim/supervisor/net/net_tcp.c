@@ -395,7 +395,7 @@ long sv_tcp_connect(struct sv_socket *s, struct sv_address to)
         return result;
     s->state = CONNECTING;
     s->tcp.is_client = s->tcp.is_connect_pending = true;
-    begin(s, &route, ++sv.connections | (s->endpoint ? BUILTIN_CLIENT : 0));
+    begin(s, &route, ++sv.connections | (sv_endpoint_is_silent(s->endpoint) ? BUILTIN_CLIENT : 0));
     return -EINPROGRESS;
 }
 

@@ -311,6 +311,8 @@ void sv_proxy_after_input(struct sv_socket *s);
 /* ---- net_events.c: `data` may be null ---- */
 
 #define BUILTIN_CLIENT (UINT64_C(1) << 63) /* in a connection's number: it has no events */
+bool sv_endpoint_is_silent(const struct muster_supervisor_connection *c); /* so; accepts null */
+void sv_boot(struct sv_node *n); /* run_control.c: power it on, if it is off */
 /* A datagram was sent or received, or any packet was lost. */
 void sv_notify_packet(const struct sv_packet *p, enum muster_supervisor_event_kind kind,
                       const void *data);

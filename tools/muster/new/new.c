@@ -19,10 +19,12 @@
 #include <unistd.h>
 
 #define RECORDINGS_MAX 4096
+#define CLUSTER_MAX    100 /* each node also has a client */
 
 struct request {
     const char *path, *example, *compose, *daemon;
     struct muster_new_client client;
+    struct muster_new_cluster cluster;
     char *const *command; /* after "--"; null: none */
     const char *recordings[RECORDINGS_MAX + 1];
     struct muster_incident_limit since, until;
@@ -250,11 +252,19 @@ static const char *check_read(void *r, const char *value)
 
 static const struct muster_option options[] = {
     {"--write", "COMMAND",
-     "test durability: this shell command stores $ID, at the host 'app' or a Compose service",
+     "store $ID with this shell command, or a request such as 'POST http://app:80/items id=$ID'; "
+     "the server is 'app' or a Compose service",
      MUSTER_OPTION_INTO(TEXT, request, client.write), .parse = check_write},
     {"--read", "COMMAND",
-     "read with this shell command, which prints all stored ids, or looks up and prints $ID",
+     "read with this command or request, which prints all stored ids, or looks up and prints $ID; "
+     "if both use $KEY, it prints that key's id, and linearizability is checked",
      MUSTER_OPTION_INTO(TEXT, request, client.read), .parse = check_read},
+    {"--nodes", "N",
+     "run PROGRAM as a cluster, whose nodes get $(MUSTER_NODE) and $(MUSTER_PEERS) in its "
+     "arguments, each with a client at localhost",
+     MUSTER_OPTION_INTO(NUMBER, request, cluster.nodes), .least = 2, .most = CLUSTER_MAX},
+    {"--init", "COMMAND", "form that cluster with this shell command, on its first node",
+     MUSTER_OPTION_INTO(TEXT, request, cluster.init)},
     {"--example", "NAME",
      "write an example, such as 'tutorial', into the directory PATH [examples]",
      MUSTER_OPTION_INTO(TEXT, request, example), .parse = check_example},
@@ -313,6 +323,10 @@ static int check_request(const struct muster_options *o, const struct request *r
         return muster_options_usage(o, "'--compose' takes neither a program nor '--recording'");
     if (r->daemon && (r->example || r->compose || r->recordings[0]))
         return muster_options_usage(o, "'--daemon' takes a program after '--', but no other input");
+    if (r->cluster.nodes && (!r->command || r->daemon))
+        return muster_options_usage(o, "'--nodes' needs a program after '--', and no '--daemon'");
+    if (r->cluster.init && !r->cluster.nodes)
+        return muster_options_usage(o, "'--init' needs '--nodes'");
     if (!r->client.write != !r->client.read)
         return muster_options_usage(o, "'--write' and '--read' go together");
     if (r->client.write && !r->command && !r->compose && !r->daemon)
@@ -343,7 +357,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (r.daemon)
         text = muster_new_deployment(r.path, r.daemon, r.command, r.client, registry);
     else if (r.command)
-        text = muster_new_program(r.path, r.command, r.client, registry);
+        text = muster_new_program(r.path, r.command, r.client, r.cluster, registry);
     if (r.daemon && !text)
         return MUSTER_EXIT_INVALID;
     int code = r.compose ? muster_new_compose(r.compose, r.path, r.client, &text) : 0;

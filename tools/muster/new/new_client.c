@@ -7,6 +7,25 @@
 #include <ctype.h>
 #include <string.h>
 
+const struct muster_doc *muster_new_request(const char *command, struct muster_memory *m)
+{
+    const size_t method = strspn(command, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    const char *url = command + method + strspn(command + method, " ");
+    const size_t size = strcspn(url, " ");
+    const char *body = url + size + strspn(url + size, " ");
+    if (method == 0 || url == command + method || strncmp(url, "http", strlen("http")) != 0)
+        return NULL;
+    struct muster_doc *request = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    const char *name = muster_memory_copy(m, command, method);
+    if (strcmp(name, body[0] ? "POST" : "GET") != 0)
+        muster_doc_append(request, "method", muster_doc_scalar(name, false, m), m);
+    muster_doc_append(request, "url", muster_doc_scalar(muster_memory_copy(m, url, size), true, m),
+                      m);
+    if (body[0])
+        muster_doc_append(request, "body", muster_doc_scalar(body, true, m), m);
+    return request;
+}
+
 const char *muster_new_find_localhost(struct muster_new_client client)
 {
     static const char *const names[] = {"localhost", "127.0.0.1", NULL};

@@ -17,6 +17,8 @@
 #define WORKER_SECONDS 60U
 #define SERVER_SECONDS 10 /* after its start-up, of which … */
 #define FAULT_SECONDS  7  /* … these have faults */
+#define CLUSTER_SECONDS       15 /* likewise; an election takes a few */
+#define CLUSTER_FAULT_SECONDS 11
 
 static const char head[] = "# %s\n"
                            "#\n"
@@ -88,14 +90,27 @@ void muster_new_directory_key(FILE *out, const char *path)
     muster_memory_free(&m);
 }
 
+static void write_command(FILE *out, const char *key, const char *command)
+{
+    struct muster_memory m = {0};
+    const struct muster_doc *request = muster_new_request(command, &m);
+    if (request)
+        muster_new_write_key(out, "  ", key, request);
+    else
+        write_text(out, "  ", key, command);
+    muster_memory_free(&m);
+}
+
 void muster_new_durability_sections(FILE *out, struct muster_new_client client, const char *node,
                                     const char *keys, const struct muster_doc *loads,
                                     const struct muster_doc *checks)
 {
-    fputs("workload:  # after the faults, `read` must print each $ID that `write` has stored\n",
-          out);
-    write_text(out, "  ", "write", client.write);
-    write_text(out, "  ", "read", client.read);
+    fprintf(out, "workload:  # %s\n",
+            strstr(client.read, "$KEY") && strstr(client.write, "$KEY")
+                ? "`read` must print the $ID that was last stored under $KEY"
+                : "after the faults, `read` must print each $ID that `write` has stored");
+    write_command(out, "write", client.write);
+    write_command(out, "read", client.read);
     fprintf(out, "  clients: [%s]\n%s", node, keys);
     if (loads && loads->first)
         muster_new_write_key(out, "  ", "commands", loads);
@@ -184,18 +199,30 @@ static void write_worker_tests(FILE *out, struct program_draft *d)
     fprintf(out, worker_faults, draft_database_list(d));
 }
 
+/* A request does not read the client's /etc/hosts, which sends a command to localhost. */
+static const char *localize(struct program_draft *d, const char *command)
+{
+    const char *host = strstr(command, "://app");
+    if (!d->has_local_client || !host || !strchr(":/ ", host[strlen("://app")]) ||
+        !muster_new_request(command, &d->memory))
+        return command;
+    return TEXT(d, "%.*s://localhost%s", (int)(host - command), command, host + strlen("://app"));
+}
+
 /* The load of a server that is only known by its port. */
 static const struct muster_doc *default_request(struct program_draft *d)
 {
     struct muster_memory *m = &d->memory;
     struct muster_doc *item = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    struct muster_doc *words = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     const bool is_http = d->request != DRAFT_EMPTY_LINE;
-    muster_doc_append_text(run, NULL, is_http ? "curl" : "bash", m);
-    muster_doc_append_text(run, NULL,
-                           !is_http ? "-c" : d->request == DRAFT_HTTP_ANY ? "-sS" : "-fsS", m);
+    muster_doc_append_text(words, NULL, is_http ? "curl" : "bash", m);
+    muster_doc_append_text(words, NULL, is_http ? "-sS" : "-c", m);
     muster_doc_append_text(
-        run, NULL, TEXT(d, is_http ? "app:%u/" : "echo >/dev/tcp/app/%u", d->listener.port), m);
+        words, NULL, TEXT(d, is_http ? "app:%u/" : "echo >/dev/tcp/app/%u", d->listener.port), m);
+    const char *request = localize(d, TEXT(d, "GET http://app:%u/", d->listener.port));
+    const struct muster_doc *run =
+        d->request == DRAFT_HTTP_SUCCESS ? muster_new_request(request, m) : words;
     muster_doc_append_text(item, "on", "client", m);
     muster_doc_append(item, "run", run, m);
     muster_doc_append_text(item, "concurrency", "1", m);
@@ -204,24 +231,54 @@ static const struct muster_doc *default_request(struct program_draft *d)
 }
 
 /* Whole seconds, with a margin for other seeds. */
+static unsigned seconds_after(muster_time time)
+{
+    return (unsigned)((time + time / 4) / MUSTER_SECOND) + 1;
+}
+
+/* When the load and the faults begin. A cluster must also be formed, and elect a leader. */
 static unsigned start_seconds(const struct program_draft *d)
 {
-    return (unsigned)((d->ready + d->ready / 4) / MUSTER_SECOND) + 1;
+    const unsigned formed = seconds_after(d->ready) + (d->cluster.init ? 1 : 0);
+    return (unsigned)muster_time_max(formed, seconds_after(d->first_write));
+}
+
+/* A client of a cluster shares its server's side of a partition, but outlives the server. */
+static void write_client_group(FILE *out, const struct program_draft *d)
+{
+    fputs("    client:\n      idle: true\n", out);
+    fputs(d->cluster.nodes > 1 ? "      machine: app  # one beside each server, at localhost\n"
+                               : "      after: [app]\n", out);
+    muster_new_directory_key(out, d->path);
+    if (d->has_local_client)
+        fputs("      network: app  # shares its localhost, so network faults do not apply\n"
+              "      files: {/etc/hosts: {text: \"127.0.0.1 localhost app\\n\"}}\n", out);
+}
+
+static void write_cluster_sections(FILE *out, struct program_draft *d)
+{
+    struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, &d->memory);
+    if (d->cluster.nodes >= 3)
+        fputs("tolerates: {app: minority}  # the others must go on without those\n", out);
+    if (!d->cluster.init)
+        return;
+    muster_doc_append_text(run, NULL, "sh", &d->memory);
+    muster_doc_append_text(run, NULL, "-ec", &d->memory);
+    muster_doc_append(run, NULL, muster_doc_scalar(d->cluster.init, true, &d->memory), &d->memory);
+    fprintf(out, "timeline:\n  - at: %us\n    exec: app1\n", seconds_after(d->ready));
+    muster_new_write_key(out, "    ", "run", run);
 }
 
 static void write_server_tests(FILE *out, struct program_draft *d)
 {
     const unsigned start = start_seconds(d);
-    if (d->listener.port) {
-        fputs("    client:\n      idle: true\n      after: [app]\n", out);
-        muster_new_directory_key(out, d->path);
-    }
-    if (d->listener.port && d->has_local_client)
-        fputs("      network: app  # shares its localhost, so network faults do not apply\n"
-              "      files: {/etc/hosts: {text: \"127.0.0.1 localhost app\\n\"}}\n", out);
+    const char *from = start > 1 ? TEXT(d, "  from: %us\n", start) : "";
+    if (d->listener.port)
+        write_client_group(out, d);
     if (d->client.write) {
-        muster_new_durability_sections(out, d->client, d->listener.port ? "client" : "app",
-                                       start > 1 ? TEXT(d, "  from: %us\n", start) : "", NULL,
+        const struct muster_new_client client = {localize(d, d->client.write),
+                                                 localize(d, d->client.read)};
+        muster_new_durability_sections(out, client, d->listener.port ? "client" : "app", from, NULL,
                                        NULL);
     } else {
         struct muster_doc *loads = find_scripts(load_scripts, d->command, "client", &d->memory);
@@ -231,9 +288,11 @@ static void write_server_tests(FILE *out, struct program_draft *d)
             out, loads, find_scripts(check_scripts, d->command, "client", &d->memory), "client");
     }
     fprintf(out, "fuzz: {nodes: [app%s], from: %us, until: %us%s}\n", draft_database_list(d), start,
-            start + FAULT_SECONDS, d->proxy == DRAFT_PROXIED ? ", proxied: [app]" : "");
+            start + (d->cluster.nodes > 1 ? CLUSTER_FAULT_SECONDS : FAULT_SECONDS),
+            d->proxy == DRAFT_PROXIED ? ", proxied: [app]" : "");
     if (d->proxy == DRAFT_PROXY_REJECTS_ALL)
         fputs("timeline: [{at: 0s, answer: app, error: 503}]\n", out);
+    write_cluster_sections(out, d);
 }
 
 static void write_groups(FILE *out, struct program_draft *d)
@@ -241,8 +300,13 @@ static void write_groups(FILE *out, struct program_draft *d)
     struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, &d->memory);
     for (char *const *word = d->command; *word; word++)
         muster_doc_append(run, NULL, muster_doc_scalar(*word, true, &d->memory), &d->memory);
+    if (d->cluster.nodes > 1)
+        fprintf(out, "      nodes: %u\n", d->cluster.nodes);
     muster_new_write_key(out, "      ", "run", run);
     muster_new_directory_key(out, d->path);
+    if (d->cluster.nodes > 1)
+        fputs("      # leads: {output: became leader, until: became follower}  # to aim at it\n",
+              out);
     if (d->shape == DRAFT_WORKER)
         fputs(worker_keys, out);
     if (d->listener.port)
@@ -264,7 +328,10 @@ char *draft_text(struct program_draft *d)
     FILE *out = open_memstream(&text, &size);
     if (!out)
         muster_memory_short();
-    if (d->shape == DRAFT_SERVER)
+    if (d->cluster.nodes > 1)
+        fprintf(out, head, "Runs a cluster and its clients in virtual time.", d->comments, "1",
+                start_seconds(d) + CLUSTER_SECONDS);
+    else if (d->shape == DRAFT_SERVER)
         fprintf(out, head, "Runs a server and a client in virtual time.", d->comments, "1",
                 start_seconds(d) + SERVER_SECONDS);
     else

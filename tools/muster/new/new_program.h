@@ -11,11 +11,16 @@
 
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
 
+struct muster_new_cluster {
+    uint32_t nodes;   /* 0 or 1: the program is no cluster */
+    const char *init; /* a shell command that forms it, on the first node; may be null */
+};
+
 /* The text to store at `path` for a null-terminated command, which is to run in the current
  * directory. This simulates the command a few times, and prints what it has learned on standard
  * error. The caller frees the text. */
 char *muster_new_program(const char *path, char *const *command, struct muster_new_client client,
-                         const struct muster_registry *registry);
+                         struct muster_new_cluster cluster, const struct muster_registry *registry);
 /* Write "key: value" as YAML, with each line after `indent`. */
 void muster_new_write_key(FILE *out, const char *indent, const char *key,
                           const struct muster_doc *value);

@@ -21,10 +21,12 @@ struct program_draft {
     const char *path;
     char *const *command;
     struct muster_new_client client;
+    struct muster_new_cluster cluster;
     struct muster_memory memory;
     enum draft_shape shape;
     struct muster_listener listener; /* port 0: none is known */
     muster_time ready;
+    muster_time first_write; /* that a cluster has acknowledged; 0: not known */
     enum draft_request request; /* of a client without `write` or a load script */
     bool has_local_client;      /* it shares the server's network */
     enum {

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #define COMMENT_WIDTH 96
+#define SLOW_ELECTION (20 * MUSTER_SECOND)
 
 struct survey {
     struct program_draft draft;
@@ -140,9 +141,10 @@ static void choose_shape(struct program_draft *d, const struct trial *t)
         d->listener.port =
             (uint16_t)(url ? strtol(url + strlen("app:"), NULL, 10) : find_port(d->command));
     }
-    d->shape = d->listener.port || d->client.write ? DRAFT_SERVER : DRAFT_WORKER;
-    d->has_local_client = d->listener.is_loopback || muster_new_find_localhost(d->client);
-    d->request = draft_find_program(d, "curl") ? DRAFT_HTTP_SUCCESS : DRAFT_EMPTY_LINE;
+    const bool is_cluster = d->cluster.nodes > 1;
+    d->shape = d->listener.port || d->client.write || is_cluster ? DRAFT_SERVER : DRAFT_WORKER;
+    d->has_local_client =
+        !is_cluster && (d->listener.is_loopback || muster_new_find_localhost(d->client));
 }
 
 /* ---- its client ---- */
@@ -173,9 +175,9 @@ static void fit_client(struct survey *x)
     if (!x->trial.failure[0] || !x->trial.ready)
         return;
     if (!d->client.write && d->request == DRAFT_HTTP_SUCCESS && status < 500) {
-        d->request = status > 0 ? DRAFT_HTTP_ANY : DRAFT_EMPTY_LINE;
+        d->request = status && draft_find_program(d, "curl") ? DRAFT_HTTP_ANY : DRAFT_EMPTY_LINE;
         settle(x);
-    } else if (d->client.write && !d->has_local_client) {
+    } else if (d->client.write && !d->has_local_client && d->cluster.nodes <= 1) {
         /* The command may default to localhost, or the server may trust only that. */
         const struct trial remote = x->trial;
         d->has_local_client = true;
@@ -185,6 +187,19 @@ static void fit_client(struct survey *x)
             x->trial = remote;
         }
     }
+}
+
+/* Faults begin once it takes writes. If it takes none, its first election may just be slow. */
+static void wait_for_cluster(struct survey *x)
+{
+    struct program_draft *d = &x->draft;
+    if (!d->client.write || x->trial.is_slow)
+        return;
+    if (!x->trial.has_written) {
+        d->first_write = SLOW_ELECTION;
+        try_draft(x, &x->trial);
+    }
+    d->first_write = x->trial.first_write;
 }
 
 /* An HTTP server can also get the errors of a proxy, unless `write` takes them for success. */
@@ -280,20 +295,23 @@ static void report(struct program_draft *d, const struct trial *t)
 }
 
 char *muster_new_program(const char *path, char *const *command, struct muster_new_client client,
-                         const struct muster_registry *registry)
+                         struct muster_new_cluster cluster, const struct muster_registry *registry)
 {
-    struct survey x = {{.path = path, .command = command, .client = client, .comments = ""},
-                       registry};
+    struct survey x = {{path, command, client, cluster, .comments = ""}, registry};
     struct program_draft *d = &x.draft;
     settle(&x);
     choose_shape(d, &x.trial);
     if (d->shape == DRAFT_SERVER && !x.trial.failure[0] && !x.trial.is_slow) {
         fit_client(&x);
-        move_client_to_server(&x);
+        if (cluster.nodes > 1)
+            wait_for_cluster(&x);
+        else
+            move_client_to_server(&x);
     }
     if (d->listener.port && x.trial.ready)
         d->ready = x.trial.ready;
-    try_proxy(&x);
+    if (cluster.nodes <= 1)
+        try_proxy(&x);
     report(d, &x.trial);
     d->restarts = draft_database_list(d)[0] || x.trial.uses_store;
     char *text = draft_text(d);

@@ -100,7 +100,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         see_payload(t, r, data);
     t->has_sent |= r->kind == MUSTER_EVENT_NET_SENT && s->workload && r->process < s->members &&
                    s->workload->is_client[r->process];
-    t->has_written |= r->kind == MUSTER_EVENT_OP_OK && strstr(data, "\"add\"");
+    t->has_written |= r->kind == MUSTER_EVENT_OP_OK && !strstr(data, "\"read\"");
+    t->first_write = t->first_write || !t->has_written ? t->first_write : r->time;
     t->has_leader |= r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED;
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED &&
         muster_machine_of(s, r->process) == OBSERVED)

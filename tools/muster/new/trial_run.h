@@ -27,7 +27,8 @@ struct trial {
         uint16_t port;              /* 0 for such a name */
     } missed[TRIAL_LIST_MAX];       /* what the node has failed to reach */
     uint32_t listeners, misses;
-    bool has_written;     /* a write of any node was acknowledged */
+    bool has_written;     /* a write of any node was acknowledged … */
+    muster_time first_write; /* … at this time */
     bool has_sent;        /* a node that runs `write` and `read` has used the network */
     bool uses_store;      /* it has connected to the simulated Redis */
     bool has_leader;      /* any node was elected */

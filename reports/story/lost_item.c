@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See lost_item.h. */
+#include "reports/story/lost_item.h"
+
+#include "reports/logs/log_lines.h"
+#include "reports/printable.h"
+#include "sim/history/workload.h"
+#include "sim/runner/external_tool.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define CONTEXT 70 /* bytes on each side of the id */
+
+static const char *find_id(const char *text, struct muster_memory *m)
+{
+    static const char before[] = "such as \"" MUSTER_ITEM_PREFIX;
+    const char *at = text ? strstr(text, before) : NULL;
+    if (!at)
+        return NULL;
+    at = strchr(at, '"') + 1;
+    return muster_memory_copy(m, at, strcspn(at, "\""));
+}
+
+static bool contains(const struct muster_record *r, const char *text)
+{
+    return r->data.size > 0 && memmem(r->data.at, r->data.size, text, strlen(text));
+}
+
+/* Their requests and errors would mention the id, too. */
+static size_t find_first_read(const struct muster_trace *t)
+{
+    const struct muster_kinds invocations = muster_kinds_of(MUSTER_EVENT_OP_INVOKE);
+    for (size_t i = 0; (i = muster_trace_find(t, &invocations, i)) != MUSTER_NO_RECORD; i++)
+        if (contains(muster_trace_at(t, i), "\"read\""))
+            return i;
+    return t->count;
+}
+
+static const char *excerpt(const struct muster_record *r, const char *id, struct muster_memory *m)
+{
+    const size_t at = (size_t)((const uint8_t *)memmem(r->data.at, r->data.size, id, strlen(id)) -
+                               r->data.at);
+    const size_t from = at > CONTEXT ? at - CONTEXT : 0;
+    const size_t end = (size_t)muster_time_min(at + strlen(id) + CONTEXT, r->data.size);
+    struct muster_text text = muster_text_in(muster_memory_take(m, end - from + 1), end - from + 1);
+    muster_printable_add(&text, (struct muster_bytes){r->data.at + from, end - from}, ' ');
+    return muster_tool_format(m, "%s%s%s", from > 0 ? "…" : "", text.at,
+                              end < r->data.size ? "…" : "");
+}
+
+const char *muster_lost_item_last_seen(const struct muster_trace *t, struct muster_memory *m)
+{
+    const char *id = muster_process_has_logs(t->process) ? find_id(t->text, m) : NULL;
+    struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED);
+    muster_kinds_add(&kinds, MUSTER_EVENT_NET_SENT);
+    for (size_t i = id ? find_first_read(t) : 0;
+         id && (i = muster_trace_find_back(t, &kinds, i)) != MUSTER_NO_RECORD;) {
+        const struct muster_record *r = muster_trace_at(t, i);
+        if (r->process >= t->members || !contains(r, id))
+            continue;
+        const uint64_t peer = r->net_sent.peer;
+        const char *how = r->kind != MUSTER_EVENT_NET_SENT
+                              ? "printed"
+                              : muster_tool_format(m, "sent to %s",
+                                                   peer < t->members ? t->names[peer] : "store");
+        return muster_tool_format(
+            m, "%s was last seen at %" PRIu64 ".%03" PRIu64 " s, when %s %s: %s", id,
+            r->time / MUSTER_SECOND, r->time / MUSTER_MILLISECOND % 1000, t->names[r->process], how,
+            excerpt(r, id, m));
+    }
+    return NULL;
+}

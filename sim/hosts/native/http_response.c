@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See http_response.h. */
+#include "sim/hosts/native/http_response.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define STATUS_AT (sizeof "HTTP/1.1 " - 1)
+
+enum { SWITCHING_PROTOCOLS = 101, NO_CONTENT = 204, NOT_MODIFIED = 304 };
+
+static enum http_stage after_status_line(struct http_response *r)
+{
+    const char *digits = r->line + STATUS_AT;
+    if (strncmp(r->line, "HTTP/", strlen("HTTP/")) != 0 || strlen(r->line) <= STATUS_AT ||
+        strspn(digits, "0123456789") != 3 || digits[0] == '0')
+        return RESPONSE_MALFORMED;
+    r->status = (unsigned)strtoul(digits, NULL, 10);
+    return RESPONSE_HEADERS;
+}
+
+/* Null unless the line is this header. */
+static const char *value_of(const char *line, const char *name)
+{
+    if (strncasecmp(line, name, strlen(name)) != 0)
+        return NULL;
+    return line + strlen(name) + strspn(line + strlen(name), " \t");
+}
+
+static enum http_stage after_header(struct http_response *r)
+{
+    const char *value;
+    if ((value = value_of(r->line, "Content-Length:"))) {
+        r->has_length = true;
+        r->left = strtoull(value, NULL, 10);
+        return isdigit((unsigned char)value[0]) ? RESPONSE_HEADERS : RESPONSE_MALFORMED;
+    }
+    if ((value = value_of(r->line, "Transfer-Encoding:")))
+        r->is_chunked = strcasestr(value, "chunked");
+    else if ((value = value_of(r->line, "Location:")))
+        (void)snprintf(r->location, sizeof r->location, "%s", value);
+    if (r->line[0])
+        return RESPONSE_HEADERS;
+    if (r->status < 200 && r->status != SWITCHING_PROTOCOLS) {
+        *r = (struct http_response){.is_of_head = r->is_of_head};
+        return RESPONSE_STATUS_LINE;
+    }
+    if (r->is_of_head || r->status == NO_CONTENT || r->status == NOT_MODIFIED)
+        return RESPONSE_COMPLETE;
+    if (r->is_chunked)
+        return RESPONSE_CHUNK_SIZE;
+    return r->has_length && r->left == 0 ? RESPONSE_COMPLETE : RESPONSE_BODY;
+}
+
+static enum http_stage after_line(struct http_response *r)
+{
+    if (r->stage == RESPONSE_STATUS_LINE)
+        return after_status_line(r);
+    if (r->stage == RESPONSE_HEADERS)
+        return after_header(r);
+    if (r->stage == RESPONSE_TRAILERS)
+        return r->line[0] ? RESPONSE_TRAILERS : RESPONSE_COMPLETE;
+    if (!r->line[0]) /* it ends the previous chunk */
+        return RESPONSE_CHUNK_SIZE;
+    r->left = strtoull(r->line, NULL, 16);
+    if (!isxdigit((unsigned char)r->line[0]))
+        return RESPONSE_MALFORMED;
+    return r->left > 0 ? RESPONSE_CHUNK : RESPONSE_TRAILERS;
+}
+
+static void read_byte(struct http_response *r, char c)
+{
+    if (c != '\r' && c != '\n' && r->used + 1 < sizeof r->line) {
+        if (r->stage == RESPONSE_STATUS_LINE && r->used + 1 < sizeof r->status_line)
+            r->status_line[r->used] = c;
+        r->line[r->used++] = c;
+    }
+    if (c != '\n')
+        return;
+    r->line[r->used] = 0;
+    r->stage = after_line(r);
+    r->used = 0;
+}
+
+void http_response_read(struct http_response *r, const char *data, size_t size,
+                        void (*on_body)(void *cookie, const char *data, size_t size), void *cookie)
+{
+    for (const char *end = data + size; data < end && r->stage < RESPONSE_COMPLETE;) {
+        if (r->stage != RESPONSE_BODY && r->stage != RESPONSE_CHUNK) {
+            read_byte(r, *data++);
+            continue;
+        }
+        const bool is_limited = r->stage == RESPONSE_CHUNK || r->has_length;
+        const size_t rest = (size_t)(end - data);
+        const size_t part = is_limited && r->left < rest ? (size_t)r->left : rest;
+        if (on_body)
+            on_body(cookie, data, part);
+        data += part;
+        if (is_limited && (r->left -= part) == 0)
+            r->stage = r->stage == RESPONSE_CHUNK ? RESPONSE_CHUNK_SIZE : RESPONSE_COMPLETE;
+    }
+}
+
+void http_response_end(struct http_response *r)
+{
+    if (r->stage == RESPONSE_STATUS_LINE && r->used > 0)
+        read_byte(r, '\n');
+    if (r->stage == RESPONSE_BODY && !r->has_length)
+        r->stage = RESPONSE_COMPLETE;
+}

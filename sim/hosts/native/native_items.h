@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The clients of `workload.write` and `workload.read`. native_items.c runs their commands and
+ * serves the set model, and native_key_values.c the kv model; they are one mechanism. */
+#ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_ITEMS_H
+#define MUSTER_SIM_HOSTS_NATIVE_NATIVE_ITEMS_H
+
+#include "sim/hosts/native/native_run.h"
+
+enum item_step {
+    WRITE,
+    WRITE_PROBE, /* stores the number of the read, which is no item */
+    READ_ALL,
+    READ_UNWRITTEN, /* a read that echoes its id could never fail */
+    READ_ONE,
+    READ_KEY,
+    READ_PROBE,
+};
+
+struct native_item_client {
+    uint32_t operation; /* its number in the history; 0: the client is idle */
+    enum item_step step;
+    uint32_t item; /* that a read asks for */
+    uint32_t retries;
+    bool is_server_up; /* WRITE_PROBE has succeeded */
+    bool has_lost;     /* an item is missing, so others need no retries */
+    int program;       /* 0: the command has yet to start */
+    muster_time due;   /* its start, and then its timeout */
+    /* A read's ids, by number up to `known`: printed by the current command, and by any that has
+     * succeeded. An error message may quote the id that it has not found. */
+    uint8_t *seen;
+    uint32_t known;
+    uint32_t stray; /* a printed id above `known`, which is 0 in the kv model; or 0 */
+    uint32_t ids;   /* of the kv model: how many different ones were printed */
+    char tail[32];  /* of the previous part of a long line */
+    struct service_exit_quote quote;
+    const char *evidence; /* what the read of the first missing item has printed, or null */
+};
+
+/* ---- native_items.c ---- */
+
+/* Run the command of a step after a delay. */
+void items_schedule(struct native_node *n, struct native_item_client *c, enum item_step step,
+                    muster_dur delay);
+/* Complete the operation. Takes over the reference to `value`, which may be null. */
+void items_report(struct native_node *n, struct native_item_client *c, const char *type,
+                  const char *key, struct json_t *value);
+/* Its outcome is unknown. problem: what its latest command did, such as "failed". */
+void items_report_error(struct native_node *n, struct native_item_client *c, const char *problem);
+/* Fail the run, because a command is wrong. */
+void items_reject(struct native_run *run, const struct muster_doc *command, const char *text);
+
+/* ---- native_key_values.c ---- */
+
+/* The command of a read's step has ended. problem: null if it has succeeded. */
+void key_values_step_ended(struct native_node *n, struct native_item_client *c,
+                           const char *problem);
+
+#endif

@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: Apache-2.0
+# An HTTP server on port 3000 with durable keys: PUT and GET /KEY. It prints each request.
+# Its arguments are KEY=VALUE, and each gives it a trait of some real server.
+use Socket;
+use IO::Handle;
+my %o = map { split /=/, $_, 2 } @ARGV;
+$SIG{PIPE} = 'IGNORE';
+$| = 1;
+if (!$o{forgets} && open my $in, '<', 'log') { /^(\S+) (\S+)\n/ and $value{$1} = $2 while <$in> }
+open my $log, '>>', 'log';
+print $log "\n";
+
+sub answer {
+    my ($method, $key, $body) = @_;
+    return 307, '' if $o{leader} && $o{leader} ne $ENV{MUSTER_NODE};
+    return 503, 'not formed' if $o{formed} && !-e 'formed';
+    if ($method ne 'GET') {
+        ($previous{$key}, $value{$key}) = ($value{$key}, $body);
+        print $log "$key $body\n";
+        $log->flush && $log->sync;
+        return 200, 'stored';
+    }
+    return 200, '' if $o{hides} && ++$reads % $o{hides} == 0;
+    return 200, $previous{$key} // '' if $o{stale} && ++$reads % $o{stale} == 0;
+    return 200, join ' ', sort values %value if $key eq '' || $o{lists};
+    return 404, 'no such key' if !$value{$key};
+    return 200, $o{encodes} ? unpack 'H*', $value{$key} : $value{$key};
+}
+
+socket my $listener, AF_INET, SOCK_STREAM, 0;
+setsockopt $listener, SOL_SOCKET, SO_REUSEADDR, 1;
+bind $listener, pack_sockaddr_in(3000, inet_aton($o{host} // '0.0.0.0')) or die "$!\n";
+listen $listener, 99;
+while (accept my $peer, $listener) {
+    my $head = do { local $/ = "\r\n\r\n"; <$peer> } // next;
+    my ($method, $key) = $head =~ m{^(\w+) /(\S*)} or next;
+    read $peer, my $body, $head =~ /^Content-Length: (\d+)/mi ? $1 : 0;
+    print $head =~ s/\r\n/|/gr, "$body\n";
+    my ($status, $text) = answer($method, $key, $body);
+    my $length = length $text;
+    print $peer "HTTP/1.1 $status X\r\nLocation: http://$o{leader}:3000/$key\r\n",
+        $o{chunks} ? ("Transfer-Encoding: chunked\r\n\r\n", map("1\r\n$_\r\n", split //, $text),
+                      "0\r\n\r\n")
+        : $o{cuts} ? ("Content-Length: 99\r\n\r\n", $text)
+        : ("Content-Length: $length\r\n\r\n", $text);
+    close $peer;
+}
