@@ -92,7 +92,8 @@ void workload_generate_transaction(struct muster_world *w, uint32_t client, bool
         const uint32_t key = final ? r->client[client].finals_done * FINAL_STEPS + i
                                    : r->commits / COMMITS_PER_KEY + offset;
         const bool appends = !final && muster_random_below(&random, 2) == 0;
-        r->finals = key / FINAL_STEPS < r->finals ? r->finals : key / FINAL_STEPS + 1;
+        if (key / FINAL_STEPS >= r->finals && !workload_follows_finals(w))
+            r->finals = key / FINAL_STEPS + 1;
         muster_text_add(&t, i == 0 ? "[" : "],");
         muster_text_add_number(&t, appends ? "[\"append\"," : "[\"r\",", key + 1);
         if (appends)

@@ -67,6 +67,8 @@ void workload_generate_transaction(struct muster_world *w, uint32_t client, bool
 void workload_generate_lua(struct muster_world *w, uint32_t client, bool final);
 /* A new generator for each decision of a client. */
 struct muster_random workload_random(struct muster_world *w, uint32_t client);
+/* Whether operations now only test recovery, so that no final read need see their effects. */
+bool workload_follows_finals(const struct muster_world *w);
 
 /* workload.c */
 bool workload_start(struct muster_world *w);

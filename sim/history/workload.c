@@ -76,6 +76,11 @@ static bool is_due(struct muster_world *w, uint32_t client)
            request_wait_is_due(w, REQUESTS_OF_HISTORY, w->recorder->client[client].node);
 }
 
+bool workload_follows_finals(const struct muster_world *w)
+{
+    return w->overtime->request_wait.is_active && !w->overtime->request_wait.precedes_finals;
+}
+
 void muster_workload_wake_due(struct muster_world *w)
 {
     for (uint32_t i = 0; i < w->recorder->clients && !w->recorder->client[i].process; i++)

@@ -33,6 +33,7 @@
 #define CHEAP_WAITS    20000
 #define CONTROL_TIME   (30 * 60 * MUSTER_SECOND)
 #define STORM_END_MIN  (30 * MUSTER_SECOND) /* a retry storm ends this soon after its load */
+#define STORM_SIGN_MIN (2 * MUSTER_SECOND)  /* of a load, to have enough requests */
 
 static const struct request_gap DOUBTFUL = {80, 1};
 
@@ -249,8 +250,15 @@ static void record_sample(const struct muster_world *w, uint32_t source, struct 
     const struct request_tally t = requests_tally(w, q);
     const char *error = tally_on(w, source, s->node, requests_last_fault_end(w), 0).error;
     s->rate = (struct request_rate){t.requests, t.answers};
-    s->has_stopped = t.answers == 0 || has_stopped(w, q, STOPPED_AFTER);
+    s->has_stopped = t.answers == 0 || has_stopped(w, q, STOPPED_AFTER) ||
+                     (t.answers < s->size && is_unsent(w, q));
     s->has_relapsed = tally_on(w, source, s->node, 0, 0).relapses > 0;
+    /* A client that cannot release a lock leaves only refusals to all the others. */
+    if (!is_command(source) && w->scenario->workload->model.kind == MUSTER_MODEL_MUTEX) {
+        s->has_relapsed =
+            requests_tally(w, (struct request_query){REQUESTS_OF_HISTORY}).relapses > 0;
+        s->has_stopped |= s->has_relapsed && t.successes == 0;
+    }
     (void)snprintf(s->error, sizeof s->error, "%s", error ? error : "");
 }
 
@@ -332,13 +340,13 @@ static bool may_be_storm(const struct muster_world *w, uint32_t source)
 {
     const struct muster_scenario *s = w->scenario;
     const muster_time calm = requests_last_fault_end(w), until = s->workload->until;
-    if (until < calm + 2 * MUSTER_SECOND || !is_system_restored(w))
+    if (until <= calm || !is_system_restored(w))
         return false;
     struct request_query q = query_of(w, source, MUSTER_ANY, calm, 0);
     const muster_dur usual = muster_stretch_undo(s->workload->stretch, s->duration);
     if (requests_tally(w, q).last_failed > s->duration + muster_time_max(usual, STORM_END_MIN))
         return false;
-    q.from = calm + (until - calm) / 2;
+    q.from = until - calm < 2 * STORM_SIGN_MIN ? calm : calm + (until - calm) / 2;
     q.until = w->overtime->request_wait.began;
     const struct request_tally late = requests_tally(w, q);
     const struct request_tally before = before_faults(w, source);

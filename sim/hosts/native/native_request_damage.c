@@ -167,7 +167,10 @@ static void compare(struct native_run *run, const struct request_survey *survey,
     /* Only a Lua model knows which of its failures are refusals, such as those of a held lock. */
     const bool may_be_refused =
         i >= REQUEST_COMMANDS && run->scenario->workload->model.kind == MUSTER_MODEL_LUA;
-    if (control->has_stopped || (may_be_refused && control->has_relapsed)) {
+    /* A failure decides which operations on a lock follow, so their shares are not comparable. */
+    const bool is_chained = i >= REQUEST_COMMANDS && survey->sample[i].damage == DAMAGE_PARTIAL &&
+                            run->scenario->workload->model.kind == MUSTER_MODEL_MUTEX;
+    if (control->has_stopped || ((may_be_refused || is_chained) && control->has_relapsed)) {
         waive(run, i);
         if (late > 0 && control->has_stopped)
             muster_remark(run->world, false, "%s also stops succeeding with no other fault than "
