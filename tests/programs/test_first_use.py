@@ -85,8 +85,8 @@ def test_a_probe_explains_a_listener_on_loopback(project):
     pytest.param('silent=1', '-c', True, marks=pytest.mark.slow)])
 def test_a_server_gets_a_client(project, trait, option, passes):
     output, keys = new(project, trait, client=[])
-    command = keys['workload']['commands'][0]
-    assert (command['run'][1] if 'run' in command else 'url') == option
+    command = keys['workload']['commands'][0]['run']
+    assert ('url' if 'url' in command else command[1]) == option
     assert ('does not pass' not in output) == passes
     assert (project.muster('run', 'scenario.yaml', '--strict').code == 0) == passes
 
@@ -225,7 +225,8 @@ def test_a_broken_command_fails_the_run(project, workload, message):
 
 
 @pytest.mark.parametrize('workload', [{'read': None}, {'write': None}, {'clients': None},
-                                      {'model': 'kv'}, {'operations': {'add': 1}}, {'read': ' '}])
+                                      {'model': 'queue'}, {'operations': {'add': 1}},
+                                      {'read': ' '}])
 def test_bad_keys(project, workload):
     assert "' needs " in project.exits([65], 'lint', scenario(project, workload=workload))
 
