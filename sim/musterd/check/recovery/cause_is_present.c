@@ -31,6 +31,8 @@ HANDLER(on_reply, struct process, p)
         h->circuit == MUSTER_CIRCUIT_OPEN && h->open_duration == MUSTER_NEVER;
     p->has_failed = h->failed_components != MUSTER_COUNT_UNKNOWN && h->failed_components > 0;
     p->has_failed |= h->system == MUSTER_SYSTEM_FAILED && muster_config_shares_status(c);
+    p->has_failed |=
+        p->calls[MUSTER_ACTION_SAFE_MODE] && c->enhanced && c->enhanced->forward_anomalies;
     if (p->has_failed)
         p->told_until = MUSTER_NEVER;
     else
@@ -104,7 +106,8 @@ const struct muster_property muster_check_cause_is_present = {
         "Recovering a healthy or dead member uses up the cooldown that an unhealthy one needs. "
         "Checked for actions that no operator requested. A member's own action must be justified "
         "by its latest health sample. An action for another member requires that member to have "
-        "run with failed components within five heartbeats, unless a fault delayed the update. "
+        "run with failed components, or a low accuracy that it forwards, within five heartbeats, "
+        "unless a fault delayed the update. "
         "steps_called_for covers anomalies. A violation means that a member acts on a stale "
         "sample or record.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
