@@ -328,6 +328,16 @@ static struct job *find_job(struct teller *t, const struct muster_record *r, uin
     return NULL;
 }
 
+/* An action may run on another member than the one that has decided on it. */
+static struct job *find_running_job(struct teller *t, const struct muster_record *r)
+{
+    struct job *x = find_job(t, r, r->target_started.intent);
+    for (size_t i = t->job_count; !x && i-- > 0;)
+        if (t->job[i].intent == r->target_started.intent)
+            x = &t->job[i];
+    return x;
+}
+
 static void on_action(struct scan *f, const struct muster_record *r)
 {
     struct job *x = find_job(f->t, r, r->action_started.intent);
@@ -468,7 +478,7 @@ static void on_world_event(struct scan *f, const struct muster_record *r)
             close_span(f, &f->store_empty, r->time);
         break;
     case MUSTER_EVENT_TARGET_STARTED:
-        if ((job = find_job(f->t, r, r->target_started.intent)))
+        if ((job = find_running_job(f->t, r)))
             job->ran = true;
         break;
     default:

@@ -5,5 +5,5 @@ network: {latency: 20ms}
 timeline:
   - {when: action_delegated, then: 60ms, pause: sick, for: 20s}
 expect:
-  - {event: delegation_accepted, count: 0}
+  - {event: target_started, count: 0}
   - {result: unknown, action: safe_mode, count: 1}

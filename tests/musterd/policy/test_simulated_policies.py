@@ -254,3 +254,20 @@ def test_a_member_that_would_decide_differently_is_named(custom, own, other, mes
 def test_a_policy_acts_without_redis(custom):
     trace(custom, {'policy': {'name': 'faulty'}, 'coordinator': {'type': 'local'}}, {'nodes': 1},
           expect=[{'result': 'success', 'action': 'poke'}])
+
+
+def test_summary_tells_of_an_action_that_ran_on_its_subject(project):
+    config = {'recovery_actions': {'safe_mode': {'runs_on': 'subject'}}}
+    sick = [{'at': '20s', 'health': {'followers': {'failed_components': 3}}}]
+    path = write(project, config, timeline=sick,
+                 expect=[{'event': 'target_started', 'count': 9}])
+    output = project.fails('run', path, '--seed', 1)
+    assert 'success after' in output and 'never started' not in output
+
+
+@pytest.mark.parametrize('config, message', [
+    ({'recovery_actions': {'cache_purge': {'runs_on': 'subject'}}}, "needs 'scope: cluster'"),
+    ({'recovery_actions': {'safe_mode': {'runs_on': 'subject'}}, 'coordinator': {'wire': 'astra'}},
+     "'runs_on' needs Redis and 'wire: native'")])
+def test_action_that_cannot_run_on_a_subject_is_refused(project, config, message):
+    assert message in project.exits(INVALID, 'lint', write(project, config))
