@@ -230,6 +230,7 @@ static bool tell_any(const struct story *table, muster_fault_set often, struct m
                 chosen = i;
         }
         untried &= ~(UINT64_C(1) << chosen);
+        assert(table[chosen].tell);
         table[chosen].tell(p, f, r);
     }
     return p->count > before;

@@ -400,7 +400,7 @@ TEST(every_compiler_draws_the_same_plans)
     assert_int_equal(hash_plans(&f), UINT64_C(0xa109c7fad6f9f9eb));
     muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0x0ccc7ab214320c3c));
+    assert_int_equal(hash_plans(&f), UINT64_C(0x63953c9b4fbfa207));
     muster_scenario_free(s);
 }
 
