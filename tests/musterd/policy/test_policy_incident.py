@@ -96,7 +96,8 @@ def test_a_leader_dies_with_its_action_and_the_policy_goes_on(project, folder):
     recordings = [word for name in cluster.daemons for word in ('--recording', f'{name}.jsonl')]
     assert f'drain for {failed}, restart for {failed}' in project.passes('new', *recordings)
     project.passes('run', 'incident.yaml')
-    scenario = yaml.safe_load(project.read('incident.yaml'))
+    # PyYAML would read the key `on` as true.
+    scenario = yaml.safe_load(project.read('incident.yaml').replace(' on: ', ' "on": '))
     scenario['cluster']['script'] = RULE
     project.write('incident.yaml', scenario)
     assert 'is restarted while in service' in project.fails('run', 'incident.yaml')
