@@ -6,7 +6,7 @@
 #include "core/notes.h"
 #include "core/recovery/action_names.h"
 
-#define EACH_TICKET(t, s) for (t = (s)->at; t < (s)->at + MUSTER_TICKETS_MAX; t++)
+#define EACH_TICKET(t, s) for ((t) = (s)->at; (t) < (s)->at + MUSTER_TICKETS_MAX; (t)++)
 
 static bool runs(const struct muster_ticket *t)
 {

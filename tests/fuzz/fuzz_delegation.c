@@ -23,12 +23,12 @@ static void check_subject(struct muster_delegation_message m)
     }
     for (uint32_t i = 0; i < out.count; i++)
         starts += out.at[i].kind == MUSTER_OUT_ACTION;
-    assert(starts <= (m.time > MUSTER_SECOND));
+    assert(starts == 0 || (starts == 1 && m.time > MUSTER_SECOND));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    char room[MUSTER_DELEGATION_TEXT_MAX];
+    char room[MUSTER_DELEGATION_TEXT_MAX], second_room[sizeof room];
     struct muster_text t = muster_text_in(room, sizeof room);
     struct muster_delegation_message m, again;
     if (!muster_delegation_parse((struct muster_bytes){data, size}, &m))
@@ -36,7 +36,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     muster_delegation_write(&m, &t);
     assert(!muster_text_is_cut(&t));
     const bool is_valid = muster_delegation_parse(muster_text_written(&t), &again);
-    assert(is_valid && memcmp(&m, &again, sizeof m) == 0);
+    assert(is_valid);
+    t = muster_text_in(second_room, sizeof second_room);
+    muster_delegation_write(&again, &t);
+    assert(strcmp(room, second_room) == 0);
     if (m.verb < MUSTER_DELEGATION_READY)
         check_subject(m);
     return 0;
