@@ -247,7 +247,7 @@ static bool read_frame(struct muster_plan_frame *f, struct muster_plan *base,
     if (f->system->fuzz_profile &&
         (plan_profile(s).kinds == 0 || base->pace > 86400 * MUSTER_SECOND))
         return false;
-    *problem = "it is too large for the fuzzer, which takes 4 MiB in all, and 8 KiB of sampled "
+    *problem = "it is too large for the fuzzer, which takes 4 MiB in all, and 16 KiB of sampled "
                "config or musterd settings";
     if (!read_head(base, s, s->fuzz.surroundings) || !finish_sections(base, s))
         return false;

@@ -24,7 +24,7 @@
 #include "sim/system.h"
 
 #define MUSTER_PLAN_ENTRIES_MAX   48
-#define MUSTER_PLAN_HEAD_MAX      8192
+#define MUSTER_PLAN_HEAD_MAX      16384
 #define MUSTER_PLAN_PART_MAX      1024
 #define MUSTER_PLAN_TEXT_MAX      (4 << 20) /* bytes of a plan as YAML; too many for the stack */
 #define MUSTER_PLAN_CHANGES_MAX   8         /* of luck */
