@@ -16,7 +16,7 @@ static const struct {
 void muster_legacy_keys_explain(const struct muster_doc *config, struct muster_diagnostics *d)
 {
     const struct muster_doc *redis = muster_doc_get(config, "redis");
-    if (redis)
+    if (redis && !muster_doc_is_null(redis))
         muster_note_once(d, redis->key_mark, "%s",
                          muster_doc_get(config, "store")
                              ? "'redis' has no effect beside 'store'"

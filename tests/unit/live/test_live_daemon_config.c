@@ -401,6 +401,9 @@ TEST(the_legacy_key_redis_stands_for_a_store_that_is_missing)
     assert_string_equal(f.c.store.place[0].host, "::1");
     assert_string_equal(f.d.at[0].text, "'redis' has no effect beside 'store'");
     drop();
+    load(GOOD "redis: ~");
+    assert_int_equal(f.d.count, 0);
+    drop();
 }
 
 TEST(what_the_legacy_key_redis_cannot_say_is_refused)
