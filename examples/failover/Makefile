@@ -1,4 +1,4 @@
-# `make && ./failover-sim fuzz primary-fails.yaml` tests it. See `muster docs policies`.
+# `make` builds the simulator and the daemon. See README.md.
 CFLAGS = -O2 -g -Wall
 all: failover-sim failoverd
 # core/banned.h rejects clocks, random numbers and I/O.

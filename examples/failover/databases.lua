@@ -1,51 +1,176 @@
 -- SPDX-License-Identifier: Apache-2.0
--- What the actions do to the databases, and the rules of a failover.
-
--- A promotion may take effect as soon as it starts, but a fence only counts when it has succeeded.
--- A fenced database is stopped, so a late promotion cannot reach it until it is rebuilt.
-local promoted, stopped = {}, {}
-local reports_writable = {}
-always("one_writable", function(e)
-  if e.event == "health_set" then
-    reports_writable[e.member] = e.data:find("number.writable=1", 1, true) and true
-  elseif e.event == "target_ended" and e.action == "fence" and e.result == "success" then
-    promoted[e.subject], stopped[e.subject] = nil, true
-  elseif e.event == "policy_accepted" and e.data:match("^rejoin ") then
-    stopped[e.data:match(" (%S+)")] = nil
-  elseif e.event == "target_started" and e.action == "promote" and not stopped[e.subject] then
-    promoted[e.subject] = true
-    for _, writable in ipairs({promoted, reports_writable}) do
-      for other in pairs(writable) do
-        if other ~= e.subject and not stopped[other] then
-          return false, e.subject .. " is promoted while " .. other .. " may be writable"
-        end
-      end
-    end
-    return true
-  end
-end)
-
--- Compare the standbys whose health has not changed since the fence. News of a recovery can take a
--- while to reach the leader.
-local health, was_fenced, fenced_at = {}, {}, nil
-local function is_steady(node)
-  local h = health[node]
-  return h and h.position and h.at < fenced_at - (h.was_ill and 60000 or 0)
+-- A model of the databases and their clients, and four rules about what those clients see.
+--
+-- Clients write all the time, to every writable database. A commit is acknowledged once a standby
+-- has it, too. A database's data is its timeline and the `position` in its health. A probe or a
+-- daemon can fail on its own, so a database that looks dead may still acknowledge commits.
+local db, primary = {}, members[1] -- the one that was promoted last
+for _, name in ipairs(members) do
+  db[name] = {timeline = 1, position = 0, writable = name == primary,
+              upstream = name ~= primary and primary or nil}
 end
-always("least_lag", function(e)
-  if e.event == "health_set" then
-    local is_ill = not e.data:find("system=HEALTHY failed=0", 1, true)
-    health[e.member] = {at = e.at, position = tonumber(e.data:match("number.position=(%d+)") or ""),
-                      is_ill = is_ill, was_ill = is_ill or (health[e.member] or {}).was_ill}
-  elseif e.event == "action_ended" and e.action == "fence" and e.result == "success" then
-    was_fenced[e.subject], fenced_at = true, e.at
-  elseif e.event == "action_prepared" and e.data:find("least lag") and fenced_at then
-    for node, h in pairs(health) do
-      if is_steady(e.subject) and is_steady(node) and not h.is_ill and not was_fenced[node]
-          and h.position > health[e.subject].position then
-        return false, e.subject .. " is chosen, although " .. node .. " has less lag"
-      end
+local newest_timeline, acknowledged = 1, {timeline = 1, position = 0}
+local state, leader, is_blocked, is_forced = "", nil, false, false
+
+local function has_all_commits(d)
+  return d.timeline >= acknowledged.timeline and d.position >= acknowledged.position
+end
+
+-- Positions do not grow by themselves here, and the fuzzer even lowers them. So the commits are
+-- renumbered when a database that has them all reports less.
+local function renumber(d)
+  acknowledged.position = math.min(acknowledged.position, d.position)
+end
+
+local function read_health(d, text)
+  local had_all, position = has_all_commits(d), tonumber(text:match("position=(%d+)") or "")
+  d.position = position or d.position
+  if had_all then renumber(d) end
+  d.is_well = position and text:find("writable=") and text:find(" failed=0") and
+              (text:find("system=HEALTHY") or text:find("system=DEGRADED"))
+  d.streaming = text:match("streaming=(%d)")
+  if d.streaming == "0" then d.upstream = nil end
+end
+
+-- What an action risks happens when it starts, and what it promises only when it succeeds.
+local function start_action(d, e)
+  d.intent, is_blocked = e.intent, false
+  if e.action == "promote" then
+    if not d.writable and d.timeline >= acknowledged.timeline then -- an old one stays old
+      newest_timeline = newest_timeline + 1
+      d.timeline = newest_timeline
     end
-    return true
+    d.writable, d.upstream, primary = true, nil, e.subject
+  elseif e.action == "follow" and e.subject ~= primary then
+    d.writable, d.upstream, d.timeline = false, primary, db[primary].timeline
   end
-end)
+end
+
+local function finish_action(d, e)
+  if e.intent ~= d.intent then return end -- on a machine, it has ended before the next one began
+  if e.action == "fence" then
+    d.writable, d.upstream = false, nil
+  elseif e.action == "follow" then
+    renumber(d)
+  end
+end
+
+-- Returns a property that applies an event to the model, and then checks `rule`. It compares
+-- `e.event` first, so that muster can skip all other events.
+local function on_model(rule)
+  return function(e)
+    if e.event == "health_set" then
+      read_health(db[e.member], e.data)
+    elseif e.event == "crash" or e.event == "stopped" or e.event == "restart" then
+      if db[e.member] then db[e.member].is_down = e.event ~= "restart" end
+      if e.member == leader then leader = nil end
+    elseif e.event == "target_started" then
+      if db[e.subject] then start_action(db[e.subject], e) end
+    elseif e.event == "target_ended" then
+      if db[e.subject] and e.result == "success" then finish_action(db[e.subject], e) end
+    elseif e.event == "policy_state" then
+      state = e.data
+    elseif e.event == "policy_accepted" then
+      is_forced = is_forced or e.data:find("promote") ~= nil
+    elseif e.event == "leader_elected" then
+      leader = e.member
+    elseif e.event == "leader_lost" then
+      if e.member == leader then leader = nil end
+    elseif e.event == "action_skipped" then
+      is_blocked = is_blocked or not (e.result == "skipped_cooldown" or
+                                      e.result == "skipped_concurrency")
+    elseif e.event ~= "action_ended" and e.event ~= "lease_extended" and e.event ~= "end" then
+      return -- a lease is extended every few seconds, which lets the liveness rules look again
+    end
+    return rule(e)
+  end
+end
+
+-- ---- safety: an operator who forces a promotion takes over both rules ----
+
+local one_writer = invariant "one_writer"
+
+always("no_commit_lost", on_model(function(e)
+  if is_forced then return end
+  for _, name in ipairs(members) do
+    local standby = db[name]
+    local source = db[standby.upstream]
+    if source and source.writable and source.timeline >= standby.timeline then
+      one_writer(standby.upstream == primary or not db[primary].writable,
+                 standby.upstream .. " acknowledges writes after the promotion of " .. primary)
+      standby.timeline, acknowledged.timeline = source.timeline, source.timeline
+      acknowledged.position = math.max(acknowledged.position,
+                                       math.min(source.position, standby.position))
+    end
+  end
+  local d = db[primary]
+  local why = d.timeline < acknowledged.timeline and " is on an old timeline" or " has lagged"
+  return has_all_commits(d), "acknowledged commits are lost, because " .. primary .. why
+end))
+
+-- ---- liveness ----
+
+local function answers(d)
+  return d.is_well and not d.is_down
+end
+
+-- The standbys can tell that only the daemon of their primary is down.
+local function takes_writes()
+  for _, d in pairs(db) do
+    if d.upstream == primary and answers(d) and db[primary].writable and
+        (answers(db[primary]) or d.streaming == "1") then
+      return true
+    end
+  end
+  return false
+end
+
+local function is_reported(name)
+  return state:find(name .. "%.") or state:find("waiting")
+end
+
+-- A standby that the policy has not yet brought back counts as lost, if the primary is lost, too.
+local function count_lost()
+  local count = 0
+  for name, d in pairs(db) do
+    local stage = state:match(name .. "%.stage=(%a+)")
+    local is_out = stage and stage ~= "primary" and stage ~= "fencing" and stage ~= "promoting"
+    if not answers(d) or is_out and not answers(db[primary]) then count = count + 1 end
+  end
+  return count
+end
+
+-- No policy can work without a leader, while recovery is paused, or if its actions go on failing.
+local failures = {}
+local function is_helpless(e)
+  if e.event == "action_ended" then
+    failures[e.action] = e.result == "success" and 0 or (failures[e.action] or 0) + 1
+    if failures[e.action] >= 3 then return true end
+  end
+  return is_blocked or e.event == "end" and not leader
+end
+
+local function describe(d)
+  if not answers(d) then return d.writable and "is not replaced" or "has no successor" end
+  return d.writable and "has no standby" or "is healthy, but fenced"
+end
+
+-- A failure before the policy has first seen the whole cluster is left to the operator.
+local has_acted = false
+eventually("writes_resume", on_model(function(e)
+  has_acted = has_acted or e.event == "target_started"
+  local is_unmanaged = not has_acted and not state:find("stage=") and count_lost() > 0
+  return is_helpless(e) or takes_writes() or count_lost() > 1 or is_unmanaged,
+         "at most one machine is lost, but no writes succeed: the primary " .. describe(db[primary])
+end))
+
+eventually("standbys_follow", on_model(function(e)
+  if is_helpless(e) then return true end
+  for _, name in ipairs(members) do
+    local d = db[name]
+    if name ~= primary and answers(d) and d.upstream ~= primary and not is_reported(name) then
+      return false, name .. " does not follow " .. primary .. ", and the policy does not say so"
+    end
+  end
+  return true
+end))

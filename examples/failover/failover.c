@@ -1,216 +1,385 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Database failover: fence the failed primary, promote the standby with the least lag, and point
- * the other standbys at it. */
+/* Database failover that keeps every acknowledged commit.
+ *
+ * Replication is synchronous: the primary acknowledges a commit once one standby has it. A fenced
+ * database neither takes writes nor receives them. So a failover fences either the primary or all
+ * its standbys, which ends the acknowledgements, and shows a position that includes them all.
+ * It then promotes a database that has reached that position. */
 #include "core/recovery/policy.h"
 
-enum { FENCE, PROMOTE, FOLLOW }; /* actions */
-enum { POSITION, WRITABLE };     /* numbers */
-enum { REJOIN };                 /* messages */
+#include <string.h>
 
-/* At most one member is PROMOTING, PRIMARY or FENCING, and only that one may be writable. */
-enum stage { STANDBY, STRAY, FOLLOWING, PROMOTING, PRIMARY, FENCING, FENCED };
+enum { FENCE, PROMOTE, FOLLOW };        /* actions */
+enum { POSITION, WRITABLE, STREAMING }; /* numbers */
+
+enum stage {
+    STANDBY,   /* its log is a prefix of the primary's */
+    STRAY,     /* it has none of the primary's commits, and its log may have diverged */
+    UNCHECKED, /* it may have some of them, and may have diverged */
+    FOLLOWING, /* as UNCHECKED, until `follow` succeeds */
+    PROMOTING,
+    PRIMARY,
+    FENCING, /* the primary, while it is being replaced */
+    FENCED,  /* a former primary; otherwise as STRAY */
+};
+
+/* Why there is no promotion, for the operator. */
+enum waiting { NOT_WAITING, UNKNOWN_PRIMARY, SILENT_STANDBY, NO_CURRENT_STANDBY, LOST_STATE };
 
 struct settings {
     muster_dur grace, probe_time;
 };
 
 struct cluster {
-    muster_time fenced_at; /* 0: no promotion is due */
+    enum waiting waiting;
 };
 
 struct database {
     enum stage stage;
+    muster_time broken_since; /* a primary takes no writes, or a standby receives none; or 0 */
 };
+
+/* ---- what is known about a member ---- */
 
 static enum stage *stage(const struct muster_situation *s, uint32_t i)
 {
     return &((struct database *)s->members[i].state)->stage;
 }
 
-static bool is_standby(const struct muster_situation *s, uint32_t i)
-{
-    return s->members[i].role != MUSTER_MEMBER_WITNESS && *stage(s, i) <= FOLLOWING;
-}
-
-static uint32_t find_primary(const struct muster_situation *s)
+static uint32_t find(const struct muster_situation *s, enum stage wanted)
 {
     for (uint32_t i = 0; i < s->member_count; i++)
-        if (*stage(s, i) >= PROMOTING && *stage(s, i) <= FENCING)
+        if (*stage(s, i) == wanted)
             return i;
     return MUSTER_NO_MEMBER;
 }
 
-static bool has_candidate(const struct muster_situation *s)
+static bool is_database(const struct muster_situation *s, uint32_t i)
 {
-    for (uint32_t i = 0; i < s->member_count; i++)
-        if (is_standby(s, i) && s->members[i].status != MUSTER_IS_FAILED &&
-            s->members[i].numbers[POSITION].known)
-            return true;
-    return false;
+    return s->members[i].role != MUSTER_MEMBER_WITNESS;
 }
 
-/* A stage begins with a grant, so `last` is always the run of that stage. */
-static void fence(struct muster_situation *s, uint32_t i, const char *reason)
+/* True if it may hold the only other copy of one of the primary's commits. */
+static bool may_acknowledge(const struct muster_situation *s, uint32_t i)
 {
-    if (muster_policy_request(s, FENCE, i, reason))
-        *stage(s, i) = FENCING;
+    const enum stage now = *stage(s, i);
+    return is_database(s, i) && (now == STANDBY || now == UNCHECKED || now == FOLLOWING);
 }
 
-static void promote(struct muster_situation *s, uint32_t i, const char *reason)
+static bool reports(const struct muster_policy_member *m, uint32_t number, uint64_t value)
 {
-    struct cluster *cluster = s->state;
-    if (muster_policy_request(s, PROMOTE, i, reason)) {
-        *stage(s, i) = PROMOTING;
-        cluster->fenced_at = 0;
+    return m->numbers[number].known && m->numbers[number].value == value;
+}
+
+static bool answers(const struct muster_policy_member *m)
+{
+    return (m->status == MUSTER_IS_HEALTHY || m->status == MUSTER_IS_DEGRADED) &&
+           m->numbers[POSITION].known && m->numbers[WRITABLE].known;
+}
+
+/* True if its numbers were measured after its last action. */
+static bool is_fresh(const struct muster_situation *s, const struct muster_policy_member *m)
+{
+    const struct settings *settings = s->settings;
+    return !m->last.running &&
+           m->last.ago > muster_time_add(m->published_ago, settings->probe_time);
+}
+
+static bool has_done(const struct muster_policy_member *m, uint32_t action)
+{
+    return m->last.action == action && m->last.result == MUSTER_RESULT_SUCCESS;
+}
+
+/* True if it is fenced, and reports the end of its log. */
+static bool is_final(const struct muster_situation *s, uint32_t i)
+{
+    const struct muster_policy_member *m = &s->members[i];
+    return has_done(m, FENCE) && is_fresh(s, m) && answers(m) && reports(m, WRITABLE, 0) &&
+           !reports(m, STREAMING, 1);
+}
+
+static uint64_t position(const struct muster_situation *s, uint32_t i)
+{
+    return s->members[i].numbers[POSITION].value;
+}
+
+/* Returns true once it has been broken for `grace`. */
+static bool stays_broken(struct muster_situation *s, uint32_t i, bool is_broken)
+{
+    const struct settings *settings = s->settings;
+    struct database *d = s->members[i].state;
+    if (!is_broken)
+        d->broken_since = 0;
+    else if (d->broken_since == 0)
+        d->broken_since = s->now;
+    return is_broken && s->now - d->broken_since >= settings->grace;
+}
+
+/* What keeps the standbys from taking over without the primary's help. */
+static enum waiting find_obstacle(const struct muster_situation *s)
+{
+    bool has_candidate = false;
+    for (uint32_t i = 0; i < s->member_count; i++) {
+        if (may_acknowledge(s, i) && !answers(&s->members[i]))
+            return SILENT_STANDBY;
+        has_candidate |= may_acknowledge(s, i) && *stage(s, i) == STANDBY;
+    }
+    return has_candidate ? NOT_WAITING : NO_CURRENT_STANDBY;
+}
+
+/* ---- actions: a stage begins with a grant, so `last` is always the run of that stage ---- */
+
+static void enter(struct muster_situation *s, uint32_t i, enum stage next)
+{
+    *(struct database *)s->members[i].state = (struct database){.stage = next};
+}
+
+static void keep_fenced(struct muster_situation *s, uint32_t i, const char *reason)
+{
+    const struct muster_policy_member *m = &s->members[i];
+    const bool is_active = reports(m, WRITABLE, 1) || reports(m, STREAMING, 1);
+    if (has_done(m, FENCE) ? is_active && is_fresh(s, m) : is_active || answers(m))
+        muster_policy_request(s, FENCE, i, reason);
+}
+
+static bool promote(struct muster_situation *s, uint32_t i, const char *reason)
+{
+    if (!muster_policy_request(s, PROMOTE, i, reason))
+        return false;
+    const uint32_t abandoned = find(s, PROMOTING);
+    if (abandoned != MUSTER_NO_MEMBER)
+        enter(s, abandoned, FENCED);
+    enter(s, i, PROMOTING);
+    return true;
+}
+
+static void take_results(struct muster_situation *s)
+{
+    const uint32_t promoted = find(s, PROMOTING);
+    const bool is_promoted =
+        promoted != MUSTER_NO_MEMBER && has_done(&s->members[promoted], PROMOTE);
+    for (uint32_t i = 0; i < s->member_count; i++) {
+        const struct muster_policy_member *m = &s->members[i];
+        if (is_promoted && i == promoted)
+            enter(s, i, PRIMARY);
+        else if (is_promoted && *stage(s, i) == FENCING)
+            enter(s, i, FENCED);
+        else if (is_promoted && may_acknowledge(s, i))
+            enter(s, i, has_done(m, FENCE) ? STRAY : UNCHECKED);
+        else if (*stage(s, i) == FOLLOWING && has_done(m, FOLLOW))
+            enter(s, i, STANDBY);
     }
 }
 
+/* ---- steps: each returns what it waits for ---- */
+
 /* At the first start, the one database that takes writes is the primary. */
-static void adopt_primary(struct muster_situation *s)
+static enum waiting adopt_primary(struct muster_situation *s)
 {
     uint32_t writable = 0, found = 0;
     for (uint32_t i = 0; i < s->member_count; i++) {
-        if (s->members[i].numbers[WRITABLE].value == 1) {
+        if (is_database(s, i) && !answers(&s->members[i]))
+            return UNKNOWN_PRIMARY;
+        if (reports(&s->members[i], WRITABLE, 1)) {
             writable++;
             found = i;
         }
     }
-    if (writable == 1)
-        *stage(s, found) = PRIMARY;
+    if (writable != 1)
+        return UNKNOWN_PRIMARY;
+    for (uint32_t i = 0; i < s->member_count; i++)
+        if (is_database(s, i))
+            enter(s, i, i == found ? PRIMARY : UNCHECKED);
+    return NOT_WAITING;
 }
 
-/* Positions move until the fence, so wait for a later one from each standby that has not failed. */
-static void promote_best(struct muster_situation *s)
+static void tend_standby(struct muster_situation *s, uint32_t i, const char *primary)
 {
-    const struct settings *settings = s->settings;
-    const struct cluster *cluster = s->state;
-    const muster_time final_from = cluster->fenced_at + settings->probe_time;
-    uint32_t best = MUSTER_NO_MEMBER;
+    const struct muster_policy_member *m = &s->members[i];
+    if (reports(m, WRITABLE, 1) && is_fresh(s, m)) {
+        /* It cannot acknowledge a commit, but clients that find it wait in vain. */
+        if (muster_policy_request(s, FENCE, i, "a second primary") && *stage(s, i) == STANDBY)
+            enter(s, i, UNCHECKED);
+    } else if (*stage(s, i) == STANDBY) {
+        const bool is_stalled = reports(m, STREAMING, 0);
+        if (stays_broken(s, i, is_stalled) && primary && is_fresh(s, m))
+            muster_policy_request_with(s, FOLLOW, i, "it receives nothing", primary);
+    } else if (primary && answers(m) &&
+               muster_policy_request_with(s, FOLLOW, i, "not known to follow", primary)) {
+        enter(s, i, FOLLOWING);
+    } else if (*stage(s, i) == FENCED && m->status == MUSTER_IS_FAILED && m->last.action != FENCE) {
+        muster_policy_request(s, FENCE, i, "it may hang, or start writable");
+    }
+}
+
+static enum waiting tend_primary(struct muster_situation *s, uint32_t primary)
+{
+    const struct muster_policy_member *p = &s->members[primary];
+    bool works = answers(p) && (reports(p, WRITABLE, 1) || !is_fresh(s, p));
+    const char *source = works ? p->name : NULL;
     for (uint32_t i = 0; i < s->member_count; i++) {
-        const struct muster_policy_member *m = &s->members[i];
-        if (!is_standby(s, i) || m->status == MUSTER_IS_FAILED)
+        if (i == primary || !is_database(s, i))
             continue;
-        if (!m->numbers[POSITION].known || s->now - m->published_ago < final_from)
-            return;
-        if (best == MUSTER_NO_MEMBER ||
-            m->numbers[POSITION].value > s->members[best].numbers[POSITION].value)
+        /* A standby that still receives the log shows that only the primary's daemon is down. */
+        works |= p->status == MUSTER_IS_SILENT && *stage(s, i) == STANDBY &&
+                 reports(&s->members[i], STREAMING, 1);
+        if (*stage(s, i) != FENCED)
+            tend_standby(s, i, source);
+    }
+    for (uint32_t i = 0; i < s->member_count; i++) /* last, because copying takes long */
+        if (*stage(s, i) == FENCED)
+            tend_standby(s, i, source);
+    if (!stays_broken(s, primary, !works))
+        return NOT_WAITING;
+    /* Fences that lead to no promotion would only keep the primary from coming back. */
+    const enum waiting obstacle = answers(p) ? NOT_WAITING : find_obstacle(s);
+    if (obstacle == NOT_WAITING)
+        enter(s, primary, FENCING);
+    return obstacle;
+}
+
+static enum waiting replace_primary(struct muster_situation *s, uint32_t primary)
+{
+    keep_fenced(s, primary, "the primary is replaced"); /* first: it sends the rest of its log */
+    uint32_t best = MUSTER_NO_MEMBER;
+    uint64_t highest = 0;
+    bool all_final = true;
+    for (uint32_t i = 0; i < s->member_count; i++) {
+        if (!may_acknowledge(s, i))
+            continue;
+        keep_fenced(s, i, "it must stop acknowledging");
+        all_final &= is_final(s, i);
+        if (!is_final(s, i))
+            continue;
+        highest = position(s, i) > highest ? position(s, i) : highest;
+        if (*stage(s, i) == STANDBY &&
+            (best == MUSTER_NO_MEMBER || position(s, i) > position(s, best)))
             best = i;
     }
-    if (best != MUSTER_NO_MEMBER)
-        promote(s, best, "least lag");
-}
-
-static void repoint_standbys(struct muster_situation *s, const char *primary)
-{
-    for (uint32_t i = 0; i < s->member_count; i++)
-        if (*stage(s, i) == STRAY && s->members[i].status == MUSTER_IS_HEALTHY &&
-            muster_policy_request_with(s, FOLLOW, i, "new primary", primary))
-            *stage(s, i) = FOLLOWING;
-}
-
-static void tend_primary(struct muster_situation *s, uint32_t i)
-{
-    const struct settings *settings = s->settings;
-    const struct muster_policy_member *m = &s->members[i];
-    const bool is_down = m->status == MUSTER_IS_FAILED || m->status == MUSTER_IS_SILENT;
-    if (*stage(s, i) == FENCING)
-        fence(s, i, "not known to be fenced");
-    else if (is_down && m->status_for >= settings->grace && has_candidate(s))
-        fence(s, i, "the primary is down");
-    else if (*stage(s, i) == PROMOTING) /* it may be writable, so no other may be promoted */
-        promote(s, i, "not known to be promoted");
+    const enum waiting obstacle = find_obstacle(s);
+    if (!all_final && obstacle != SILENT_STANDBY)
+        return NOT_WAITING;
+    const bool knows_end = is_final(s, primary);
+    const uint64_t needed = knows_end ? position(s, primary) : highest;
+    if ((knows_end || all_final) && best != MUSTER_NO_MEMBER && position(s, best) >= needed)
+        promote(s, best, "it has every commit");
+    else if (knows_end)
+        promote(s, primary, "no standby has every commit");
     else
-        repoint_standbys(s, m->name);
+        return all_final ? NO_CURRENT_STANDBY : SILENT_STANDBY;
+    return NOT_WAITING;
 }
 
-static void take_result(struct muster_situation *s, uint32_t i)
+/* If it is lost, the old primary can take its place, provided that no standby can reach it. */
+static enum waiting finish_promotion(struct muster_situation *s, uint32_t i)
 {
-    struct cluster *cluster = s->state;
-    const bool succeeded = s->members[i].last.result == MUSTER_RESULT_SUCCESS;
-    if (*stage(s, i) == FOLLOWING) {
-        *stage(s, i) = succeeded ? STANDBY : STRAY;
-    } else if (*stage(s, i) == FENCING && succeeded) {
-        *stage(s, i) = FENCED;
-        cluster->fenced_at = s->now;
-    } else if (*stage(s, i) == PROMOTING && succeeded) {
-        *stage(s, i) = PRIMARY;
-        for (uint32_t k = 0; k < s->member_count; k++)
-            if (is_standby(s, k))
-                *stage(s, k) = STRAY;
-    }
+    const uint32_t old = find(s, FENCING);
+    const bool is_lost = stays_broken(s, i, !answers(&s->members[i]));
+    if (old != MUSTER_NO_MEMBER)
+        keep_fenced(s, old, "the primary is replaced");
+    bool can_go_back = old != MUSTER_NO_MEMBER && is_final(s, old) && !s->members[i].last.running;
+    for (uint32_t k = 0; k < s->member_count; k++)
+        can_go_back &= !may_acknowledge(s, k) || has_done(&s->members[k], FENCE);
+    if (!is_lost)
+        muster_policy_request(s, PROMOTE, i, "not known to be promoted");
+    else if (can_go_back)
+        promote(s, old, "its successor is down");
+    else
+        return NO_CURRENT_STANDBY;
+    return NOT_WAITING;
 }
 
-/* Returns why the command is refused, or null. */
+/* ---- the operator ---- */
+
+/* Returns why the request is refused, or null. */
 static const char *obey(struct muster_situation *s, const struct muster_policy_command *c)
 {
     const struct cluster *cluster = s->state;
-    const struct muster_health_number writable = s->members[c->member].numbers[WRITABLE];
-    if (c->message == REJOIN) {
-        if (*stage(s, c->member) != FENCED)
-            return "it is not fenced";
-        if (!writable.known || writable.value != 0)
-            return "rebuild it as a standby first";
-        *stage(s, c->member) = STRAY;
-        muster_policy_accept(s);
-    } else if (c->action == FENCE) { /* a planned failover */
-        if (c->member != find_primary(s))
+    if (c->action == FENCE) { /* a switchover */
+        if (*stage(s, c->member) != PRIMARY)
             return "it is not the primary";
-        if (!has_candidate(s))
-            return "no standby could take over";
-        fence(s, c->member, "operator");
-    } else { /* the operator gives up on the commits of a silent standby */
-        if (cluster->fenced_at == 0)
-            return "the primary is not fenced";
-        if (!is_standby(s, c->member))
-            return "it is not a standby";
-        promote(s, c->member, "operator");
+        if (find_obstacle(s) != NOT_WAITING)
+            return "a standby does not answer, or none is up to date";
+        if (muster_policy_request(s, FENCE, c->member, "operator"))
+            enter(s, c->member, FENCING);
+        return NULL;
     }
+    if (cluster->waiting == NOT_WAITING)
+        return "the policy is not waiting; for a switchover, request `fence` for the primary";
+    if (!answers(&s->members[c->member]))
+        return "its database does not answer";
+    if (strcmp(c->text, "accept-data-loss") != 0)
+        return "this can lose commits: switch off the machines that do not answer, and give the "
+               "reason accept-data-loss";
+    if (promote(s, c->member, "forced by the operator"))
+        for (uint32_t i = 0; i < s->member_count; i++)
+            if (i != c->member && is_database(s, i))
+                enter(s, i, UNCHECKED);
     return NULL;
+}
+
+static enum waiting take_step(struct muster_situation *s)
+{
+    const struct cluster *cluster = s->state;
+    if (find(s, PROMOTING) != MUSTER_NO_MEMBER)
+        return finish_promotion(s, find(s, PROMOTING));
+    if (find(s, PRIMARY) != MUSTER_NO_MEMBER) {
+        const enum waiting obstacle = tend_primary(s, find(s, PRIMARY));
+        if (find(s, FENCING) == MUSTER_NO_MEMBER)
+            return obstacle;
+    }
+    if (find(s, FENCING) != MUSTER_NO_MEMBER)
+        return replace_primary(s, find(s, FENCING));
+    /* After a failover, a database that takes writes may be a former primary. */
+    return cluster->waiting == LOST_STATE ? LOST_STATE : adopt_primary(s);
 }
 
 static void decide(struct muster_situation *s)
 {
-    const struct cluster *cluster = s->state;
-    s->state_lost = false; /* without a known primary, nothing is promoted until one is adopted */
-    for (uint32_t i = 0; i < s->member_count; i++)
-        if (!s->members[i].last.running)
-            take_result(s, i);
+    struct cluster *cluster = s->state;
+    if (s->state_lost) {
+        for (uint32_t i = 0; i < s->member_count; i++)
+            enter(s, i, STANDBY);
+        cluster->waiting = LOST_STATE;
+        s->state_lost = false;
+    }
+    take_results(s);
     const char *refusal = s->command ? obey(s, s->command) : NULL;
     if (refusal)
         muster_policy_refuse(s, refusal);
-    const uint32_t primary = find_primary(s);
-    if (primary != MUSTER_NO_MEMBER)
-        tend_primary(s, primary);
-    else if (cluster->fenced_at != 0)
-        promote_best(s);
-    else
-        adopt_primary(s);
+    cluster->waiting = take_step(s);
 }
 
 const struct muster_policy failover_policy = {
     .name = "failover",
+    .version = 1,
     .actions = (const char *const[]){"fence", "promote", "follow", NULL},
     .numbers = (const struct muster_policy_number[]){
-        {"position", .fuzz_max = 1000}, /* in the write-ahead log: the highest has the least lag */
+        {"position", .fuzz_max = 1000}, /* in the write-ahead log */
         {"writable"},
+        {"streaming"}, /* it receives the log from another database */
         {0}},
     .requests = (const char *const[]){"fence", "promote", NULL},
-    .messages = (const struct muster_policy_message[]){{"rejoin", .has_member = true}, {0}},
     .settings = (const struct muster_field[]){
-        FIELD("grace", TIME, "how long the primary may be down", INTO(settings, grace),
+        FIELD("grace", TIME, "how long a database may be down or stalled", INTO(settings, grace),
               .usual = 30 * MUSTER_SECOND),
-        FIELD("probe_time", TIME, "the greatest age of a health sample when it is published",
+        FIELD("probe_time", TIME, "the probe's `interval` plus its `timeout`",
               INTO(settings, probe_time), .usual = 10 * MUSTER_SECOND),
         {0}},
     .state = (const struct muster_field[]){
-        FIELD("fenced_at", TIME, "since when a promotion is due", INTO(cluster, fenced_at)),
+        FIELD("waiting", WORD, "why no database is promoted", INTO(cluster, waiting),
+              .words = (const char *const[]){"no", "primary_unknown", "standby_not_answering",
+                                             "no_current_standby", "state_lost", NULL}),
         {0}},
     .member_state = (const struct muster_field[]){
         FIELD("stage", WORD, "its part in replication", INTO(database, stage),
-              .words = (const char *const[]){"standby", "stray", "following", "promoting",
-                                             "primary", "fencing", "fenced", NULL}),
+              .words = (const char *const[]){"standby", "stray", "unchecked", "following",
+                                             "promoting", "primary", "fencing", "fenced", NULL}),
+        FIELD("broken_since", TIME, "since when it takes no writes, or receives none",
+              INTO(database, broken_since)),
         {0}},
-    .unfinished = (const char *const[]){"fenced_at", "stage=fencing", "stage=promoting",
-                                        "stage=stray", "stage=following", NULL},
+    .unfinished = (const char *const[]){"stage=fencing", "stage=promoting", "stage=stray",
+                                        "stage=unchecked", "stage=following", "stage=fenced",
+                                        NULL},
     .decide = decide,
 };

@@ -15,5 +15,5 @@ if live_dep.found()
 endif
 test('policy-scenarios', policy_sim, suite: 'sim', workdir: meson.project_source_root(),
   args: ['run', 'tests/musterd/policy/scenarios', 'examples/failover/primary-fails.yaml',
-    '--check-determinism', '--jobs', '1'],
+    'examples/failover/reports', '--check-determinism', '--jobs', '1'],
   timeout: 120)

@@ -31,6 +31,10 @@ cd "$(dirname "$0")"
 echo "$MUSTER_ACTION $MUSTER_SUBJECT" >>actions
 while [ -e "hold-$MUSTER_ACTION" ]; do sleep 0.05; done
 """
+PROBE = """#!/bin/sh
+cd "$(dirname "$0")"
+[ ! -e "sick-$NODE" ] && exec sh postgres.sh health
+"""
 COMMON = """
 node: {node}
 members: [n1, n2, n3, witness]
@@ -47,66 +51,91 @@ class Databases(PolicyCluster):
         super().__init__(folder)
         shutil.copytree(ROOT / 'examples/failover', folder, dirs_exist_ok=True)
         (self.path / 'act').write_text(ACTION)
+        (self.path / 'probe').write_text(PROBE)
         if AS_USER:
             os.chown(folder, NOBODY.pw_uid, NOBODY.pw_gid)
         self.daemons['witness'] = Daemon(self, 'witness')
         self.daemons['witness'].musterd = TOOLS['musterd']
-        self.watchers = {}
-        self.writes = []  # the database that took each write, in order
+        self.servers = {}
+        self.lock = threading.Lock()  # for `servers`
+        self.writes = {}  # by row, the database that has acknowledged it
         self.is_over = threading.Event()
-        self.client = threading.Thread(target=self.write_everywhere)
+        self.threads = [threading.Thread(target=self.restart_servers)]
 
-    def script(self, *words, **options):
-        return subprocess.Popen([*AS_USER, 'sh', 'postgres.sh', *map(str, words)], cwd=self.path,
-                                text=True, stderr=self.errors, start_new_session=True, **options)
+    def script(self, node, *words, **options):
+        return subprocess.Popen([*AS_USER, 'sh', 'postgres.sh', *words], cwd=self.path, text=True,
+                                env={**os.environ, 'NODE': node}, stderr=self.errors, **options)
 
     def sql(self, node, statement):
-        return self.script('sql', node, statement, stdout=subprocess.PIPE).communicate()[0].strip()
+        return self.script(node, 'sql', statement, stdout=subprocess.PIPE).communicate()[0].strip()
 
-    def write_everywhere(self):
-        for node in itertools.cycle(NODES):
-            if self.is_over.wait(0.05):
+    def rows(self, node):
+        return set(map(int, self.sql(node, 'TABLE orders').split()))
+
+    def start_server(self, node):
+        with self.lock:
+            self.servers[node] = self.script(node, 'run')
+
+    def stop_server(self, node, how=signal.SIGQUIT):
+        with self.lock:
+            server = self.servers.pop(node)
+        server.send_signal(how)
+        server.wait()
+
+    def restart_servers(self):
+        """As a service manager does."""
+        while not self.is_over.wait(1):
+            with self.lock:
+                for node, server in self.servers.items():
+                    if server.poll() is not None:
+                        self.servers[node] = self.script(node, 'run')
+
+    def write(self, node):
+        for row in itertools.count(NODES.index(node), len(NODES)):
+            if self.is_over.wait(0.2):
                 return
-            if self.sql(node, 'INSERT INTO orders VALUES (1) RETURNING 1'):
-                self.writes.append(node)
+            if self.sql(node, f'INSERT INTO orders VALUES ({row}) RETURNING 1'):
+                self.writes[row] = node
+
+    def start_clients(self):
+        for node in NODES:
+            self.threads.append(threading.Thread(target=self.write, args=[node]))
+            self.threads[-1].start()
 
     def launch(self):
-        assert self.script('init', *(free_port() for _ in NODES)).wait() == 0
+        self.threads[0].start()
+        for node in NODES:
+            (self.path / f'{node}.port').write_text(f'{free_port()}\n')
+            assert self.script(node, 'init', 'n1').wait(PATIENCE) == 0
+            self.start_server(node)
         self.sql('n1', 'CREATE TABLE orders (id int)')
-        self.watchers = {node: self.script('watch', node) for node in NODES}
-        self.client.start()
         for name, daemon in self.daemons.items():
             keys = ('witness: true\nbootstrap: true\nrestore_record: true\n'
                     'recording: witness.jsonl' if name == 'witness' else
                     'include: failoverd.yaml\n'
-                    f'actions: {{default: [muster-fence, --state, {self.path}/fence, --, '
+                    f'health: {{command: [sh, {self.path}/probe]}}\n'
+                    f'actions: {{default: [muster-fence, --state, {self.path}/fence-{name}, --, '
                     f'{self.path}/act]}}')
             Path(daemon.config).write_text(COMMON.format(node=name, port=self.master.port) + keys)
             self.start_daemon(name)
+        assert wait(lambda: self.state() == 'n1.stage=primary', PATIENCE)
 
     def start_daemon(self, name):
         self.environment['NODE'] = name
         self.daemons[name].start()
 
-    def stop_watching(self, node):
-        watcher = self.watchers.pop(node)
-        os.killpg(watcher.pid, signal.SIGKILL)
-        watcher.wait()
-
-    def stop_writing(self):
-        self.is_over.set()
-        if self.client.is_alive():
-            self.client.join()
+    def state(self):
+        return ([{}] + self.logged('policy_state'))[-1].get('text', '')
 
     def close(self):
-        self.stop_writing()
+        self.is_over.set()
         for hold in self.path.glob('hold-*'):
             hold.unlink()
         super().close()
-        for node in list(self.watchers):
-            self.stop_watching(node)
-        for node in NODES:
-            self.script('fence', env={**os.environ, 'MUSTER_SUBJECT': node}).wait()
+        for node in list(self.servers):
+            self.stop_server(node)
+        for thread in filter(threading.Thread.is_alive, self.threads):
+            thread.join()
 
 
 @pytest.fixture
@@ -122,38 +151,50 @@ def without_repeats(items):
     return [item for item, _ in itertools.groupby(items)]
 
 
-@pytest.mark.parametrize('best, lagging, interrupted', [
-    ('n2', 'n3', []), ('n3', 'n2', ['fence n1', 'promote n3'])], ids=['calm', 'leaders-killed'])
-def test_failover(cluster, best, lagging, interrupted):
-    def rows(node):
-        return int(cluster.sql(node, 'SELECT count(*) FROM orders') or 0)
+@pytest.mark.parametrize('interrupted', [[], ['fence', 'promote']], ids=['calm', 'leaders-killed'])
+def test_failover(cluster, interrupted):
+    def runs(action):
+        return [line.split()[1] for line in cluster.actions() if line.startswith(action)]
 
     cluster.launch()
-    assert wait(lambda: cluster.logged('policy_state', 'n1.stage=primary'), PATIENCE)
-    cluster.sql(lagging, "ALTER SYSTEM SET primary_conninfo = ''")
-    cluster.sql(lagging, 'SELECT pg_reload_conf()')
-    assert wait(lambda: rows(best) > rows(lagging) + 3, PATIENCE)
-    holds = [cluster.path / f'hold-{action.split()[0]}' for action in interrupted]
-    for hold in holds:
-        hold.touch()
+    cluster.start_clients()
+    assert wait(lambda: len(cluster.writes) > 3, PATIENCE)
+    for action in interrupted:
+        (cluster.path / f'hold-{action}').touch()
 
-    # Only its health check fails, so the primary takes writes until it is fenced.
-    cluster.stop_watching('n1')
-    assert wait(lambda: cluster.set_health('n1', failed=1) or cluster.actions(), PATIENCE)
-    for action, hold in zip(interrupted, holds):
-        assert wait(lambda: action in cluster.actions(), PATIENCE)
+    # Only its probe fails, so the primary takes writes until its standbys are fenced.
+    (cluster.path / 'sick-n1').touch()
+    for action in interrupted:
+        assert wait(lambda: runs(action), PATIENCE)
         leader = wait(cluster.leader, PATIENCE)
         cluster.daemons[leader].kill()
-        hold.unlink()
         assert wait(cluster.leader, PATIENCE)  # three of four votes, so with the witness
+        (cluster.path / f'hold-{action}').unlink()
         cluster.start_daemon(leader)
 
-    assert wait(lambda: f'follow {lagging}' in cluster.actions() and best in cluster.writes,
-                PATIENCE)
-    assert without_repeats(cluster.actions()) == ['fence n1', f'promote {best}',
-                                                  f'follow {lagging}']
-    assert all(cluster.actions().count(action) > 1 for action in interrupted)
-    cluster.stop_writing()
-    assert without_repeats(cluster.writes) == ['n1', best]
-    assert wait(lambda: rows(lagging) == rows(best) >= len(cluster.writes), PATIENCE)
+    assert wait(lambda: set(cluster.writes.copy().values()) - {'n1'}, PATIENCE)
+    (cluster.path / 'sick-n1').unlink()
+    primary, = set(runs('promote'))
+    assert wait(lambda: cluster.state() == f'{primary}.stage=primary', PATIENCE)
+    writes = cluster.writes.copy()
+    assert without_repeats(writes.values()) == ['n1', primary]
+    assert all(len(runs(action)) > len(set(runs(action))) for action in interrupted)
+    assert wait(lambda: all(cluster.rows(node) >= set(writes) for node in NODES), PATIENCE)
     cluster.stop_and_replay()
+
+
+def test_a_stale_standby_that_returns_first_is_not_promoted(cluster):
+    cluster.launch()
+    cluster.stop_server('n2', signal.SIGINT)
+    assert cluster.sql('n1', 'INSERT INTO orders SELECT generate_series(1, 100) RETURNING 1')
+    cluster.stop_server('n1')
+    cluster.stop_server('n3')
+    cluster.start_server('n2')
+    assert wait(lambda: 'waiting=standby_not_answering' in cluster.state(), PATIENCE)
+    assert wait(lambda: cluster.sql('n2', 'SELECT 1'), PATIENCE) and not cluster.rows('n2')
+    cluster.start_server('n3')
+    assert wait(lambda: 'n3.stage=primary' in cluster.state(), PATIENCE)
+    cluster.start_server('n1')
+    assert wait(lambda: cluster.state() == 'n3.stage=primary', PATIENCE)
+    assert [len(cluster.rows(node)) for node in NODES] == [100] * 3
+    assert 'promote n2' not in cluster.actions()

@@ -48,10 +48,10 @@ def run(project, scenario):
 
 def test_the_position_after_the_fence_counts(custom):
     assert run(custom, failover(
-        at(1, health={'n3': {'numbers': {'position': 300}}}),
-        {'when': 'target_ended', 'action': 'fence',
-         'health': {'n3': {'numbers': {'position': 500}}}})) == [
-        'fence n1', 'promote n3', 'follow n2']
+        at(0, health={'n3': {'numbers': {'position': 300}}}),
+        {'when': 'target_ended', 'action': 'fence', 'subject': 'n3',
+         'health': {'n3': {'numbers': {'position': 500}}}}))[2:] == [
+        'fence n1', 'fence n2', 'fence n3', 'promote n3', 'follow n2']
 
 
 def test_a_number_returns_to_its_last_permanent_value(custom):
@@ -62,13 +62,15 @@ def test_a_number_returns_to_its_last_permanent_value(custom):
 
 def test_a_silent_standby_needs_the_operator(custom):
     story = run(custom, failover(
-        at(30, crash='n2', **{'for': '90s'}), at(100, request='promote', member='n1'),
-        at(101, request='promote', member='n3'), at(140, tell='rejoin', member='n2'),
-        at(141, health={'n1': {'healthy': True, 'numbers': {'writable': 0}}}),
-        at(160, tell='rejoin', member='n1'), at(165, request='fence', member='n3'))
+        at(30, crash='n2', **{'for': '90s'}), at(35, request='promote', member='n3'),
+        at(99, request='promote', member='n1', reason='accept-data-loss'),
+        at(100, request='promote', member='n3'),
+        at(101, request='promote', member='n3', reason='accept-data-loss'),
+        at(141, health={'n1': {'healthy': True}}), at(165, request='fence', member='n3'))
         | {'duration': '4m'})
-    assert story[:11] == ['fence n1', 'refused', 'stored', 'promote n3', 'follow n2', 'refused',
-                          'stored', 'follow n1', 'stored', 'fence n3', 'promote n1']
+    assert story[2:] == ['refused'] * 3 + [
+        'stored', 'promote n3', 'fence n1', 'follow n2', 'follow n1',
+        'stored', 'fence n3', 'fence n1', 'fence n2', 'promote n1', 'follow n2', 'follow n3']
 
 
 @pytest.mark.parametrize('orchestrator', ['recovery', 'enhanced'])
@@ -238,7 +240,7 @@ def test_the_fuzzer_varies_only_the_numbers_that_it_may(custom):
 
 def test_an_incident_has_the_numbers_and_commands(custom):
     run(custom, failover(at(30, request='fence', member='n1', reason='new disk'),
-                         at(90, tell='rejoin', member='n2')))
+                         at(90, request='promote', member='n2')))
     custom.passes('new', '--recording', *custom.glob('t/*.jsonl'), 'incident.yaml')
-    assert all(text in custom.read('incident.yaml') for text in ('position: 450', 'new disk'))
+    assert all(text in custom.read('incident.yaml') for text in ('position: 400', 'new disk'))
     custom.passes('run', 'incident.yaml')

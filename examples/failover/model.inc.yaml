@@ -1,0 +1,13 @@
+# The policy with simulated databases. databases.lua has their data, their clients and the rules.
+duration: 3m
+cluster:
+  config: {include: failover-settings.yaml}
+  script: require 'databases'
+targets:  # `streaming` depends on another machine, so the model leaves it unknown
+  fencing: {runs: fence, takes: 2s, sets: {numbers: {writable: 0, streaming: UNKNOWN}}}
+  promotion: {runs: promote, takes: 2s, sets: {numbers: {writable: 1}}}
+  replication: {runs: follow, takes: 2s, sets: {numbers: {writable: 0, streaming: UNKNOWN}}}
+health:
+  n1: [{at: 0s, numbers: {writable: 1, position: 500}}]
+  n2: [{at: 0s, numbers: {writable: 0, position: 400}}]
+  n3: [{at: 0s, numbers: {writable: 0, position: 500}}]
