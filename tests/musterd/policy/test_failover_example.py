@@ -94,7 +94,7 @@ DEPLOYED = {
                          [ended('promote', count=0), ended('fence', subject='n2'),
                           ended('follow', subject='n2', after='25s')]),
     'manager-dies': ([kill(20, 'daemon1', '40s')], [ended('fence', count=0)]),
-    'switchover': ([on_database(20, 'daemon2', 'musterctl request fence n1')],
+    'switchover': ([on_database(20, 'leader', 'musterctl request fence n1')],
                    [ended('promote', subject='n1', count=0), ended('follow', subject='n1')]),
 }
 
