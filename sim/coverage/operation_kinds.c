@@ -173,8 +173,11 @@ static void note_resources(struct muster_operations *all, const struct muster_re
         muster_member_set_add(&all->syncers, r->process);
     if (peer != MUSTER_NOBODY || r->kind == REQUEST)
         muster_member_set_add(&all->talkers, r->process);
-    if (peer != MUSTER_NOBODY)
-        muster_member_set_add(&all->talkers, peer);
+    if (peer == MUSTER_NOBODY)
+        return;
+    muster_member_set_add(&all->talkers, peer);
+    muster_member_set_add(&all->partners[peer], r->process);
+    muster_member_set_add(&all->partners[r->process], peer);
 }
 
 /* Set the filters of the trigger, and count its matches. Returns a hash of the filters. */

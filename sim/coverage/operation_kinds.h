@@ -55,6 +55,7 @@ struct muster_file_site {
 struct muster_operations {
     struct muster_member_set talkers; /* nodes with traffic to another node or to Redis */
     struct muster_member_set syncers; /* nodes that sync a file */
+    struct muster_member_set partners[MUSTER_MEMBERS_MAX]; /* with which each node has traffic */
     uint64_t bytes[MUSTER_MEMBERS_MAX]; /* that each node exchanges with others until faults end */
     uint64_t programs, restarts; /* executed, and of nodes, since the period for faults began */
     bool sends, uses_store, uses_disk;

@@ -74,6 +74,7 @@ struct muster_baseline {
     muster_time last_traffic;
     bool sends, uses_store, uses_disk, uses_health, has_leader;
     struct muster_member_set talkers; /* real programs that use the network */
+    struct muster_member_set partners[MUSTER_MEMBERS_MAX]; /* with which each does */
     struct muster_member_set syncers; /* real programs that sync files */
     struct muster_member_set connected; /* those that routinely use a connection */
     uint64_t places[MUSTER_MEMBERS_MAX]; /* in the compiled code of each, for `stall` */

@@ -104,6 +104,8 @@ uint32_t muster_guide_learn(struct muster_guide *g, struct muster_baseline *b,
     b->uses_disk |= seen->uses_disk;
     b->talkers = muster_member_set_union(b->talkers, seen->talkers);
     b->syncers = muster_member_set_union(b->syncers, seen->syncers);
+    for (uint32_t node = 0; node < p->scenario->members; node++)
+        b->partners[node] = muster_member_set_union(b->partners[node], seen->partners[node]);
     if (g->runs++ == 0)
         learn_routine(g, b, p, seen);
     muster_plan_copy(&g->plan[g->runs % MUSTER_GUIDE_PLANS], p);

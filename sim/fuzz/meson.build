@@ -19,6 +19,7 @@ sim_sources += files(
   'line_faults.c',
   'moment.c',
   'outages.c',
+  'plain_inputs.c',
   'plan.c',
   'plan_entry.c',
   'plan_timeline.c',

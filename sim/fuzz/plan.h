@@ -67,6 +67,7 @@ struct muster_plan {
     uint64_t seed;       /* the number of the input; the seed of the run, or of its last change */
     uint64_t first_seed; /* the seed of the run, if its luck changes or `keeps_seed` */
     bool keeps_seed;
+    bool changes_file_system; /* it must not share that of the inputs beside it */
     uint8_t strategy; /* that has generated it: see schedule.h */
     uint32_t depth;   /* how many follow-ups (guide.h) lead to it from a fresh input */
     uint32_t version; /* of its scenario; 0: there is none */

@@ -83,9 +83,47 @@ struct muster_member_set plan_others(const struct muster_plan_frame *f, uint32_t
                                      plan_only(node));
 }
 
+static struct muster_member_set with_their_kinds(const struct muster_plan_frame *f,
+                                                 struct muster_member_set nodes)
+{
+    struct muster_member_set all = {{0}};
+    for (uint32_t node = 0; node < f->members; node++)
+        if (muster_member_set_has(nodes, node) && !muster_member_set_has(all, node))
+            all = muster_member_set_union(all, plan_kind_of(f, node));
+    return all;
+}
+
+/* The other nodes that these talk to, or may once roles change. Only real programs have any. */
+static struct muster_member_set partners_of(const struct muster_plan_frame *f,
+                                            struct muster_member_set nodes)
+{
+    const struct muster_member_set alike = with_their_kinds(f, nodes);
+    struct muster_member_set partners = {{0}};
+    for (uint32_t node = 0; node < f->members; node++)
+        if (muster_member_set_has(alike, node))
+            partners = muster_member_set_union(partners, f->baseline->partners[node]);
+    return muster_member_set_without(with_their_kinds(f, partners), nodes);
+}
+
+/* A cut of unused links would disturb nothing, so it moves to used ones. */
+static struct muster_member_set find_far_side(const struct muster_plan_frame *f,
+                                              struct muster_member_set side,
+                                              struct muster_member_set others)
+{
+    if (!f->real_programs || f->baseline->uses_store)
+        return others;
+    const struct muster_member_set partners = partners_of(f, side);
+    const struct muster_member_set hit = muster_member_set_common(partners, plan_members(f));
+    if (muster_member_set_count(partners) == 0 ||
+        muster_member_set_count(muster_member_set_common(partners, others)) > 0)
+        return others;
+    return muster_member_set_count(hit) > 0 ? hit : partners;
+}
+
 bool entry_cut(struct muster_plan_entry *e, const struct muster_plan_frame *f,
                struct muster_member_set side, struct muster_member_set others, bool inbound)
 {
+    others = find_far_side(f, side, others);
     const bool has_store = f->baseline->uses_store || muster_member_set_count(others) == 0;
     const char *store = has_store ? "store" : NULL;
     const struct plan_names near = plan_names(f, side, NULL);

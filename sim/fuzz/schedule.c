@@ -240,12 +240,14 @@ static void make_for_programs(struct muster_strategy_turn t, uint64_t skipped,
             t.number /= DEPLOYMENT_CYCLE;
         }
     }
-    const bool opens = !frame.finding && t.shard == 0 && (frame.base->allowed & FAULT(CRASH));
-    if (opens && t.number == 0) {
-        plan_late_power_failure(&t);
-        if (complete_fixed(&t, muster_strategy_sweep, skipped))
+    const uint32_t plain = frame.finding || t.shard > 0 ? 0 : plan_count_plain_inputs(&t);
+    const bool opens = plain > 0;
+    if (t.number < plain) {
+        plan_plain_input(&t);
+        if (t.plan->count > 0 && complete_fixed(&t, muster_strategy_sweep, skipped))
             return;
     }
+    t.number = muster_time_since(t.number, plain - opens); /* they count as one */
     const uint64_t served = count_service_turns(&t, t.number);
     t.step = served * t.shards + t.shard;
     const bool is_service_turn = count_service_turns(&t, t.number + 1) > served;

@@ -19,6 +19,14 @@ struct muster_member_set plan_daemons(const struct muster_plan_frame *f);
  * recovery. It has no entry if none fits. */
 void plan_deployment_pattern(const struct muster_strategy_turn *t);
 
+/* ---- plain_inputs.c ---- */
+
+/* How many inputs begin a campaign: a late power failure, outages of the leader and of each server
+ * that another program uses, and power failures between a write and its sync. */
+uint32_t plan_count_plain_inputs(const struct muster_strategy_turn *t);
+/* Generate the one for t->number, which is less than that. It has no entry if none fits. */
+void plan_plain_input(const struct muster_strategy_turn *t);
+
 /* ---- service_cost.c ---- */
 
 /* Works for any frame with a scenario. */
@@ -39,8 +47,6 @@ bool plan_can_afford(const struct muster_guide *g, enum muster_input_cost kind);
 
 /* Those of them that this input must do without. */
 muster_fault_set plan_withheld(const struct muster_strategy_turn *t);
-/* Generate a campaign's first input. It has no entry if none fits. */
-void plan_late_power_failure(const struct muster_strategy_turn *t);
 /* Whether the workload runs commands or `write` on this node. */
 bool plan_sends_load(const struct muster_plan_frame *f, uint32_t node);
 

@@ -7,11 +7,20 @@ my %o = map { split /=/, $_, 2 } @ARGV;
 $SIG{PIPE} = 'IGNORE';
 $| = 1;
 if (!$o{forgets} && open my $in, '<', 'log') { /^(\S+) (\S+)\n/ and $value{$1} = $2 while <$in> }
+die "the log is damaged\n" if $o{rejects_zeros} && `cat log 2>/dev/null` =~ /\0/;
 open my $log, '>>', 'log';
 print $log "\n";
 
+sub greet {
+    my ($host, $port) = split /:/, shift;
+    socket my $other, AF_INET, SOCK_STREAM, 0;
+    connect $other, pack_sockaddr_in($port, inet_aton($host) // return) or return;
+    syswrite $other, "PING\r\n\r\n";
+}
+
 sub answer {
     my ($method, $key, $body) = @_;
+    greet($o{greets}) if $o{greets} && $o{greets} !~ /^$ENV{MUSTER_NODE}:/;
     return 307, '' if $o{leader} && $o{leader} ne $ENV{MUSTER_NODE};
     return 503, 'not formed' if $o{formed} && !-e 'formed';
     if ($method ne 'GET') {

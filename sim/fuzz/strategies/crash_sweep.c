@@ -59,6 +59,12 @@ bool plan_loses_data(const struct muster_plan_frame *f)
 
 /* ---- the sweep ---- */
 
+enum blow {
+    KILL,
+    POWER_FAILURE,
+    TORN_WRITE, /* a power failure between a write and its sync */
+};
+
 static bool is_rare(const struct aim *a, const struct muster_operation *op)
 {
     return aim_period_of(a, op) >= a->span / STRIKES / 2;
@@ -84,15 +90,26 @@ static uint64_t interval_of(const struct aim *a, const struct muster_operation *
     return !syncs ? 16 : is_rare(a, op) ? 2 : 6;
 }
 
+static bool precedes_sync(const struct aim *a, const struct muster_operation *op)
+{
+    for (uint32_t i = 0; i < a->g->routine.site_count; i++) {
+        const struct muster_occurrence *other = &a->g->routine.site[i].op.sample;
+        if (other->kind == MUSTER_EVENT_FILE_SYNCED && strcmp(other->path, op->sample.path) == 0)
+            return op->sample.kind == MUSTER_EVENT_FILE_WRITTEN;
+    }
+    return false;
+}
+
 /* The site that is most overdue, or null. */
-static const struct muster_file_site *next_site(const struct aim *a)
+static const struct muster_file_site *next_site(const struct aim *a, enum blow blow)
 {
     const struct muster_operations *all = &a->g->routine;
     const struct muster_file_site *next = NULL;
     uint64_t soonest = UINT64_MAX;
     for (uint32_t i = 0; i < all->site_count; i++) {
         const struct muster_operation *op = &all->site[i].op;
-        if (muster_member_set_count(aim_performers(a, op)) == 0)
+        if (muster_member_set_count(aim_performers(a, op)) == 0 ||
+            (blow == TORN_WRITE && !precedes_sync(a, op)))
             continue;
         const uint64_t due =
             ((a->g->crashes[i] + UINT64_C(1)) * 256 + below(a->r, 256)) * interval_of(a, op);
@@ -115,16 +132,19 @@ static bool needs_stack(const struct aim *a, const struct muster_file_site *site
 
 /* Crash the node at the next such operation in the window. False if it does not fit. */
 static bool strike(const struct aim *a, const struct muster_file_site *site, uint32_t node,
-                   struct plan_period window, bool loses_power)
+                   struct plan_period window, enum blow blow)
 {
     struct muster_plan *p = a->p;
     const bool tears = (p->allowed & FAULT(CRASH_TORN)) &&
-                       (!(p->allowed & FAULT(CRASH)) || (loses_power && one_in(a->r, 2)));
+                       (!(p->allowed & FAULT(CRASH)) || blow == TORN_WRITE ||
+                        (blow == POWER_FAILURE && one_in(a->r, 2)));
+    const bool keeps_size = tears && blow == TORN_WRITE && p->count % 2 == 0;
     const struct plan_period down = {window.from, draw_length(a->r, p->pace / 16, p->pace / 4)};
     struct muster_plan_entry *e =
         plan_next_entry(p, a->f, tears ? MUSTER_FAULT_CRASH_TORN : MUSTER_FAULT_CRASH, down, a->r);
     if (!e || !ENTRY_SET(e, WORD("crash", a->f->names[node]),
-                         WORD("disk", tears ? "torn" : loses_power ? NULL : "cached")))
+                         WORD("disk", tears ? "torn" : blow == KILL ? "cached" : NULL),
+                         WORD("keeps", keeps_size ? "metadata" : NULL)))
         return false;
     struct muster_occurrence o = site->op.sample;
     o.after = e->when.at;
@@ -151,12 +171,12 @@ static void restart_last(const struct aim *a, struct muster_member_set nodes)
     a->p->count += ENTRY_SET(e, NODES("crash", a->f, nodes), WORD("disk", "cached"));
 }
 
-static void sweep_sites(const struct aim *a, struct muster_guide *g, uint64_t step)
+static void sweep_sites(const struct aim *a, struct muster_guide *g, enum blow blow)
 {
-    const bool loses_power = step % 2 == 1, stays = one_in(a->r, 4);
-    const struct muster_file_site *site = next_site(a);
+    const bool stays = one_in(a->r, 4);
+    const struct muster_file_site *site = next_site(a, blow);
     struct muster_member_set struck = {{0}};
-    for (muster_time at = a->from; site; site = stays ? site : next_site(a)) {
+    for (muster_time at = a->from; site; site = stays ? site : next_site(a, blow)) {
         const struct muster_operation *op = &site->op;
         const muster_dur period = aim_period_of(a, op);
         const struct plan_period window = {
@@ -171,13 +191,24 @@ static void sweep_sites(const struct aim *a, struct muster_guide *g, uint64_t st
                                                            : op->sample.node;
         if (!muster_member_set_has(plan_members(a->f), node))
             node = draw_among(aim_performers(a, op), a->r);
-        if (!strike(a, site, node, window, loses_power))
+        if (!strike(a, site, node, window, blow))
             break;
         g->crashes[site - g->routine.site]++;
         muster_member_set_add(&struck, node);
         at += window.length;
     }
     restart_last(a, struck);
+}
+
+bool aim_can_tear_writes(const struct aim *a)
+{
+    return plan_loses_data(a->f) && (a->p->allowed & FAULT(CRASH_TORN)) &&
+           next_site(a, TORN_WRITE);
+}
+
+void aim_tear_writes(const struct aim *a, struct muster_guide *g)
+{
+    sweep_sites(a, g, TORN_WRITE);
 }
 
 bool plan_has_files(const struct muster_strategy_turn *t)
@@ -192,7 +223,7 @@ bool strategy_crash_sweep(const struct muster_strategy_turn *t)
     struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
     const struct aim a = aim_of(p, f, t->guide, r);
     if (t->step % 5 != 2 || !plan_loses_data(f))
-        sweep_sites(&a, t->guide, t->step);
+        sweep_sites(&a, t->guide, t->step % 2 == 1 ? POWER_FAILURE : KILL);
     if (p->count == 0 && plan_loses_data(f))
         plan_add_power_loss(p, f, plan_spare(p, f), r);
     return p->count > 0;

@@ -49,7 +49,8 @@ static struct muster_member_set other_kinds(const struct muster_plan_frame *f, u
 
 static bool has_partial_cut(const struct muster_plan_frame *f, uint32_t node)
 {
-    const bool is_only_server = f->members - muster_time_max(first_server(f), 1) == 1;
+    const bool is_only_server = f->members - muster_time_max(first_server(f), 1) == 1 ||
+                                muster_member_set_count(plan_others(f, node)) == 1;
     return node >= first_server(f) && muster_member_set_count(other_kinds(f, node)) > 0 &&
            !(f->real_programs && is_only_server && !f->baseline->uses_store);
 }

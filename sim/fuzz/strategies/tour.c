@@ -74,6 +74,11 @@ bool strategy_tour(const struct muster_strategy_turn *t)
         e->when.at = from + draw_length(r, turn / 16, turn / 4);
         if (plan_fault_lasts(e->fault))
             e->lasts = draw_bounded(f, turn / 3, turn / 3 * 2, r);
+        /* These hide no other fault, and one turn may fall between two messages. */
+        if (e->fault == MUSTER_FAULT_SHORT_READS && !plan_sets(f, "at_once")) {
+            e->when.at = a.from;
+            e->lasts = draw_bounded(f, a.span, a.span, r);
+        }
         if (e->fault == MUSTER_FAULT_CLOCK_WALL)
             step_clocks_back(&a, (struct plan_period){e->when.at});
         else

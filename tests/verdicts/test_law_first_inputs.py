@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: Apache-2.0
+"""For each shape that `muster new` writes, the first dozen inputs hold the plain faults."""
+import json
+import shutil
+
+import pytest
+
+from build_directory import ROOT
+
+pytestmark = pytest.mark.ci
+
+RUNS = 5  # these shapes have no more plain inputs
+SERVER = ['perl', 'key_server.pl']
+GOALS = """
+local function goal(event, node, disk)
+  sometimes(event .. "_" .. node .. "_" .. (disk or "any"), function(e)
+    if e.event ~= event then return false end
+    if event == "partition" then return e.from == node end
+    return e.member == node and (not disk or e.disk == disk)
+  end)
+end
+"""
+TORN = 'goal("crash", "app", 1)'  # `disk` is 1 if torn, and 0 in another power failure
+WORKER = 'while sleep 2; do echo PING >/dev/tcp/redis/6379; done'
+
+
+def client(host):
+    return ['--write', f'PUT http://{host}:3000/$ID $ID', '--read', f'GET http://{host}:3000/']
+
+
+def power_failure(node):
+    return f'goal("crash", "{node}", 0)'
+
+
+def outages(node):
+    return [f'goal("{event}", "{node}")' for event in ('pause', 'crash', 'partition')]
+
+
+SHAPES = {
+    'server': ([*client('app'), '--', *SERVER], [power_failure('app'), TORN]),
+    'database': ([*client('app'), '--', *SERVER, 'greets=redis:6379'], outages('redis')),
+    'workers': (['--', 'bash', '-c', WORKER], outages('redis')),
+    'cluster': (['--nodes', 3, *client('localhost'), '--', *SERVER, 'leader=app1',
+                 'greets=app1:3000'],
+                ['goal("partition", "app1")', *(power_failure(f'app{i}') for i in (1, 2, 3))]),
+}
+
+
+@pytest.fixture(autouse=True)
+def server(project):
+    shutil.copy(ROOT / 'tests/programs/key_server.pl', project.path)
+
+
+@pytest.mark.parametrize('shape', SHAPES)
+def test_plain_faults_come_first_and_have_an_effect(project, shape):
+    words, goals = SHAPES[shape]
+    project.passes('new', *words)
+    project.write('s.yaml', {'include': 'scenario.yaml',
+                             'cluster': {'script': GOALS + '\n'.join(goals)}})
+    project.passes('fuzz', 's.yaml', '--runs', RUNS, '--strict', '--json', 'out.json')
+    assert json.loads(project.read('out.json'))['search']['idle_runs'] == 0
+
+
+@pytest.mark.parametrize('is_fixed', [False, True])
+def test_power_fails_between_a_write_and_its_sync(project, is_fixed):
+    """Only ext4 leaves zeros at the end of the log, whichever file system the first input has."""
+    project.passes('new', *client('app'), '--', *SERVER, *['rejects_zeros=1'] * (not is_fixed))
+    for first in 1, 2:
+        code, output = project.muster('fuzz', 'scenario.yaml', '--seeds', f'{first}..{first + 2}',
+                                      '--shrink-time', 0)
+        assert (code == 0, 'the log is damaged' not in output) == (is_fixed, is_fixed)
+
+
+def test_short_reads_meet_a_rare_reply(project):
+    """No request precedes the reply, so there is none to aim at."""
+    project.write('p.pl', """
+        use IO::Socket::INET; $SIG{PIPE} = 'IGNORE';
+        $server = @ARGV && IO::Socket::INET->new(LocalPort => 8000, Listen => 9, ReuseAddr => 1);
+        while ($server) { syswrite $server->accept // next, 'x' x 1000 }
+        for (; ; sleep 1) {
+            my $peer = IO::Socket::INET->new(PeerAddr => 'api:8000', Timeout => 1) or next;
+            my $size = sysread $peer, my $reply, 4096;
+            die "cannot parse the reply\\n" if $size && $size < 1000;
+        }""")
+    groups = {'api': {'run': ['perl', 'p.pl', 'serve'], 'ready': {'port': 8000}},
+              'client': {'run': ['perl', 'p.pl'], 'after': ['api']}}
+    project.write('s.yaml', {'version': 2, 'duration': '5s',
+                             'cluster': {'process': 'command', 'groups': groups}})
+    assert 'cannot parse' in project.fails('fuzz', 's.yaml', '--runs', 16, '--fail-fast',
+                                           '--shrink-time', 0)
