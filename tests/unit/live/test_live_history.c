@@ -114,7 +114,7 @@ TEST_IN(fresh, a_note_may_fill_its_fields_to_the_last_byte)
     assert_int_equal(muster_live_history_add(history, &line), MUSTER_STATUS_OK);
     commit();
     assert_string_equal(query("SELECT wall, kind, length(reason), epoch FROM history"),
-                        "9999-12-31T23:59:59.999Z|kkkkkkkkkkkkkkkk|256|9223372036854775807");
+                        "9999-12-31T23:59:59.999Z|kkkkkkkkkkkkkkkk|1400|9223372036854775807");
 }
 
 /* ---- lines that are none ---- */
