@@ -38,8 +38,11 @@ static void learn_routine(struct muster_guide *g, struct muster_baseline *b,
         b->rate[node] = (uint32_t)muster_time_min(
             seen->bytes[node] * 1000 / (p->calm / MUSTER_MILLISECOND), UINT32_MAX);
     for (const struct muster_operation *op = seen->at; op < seen->at + seen->count; op++) {
-        if (op->last < settled)
+        if (op->last < settled) {
+            if (op->sample.kind == MUSTER_EVENT_FILE_SYNCED)
+                g->first_syncs[g->kind_of[op->sample.node]] += op->count;
             continue;
+        }
         g->routine.at[g->routine.count++] = *op;
         muster_features_add(&g->routine_keys, op->key);
         for (uint32_t node = 0; op->has_connection && node < p->scenario->members; node++)

@@ -54,6 +54,7 @@ struct muster_guide {
     uint16_t kind_of[MUSTER_MEMBERS_MAX];
     struct muster_operations routine; /* what the baseline did after start-up */
     struct muster_features routine_keys;
+    uint32_t first_syncs[MUSTER_MEMBERS_MAX]; /* by `kind_of`: those during start-up alone */
     uint64_t runs;
     muster_fault_set toured; /* the kinds of faults that the current pass of tours has had */
     muster_fault_set ever_toured;

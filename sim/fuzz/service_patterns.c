@@ -181,8 +181,15 @@ static void add_long_outage(const struct aim *a, struct dependency d, uint64_t r
         return;
     plan_stretch(a, period.from, by);
     const bool hits_client = round % 3 == 2 || (plan_has_roles(a->f) && a->f->finding);
-    if (hits_client || !take_away(a, d, round - round / 3, period))
+    struct muster_plan_entry *e = hits_client ? NULL : take_away(a, d, round - round / 3, period);
+    if (!e)
         add_absent_client(a, d, period);
+    else if (round % 2 == 1 && d.is_known && d.server != STORE) /* in the middle of a request */
+        e->when = (struct muster_entry_trigger){.at = e->when.at,
+                                                .until = e->when.at + (by - length) / 2,
+                                                .event = MUSTER_EVENT_NET_RECEIVED,
+                                                .of = (uint16_t)(d.server + 1),
+                                                .port = d.port};
 }
 
 /* ---- bursts ---- */
@@ -303,7 +310,8 @@ static bool suits_reconnections(const struct aim *a)
 }
 
 /* The server returns, and fails again while the client logs in, subscribes or repeats its requests.
- * The rounds cover those first exchanges evenly. */
+ * The rounds cover those first exchanges evenly. A new process has others than one that reconnects,
+ * so every other round restarts the client instead. */
 static void add_reconnections(const struct aim *a, struct dependency d, uint64_t round)
 {
     static const uint8_t seconds[] = {MUSTER_FAULT_RESET, MUSTER_FAULT_CRASH, MUSTER_FAULT_PAUSE};
@@ -312,8 +320,11 @@ static void add_reconnections(const struct aim *a, struct dependency d, uint64_t
     const muster_dur part = HANDSHAKE_TRIPS * plan_round_trip(a->f) / RECONNECTIONS;
     for (uint32_t i = 0; i < RECONNECTIONS; i++) {
         const struct plan_period away = {start + i * turn, draw_length(a->r, turn / 16, turn / 3)};
-        const struct muster_plan_entry *cause =
-            disturb(a, d, (round + i) % 2 ? MUSTER_FAULT_RESET : MUSTER_FAULT_CRASH, away);
+        const bool resets = (round + i) % 2 == 1;
+        const struct dependency own = {d.client, d.client};
+        const struct muster_plan_entry *cause = disturb(
+            a, round % 2 == 1 && !resets ? own : d,
+            resets ? MUSTER_FAULT_RESET : MUSTER_FAULT_CRASH, away);
         if (!cause)
             cause = take_away(a, d, round, away);
         if (!cause)

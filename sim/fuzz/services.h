@@ -22,7 +22,7 @@ void plan_deployment_pattern(const struct muster_strategy_turn *t);
 /* ---- plain_inputs.c ---- */
 
 /* How many inputs begin a campaign: a late power failure, outages of the leader and of each server
- * that another program uses, and power failures between a write and its sync. */
+ * that another program uses, and power failures before a sync and during the first start. */
 uint32_t plan_count_plain_inputs(const struct muster_strategy_turn *t);
 /* Generate the one for t->number, which is less than that. It has no entry if none fits. */
 void plan_plain_input(const struct muster_strategy_turn *t);

@@ -8,6 +8,14 @@ $SIG{PIPE} = 'IGNORE';
 $| = 1;
 if (!$o{forgets} && open my $in, '<', 'log') { /^(\S+) (\S+)\n/ and $value{$1} = $2 while <$in> }
 die "the log is damaged\n" if $o{rejects_zeros} && `cat log 2>/dev/null` =~ /\0/;
+if ($o{creates}) { # a file that names another; it lists the order in which they are synced
+    die "the manifest is empty\n" if -s 'current' && !-s 'manifest';
+    for my $name (split /,/, $o{creates}) {
+        open my $file, '>>', $name;
+        syswrite $file, 'manifest';
+        $file->sync;
+    }
+}
 open my $log, '>>', 'log';
 print $log "\n";
 

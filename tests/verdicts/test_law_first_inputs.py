@@ -71,6 +71,13 @@ def test_power_fails_between_a_write_and_its_sync(project, is_fixed):
         assert (code == 0, 'the log is damaged' not in output) == (is_fixed, is_fixed)
 
 
+@pytest.mark.parametrize('creates, code', [('current,manifest', 1), ('manifest,current', 0)])
+def test_power_fails_during_the_first_start(project, creates, code):
+    project.passes('new', *client('app'), '--', *SERVER, f'creates={creates}')
+    output = project.exits([code], 'fuzz', 'scenario.yaml', '--runs', RUNS, '--shrink-time', 0)
+    assert ('when: file.synced' in output) == (code == 1)
+
+
 def test_short_reads_meet_a_rare_reply(project):
     """No request precedes the reply, so there is none to aim at."""
     project.write('p.pl', """

@@ -19,6 +19,7 @@
 #define FAULT_SECONDS  7  /* … these have faults */
 #define CLUSTER_SECONDS       15 /* likewise; an election takes a few */
 #define CLUSTER_FAULT_SECONDS 11
+#define SHORT_START_SECONDS   2
 
 static const char head[] = "# %s\n"
                            "#\n"
@@ -287,7 +288,10 @@ static void write_server_tests(FILE *out, struct program_draft *d)
         muster_new_test_sections(
             out, loads, find_scripts(check_scripts, d->command, "client", &d->memory), "client");
     }
-    fprintf(out, "fuzz: {nodes: [app%s], from: %us, until: %us%s}\n", draft_database_list(d), start,
+    /* Faults may hit the creation of its files, unless a long start would get most of them. */
+    const bool hits_start = d->syncs_at_start && start <= SHORT_START_SECONDS;
+    fprintf(out, "fuzz: {nodes: [app%s], from: %us, until: %us%s}\n", draft_database_list(d),
+            hits_start ? 0 : start,
             start + (d->cluster.nodes > 1 ? CLUSTER_FAULT_SECONDS : FAULT_SECONDS),
             d->proxy == DRAFT_PROXIED ? ", proxied: [app]" : "");
     if (d->proxy == DRAFT_PROXY_REJECTS_ALL)

@@ -26,6 +26,7 @@ struct program_draft {
     enum draft_shape shape;
     struct muster_listener listener; /* port 0: none is known */
     muster_time ready;
+    bool syncs_at_start;
     muster_time first_write; /* that a cluster has acknowledged; 0: not known */
     enum draft_request request; /* of a client without `write` or a load script */
     bool has_local_client;      /* it shares the server's network */

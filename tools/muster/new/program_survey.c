@@ -310,6 +310,7 @@ char *muster_new_program(const char *path, char *const *command, struct muster_n
     }
     if (d->listener.port && x.trial.ready)
         d->ready = x.trial.ready;
+    d->syncs_at_start = x.trial.ready && x.trial.syncs_at_start;
     if (cluster.nodes <= 1)
         try_proxy(&x);
     report(d, &x.trial);

@@ -108,6 +108,7 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         see_probe(t, data);
     if (r->process != OBSERVED)
         return;
+    t->syncs_at_start |= r->kind == MUSTER_EVENT_FILE_SYNCED && t->ready == 0;
     if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_NET_OPENED) {
         const uint64_t peer = r->net_refused.peer;
         t->uses_store |= peer >= s->members && r->net_refused.peer_port == REDIS_PORT;

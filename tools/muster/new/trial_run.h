@@ -31,6 +31,7 @@ struct trial {
     muster_time first_write; /* … at this time */
     bool has_sent;        /* a node that runs `write` and `read` has used the network */
     bool uses_store;      /* it has connected to the simulated Redis */
+    bool syncs_at_start;  /* it has synced a file before it was ready */
     bool has_leader;      /* any node was elected */
     char probe_error[200]; /* of a daemon that has not been healthy since; empty: none */
     unsigned http_status; /* of its last response; 0: it has sent none */
