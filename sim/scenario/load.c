@@ -125,8 +125,7 @@ const struct muster_field muster_scenario_fields[] = {
           .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),
     FIELD("recovery", BOOLEAN,
           "in virtual time, the system must recover after the faults; the run waits for that",
-          .otherwise = "true in a search of programs or (not `explore`) `clients`, and with "
-                       "`tolerates`, `finally` or `workload.commands`"),
+          .otherwise = "true in a search of programs, and where other keys demand it"),
     FIELD("recovery", TEXT,
           "as true, and these nodes or groups must recover even if others stay down or lose data",
           .form = MUSTER_FIELD_LIST, .example = "[n1]"),
@@ -135,8 +134,8 @@ const struct muster_field muster_scenario_fields[] = {
           "or those by group; `voters: true` follows the nodes' `voters` events",
           .example = "{nodes: 1}"),
     FIELD("strict", BOOLEAN,
-          "a warning about one run, such as of a crashed child, fails it; `--strict` checks more, "
-          "and searches with it write this",
+          "fail a run that causes a warning; `--strict` also fails on warnings about a whole "
+          "scenario",
           INTO(muster_scenario, strict)),
     FIELD("assumptions", MAPPING,
           "assumptions that hold; `false` "

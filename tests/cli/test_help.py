@@ -59,10 +59,16 @@ class Help(Case):
         commands = re.findall(r"(?m)^  ([a-z]+) ", self.run_("help", program="muster").stdout)
         self.assertEqual(commands[:4], ["test", "new", "fuzz", "run"])
         self.assertEqual(len(commands), len(set(commands)))
-        common, more = self.run_("help", "fuzz").stdout.split("more options:")
+        common, more = self.run_("help", "fuzz").stdout.split("\nbudget:")
         self.assertIn("--fail-fast", common)
         self.assertNotIn("--fail-fast", more.split("examples:")[0])
         self.assertIn("--stock", more)
+
+    def test_long_lists_of_options_are_grouped_by_topic(self):
+        for command in "run", "fuzz":
+            text = self.run_("help", command).stdout
+            self.assertRegex(text, r"\noverrides:\n +--with ")
+            self.assertNotRegex(text, "more options|--no-branches")
 
     def test_an_option_means_the_same_in_every_command(self):
         text = self.run_("help", "--all", program="muster").stdout

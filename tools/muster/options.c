@@ -401,14 +401,21 @@ void muster_options_help(const struct muster_command *c)
         width = columns > width ? columns : width;
     }
     for (const char *const *name = c->common; name && *name; name++) {
+        if (**name != '-') {
+            printf("\n%s:\n", *name);
+            continue;
+        }
         const int i = find_option(c, *name);
         assert(i >= 0);
         print_option(&c->options[i], letters, width);
     }
-    if (c->common)
-        printf("\nmore options:\n");
-    for (const struct muster_option *x = c->options; x->name; x++)
-        if (!c->common || !muster_word_is_one_of(x->name, c->common))
-            print_option(x, letters, width);
+    const char *heading = c->common ? "\nmore options:\n" : "";
+    for (const struct muster_option *x = c->options; x->name; x++) {
+        if (!x->help[0] || (c->common && muster_word_is_one_of(x->name, c->common)))
+            continue;
+        fputs(heading, stdout);
+        heading = "";
+        print_option(x, letters, width);
+    }
     muster_command_examples_print(c->name);
 }

@@ -29,7 +29,7 @@ enum muster_option_path {
 struct muster_option {
     const char *name;  /* with its dashes */
     const char *value; /* name of its value in the help; null: it has none */
-    const char *help;
+    const char *help;  /* empty: it is accepted, but not listed */
     const char *letter; /* its short form, such as "-j"; null: it has none */
     const char *former; /* a name from an earlier release, which still works; may be null */
     enum muster_option_type type;
@@ -53,8 +53,8 @@ struct muster_command {
     const char *summary;
     const struct muster_option *options; /* ends with a null name */
     int (*run)(struct muster_options *o, const struct muster_registry *registry);
-    /* The names of the options that help shows first, ending with null. Null: there are too few
-     * options to need two lists. */
+    /* The names of the options that help shows first, ending with null. A name without a dash is
+     * the heading of those that follow. Null: there are too few options to need several lists. */
     const char *const *common;
     bool has_one_operand; /* at most */
 };

@@ -423,5 +423,11 @@ const struct muster_command muster_command_fuzz = {
     .options = muster_fuzz_options,
     .run = run,
     MUSTER_COMMON_OPTIONS("--time", "--fail-fast", "--output", "--corpus", "--known", "--html",
-                          "--junit", "--jobs"),
+                          "--junit", "--jobs",
+                          "budget", "--cpu-time", "--runs", "--shrink-time",
+                          "inputs", "--seeds", "--seed", "--shard", "--merge", "--stock",
+                              "--nodes", "--unguided", "--skip-strategy",
+                          "reports", "--strict", "--verbose", "--quiet", "--left-out", "--json",
+                              "--github", "--coverage", "--code-coverage",
+                          "overrides", "--with", "--process", "--clock", "--real"),
 };

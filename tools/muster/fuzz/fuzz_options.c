@@ -61,7 +61,7 @@ const struct muster_option muster_fuzz_options[] = {
      OWN(FLAG, campaign.request.unguided)},
     {"--skip-strategy", "NAME",
      "switch off a search strategy, to measure what it adds; repeatable", .parse = skip_strategy},
-    {"--no-branches", NULL, "do nothing; accepted for compatibility"},
+    {"--no-branches", NULL, ""}, /* of earlier releases; it does nothing */
     MUSTER_JOBS_OPTION("use N workers, with equal findings for equal --runs unless shrinking "
                        "times out [CPUs, up to 32]"),
     {"--corpus", "DIR", "load this corpus, and add inputs that reach new coverage",

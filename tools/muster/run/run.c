@@ -485,5 +485,12 @@ const struct muster_command muster_command_run = {
     .options = muster_run_options,
     .run = run,
     MUSTER_COMMON_OPTIONS("--seed", "--seeds", "--fail-fast", "--name", "--logs", "--verbose",
-                          "--html", "--junit", "--jobs"),
+                          "--html", "--junit", "--jobs",
+                          "selection", "--filter", "--last-failed",
+                          "checks", "--strict", "--check-determinism", "--max-events",
+                          "reports", "--quiet", "--no-color", "--json", "--github",
+                              "--junit-files", "--stats", "--coverage", "--code-coverage",
+                          "files", "--trace-dir", "--trace-failures", "--trace-compact",
+                              "--collect",
+                          "overrides", "--with", "--process", "--clock", "--real"),
 };

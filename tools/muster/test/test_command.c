@@ -248,5 +248,6 @@ const struct muster_command muster_command_test = {
     .summary = "run a test suite in virtual time, and stall its threads to find races",
     .options = test_options,
     .run = run,
-    MUSTER_COMMON_OPTIONS("--seeds", "--seed", "--cpu-time", "--output", "--junit", "--jobs"),
+    MUSTER_COMMON_OPTIONS("--seeds", "--seed", "--time", "--cpu-time", "--output", "--junit",
+                          "--jobs"),
 };

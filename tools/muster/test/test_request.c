@@ -26,7 +26,7 @@ const struct muster_option test_options[] = {
     {"--keep-going", NULL,
      "search the other tests if some fail without stalls; in Go and Rust, also after a finding",
      OWN(FLAG, keeps_going)},
-    {"--fresh-starts", NULL, "repeat Python's start-up for every seed, not for every 16th",
+    {"--fresh-starts", NULL, "start Python or Java for every seed, not for every 16th",
      OWN(FLAG, starts_afresh)},
     {"--collect", "DIR", "save the files that the first run writes; '.': where it wrote them",
      OWN(TEXT, collect), .path = MUSTER_PATH_DIRECTORY},
