@@ -224,8 +224,8 @@ static void cancel_command(struct run *run)
     muster_guarded_limit(&run->job.command, &limits);
 }
 
-/* The result of a command that has exited. A timeout or cancel only explains a failure; any other
- * result stands. */
+/* The result of a command that has exited. Many programs exit with 0 on SIGTERM, with their work
+ * unfinished, so after a timeout or cancel only a reported success counts. */
 static enum muster_result result_of(const struct run *run)
 {
     const struct muster_live_job *job = &run->job;
@@ -234,7 +234,7 @@ static enum muster_result result_of(const struct run *run)
     if (job->report.has_result)
         result = job->report.result;
     else if (end->signal == 0 && end->exit_code == 0)
-        result = MUSTER_RESULT_SUCCESS;
+        result = run->given_up;
     else if (end->signal == 0 && end->exit_code == MUSTER_LIVE_EXIT_FENCED)
         result = MUSTER_RESULT_FENCED;
     bool failed = result == MUSTER_RESULT_FAILED;

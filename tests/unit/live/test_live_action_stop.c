@@ -98,10 +98,16 @@ TEST_IN(set_up, stranger_that_never_stops_writing_does_not_hold_the_end_up)
     assert_dead(read_pid("child")); /* of a broken pipe */
 }
 
-TEST_IN(set_up, command_that_ends_well_after_its_timeout_is_a_success)
+TEST_IN(set_up, exit_status_0_after_the_timeout_is_no_success)
 {
     expect_run("tidy", "trap 'exit 0' TERM; while :; do sleep 0.02; done", brief_effect(7, SLOW_MS),
-               MUSTER_RESULT_SUCCESS, 0);
+               MUSTER_RESULT_TIMED_OUT, 0);
+}
+
+TEST_IN(set_up, command_may_report_a_success_after_its_timeout)
+{
+    expect_run("late", "trap 'echo result=success >&3; exit 0' TERM; while :; do sleep 0.02; done",
+               brief_effect(8, SLOW_MS), MUSTER_RESULT_SUCCESS, 0);
 }
 
 TEST_IN(set_up, result_that_a_command_tells_outweighs_its_timeout)
