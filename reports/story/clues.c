@@ -72,6 +72,11 @@ static void see_damage(struct clues *x, uint32_t node, const char *text, bool is
     const char *renamed = strstr(text, " to `");
     const char *quote = strchr(renamed ? renamed : text, '`');
     const char *file = quote ? TEXT(x, "%.*s", (int)strcspn(quote + 1, "`"), quote + 1) : text;
+    static const char *const volatile_files[] = {"daemon/lock", "daemon/program.lock",
+                                                 "daemon/history.db-shm"}; /* of musterd */
+    for (size_t i = 0; i < sizeof volatile_files / sizeof *volatile_files; i++)
+        if (strcmp(file, volatile_files[i]) == 0)
+            return;
     struct subject *s = count(x, DAMAGE, node, file, false);
     if (!s)
         return;

@@ -351,9 +351,9 @@ static void on_action(struct scan *f, const struct muster_record *r)
                           .from = r->time,
                           .to = MUSTER_NEVER};
     }
-    /* Recordings tell nothing of targets: what a member started has run. */
+    /* Real daemons tell nothing of targets: what a member started has run. */
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_STARTED &&
-        muster_trace_is_recording(f->t->trace))
+        (muster_trace_is_recording(f->t->trace) || muster_trace_has_programs(f->t->trace)))
         x->ran = true;
 }
 

@@ -65,6 +65,15 @@ static bool demands_majority(const struct muster_plan_frame *f)
     return f->baseline && f->scenario->tolerance && f->scenario->recovery != MUSTER_RECOVERY_WAIVED;
 }
 
+void plan_hold_outage(const struct muster_plan_frame *f, struct muster_plan_entry *e,
+                      uint32_t victim)
+{
+    const uint32_t node = victim == PLAN_LEADER ? f->baseline->leader : victim;
+    if (e && demands_majority(f) &&
+        f->scenario->tolerance->most[muster_group_of(f->scenario, node)] > 0)
+        (void)hold(e);
+}
+
 /* Mostly by a partition, in which the leader goes on taking requests that it cannot commit. */
 static void hold_leader(struct muster_plan *p, const struct muster_plan_frame *f,
                         struct muster_entry_trigger when, struct muster_random *r)

@@ -62,12 +62,22 @@ static struct muster_plan_entry *add_failure(const struct aim *a, enum failure h
     return e;
 }
 
-static void fail_service(const struct aim *a, enum failure how, uint32_t node,
-                         struct plan_period period)
+static struct muster_plan_entry *fail_service(const struct aim *a, enum failure how, uint32_t node,
+                                              struct plan_period period)
 {
-    struct muster_plan_entry *e = add_failure(a, how, a->f->names[node], period);
-    if (e && how == ISOLATE)
+    const char *who = node == PLAN_LEADER ? "leader" : a->f->names[node];
+    struct muster_plan_entry *e = add_failure(a, how, who, period);
+    if (e && how == ISOLATE && node != PLAN_LEADER)
         (void)entry_cut(e, a->f, plan_only(node), plan_others(a->f, node), false);
+    return e;
+}
+
+/* Without a service beside it, a daemon runs that of the leader, whichever that is in this run. */
+static bool leader_serves(const struct muster_plan_frame *f, uint32_t busiest)
+{
+    const struct muster_member_set daemons = plan_daemons(f);
+    return f->baseline->has_leader && muster_member_set_has(daemons, busiest) &&
+           muster_member_set_count(muster_member_set_without(daemons, plan_members(f))) == 0;
 }
 
 /* Between the decision for an action and the storing of its result, its leader or subject fails. */
@@ -99,10 +109,10 @@ static struct plan_period add_stale_replica(const struct aim *a, struct muster_m
     const muster_dur lag = outage.length / 5;
     const struct plan_period later = {outage.from + lag, outage.length - lag};
     const muster_dur length = lag + draw_length(a->r, lag / 4, 2 * lag);
-    fail_service(a, KILL, stale, (struct plan_period){outage.from, length});
+    (void)fail_service(a, KILL, stale, (struct plan_period){outage.from, length});
     muster_member_set_remove(&others, stale);
     for (uint32_t i = one_in(a->r, 2) ? muster_member_set_count(others) : 0; i-- > 0;)
-        fail_service(a, KILL, muster_member_set_at(others, i), later);
+        (void)fail_service(a, KILL, muster_member_set_at(others, i), later);
     return later;
 }
 
@@ -124,7 +134,11 @@ void plan_deployment_pattern(const struct muster_strategy_turn *t)
         outage.length = draw_length(&r, outage.length / 4, outage.length);
     if (!is_plain && muster_member_set_count(others) > 0 && one_in(&r, 3))
         outage = add_stale_replica(&a, others, outage);
-    fail_service(&a, failures[t->step % (sizeof failures / sizeof *failures)], victim, outage);
+    const enum failure how = failures[t->step % (sizeof failures / sizeof *failures)];
+    const bool hits_leader = a.p->count == 0 && leader_serves(a.f, victim);
+    struct muster_plan_entry *e = fail_service(&a, how, hits_leader ? PLAN_LEADER : victim, outage);
     if (!is_plain && !one_in(&r, 3))
         interrupt_action(&a, outage);
+    else if (how != KILL && a.p->count == 1)
+        plan_hold_outage(a.f, e, victim);
 }

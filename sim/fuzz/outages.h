@@ -49,6 +49,10 @@ void plan_add_ring(struct muster_plan *p, const struct muster_plan_frame *f,
  * `tolerates` can spare. */
 bool plan_add_moving_outage(struct muster_plan *p, const struct muster_plan_frame *f,
                             struct muster_random *r);
+/* absence.c: let an outage of this victim, or null, last until the others make progress, if
+ * `tolerates` demands that. */
+void plan_hold_outage(const struct muster_plan_frame *f, struct muster_plan_entry *e,
+                      uint32_t victim);
 /* absence.c: in some plans of a scenario with `tolerates`, add faults with `until_progress`. */
 void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
                       struct muster_random *r);

@@ -89,16 +89,22 @@ static void add_outages(const struct aim *a, struct muster_guide *g, uint32_t se
     (void)plan_add_outage(a->p, a->f, MUSTER_FAULT_PAUSE, server, part_of_load(a, 13, 19), a->r);
 }
 
+static void take_leader_away(const struct aim *a, uint32_t fault, uint32_t leader)
+{
+    const struct plan_period period = part_of_load(a, 2, 18);
+    plan_hold_outage(a->f, plan_add_outage(a->p, a->f, fault, leader, period, a->r), leader);
+}
+
 static void isolate_leader(const struct aim *a, struct muster_guide *g, uint32_t leader)
 {
     (void)g;
-    (void)plan_add_outage(a->p, a->f, MUSTER_FAULT_PARTITION, leader, part_of_load(a, 2, 18), a->r);
+    take_leader_away(a, MUSTER_FAULT_PARTITION, leader);
 }
 
 static void crash_leader(const struct aim *a, struct muster_guide *g, uint32_t leader)
 {
     (void)g;
-    (void)plan_add_outage(a->p, a->f, MUSTER_FAULT_CRASH, leader, part_of_load(a, 2, 18), a->r);
+    take_leader_away(a, MUSTER_FAULT_CRASH, leader);
 }
 
 /* ---- what the baseline shows ---- */
@@ -109,6 +115,8 @@ static uint32_t find_leader(const struct aim *a)
 {
     const struct muster_baseline *b = a->f->baseline;
     const struct muster_operations *all = &a->g->routine;
+    if (muster_member_set_count(plan_daemons(a->f)) > 0) /* it has inputs of its own */
+        return MUSTER_NOBODY;
     if (b->has_leader && muster_member_set_count(plan_replicas(a->f, b->leader)) > 1)
         return plan_has_roles(a->f) ? PLAN_LEADER : b->leader;
     for (const struct muster_operation *op = all->at; op < all->at + all->count; op++) {
@@ -182,5 +190,7 @@ void plan_plain_input(const struct muster_strategy_turn *t)
     struct muster_random r = plan_begin(t->plan, t->frame, t->seed);
     const struct aim a = aim_of(t->plan, t->frame, t->guide, &r);
     assert(t->number < list.count);
-    list.at[t->number].add(&a, t->guide, list.at[t->number].subject);
+    const struct plain_input input = list.at[t->number];
+    assert(input.add);
+    input.add(&a, t->guide, input.subject);
 }

@@ -215,6 +215,14 @@ static uint64_t count_service_turns(const struct muster_strategy_turn *t, uint64
     return 1 + early * patterns / SERVICE_EVERY + later;
 }
 
+/* How many of a deployment's first so many inputs are those of any program. After the first two,
+ * every other one is, until the plain ones have run. */
+static uint64_t count_general_turns(uint64_t inputs, uint64_t plain)
+{
+    const uint64_t later = muster_time_since(inputs, 1 + 2 * plain);
+    return muster_time_since(inputs - later, 1) / 2 + later / DEPLOYMENT_CYCLE;
+}
+
 static bool complete_fixed(const struct muster_strategy_turn *t, uint32_t strategy,
                            uint64_t skipped)
 {
@@ -230,17 +238,18 @@ static void make_for_programs(struct muster_strategy_turn t, uint64_t skipped,
     struct muster_plan_frame frame = *t.frame;
     frame.withheld = plan_withheld(&t);
     t.frame = &frame;
+    const uint32_t plain = frame.finding || t.shard > 0 ? 0 : plan_count_plain_inputs(&t);
     if (!frame.finding && muster_member_set_count(plan_daemons(&frame)) > 0) {
-        t.step = (t.number - t.number / DEPLOYMENT_CYCLE) * t.shards + t.shard;
-        if ((t.number + 1) % DEPLOYMENT_CYCLE != 0) {
+        const uint64_t general = count_general_turns(t.number, plain);
+        t.step = (t.number - general) * t.shards + t.shard;
+        if (count_general_turns(t.number + 1, plain) == general) {
             plan_deployment_pattern(&t);
             if (t.plan->count > 0 && complete_fixed(&t, muster_strategy_transitions, skipped))
                 return;
         } else {
-            t.number /= DEPLOYMENT_CYCLE;
+            t.number = general;
         }
     }
-    const uint32_t plain = frame.finding || t.shard > 0 ? 0 : plan_count_plain_inputs(&t);
     const bool opens = plain > 0;
     if (t.number < plain) {
         plan_plain_input(&t);

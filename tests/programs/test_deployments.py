@@ -124,3 +124,23 @@ def test_a_campaign_passes_a_correct_deployment(project):
     new_drain(project)
     output = project.passes('fuzz', 'scenario.yaml', '--runs', 8)
     assert 'the action' not in output
+
+
+def test_a_singleton_must_start_on_another_machine(project):
+    job = ['sh', '-c', '[ "$MUSTER_NODE" = "$(cat owner)" ] && exec perl item_server.pl']
+    project.write('owner', 'a')
+    project.write('ask', """
+        for host in a b c; do
+            exec 3<>/dev/tcp/$host/3000 && printf 'GET / HTTP/1.1\\r\\n\\r\\n' >&3 && exit
+        done; exit 1""")
+    new(project, {'while_leading': job})
+    load = {'commands': [{'on': 'client', 'run': ['bash', 'ask'], 'every': '2s', 'timeout': '3s',
+                          'concurrency': 1}]}
+    file = variant(project, workload=load, cluster={'groups': {'client': {'idle': True}}})
+    output = project.fails('fuzz', file, '--runs', 2, '--fail-fast', '--shrink-time', 0)
+    assert 'majority_works' in output
+
+
+def test_a_probe_that_never_succeeds_is_a_warning(project):
+    new(project, {'health': {'tcp': 'localhost:81'}, 'actions': {'default': ['true']}})
+    assert 'health probe succeeds' in project.fails('run', 'scenario.yaml', '--strict')

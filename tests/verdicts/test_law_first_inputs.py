@@ -55,7 +55,7 @@ def server(project):
 def test_plain_faults_come_first_and_have_an_effect(project, shape):
     words, goals = SHAPES[shape]
     project.passes('new', *words)
-    project.write('s.yaml', {'include': 'scenario.yaml',
+    project.write('s.yaml', {'include': 'scenario.yaml', 'tolerates': None,  # its leader is fixed
                              'cluster': {'script': GOALS + '\n'.join(goals)}})
     project.passes('fuzz', 's.yaml', '--runs', RUNS, '--strict', '--json', 'out.json')
     assert json.loads(project.read('out.json'))['search']['idle_runs'] == 0

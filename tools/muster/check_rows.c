@@ -116,7 +116,8 @@ static void add_unused_tolerance(const struct rows *x)
     if (!x->runs->has_failed && !x->is_finding && x->s->recovery != MUSTER_RECOVERY_WAIVED &&
         !(x->tally->waivers & (OVERTIME_NO_MAJORITY | OVERTIME_SPENT_COMMAND)))
         add(x, MUSTER_CHECK_OFF, muster_majority_property.name,
-            "which needs a leader or workload, and a node that stays away (`until_progress`)");
+            "because no run had both a leader or workload, and a node that stays away "
+            "(`until_progress`)");
 }
 
 static void add_property(const struct rows *x, uint32_t i)

@@ -15,6 +15,7 @@
 
 #define NEVER_RAN       "the action '%.*s' never ran"
 #define NEVER_SUCCEEDED "the action '%s' never succeeded; `muster logs` shows its output"
+#define PROBE_GOAL      "a health probe succeeds"
 
 /* Of one incarnation. */
 struct native_daemon {
@@ -117,6 +118,13 @@ static void take_line(struct native_node *n, const json_t *line)
                                                       .data = muster_text_bytes(text)});
     } else if (strcmp(event, "health") == 0) {
         x->is_healthy = strcmp(text_of(line, "class"), "healthy") == 0;
+        if (x->is_healthy)
+            muster_goal(n->run->world, PROBE_GOAL, true);
+    } else if (strcmp(event, "probe_failed") == 0) {
+        muster_goal(n->run->world, PROBE_GOAL, false);
+    } else if (kind == NOTE(PROGRAM_FAILED)) {
+        muster_remark(n->run->world, false, "the program of `while_leading` has ended by itself on "
+                                            "%s; `muster logs` shows its output", n->machine->name);
     } else if (strcmp(event, "policy_work") == 0) {
         x->declares_work = true;
         (void)snprintf(x->work, sizeof x->work, "%s", text);

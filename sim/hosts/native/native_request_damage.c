@@ -168,7 +168,8 @@ static void compare(struct native_run *run, const struct request_survey *survey,
     const bool may_be_refused =
         i >= REQUEST_COMMANDS && run->scenario->workload->model.kind == MUSTER_MODEL_LUA;
     /* A failure decides which operations on a lock follow, so their shares are not comparable. */
-    const bool is_chained = i >= REQUEST_COMMANDS && survey->sample[i].damage == DAMAGE_PARTIAL &&
+    const bool is_partial = survey->sample[i].damage == DAMAGE_PARTIAL;
+    const bool is_chained = is_partial && i >= REQUEST_COMMANDS &&
                             run->scenario->workload->model.kind == MUSTER_MODEL_MUTEX;
     if (control->has_stopped || ((may_be_refused || is_chained) && control->has_relapsed)) {
         waive(run, i);

@@ -132,6 +132,7 @@ bool deployed_config_read(struct deployed_config *ret, const char *path, struct 
     if (is_valid) {
         const struct muster_doc *policy = muster_field_value(root, "policy");
         ret->overrides = overrides_of(root, path, m);
+        ret->has_program = muster_field_value(root, "while_leading");
         ret->lease = time_of(muster_field_value(root, "lease_ttl"), USUAL_LEASE);
         for (const struct muster_doc *one = policy ? policy->first : NULL; one; one = one->next)
             ret->policy_time += time_of(one, 0);

@@ -11,6 +11,7 @@ struct deployed_config {
     const struct muster_doc *overrides; /* the value of a group's `daemon` */
     /* Values for its variables that have no default. None is a secret, and empty ones are unset. */
     const struct muster_doc *env;
+    bool has_program;       /* `while_leading` */
     muster_dur lease;       /* `lease_ttl` */
     muster_dur policy_time; /* the sum of the times in its policy's settings */
 };

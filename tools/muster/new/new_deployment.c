@@ -118,8 +118,8 @@ static void write_tests(FILE *out, const struct deployment *x, unsigned from, un
     if (x->config.members->children >= 3)
         fprintf(out, "tolerates: {%sdaemon: 1}  # it must work again without one machine\n",
                 d->command ? "app: 1, " : "");
-    fprintf(out, "fuzz: {nodes: [%sdaemon], from: %us, until: %us}\n", d->command ? "app, " : "",
-            from, until);
+    fprintf(out, "fuzz: {nodes: [%sdaemon], from: %us, until: %us}  # other groups get no faults\n",
+            d->command ? "app, " : "", from, until);
 }
 
 static char *deployment_text(struct deployment *x, enum deployment_part part)
@@ -160,6 +160,12 @@ static void try_part(struct deployment *x, enum deployment_part part,
     free(text);
 }
 
+static void warn_of_host(struct program_draft *d, const char *machine, const char *host)
+{
+    draft_warn(d, TEXT(d, "%s looks up %s, which is not in the simulation; add a group with "
+                          "`aliases: [%s]`, and list it under `fuzz.nodes`", machine, host, host));
+}
+
 static void report(struct deployment *x, const struct trial *t)
 {
     struct program_draft *d = &x->draft;
@@ -167,13 +173,17 @@ static void report(struct deployment *x, const struct trial *t)
     for (const struct muster_doc *one = x->config.env->first; one; one = one->next)
         if (!one->text[0])
             draft_warn(d, TEXT(d, "the config needs a value for %s; set it in `env`", one->key));
-    for (const struct trial_address *a = t->missed; a < t->missed + t->misses; a++)
+    const char *unknown = t->unknown_host;
+    for (const struct trial_address *a = t->missed; a < t->missed + t->misses; a++) {
         if (a->port == 0)
-            draft_warn(d, TEXT(d, "%s looks up %s, which is not in the simulation; add a group "
-                                  "with `aliases: [%s]`", machine, a->host, a->host));
-        else
+            warn_of_host(d, machine, a->host);
+        else if (!x->config.has_program || strcmp(a->host, "localhost") != 0) /* a follower's */
             draft_warn(d, TEXT(d, "%s tries to reach %s:%u, where nothing listens", machine,
                                a->host, a->port));
+        unknown = strcmp(a->host, unknown) == 0 ? "" : unknown;
+    }
+    if (unknown[0])
+        warn_of_host(d, "another machine", unknown);
     if (t->probe_error[0])
         draft_warn(d, TEXT(d, "the health probe fails without any fault: %s", t->probe_error));
     if (t->is_slow)

@@ -89,6 +89,14 @@ static void see_probe(struct trial *t, const char *line)
         t->probe_error[0] = 0;
 }
 
+static bool is_node(const struct muster_scenario *s, const char *name)
+{
+    for (uint32_t node = 0; node < s->members; node++)
+        if (strcmp(s->names[node], name) == 0)
+            return true;
+    return false;
+}
+
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct trial *t = ((struct observer *)cookie)->trial;
@@ -106,8 +114,12 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED &&
         muster_machine_of(s, r->process) == OBSERVED)
         see_probe(t, data);
-    if (r->process != OBSERVED)
+    if (r->process != OBSERVED) {
+        if (r->kind == MUSTER_EVENT_DNS_LOOKUP && r->dns_lookup.addresses == 0 &&
+            take_name(name, data, " A: ") && !is_node(s, name))
+            memcpy(t->unknown_host, name, sizeof name);
         return;
+    }
     t->syncs_at_start |= r->kind == MUSTER_EVENT_FILE_SYNCED && t->ready == 0;
     if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_NET_OPENED) {
         const uint64_t peer = r->net_refused.peer;

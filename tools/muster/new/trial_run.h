@@ -27,6 +27,7 @@ struct trial {
         uint16_t port;              /* 0 for such a name */
     } missed[TRIAL_LIST_MAX];       /* what the node has failed to reach */
     uint32_t listeners, misses;
+    char unknown_host[TRIAL_NAME_SIZE]; /* the last name that another node could not resolve */
     bool has_written;     /* a write of any node was acknowledged … */
     muster_time first_write; /* … at this time */
     bool has_sent;        /* a node that runs `write` and `read` has used the network */
