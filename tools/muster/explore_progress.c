@@ -125,6 +125,10 @@ struct head {
 /* The head of 0.2.0 lacks the bytes between these offsets. */
 #define HEAD_COMMON offsetof(struct head, totals.counts.exercised)
 #define HEAD_TAIL   offsetof(struct head, totals.wall)
+/* Up to 0.7.0, `exercised` has room for 128 properties. */
+#define RELEASE_0_8   8
+#define EXERCISED_0_7 (128 / 8)
+#define HEAD_MISTAKES offsetof(struct head, totals.counts.mistakes)
 
 struct checked_file {
     FILE *file;
@@ -205,6 +209,11 @@ static bool get_rest(struct checked_file *f, struct head *head, size_t offset,
                      struct muster_exploration *x)
 {
     uint64_t entry[2], sum;
+    if (offset == HEAD_COMMON && head->release < RELEASE_0_8) {
+        if (!get(f, head->totals.counts.exercised, EXERCISED_0_7))
+            return false;
+        offset = HEAD_MISTAKES;
+    }
     if (!get(f, (char *)head + offset, sizeof *head - offset))
         return false;
     for (uint64_t i = 0; i < head->trails; i++)
