@@ -77,6 +77,15 @@ static void interrupt(struct findings *f, struct recorded_run *run, struct findi
     crash->not_before = before > 0 ? time_between(before, run->at) : 0;
 }
 
+/* The health of a member without a recording is missing, so only its crash can cause an action. */
+static bool has_known_cause(struct findings *f, const struct sighting *start)
+{
+    for (size_t i = 0; i < f->e->lives.count; i++)
+        if (f->e->lives.at[i].member == start->run.subject)
+            return true;
+    return crash_within(f, start->run.subject, (struct span){f->begin, start->at});
+}
+
 void find_runs(struct findings *f)
 {
     const struct evidence *e = f->e;
@@ -86,7 +95,7 @@ void find_runs(struct findings *f)
         if (s->at >= f->end)
             return;
         f->accepted += s->kind == SEEN_ACCEPTED;
-        if (s->kind != SEEN_RUN)
+        if (s->kind != SEEN_RUN || !has_known_cause(f, s))
             continue;
         const struct recorded_run *last = last_like(f, s);
         const muster_time before = last ? last->at : 0;
