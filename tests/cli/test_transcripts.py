@@ -112,6 +112,8 @@ ROWS = [
     row('fail-redis', pytest.mark.needs('muster-serve'), programs=['redis-cli']),
     row('check-consistency', CI),
     row('test-a-raft-library', SLOW, NATIVE, setup=go, programs=['go']),
+    row('test-a-clustered-server', SLOW, NATIVE, PLAIN, programs=['etcd']),
+    row('test-a-deployment', CI, NATIVE, DAEMON, PLAIN),
     row('run-maelstrom-nodes', CI, NATIVE),
     row('measure-coverage', SLOW, NATIVE),
     row('ci'),
