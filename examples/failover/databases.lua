@@ -11,6 +11,7 @@ for _, name in ipairs(members) do
 end
 local newest_timeline, acknowledged = 1, {timeline = 1, position = 0}
 local state, leader, is_blocked, is_forced = "", nil, false, false
+local is_ours = {fence = true, promote = true, follow = true} -- an operator can trigger others
 
 local function has_all_commits(d)
   return d.timeline >= acknowledged.timeline and d.position >= acknowledged.position
@@ -65,9 +66,9 @@ local function on_model(rule)
       if db[e.member] then db[e.member].is_down = e.event ~= "restart" end
       if e.member == leader then leader = nil end
     elseif e.event == "target_started" then
-      if db[e.subject] then start_action(db[e.subject], e) end
+      if is_ours[e.action] then start_action(db[e.subject], e) end
     elseif e.event == "target_ended" then
-      if db[e.subject] and e.result == "success" then finish_action(db[e.subject], e) end
+      if is_ours[e.action] and e.result == "success" then finish_action(db[e.subject], e) end
     elseif e.event == "policy_state" then
       state = e.data
     elseif e.event == "policy_accepted" then
@@ -77,8 +78,8 @@ local function on_model(rule)
     elseif e.event == "leader_lost" then
       if e.member == leader then leader = nil end
     elseif e.event == "action_skipped" then
-      is_blocked = is_blocked or not (e.result == "skipped_cooldown" or
-                                      e.result == "skipped_concurrency")
+      local is_brief = e.result == "skipped_cooldown" or e.result == "skipped_concurrency"
+      is_blocked = is_blocked or is_ours[e.action] and not is_brief
     elseif e.event ~= "action_ended" and e.event ~= "lease_extended" and e.event ~= "end" then
       return -- a lease is extended every few seconds, which lets the liveness rules look again
     end
@@ -143,7 +144,7 @@ end
 -- No policy can work without a leader, while recovery is paused, or if its actions go on failing.
 local failures = {}
 local function is_helpless(e)
-  if e.event == "action_ended" then
+  if e.event == "action_ended" and is_ours[e.action] then
     failures[e.action] = e.result == "success" and 0 or (failures[e.action] or 0) + 1
     if failures[e.action] >= 3 then return true end
   end
@@ -158,7 +159,7 @@ end
 -- A failure before the policy has first seen the whole cluster is left to the operator.
 local has_acted = false
 eventually("writes_resume", on_model(function(e)
-  has_acted = has_acted or e.event == "target_started"
+  has_acted = has_acted or e.event == "target_started" and is_ours[e.action]
   local is_unmanaged = not has_acted and not state:find("stage=") and count_lost() > 0
   return is_helpless(e) or takes_writes() or count_lost() > 1 or is_unmanaged,
          "at most one machine is lost, but no writes succeed: the primary " .. describe(db[primary])

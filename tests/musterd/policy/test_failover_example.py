@@ -41,9 +41,11 @@ def started(action, **keys):
      [started('promote', subject='n1', count=1)]),
     ([{'at': '30s', 'request': 'fence', 'member': 'n1'},
       {'when': 'action_prepared', 'action': 'promote', 'crash': 'n3'}],
-     [started('promote', subject='n1', count=1)])],
+     [started('promote', subject='n1', count=1)]),
+    ([FAILS, {'at': '41s', 'pause_recovery': True},
+      {'at': '150s', 'trigger': 'cache_purge', 'on': 'n1'}], [started('promote', count=0)])],
     ids=['stale-standby', 'absent-standby', 'second-primary', 'switchover-loses-a-standby',
-         'switchover-loses-the-successor'])
+         'switchover-loses-the-successor', 'paused'])
 def test_model(example, timeline, expect):
     example.passes('run', example.write('s.yaml', {
         'version': 2, 'include': 'model.inc.yaml', 'timeline': timeline, 'expect': expect}))
