@@ -29,7 +29,8 @@ cluster:
 workload:
   clients: [client]
   write: psql -Xc "CREATE TABLE IF NOT EXISTS items (id text); INSERT INTO items VALUES ('$ID')"
-  read: psql -XAtc "TABLE items"
+  # The commit proves that the server is the primary: a former one serves old data until it is fenced.
+  read: psql -XAtqc "COMMENT ON TABLE items IS 'read'; TABLE items"
   from: 10s
   every: 2s..4s
   timeout: 6s
