@@ -59,7 +59,10 @@ void workload_generate_mix(struct muster_world *w, uint32_t client, bool final)
     struct muster_random r = workload_random(w, client);
     char key[16], value[48] = "null";
     enum muster_function f = model == MUSTER_MODEL_QUEUE ? MUSTER_F_DRAIN : MUSTER_F_READ;
-    if (!final)
+    /* A `drain` need not remove its items, so a later `dequeue` could return one again. */
+    if (!final && model == MUSTER_MODEL_QUEUE && workload_follows_finals(w))
+        f = MUSTER_F_ENQUEUE;
+    else if (!final)
         f = draw_function(w, &r);
     c->key = final ? c->finals_done : (uint32_t)muster_random_below(&r, load->keys);
     snprintf(key, sizeof key, "\"k%" PRIu32 "\"", c->key + 1);

@@ -275,3 +275,11 @@ def test_a_repeated_hang_is_cut_short_but_a_new_one_is_not(project):
     project.fails('fuzz', 'other.yaml', '--known', 'findings', '--fail-fast', '--shrink-time', 0,
                   '--runs', 60, '-o', 'new', '--json', 'r.json')
     assert re.search(r'waited 12\d s', json.loads(project.read('r.json'))['findings'][0]['text'])
+
+
+@pytest.mark.parametrize('pair', ['queue-redelivery'], indirect=True)
+def test_the_wait_dequeues_nothing_that_a_drain_has_listed(pair):
+    pair.fix()
+    pair.write('s.yaml', {'include': 'scenario.yaml', 'recovery': True, 'seeds': '1..6',
+                          'timeline': [{'at': '2744ms', 'for': '256ms', 'crash': 'n1'}]})
+    pair.passes('run', 's.yaml')
