@@ -13,9 +13,10 @@ pytestmark = pytest.mark.ci
 @pytest.mark.parametrize('directory', ['known-bugs', 'known-bugs/framework',
                                        'musterd/production/bugs'])
 def test_every_patch_applies(directory):
+    """With fuzz, a hunk or its reversal can land in another function."""
     patches = sorted((ROOT / 'tests' / directory).glob('*.patch'))
     outdated = [patch.name for patch in patches
-                if subprocess.call(['patch', '--dry-run', '-sfp1', '-i', patch], cwd=ROOT)]
+                if subprocess.call(['patch', '--dry-run', '-sfp1', '-F0', '-i', patch], cwd=ROOT)]
     assert patches and outdated == []
 
 
