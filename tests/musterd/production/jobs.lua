@@ -22,6 +22,7 @@ end
 -- A job may be lost if no member answers at first, if a caller dies, or if a fault hits the grant.
 local function jobs_run(options)
   local calm, open, done = faults.calm(options.harmless or {}), {}, {}
+  local abandoned, wasted = {}, {} -- by job: its caller lost power; that claim was then granted
   always("jobs_run", function(e)
     local since = calm(e)
     if e.event == "job_called" and not done[e[1]] then
@@ -33,15 +34,18 @@ local function jobs_run(options)
       local name = e.data:match("^(%w+) exited with 69:.*n1:.*n2:.*n3:") or
                      e.data:match('"work_ended".*"result":"unknown".*"text":"(%w+):')
       if open[name] and since >= open[name].at then open[name] = nil end
-    elseif e.event == "job_granted" and open[e[1]] then
-      open[e[1]].granted = e.at
+    elseif e.event == "job_granted" then
+      wasted[e[1]] = abandoned[e[1]]
+      if open[e[1]] then open[e[1]].granted = e.at end
     elseif (e.event == "crash" or e.event == "stopped") and e.member == "cron" then
+      for name in pairs(open) do abandoned[name] = abandoned[name] or e.event == "crash" end
       open = {}
     end
     for name, job in pairs(open) do
       if job.granted and since >= job.granted and e.at <= job.granted + GRANT then
         open[name], done[name] = nil, true
       elseif e.at > math.max(job.at, since) + options.within then
+        if wasted[name] then return "job " .. name .. " was granted to a caller without power" end
         return "job " .. name .. " has not run after " .. options.within .. " ms without a fault"
       end
     end

@@ -15,6 +15,11 @@ def scenarios(directory: Path, has_release: bool) -> list[Path]:
             if has_release or path.stem != 'from-release']
 
 
+def is_vanished_caller(finding: dict[str, str]) -> bool:
+    """Whether this is the documented limit of cases/once-caller-vanishes.yaml."""
+    return finding['text'].endswith('was granted to a caller without power')
+
+
 def install(directory: Path, build: Path, release: Path | None = None) -> None:
     """Copies the programs of two build directories, so that rebuilding them changes no run."""
     directory.mkdir(parents=True)
