@@ -51,8 +51,8 @@ if live_dep.found()
   endif
   # A build for coverage counts in every function, at places that a linker fills in.
   if not get_option('b_coverage')
-    test('one-core', find_program('musterd/one-core/compare-instructions'), suite: 'style',
-      args: [core_lib, muster_exe, musterd_exe])
+    test('one-core', find_program('musterd/one-core/compare-instructions'),
+      suite: ['style', 'ci'], args: [core_lib, muster_exe, musterd_exe])
   endif
 endif
 

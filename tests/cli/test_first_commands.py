@@ -43,6 +43,7 @@ def test_run_shows_progress_and_totals_and_leaves_a_report(checkout):
     assert (checkout / "build/report.html").read_text().rstrip().endswith("</html>")
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("text, code, said", [(UNMET, 2, "FAILED  bad"),
                                               (CALM + "timelin: []", 65, "bad.yaml:5:1: error")])
 def test_run_shows_a_failure_and_keeps_its_exit_code(checkout, text, code, said):

@@ -5,6 +5,8 @@ import glob
 import json
 import re
 
+import pytest
+
 from test_outcomes import ScriptCase
 
 GOSSIP = """
@@ -42,6 +44,7 @@ class FaultModel(ScriptCase):
             crashes = re.findall(r"crash: .*", "".join(self.inputs(20, f"c{i}")))
             self.assertEqual({"cached" in each for each in crashes}, cached, bounds)
 
+    @pytest.mark.ci
     def test_mutations_keep_to_the_number_of_faults(self):
         self.model(PASSES + GOSSIP, "fuzz: {count: 1..2}")
         inputs = self.inputs(1500)
@@ -49,6 +52,7 @@ class FaultModel(ScriptCase):
                   for each in inputs}
         self.assertEqual(faults - {0}, {1, 2})
 
+    @pytest.mark.ci
     def test_one_node_at_a_time_includes_the_leader(self):
         self.model(TWO_ARE_OUT + GOSSIP, "fuzz: {faults: [pause, crash]}")
         self.assertIn("two nodes are out", self.fuzz(1, 40, "--first"))

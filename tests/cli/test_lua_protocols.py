@@ -3,6 +3,8 @@
 
 import shutil
 
+import pytest
+
 from test_script_properties import ScriptCase, on_event
 
 RUNS = "always: [script_runs]"
@@ -91,6 +93,7 @@ class Modules(ScriptCase):
             self.assertIn("b.lua:1: restarted ${x}", self.run_("run", path, code=1).stdout)
             self.run_("run", path, "--process", "fixed/s.lua")
 
+    @pytest.mark.ci
     def test_code_does_not_count_against_the_heap(self):
         code = "".join(f"function f{i}(a, b) return a.x{i} + b * {i} end\n" for i in range(4000))
         code += "-- ${x}\n"

@@ -6,6 +6,8 @@ import os
 import shlex
 import subprocess
 
+import pytest
+
 from common import PROGRAMS, SCENARIO, Case
 
 SLOW_FIRST_SEED = """version: 1
@@ -138,6 +140,7 @@ class Run(Case):
             done = self.run_("replay", f"t/{name}-1.jsonl", code=3)
             self.assertIn("CRASHED", done.stdout)
 
+    @pytest.mark.ci
     def test_no_livelock_and_max_events(self):
         self.assertIn("no_livelock violated",
                       self.run_("run", "spin.yaml", "--seed", "1", code=1).stdout)

@@ -36,6 +36,7 @@ class Commands(WorkloadCase):
         self.assertEqual((len(starts), starts[0]), (9, 2))
         self.assertEqual(max(map(len, self.overlaps())), 3)
 
+    @pytest.mark.ci
     def test_they_may_fail_and_return_after_a_crash(self):
         self.load(check("sleep 1; rm /f || ! : >/f"),
                   timeline=[CRASH])

@@ -172,7 +172,8 @@ def check_two_findings(project: Project, kind: str, *more: Any, **config: Any) -
 
 
 @pytest.mark.parametrize('config', [{}, RESTART], ids=['no restart', 'restart'])
-@pytest.mark.parametrize('handler', ['', 'raises', 'aborts', 'crashes'])
+@pytest.mark.parametrize('handler', ['', *(pytest.param(each, marks=pytest.mark.ci)
+                                           for each in ('raises', 'aborts', 'crashes'))])
 @pytest.mark.parametrize('bug, identity', [
     ('assert a', r'''main.c:32: crash: Assertion `!IS\("BUG", "assert a"\)' failed.'''),
     ('fault a', r'SIG\w+ in load_snapshot \(main.c:26\) < crash( \(main.c:35\))?'),

@@ -36,6 +36,7 @@ def test_services_share_files_processes_and_localhost(project):
                      ('n2', 'signaled'): [1], ('agent2', 'agent2 n2 n2 10.0.0.2'): [1]}
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize('victim, other', [('n1', 'agent1'), ('agent1', 'n1')])
 @pytest.mark.parametrize('verb, more', [('crash', {'disk': 'cached'}), ('stop', {}), ('pause', {})])
 def test_one_service_fails_alone(project, victim, other, verb, more):
@@ -45,6 +46,7 @@ def test_one_service_fails_alone(project, victim, other, verb, more):
     assert lines[other, 'tick'] == list(range(1, 10))
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize('victim', ['n1', 'agent1'])
 @pytest.mark.parametrize('ends', [[{'for': '4s'}], [{}, {'at': '6500ms', 'restart': 'n1'}]])
 def test_a_power_failure_hits_the_whole_machine(project, victim, ends):
@@ -75,6 +77,7 @@ def test_a_lost_disk_is_set_up_before_any_service_starts(project):
     assert printed(project, file)['agent1', 'made'] == [2, 7]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize('sides', [[['agent1'], ['store']], [['n1'], ['store']],
                                    [['n1', 'n2', 'agent2', 'store'], ['agent1']]])
 def test_a_partition_cuts_off_the_machine(project, sides):

@@ -385,7 +385,7 @@ endif
 slow_tests = ['recording_ring', 'state_folder'] # each simulates a month
 ci_tests = ['document_hostile', 'document_write', 'explore', 'explore_names', 'live_action_stop',
   'live_health_json', 'live_store_failover', 'live_store_reply', 'node_fuzz', 'plan',
-  'short_memory', 'state_text', 'trace_stream'] # each takes several seconds
+  'short_memory', 'shrink', 'state_text', 'trace_stream'] # each takes several seconds
 
 foreach program_name, program : unit_programs
   sources = [program.get('sources', [])]

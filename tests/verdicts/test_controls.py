@@ -60,6 +60,7 @@ def test_a_loss_after_the_set_up_blames_the_commands(project):
     assert 'even without faults' in project.exits([2], 'run', 's.yaml')
 
 
+@pytest.mark.ci
 def test_a_control_drops_a_command_that_the_fuzzer_may_inject(project):
     write(project, cluster={'commands': {'spoil': ['touch', 'spoiled']}},
           workload={'commands': [{'on': 'n1', 'run': ['test', '!', '-e', 'spoiled']}]},
@@ -67,6 +68,7 @@ def test_a_control_drops_a_command_that_the_fuzzer_may_inject(project):
     assert 'succeeds without faults no longer does' in project.fails('run', 's.yaml')
 
 
+@pytest.mark.ci
 def test_a_control_that_cannot_finish_excuses_nothing(project):
     """The server prints without end unless it is restarted in time, which spoils it."""
     server = '[ -e was ] && : > spoiled && exec sleep 999; : > was; sync; sleep 4; exec yes'

@@ -12,6 +12,7 @@ def write(project, death, **config):
             'restart': 'always', **config}}})
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize('command', [['run'], ['fuzz', '--runs', 8, '--shrink-time', 0]])
 @pytest.mark.parametrize('value', ['lost .* lease', True])
 def test_an_announced_abort_passes(project, command, value):

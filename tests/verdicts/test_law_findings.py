@@ -88,8 +88,8 @@ class Bug:
 
 
 @pytest.mark.parametrize('command', ['fuzz', 'shard', 'explore', 'shrink'])
-@pytest.mark.parametrize('kind', [pytest.param(k, marks=[pytest.mark.ci] * (k in PROGRAMS))
-                                  for k in KINDS])
+@pytest.mark.parametrize('kind', [
+    pytest.param(k, marks=[pytest.mark.ci] * (k in (*PROGRAMS, 'core'))) for k in KINDS])
 def test_a_finding_follows_its_bug(project, kind, command):
     bug = Bug(project, kind, command)
     finding, scenario = bug.find(command)

@@ -23,10 +23,9 @@ LOADS = ['commands', 'write', *HISTORIES]
 # A register and a lock have one key, so these would repeat `read_only`.
 MEANINGLESS = {('fails_key', 'register'), ('fails_key', 'mutex')}
 
-SHORT = {('run', 'read_only', 'set'), ('run', 'fails_share', 'kv'),
-         ('run', 'sheds', 'commands'), ('run', 'warms_up', 'queue'),
-         ('run', 'follower', 'register')}
-CI = {('run', 'read_only', 'write'), ('run', 'fails_share', 'commands'),
+SHORT = {('run', 'read_only', 'set'), ('run', 'warms_up', 'queue'), ('run', 'follower', 'register')}
+CI = {('run', 'fails_share', 'kv'), ('run', 'sheds', 'commands'),
+      ('run', 'read_only', 'write'), ('run', 'fails_share', 'commands'),
       ('run', 'limits_rate', 'commands'), ('run', 'sheds', 'write'),
       ('fuzz', 'relapses', 'register'), ('fuzz', 'fails_key', 'transactions'),
       ('fuzz', 'holds_items', 'kv'), ('fuzz', 'fills_up', 'queue')}

@@ -18,6 +18,7 @@ DEMANDS = {
 }
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize('demand', DEMANDS)
 @pytest.mark.parametrize('pause_ms, code', [(2000, 0), (10**9, 2)])
 def test_the_merge_has_the_verdict_of_one_campaign(project, demand, pause_ms, code):

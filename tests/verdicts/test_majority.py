@@ -42,6 +42,7 @@ def test_reads_are_no_progress(project, fault):
     project.passes('run', 's.yaml')
 
 
+@pytest.mark.ci
 def test_reads_must_work_too(project):
     write(project, [DOWN], {'needs': 1, 'read_needs': 2})
     assert 'every read fails' in ' '.join(project.fails('run', 's.yaml').split())

@@ -69,6 +69,7 @@ def test_each_outage_lasts_until_the_next(project, fault):
     assert [end for _, end in spans[:-1]] == pytest.approx([start for start, _ in spans[1:]])
 
 
+@pytest.mark.ci
 def test_an_election_that_never_succeeds_fails(project):
     write(project, [{'at': '9s', **CUT, **HELD}], {'buggy': True})
     project.passes('run', 's.yaml')
@@ -82,6 +83,7 @@ def test_it_ends_when_too_few_voters_remain(project):
     assert 'not checked: `majority_works`' in project.passes('run', 's.yaml')
 
 
+@pytest.mark.ci
 def test_a_brief_second_outage_does_not_end_it(project):
     write(project, [ELECTED | CUT, {'at': '9s', 'pause': 'all', 'for': '50ms'}], {'buggy': True})
     assert 'majority_works' in project.fails('run', 's.yaml')

@@ -13,7 +13,7 @@ if live_dep.found()
   pytest_programs += executable('policy_daemon', 'policy_main.c', c_args: '-DDAEMON',
     link_with: test_policies, dependencies: musterd_dep)
 endif
-test('policy-scenarios', policy_sim, suite: 'sim', workdir: meson.project_source_root(),
+test('policy-scenarios', policy_sim, suite: ['sim', 'ci'], workdir: meson.project_source_root(),
   args: ['run', 'tests/musterd/policy/scenarios', 'examples/failover/primary-fails.yaml',
     'examples/failover/reports', '--check-determinism', '--jobs', '1'],
   timeout: 120)
