@@ -18,6 +18,7 @@ enum history_statement {
     HISTORY_PUT,
     HISTORY_READ,
     HISTORY_COUNT,
+    HISTORY_SIZE, /* bytes of the pages in use */
     HISTORY_FORGET_LESSER,
     HISTORY_FORGET_OLDEST,
     HISTORY_TRIM,

@@ -33,6 +33,8 @@ static const char *const statement_texts[HISTORY_STATEMENTS] = {
         " WHERE excluded.kind = 'ended' OR kind <> 'ended'",
     [HISTORY_READ] = "SELECT line FROM history WHERE line IS NOT NULL ORDER BY id DESC",
     [HISTORY_COUNT] = "SELECT count(*) FROM history",
+    [HISTORY_SIZE] = "SELECT (page_count - freelist_count) * page_size"
+                     " FROM pragma_page_count, pragma_freelist_count, pragma_page_size",
     [HISTORY_FORGET_LESSER] = "DELETE FROM history WHERE id IN"
                               " (SELECT id FROM history WHERE kind <> 'ended' ORDER BY id LIMIT ?)",
     [HISTORY_FORGET_OLDEST] = "DELETE FROM history WHERE id IN"

@@ -235,8 +235,18 @@ static int delete_oldest(struct muster_live_history *h, enum history_statement s
     return code;
 }
 
-/* Delete the oldest rows if there are too many. */
-static int prune(struct muster_live_history *h)
+/* Delete that many of the oldest rows, but those of ended actions last. */
+static int forget(struct muster_live_history *h, uint64_t count)
+{
+    uint64_t left = count;
+    int code = delete_oldest(h, HISTORY_FORGET_LESSER, &left);
+    if (code == SQLITE_OK && left > 0)
+        code = delete_oldest(h, HISTORY_FORGET_OLDEST, &left);
+    h->rows -= count - left;
+    return code;
+}
+
+static int limit_rows(struct muster_live_history *h)
 {
     int64_t rows = 0;
     if (h->rows <= MUSTER_LIVE_HISTORY_ROWS)
@@ -245,19 +255,31 @@ static int prune(struct muster_live_history *h)
     h->rows = (uint64_t)rows;
     if (code != SQLITE_OK || h->rows <= MUSTER_LIVE_HISTORY_ROWS)
         return code;
-    uint64_t excess = h->rows - (MUSTER_LIVE_HISTORY_ROWS - ROWS_SPARE);
-    h->rows -= excess;
-    code = delete_oldest(h, HISTORY_FORGET_LESSER, &excess);
-    if (code == SQLITE_OK && excess > 0)
-        code = delete_oldest(h, HISTORY_FORGET_OLDEST, &excess);
-    return code;
+    return forget(h, h->rows - (MUSTER_LIVE_HISTORY_ROWS - ROWS_SPARE));
+}
+
+/* Rows with long commands fill the database before there are too many of them. */
+static int limit_size(struct muster_live_history *h)
+{
+    for (;;) {
+        const uint64_t rows = h->rows;
+        int64_t size = 0;
+        int code = history_run(h, HISTORY_SIZE, &size);
+        if (code != SQLITE_OK || size <= MUSTER_LIVE_HISTORY_BYTES)
+            return code;
+        code = forget(h, ROWS_SPARE);
+        if (code != SQLITE_OK || h->rows == rows)
+            return code;
+    }
 }
 
 uint32_t muster_live_history_commit(struct muster_live_history *h)
 {
     uint32_t status = h->failed;
     if (status == MUSTER_STATUS_OK && !sqlite3_get_autocommit(h->db)) {
-        int code = prune(h);
+        int code = limit_rows(h);
+        if (code == SQLITE_OK)
+            code = limit_size(h);
         if (code == SQLITE_OK)
             code = history_run(h, HISTORY_COMMIT, NULL);
         if (code != SQLITE_OK)

@@ -303,6 +303,19 @@ TEST_IN(fresh, ten_thousand_lines_take_little_time)
                         "10000|1|10000");
 }
 
+TEST_IN(fresh, long_commands_are_bounded_by_size)
+{
+    struct muster_live_history_line line = {.kind = "command"};
+    const uint64_t commands = MUSTER_LIVE_HISTORY_BYTES / sizeof line.reason;
+    memset(line.reason, 'x', sizeof line.reason - 1);
+    append(line_of(1, "success"));
+    for (line.epoch = 1; line.epoch <= commands; line.epoch++)
+        assert_int_equal(muster_live_history_add(history, &line), MUSTER_STATUS_OK);
+    commit();
+    assert_string_equal(query("SELECT count(*) / 10000, sum(kind = 'ended') FROM history"), "2|1");
+    assert_int_equal(strtoull(query("SELECT max(epoch) FROM history"), NULL, 10), commands);
+}
+
 TEST_IN(fresh, the_table_is_bounded_and_lesser_rows_go_first)
 {
     const uint64_t lesser = 3000, ended = MUSTER_LIVE_HISTORY_ROWS - lesser;

@@ -66,7 +66,7 @@ static int after_years(void **state)
     memset(line.reason, 'x', sizeof line.reason - 1);
     for (uint32_t i = 0; i < 2 * MUSTER_LIVE_HISTORY_ROWS; i++) {
         assert_int_equal(disk_files_note(&f.files, &line), MUSTER_STATUS_OK);
-        if (i % 5000 == 4999)
+        if (i % 500 == 499)
             assert_int_equal(disk_files_commit_notes(&f.files), MUSTER_STATUS_OK);
     }
     return 0;
