@@ -180,6 +180,12 @@ class Patterns(VerdictCase):
                    cluster={"configs": {"two": {"events": {"seen": "b"}}}})
         self.warns("`events.seen` of config 'two' never matched")
 
+    def test_an_inherited_pattern_may_match_under_any_config(self):
+        for config in ({"events": {"seen": "job"}}, {"leads": {"output": "job"}}, JOBS):
+            self.write("[ $QUIET ] || echo job 1; idle", config, timeline=UPGRADE,
+                       cluster={"configs": {"two": {"env": {"QUIET": 1}}}}, recovery=False)
+            self.assertNotIn("never matched", self.play(0))
+
     def test_an_included_event_must_match_only_if_it_is_used(self):
         (self.folder / "db.inc.yaml").write_text(
             "cluster: {config: {events: {promoted: unpromoted}}}")

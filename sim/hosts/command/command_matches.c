@@ -4,6 +4,7 @@
 
 #include "config/yaml/fields.h"
 #include "sim/hosts/command/forbidden_lines.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/world/forbidden_events.h"
 #include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
@@ -65,7 +66,7 @@ owner_of(const struct muster_scenario *s, uint32_t config, const char *key, cons
     const struct muster_doc *pattern = pattern_of(own, key, name);
     for (uint32_t i = 0; pattern && (c = muster_service_config_at(s, i)) != own; i++) {
         const struct muster_doc *other = c->group == own->group ? pattern_of(c, key, name) : NULL;
-        if (other && other->text && pattern->text && strcmp(other->text, pattern->text) == 0)
+        if (muster_doc_equals(other, pattern))
             return c;
     }
     return own;
