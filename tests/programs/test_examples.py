@@ -39,11 +39,11 @@ class Examples(RealCase):
         self.assertIn("12 passed", self.muster(0, "run", ROOT / "examples/servers", "--strict"))
 
     def test_fuzzing_real_servers(self):
-        for name, code, result in [("etcd-register", 0, "2 runs"),
+        for name, code, result in [("etcd-register", 0, "4 runs"),
                                    ("etcd-serializable", 1, "linearizable"),
                                    ("sentinel-set", 1, "no_lost_items")]:
             self.assertIn(result, self.muster(code, "fuzz", ROOT / f"examples/servers/{name}.yaml",
-                                              "--first", "--runs", 2, "--shrink-time", 0, "-j1"))
+                                              "--first", "--runs", 4, "--shrink-time", 0, "-j1"))
 
     def test_locks_end_as_in_lua(self):
         files = [f for f in sorted(LOCKS.glob("*.yaml"))
