@@ -17,8 +17,8 @@
  *
  * Use it from one thread at a time; the disk does so from its own. With WAL and synchronous=FULL,
  * an acknowledged commit survives a power cut. TRIM removes lines of the core and everything older.
- * The table is limited to MUSTER_LIVE_HISTORY_ROWS rows and MUSTER_LIVE_HISTORY_BYTES: the oldest go
- * first, and rows that are not `ended` before all others.
+ * The table is limited to MUSTER_LIVE_HISTORY_ROWS rows and MUSTER_LIVE_HISTORY_BYTES: the oldest
+ * go first, and rows that are not `ended` before all others.
  */
 #ifndef MUSTER_LIVE_HISTORY_TABLE_H
 #define MUSTER_LIVE_HISTORY_TABLE_H
