@@ -271,7 +271,7 @@ def test_extra_writes_are_checked(project):
 def test_page_that_only_a_burst_overfills_is_no_finding(project):
     paged = LIST.replace('; load("all")', '; join " ", (split " ", load("all"))[0 .. 14]')
     write(project, {'app': perl(paged)}, workload=ITEMS, fuzz={'length': '10ms..1s'})
-    assert 'gets no more bursts' in project.passes(*fuzz(3))
+    assert 'gets no more bursts' in project.passes(*fuzz(10))
 
 
 @pytest.mark.parametrize('keys, message', [
