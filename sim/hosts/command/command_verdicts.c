@@ -103,7 +103,8 @@ void service_judge_restart(struct muster_world *w, uint32_t node, int status,
     if (!fails) {
         service_warn(w, "%s", text);
     } else if (s->expect_failure && s->expect_failure != &muster_service_runs) {
-        overtime_defer(w, &muster_service_runs, text); /* the expected failure may yet come */
+        service_warn(w, "%s", text); /* the expected failure may yet come, and end the run */
+        overtime_defer(w, &muster_service_runs, text);
     } else {
         world_identify(w, &muster_service_runs, quote->crash.identity);
         world_fail(w, MUSTER_CAUSE_VIOLATION, muster_service_runs.name, text,
