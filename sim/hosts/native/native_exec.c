@@ -227,13 +227,17 @@ void native_exec_printed(struct native_node *n, int program, const char *line)
 
 void native_exec_ended(struct native_node *n, int program, int status)
 {
-    char how[CHILD_END_ROOM];
+    char how[CHILD_END_ROOM], command[SHOWN_SIZE];
     struct native_command *c = find(n, program);
     if (c && status == SERVICE_NOT_EXECUTED && !c->entry->exec.may_fail) {
         struct muster_world *w = n->run->world;
         w->verdict.cannot_start = true;
         service_not_executed(w, n->index,
                              final_check_is(w, c->entry) ? "finally" : "commands_succeed");
+    } else if (c && status == SERVICE_NOT_EXECUTED && !native_worker_of(n->run, c->entry) &&
+               !native_disk_excuses(n, status)) {
+        service_warn(n->run->world, "%s could not be executed; check its path",
+                     describe(n, c->entry, command));
     }
     if (c)
         conclude(n, c, status == 0 ? NULL : native_command_end(program, status, how));
