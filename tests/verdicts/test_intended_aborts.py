@@ -31,6 +31,13 @@ def test_other_deaths_still_fail(project, death, value, failure):
     assert failure in project.fails('run', write(project, death, may_abort=value))
 
 
+@pytest.mark.parametrize('value, has_note', [('lease', True), ('lease|n > 0', False)])
+def test_an_excused_assertion_gets_a_note(project, value, has_note):
+    death = """echo lease; echo 'a: a.c:3: f: Assertion `n > 0'"' failed."; kill -ABRT $$"""
+    output = project.passes('run', '--strict', write(project, death, may_abort=value))
+    assert ('excused a failed assertion' in output) == has_note
+
+
 def test_a_pause_between_the_line_and_the_abort_does_not_matter(project):
     write(project, 'echo lease; sleep .2; kill -ABRT $$', may_abort='lease')
     project.write('s.yaml', project.read('s.yaml') + 'timeline: [{at: 1100ms, pause: n1, for: 3s}]')

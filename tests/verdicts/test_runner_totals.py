@@ -71,6 +71,14 @@ def test_each_kind_of_check(project, place):
     run(project, 0, SAMPLES['none-pytest'] + '1 passed in 0.01s\n', place=place)
 
 
+@pytest.mark.parametrize('passed, has_note', [('', True), (', 1 passed', False)])
+def test_a_suite_of_ignored_tests_gets_a_note(project, passed, has_note):
+    output = ('=== short test summary info ===\nFAILED test_t.py::test_a - assert 0\n'
+              f'1 failed{passed} in 0.01s\n')
+    said = ignoring(project, 0, output, 'test_t.py::test_a')
+    assert ('no test but its `ignored_tests`' in said) == has_note
+
+
 def test_muster_test_warns(project):
     words = '--seed', 1, '--', 'echo', '1 skipped in 0.01s'
     assert NO_TEST in project.passes('test', *words)

@@ -4,7 +4,9 @@
 
 #include "core/base/text.h"
 #include "sim/hosts/command/command_excerpt.h"
+#include "sim/hosts/command/crash_identity.h"
 #include "sim/hosts/command/pattern.h"
+#include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
 
 #include <signal.h>
@@ -311,6 +313,14 @@ int service_matcher_status(const struct service_matcher *m, int status,
         muster_time_min(muster_time_add(m->may_abort_until, longest_delay(w)),
                         muster_world_calm_since(w) + ABORT_DELAY_MAX);
     return muster_world_now(w) < muster_time_max(m->may_abort_until, delayed) ? 1 << 8 : status;
+}
+
+void service_matcher_note_excuse(const struct service_matcher *m, const struct service_crash *crash,
+                                 struct muster_world *w)
+{
+    if (crash->is_assertion && m->abort_notice &&
+        !muster_pattern_first(m->abort_notice, crash->identity))
+        muster_remark(w, false, "`may_abort` excused a failed assertion: %s", crash->identity);
 }
 
 static bool is_stuck(const struct service_stream *s, muster_time now)

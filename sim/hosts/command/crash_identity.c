@@ -212,6 +212,7 @@ void service_crash_identify(struct service_crash *c, int status, const char *sta
     if (!write_identity(c, status, stack, &t))
         memcpy(c->identity + strlen(c->identity), MUSTER_IDENTITY_PARTIAL,
                sizeof MUSTER_IDENTITY_PARTIAL);
+    c->is_assertion = c->assertion[0] && strcmp(c->identity, c->assertion) == 0;
     c->code = stack ? code : 0;
     if (service_is_fatal(status))
         c->assertion[0] = 0;

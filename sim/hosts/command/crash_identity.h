@@ -13,6 +13,7 @@ const char *service_fatal_signal(int status); /* its name, or null */
 /* Of one program with its child processes. Empty when zeroed. */
 struct service_crash {
     char identity[400]; /* of the latest exit; empty: only its message describes it */
+    bool is_assertion;  /* the identity is a failed assertion */
     /* Private to crash_identity.c. */
     char assertion[200];
     struct crash_frame {

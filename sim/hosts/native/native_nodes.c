@@ -294,6 +294,7 @@ static bool stays_up_after_exit(const struct native_node *n)
 static void schedule_restart(struct native_node *n, int status)
 {
     char how[CHILD_END_ROOM];
+    const int real_status = status;
     const muster_dur delay = native_restart_delay(n);
     if (status == 0 && native_is_job(n))
         native_set_ready(n);
@@ -301,6 +302,8 @@ static void schedule_restart(struct native_node *n, int status)
     (void)snprintf(n->last_exit, sizeof n->last_exit, "%s%s", child_end(status, how),
                    n->now.quote.text);
     status = service_matcher_status(&n->matcher, status, n->run->world);
+    if (status != real_status)
+        service_matcher_note_excuse(&n->matcher, &n->now.quote.crash, n->run->world);
     native_exec_interrupt(n);
     muster_outside_advance(n->run->world, native_now());
     service_judge_restart(n->run->world, n->index, status, &n->now.quote);

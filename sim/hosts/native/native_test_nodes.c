@@ -10,6 +10,7 @@
 #include "sim/supervisor/node_files.h"
 #include "sim/supervisor/test_machine.h"
 #include "sim/supervisor/thread_states.h"
+#include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
 
 #include <pwd.h>
@@ -117,8 +118,13 @@ bool native_test_excuses(struct native_node *n, int status)
         service_text_append(q->text, sizeof q->text, "; apart from its ignored tests: ");
         service_text_append(q->text, sizeof q->text, gap);
     }
-    if (others.length == 0)
+    if (others.length == 0) {
+        /* Only a note, because some runners do not count the tests that pass. */
+        const struct test_counts counts = test_totals_sum(&q->tests.totals);
+        muster_remark(n->run->world, !is_explained || counts.ran > counts.failed,
+                      "%s may have run no test but its `ignored_tests`", n->name);
         return is_explained;
+    }
     service_text_append(q->text, sizeof q->text, "; failed test: ");
     service_text_append(q->text, sizeof q->text, names);
     return false;
