@@ -43,6 +43,33 @@ def test_a_changed_setting_turns_off_the_expected_failure(project):
           expect_failure='p')
     assert 'not checked' not in project.passes('run', 's.yaml')
     assert 'not checked: `expect_failure`' in project.passes('run', 's.yaml', '--with', 'fixed=1')
+    assert 'not checked: `expect_failure`' in project.fails('run', 's.yaml', '--with', 'other=1')
+
+
+def test_verbose_output_shows_why_the_expected_failure_came(project):
+    model(project, 'always("p", function() return "out of ink" end)', expect_failure='p')
+    assert 'the expected failure: out of ink' in project.passes('run', 's.yaml', '-v')
+
+
+def test_an_expected_failure_does_not_hide_an_earlier_crash(project):
+    script = ('echo up; [ -e /ran ] || { : >/ran; %s; }; echo job 1; echo job 1')
+    config = {'ready': {'output': 'up'}, 'acts': {'output': r'job (\d+)'}, 'restart_after': '1s'}
+    keys = {'expect_failure': 'no_job_twice', 'recovery': True}
+    program(project, script % 'sleep 1; kill -SEGV $$', config, **keys)
+    assert 'died of SIGSEGV' in project.exits([2], 'run', 's.yaml', '--strict')
+    program(project, script % 'sleep 1; exit 1', config, **keys)
+    project.passes('run', 's.yaml', '--strict')
+
+
+def test_may_fail_does_not_hide_a_missing_command(project):
+    def entry(command):
+        program(project, 'true', always=['service_runs'],
+                timeline=[{'at': '1s', 'exec': 'n1', 'run': [command], 'may_fail': True}])
+    entry('./missing')
+    assert 'could not be executed' in project.exits([2], 'run', 's.yaml', '--strict')
+    assert 'could not be executed' in project.fails('fuzz', 's.yaml', *FAST, '--strict')
+    entry('false')
+    project.passes('run', 's.yaml', '--strict')
 
 
 def test_a_dropped_assumption_names_its_properties(project):

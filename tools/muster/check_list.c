@@ -111,12 +111,20 @@ static void print_off(FILE *out, const struct muster_check *first, const char *n
     fputc('\n', out);
 }
 
-void muster_checks_print_notes(FILE *out, const struct muster_check_list *list, const char *name)
+static void print_notes(FILE *out, const struct muster_check_list *list, const char *name)
 {
     for (const struct muster_check *c = list->first; c; c = c->next)
         if (c->state == MUSTER_CHECK_NOTE && !(list->is_brief && c->is_detail))
             muster_inert_printf(out, "%s%s %s%s\n", name ? name : "", name ? ":" : " ",
                                 c->is_fact ? "" : "note: ", c->reason);
+}
+
+void muster_checks_print_beside_failure(FILE *out, const struct muster_check_list *list)
+{
+    for (const struct muster_check *c = list->first; c; c = c->next)
+        if (is_off_for(c, c->reason) && strcmp(c->name, "expect_failure") == 0)
+            print_off(out, c, NULL);
+    print_notes(out, list, NULL);
 }
 
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name)
@@ -132,7 +140,7 @@ void muster_checks_print(FILE *out, const struct muster_check_list *list, const 
         if (same == c)
             print_off(out, c, name);
     }
-    muster_checks_print_notes(out, list, name);
+    print_notes(out, list, name);
 }
 
 void muster_checks_write(FILE *out, const struct muster_check_list *list)

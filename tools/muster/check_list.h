@@ -81,7 +81,8 @@ const struct muster_check *muster_checks_judge(struct muster_check_list *list,
 /* Print what a search has exercised, what is off, and the notes. name: of the scenario; null
  * indents instead. */
 void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name);
-void muster_checks_print_notes(FILE *out, const struct muster_check_list *list, const char *name);
+/* Print the notes, and whether `expect_failure` is off, which may be why a run has failed. */
+void muster_checks_print_beside_failure(FILE *out, const struct muster_check_list *list);
 /* The names of those that are off, ending with null. They are copies in *m. */
 const char *const *muster_checks_off(const struct muster_check_list *list, struct muster_memory *m);
 /* Likewise, the texts of the notes. */

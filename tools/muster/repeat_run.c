@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Repeats a run in a child process, to write its trace and to draw its story. */
 #include "tools/muster/program_obstacles.h"
+#include "config/yaml/inert_text.h"
 #include "reports/logs/excerpt.h"
 #include "reports/story/clues.h"
 #include "sim/hosts/command/command_process.h"
@@ -145,6 +146,9 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
         struct muster_story *story = muster_story_tell(trace);
         struct muster_wordings *baseline = trace->property ? muster_baseline_run(s, trace) : NULL;
         story->baseline = baseline;
+        if (trace->property && trace->text && s->expect_failure &&
+            strcmp(trace->property, s->expect_failure->name) == 0)
+            muster_inert_printf(out, "    the expected failure: %s\n\n", trace->text);
         muster_clues_print(out, trace);
         muster_story_print(out, story, look);
         if (!muster_clues_blame_dependency(trace))

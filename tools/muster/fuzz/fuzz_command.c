@@ -427,7 +427,8 @@ const struct muster_command muster_command_fuzz = {
                           "budget", "--cpu-time", "--runs", "--shrink-time",
                           "inputs", "--seeds", "--seed", "--shard", "--merge", "--stock",
                               "--nodes", "--unguided", "--skip-strategy",
-                          "reports", "--strict", "--verbose", "--quiet", "--left-out", "--json",
+                          "checks", "--strict",
+                          "reports", "--verbose", "--quiet", "--left-out", "--json",
                               "--github", "--coverage", "--code-coverage",
                           "overrides", "--with", "--process", "--clock", "--real"),
 };

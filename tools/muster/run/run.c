@@ -236,7 +236,7 @@ static void print_scenario(struct run *x, uint32_t i)
         if (total.code == MUSTER_REPORT_PASSED)
             muster_checks_print(x->out, &checks, NULL);
         else
-            muster_checks_print_notes(x->out, &checks, NULL);
+            muster_checks_print_beside_failure(x->out, &checks);
         muster_report_failures(x->out, s, x->color);
         if (x->request.verbose && total.code == MUSTER_REPORT_PASSED)
             print_story(x, i);

@@ -20,7 +20,7 @@ const struct muster_option muster_run_options[] = {
     {"--filter", "TAG", "select scenarios with this tag; repeat to match any of several",
      OWN(TEXTS, tags)},
     {"--fail-fast", NULL, "stop at the first failed run", OWN(FLAG, fail_fast)},
-    {"--max-events", "N", "fail a run that takes more non-program events [events_max in the file]",
+    {"--max-events", "N", "fail a run with over N non-program events [events_max in the file]",
      OWN(NUMBER, max_events), .least = 1},
     MUSTER_REPORT_OPTIONS("write JSON, with the hash of every run; - is standard output"),
     {"--trace-dir", "DIR",
