@@ -14,6 +14,7 @@
 #define STREAK_AFTER_OUTAGE  4  /* if none has failed since the first */
 #define STREAK_AFTER_RELAPSE 12 /* else more than this, plus twice the longest gap in failures */
 #define STREAK_MAX           40 /* by chance, one broken key in eight allows 0.5% of these */
+#define STREAK_AFTER_STORM   24 /* by chance, a success rate of 70% allows 0.02% of these */
 #define STREAK_UNDER_LOAD    20 /* plus the failures, which come in blocks there */
 
 #define SAMPLE_SIZE   48  /* tells 25% from 75% by four standard errors */
@@ -133,6 +134,12 @@ static uint32_t smaller(uint32_t a, uint32_t b)
     return a < b ? a : b;
 }
 
+/* Whether this run repeats a thin load that has worked, unlike the full one. */
+static bool checks_storm(const struct muster_world *w)
+{
+    return w->question && w->question->topic == MUSTER_ASK_THIN_LOAD;
+}
+
 /* is_owed: it must get an answer, even if none of its requests has failed. */
 static enum request_damage find_damage(const struct muster_world *w, uint32_t source, uint32_t node,
                                        bool is_owed)
@@ -143,7 +150,11 @@ static enum request_damage find_damage(const struct muster_world *w, uint32_t so
     const uint32_t streak = t.relapses == 0
                                 ? smaller(1 + t.requests - t.answers, STREAK_AFTER_OUTAGE)
                                 : smaller(1 + share + 2 * t.longest_gap, STREAK_MAX);
-    if (t.streak >= streak || (t.requests == 0 && !is_owed) || is_unsent(w, q))
+    const uint32_t least = checks_storm(w) && t.answers < t.requests && node == MUSTER_ANY
+                               ? STREAK_AFTER_STORM
+                               : 0;
+    if ((t.streak >= streak && t.streak >= least) || (t.requests == 0 && !is_owed) ||
+        is_unsent(w, q))
         return DAMAGE_NONE;
     if (t.answers == 0)
         return DAMAGE_TOTAL;
@@ -272,7 +283,7 @@ static struct request_survey *order_of(const struct muster_world *w)
 
 bool request_wait_sustains_load(const struct muster_world *w)
 {
-    return order_of(w) && w->question->topic != MUSTER_ASK_REQUESTS_CONTROL;
+    return order_of(w) && w->question->topic >= MUSTER_ASK_FULL_LOAD;
 }
 
 /* In a run that follows an order. */
@@ -502,8 +513,9 @@ static muster_dur pause_after(const struct muster_world *w, uint32_t source, str
         return PAUSE_MIN;
     if (order_of(w) || x->sample_began > 0)
         return t.failure_streak >= 4 ? FAILING_PAUSE : SAMPLE_PAUSE;
+    const muster_dur least = checks_storm(w) ? SAMPLE_PAUSE : PAUSE_MIN; /* to start no new one */
     if (t.streak > 0)
-        return count_peers(w, source) * muster_time_min(PAUSE_MIN + waited / 32, SLOW_PAUSE);
+        return count_peers(w, source) * muster_time_min(least + waited / 32, SLOW_PAUSE);
     return muster_time_min(t.answers == 0 ? PAUSE_MIN + waited / 4 : SLOW_PAUSE + waited,
                            PAUSE_MAX);
 }

@@ -122,6 +122,18 @@ def test_lasting_damage_violates_recovery(store, command, mode, load):
     assert (code, {failure.get('property') for failure in failures}) == (2, {'recovery'})
 
 
+@pytest.mark.ci
+@pytest.mark.parametrize('mode, code, text', [('holds_items', 0, 'recovers slowly'),
+                                              ('fails_key', 2, 'stays degraded')])
+def test_a_lucky_thin_load_makes_no_retry_storm(store, mode, code, text):
+    """The three requests after this load all miss the bad shard."""
+    store.write('s.yaml', scenario_of(mode, 'set')[1] | {
+        'lenient': True, 'fuzz': {'until': '10.666666667s'},
+        'schedule': [{'at': '613ms', 'seed': 1}],
+        'timeline': [{'at': '10.157666s', 'for': '509ms', 'crash': 'app'}]})
+    assert text in store.exits([code], 'run', 's.yaml')
+
+
 @cells(CORRECT)
 def test_correct_server_passes(store, command, mode, load):
     code, _ = simulate(store, command, mode, load)

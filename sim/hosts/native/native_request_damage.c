@@ -185,15 +185,16 @@ static void compare(struct native_run *run, const struct request_survey *survey,
     }
 }
 
-/* Returns false while a question is open, as the next two do. */
-static bool judge_damage(struct native_run *run, const struct request_survey *survey)
+/* Returns false while a question is open, as those below do. */
+static bool judge_damage(struct native_run *run, enum muster_topic topic,
+                         const struct request_survey *survey)
 {
     /* A run that has given up early only looks for a failure that is established. */
     const bool is_presumed =
         run->world->overtime->gave_up_early && !has_damage(survey, DAMAGE_PARTIAL, DAMAGE_PARTIAL);
     const struct muster_question skipped = {.answer = MUSTER_SKIPPED}, *q = &skipped;
     if (!is_presumed) {
-        const struct muster_question ask = {MUSTER_ASK_REQUESTS_CONTROL,
+        const struct muster_question ask = {topic,
                                             muster_without_faults(run->scenario, &run->memory)};
         q = order(run, ask, survey, DAMAGE_PARTIAL, DAMAGE_TOTAL);
     }
@@ -232,9 +233,36 @@ static const struct muster_question *ask_full_load(struct native_run *run, enum 
                  DAMAGE_UNDER_LOAD);
 }
 
-/* A thin load heals a retry storm, so only a repetition with more of the full load shows one. */
-static bool judge_storm(struct native_run *run, struct request_survey survey)
+/* Take the survey of a run without final checks, which may repair or stop the system. */
+static bool repeat_survey(struct native_run *run, enum muster_topic topic,
+                          const struct request_survey **survey)
 {
+    struct muster_scenario s = *run->scenario;
+    s.final_count = 0;
+    s.recovery = MUSTER_RECOVERY_REQUIRED;
+    const struct muster_question ask = {topic, s, .size = sizeof **survey,
+                                        .observe = observe_survey};
+    const struct muster_question *q = native_ask(run, &ask);
+    const struct request_survey *result = q ? q->data : NULL;
+    if (q && (q->answer == MUSTER_ANSWERED || result->is_complete))
+        *survey = result;
+    run->world->overtime->gave_up_early |= s.is_impatient; /* that run may have */
+    return q;
+}
+
+static bool has_large_gap(const struct request_survey *loaded, const struct request_survey *usual)
+{
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++)
+        if (loaded->sample[i].damage != DAMAGE_NONE &&
+            requests_fall_short(loaded->sample[i].rate, usual->sample[i].rate, LARGE))
+            return true;
+    return false;
+}
+
+/* A thin load heals a retry storm, so only a repetition with more of the full load shows one. */
+static bool judge_storm(struct native_run *run, const struct request_survey **thin)
+{
+    struct request_survey survey = **thin;
     const struct muster_question *q =
         ask_full_load(run, MUSTER_ASK_FULL_LOAD, *run->scenario, &survey);
     const struct request_survey *loaded = q ? result_of(q) : NULL;
@@ -243,35 +271,32 @@ static bool judge_storm(struct native_run *run, struct request_survey survey)
                           muster_without_faults(run->scenario, &run->memory), &survey);
     if (!q)
         return false;
-    if (!result_of(q) && q->answer != MUSTER_SKIPPED)
+    const struct request_survey *usual = result_of(q);
+    if (!usual && q->answer != MUSTER_SKIPPED)
         muster_remark(run->world, false, "recovery under load was not judged, because the run "
                                          "fails when its load goes on; raise `duration` to see "
                                          "why");
-    for (uint32_t i = 0; result_of(q) && i < REQUEST_SOURCES; i++)
-        if (loaded->sample[i].damage != DAMAGE_NONE)
-            judge_gap(run, loaded, i, result_of(q)->sample[i].rate);
+    /* A few thin requests may have missed damage that does not depend on the load, and may end. */
+    if (usual && has_large_gap(loaded, usual) &&
+        (!repeat_survey(run, MUSTER_ASK_THIN_LOAD, thin) ||
+         (has_damage(*thin, DAMAGE_PARTIAL, DAMAGE_TOTAL) &&
+          !judge_damage(run, MUSTER_ASK_THIN_LOAD_CONTROL, *thin))))
+        return false;
+    for (uint32_t i = 0; usual && i < REQUEST_SOURCES; i++)
+        if (loaded->sample[i].damage != DAMAGE_NONE &&
+            (*thin)->sample[i].damage == DAMAGE_UNDER_LOAD)
+            judge_gap(run, loaded, i, usual->sample[i].rate);
     run->world->overtime->gave_up_early |=
         run->scenario->is_impatient && run->world->overtime->is_degraded;
     return true;
 }
 
-/* A final check may repair the system or shut it down, so the wait that counts has none. */
+/* The wait that counts has no final checks. */
 static bool remove_finals(struct native_run *run, const struct request_survey **survey)
 {
-    struct muster_scenario s = *run->scenario;
     const bool is_healed = !has_damage(*survey, DAMAGE_PARTIAL, DAMAGE_TOTAL);
-    if (s.final_count == 0 || (is_healed && !(*survey)->needed_retries))
-        return true;
-    s.final_count = 0;
-    s.recovery = MUSTER_RECOVERY_REQUIRED;
-    const struct muster_question *q =
-        native_ask(run, &(struct muster_question){MUSTER_ASK_WITHOUT_FINALS, s,
-                                                  .size = sizeof **survey,
-                                                  .observe = observe_survey});
-    if (q && q->answer != MUSTER_SKIPPED)
-        *survey = q->data;
-    run->world->overtime->gave_up_early |= s.is_impatient; /* that run may have */
-    return q;
+    return run->scenario->final_count == 0 || (is_healed && !(*survey)->needed_retries) ||
+           repeat_survey(run, MUSTER_ASK_WITHOUT_FINALS, survey);
 }
 
 static void note_waivers(struct native_run *run)
@@ -300,11 +325,12 @@ void native_request_damage_judge(struct native_run *run)
     const struct request_survey *survey = x->request_wait.survey;
     if (!survey || !survey->is_complete || !remove_finals(run, &survey))
         return;
-    if (has_damage(survey, DAMAGE_PARTIAL, DAMAGE_TOTAL) && !judge_damage(run, survey))
+    if (has_damage(survey, DAMAGE_PARTIAL, DAMAGE_TOTAL) &&
+        !judge_damage(run, MUSTER_ASK_REQUESTS_CONTROL, survey))
         return;
     const bool has_failure = x->deferred.property || x->majority.failure[0] || run->items.missing;
     if (!has_failure && has_damage(survey, DAMAGE_UNDER_LOAD, DAMAGE_UNDER_LOAD) &&
-        muster_has_faults(run->scenario) && !judge_storm(run, *survey))
+        muster_has_faults(run->scenario) && !judge_storm(run, &survey))
         return;
     for (uint32_t i = 0; i < REQUEST_SOURCES; i++)
         note_slowness(run, survey, i);
