@@ -1,5 +1,6 @@
 # failure: recovery
 # tier: slow
+# no explore: auth, which must fail, has no files
 version: 2
 include: [scenario.yaml]
 timeline:

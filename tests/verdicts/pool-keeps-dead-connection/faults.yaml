@@ -1,5 +1,6 @@
 # failure: recovery
 # tier: slow
+# no explore: there are no files
 version: 2
 include: [scenario.yaml]
 timeline:
