@@ -123,6 +123,8 @@ tooling_tests += {
     '--cpu-seconds=300']],
   'explored-known-bugs': ['release', 'known-bugs/find-by-exploring', []],
   'shrunk-known-bugs': ['release', 'shrink/shrink-known-bugs', '--every=12'],
+  # Its short finding would reorder the phases, and pass.
+  'shrunk-reordered-keys': ['release', 'shrink/shrink-known-bugs', '--only=orders-not-read'],
   'fuzzed-parsers': ['release', '../tools/fuzz', '10'],
   'idle-daemon': ['release', python.full_path(), ['-m', 'pytest', '-m', 'tooling',
     meson.current_source_dir() / 'musterd/live/test_health_probes.py']],

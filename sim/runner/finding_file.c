@@ -176,6 +176,15 @@ static bool has_had_last_run(const struct muster_finding_file *f,
            !strstr(r->text, ".yaml:") && muster_cache_share_trace(text, stored, r->seed);
 }
 
+/* a and b are equal otherwise, and may be null. */
+static bool has_same_order(const struct muster_doc *a, const struct muster_doc *b)
+{
+    for (a = a ? a->first : NULL, b = b ? b->first : NULL; a && b; a = a->next, b = b->next)
+        if ((a->key && b->key && strcmp(a->key, b->key) != 0) || !has_same_order(a, b))
+            return false;
+    return true;
+}
+
 bool muster_finding_confirm(struct muster_finding_file *f)
 {
     if (muster_interrupted || muster_cause_traits(f->failure.cause).is_slow)
@@ -193,9 +202,14 @@ bool muster_finding_confirm(struct muster_finding_file *f)
         take_message(f);
         (void)muster_cache_share_trace(s, text, f->failure.seed);
     }
+    /* Merging a short finding can reorder keys, and order may matter, as for the first phase. */
+    const bool needs_copy =
+        s && !fails && !is_untried && !f->is_copy &&
+        !has_same_order(muster_doc_get(s->root, "cluster"), muster_doc_get(text->root, "cluster"));
     muster_scenario_free(s);
     muster_scenario_free(text);
-    return fails || is_untried;
+    f->is_copy |= needs_copy;
+    return needs_copy ? muster_finding_confirm(f) : fails || is_untried;
 }
 
 void muster_finding_reject(struct muster_finding_file *f)
