@@ -24,6 +24,7 @@ struct campaign {
 struct state {
     RING(struct campaign, 16) campaigns;
     uint64_t restarted; /* highest epoch that the store granted without a counter */
+    bool may_have_lost; /* a fault has removed or replaced keys */
 };
 
 static bool applies(const struct muster_world *w, uint32_t process)
@@ -44,7 +45,8 @@ static void break_assumption(struct muster_world *w)
 }
 
 /* It is broken if the store was empty, granted an epoch, and was empty again before this candidate
- * read that epoch. The candidate itself may never learn of its grant. */
+ * read that epoch. The candidate itself may never learn of its grant. A jump in the epochs alone
+ * proves no loss: those of the legacy wire are times. */
 static void see_grant(struct muster_world *w, struct muster_pair granted)
 {
     struct state *s = muster_shared(w);
@@ -57,10 +59,10 @@ static void see_grant(struct muster_world *w, struct muster_pair granted)
             return;
         if (granted.epoch == 1 && !c->may_found)
             return;
-        if (c->known < s->restarted)
-            break_assumption(w);
-        else
+        if (c->known >= s->restarted)
             s->restarted = granted.epoch;
+        else if (s->may_have_lost)
+            break_assumption(w);
     }
 }
 
@@ -87,7 +89,12 @@ HANDLER_DOES(on_poll, struct process, p, p->has_polled |= (r->tag & 0xff) == MUS
 HANDLER(on_store_fault, void, none)
 {
     const uint64_t what = r->store.what;
-    const bool lags = muster_world_scenario(w)->store.persistence == MUSTER_PERSIST_EVERYSEC;
+    const enum muster_persistence persistence = muster_world_scenario(w)->store.persistence;
+    const bool lags = persistence == MUSTER_PERSIST_EVERYSEC;
+    struct state *s = muster_shared(w);
+    s->may_have_lost |= what == MUSTER_STORE_FLUSHALL || what == MUSTER_STORE_EVICT ||
+                        what == MUSTER_STORE_SET ||
+                        (what == MUSTER_STORE_CRASH && persistence == MUSTER_PERSIST_NONE);
     if (applies(w, 0) && (what == MUSTER_STORE_FAILOVER || what == MUSTER_STORE_DEMOTE ||
                           what == MUSTER_STORE_RESTORE || (what == MUSTER_STORE_CRASH && lags)))
         break_assumption(w);
