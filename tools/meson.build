@@ -6,7 +6,7 @@ stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'bridges', 'ch
   'lasting-storm', 'leaving-voter', 'legacy-twins', 'limits', 'lone-member', 'long-actions',
   'long-attempts', 'lost-disk', 'lost-journal', 'lowered-lease', 'migration', 'mixed-leases',
   'operator', 'orders', 'past-store', 'phases', 'policies', 'program', 'quiet-day',
-  'raised-lease', 'rebuilt-cluster', 'replaced-voter', 'restored-record',
+  'raised-lease', 'rare-polls', 'rebuilt-cluster', 'replaced-voter', 'restored-record',
   'subject-actions', 'subject-twins',
   'self-test', 'self-test-orders', 'several-at-once', 'slow-work', 'smaller-electorate',
   'stalls', 'storms', 'stuck-leader', 'trusted-lease', 'trusted-operator', 'trusted-store',

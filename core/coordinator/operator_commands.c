@@ -27,7 +27,7 @@ bool operator_can_follow(const struct muster_redis_coordinator *c, muster_time n
         *ret_refusal = MUSTER_REFUSAL_LEADS_ALREADY;
     else if (muster_redis_is_witness(c, index))
         *ret_refusal = MUSTER_REFUSAL_WITNESS;
-    else if (!muster_members_fresh(&c->members, now, index) || r->state != MUSTER_MEMBER_ACTIVE)
+    else if (!muster_redis_hears(c, now, index) || r->state != MUSTER_MEMBER_ACTIVE)
         *ret_refusal = MUSTER_REFUSAL_NOT_LIVE;
     else if (r->electorate != c->lease.electorate.digest ||
              (!c->lease.trusts_store && !muster_pair_equal(r->promise, c->lease.pair)))

@@ -237,6 +237,14 @@ static inline bool muster_redis_is_sure(const struct muster_redis_coordinator *c
            (!c->lease.shares_settings || muster_durable_is_sure(&c->settings.memory.file));
 }
 
+/* True if polls have lately shown new heartbeats of that member, even where polls are rare. */
+static inline bool muster_redis_hears(const struct muster_redis_coordinator *c, muster_time now,
+                                      uint32_t i)
+{
+    return c->lease.since_0_8 ? muster_members_health_counts(&c->members, now, i)
+                              : muster_members_fresh(&c->members, now, i);
+}
+
 static inline bool muster_redis_is_witness(const struct muster_redis_coordinator *c, uint32_t i)
 {
     if (i == c->place->index)

@@ -7,7 +7,7 @@ static bool can_vote(const struct muster_redis_coordinator *c, muster_time now, 
     const struct muster_member_record *r = &c->members.at[i].record;
     return i != c->place->index && muster_electorate_has(c->place, MUSTER_ELECTORATE_NOW, i) &&
            r->state == MUSTER_MEMBER_ACTIVE && r->electorate == c->lease.electorate.digest &&
-           c->settings.known[i] && muster_members_fresh(&c->members, now, i);
+           c->settings.known[i] && muster_redis_hears(c, now, i);
 }
 
 /* The next epoch exceeds the known one, so a corrupt promise above that causes no election. */

@@ -108,7 +108,7 @@ static bool has_answered(const struct muster_redis_coordinator *c, muster_time n
 {
     if (voter == c->place->index)
         return muster_question_equal(c->stuck.answers, c->stuck.asks);
-    return c->settings.known[voter] && muster_members_fresh(&c->members, now, voter) &&
+    return c->settings.known[voter] && muster_redis_hears(c, now, voter) &&
            muster_question_equal(c->settings.of[voter].answers, c->stuck.asks);
 }
 
