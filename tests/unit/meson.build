@@ -158,7 +158,7 @@ unit_programs = {
       'outside_parts',
       'phase',
       'phase_defaults',
-      'policy_commands',
+      'policy_commands', 'policy_work',
       'policy_records',
       'policy_registry',
       'predecessor',

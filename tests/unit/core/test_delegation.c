@@ -224,6 +224,17 @@ TEST(subject_that_shuts_down_refuses)
     assert_int_equal(result_at(0).action.result, MUSTER_RESULT_FAILED);
 }
 
+TEST(subject_whose_tickets_all_run_issues_no_other)
+{
+    begin();
+    for (uint32_t i = 0; i < MUSTER_TICKETS_MAX; i++)
+        subject.at[i] = (struct muster_ticket){.intent = i + 1, .state = MUSTER_DELEGATION_RUNS};
+    deliver(sent(0), 0);
+    assert_int_equal(subject.next_number, 100);
+    for (uint32_t i = 0; i < MUSTER_TICKETS_MAX; i++)
+        assert_int_equal(subject.at[i].intent, i + 1);
+}
+
 TEST(malformed_messages_are_rejected)
 {
     static const char *const texts[] = {

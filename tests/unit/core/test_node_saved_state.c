@@ -77,6 +77,19 @@ TEST_IN(alone, a_leader_that_has_sealed_the_greatest_number_of_actions_can_be_re
     save_and_restore();
 }
 
+TEST_IN(set_up, a_member_that_runs_delegated_actions_keeps_its_ticket_numbers)
+{
+    static char before[sizeof saved];
+    n->config.recovery.action[MUSTER_ACTION_SAFE_MODE].runs_on = MUSTER_RUNS_ON_SUBJECT;
+    node_start(n, true);
+    node_wait(n, S(1));
+    save_and_restore();
+    memcpy(before, saved, sizeof saved);
+    save_and_restore();
+    assert_non_null(strstr(saved, "next_number"));
+    assert_string_equal(saved, before);
+}
+
 /* ---- another config ---- */
 
 /* Run with a config for a second, reload it, and give the member its TIMER. */

@@ -2,6 +2,8 @@
 /* Each doubt keeps a restarted member from releasing its previous incarnation's lease (R22). */
 #include <stdio.h>
 
+#include "core/coordinator/redis_state.h"
+#include "core/node/node_state.h"
 #include "tests/lib/node_fixture.h"
 
 #define SINCE_0_7                                                                                  \
@@ -70,6 +72,39 @@ TEST_IN(set_up, a_newer_ledger_that_cannot_be_read_prevents_it)
     restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
     (void)hear_question();
     assert_false(releases());
+}
+
+TEST(the_ledger_must_be_intact_and_list_no_open_action)
+{
+    static const struct {
+        const char *text;
+        bool damaged, releases;
+    } cases[] = {{"orders first ended 1 safe_mode 5 open 0", false, true},
+                 {"orders first ended 0 open 1 safe_mode 4", false, false},
+                 {"open 0", false, false},
+                 {"ended 0 open 0", true, false}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        set_up(NULL);
+        restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+        struct muster_redis_coordinator *c = n->node->coordinator;
+        struct muster_ledger *known = &c->replication.known;
+        *known = (struct muster_ledger){.version = {4, 1},
+                                        .damaged = cases[i].damaged,
+                                        .size = (uint32_t)strlen(cases[i].text)};
+        memcpy(known->text, cases[i].text, known->size);
+        (void)hear_question();
+        assert_int_equal(releases(), cases[i].releases);
+        tear_down(NULL);
+    }
+}
+
+TEST_IN(set_up, a_release_is_not_repeated_while_it_is_under_way)
+{
+    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    n->answer[MUSTER_ASK_SCRIPT] = NODE_HANG;
+    (void)hear_question();
+    assert_false(releases());
+    assert_int_equal(node_requests(n, "EVALSHA"), 1);
 }
 
 TEST(another_incarnation_or_an_older_release_leaves_the_record_alone)
