@@ -105,7 +105,8 @@ class ImageCase(RealCase):
         super().setUp()
         (self.folder / "bin").mkdir()
         self.environment = {"PATH": str(self.folder / "bin"), **{
-            k: v for k, v in self.environment.items() if re.search("TMPDIR|XDG_CACHE|SAN_", k)}}
+            k: v for k, v in self.environment.items()
+            if re.search("TMPDIR|XDG_CACHE|SAN_|GCOV_", k)}}
         self.cache = self.folder / "cache/muster/images"
 
     def mock(self, name, script):
