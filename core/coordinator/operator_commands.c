@@ -111,8 +111,8 @@ static void ask_pause(struct muster_redis_coordinator *c, const struct muster_in
     char why[MUSTER_PAUSE_REASON_MAX + 1];
     struct muster_text t = muster_text_in(why, sizeof why);
     muster_text_add_bytes(&t, in->data);
-    bool taken =
-        muster_lease_leads(&c->lease, in->now) && muster_lease_pause(&c->lease, on, why, out);
+    bool taken = muster_lease_takes_orders(&c->lease, in->now) &&
+                 muster_lease_pause(&c->lease, on, why, out);
     if (!taken)
         muster_put_note(out, MUSTER_NOTE_PAUSE_REFUSED, on, MUSTER_REFUSAL_NOT_LEADER);
 }
@@ -120,7 +120,7 @@ static void ask_pause(struct muster_redis_coordinator *c, const struct muster_in
 bool operator_command(void *self, const struct muster_input *in, struct muster_effects *out)
 {
     struct muster_redis_coordinator *c = self;
-    bool leads = muster_lease_leads(&c->lease, in->now);
+    bool leads = muster_lease_takes_orders(&c->lease, in->now);
     switch (in->command.verb) {
     case MUSTER_VERB_PAUSE:
     case MUSTER_VERB_RESUME:

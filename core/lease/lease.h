@@ -173,6 +173,9 @@ muster_time muster_lease_actions_end(const struct muster_lease *l);
 
 /* ---- pausing recovery ---- */
 
+/* True if this member leads, or would but for a stall (R13): an operator's order could as well have
+ * come just before that. */
+bool muster_lease_takes_orders(const struct muster_lease *l, muster_time now);
 /* An operator of this leader pauses the cluster's recovery, or resumes it. It stops at once; it
  * goes on only when a majority has that on disk, which a note tells. False: this leader has been
  * succeeded. */

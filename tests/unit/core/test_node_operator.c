@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/coordinator/redis_state.h"
+#include "core/node/node_state.h"
 #include "tests/lib/node_fixture.h"
 
 static int one_of_four(void **state)
@@ -89,6 +91,24 @@ TEST_IN(one_of_four, follower_refuses_step_down_and_switchover)
     node_wait(n, S(2));
     node_command(n, MUSTER_VERB_SWITCHOVER, "n2");
     assert_refused(MUSTER_REFUSAL_NOT_LEADER);
+}
+
+TEST(leader_takes_orders_after_a_stall_unless_its_lease_is_over)
+{
+    static const uint64_t orders[][2] = {{MUSTER_VERB_STEP_DOWN, MUSTER_NOTE_HANDOVER},
+                                         {MUSTER_VERB_SWITCHOVER, MUSTER_NOTE_HANDOVER},
+                                         {MUSTER_VERB_PAUSE, MUSTER_NOTE_PAUSE_ASKED}};
+    for (size_t i = 0; i < 2 * sizeof orders / sizeof *orders; i++) {
+        const bool is_short = i % 2 == 0;
+        leading_four(NULL);
+        struct muster_redis_coordinator *c = n->node->coordinator;
+        c->lease.since_0_8 = true;
+        n->now += is_short ? S(2) : n->config.lease_ttl;
+        node_command(n, orders[i / 2][0], "n2");
+        assert_non_null(node_note(n, MUSTER_NOTE_STALLED));
+        assert_int_equal(node_notes(n, (uint16_t)orders[i / 2][1]), is_short);
+        tear_down(NULL);
+    }
 }
 
 TEST_IN(leading_four, switchover_to_whom_cannot_follow_is_refused_with_the_reason)
