@@ -9,6 +9,8 @@ import subprocess
 import unittest
 import xml.dom.minidom
 
+import pytest
+
 from common import PROGRAMS, Case
 
 
@@ -83,6 +85,7 @@ class Files(Case):
         resource.setrlimit(resource.RLIMIT_FSIZE, (size, size))
         signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
 
+    @pytest.mark.uninstrumented("b_coverage")  # the limit would damage gcov's counts
     def test_a_trace_that_cannot_be_written_whole_is_taken_away(self):
         for words in ("calm.yaml",), ("unmet.yaml", "--trace-failures"):
             done = self.run_("run", *words, "--trace-dir", "t", code=74, restore_signals=False,

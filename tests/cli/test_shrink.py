@@ -326,6 +326,7 @@ class NotShrunk(Case):
         self.wrong(74, "cannot write 'calm.yaml/x.yaml': Not a directory", "speak.yaml", "-o",
                    "calm.yaml/x.yaml")
 
+    @pytest.mark.uninstrumented("b_coverage")  # the limit would damage gcov's counts
     def test_a_full_disk_leaves_no_half_a_scenario(self):
         def full():
             resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100))
