@@ -17,16 +17,20 @@ export function go(address: Address): void {
     location.hash = link(address);
 }
 
-let timer = 0;
-
-/* Note what is in view, without a new entry in the browser's history. It is written when the view
- * rests: browsers limit how often a page may do that. */
-export function noteView(address: Address): void {
-    clearTimeout(timer);
-    timer = setTimeout(() => { history.replaceState(null, '', link(address)); }, 250);
-}
-
-/* A page was left: what it wanted to note is void. */
-export function forgetView(): void {
-    clearTimeout(timer);
+/* Returns a function that notes what is in view, without a new entry in the browser's history. It
+ * writes when the view rests: browsers limit how often a page may do that. signal: the open page's;
+ * once that page is left, nothing is written. */
+export function viewWriter(signal: AbortSignal): (address: Address) => void {
+    let timer = 0;
+    let hash = location.hash;
+    return (address) => {
+        clearTimeout(timer);
+        timer = setTimeout(() => {
+            /* A link changes the address at once, but `hashchange` may come after this timer. */
+            if (signal.aborted || location.hash !== hash)
+                return;
+            history.replaceState(null, '', link(address));
+            hash = location.hash;
+        }, 250);
+    };
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The page of one run: the verdict, the steps, the chart, and events as text. */
-import { go, link, noteView, type Address } from './address';
+import { go, link, viewWriter, type Address } from './address';
 import { Chart } from './chart';
 import { Details } from './details';
 import { button, element } from './element';
@@ -43,12 +43,14 @@ export class RunPage {
     private readonly history: HistoryView;
     private readonly latency: LatencyPlot;
     private readonly panel: TabPanel;
+    private readonly noteView: (view: Address) => void;
     private frame = 0;
     private listTimer = 0;
 
     /* others: all runs of the report; empty: it has only this one. */
     constructor(private readonly run: Run, private readonly address: Address,
                 private readonly others: RunHead[], signal: AbortSignal) {
+        this.noteView = viewWriter(signal);
         const window = new TimeWindow(run.shown * 1.02, () => { this.redraw(); });
         this.scene = { run, window, chosen: -1, pointed: -1, found: [], instant: run.decisive(),
             seek: (time) => { this.seek(time); },
@@ -360,6 +362,6 @@ export class RunPage {
             view.event = String(this.run.numberOf(chosen));
         if (this.search.input.value)
             view.find = this.search.input.value;
-        noteView(view);
+        this.noteView(view);
     }
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Begins here: unpacks the report and opens the page that the address names. */
-import { forgetView, readAddress } from './address';
+import { readAddress } from './address';
 import { codeLink, hasCodePage, openCodePage } from './code_page';
 import { ComparePage } from './compare_page';
 import { button, element } from './element';
@@ -33,7 +33,6 @@ async function openPage(report: ReportData, place: HTMLElement): Promise<void> {
     page.abort();
     page = new AbortController();
     const { signal } = page;
-    forgetView();
     const address = readAddress();
     const several = report.runs.length !== 1 || report.suite !== undefined;
     const isCode = hasCodePage() && ('code' in address || !hasRuns(report));

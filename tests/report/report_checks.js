@@ -240,6 +240,31 @@ end`);
         assert.match(await textOf(again, '.search .found'), /found/);
     },
 
+    async 'a link works while the view is being noted'(reports) {
+        const page = await reports.open('suite.html', { hash: '#run=0' });
+        await page.evaluate(async () => {
+            dispatchEvent(new Event('resize'));
+            await new Promise((resolve) => { requestAnimationFrame(resolve); });
+            /* On a busy machine, the click and the overdue timer both precede `hashchange`. */
+            setTimeout(() => { document.querySelector('.back').click(); }, 100);
+            const end = performance.now() + 400;
+            while (performance.now() < end);
+        });
+        await page.waitForSelector('.suite');
+        assert.equal(await page.evaluate(() => location.hash), '#all=');
+    },
+
+    async 'a page that was left notes no view'(reports) {
+        const page = await reports.open('suite.html', { hash: '#run=0' });
+        await page.evaluate(() => {
+            document.querySelector('.tools button').click(); /* begins to glide to the failure */
+            document.querySelector('.back').click();
+        });
+        await page.waitForSelector('.suite');
+        await new Promise((resolve) => { setTimeout(resolve, 1500); });
+        assert.equal(await page.evaluate(() => location.hash), '#all=');
+    },
+
     async 'the suite groups failures by cause'(reports) {
         const page = await reports.open('suite.html');
         assert.match(await textOf(page, 'h1'), /^1 of 2 scenarios failed/);
