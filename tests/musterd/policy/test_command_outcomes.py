@@ -5,14 +5,16 @@ import re
 import signal
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import pytest
 
 from build_directory import built
 from live_checks import TOOLS, wait
-from policy_cluster import DRAIN, PolicyCluster
+from policy_cluster import CONFIG, DRAIN, PolicyCluster
 
 ROLLING = 'policy: {name: rolling}\nlabels: {n1: {zone: a}, n2: {zone: b}, n3: {zone: a}}\n'
+LONG_TIMES = 'lease_ttl: 10s\nstop_time: 2s\nheartbeat_every: 1s\npoll_every: 300ms\n'
 ABORT = {'tell': 'abort'}  # the policy always accepts it
 APPLIED, REFUSED, UNKNOWN = 0, 1, 3
 PATIENCE = 40
@@ -67,8 +69,12 @@ def cluster(folder):
 
 
 def start(cluster):
-    """With a lease that a busy machine does not lose. Returns the leader."""
-    cluster.start(ROLLING, times='lease_ttl: 6s\nheartbeat_every: 300ms\n')
+    """Returns the leader. On a busy machine, it keeps its lease and notices no stall: after a
+    delay of more than `stop_time`, it would decide nothing until a majority has answered."""
+    for name, daemon in cluster.daemons.items():
+        config = CONFIG.format(node=name, port=cluster.master.port)
+        Path(daemon.config).write_text(re.sub('stop_time: .*\n', LONG_TIMES, config) + ROLLING)
+        daemon.start()
     leader = wait(cluster.leader, PATIENCE)
     assert cluster.control(leader, 'tell', 'abort')[0] == APPLIED
     return leader
