@@ -47,9 +47,11 @@ static bool same_property(const struct rule_name *n, const char *property)
 
 /* ---- the real names ---- */
 
+/* A duplicate only takes space, and looking for one is slow: the shrinker lints every try. */
 static void add(struct names *x, const char *name)
 {
-    if (name && x->count < NAMES_MAX && !muster_word_is_one_of(name, x->at))
+    const bool has_space = x->count < NAMES_MAX / 2;
+    if (name && (has_space || (x->count < NAMES_MAX && !muster_word_is_one_of(name, x->at))))
         x->at[x->count++] = name;
 }
 
@@ -190,17 +192,21 @@ static void lint_value(struct names *x, const struct rule_name *n, struct muster
 
 static void lint_field(struct names *x, const struct rule_name *n, struct muster_diagnostics *d)
 {
-    for (const struct rule_name *other = first_use(x->s); other; other = other->next)
-        if (same_property(other, n->property) && compares(other, "event"))
-            add_fields(x, scenario_event_kind(x->s, other->value));
-    const bool fits_its_events = x->count == 0 || muster_word_is_one_of(n->field, x->at);
+    for (const struct rule_name *other = first_use(x->s); other; other = other->next) {
+        if (!same_property(other, n->property) || !compares(other, "event"))
+            continue;
+        add_fields(x, scenario_event_kind(x->s, other->value));
+        if (muster_word_is_one_of(n->field, x->at))
+            return;
+    }
+    const bool names_events = x->count > 0;
     add_fields(x, 0);
     if (!muster_word_is_one_of(n->field, x->at))
         muster_complain(d, MUSTER_SEVERITY_WARNING, n->mark,
                         "'%.40s' reads the field '%.60s', which no event has; did you mean '%s', "
                         "or an argument such as e[1]?",
                         n->property, n->field, nearest(x, n->field));
-    else if (!fits_its_events)
+    else if (names_events)
         muster_note_once(d, n->mark, "'%.40s' reads the field '%s', which the events that it "
                          "names do not have", n->property, n->field);
 }
