@@ -262,6 +262,7 @@ struct muster_fuzz {
     muster_time started;
     muster_time shrinking_since;
     muster_dur shrinking_took; /* real time, for the earlier findings */
+    muster_dur shrinking_cpu;  /* their CPU time, including that outside of runs */
     muster_time shrinks_until; /* all findings of an extended campaign; 0: not set */
     muster_dur cpu_before; /* muster_jobs_cpu() at `started` */
     muster_dur run_cost;   /* in CPU time, from scratch: that of the slowest baseline */

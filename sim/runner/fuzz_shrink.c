@@ -3,7 +3,6 @@
 #include "sim/runner/fuzz.h"
 
 #include "sim/runner/budget.h"
-#include "sim/runner/run_costs.h"
 
 /* The budget for a finding: a few seconds of one processor for three members. Counted in runs and
  * events, so that findings do not depend on the machine; the time limit is for runs that never end.
@@ -32,9 +31,7 @@ static muster_dur share_left(const struct muster_fuzz *x)
     if (r->time > 0) /* the other workers search meanwhile */
         left = muster_time_since(r->time / SHARE / x->shrinker->jobs * r->jobs,
                                  x->shrinking_took + muster_runner_now() - x->shrinking_since);
-    const muster_dur cpu = muster_cost_of(MUSTER_FOR_SHRINKING).cpu +
-                           muster_cost_of(MUSTER_FOR_RATE).cpu +
-                           muster_cost_of(MUSTER_FOR_REPORT).cpu;
+    const muster_dur cpu = x->shrinking_cpu + muster_jobs_cpu(); /* this worker only shrinks */
     return r->cpu_time > 0 ? muster_time_min(left, muster_time_since(r->cpu_time / SHARE, cpu))
                            : left;
 }

@@ -49,6 +49,7 @@ static void work(void *cookie, uint64_t number, struct muster_run_result *result
     muster_catch_interrupts(); /* to write the smallest scenario so far */
     x->shrinker->finding = x->findings[number];
     x->shrinker->error = muster_fuzz_save_finding(x, &x->shrinker->finding);
+    x->shrinker->cpu = muster_jobs_cpu();
     x->shrinker->is_done = true;
 }
 
@@ -158,6 +159,7 @@ static void on_result(void *cookie, const struct muster_run_result *result)
         if (result->code != MUSTER_REPORT_PASSED)
             x->say("cannot shrink '%s': %s", x->findings[x->settled].path, result->text);
         x->shrinking_took += muster_runner_now() - x->shrinking_since;
+        x->shrinking_cpu += x->shrinker->cpu;
         muster_fuzz_finish_finding(x);
     }
     slide(x);
