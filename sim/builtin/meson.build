@@ -5,5 +5,6 @@ sim_sources += files(
   'host_list.c',
   'registry.c',
   'system_list.c',
+  'users_code.c',
   'verb_list.c',
 )

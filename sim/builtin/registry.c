@@ -26,11 +26,16 @@ static bool is_among(const struct muster_property *p, const struct muster_proper
     return *list;
 }
 
+bool muster_property_is_builtin(const struct muster_property *p)
+{
+    return is_among(p, muster_builtin_properties);
+}
+
 bool muster_property_is_of_musterd(const struct muster_property *p)
 {
     static const struct muster_property *const general[] = {
         X(one_leader) X(one_leader_per_epoch) X(one_valid_lease) X(one_leader_at_target)
         X(no_late_effect) X(no_stale_effect) X(effect_once) X(one_terminal_record)
         X(memory_bounded) SCRIPT_RUNS HISTORY PROGRESS NULL};
-    return is_among(p, muster_builtin_properties) && !is_among(p, general);
+    return muster_property_is_builtin(p) && !is_among(p, general);
 }

@@ -165,7 +165,7 @@ struct muster_fuzz_failure {
  * the search goes on. */
 struct muster_fuzz_finding {
     char scenario[256], symptom[MUSTER_SYMPTOM_SIZE];
-    char shrunk[MUSTER_SIGNATURE_SIZE]; /* the signature after shrinking; empty: not shrunk */
+    char shrunk[MUSTER_SYMPTOM_SIZE];   /* identifies it after shrinking; empty: not shrunk */
     muster_fault_set faults;            /* that its file adds to the scenario */
     struct muster_fault_list debatable; /* those that it needs, and that a user may rule out */
     struct muster_fuzz_variant variants[MUSTER_FUZZ_VARIANTS_MAX];

@@ -279,7 +279,12 @@ static void describe_shrunk(const struct muster_fuzz *x, struct muster_fuzz_find
 {
     struct muster_failure_key key;
     struct muster_scenario *s = muster_scenario_of_text(f->path, file->text, x->registry, NULL);
-    memcpy(f->shrunk, file->shrunk.outcome.signature, sizeof f->shrunk);
+    const struct muster_shrink_outcome *o = &file->shrunk.outcome;
+    /* A signature may lack the message, which is what tells the failures of a user's rule apart. */
+    if (o->knows_its_limits && o->is_property)
+        snprintf(f->shrunk, sizeof f->shrunk, "%s", o->signature);
+    else
+        snprintf(f->shrunk, sizeof f->shrunk, "%s %08" PRIx32, o->signature, o->symptom);
     f->seed = file->failure.seed;
     f->rate = file->shrunk.rate;
     if (s)
@@ -292,7 +297,7 @@ static void describe_shrunk(const struct muster_fuzz *x, struct muster_fuzz_find
 /* A stored finding stays as it is. Its repeat has left the trace. */
 static void take_as_shrunk(struct muster_fuzz_finding *f, struct muster_finding_file *file)
 {
-    snprintf(f->shrunk, sizeof f->shrunk, "%.*s", (int)sizeof f->shrunk - 1, f->symptom);
+    memcpy(f->shrunk, f->symptom, sizeof f->shrunk);
     (void)muster_finding_confirm(file);
 }
 

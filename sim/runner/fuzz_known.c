@@ -45,8 +45,9 @@ static bool shows_again(struct muster_known_finding *known, const struct muster_
 {
     struct muster_failure_key now;
     muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &now);
-    const bool may_follow = known->key.outline ? strcmp(known->key.message, now.message) == 0
-                                               : strstr(now.message, " died of ") != NULL;
+    const bool is_fatal = now.cause == MUSTER_CAUSE_CRASH || strstr(now.message, " died of ");
+    const bool may_follow =
+        known->key.outline ? strcmp(known->key.message, now.message) == 0 : is_fatal;
     if (may_follow && muster_failure_resembles(&known->key, &now))
         known->key = now;
     if (is_in_old_words(known, s, result) || is_older_request_failure(known, result))

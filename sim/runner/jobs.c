@@ -6,6 +6,7 @@
 #include "sim/runner/snapshots.h"
 #include "sim/runner/temporary_file.h"
 #include "sim/runner/watchdog.h"
+#include "sim/shrink/symptom.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -234,6 +235,7 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
     else
         snprintf(result->text, sizeof result->text, "the code under test died of %s%s%s", death,
                  said[0] ? ": " : "", said);
+    muster_crash_identify(result->text, result->identity);
     if (muster_memory_shortage && *muster_memory_shortage && WIFEXITED(status))
         muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine",
                                "the host lacks memory; check `ulimit -v` and `ulimit -d`");

@@ -8,6 +8,7 @@
 #include "sim/scenario/finding_key.h"
 #include "sim/shrink/recent_events.h"
 #include "sim/shrink/symptom.h"
+#include "sim/shrink/users_code.h"
 #include "sim/system.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
@@ -207,6 +208,18 @@ static uint32_t symptom_of(const struct muster_scenario *s, const struct muster_
     return muster_crc32c(0, symptom, strlen(symptom));
 }
 
+/* Whether correct code passes any scenario within the system's limits. A user's rule may hold, and
+ * a policy may settle, only with the config and the targets as they are written.
+ * failed: null for a failure of no property, such as a crash. */
+static bool knows_limits(const struct muster_scenario *s, const struct muster_property *failed)
+{
+    if (muster_scenario_has_users_rule(s))
+        return false;
+    if (failed ? failed->traits & MUSTER_NEEDS_ITS_CONFIG : muster_scenario_has_policy(s))
+        return false;
+    return muster_system_of(s)->bounded_liveness && muster_system_of(s)->shrink_constraints;
+}
+
 static void copy_verdict(const struct muster_try_observer *x, struct muster_world *w,
                          const struct muster_verdict v)
 {
@@ -228,10 +241,7 @@ static void copy_verdict(const struct muster_try_observer *x, struct muster_worl
     const uint32_t index = muster_scenario_property_index(s, o->property);
     o->is_property = index < s->property_count;
     o->traits = o->is_property ? s->properties[index].property->traits : 0;
-    /* The user's own rule may hold only with the config and the targets as they are written. */
-    o->knows_its_limits &= !(o->traits & MUSTER_NEEDS_ITS_CONFIG);
-    for (const struct muster_property *const *p = s->rules; p && *p; p++)
-        o->knows_its_limits &= strcmp((*p)->name, o->property) != 0;
+    o->knows_its_limits = knows_limits(s, o->is_property ? s->properties[index].property : NULL);
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
                 v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
     o->has_hung = v.code == MUSTER_RUN_UNMET && v.ended >= s->duration + overtime_patience(s);
@@ -270,8 +280,7 @@ struct muster_try_observer *muster_try_observe(const struct muster_scenario *s,
     x->fired_record = muster_memory_take(m, (s->entry_count + 1) * sizeof *x->fired_record);
     o->items = count_items(s, item_of);
     o->members = s->members;
-    o->knows_its_limits =
-        muster_system_of(s)->bounded_liveness && muster_system_of(s)->shrink_constraints;
+    o->knows_its_limits = knows_limits(s, NULL); /* the run may crash */
     if (!(muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS))
         x->recent = muster_memory_take(m, sizeof *x->recent);
     for (uint32_t i = 0; i < s->members; i++)
@@ -352,6 +361,7 @@ void muster_shrink_crashed(struct muster_shrink_outcome *o, const char *text)
     o->cause = MUSTER_CAUSE_CRASH;
     snprintf(o->property, sizeof o->property, "no_crash");
     snprintf(o->text, sizeof o->text, "%s", text);
+    muster_crash_identify(text, o->identity);
     muster_signature_crash(text, o->signature);
     o->symptom = symptom_of(NULL, o);
 }

@@ -35,7 +35,7 @@ static bool is_wanted(const void *cookie, const struct muster_shrink_outcome *o)
     if (!muster_shrink_fails(o) || o->code != goal->code ||
         strcmp(o->property, goal->property) != 0 || o->warnings > goal->warnings)
         return false;
-    if (!goal->is_free && o->symptom != goal->symptom)
+    if ((!goal->is_free || goal->is_named_crash) && o->symptom != goal->symptom)
         return false;
     if (goal->code == MUSTER_RUN_UNMET && o->changes < goal->changes)
         return false;
@@ -43,9 +43,7 @@ static bool is_wanted(const void *cookie, const struct muster_shrink_outcome *o)
         return false;
     if (goal->expectation && (o->down > goal->down || o->cut > goal->cut || !same_way(goal, o)))
         return false;
-    if (goal->script_error && strcmp(o->way, goal->way) != 0)
-        return false;
-    return !goal->crash[0] || strcmp(o->signature, goal->crash) == 0;
+    return !goal->script_error || strcmp(o->way, goal->way) == 0;
 }
 
 /* Write the text of a try. Its limit on events stops runs that take much longer than the first one.
@@ -394,8 +392,7 @@ static bool set_goal(struct search *s)
     if (o->cause != MUSTER_CAUSE_EVENTS_MAX)
         goal->events_max = 4 * o->events + EVENTS_LEAST;
     const bool says_why = strstr(o->text, "Assertion") || strstr(o->text, "(Aborted): ");
-    if (o->cause == MUSTER_CAUSE_CRASH && says_why)
-        memcpy(goal->crash, o->signature, sizeof goal->crash);
+    goal->is_named_crash = o->cause == MUSTER_CAUSE_CRASH && (says_why || o->identity[0]);
     return true;
 }
 

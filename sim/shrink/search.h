@@ -14,6 +14,7 @@
  * A system with `bounded_liveness` and `shrink_constraints` (sim/system.h), such as musterd, says
  * that its properties hold in any scenario within its constraints. If one of them fails, steps may
  * also cut the duration, remove nodes and reset any key, and only the property must stay the same.
+ * That does not apply if the scenario has a user's rule, or to a crash with a user's policy.
  *
  * In either case:
  *
@@ -109,7 +110,7 @@ struct muster_shrink_outcome {
     bool idle[MUSTER_SHRINK_ITEMS_MAX]; /* the item had no effect */
     struct muster_shrink_context context[MUSTER_SHRINK_CONTEXTS_MAX]; /* for real programs */
     uint32_t symptom;       /* a checksum of the property, and of the message without its data */
-    bool knows_its_limits; /* the system has `bounded_liveness` and `shrink_constraints` */
+    bool knows_its_limits; /* any scenario within the system's constraints should pass */
     /* The stalls at sampled places, as far as they fit: "ITEM NODE DELAY PASS PLACE" per line. */
     char stalls[32768];
     enum muster_failure_cause cause;

@@ -31,7 +31,7 @@ struct goal {
     uint32_t members;   /* … and with no larger share of the members down than `down` of these */
     uint32_t changes;   /* for liveness: at least so many */
     bool is_impatient, skips_controls; /* as in a try */
-    char crash[MUSTER_SIGNATURE_SIZE]; /* of an assert, or an abort with a message; else empty */
+    bool is_named_crash; /* it has a place or a message, so its symptom must stay in any case */
 };
 
 /* Limits for the changes to a timeline, from the keys `fuzz` and `finding`. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Signatures: a short name for a way to fail. The fuzzer merges musterd's findings that shrink to
- * the same one.
+/* Signatures: a short name for a way to fail. The fuzzer merges the findings of musterd's own
+ * properties that shrink to the same one.
  *
  *   one_valid_lease: crash leader_elected pause
  *   expect expected {by: #s, leader: any}: there is no leader: crash leader_lost

@@ -128,6 +128,31 @@ static const char *assertion_in(const char *text)
     return strncmp(text, before, sizeof before - 1) == 0 ? text + sizeof before - 1 : text;
 }
 
+/* The base name and line of a place such as "src/f.c:12" that ends just before `end`, or null. */
+static const char *place_before(const char *text, const char *end)
+{
+    const char *at = end;
+    while (at > text && strchr(DIGITS, at[-1]))
+        at--;
+    if (at == end || at == text || at[-1] != ':')
+        return NULL;
+    while (at > text && !strchr(" /", at[-1]))
+        at--;
+    return at;
+}
+
+void muster_crash_identify(const char *message, char identity[static MUSTER_IDENTITY_SIZE])
+{
+    const char *found = NULL, *site = strstr(message, "): in ");
+    if (strstr(message, ": Assertion")) {
+        const char *function = assertion_in(message);
+        found = function > message ? place_before(message, function - strlen(": ")) : NULL;
+    } else if (site && place_before(site, site + strlen(site))) { /* see crash_site.h */
+        found = site + strlen("): ");
+    }
+    snprintf(identity, MUSTER_IDENTITY_SIZE, "%s", found ? found : "");
+}
+
 /* Cut off where a built-in property quotes the program's data, which may consist of any words.
  * Findings without an identity are compared in this way, and have only the name to go by. */
 static void drop_example(const char *property, char *message)

@@ -22,6 +22,9 @@ struct muster_failure {
 /* s: the scenario, for the names of nodes; may be null. */
 void muster_symptom_write(const struct muster_scenario *s, struct muster_failure f,
                           char symptom[static MUSTER_SYMPTOM_SIZE]);
+/* Take the identity of a crash of simulated C code from its message: the failed assertion with its
+ * file and line, or the place of the fault. Empty if the message has neither. */
+void muster_crash_identify(const char *message, char identity[static MUSTER_IDENTITY_SIZE]);
 /* Whether the message adds nothing to this identity, which may be null. */
 bool muster_identity_is_whole(const char *identity);
 

@@ -8,5 +8,7 @@
 /* Its state begins with a string that says why a run has excused the system, or is empty. Commands
  * print that reason, and searches its count of runs. */
 #define MUSTER_GIVES_EXCUSE 256
+/* It is not in the built-in list, but holds in any valid cluster, as those do. */
+#define MUSTER_HOLDS_IN_ANY_CLUSTER 512
 
 #endif

@@ -8,15 +8,18 @@ MAIN = """
 #include "sim/process.h"
 int main(int argc, char **argv)
 {
-    return muster_policy_register(&NAME_policy) ? muster_main(argc, argv, NULL) : 1;
+    return muster_policy_register(&NAME_policy) ? muster_main(argc, argv, REGISTRY) : 1;
 }
 """
 
 
-def build_simulator(build: Path, program: Path, name: str, text: str) -> Path:
-    """`text` is C that defines NAME_policy. It is saved beside the program, which is returned."""
+def build_simulator(build: Path, program: Path, name: str, text: str,
+                    registry: str = 'NULL') -> Path:
+    """`text` is C that defines NAME_policy. It is saved beside the program, which is returned.
+    `registry` is the last argument of muster_main, in C."""
     source = program.with_suffix('.c')
-    source.write_text(text.replace('#include "core/banned.h"', '') + MAIN.replace('NAME', name))
+    main = MAIN.replace('NAME', name).replace('REGISTRY', registry)
+    source.write_text(text.replace('#include "core/banned.h"', '') + main)
     libraries = subprocess.check_output(
         ['pkg-config', '--libs', 'yaml-0.1', 'lua5.1', 'jansson', 'zlib'], text=True).split()
     subprocess.run(['cc', '-O2', '-g', '-I', ROOT, '-o', program, source,

@@ -28,6 +28,7 @@ static const struct muster_property none_long = {
     .name = "none_long",
     .rule = "no lease is long",
     .class = MUSTER_SAFETY,
+    .traits = MUSTER_HOLDS_IN_ANY_CLUSTER,
     .kinds = start_kinds,
     .see = see_long,
 };
@@ -35,6 +36,7 @@ static const struct muster_property none_longer = {
     .name = "none_longer",
     .rule = "all leases are as long as the first",
     .class = MUSTER_SAFETY,
+    .traits = MUSTER_HOLDS_IN_ANY_CLUSTER,
     .kinds = start_kinds,
     .see = see_longer,
 };
@@ -50,6 +52,7 @@ static const struct muster_property none_paused = {
     .name = "none_paused",
     .rule = "nobody stands still",
     .class = MUSTER_SAFETY,
+    .traits = MUSTER_HOLDS_IN_ANY_CLUSTER,
     .kinds = pause_kinds,
     .see = see_pause,
 };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Signatures: what two failures have in common, and what tells them apart. */
 #include "sim/shrink/signature.h"
+#include "sim/shrink/symptom.h"
 #include "tests/lib/unit_test.h"
 
 #include <string.h>
@@ -106,6 +107,25 @@ TEST(a_crash_is_its_assert)
     assert_string_equal(line, "no_crash : Assertion");
     muster_signature_crash("", line);
     assert_string_equal(line, "no_crash ");
+}
+
+TEST(a_crash_is_identified_by_its_place)
+{
+    static const char *const cases[][2] = {
+        {"died of signal 6 (Aborted): x: /a b/core/a.c:312: f: Assertion `n < 8' failed.",
+         "a.c:312: f: Assertion `n < 8' failed."},
+        {"died of signal 11 (Segmentation fault): in f at drain.c:19", "in f at drain.c:19"},
+        {"died of signal 11 (Segmentation fault): in repair; compile with -g to see the line", ""},
+        {"died of signal 6 (Aborted): f: Assertion `n < 8' failed.", ""},
+        {"died of signal 6 (Aborted): retry in 10:30", ""},
+        {": Assertion", ""},
+        {"", ""},
+    };
+    char identity[MUSTER_IDENTITY_SIZE];
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        muster_crash_identify(cases[i][0], identity);
+        assert_string_equal(identity, cases[i][1]);
+    }
 }
 
 TEST(what_does_not_fit_is_cut_off)
