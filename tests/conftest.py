@@ -10,7 +10,6 @@ import unittest.mock
 import pytest
 
 from build_directory import BUILD, built, has_option, has_target, introspect
-from slow_sample import NIGHTLY, read_costs
 from user_project import Project
 
 NOT_APPLICABLE = 'not applicable: '  # starts the reason of a skip that no package would prevent
@@ -51,6 +50,11 @@ def pytest_configure(config):
     except OSError:
         raise pytest.UsageError(f'{BUILD} is not a build directory: run tools/test, '
                                 'or set MUSTER_TEST_BUILD') from None
+    if config.getoption('dist', 'no') != 'no':
+        return  # this process only starts workers, and each sets up its own environment
+    if 'modules' in getattr(config, 'workerinput', {}):  # see lib/worker_pool.py
+        config.args = config.workerinput['modules']
+        os.nice(config.workerinput['niceness'])
     compiler = [word for word in program['target_sources'][0]['compiler'] if 'ccache' not in word]
     user_cache = os.getenv('XDG_CACHE_HOME') or os.path.expanduser('~/.cache')
     os.environ.setdefault('GOCACHE', f'{user_cache}/go-build')  # only muster's cache starts empty
@@ -91,15 +95,6 @@ def pair(request, project):
     """Takes the name of a directory in tests/verdicts as an indirect parameter."""
     from program_pairs import Pair  # its imports need the environment of pytest_configure
     return Pair(request.param, project.path)
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items):
-    """This comes before `-m` selects tests, and before xdist changes their names."""
-    nightly = read_costs(NIGHTLY)
-    for item in items:
-        if item.nodeid in nightly:
-            item.add_marker('nightly')
 
 
 def obstacles(item):

@@ -10,7 +10,7 @@ permissions:
 jobs:
   tests:
     uses: ./.github/workflows/tests.yml
-    with: {parts: '["short browser", "ci", "nightly", "sanitizers", "lint", "some-slow"]'}
+    with: {parts: '["--all"]'}
   build:
     strategy:
       fail-fast: false

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-# Runs the parts of .ci/run in parallel for each change, the part `nightly` every night, and the
-# release check once a week or on demand.
+# Runs .ci/run for each change, the full check every night, and the long check too once a week or
+# on demand.
 name: tests
 on:
   push:
@@ -24,14 +24,13 @@ jobs:
     timeout-minutes: 360
     strategy:
       fail-fast: false
-      matrix: # a final I/N is a shard of the part `slow`
+      matrix:
         parts: >-
           ${{ fromJSON(inputs.parts
-          || github.event.schedule == '17 2 * * 0-5' && '["nightly"]'
+          || github.event.schedule == '17 2 * * 0-5' && '["--all"]'
           || (github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["short browser", "ci", "sanitizers", "lint", "some-slow"]'
-          || '["--release short ci browser sanitizers lint", "--release release",
-          "--release slow 1/3", "--release slow 2/3", "--release slow 3/3"]') }}
+          && '["short lint sample"]'
+          || '["--all", "release"]') }}
     container:
       image: debian:12
       options: --privileged --init # tests mount file systems, and leave orphans to reap
@@ -49,18 +48,14 @@ jobs:
           restore-keys: |
             build-${{ matrix.parts }}-
             build-
-      - if: startsWith(matrix.parts, '--release')
+      - if: matrix.parts == 'release'
         uses: mamba-org/setup-micromamba@v2
       - env:
           PARTS: ${{ matrix.parts }}
           CCACHE_MAXSIZE: 500M
-        run: |
-          case $PARTS in */*) export MUSTER_TEST_SHARD="${PARTS##* }" PARTS="${PARTS% *}" ;; esac
-          echo "$PARTS" | xargs .ci/run
+        run: echo "$PARTS" | xargs .ci/run
       - if: always()
         uses: actions/upload-artifact@v4
         with:
           name: logs-${{ strategy.job-index }}
-          path: |
-            build/meson-logs
-            build/release-check
+          path: build/meson-logs

@@ -95,7 +95,7 @@ def test_a_timeline_must_tell_the_bug_from_its_fix(buggy, fixed, message, monkey
         reproduce(Path(), Path(), load_bugs()[0]._replace(symptom='^recovery:'))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize('name', [bug.name for bug in load_bugs() if bug.timeline.exists()])
 def test_a_timeline_shows_its_bug(name):
@@ -130,7 +130,7 @@ def test_a_finding_counts_only_if_the_fix_removes_it(name, fixed, buggy, verdict
     assert (search.objection(Path(), f'{name}: x') or search.result.outcome(1)) == verdict
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize('library', [*GO_MODULES, 'openraft'])
 def test_edits_fit_the_pinned_release(library, tmp_path):
     edit_library(library, tmp_path / 'all')
@@ -141,7 +141,7 @@ def test_edits_fit_the_pinned_release(library, tmp_path):
         subprocess.run([SUITE / 'apply-edits', copy, edit], check=True)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(900)
 def test_a_bug_is_found_and_its_result_is_kept(tmp_path):
     env = {'MUSTER_BENCH_CACHE': str(tmp_path)}

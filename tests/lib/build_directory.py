@@ -8,6 +8,9 @@ from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = Path(os.environ.get('MUSTER_TEST_BUILD') or ROOT / 'build').resolve()
+# The environment before tests/conftest.py changes it, for commands that may start pytest again.
+CALLER_ENVIRONMENT = {name: value for name, value in os.environ.items()
+                      if not name.startswith('PYTEST_')}
 
 
 def built(path: str) -> str:

@@ -10,7 +10,7 @@ import pytest
 
 from build_directory import ROOT
 
-pytestmark = [pytest.mark.slow, pytest.mark.skipif(
+pytestmark = [pytest.mark.release, pytest.mark.skipif(
     platform.machine() != 'x86_64', reason='not applicable: -m32 needs x86-64')]
 
 # The kernel's headers serve both sizes, but only gcc-multilib links them into /usr/include.

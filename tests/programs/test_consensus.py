@@ -191,14 +191,14 @@ def test_bad_arguments(words, message):
     assert message in fuzz(2, *words).stderr
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(3600)
 @pytest.mark.parametrize("library", LIBRARIES)
 def test_planted_bugs_are_caught(library):
     assert "caught by" in fuzz(0, library, "--cpu-time=10m", "--planted").stdout
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(3600)
 @pytest.mark.parametrize("library", [name for name in LIBRARIES
                                      if (SUITE / name / "known").exists()])
@@ -209,7 +209,7 @@ def test_known_failures_are_recognized(library, tmp_path):
     assert {each["still_fails"] for each in json.loads(done.stdout)["known"]} == {True}
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("library, name", [(bug.library, bug.name) for bug in BUGS])
 def test_bugs_reproduce_without_muster(library, name):
@@ -230,7 +230,7 @@ def test_results_count_the_reproductions():
     assert ("None counts as new" in results) == all(bug.report != "none" for bug in bugs)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("library", [path.parent.name for path in sorted(SUITE.glob("*/findings"))])
 def test_kept_findings_still_fail(library):
@@ -248,7 +248,7 @@ def test_an_unreadable_snapshot_is_no_hole_in_the_log(tmp_path):
     call(0, MUSTER, "run", "x.yaml", env=env, cwd=tmp_path)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(1800)
 def test_the_rust_node_replaces_a_leader_without_a_quorum(tmp_path):
     text = (SUITE / "openraft/findings/leader-without-quorum.yaml").read_text()
@@ -258,7 +258,7 @@ def test_the_rust_node_replaces_a_leader_without_a_quorum(tmp_path):
     call(0, MUSTER, "run", "x.yaml", env=env, cwd=tmp_path)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(1800)
 def test_a_dragonboat_replica_reports_its_own_removal(tmp_path):
     (tmp_path / "x.yaml").write_text(json.dumps({
@@ -270,7 +270,7 @@ def test_a_dragonboat_replica_reports_its_own_removal(tmp_path):
     assert "Remove for itself" in log and "voters n1 n2\n" in log
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.timeout(1800)
 def test_the_rust_node_passes_clippy():
     """Not in tools/lint-scripts, because it compiles the dependencies."""

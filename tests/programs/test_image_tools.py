@@ -14,7 +14,7 @@ from image_case import (IMAGE_LOADER, ImageCase, directory, hard_link, libraries
                         saved, tar, tiny_layer)
 from real_case import ROOT
 
-pytestmark = [pytest.mark.slow, pytest.mark.needs("muster-images")]
+pytestmark = [pytest.mark.release, pytest.mark.needs("muster-images")]
 
 PROGRAM = r"""#include <stdio.h>
 #include <unistd.h>

@@ -17,7 +17,7 @@ import pytest
 from real_case import ROOT
 from test_machine import copy_muster
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 OTHER_USER = 54321
 FILES = {

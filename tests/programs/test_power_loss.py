@@ -105,7 +105,7 @@ class Sample(StoreCase):
         self.assertIn("never synced", self.crash_store("sqlite wal off", 2, 1, code=1))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 class Models(StoreCase):
     def check(self, model, *others):
         states = [state for count, crash in zip((60, 200, 60), [CRASHES[0], *CRASHES[2:]])

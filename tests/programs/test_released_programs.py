@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Each release's examples of real programs, and the fixed half of its pairs, pass `--strict`."""
+"""Each release's examples of real programs, and the fixed half of its pairs, pass `--strict`.
+
+One that a later release has unchanged runs only there.
+"""
+import functools
 import os
 import re
 from pathlib import Path
@@ -12,7 +16,8 @@ from releases import CORRECTIONS, RELEASES, extract, files_of, git_lines
 
 pytestmark = pytest.mark.ci
 
-NOT_SCENARIOS = r'\.inc\.yaml|^examples/(config|policy|service/locks)/|/failoverd\.yaml'
+NOT_SCENARIOS = r'\.inc\.yaml|^examples/(config|service/locks)/'
+NEED_POLICIES = r'^examples/(policy|failover)/'  # tests/musterd/policy builds those of releases
 NEED_DOWNLOADS = r'^examples/(published|consensus|kubernetes|service/javascript)/|/s3-claim'
 NEED_SERVERS = r'^examples/(servers|transactions)/'
 # These failed in their release, too. The examples show a failure on purpose.
@@ -26,19 +31,36 @@ CORRECTED = {(release, row['path']): row['failure']
              for row in CORRECTIONS.get('program', ()) for release in row['releases']}
 
 
+@functools.cache
+def object_ids(release):
+    """Git's, for each file and directory."""
+    lines = git_lines('ls-tree', '-rt', RELEASES[release], 'examples', 'tests/verdicts')
+    return {path: about.split()[2] for about, path in (line.split('\t') for line in lines)}
+
+
+def is_repeated(release, path, *sources):
+    """Whether the next release has the same sources, and the same result."""
+    following = dict(zip(RELEASES, list(RELEASES)[1:])).get(release)
+    return (following and CORRECTED.get((release, path)) == CORRECTED.get((following, path))
+            and all(object_ids(release)[each] == object_ids(following).get(each)
+                    for each in sources))
+
+
 def examples():
     for release, commit in RELEASES.items():
         for line in git_lines('grep', '-lE', 'process: *command|^include', commit, '--',
                               'examples/*.yaml', ':!examples/*raft/*'):
             path = line.partition(':')[2]
             is_slow = re.search(NEED_SERVERS, path) or release == '0.2.0'  # it has only real time
-            if not re.search(f'{NOT_SCENARIOS}|{NEED_DOWNLOADS}', path):
+            if not (re.search(f'{NOT_SCENARIOS}|{NEED_POLICIES}|{NEED_DOWNLOADS}', path)
+                    or is_repeated(release, path, '/'.join(path.split('/')[:2]))):
                 yield pytest.param(release, path, marks=pytest.mark.slow if is_slow else [])
 
 
 def pairs():
     return [(release, path) for release in RELEASES for path in files_of(release, 'tests/verdicts')
-            if path.endswith('/faults.yaml')]
+            if path.endswith('/faults.yaml')
+            and not is_repeated(release, path, os.path.dirname(path), 'tests/verdicts/Pair.pm')]
 
 
 def or_skip(cases):

@@ -7,7 +7,7 @@ import pytest
 
 from real_case import ROOT, RealCase
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 
 class Databases(RealCase):

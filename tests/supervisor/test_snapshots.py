@@ -183,7 +183,7 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
             self.assertEqual(self.sh(f'muster {FUZZ}2').count('set `fuzz: {from:'), count)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 class Systems(SnapshotCase):
     """Findings are allowed here: only the hashes matter."""
 

@@ -39,7 +39,7 @@ class Orders(ImageCase):
                 f"timeline: [{{at: 11s, {fault}: ledger, for: {9 if fault == 'crash' else 3}s}}]")
         self.fails_twice_until_fixed("faults")
 
-    @pytest.mark.slow
+    @pytest.mark.release
     def test_fuzz_and_shrink(self):
         self.muster(2, "fuzz", "scenario.yaml", "--runs", 24)
         self.assertEqual(len(list(self.folder.glob("findings/*.yaml"))), 2)

@@ -2,7 +2,7 @@
 # The production daemon in virtual time: docs/internals/testing-musterd.md.
 production_tests = {
   'production': ['slow', []],
-  'production-sample': ['sample', ['one-address', 'several-addresses', 'dns-failover', 'sentinel',
+  'production-sample': ['subset', ['one-address', 'several-addresses', 'dns-failover', 'sentinel',
     'cluster', 'cases/failing-disk', 'cases/slow-lookups', 'cases/once-member-without-redis',
     'cases/once-member-restarts',
     'cases/stalled-reaper', 'cases/stalled-guard']],
@@ -13,7 +13,7 @@ foreach name, entry : production_tests
     depends: [muster_exe, musterd_exe, musterctl_exe, guard_exe, fence_exe])
 endforeach
 test('production-bugs', find_program('planted-bugs'), args: muster_exe,
-  suite: ['production', 'slow', 'tooling'], timeout: 1800)
+  suite: ['production', 'release', 'tooling'], timeout: 1800)
 # A campaign keeps copies of its programs, so each build needs a new directory.
 test('production-fuzzing', find_program('sh'), suite: ['production', 'release', 'tooling'],
   args: ['-c', 'exec "$0" "$1" "$(mktemp -d "$1/campaign.XXXXXX")" --seconds 420',
