@@ -12,6 +12,7 @@
 #include "sim/history/workload.h"
 #include "sim/scenario/load_finally.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/key_variable.h"
 #include "sim/scenario/mentioned_variables.h"
 #include "sim/world/overtime.h"
 
@@ -129,34 +130,36 @@ static bool has_item_commands(const struct muster_doc *section)
     return muster_field_value(section, "write") || muster_field_value(section, "read");
 }
 
-static bool defines_key(const struct muster_doc *node)
-{
-    bool defines = node && ((node->key && strcmp(node->key, "KEY") == 0) ||
-                            (node->text && strstr(node->text, "KEY=")));
-    for (const struct muster_doc *child = node ? node->first : NULL; child; child = child->next)
-        defines |= defines_key(child);
-    return defines;
-}
-
-/* A scenario may have a variable of that name for its own use. */
-static bool uses_keys(const struct muster_doc *root)
+/* For a workload that states no model. */
+static bool uses_keys(struct loader *l, const struct muster_doc *root, const bool *is_client)
 {
     const struct muster_doc *section = muster_field_value(root, "workload");
-    const struct muster_doc *read = muster_field_value(section, "read");
-    return service_mentions_variable(muster_field_value(section, "write"), "KEY") &&
-           service_mentions_variable(read, "KEY") && !service_mentions_variable(read, "ID") &&
-           !defines_key(section) && !defines_key(muster_doc_get(root, "cluster"));
+    const char **groups = muster_memory_take(&l->memory, (l->s->group_count + 1) * sizeof *groups);
+    for (uint32_t i = 0, count = 0; i < l->s->group_count; i++)
+        if (memchr(is_client + l->s->groups[i].first, true, l->s->groups[i].count))
+            groups[count++] = l->s->groups[i].name;
+    const struct muster_key_meaning meaning = muster_key_meaning_of(
+        muster_field_value(section, "write"), muster_field_value(section, "read"),
+        muster_doc_get(root, "cluster"), groups);
+    if (meaning.doubt)
+        muster_complain(l->d, MUSTER_SEVERITY_NOTE, meaning.doubt->mark,
+                        "this may set KEY for the workload, whose model is taken to be %s; under "
+                        "'workload', write 'model: kv' if muster chooses $KEY, or 'model: set' if "
+                        "it is your own variable",
+                        meaning.is_key ? "kv" : "set");
+    return meaning.is_key;
 }
 
-static bool load_model(struct loader *l, const struct muster_doc *root, struct muster_model *model)
+static bool load_model(struct loader *l, const struct muster_doc *root, const bool *is_client,
+                       struct muster_model *model)
 {
     const struct muster_doc *section = muster_field_value(root, "workload");
     const struct muster_doc *name = muster_field_value(section, "model");
     const char *names[MUSTER_MODEL_NONE + 2] = {0};
-    uint32_t kind = name                         ? MUSTER_MODEL_LUA
-                    : uses_keys(root)            ? MUSTER_MODEL_KV
-                    : has_item_commands(section) ? MUSTER_MODEL_SET
-                                                 : MUSTER_MODEL_NONE;
+    uint32_t kind = name                            ? MUSTER_MODEL_LUA
+                    : uses_keys(l, root, is_client) ? MUSTER_MODEL_KV
+                    : has_item_commands(section)    ? MUSTER_MODEL_SET
+                                                    : MUSTER_MODEL_NONE;
     for (size_t i = 0; i <= MUSTER_MODEL_NONE; i++)
         names[i] = muster_models[i].name;
     if (!name && !has_item_commands(section) && !muster_field_value(section, "commands") &&
@@ -345,7 +348,7 @@ static void load_item_commands(struct loader *l, const struct muster_doc *sectio
     const bool has_keys = load->model.kind == MUSTER_MODEL_KV;
     (void)value_if(l, section, "write", has_keys || load->model.kind == MUSTER_MODEL_SET,
                    "'model: set' or 'model: kv'");
-    (void)value_if(l, section, "within", !has_keys, "a 'read' without $KEY");
+    (void)value_if(l, section, "within", !has_keys, "a 'read' without $KEY, or 'model: set'");
     (void)value_if(l, section, "initial", false, "a client program instead of 'write'");
     (void)value_if(l, section, "read", !has_keys || !service_mentions_variable(read, "ID"),
                    "$KEY instead of $ID for 'model: kv'");
@@ -435,8 +438,11 @@ void load_workload(struct loader *l, const struct muster_doc *root)
     struct muster_workload *load = muster_memory_take(&l->memory, sizeof *load);
     muster_fields_default(muster_workload_fields, load);
     if (!muster_fields_read(muster_workload_fields, section, "a mapping such as {model: register}",
-                            load, l->d) ||
-        !load_model(l, root, &load->model))
+                            load, l->d))
+        return;
+    if (muster_field_value(section, "clients"))
+        (void)load_nodes(l, muster_field_value(section, "clients"), load->is_client);
+    if (!load_model(l, root, load->is_client, &load->model))
         return;
     const enum muster_model_kind kind = load->model.kind;
     const struct muster_model_row *row = &muster_models[kind];
@@ -463,7 +469,6 @@ void load_workload(struct loader *l, const struct muster_doc *root)
     if (!clients)
         return;
     (void)value_if(l, section, "keys", row->keys > 0, "'model: kv' or 'model: transactions'");
-    (void)load_nodes(l, clients, load->is_client);
     load_weights(l,
                  value_if(l, section, "operations", row->weight,
                           "the model register, kv, set or queue"),

@@ -37,6 +37,7 @@ sim_sources += files(
   'load_workload.c',
   'load_world.c',
   'loader_helpers.c',
+  'key_variable.c',
   'mentioned_variables.c',
   'origin.c',
   'relocate.c',

@@ -136,6 +136,52 @@ def test_a_variable_of_the_scenario_is_no_key(project):
     project.passes('run', write(project, load, app={'env': {'KEY': 'ids'}}), '--strict')
 
 
+def lint_keys(project, load, app=None, client=None):
+    """Returns the model, which `keys` reveals, and whether a note gives the line that states it."""
+    groups = {'app': {'run': ['true']} | (app or {}), 'client': {'idle': True} | (client or {})}
+    file = project.write('s.yaml', {
+        'version': 2, 'duration': '5s', 'cluster': {'process': 'command', 'groups': groups},
+        'workload': load | {'clients': ['client'], 'keys': 1}})
+    output = flat(project.exits([0, 65], 'lint', file))
+    assert 'warning:' not in output and output.count('error:') == output.count("'keys' needs")
+    return 'set' if "'keys' needs" in output else 'kv', "or 'model: set' if it is your" in output
+
+
+def shell(both='', write=''):
+    return {'write': f'{both}{write}put $KEY $ID', 'read': f'{both}get $KEY'}
+
+
+@pytest.mark.parametrize('load, app, client, model, has_note', [
+    (KEYS, {'run': ['env', 'SECRET_KEY=dev', 'true']}, {}, 'kv', False),
+    (KEYS, {'run': ['true', '--KEY=x']}, {'env': {'API_KEY': 'x'}}, 'kv', False),
+    (shell('API_KEY=x '), {}, {}, 'kv', False),
+    (shell('env KEY="$KEY" '), {}, {}, 'kv', False),
+    (shell(write='curl "app/?KEY=1&KEY=2"; '), {}, {}, 'kv', False),
+    (KEYS | {'write': {'url': URL, 'body': {'KEY': '$KEY', 'id': '$ID'}}}, {}, {}, 'kv', False),
+    (KEYS, {}, {'env': {'KEY': 'ids'}}, 'set', False),
+    (shell('KEY=ids; '), {}, {}, 'set', False),
+    (shell('true&&export KEY=$${KEY:-ids}; '), {}, {}, 'set', False),
+    (shell('for KEY in ids; do :; done; '), {}, {}, 'set', False),
+    (shell(write='KEY=ids; '), {}, {}, 'set', True),
+    (shell('. /vars; '), {}, {'files': {'/vars': {'text': 'KEY=ids'}}}, 'set', True),
+    (shell('. ./vars; '), {}, {}, 'kv', True),
+    (KEYS, {'env': {'KEY': 'x'}}, {}, 'kv', True),
+    (KEYS | {'model': 'kv'}, {'env': {'KEY': 'x'}}, {'env': {'KEY': 'x'}}, 'kv', False),
+    (shell('. ./vars; ') | {'model': 'set'}, {}, {}, 'set', False)])
+def test_only_a_definition_that_reaches_the_commands_replaces_the_key(project, load, app, client,
+                                                                      model, has_note):
+    assert lint_keys(project, load, app, client) == (model, has_note)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('put, get, model', [('$KEY', '$KEY', 'kv'), ('$ID', '', 'set')])
+def test_new_states_the_model(project, put, get, model):
+    project.passes('new', '--write', f'PUT {URL}{put} $ID', '--read', f'GET {URL}{get}',
+                   '--', 'env', 'SECRET_KEY=dev', 'perl', 'key_server.pl')
+    assert f'  model: {model}\n' in project.read('scenario.yaml')
+    project.passes('run', 'scenario.yaml', '--strict')
+
+
 # ---- clusters ----
 
 def new_cluster(project, *traits, init=()):

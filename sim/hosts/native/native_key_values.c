@@ -42,7 +42,8 @@ static void on_key_read(struct native_node *n, struct native_item_client *c, con
     muster_goal(n->run->world, VALUE_GOAL, c->ids == 1 && !problem);
     if (c->ids > 1 && !problem)
         items_reject(n->run, n->run->scenario->workload->read,
-                     "`read` prints several ids; with $KEY, it must print only that key's value");
+                     "`read` prints several ids; with $KEY, it must print only that key's value. "
+                     "If KEY is your own variable, write `model: set` under `workload`");
     if (c->stray)
         items_report(n, c, "ok", "value", json_integer(c->stray));
     else if (is_confirming)
