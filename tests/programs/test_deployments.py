@@ -47,14 +47,14 @@ def variant(project, **keys):
 
 def test_the_config_is_included_and_its_secrets_stay_out(project, monkeypatch):
     monkeypatch.setenv('API_KEY', 'hunter3')
-    monkeypatch.setenv('REGION', 'north')
+    monkeypatch.setenv('REGION', 'eu')
     job = ['sh', '-c', 'echo leading ${REGION} ${API_KEY} on $MUSTER_NODE; exec sleep 999']
     assert 'warning' not in new(project, {'while_leading': job})
     text = project.read('scenario.yaml')
     assert 'hunter' not in text and 'lease_ttl' not in text and len(text.splitlines()) <= 25
     project.passes('run', 'scenario.yaml', '--strict', '--check-determinism')
     project.write('etc/d.yaml', project.read('etc/d.yaml').replace('leading $', 'edited $'))
-    assert re.search(r'(\w) \| edited north placeholder on \1\n',
+    assert re.search(r'(\w) \| edited eu placeholder on \1\n',
                      project.passes('logs', 'scenario.yaml'))
     assert [path.name for path in project.glob('etc/*')] == ['d.yaml']
 

@@ -16,7 +16,7 @@ struct compose {
     /* Set by the caller: */
     json_t *project;
     const char *file, *path; /* of the Compose file and of the scenario */
-    const char *source;      /* the text of the Compose file; "" if only the JSON is known */
+    const char *source;      /* the text of the Compose files; "" if only the JSON is known */
     struct muster_new_client client;
     FILE *warnings;
     struct muster_memory memory;
@@ -28,7 +28,13 @@ struct compose {
         const char *name, *value;
         const char *file; /* a mounted one that has the value, too; may be null */
         bool is_used;
+        bool is_distinctive; /* it counts even within a word */
     } *secrets;
+    struct compose_text_list {
+        const struct compose_text_list *next;
+        const char *text;
+    } const *substituted, /* values that Compose may have put into its strings */
+        *in_names;        /* variables whose values stay, because a name or path has them */
     struct muster_doc *targets; /* the nodes that faults may hit */
     bool has_one_shots;
     struct muster_doc *loads, *checks; /* the items of `workload.commands` and `finally` */
@@ -110,12 +116,13 @@ void compose_search_secrets(struct compose *c, const char *real);
 
 /* ---- compose_secrets.c ---- */
 
-/* Remember the value of "NAME=VALUE", or the password of a URL in it, if it looks like a secret and
- * is not in the Compose file. */
-void compose_consider(struct compose *c, const char *assignment);
-/* The same for a variable that the project may not use at all, and for each in a .env file. */
+/* Remember as a secret what is not harmless in a variable of the shell or of .env, which the
+ * project may not use at all. */
 void compose_consider_outside(struct compose *c, const char *name, const char *value);
 void compose_consider_env_file(struct compose *c, const char *text);
+/* The same for an item of a service's `environment`, unless the Compose file accounts for it. If
+ * only the JSON is known, for what looks like a secret. Call it after the two above. */
+void compose_consider(struct compose *c, const char *name, const char *value);
 /* Whether a secret value is in a string. A short one counts only as a whole word. */
 bool compose_occurs(const char *text, const char *value);
 /* A reference to the secret variable `name`. */

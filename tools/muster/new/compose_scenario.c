@@ -2,10 +2,10 @@
 /* Writes the scenario around the converted services. */
 #include "tools/muster/new/compose.h"
 
-#include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
 #include "sim/scenario/relocate.h"
 #include "tools/muster/new/new_program.h"
+#include "tools/muster/new/outside_values.h"
 
 #define FAULTS_UNTIL_S 35
 #define QUICK_START_S  10
@@ -88,16 +88,6 @@ static void report(struct compose *c, const char *severity, const char *text)
     write_comment(c, 0, text);
 }
 
-static void write_keys(struct compose *c, int indent, const struct muster_doc *mapping)
-{
-    size_t size;
-    const char *text = muster_document_write(mapping, &(struct muster_document_style){.raw = true},
-                                             &c->memory, &size);
-    for (const char *at = text; *at; at++)
-        fprintf(c->out, "%*s%c", *at != '\n' && (at == text || at[-1] == '\n') ? indent : 0, "",
-                *at);
-}
-
 static void write_service(struct compose *c, const char *name, json_t *keys)
 {
     struct compose_service s = {.c = c, .name = name, .keys = keys};
@@ -112,7 +102,7 @@ static void write_service(struct compose *c, const char *name, json_t *keys)
     s.group = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
     compose_service_convert(&s);
     fprintf(c->out, "    %s:\n", compose_group_name(c, name));
-    write_keys(c, 6, s.group);
+    muster_new_write_raw(c->out, "      ", s.group);
     json_decref(s.rest);
 }
 
@@ -134,8 +124,18 @@ static void write_secrets(struct compose *c)
         else
             muster_inert_printf(c->warnings, "%s: note: %s gets a placeholder under `env`.\n",
                                 c->file, s->name);
-        fprintf(c->out, "  %s: PlaceholderForTheSecretNumber%03d\n", s->name, count);
+        const char *word = TEXT(c, "PlaceholderForTheSecretNumber%03d", count);
+        fprintf(c->out, "  %s: %s\n", s->name, muster_new_placeholder(s->value, word, &c->memory));
     }
+    if (count > 0)
+        muster_inert_printf(c->warnings, "%s: note: %s\n", c->file,
+                            muster_new_placeholder_advice(c->path, &c->memory));
+    for (const struct compose_text_list *name = c->in_names; name; name = name->next)
+        report(c, "note",
+               TEXT(c, "The value of %s is copied, because a name or path needs it.", name->text));
+    if (!c->source[0])
+        report(c, "note", "The JSON does not show which values came from an env_file or another "
+                          "shell. Check the scenario for credentials, or pass the Compose file.");
 }
 
 static void write_dropped(struct compose *c)
@@ -176,7 +176,7 @@ static void consider_environment(struct compose *c, const json_t *owner)
     const char *key;
     json_t *value;
     json_object_foreach (json_object_get(owner, "environment"), key, value)
-        compose_consider(c, TEXT(c, "%s=%s", key, compose_unescape(c, json_string_value(value))));
+        compose_consider(c, key, compose_unescape(c, json_string_value(value)));
 }
 
 /* What the conversion of one service must know about all others. */
@@ -232,7 +232,7 @@ char *compose_convert(struct compose *c)
     compose_put_all(c, fuzz, "nodes", c->targets);
     if (c->has_one_shots && fuzz->first) {
         write_comment(c, 2, "Tests, load, and services that must complete get no faults.");
-        write_keys(c, 2, fuzz);
+        muster_new_write_raw(c->out, "  ", fuzz);
     }
     const struct muster_doc *host = c->checks->first ? c->checks->first : c->loads->first;
     host = host ? host->first : c->targets->first;

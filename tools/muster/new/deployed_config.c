@@ -9,6 +9,7 @@
 #include "config/yaml/secrets.h"
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
+#include "tools/muster/new/outside_values.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -17,54 +18,86 @@
 #define TIME_MAX    (3600 * MUSTER_SECOND)
 #define PLACEHOLDER "placeholder"
 
-static bool has_secret(const char *line)
+struct variables {
+    struct muster_doc *values; /* with which the config is read */
+    struct muster_doc *env, *placeholders; /* see struct deployed_config */
+    const char *members;                   /* as " a b " */
+    struct muster_memory *m;
+};
+
+static bool is_named_like_secret(const char *name, struct muster_memory *m)
 {
+    const char *line = muster_tool_format(m, "%s: x", name);
     return muster_secret_find(line, line + strlen(line)).begin;
 }
 
-/* section: the top-level key under which it stands; key: the innermost one. */
-static const char *value_of(const char *name, const char *section, const char *key,
-                            struct muster_memory *m)
+/* section: the top-level key under which the variable stands; key: that of its scalar, or null. */
+static bool needs_placeholder(const struct variables *v, const char *name, const char *value,
+                              const char *section, const char *key)
 {
-    const char *value = getenv(name);
-    if (strcmp(section, "node") == 0)
-        return "$(MUSTER_MACHINE)";
-    if (strcmp(section, "store") == 0 || strcmp(section, "redis") == 0 ||
-        has_secret(muster_tool_format(m, "%s: x", key)) ||
-        has_secret(muster_tool_format(m, "%s=%s", name, value && *value ? value : "x")))
-        return PLACEHOLDER;
-    return value ? value : "";
+    if (strcmp(section, "store") == 0 || strcmp(section, "redis") == 0)
+        return true; /* the simulated Redis takes its place */
+    if (!value[0])   /* any password will do, but an empty one may be refused */
+        return is_named_like_secret(name, v->m) || (key && is_named_like_secret(key, v->m));
+    return strcmp(section, "node") != 0 && strcmp(section, "members") != 0 &&
+           !muster_new_is_harmless(name, value, v->members) &&
+           !(key && !value[strspn(value, "0123456789")] &&
+             muster_new_is_harmless(key, value, v->members));
 }
 
-static void add_variables(struct muster_doc *env, const struct muster_doc *node,
-                          const char *section, const char *key, struct muster_memory *m)
+static void add_variable(struct variables *v, const char *name, const char *section,
+                         const char *key)
+{
+    const char *value = strcmp(section, "node") == 0 ? "$(MUSTER_MACHINE)" : getenv(name);
+    const char *written = value = value ? value : "";
+    if (needs_placeholder(v, name, value, section, key)) {
+        value = muster_new_placeholder(value, PLACEHOLDER, v->m);
+        written = muster_tool_format(v->m, "${%s}", name);
+        muster_doc_append(v->placeholders, name, muster_doc_scalar(value, true, v->m), v->m);
+    } else {
+        for (const char *at = strchr(value, 0); at-- > value;)
+            if (strncmp(at, "${", 2) == 0)
+                written = muster_tool_format(v->m, "%.*s$%s", (int)(at - value), written,
+                                             written + (at - value));
+    }
+    if (strcmp(section, "members") == 0)
+        v->members = muster_tool_format(v->m, "%s%s ", v->members, value);
+    muster_doc_append(v->values, name, muster_doc_scalar(value, true, v->m), v->m);
+    muster_doc_append(v->env, name, muster_doc_scalar(written, true, v->m), v->m);
+}
+
+static void add_variables(struct variables *v, const struct muster_doc *node, const char *section)
 {
     for (const char *at = node->text; at && (at = strstr(at, "${")); at += strlen("${")) {
         const char *start = at + strlen("${");
-        const char *name = muster_memory_copy(m, start, strcspn(start, ":}"));
+        const char *name = muster_memory_copy(v->m, start, strcspn(start, ":}"));
         const bool has_default = start[strlen(name)] != '}';
         const bool is_escaped = at > node->text && at[-1] == '$';
         if (!is_escaped && (!has_default || strcmp(section, "node") == 0) &&
-            !muster_doc_get(env, name))
-            muster_doc_append(env, name,
-                              muster_doc_scalar(value_of(name, section, key, m), true, m), m);
+            !muster_doc_get(v->env, name))
+            add_variable(v, name, section, node->key);
     }
+    if (node->text && strcmp(section, "members") == 0)
+        v->members = muster_tool_format(v->m, "%s%s ", v->members, node->text);
     for (const struct muster_doc *child = node->first; child; child = child->next)
-        add_variables(env, child, section, child->key ? child->key : key, m);
+        add_variables(v, child, section);
 }
 
 /* A variable that several sections use gets the value that the first of these needs. */
-static const struct muster_doc *find_variables(const struct muster_doc *raw,
-                                               struct muster_memory *m)
+static struct variables find_variables(const struct muster_doc *raw, struct muster_memory *m)
 {
-    static const char *const first[] = {"node", "store", "redis", NULL};
-    struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    static const char *const first[] = {"node", "members", "store", "redis", NULL};
+    struct variables v = {.values = muster_doc_collection(MUSTER_NODE_MAPPING, m),
+                          .env = muster_doc_collection(MUSTER_NODE_MAPPING, m),
+                          .placeholders = muster_doc_collection(MUSTER_NODE_MAPPING, m),
+                          .members = " ",
+                          .m = m};
     for (const char *const *key = first; *key; key++)
         if (muster_doc_get(raw, *key))
-            add_variables(env, muster_doc_get(raw, *key), *key, *key, m);
+            add_variables(&v, muster_doc_get(raw, *key), *key);
     for (const struct muster_doc *section = raw->first; section; section = section->next)
-        add_variables(env, section, section->key, section->key, m);
-    return env;
+        add_variables(&v, section, section->key);
+    return v;
 }
 
 /* Any other value is the daemon's to refuse. */
@@ -123,8 +156,10 @@ bool deployed_config_read(struct deployed_config *ret, const char *path, struct 
     const struct muster_doc *root = muster_read_file(&r, path);
     *ret = (struct deployed_config){0};
     if (root && d->errors == 0) {
-        ret->env = find_variables(root, m);
-        r = (struct muster_reading){&sources, ret->env, m, d, .what = r.what};
+        const struct variables v = find_variables(root, m);
+        ret->env = v.env;
+        ret->placeholders = v.placeholders;
+        r = (struct muster_reading){&sources, v.values, m, d, .what = r.what};
         *d = (struct muster_diagnostics){0};
         root = muster_read_file(&r, path);
     }

@@ -9,8 +9,10 @@
 struct deployed_config {
     const struct muster_doc *members;   /* a list of names */
     const struct muster_doc *overrides; /* the value of a group's `daemon` */
-    /* Values for its variables that have no default. None is a secret, and empty ones are unset. */
+    /* For its variables that have no default, as a scenario spells them: a harmless value of the
+     * shell, a reference to one of `placeholders`, or "" if the variable is unset. */
     const struct muster_doc *env;
+    const struct muster_doc *placeholders; /* by name, for the scenario's own `env` */
     bool has_program;       /* `while_leading` */
     muster_dur lease;       /* `lease_ttl` */
     muster_dur policy_time; /* the sum of the times in its policy's settings */

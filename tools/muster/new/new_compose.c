@@ -10,6 +10,8 @@
 
 #include <errno.h>
 
+#define FILES_MAX 64
+
 extern char **environ;
 
 static bool is_count(const json_t *value)
@@ -102,6 +104,29 @@ static bool normalize(struct compose *c)
     return false;
 }
 
+/* Append the Compose files that c->source names, as `include` and `extends` do. */
+static void read_included_files(struct compose *c)
+{
+    static const char separators[] = " \t\r\n\"',[]{}";
+    const char *texts[FILES_MAX] = {c->source}, *paths[FILES_MAX] = {c->file};
+    for (size_t i = 0, count = 1; i < count; i++) {
+        char *rest = TEXT(c, "%s", texts[i]);
+        for (const char *word; count < FILES_MAX && (word = strtok_r(NULL, separators, &rest));) {
+            const char *suffix = strrchr(word, '.');
+            if (!suffix || !compose_is_one_of(c, suffix, " .yaml .yml "))
+                continue;
+            paths[count] = muster_path_beside(&c->memory, paths[i], word);
+            const char *text = muster_tool_read(fopen(paths[count], "re"), &c->memory);
+            /* A mounted config is no Compose file, and may well hold credentials. */
+            if (!text || strstr(c->source, text) ||
+                !strstr(TEXT(c, "\n%s", text), "\nservices:"))
+                continue;
+            texts[count++] = text;
+            c->source = TEXT(c, "%s\n%s", c->source, text);
+        }
+    }
+}
+
 /* A secret may have gone into a command line, where no name gives it away. */
 static void find_secrets(struct compose *c)
 {
@@ -140,6 +165,7 @@ int muster_new_compose(const char *file, const char *path, struct muster_new_cli
     struct compose c = {.file = file, .path = path, .client = client, .warnings = stderr};
     const int code = read_project(&c);
     if (code == 0) {
+        read_included_files(&c);
         find_secrets(&c);
         *text = compose_convert(&c);
     }

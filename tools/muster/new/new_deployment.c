@@ -6,6 +6,7 @@
 #include "sim/hosts/command/command_daemon.h"
 #include "sim/scenario/document_parts.h"
 #include "tools/muster/new/deployed_config.h"
+#include "tools/muster/new/outside_values.h"
 #include "tools/muster/new/program_draft.h"
 #include "tools/muster/options.h"
 
@@ -55,12 +56,13 @@ static bool split_daemon(struct deployment *x, const char *line)
 
 /* ---- the text ---- */
 
-static void write_group_keys(FILE *out, const struct deployment *x, const struct muster_doc *run)
+static void write_group_keys(FILE *out, struct deployment *x, const struct muster_doc *run)
 {
     muster_new_write_key(out, INDENT, "run", run);
     muster_new_directory_key(out, x->draft.path);
     if (x->config.env->first)
-        muster_new_write_key(out, INDENT, "env", x->config.env);
+        muster_new_write_raw(out, INDENT,
+                             muster_doc_with(NULL, "env", x->config.env, &x->draft.memory));
 }
 
 static void write_service(FILE *out, struct deployment *x)
@@ -79,7 +81,7 @@ static void write_service(FILE *out, struct deployment *x)
         fputs(INDENT "restart_after: 2s  # as its init system does; an action may stop it\n", out);
 }
 
-static void write_daemon(FILE *out, const struct deployment *x)
+static void write_daemon(FILE *out, struct deployment *x)
 {
     fputs("    daemon:\n", out);
     if (x->draft.command)
@@ -145,6 +147,11 @@ static char *deployment_text(struct deployment *x, enum deployment_part part)
     }
     if (part == WITH_CHECK)
         write_check(out, x, from + CALM_SECONDS);
+    if (x->config.placeholders->first) {
+        fputs("# Placeholders for values of the shell. Traces and findings contain what you write "
+              "here.\n", out);
+        muster_new_write_key(out, "", "env", x->config.placeholders);
+    }
     if (fclose(out) != 0)
         muster_memory_short();
     return text;
@@ -164,6 +171,17 @@ static void warn_of_host(struct program_draft *d, const char *machine, const cha
 {
     draft_warn(d, TEXT(d, "%s looks up %s, which is not in the simulation; add a group with "
                           "`aliases: [%s]`, and list it under `fuzz.nodes`", machine, host, host));
+}
+
+static void report_placeholders(struct deployment *x)
+{
+    struct program_draft *d = &x->draft;
+    for (const struct muster_doc *one = x->config.placeholders->first; one; one = one->next)
+        muster_inert_printf(stderr, "%s: note: %s gets a placeholder under `env`.\n", d->path,
+                            one->key);
+    if (x->config.placeholders->first)
+        muster_inert_printf(stderr, "%s: note: %s\n", d->path,
+                            muster_new_placeholder_advice(d->path, &d->memory));
 }
 
 static void report(struct deployment *x, const struct trial *t)
@@ -207,6 +225,7 @@ char *muster_new_deployment(const char *path, const char *daemon, char *const *s
     char *text = NULL;
     if (split_daemon(&x, daemon) &&
         deployed_config_read(&x.config, x.config_path, &x.draft.memory)) {
+        report_placeholders(&x);
         if (service) {
             try_part(&x, SERVICE_ALONE, registry, &t);
             draft_choose_listener(&x.draft, &t);

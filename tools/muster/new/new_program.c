@@ -6,6 +6,7 @@
 #include "config/yaml/document_write.h"
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/key_variable.h"
 #include "sim/scenario/relocate.h"
 
 #include <glob.h>
@@ -53,14 +54,20 @@ static const char worker_faults[] =
 static const char *const load_scripts[] = {"load.sh", "load.py", "workload.sh", "workload.py", 0};
 static const char *const check_scripts[] = {"check.sh", "check.py", "test_*.py", NULL};
 
-static void write_indented(FILE *out, const char *indent, const struct muster_doc *node)
+static void write_indented(FILE *out, const char *indent, const struct muster_doc *node, bool raw)
 {
     struct muster_memory m = {0};
     size_t size;
-    const char *keys = muster_document_write(node, &(struct muster_document_style){0}, &m, &size);
+    const char *keys =
+        muster_document_write(node, &(struct muster_document_style){.raw = raw}, &m, &size);
     for (const char *at = keys; *at; at++)
-        fprintf(out, "%s%c", at == keys || at[-1] == '\n' ? indent : "", *at);
+        fprintf(out, "%s%c", *at != '\n' && (at == keys || at[-1] == '\n') ? indent : "", *at);
     muster_memory_free(&m);
+}
+
+void muster_new_write_raw(FILE *out, const char *indent, const struct muster_doc *mapping)
+{
+    write_indented(out, indent, mapping, true);
 }
 
 void muster_new_write_key(FILE *out, const char *indent, const char *key,
@@ -69,7 +76,7 @@ void muster_new_write_key(FILE *out, const char *indent, const char *key,
     struct muster_memory m = {0};
     struct muster_doc *mapping = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     muster_doc_append(mapping, key, value, &m);
-    write_indented(out, indent, mapping);
+    write_indented(out, indent, mapping, false);
     muster_memory_free(&m);
 }
 
@@ -102,14 +109,30 @@ static void write_command(FILE *out, const char *key, const char *command)
     muster_memory_free(&m);
 }
 
+static const struct muster_doc *command_of(const char *text, struct muster_memory *m)
+{
+    const struct muster_doc *request = muster_new_request(text, m);
+    return request ? request : muster_doc_scalar(text, true, m);
+}
+
+static bool uses_keys(struct muster_new_client client)
+{
+    struct muster_memory m = {0};
+    const struct muster_key_meaning meaning = muster_key_meaning_of(
+        command_of(client.write, &m), command_of(client.read, &m), NULL, NULL);
+    muster_memory_free(&m);
+    return meaning.is_key;
+}
+
 void muster_new_durability_sections(FILE *out, struct muster_new_client client, const char *node,
                                     const char *keys, const struct muster_doc *loads,
                                     const struct muster_doc *checks)
 {
-    fprintf(out, "workload:  # %s\n",
-            strstr(client.read, "$KEY") && strstr(client.write, "$KEY")
-                ? "`read` must print the $ID that was last stored under $KEY"
-                : "after the faults, `read` must print each $ID that `write` has stored");
+    const bool has_keys = uses_keys(client);
+    fprintf(out, "workload:  # %s\n  model: %s\n",
+            has_keys ? "`read` must print the $ID that was last stored under $KEY"
+                     : "after the faults, `read` must print each $ID that `write` has stored",
+            has_keys ? "kv" : "set");
     write_command(out, "write", client.write);
     write_command(out, "read", client.read);
     fprintf(out, "  clients: [%s]\n%s", node, keys);

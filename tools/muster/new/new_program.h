@@ -24,6 +24,8 @@ char *muster_new_program(const char *path, char *const *command, struct muster_n
 /* Write "key: value" as YAML, with each line after `indent`. */
 void muster_new_write_key(FILE *out, const char *indent, const char *key,
                           const struct muster_doc *value);
+/* The same for each key of a mapping, in which ${NAME} stays a reference. */
+void muster_new_write_raw(FILE *out, const char *indent, const struct muster_doc *mapping);
 /* Write the `directory` of a group that works in the current one, if a file at `path` needs it. */
 void muster_new_directory_key(FILE *out, const char *path);
 /* Write a `workload` that runs the client on `node`, with more lines in `keys`. The lists are as
