@@ -8,6 +8,11 @@ export PGUSER=postgres PGCONNECT_TIMEOUT=2
 home=db-${NODE:?is the name of this member}
 data=$home/data
 
+fail() {
+    echo "$0: $*" >&2
+    exit 1
+}
+
 locate() {
     host=$1 port=5432
     if [ -e "$1.port" ]; then
@@ -42,11 +47,12 @@ restart() {
 }
 
 # Makes it a standby of the member $1, or of none, from its next start or reload on.
+# With `candidate` as $2, it receives the log, but the primary ignores its acknowledgements.
 set_upstream() {
     source=
     if [ -n "$1" ]; then
         locate "$1"
-        source="host=$host port=$port user=$PGUSER application_name=standby connect_timeout=2"
+        source="host=$host port=$port user=$PGUSER application_name=${2:-standby} connect_timeout=2"
     fi
     echo "primary_conninfo = '$source'" >"$home/upstream.new"
     sync "$home/upstream.new"
@@ -54,22 +60,57 @@ set_upstream() {
     sync "$home"
 }
 
-# Replaces the data with a copy of that of the member $1, and keeps the old data in `previous`.
-copy() {
+follows() {
     locate "$1"
-    rm -rf "$home/partial" "$home/complete"
-    pg_basebackup -h "$host" -p "$port" -D "$home/partial" -c fast --no-manifest --no-sync || return
+    grep -qsF "'host=$host port=$port " "$home/upstream.conf"
+}
+
+# Until this shell exits, no other can start the server, promote it or replace its data.
+lock() {
+    exec 9>>"$home/change.lock"
+    flock 9
+}
+
+# Copies the data of the member $1 to `partial`.
+download() {
+    locate "$1"
+    rm -rf "$home/partial"
+    pg_basebackup -h "$host" -p "$port" -D "$home/partial" -c fast --no-manifest --no-sync
+}
+
+# Makes `partial` the data, and keeps the old data in `previous`.
+swap() {
     rm -f "$home/partial/was-primary"
     touch "$home/partial/standby.signal"
-    rm -rf "$home/previous"
-    mv "$home/partial" "$home/complete"
     sync -f "$home"
+    mv "$home/partial" "$home/complete"
     if [ -d "$data" ]; then
-        restart
+        rm -rf "$home/previous"
         mv "$data" "$home/previous"
     fi
-    mv "$home/complete" "$data"
+    settle
+}
+
+# Finishes or undoes a `swap`, which may have been interrupted. A copy must not be left for later,
+# because it lacks whatever the old data acknowledges next.
+settle() {
+    if [ ! -d "$data" ] && [ -d "$home/complete" ]; then mv "$home/complete" "$data"; fi
+    rm -rf "$home/complete"
     sync "$home"
+}
+
+# Replaces the data with a copy of that of the primary $1. The caller has called `lock`.
+# The server is down from before the copy begins, so the copy has all that it has acknowledged.
+# Its upstream does not change: a fenced member stays fenced.
+copy() {
+    exec 8>>"$home/server.lock"
+    restart
+    until flock -w 1 8; do restart; done
+    settle
+    download "$1"
+    grep -qx 'BACKUP FROM: primary' "$home/partial/backup_label" ||
+        fail "$1 is no longer the primary, so its copy may lack commits; the data is unchanged"
+    swap
 }
 
 create() {
@@ -93,10 +134,11 @@ set_read_only() {
     mv "$home/read-only.new" "$home/read-only.conf"
 }
 
+alone="'standby' NOT IN (SELECT application_name FROM pg_stat_replication)"
+
 # A primary without a standby may have been replaced. It would serve old data, and keep the clients
 # that find it waiting. While it is read-only, they pass it over.
 watch_standbys() {
-    alone="'standby' NOT IN (SELECT application_name FROM pg_stat_replication)"
     while sleep 1 && kill -0 $$; do # until the server has exited
         printf 'SELECT (%s)::int \\watch 1\n' "$alone" | psql -XAtq -h "$host" -p "$port" |
             while read -r state; do
@@ -107,33 +149,44 @@ watch_standbys() {
     done
 }
 
-streams="EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')"
+receiver="SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'"
+# A candidate does not count, so the policy repeats a `follow` that was interrupted.
+acknowledges="conninfo LIKE '% application_name=standby %'"
 detached="pg_is_in_recovery() AND current_setting('primary_conninfo') = ''"
 
 # A fenced database has no position until it has replayed all of its log.
 health="SELECT json_build_object('status', 'UP', 'numbers', json_build_object(
     'writable', (NOT pg_is_in_recovery())::int,
-    'streaming', $streams::int,
+    'streaming', EXISTS ($receiver AND $acknowledges)::int,
     'position', CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn()
                      WHEN NOT ($detached) OR EXISTS (SELECT FROM pg_stat_get_activity(NULL)
                                                 WHERE wait_event = 'RecoveryRetrieveRetryInterval')
                      THEN pg_last_wal_replay_lsn() END - '0/0'))"
 
+attach() {
+    set_upstream "$@"
+    pg_ctl reload -s -D "$data" 2>/dev/null || true # it may be starting
+}
+
 # Succeeds once it has all that the member $1 had at the start.
 follow() {
     goal=$(sql "$1" 'SELECT pg_current_wal_flush_lsn()') # this fails on a standby
+    timeline=$(sql "$1" "SELECT ('x' || left(pg_walfile_name('$goal'), 8))::bit(32)::int")
     # A former primary may have records that no other database has.
-    if [ -e "$data/was-primary" ]; then copy "$1"; fi
-    set_upstream "$1"
-    pg_ctl reload -s -D "$data" 2>/dev/null || true # it may be starting
-    await 20 true
+    if [ -e "$data/was-primary" ]; then (lock; copy "$1"); fi
     locate "$1"
-    connected="EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'
-                       AND sender_host = '$host' AND sender_port = $port)"
-    if ! await 15 "$connected"; then # it has diverged, or the log that it needs is gone
-        copy "$1"
+    connected="$receiver AND sender_host = '$host' AND sender_port = $port
+               AND receive_start_tli = $timeline"
+    if ! holds "$NODE" "EXISTS ($connected)" 2>/dev/null; then
+        # A standby that has diverged reports the end of its own log, which would acknowledge the
+        # primary's commits up to there. So it must first reach the primary's timeline.
+        attach "$1" candidate
+        await 20 true
+        # If it does not, it has diverged, or the log that it needs is gone.
+        if ! await 15 "EXISTS ($connected)"; then (lock; copy "$1"); fi
     fi
-    await 20 "$connected AND pg_last_wal_replay_lsn() >= '$goal'"
+    attach "$1"
+    await 20 "EXISTS ($connected AND $acknowledges) AND pg_last_wal_replay_lsn() >= '$goal'"
 }
 
 # The policy repeats an action whose result it does not know, so each one is idempotent.
@@ -144,19 +197,30 @@ init)
         create
     else
         set_upstream "$2"
-        until copy "$2"; do sleep 1; done
+        until download "$2"; do sleep 1; done
+        swap
     fi
     ;;
 run)
-    [ -d "$data" ] || mv "$home/complete" "$data" # `copy` was interrupted
+    lock
+    settle
+    # The server's processes inherit this lock. Unlike the pid file, it covers their whole lives.
+    exec 8>>"$home/server.lock"
+    flock -s 8
+    exec 9>&-
     locate "$NODE"
     set_read_only 1
-    (watch_standbys 2>/dev/null &)
+    (exec 8>&-; watch_standbys 2>/dev/null &)
     exec postgres -D "$data" -h "$host" -p "$port" -k ''
     ;;
 rebuild)
-    holds "$2" 'NOT pg_is_in_recovery()'
+    [ "$2" != "$NODE" ] || fail "$NODE cannot be rebuilt from itself; name the primary"
     mkdir -p "$home"
+    lock
+    holds "$2" 'NOT pg_is_in_recovery()' || fail "$2 is not a running primary"
+    [ "${3:-}" = confirmed ] || follows "$2" || holds "$2" "NOT ($alone)" ||
+        fail "$2 has no standby, so it may have been replaced, and lack commits." \
+            "If 'musterctl status' shows it as the primary, run 'rebuild $2 confirmed'"
     copy "$2"
     ;;
 health) sql "$NODE" "$health" ;;
@@ -174,13 +238,16 @@ fence)
     await 15 "$detached AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver)"
     ;;
 promote)
+    lock
+    set_upstream '' # or it would return to its old upstream after a later `rebuild`
     touch "$data/was-primary"
     sync "$data"
     holds "$NODE" 'CASE WHEN pg_is_in_recovery() THEN pg_promote() ELSE true END'
     ;;
 follow) follow "$MUSTER_PARAMS" ;;
 *)
-    echo "usage: NODE=NAME $0 init PRIMARY | run | rebuild PRIMARY | health | sql STATEMENT" >&2
+    echo "usage: NODE=NAME $0 init PRIMARY | run | rebuild PRIMARY [confirmed] | health |" \
+        "sql STATEMENT" >&2
     exit 64
     ;;
 esac
