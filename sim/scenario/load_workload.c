@@ -136,7 +136,7 @@ static bool uses_keys(struct loader *l, const struct muster_doc *root, const boo
     const struct muster_doc *section = muster_field_value(root, "workload");
     const char **groups = muster_memory_take(&l->memory, (l->s->group_count + 1) * sizeof *groups);
     for (uint32_t i = 0, count = 0; i < l->s->group_count; i++)
-        if (memchr(is_client + l->s->groups[i].first, true, l->s->groups[i].count))
+        if (memchr(is_client + l->s->groups[i].first, 1, l->s->groups[i].count))
             groups[count++] = l->s->groups[i].name;
     const struct muster_key_meaning meaning = muster_key_meaning_of(
         muster_field_value(section, "write"), muster_field_value(section, "read"),
