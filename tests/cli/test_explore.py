@@ -205,7 +205,7 @@ class Continuing(Exploring):
         words = [*BOUND, "--faults", "1", "--jobs", "1"]
         whole = states(self.explore(*words).stdout)[1]
         for release, rounds in (("0.2.0", [0, 1]), ("0.3.0", [1]), ("0.4.0", [1]), ("0.5.0", [1]),
-                                ("0.6.0", [1]), ("0.7.0", [1])):
+                                ("0.6.0", [1]), ("0.7.0", [1]), ("0.8.0", [1])):
             # Written with these options and `--states 200`.
             packed = Path(__file__).parent / f"progress/members-{release}.gz"
             saved = gzip.decompress(packed.read_bytes())

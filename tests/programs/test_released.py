@@ -3,12 +3,14 @@
 
 import gzip
 import json
+import os
 import re
 import shutil
 import subprocess
 
 import pytest
 
+from build_directory import built
 from real_case import ROOT, RealCase
 from releases import extract
 
@@ -160,9 +162,15 @@ class Release06(SinceRelease05, RealCase):
     lines_reached = "15 lines reached without faults"
 
 
-class Release07(SinceRelease05, RealCase):
-    release, core_trace = "0.7.0", "5324 records  1551560f14706a97"
+class SinceRelease07(SinceRelease05):
     lines_reached = "15 lines reached without faults"
+
+    def assert_opens_whole(self, name, line):
+        trace = self.folder / f"{name}.jsonl"
+        self.muster(0, "export", trace, "-o", "copy.jsonl")
+        self.assertEqual((self.folder / "copy.jsonl").read_text(), trace.read_text())
+        self.muster(0, "report", trace, "-o", "report.html")
+        self.assertIn(line, self.muster(0, "logs", trace))
 
     def compile_journal(self, *flags):
         subprocess.run(["cc", "-g", *flags, "journal.c", "-o", "journal"], cwd=self.folder,
@@ -171,11 +179,7 @@ class Release07(SinceRelease05, RealCase):
     def test_traces_of_a_restart_a_stretch_and_raft_open_whole(self):
         for name, line in (("restart", "Assertion `was_clean' failed"),
                            ("stretch", "the session has expired"), ("raft", "raft cut 3 3")):
-            trace = self.folder / f"{name}.jsonl"
-            self.muster(0, "export", trace, "-o", "copy.jsonl")
-            self.assertEqual((self.folder / "copy.jsonl").read_text(), trace.read_text())
-            self.muster(0, "report", trace, "-o", "report.html")
-            self.assertIn(line, self.muster(0, "logs", trace))
+            self.assert_opens_whole(name, line)
 
     @pytest.mark.ci
     def test_a_crash_under_a_restart_policy_fails_until_it_is_fixed(self):
@@ -211,6 +215,62 @@ class Release07(SinceRelease05, RealCase):
         extract(self.release, self.folder, "examples/consensus/raft",
                 "examples/consensus/consensus.inc.yaml")
         self.assertRegex(self.muster(1, "run", "raft.yaml"), verdict)
+
+
+class Release07(SinceRelease07, RealCase):
+    release, core_trace = "0.7.0", "5324 records  1551560f14706a97"
+
+
+class Release08(SinceRelease07, RealCase):
+    release, core_trace = "0.8.0", "5324 records  baaec11c4c96d92c"
+
+    def assert_fails_until_the_server_syncs(self, name, failure):
+        words = ["run", f"{name}-findings/shrunk.yaml", "--seed", 1]
+        self.assertIn(failure, self.muster(1, *words))
+        server = self.folder / "web.pl"
+        server.write_text(server.read_text().replace("$is_durable = 0", "$is_durable = 1"))
+        self.muster(0, *words)
+
+    def test_traces_of_requests_keys_and_machines_open_whole(self):
+        self.assert_opens_whole("requests", "lacks 17 of 17 acknowledged items")
+        self.assert_opens_whole("keys", 'explains client read "k2" -> null')
+        self.assertIn("musterd 0.8.0",
+                      self.muster(0, "logs", "services.jsonl", "--node", "daemon2"))
+        self.muster(0, "report", "services.jsonl", "-o", "report.html")
+
+    def test_a_delegated_action_passes_and_its_trace_replays(self):
+        self.muster(0, "run", "delegation.yaml", "--seed", 1, "--strict")
+        self.assertRegex(self.muster(0, "replay", "delegation.jsonl"),
+                         "identical .* 2136 records  424c5ed191831eb0")
+
+    @pytest.mark.ci
+    def test_a_known_crash_does_not_excuse_another(self):
+        source = self.folder / "journal.c"
+        source.write_text(source.read_text().replace("was_clean", "is_new"))
+        self.compile_journal()
+        self.assertIn("is_new", self.muster(1, "fuzz", "restart.yaml", "--runs", 4, "-j1",
+                                            "--shrink-time", 0, "--known", "restart-findings"))
+
+    @pytest.mark.ci
+    def test_a_finding_with_requests_fails_until_the_bug_is_fixed(self):
+        self.assert_fails_until_the_server_syncs("requests", "no_lost_items")
+
+    @pytest.mark.ci
+    def test_a_finding_with_keys_and_no_model_fails_until_the_bug_is_fixed(self):
+        self.assert_fails_until_the_server_syncs("keys", "linearizable")
+
+    @pytest.mark.ci
+    def test_findings_with_requests_are_known(self):
+        for name in "requests", "keys":
+            self.assertIn("known", self.muster(0, "fuzz", f"{name}.yaml", "--runs", 1, "-j1",
+                                               "--known", f"{name}-findings/shrunk.yaml"))
+
+    @pytest.mark.slow
+    @pytest.mark.needs("musterd")
+    @pytest.mark.uninstrumented("b_sanitize")
+    def test_a_finding_of_a_deployment_fails_until_the_bug_is_fixed(self):
+        self.environment["PATH"] = built("tools") + os.pathsep + self.environment["PATH"]
+        self.assert_fails_until_the_server_syncs("machines", "no_lost_items")
 
 
 class Scenarios(RealCase):
