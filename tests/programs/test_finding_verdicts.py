@@ -204,7 +204,7 @@ class Tutorial(Campaign):
     def night(self, code, *words):
         return self.fuzz(code, "--corpus", "corpus", "--runs", 12, *words)
 
-    @pytest.mark.slow
+    @pytest.mark.release
     def test_a_nightly_job_fails_only_on_a_new_bug(self):
         shutil.copytree(ROOT / "examples/tutorial", self.folder, dirs_exist_ok=True)
         (self.folder / "shop.yaml").rename(self.folder / "x.yaml")

@@ -54,7 +54,7 @@ def examples():
             is_slow = re.search(NEED_SERVERS, path) or release == '0.2.0'  # it has only real time
             if not (re.search(f'{NOT_SCENARIOS}|{NEED_POLICIES}|{NEED_DOWNLOADS}', path)
                     or is_repeated(release, path, '/'.join(path.split('/')[:2]))):
-                yield pytest.param(release, path, marks=pytest.mark.slow if is_slow else [])
+                yield pytest.param(release, path, marks=pytest.mark.release if is_slow else [])
 
 
 def pairs():

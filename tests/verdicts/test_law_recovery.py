@@ -43,7 +43,9 @@ def cells(modes):
     def marks(*cell):
         if cell in SHORT:
             return []
-        return pytest.mark.ci if is_in_ci(*cell) else pytest.mark.slow
+        if is_in_ci(*cell):
+            return pytest.mark.ci
+        return pytest.mark.slow if cell[0] == 'run' else pytest.mark.release
 
     return pytest.mark.parametrize('command, mode, load', [
         pytest.param(command, mode, load, marks=marks(command, mode, load))

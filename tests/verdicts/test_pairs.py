@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every command must fail each buggy program, and pass it once it is fixed. See README.md."""
+import re
+
 import pytest
 
 from program_pairs import header_of, pair_names
@@ -8,54 +10,72 @@ RUNS_TO_FIND = 300
 SHRINK_TIME = '10m'  # never reached, so that a busy machine gets the same finding
 
 
-def only_the_fuzzer_shrinks(header):
-    """Shrinking takes minutes for these, and every command has the same shrinker."""
-    return header.get('tier') == 'slow' and 'no fuzz' not in header
+def pairs_for(command):
+    return [name for name in pair_names() if f'no {command}' not in header_of(name)]
 
 
-def for_each_pair(command, is_slow=lambda header: False, unless=lambda header: False):
-    def marks(header):
-        if is_slow(header) or (header.get('tier') == 'slow' and command != 'run'):
-            return [pytest.mark.slow]
-        is_quick = header.get('tier') == 'default' and command in ('run', 'fuzz')
-        return [] if is_quick else [pytest.mark.ci]
+def is_slow(name):
+    return header_of(name).get('tier') == 'slow'
 
+
+def over(names, part_of):
+    """`part_of` gives the part of the tests that a pair is in."""
     return pytest.mark.parametrize('pair', [
-        pytest.param(name, marks=marks(header_of(name)))
-        for name in pair_names()
-        if f'no {command}' not in header_of(name) and not unless(header_of(name))], indirect=True)
+        pytest.param(name, marks=[] if part == 'short' else getattr(pytest.mark, part))
+        for name, part in zip(names, map(part_of, names))], indirect=True)
 
 
-@for_each_pair('run')
+def usual_part(name):
+    return 'short' if header_of(name).get('tier') == 'default' else 'ci'
+
+
+def one_for_each_property(names):
+    """Every command has the same shrinker, so only the fuzzer shrinks each of its findings."""
+    unfuzzed = [name for name in names if name not in pairs_for('fuzz')]
+    by_property = {re.match(r'\w+', header_of(name)['failure'])[0]: name
+                   for name in names if not is_slow(name) and name not in unfuzzed}
+    return sorted([*unfuzzed, *by_property.values()])
+
+
+def fuzz_and_fix(pair, shrink_time):
+    """The fixed program gets the finding's own search, and the fuzzer's first tours of faults."""
+    pair.fails('fuzz', 'scenario.yaml', '--first', '--runs', RUNS_TO_FIND,
+               '--shrink-time', shrink_time)
+    pair.fix_and_compare('findings/*.yaml')
+    pair.passes('fuzz', 'scenario.yaml', '--first', '--runs', 16, '--shrink-time', 0)
+
+
+@over(pairs_for('run'), usual_part)
 def test_run(pair):
     pair.passes('run', 'scenario.yaml')
     pair.fix_and_compare('faults.yaml')
 
 
-@for_each_pair('fuzz')
+@over(pairs_for('fuzz'), lambda name: 'release' if is_slow(name) else usual_part(name))
 def test_fuzz_and_shrink(pair):
-    """The fixed program gets the finding's own search, and the fuzzer's first tours of faults."""
-    pair.fails('fuzz', 'scenario.yaml', '--first', '--runs', RUNS_TO_FIND,
-               '--shrink-time', SHRINK_TIME)
-    pair.fix_and_compare('findings/*.yaml')
-    pair.passes('fuzz', 'scenario.yaml', '--first', '--runs', 16, '--shrink-time', 0)
+    fuzz_and_fix(pair, SHRINK_TIME)
 
 
-@for_each_pair('explore')
+@over(list(filter(is_slow, pairs_for('fuzz'))), lambda name: 'slow')
+def test_fuzz(pair):
+    """Shrinking takes minutes for these, so the full check has only their verdicts."""
+    fuzz_and_fix(pair, 0)
+
+
+@over(pairs_for('explore'), lambda name: 'release' if is_slow(name) else 'ci')
 def test_explore(pair):
     pair.fails('explore', 'scenario.yaml')
     pair.fix()
     pair.passes('explore', 'scenario.yaml')
 
 
-@for_each_pair('shrink', is_slow=lambda header: 'no fuzz' not in header and 'tier' not in header,
-               unless=only_the_fuzzer_shrinks)
+@over(one_for_each_property(pairs_for('shrink')), lambda name: 'slow')
 def test_shrink_a_timeline(pair):
     pair.passes('shrink', 'faults.yaml', '--time', SHRINK_TIME, '-o', 'shrunk.yaml')
     pair.fix_and_compare('shrunk.yaml')
 
 
-@for_each_pair('explore', is_slow=lambda header: True, unless=only_the_fuzzer_shrinks)
+@over(one_for_each_property(pairs_for('explore')), lambda name: 'slow')
 def test_shrink_a_crash_point(pair):
     pair.fails('explore', 'scenario.yaml', '-o', 'point.yaml')
     pair.passes('shrink', 'point.yaml', '--time', SHRINK_TIME, '-o', 'shrunk.yaml')

@@ -133,7 +133,7 @@ DEPLOYED = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.needs('musterd', 'musterctl')
 @pytest.mark.uninstrumented('b_sanitize')
 @pytest.mark.parametrize('name', DEPLOYED)
