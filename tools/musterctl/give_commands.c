@@ -59,10 +59,6 @@ static const struct command commands[] = {
     {"voter-init", "FLOOR", ONE_BY_NAME, 1, {{"floor", A_JSON_VALUE}}},
 };
 
-/* The form of `tell` for a message that names a member. */
-static const struct command tell_with_member = {
-    .operands = {{"message", A_WORD}, {"member", A_WORD}, {"text", THE_REST}}};
-
 const char *ctl_command_name(size_t i)
 {
     return i < sizeof commands / sizeof *commands ? commands[i].name : NULL;
@@ -144,13 +140,19 @@ static bool is_message_with_member(const struct ctl_survey *s)
     return json_is_true(json_object_get(form, "member"));
 }
 
-/* Returns the text for free(); null after a message. */
-static char *make_body(const struct command *c, const struct ctl_arguments *a)
+/* Move the first word of `text` to `member`, however the shell has grouped the words. */
+static void split_off_member(json_t *body)
 {
-    json_t *body = json_object();
-    char *text = fill_body(body, c, a) ? json_dumps(body, JSON_REAL_PRECISION(15)) : NULL;
-    json_decref(body);
-    return text;
+    const char *text = json_string_value(json_object_get(body, "text"));
+    const char *member = text ? text + strspn(text, " ") : "";
+    const size_t size = strcspn(member, " ");
+    if (size == 0)
+        return;
+    (void)json_object_set_new(body, "member", live_need(json_stringn(member, size)));
+    if (member[size])
+        (void)json_object_set_new(body, "text", live_need(json_string(member + size + 1)));
+    else
+        (void)json_object_del(body, "text");
 }
 
 /* ---- the answers ---- */
@@ -210,17 +212,19 @@ enum ctl_exit ctl_give_command(struct ctl_survey *s)
         c++;
     if (!ctl_number_option(s->arguments, OPTION_WAIT, 0, CTL_WAIT_MOST_S, &wait_s))
         return CTL_USAGE;
-    char *body = check_arguments(c, s->arguments) ? make_body(c, s->arguments) : NULL;
-    if (!body)
-        return CTL_USAGE;
-    ctl_survey_run(s, CTL_TIMEOUT_S);
-    enum ctl_exit code = ctl_survey_check(s);
-    if (code == CTL_OK && is_message_with_member(s)) {
-        free(body);
-        body = live_need(make_body(&tell_with_member, s->arguments)); /* the same valid words */
+    json_t *body = live_need(json_object());
+    enum ctl_exit code = CTL_USAGE;
+    if (check_arguments(c, s->arguments) && fill_body(body, c, s->arguments)) {
+        ctl_survey_run(s, CTL_TIMEOUT_S);
+        code = ctl_survey_check(s);
     }
-    if (code == CTL_OK)
-        code = send_command(s, c, body, wait_s);
-    free(body);
+    if (code == CTL_OK) {
+        if (is_message_with_member(s))
+            split_off_member(body);
+        char *text = live_need(json_dumps(body, JSON_REAL_PRECISION(15)));
+        code = send_command(s, c, text, wait_s);
+        free(text);
+    }
+    json_decref(body);
     return code;
 }

@@ -3,7 +3,7 @@
 fixed_drain = custom_target('fixed_drain', input: '../../../examples/policy/drain.c',
   output: 'fixed_drain.c', command: ['sed', '/BUG/d', '@INPUT@'], capture: true)
 test_policies = static_library('test_policies', fixed_drain, 'sample_policies.c',
-  'replaced_parts.c', 'rolling_policy.c', 'sentry_policy.c',
+  'replaced_parts.c', 'rolling_policy.c', 'roster_policy.c', 'sentry_policy.c',
   '../../../examples/failover/failover.c',
   dependencies: core_dep.partial_dependency(includes: true))
 policy_sim = executable('policy_sim', 'policy_main.c', link_with: test_policies,

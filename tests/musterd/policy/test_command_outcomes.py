@@ -104,7 +104,7 @@ def test_each_concurrent_caller_gets_its_own_outcome(cluster):
             ('skip', 'refused', 'skip n1: the policy has not accepted it')} <= \
         set(history(cluster, leader))
 
-    for body, why in (({'message': 'skip', 'text': 'n1'}, 'needs a member'),
+    for body, why in (({'message': 'skip'}, 'needs a member'),
                       ({'message': 'abort', 'member': 'n1'}, 'takes no member')):
         answer = json.loads(curl(cluster, leader, '/tell', '-d', json.dumps(body)))
         assert answer['outcome'] == 'refused' and why in answer['message']
