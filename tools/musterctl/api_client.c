@@ -33,6 +33,15 @@ static size_t on_data(char *data, size_t one, size_t count, void *transfer)
     return size;
 }
 
+/* CURLINFO_REQUEST_SIZE would not do, because libcurl 8.7 leaves it at 0. */
+static int on_activity(CURL *curl, curl_infotype type, char *data, size_t size, void *exchange)
+{
+    struct ctl_exchange *x = exchange;
+    (void)curl, (void)data, (void)size;
+    x->was_sent |= type == CURLINFO_HEADER_OUT || type == CURLINFO_DATA_OUT;
+    return 0;
+}
+
 static void begin_transfer(struct transfer *t, const struct ctl_request *r,
                            struct curl_slist *headers)
 {
@@ -47,6 +56,7 @@ static void begin_transfer(struct transfer *t, const struct ctl_request *r,
     (void)snprintf(url, sizeof url, "%s%s", is_url ? x->address : "http://localhost", r->path);
     CURL *curl = t->curl = live_need(curl_easy_init());
     (void)curl_easy_setopt(curl, CURLOPT_URL, url);
+    (void)curl_easy_setopt(curl, CURLOPT_USERAGENT, "musterctl");
     (void)curl_easy_setopt(curl, CURLOPT_PROXY, ""); /* a proxy would see the token */
     (void)curl_easy_setopt(curl, CURLOPT_TIMEOUT, r->timeout_s);
 #if CURL_AT_LEAST_VERSION(7, 87, 0) /* do not wait for a name lookup after the timeout */
@@ -55,6 +65,9 @@ static void begin_transfer(struct transfer *t, const struct ctl_request *r,
     (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, on_data);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEDATA, t);
+    (void)curl_easy_setopt(curl, CURLOPT_DEBUGFUNCTION, on_activity);
+    (void)curl_easy_setopt(curl, CURLOPT_DEBUGDATA, x);
+    (void)curl_easy_setopt(curl, CURLOPT_VERBOSE, 1L); /* only calls that function */
     (void)curl_easy_setopt(curl, CURLOPT_PRIVATE, t);
     if (r->body)
         (void)curl_easy_setopt(curl, CURLOPT_POSTFIELDS, r->body);
@@ -66,12 +79,21 @@ static void begin_transfer(struct transfer *t, const struct ctl_request *r,
     }
 }
 
+/* Whether an error says that the request had no effect. A gateway may answer with a 5xx after it
+ * has passed the request on. musterd's only such error is a 503 with a code and a message. */
+static bool is_refusal(const json_t *answer, long status)
+{
+    const char *code = json_string_value(json_object_get(answer, "error"));
+    if (!code || status < 500)
+        return code != NULL;
+    return status == 503 && json_is_string(json_object_get(answer, "message")) &&
+           code[strspn(code, "abcdefghijklmnopqrstuvwxyz_")] == 0;
+}
+
 static void read_answer(const struct transfer *t, CURLcode code)
 {
     struct ctl_exchange *x = t->exchange;
-    long error = 0, status = 0, sent = 0;
-    (void)curl_easy_getinfo(t->curl, CURLINFO_REQUEST_SIZE, &sent);
-    x->was_sent = sent > 0;
+    long error = 0, status = 0;
     if (code != CURLE_OK) {
         (void)curl_easy_getinfo(t->curl, CURLINFO_OS_ERRNO, &error);
         (void)snprintf(x->trouble, sizeof x->trouble, "%s",
@@ -80,8 +102,7 @@ static void read_answer(const struct transfer *t, CURLcode code)
     }
     (void)curl_easy_getinfo(t->curl, CURLINFO_RESPONSE_CODE, &status);
     json_t *answer = json_loadb(t->text, t->size, 0, NULL);
-    if (json_is_string(json_object_get(answer, "member")) ||
-        json_is_string(json_object_get(answer, "error"))) {
+    if (json_is_string(json_object_get(answer, "member")) || is_refusal(answer, status)) {
         x->status = status;
         x->answer = answer;
         return;
