@@ -43,6 +43,7 @@ live_sources = files(
   'health/health_numbers.c',
   'health/health_probe.c',
   'health/health_request.c',
+  'health/health_report.c',
   'health/health_sample.c',
   'health/probe_output.c',
   'history_notes.c',

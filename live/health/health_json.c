@@ -549,7 +549,7 @@ int muster_health_text(struct muster_bytes json, struct muster_text *out,
     return error;
 }
 
-static bool begins_like_object(struct muster_bytes body)
+bool muster_health_begins_like_object(struct muster_bytes body)
 {
     size_t length;
     char *text = muster_saved_text_copy(body, &length);
@@ -563,7 +563,7 @@ const char *muster_health_body_status(struct muster_bytes body, char *why, size_
 {
     struct translation t = {.why = why, .size = size};
     why[0] = 0;
-    if (body.size == 0 || !begins_like_object(body))
+    if (body.size == 0 || !muster_health_begins_like_object(body))
         return UNKNOWN;
     if (body.size > MUSTER_HEALTH_FILE_MAX) {
         (void)snprintf(why, size, "larger than %d bytes", MUSTER_HEALTH_FILE_MAX);
@@ -578,17 +578,4 @@ const char *muster_health_body_status(struct muster_bytes body, char *why, size_
         complain_of_value(&t, NULL, "status", status, "UP, WARN or DOWN: it is ignored");
     json_decref(root);
     return word ? word : UNKNOWN;
-}
-
-bool muster_health_has_numbers(struct muster_bytes body)
-{
-    static const char key[] = "\"numbers\"";
-    char why[1];
-    if (body.size == 0 || !memmem(body.at, body.size, key, sizeof key - 1) ||
-        !begins_like_object(body))
-        return false;
-    json_t *root = muster_saved_json_parse(body, why, sizeof why);
-    const bool has = !root || json_object_get(root, "numbers");
-    json_decref(root);
-    return has;
 }

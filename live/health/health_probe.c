@@ -37,6 +37,7 @@ struct muster_health_probe {
     struct muster_health_request *request;
     struct muster_guarded command;
     struct muster_probe_output *output; /* of the command */
+    char unread[256];                   /* what is wrong with that output; empty: nothing */
     uint32_t handles; /* of the command, still to be closed */
 };
 
@@ -57,6 +58,8 @@ static void count_result(struct muster_health_probe *p, const char *error, struc
     p->is_wanted = p->awaits_first = false;
     p->measured_at = muster_time_min(muster_live_clock(), p->ends_by);
     muster_health_sample_add(&p->sample, error, body, p->config.failure_threshold);
+    if (p->unread[0])
+        (void)snprintf(p->sample.why, sizeof p->sample.why, "%s", p->unread);
     if (p->is_starting && p->sample.failures == 0) {
         p->is_starting = false;
         uv_timer_set_repeat(&p->timer, p->config.interval / MUSTER_MILLISECOND);
@@ -114,7 +117,9 @@ static void on_command_closed(void *owner)
     struct muster_probe_output *output = p->output;
     const bool has_exited = output && end->how == MUSTER_END_EXITED && end->signal == 0;
     p->output = NULL;
-    on_result(p, error, has_exited ? muster_probe_output_report(output) : no_body);
+    on_result(p, error,
+              has_exited ? muster_probe_output_report(output, p->unread, sizeof p->unread)
+                         : no_body);
     muster_probe_output_close(output);
 }
 
@@ -157,6 +162,7 @@ static void on_timer(uv_timer_t *timer)
         return;
     }
     p->is_busy = p->is_wanted = true;
+    p->unread[0] = 0;
     p->overdue_at = uv_hrtime() + p->config.timeout + GRACE;
     p->ends_by = muster_time_add(muster_live_clock(), p->config.timeout);
     if (p->config.source == MUSTER_HEALTH_FROM_COMMAND)

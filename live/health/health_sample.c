@@ -4,6 +4,7 @@
 
 #include "core/health/health.h"
 #include "core/recovery/policy_numbers.h"
+#include "live/health/health_report.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -57,7 +58,7 @@ static enum muster_system_status read_body(struct muster_health_sample *s, struc
     struct muster_text text = muster_text_in(s->text, sizeof s->text - 1); /* room for degrade() */
     if (body.size > 0 && muster_health_text(body, &text, &s->anomalies, s->why, sizeof s->why) == 0)
         muster_health_parse(&h, muster_text_written(&text));
-    if (h.system == MUSTER_SYSTEM_UNKNOWN && !muster_health_has_numbers(body))
+    if (h.system == MUSTER_SYSTEM_UNKNOWN && !muster_health_is_report(body, (char[1]){0}, 1))
         s->why[0] = 0;
     if (h.member_unknown)
         s->text[0] = 0;

@@ -3,6 +3,7 @@
 #include "live/health/probe_output.h"
 
 #include "live/health/health_json.h"
+#include "live/health/health_report.h"
 #include "live/memory_or_exit.h"
 
 #include <string.h>
@@ -63,11 +64,12 @@ int muster_probe_output_open(uv_loop_t *loop, struct muster_probe_output **ret, 
     return 0;
 }
 
-struct muster_bytes muster_probe_output_report(struct muster_probe_output *o)
+struct muster_bytes muster_probe_output_report(struct muster_probe_output *o, char *why,
+                                               size_t size)
 {
     read_some(o);
     const struct muster_bytes output = {o->kept, o->size};
-    return muster_health_has_numbers(output) ? output : (struct muster_bytes){NULL, 0};
+    return muster_health_is_report(output, why, size) ? output : (struct muster_bytes){NULL, 0};
 }
 
 static void on_closed(uv_handle_t *poll)

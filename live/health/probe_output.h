@@ -12,9 +12,10 @@ struct muster_probe_output;
 
 /* *ret_fd: the end to write to, which the caller closes. Returns 0, or libuv's error. */
 int muster_probe_output_open(uv_loop_t *loop, struct muster_probe_output **ret, int *ret_fd);
-/* The command has ended. Returns its output if that is a report, else nothing. A report is a JSON
- * object with the key `numbers`, or a broken one that names it. Valid until the close. */
-struct muster_bytes muster_probe_output_report(struct muster_probe_output *o);
+/* The command has ended. Returns its output if that is a report, else nothing. Valid until the
+ * close. why: see muster_health_is_report. */
+struct muster_bytes muster_probe_output_report(struct muster_probe_output *o, char *why,
+                                               size_t size);
 /* The loop frees *o later. o may be null. */
 void muster_probe_output_close(struct muster_probe_output *o);
 

@@ -40,8 +40,9 @@ class Member:
         return [DAEMON, '--config', self.path / 'n1.yaml']
 
     def start(self, keys):
-        self.process = subprocess.Popen(self.command(keys), env=ENVIRONMENT,
-                                        stderr=subprocess.DEVNULL)
+        with open(self.path / 'log', 'wb') as log:
+            self.process = subprocess.Popen(self.command(keys), env=ENVIRONMENT, stdout=log,
+                                            stderr=log)
 
     def ask(self):
         return subprocess.run([TOOLS['musterctl'], '--api', self.path / 'n1', 'tell', 'ask', 'n1'],
@@ -76,6 +77,19 @@ def test_a_failed_probe_drops_the_numbers_at_once(member):
         assert member.has(position)
 
 
+def test_a_broken_report_leaves_the_verdict_to_the_exit_status(member):
+    member.set_probe(report(400))
+    member.start('interval: 100ms, timeout: 1h, failure_threshold: 1')
+    assert member.has(400)
+    member.set_probe(report('', '"status": "DOWN", '))
+    assert member.has('unknown')
+    log = member.path / 'log'
+    assert wait(lambda: 'its numbers are unknown' in log.read_text(), PATIENCE)
+    assert 'probe_failed' not in log.read_text()
+    member.set_probe(report(1, '"status": "DOWN", '))
+    assert wait(lambda: 'probe_failed' in log.read_text(), PATIENCE)
+
+
 def test_numbers_from_before_a_stall_are_unknown(member):
     member.set_probe(report(400))
     member.start('interval: 500ms, timeout: 1s, failure_threshold: 1000')
@@ -92,7 +106,7 @@ def test_numbers_from_before_a_stall_are_unknown(member):
     (report(1), None),
     (report(1, '"status": "DOWN", '), 'reports a failure'),
     (report(1) + '; exit 3', 'exit status 3'),
-    (report(''), 'cannot be read'),
+    (report(''), 'cannot be read, so its numbers are unknown'),
     (report(0.5), 'numbers.position is 0.5'),
     ('''echo '{"numbers": {"postion": 1}}\'''', 'ignores numbers.postion'),
     (report(1) + '; sleep 600', 'timed out'),
@@ -100,6 +114,7 @@ def test_numbers_from_before_a_stall_are_unknown(member):
     # Without `numbers`, only the exit status counts.
     ('''echo '{"status": "DOWN", "of": {"numbers": 1}}\'''', None),
     ("echo '{'", None),
+    ('''echo '{"table": "users"}'; echo '{"table": "numbers"}\'''', None),
     ('head -c 3000000 /dev/zero', None),
 ])
 def test_what_the_output_means(member, script, complaint):
