@@ -13,7 +13,8 @@
 
 void sv_fail_with(const struct sv_thread *t, int error, const char *text)
 {
-    static const int shortages[] = {ENOSPC, EDQUOT, EFBIG, EMFILE, ENFILE, EAGAIN, ENOMEM};
+    static const int shortages[] = {ENOSPC, EDQUOT, EFBIG, EMFILE, ENFILE,
+                                    EAGAIN, ENOMEM, EPERM, ENOSYS};
     for (size_t i = 0; i < COUNT(shortages) && !sv.error[0]; i++)
         sv.host_lacks |= error == shortages[i];
     sv_fail(t, text);

@@ -8,7 +8,8 @@
 
 struct sv_thread;
 
-/* muster_supervisor_error, if the host's lack of a resource has caused it; else null. */
+/* muster_supervisor_error, if the host's lack of a resource or a permission has caused it; else
+ * null. */
 const char *muster_supervisor_host_error(void);
 
 /* These may call sv_fail. Check a result of the real kernel, because faults also cause ENOSPC. */

@@ -53,6 +53,7 @@ if has_supervisor
     'fs/volumes.c',
     'go_monitor.c',
     'host_limits.c',
+    'needed_calls.c',
     'kernel/ipc_objects.c',
     'kernel/signal_driven_io.c',
     'kernel/sys_credentials.c',

@@ -7,6 +7,7 @@
 #include "sim/supervisor/fs/saved_files.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/listeners.h"
+#include "sim/supervisor/needed_calls.h"
 #include "sim/supervisor/net/host_names.h"
 #include "sim/supervisor/net/socket_state.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -42,6 +43,7 @@ bool muster_supervisor_open(const struct muster_supervisor_options *options)
         sv_dns_open();
     if (setjmp(sv.on_error))
         return false;
+    sv_check_needed_calls();
     if (!realpath(options->directory, sv.directory))
         sv_fail_with(NULL, errno,
                      sv_format("cannot use '%s': %s", options->directory, strerror(errno)));

@@ -17,10 +17,12 @@
 #include "sim/scenario/finding_key.h"
 #include "sim/supervisor/code/places.h"
 #include "sim/supervisor/host_limits.h"
+#include "sim/supervisor/needed_calls.h"
 #include "sim/supervisor/out_of_memory.h"
 #include "sim/supervisor/snapshot.h"
 #include "sim/supervisor/wait_counts.h"
 #include "sim/trace/trace.h"
+#include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -293,6 +295,25 @@ static void close_trace(struct checked_run *x)
     free(x->copied.at);
 }
 
+/* Whatever has failed since the supervisor did may be a consequence of that. */
+static void check_machine(const struct native_run *run)
+{
+    struct muster_world *w = run->world;
+    if (muster_supervisor_error())
+        host_trouble_overrule(w, MUSTER_CAUSE_SUPERVISOR, "supervisor", muster_supervisor_error());
+    host_trouble_check(w, run->folder.path, muster_supervisor_host_error());
+}
+
+/* A program may do without a call that the host forbids, but it is not blamed if it fails. */
+static void check_forbidden_call(struct muster_world *w)
+{
+    const char *text = muster_supervisor_forbidden_call();
+    if (text && !w->failed)
+        muster_remark(w, false, "%s", text);
+    else if (text && w->verdict.cause != MUSTER_CAUSE_MACHINE)
+        host_trouble_overrule(w, MUSTER_CAUSE_MACHINE, "machine", text);
+}
+
 static void close_run(void *self)
 {
     struct checked_run *x = self;
@@ -300,7 +321,7 @@ static void close_run(void *self)
     struct muster_world *w = run->world;
     const bool is_complete = w->now == w->end;
     char hash[17];
-    host_trouble_check(w, run->folder.path, muster_supervisor_host_error());
+    check_machine(run);
     (void)native_inspect_poll(run, true);
     native_test_close();
     native_clues_finish(run);
@@ -327,6 +348,7 @@ static void close_run(void *self)
     (void)world_say(w, MUSTER_EVENT_NOTE + MUSTER_SERVICE_CALLS, 0, 0, 0, 0, 0, hash);
     if (x->trace)
         close_trace(x);
+    check_forbidden_call(w);
     native_redis_close(run);
     native_collect_save(run);
     if (!x->is_branch)

@@ -229,8 +229,9 @@ static void await_first_stop(pid_t pid, const char *directory)
         sv_fail(NULL,
                 sv_format("cannot enter the directory '%s'; check that it exists", directory));
     if (WEXITSTATUS(status) == NO_SECCOMP)
-        sv_fail(NULL, "cannot install a seccomp filter; use Linux 4.17 or later without CPU "
-                      "emulation, or 'time: real'");
+        sv_fail_with(NULL, ENOSYS,
+                     "cannot install a seccomp filter; use Linux 4.17 or later without CPU "
+                     "emulation, or 'time: real'");
     sv_fail_with(NULL, EMFILE, "cannot set up a process; check that 'ulimit -Hn' is at least 1024");
 }
 
@@ -257,8 +258,8 @@ pid_t sv_spawn(const struct sv_node *n, const struct muster_supervisor_program *
                      sv_format("cannot start a process: %s; check 'ulimit -u'", cause));
     if (!is_traced) {
         sv_reap(pid);
-        sv_fail(
-            NULL,
+        sv_fail_with(
+            NULL, EPERM,
             sv_format(
                 "virtual time needs ptrace, which is forbidden here (%s); run muster "
                 "outside strace and debuggers, with kernel.yama.ptrace_scope 0 or 1; " DOCKER_REMEDY

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds system calls that the host forbids, as by a seccomp filter. The supervisor would hand their
+ * errors to a program, which would then be blamed for them. */
+#ifndef MUSTER_SIM_SUPERVISOR_NEEDED_CALLS_H
+#define MUSTER_SIM_SUPERVISOR_NEEDED_CALLS_H
+
+/* Calls sv_fail if no run can work here. The first call in a process forks a child. */
+void sv_check_needed_calls(void);
+
+/* After muster_supervisor_open: a message if the host forbids a call that only some runs need, so
+ * that a run may pass, but its failure proves nothing. Else null. The text is static. */
+const char *muster_supervisor_forbidden_call(void);
+
+#endif

@@ -1,0 +1,51 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A system call that the machine forbids is never blamed on the program."""
+import shlex
+import subprocess
+
+import pytest
+
+from architecture import SYS
+from build_directory import ROOT
+
+pytestmark = pytest.mark.uninstrumented('b_sanitize')  # the leak checker needs ptrace itself
+
+LISTENS = ['perl', '-MIO::Socket', '-e',
+           '$s = IO::Socket::INET->new(Listen => 1, LocalPort => 80) or die; sleep']
+
+
+@pytest.fixture(scope='module')
+def sandbox(tmp_path_factory):
+    program = tmp_path_factory.mktemp('sandbox') / 'forbid_call'
+    subprocess.run(['cc', ROOT / 'tests/programs/forbid_call.c', '-o', program], check=True)
+    return program
+
+
+def forbid(project, sandbox, call, how='error', run=('sleep', 'infinity')):
+    project.write('s.yaml', {'version': 2, 'duration': '2s', 'seeds': 1, 'cluster': {
+        'process': 'command',
+        'groups': {'app': {'nodes': 2, 'run': run, 'files': {'app.conf': {'text': 'x'}}}}}})
+    words = shlex.join(map(str, [sandbox, SYS[call], how, project.program]))
+    project.program = project.write('muster', f'#!/bin/sh\nexec {words} "$@"\n')
+    project.program.chmod(0o755)
+
+
+@pytest.mark.parametrize('call, how', [
+    ('ptrace', 'error'), ('ptrace', 'kill'), ('seccomp', 'error'), ('process_vm_readv', 'error'),
+    ('process_vm_writev', 'error')])
+def test_every_command_names_the_call(project, sandbox, call, how):
+    forbid(project, sandbox, call, how)
+    for words in 'run s.yaml', 'fuzz s.yaml --runs 2', 'explore s.yaml', 'test -- true':
+        output = project.exits([3 if words.startswith('test') else 70], *words.split())
+        assert call in output and "'time: real'" in output and 'violated' not in output
+    assert project.glob('**/*.yaml') == [project.path / 's.yaml']
+
+
+def test_a_program_that_needs_the_call_gets_no_verdict(project, sandbox):
+    forbid(project, sandbox, 'bind', run=LISTENS)
+    assert 'system call bind' in project.exits([70], 'run', 's.yaml')
+
+
+def test_a_program_that_does_without_it_passes(project, sandbox):
+    forbid(project, sandbox, 'bind')
+    assert 'system call bind' in project.passes('run', 's.yaml', '--strict')
