@@ -43,8 +43,7 @@ static uint32_t *counter(struct capture *c, struct end e, enum counter which)
 /* The same addresses as in the run, so that those in payloads and logs match. */
 static struct muster_packet_end packet_end(const struct capture *c, struct end e)
 {
-    const struct muster_trace *t = c->x->trace;
-    const bool is_dns = e.node >= t->members && strcmp(muster_peer_name(t, e.node), "dns") == 0;
+    const bool is_dns = muster_peer_is_dns(c->x->trace, e.node);
     return (struct muster_packet_end){
         .address = {10, 0, c->subnet[(uint8_t)e.node], is_dns ? DNS_HOST : (uint8_t)(e.node + 1)},
         .port = (uint16_t)e.port};

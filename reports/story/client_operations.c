@@ -2,6 +2,7 @@
 /* The client operations of a trace. */
 #include "reports/printable.h"
 #include "reports/story/teller.h"
+#include "reports/traffic/deliveries.h"
 #include "sim/history/transaction_steps.h"
 
 #include <inttypes.h>
@@ -64,7 +65,7 @@ static bool may_answer(const struct teller *t, uint64_t end)
     for (size_t i = 0; end < t->trace->members && i < s->operation_count; i++)
         if (s->operation[i].lane == MUSTER_LANE_OF_MEMBER(end))
             return false;
-    return strcmp(end_name(t, end), "dns") != 0;
+    return !muster_peer_is_dns(t->trace, end);
 }
 
 const char *operation_peers(struct teller *t, const struct muster_story_operation *x)

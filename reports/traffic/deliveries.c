@@ -14,6 +14,11 @@ const char *muster_peer_name(const struct muster_trace *t, uint64_t peer)
     return peer < t->members && peer < t->name_count ? t->names[peer] : "store";
 }
 
+bool muster_peer_is_dns(const struct muster_trace *t, uint64_t peer)
+{
+    return peer >= t->members && strncmp(muster_peer_name(t, peer), "dns", strlen("dns")) == 0;
+}
+
 static struct muster_delivery range_of(const struct muster_record *r)
 {
     const bool is_incoming = r->kind == MUSTER_EVENT_NET_RECEIVED;

@@ -28,6 +28,8 @@ static inline bool muster_record_is_message(const struct muster_trace *t,
 
 /* The name of the peer in a net.* record. It lives as long as the trace. */
 const char *muster_peer_name(const struct muster_trace *t, uint64_t peer);
+/* Whether it is the simulated DNS server, and not a node of that name. */
+bool muster_peer_is_dns(const struct muster_trace *t, uint64_t peer);
 
 /* First add the net.sent records of interest, then resolve them, which searches the trace. */
 void muster_deliveries_add(struct muster_deliveries *d, const struct muster_record *sent);

@@ -49,9 +49,12 @@ static const char **read_names(struct muster_reader *r, const json_t *json, cons
         return NULL;
     memset(names, 0, (room + 1) * sizeof *names);
     *count = (uint32_t)n;
+    /* Endpoints are only labels. Those of two targets may be cut to the same, and up to 0.8.0 a
+     * node could have the label of the DNS server. */
+    const bool are_unique = strcmp(key, "endpoints") != 0;
     for (uint32_t i = 0; i < *count; i++) {
         names[i] = read_string(r, json_array_get(json, i), key, LISTED_NAME_MAX);
-        for (uint32_t k = 0; k < i && !r->failed; k++)
+        for (uint32_t k = 0; are_unique && k < i && !r->failed; k++)
             if (strcmp(names[i], names[k]) == 0)
                 muster_reader_fail(r, "'%s' has '%s' twice", key, names[i]);
     }

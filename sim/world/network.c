@@ -94,8 +94,12 @@ const char *const *muster_world_endpoints(const struct muster_scenario *s, struc
     const char **name = muster_memory_take(m, (count + 2) * sizeof *name);
     uint32_t n = 0;
     char text[sizeof "health of " + MUSTER_NODE_NAME_MAX];
-    for (uint32_t i = 0; i < s->members; i++)
+    const char *dns = "dns";
+    for (uint32_t i = 0; i < s->members; i++) {
         name[n++] = s->names[i];
+        if (strcmp(s->names[i], "dns") == 0)
+            dns = "dns server"; /* no node's name has a blank */
+    }
     for (uint32_t i = 0; i < twins; i++) {
         snprintf(text, sizeof text, "twin %" PRIu32, i + 1);
         name[n++] = muster_memory_copy(m, text, strlen(text));
@@ -114,7 +118,7 @@ const char *const *muster_world_endpoints(const struct muster_scenario *s, struc
         name[n++] = muster_memory_copy(m, text, strlen(text));
     }
     if (muster_host_of(s)->move_alias)
-        name[n++] = "dns"; /* it has no links, so it comes after the world's endpoints */
+        name[n++] = dns; /* it has no links, so it comes after the world's endpoints */
     *ret_count = n;
     return name;
 }
