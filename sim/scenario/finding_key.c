@@ -13,7 +13,7 @@
 #define ARCHITECTURE "x86-64"
 #endif
 
-#define FORMAT 3 /* 0.5.0 wrote none, and 0.6.0 wrote 2 */
+#define FORMAT 4 /* 0.5.0 wrote none, 0.6.0 wrote 2, and 0.7.0 and 0.8.0 wrote 3 */
 
 static const char *const architectures[] = {"x86-64", "arm64", NULL};
 
@@ -26,7 +26,8 @@ const struct muster_field muster_finding_fields[] = {
           "where its real programs failed; on the other one, `muster run` also tries fresh seeds",
           .words = architectures),
     FIELD("format", NUMBER,
-          "with 1, programs are scheduled as in 0.5.0; up to 2, `reset` also hits localhost",
+          "with 1, programs are scheduled as in 0.5.0; up to 2, `reset` also hits localhost; up "
+          "to 3, a `daemon` restarts 2 s after any exit",
           INTO(muster_finding, format), .least = 1, .most = FORMAT,
           .otherwise = "2 with `file`, else 1"),
     FIELD("own_entries", NUMBER,
@@ -182,6 +183,11 @@ static uint32_t format_of(const struct muster_doc *root)
 bool muster_finding_resets_localhost(const struct muster_doc *root)
 {
     return format_of(root) <= 2;
+}
+
+bool muster_finding_always_restarts_daemons(const struct muster_doc *root)
+{
+    return format_of(root) <= 3;
 }
 
 bool muster_finding_is_old(const struct muster_doc *root)

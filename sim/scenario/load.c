@@ -423,6 +423,7 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     l->s->path = muster_memory_copy(&l->memory, path, strlen(path));
     uint32_t errors = d->errors;
     const struct muster_doc *root = read_files(l, path, sources);
+    l->s->root = root; /* `finding.format` selects defaults */
     if (root)
         load_all(l, root, path);
     if (root && d->errors == errors) {

@@ -186,3 +186,38 @@ def test_a_singleton_must_start_on_another_machine(project):
 def test_a_probe_that_never_succeeds_is_a_warning(project):
     new(project, {'health': {'tcp': 'localhost:81'}, 'actions': {'default': ['true']}})
     assert 'health probe succeeds' in project.fails('run', 'scenario.yaml', '--strict')
+
+
+def exiting_daemon(project, end, group=None, **keys):
+    """Its first incarnation ends after 1 s. Each prints the second in which it starts."""
+    script = ('echo \'{"event":"started"}\' at $(date +%S); [ -e /ran ] && exec sleep 999; '
+              f': >/ran; sleep 1; {end}')
+    project.write('d.yaml', SITE | IDLE)
+    group = {'daemon': {'include': 'd.yaml'}, 'run': ['sh', '-c', script]} | (group or {})
+    project.write('s.yaml', {'version': 2, 'duration': '5s', 'seeds': 1,
+                             'cluster': {'process': 'command', 'groups': {'a': group}}} | keys)
+
+
+def unit_setting(key):
+    return re.search(f'^{key}=(.*)', (ROOT / 'packaging/musterd.service').read_text(), re.M)[1]
+
+
+def test_a_failed_daemon_restarts_as_under_the_unit(project):
+    assert (unit_setting('Restart'), unit_setting('RestartSec')) == ('on-failure', '1s')
+    exiting_daemon(project, 'exit 74')
+    assert ' at 02' in project.muster('logs', 's.yaml').output
+
+
+@pytest.mark.parametrize('end', [
+    'exit 0', 'kill $$', *(f'exit {n}' for n in unit_setting('RestartPreventExitStatus').split())])
+def test_a_daemon_stays_down_as_under_the_unit(project, end):
+    exiting_daemon(project, end)
+    assert 'the systemd unit would not restart it' in project.fails('run', 's.yaml')
+
+
+@pytest.mark.parametrize('group, keys', [
+    ({'restart_after': '2s'}, {}),
+    ({}, {'finding': {'scenario': 's', 'property': 'x', 'message': 'x', 'format': 3}})])
+def test_a_stated_delay_and_an_older_finding_restart_after_any_exit(project, group, keys):
+    exiting_daemon(project, 'exit 65', group, **keys)
+    assert ' at 03' in project.muster('logs', 's.yaml').output

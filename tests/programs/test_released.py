@@ -333,4 +333,4 @@ def test_only_a_finding_of_0_5_0_keeps_its_schedule_for_go(project):
 
     assert end_time(finding=key) != end_time(finding=key | {"format": 2}) == end_time()
     project.exits([0], "shrink", "x.yaml", "-o", "small.yaml")
-    assert "format: 3" in project.read("small.yaml")
+    assert "format: 4" in project.read("small.yaml")

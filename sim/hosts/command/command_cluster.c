@@ -194,9 +194,12 @@ static void list_configs(struct muster_scenario *s, const struct muster_doc *gro
                 keys = overridden(keys, s->config_names[variant], memory, d);
             if (!keys)
                 continue;
-            keys = service_daemon_keys(keys, memory, d);
             struct muster_service_config *c = muster_memory_take(memory, sizeof *c);
-            *c = (struct muster_service_config){.keys = keys, .group = g, .variant = variant};
+            *c = (struct muster_service_config){
+                .keys = service_daemon_keys(keys, s->root, memory, d),
+                .restart.follows_unit = service_daemon_follows_unit(keys, s->root),
+                .group = g,
+                .variant = variant};
             first->all[count++] = c;
         }
     }

@@ -7,11 +7,15 @@
 #include "config/yaml/document_write.h"
 #include "config/yaml/fields.h"
 #include "config/yaml/path_beside.h"
+#include "sim/scenario/finding_key.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/wait.h>
 
-#define STATE "$(MUSTER_STATE)/daemon"
+#define STATE            "$(MUSTER_STATE)/daemon"
+#define UNIT_RESTART_SEC "1s" /* as in packaging/musterd.service */
 
 /* A value at a path such as "log.level". A null value restores the default. */
 struct setting {
@@ -36,7 +40,6 @@ static const struct setting of_group[] = {
     {"leads.until", "\"event\":\"leader_lost\""},
     {"leads.term", "1"},
     {"leads.election", "daemons"},
-    {"restart_after", "2s"}, /* as in the shipped systemd unit */
     {"env.MUSTER_API", STATE},
     {0}};
 
@@ -126,7 +129,29 @@ static const struct muster_doc *command_line(const struct muster_doc *keys, cons
     return pair("run", strlen("run"), list, m);
 }
 
-const struct muster_doc *service_daemon_keys(const struct muster_doc *keys, struct muster_memory *m,
+bool service_daemon_follows_unit(const struct muster_doc *keys, const struct muster_doc *root)
+{
+    return muster_field_value(keys, "daemon") && !muster_field_value(keys, "restart") &&
+           !muster_field_value(keys, "restart_after") &&
+           !muster_finding_always_restarts_daemons(root);
+}
+
+/* Restart=on-failure and RestartPreventExitStatus=, in packaging/musterd.service. */
+static bool unit_restarts(int status)
+{
+    if (WIFEXITED(status))
+        return WEXITSTATUS(status) != 0 && WEXITSTATUS(status) != 64 && WEXITSTATUS(status) != 65;
+    const int number = WTERMSIG(status);
+    return number != SIGHUP && number != SIGINT && number != SIGTERM && number != SIGPIPE;
+}
+
+bool service_restarts_after(const struct muster_service_config *c, int status)
+{
+    return c->restart_after > 0 && (!c->restart.follows_unit || unit_restarts(status));
+}
+
+const struct muster_doc *service_daemon_keys(const struct muster_doc *keys,
+                                             const struct muster_doc *root, struct muster_memory *m,
                                              struct muster_diagnostics *d)
 {
     const struct muster_doc *daemon = muster_field_value(keys, "daemon");
@@ -142,5 +167,9 @@ const struct muster_doc *service_daemon_keys(const struct muster_doc *keys, stru
     keys = muster_doc_merge(keys, command_line(keys, path, m, d), NULL, m, d);
     keys = muster_doc_merge(config_file(daemon, path, m, d), keys, NULL, m, d);
     keys = muster_doc_merge(unit_directory(daemon->mark, m), keys, NULL, m, d);
+    const struct setting restart[] = {
+        {"restart_after", muster_finding_always_restarts_daemons(root) ? "2s" : UNIT_RESTART_SEC},
+        {0}};
+    keys = complete(keys, restart, daemon->mark, m, d);
     return complete(keys, of_group, daemon->mark, m, d);
 }

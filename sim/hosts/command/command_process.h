@@ -96,6 +96,7 @@ struct muster_service_config {
         enum { RESTART_UNSTATED, RESTART_NO, RESTART_ON_FAILURE, RESTART_ALWAYS } policy;
         uint32_t attempts; /* 0: no limit */
         bool is_server;
+        bool follows_unit; /* only after the exits for which the systemd unit restarts musterd */
     } restart;
     const struct muster_doc *post_start, *network;
     bool keeps_stdin_open;

@@ -313,6 +313,17 @@ static void schedule_restart(struct native_node *n, int status)
     n->now.restart_at = deadline(n, delay);
 }
 
+static const char *why_it_stays_down(const struct native_node *n, int status)
+{
+    if (n->config->is_test)
+        return "";
+    if (status != 0 && n->restarts.count > 0 && n->restarts.count == n->config->restart.attempts)
+        return " and has no restarts left";
+    return n->config->restart.follows_unit && status != SERVICE_NOT_EXECUTED
+               ? " by itself, and the systemd unit would not restart it"
+               : " by itself";
+}
+
 void native_ended(void *self, int node, int program, int status)
 {
     struct native_node *n = node_of(self, (uint32_t)node);
@@ -361,15 +372,10 @@ void native_ended(void *self, int node, int program, int status)
     } else {
         if (status == SERVICE_NOT_EXECUTED)
             service_not_executed(n->run->world, n->index, "service_runs");
-        const bool is_exhausted = status != 0 && n->restarts.count > 0 &&
-                                  n->restarts.count == n->config->restart.attempts;
         native_clues_exited(n, status);
         service_identify(n->run->world, NULL, &n->now.quote, child_end(status, how));
         native_fail(n, "%s%s %s%s%s", sets_up ? "the setup of " : "", n->name,
-                    child_end(status, how),
-                    sets_up || n->config->is_test ? ""
-                    : is_exhausted                ? " and has no restarts left"
-                                                  : " by itself",
+                    child_end(status, how), sets_up ? "" : why_it_stays_down(n, status),
                     n->now.quote.text);
         world_identify(n->run->world, NULL, "");
     }

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_lifecycle.h"
 
 #include "config/yaml/fields.h"
+#include "sim/hosts/command/command_daemon.h"
 #include "sim/stretch.h"
 
 #define BACKOFF_MIN (100 * MUSTER_MILLISECOND)
@@ -14,7 +15,7 @@ bool native_restarts(const struct native_node *n, int status)
     const uint32_t attempts = n->config->restart.attempts;
     switch (n->config->restart.policy) {
     case RESTART_UNSTATED:
-        return n->config->restart_after > 0;
+        return service_restarts_after(n->config, status);
     case RESTART_ON_FAILURE:
         return status != 0 && (attempts == 0 || n->restarts.count < attempts);
     case RESTART_ALWAYS:

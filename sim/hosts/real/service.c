@@ -2,6 +2,7 @@
 /* Members that are programs of the user's: starts them, reads their output, notices their end. */
 #include "sim/hosts/real/service.h"
 
+#include "sim/hosts/command/command_daemon.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/real/playable.h"
 #include "sim/hosts/real/service_state.h"
@@ -314,7 +315,7 @@ static void ended(void *self, uint32_t p, int status)
         leader_set(&s->leaders, p, false, 0);
         service_note(m, MUSTER_NOTE_STOPPED, (struct muster_bytes){0});
         end_life(m);
-    } else if (restart_after > 0) {
+    } else if (service_restarts_after(m->life.config, status)) {
         muster_outside_advance(s->run->world, run_now(s->run));
         status = service_matcher_status(&m->matcher, status, s->run->world);
         service_crash_identify(&m->life.quote.crash, status, NULL);
