@@ -248,6 +248,7 @@ struct muster_live_recorder *muster_live_recorder_open(const struct muster_recor
     if (!error || may_end(error))
         return r;
     snprintf(text, size, "cannot make the recording '%s': %s", o->path, strerror(error));
+    r->broken = true; /* the caller reports it */
     muster_live_recorder_close(r);
     return NULL;
 }
@@ -284,8 +285,14 @@ void muster_live_recorder_add(struct muster_live_recorder *r, const struct muste
 
 void muster_live_recorder_close(struct muster_live_recorder *r)
 {
+    bool idle;
     end_segment(r);
-    muster_segments_close(r->segments, PATIENCE);
+    const bool is_done = muster_segments_wait(r->segments, PATIENCE);
+    const int error = muster_segments_error(r->segments, &idle);
+    if (!r->broken && (error || !is_done))
+        r->o.say(r->o.cookie, MUSTER_LIVE_ERROR, "recording_failed",
+                 error && error != ENOBUFS ? strerror(error) : "the disk is too slow");
+    muster_segments_close(r->segments, is_done ? PATIENCE : 0);
     free(r->state);
     free(r);
 }
