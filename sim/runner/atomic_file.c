@@ -44,6 +44,31 @@ void muster_make_parents(const char *path)
     }
 }
 
+bool muster_atomic_claim(const char *path)
+{
+    char draft[DRAFT_SIZE];
+    struct stat file;
+    if (lstat(path, &file) == 0)
+        return false;
+    muster_make_parents(path);
+    snprintf(draft, sizeof draft, "%s.tmp", path);
+    const int fd = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    if (fd < 0)
+        return errno != EEXIST;
+    (void)close(fd);
+    if (lstat(path, &file) != 0)
+        return true;
+    muster_atomic_release(path); /* another process has committed it meanwhile */
+    return false;
+}
+
+void muster_atomic_release(const char *path)
+{
+    char draft[DRAFT_SIZE];
+    snprintf(draft, sizeof draft, "%s.tmp", path);
+    (void)unlink(draft);
+}
+
 /* A container may have been given just this file. */
 static bool is_mount_point(const char *path)
 {

@@ -13,6 +13,12 @@ FILE *muster_atomic_open(const char *path);
  * or any write has failed; the old file is then unchanged, and no temporary file is left. */
 bool muster_atomic_commit(FILE *out, const char *path, bool sync);
 
+/* Become the only writer of a new file, by creating its directories and PATH.tmp. False if the file
+ * exists, or another writer has claimed it; other errors show when it is written. The claim ends
+ * with a commit, or else must be released. */
+bool muster_atomic_claim(const char *path);
+void muster_atomic_release(const char *path);
+
 /* Whether a rename would change only the contents at a path. Not so for a link, a device, a mount
  * point, or a file of another user. */
 bool muster_output_is_replaceable(const char *path);

@@ -17,7 +17,6 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <string.h>
-#include <unistd.h>
 
 #define ENDING ".yaml"
 
@@ -57,7 +56,7 @@ const char *muster_finding_nth_path(const char *stem, uint32_t n, struct muster_
 const char *muster_finding_unused_path(const char *stem, struct muster_memory *m)
 {
     uint32_t n = 1;
-    while (access(muster_finding_nth_path(stem, n, m), F_OK) == 0)
+    while (!muster_atomic_claim(muster_finding_nth_path(stem, n, m)))
         n++;
     return muster_finding_nth_path(stem, n, m);
 }

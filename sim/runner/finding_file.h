@@ -51,8 +51,9 @@ enum muster_shrinking muster_finding_shrink(struct muster_finding_file *f,
                                             struct muster_shrink_pool *pool, const char *from,
                                             const char *const *duplicates);
 
-/* The n-th of STEM.yaml, STEM-2.yaml, …, from 1; and the first that would replace no file. */
+/* The n-th of STEM.yaml, STEM-2.yaml, …, from 1. */
 const char *muster_finding_nth_path(const char *stem, uint32_t n, struct muster_memory *m);
+/* Claim the first of those that is free (muster_atomic_claim). The caller writes or releases it. */
 const char *muster_finding_unused_path(const char *stem, struct muster_memory *m);
 /* The path of the trace beside a finding. */
 const char *muster_finding_trace_path(const char *path, struct muster_memory *m);

@@ -187,6 +187,7 @@ struct muster_fuzz_finding {
     char path[288];    /* empty: the finding is only counted */
     char aside[512];   /* its path in OUT/unshrunk instead; else empty */
     bool unrepeatable; /* the file does not fail like this when it is run alone */
+    bool is_trace_lost; /* set by `found`, which has reported it */
     char difference[MUSTER_DIFFERENCE_SIZE]; /* where two runs differ; else empty */
 };
 

@@ -347,6 +347,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
         reuse_earlier_finding(x, f, &m);
         if (!muster_cause_traits(f->cause).is_slow && !muster_interrupted && !f->unrepeatable)
             x->found(x, f, file);
+        error = f->is_trace_lost ? MUSTER_EXIT_IO : 0;
     }
     note_overrun(x, f->path, muster_runner_now() - began);
     muster_memory_free(&m);

@@ -22,7 +22,6 @@ const char *muster_fuzz_save_input(struct muster_fuzz *x, uint32_t input, const 
     const char *stem =
         muster_tool_format(m, "%s/unshrunk/%s-%" PRIu64, x->request.out, prefix, p->seed);
     const char *path = muster_finding_unused_path(stem, m);
-    muster_make_parents(path);
     if (muster_atomic_write(path, muster_stored_scenario(muster_fuzz_text_of(x, input, room), path,
                                                          p->scenario, m)))
         return path;

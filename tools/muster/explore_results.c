@@ -13,22 +13,24 @@
 #include <string.h>
 #include <sys/stat.h>
 
-static void add_finding(struct muster_explore_results *x, const struct muster_run_result *run,
-                        struct muster_failure_request request, const char *trace)
+/* Returns 0, or the exit code for a trace that cannot be written. */
+static int add_finding(struct muster_explore_results *x, const struct muster_run_result *run,
+                       struct muster_failure_request request, const char *trace)
 {
     const struct muster_scenario *s = request.scenario;
     const struct muster_story_look look = {.width = muster_story_width(stdout)};
     struct muster_report_failure *f = s ? muster_failure_make(run, &request) : NULL;
     assert(x->finding_count < MUSTER_EXPLORE_FINDINGS_MAX);
     if (!f)
-        return;
-    muster_failure_repeat(f, run->seed, s, trace, false, &look);
+        return 0;
+    const int error = muster_failure_repeat(f, run->seed, s, trace, false, &look);
     if (f->story[0])
         printf("\n%s\n", f->story);
     printf("  again:  %s\n", f->command);
     snprintf(x->path[x->finding_count], sizeof *x->path, "%s", request.path);
     x->finding[x->finding_count++] = (struct muster_report_run){
         .seed = run->seed, .code = run->code, .done = true, .failure = f};
+    return error;
 }
 
 void muster_explore_add_finding(struct muster_explore_results *x,
@@ -38,7 +40,7 @@ void muster_explore_add_finding(struct muster_explore_results *x,
 {
     const struct muster_failure_request request = {
         s, path, program, x->shared->process, x->shared->changes[0], x->shared->clock};
-    add_finding(x, run, request, NULL);
+    (void)add_finding(x, run, request, NULL);
 }
 
 /* Only the name given with -o replaces a file. */
@@ -76,10 +78,11 @@ int muster_explore_keep(struct muster_explore_results *x, struct muster_finding_
         muster_inert_printf(stdout, "  %s %s\n", file->path, remark);
     const bool is_file = lstat(file->path, &status) == 0 && S_ISREG(status.st_mode);
     struct muster_scenario *s = muster_finding_load(file);
-    add_finding(x, run, (struct muster_failure_request){s, file->path, file->program},
-                is_file ? muster_finding_trace_path(file->path, file->memory) : NULL);
+    const int trace_error =
+        add_finding(x, run, (struct muster_failure_request){s, file->path, file->program},
+                    is_file ? muster_finding_trace_path(file->path, file->memory) : NULL);
     muster_scenario_free(s);
-    return run->code;
+    return muster_report_graver(run->code, trace_error);
 }
 
 void muster_explore_add_mistakes(struct muster_explore_results *x,

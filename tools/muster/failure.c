@@ -108,14 +108,18 @@ static void replace_text(const char **place, char *text)
     *place = text;
 }
 
-void muster_failure_repeat(struct muster_report_failure *f, uint64_t seed,
-                           const struct muster_scenario *s, const char *trace, bool compact,
-                           const struct muster_story_look *look)
+int muster_failure_repeat(struct muster_report_failure *f, uint64_t seed,
+                          const struct muster_scenario *s, const char *trace, bool compact,
+                          const struct muster_story_look *look)
 {
-    replace_text(&f->story, f->trace[0] && look ? muster_repeat_story(s, seed, f->trace, look)
-                                                : muster_repeat_run(s, seed, trace, compact, look));
-    if (trace && access(trace, R_OK) == 0)
+    const enum muster_trace_saving saving =
+        trace ? muster_repeat_save(s, seed, trace, compact) : MUSTER_TRACE_SAVED;
+    if (trace && saving != MUSTER_TRACE_LOST)
         replace_text(&f->trace, strdup(trace));
+    const char *whole = f->trace[0] && saving == MUSTER_TRACE_SAVED ? f->trace : NULL;
+    if (look)
+        replace_text(&f->story, muster_repeat_story(s, seed, whole, look));
+    return saving == MUSTER_TRACE_LOST ? MUSTER_EXIT_IO : 0;
 }
 
 void muster_failure_set_story(struct muster_report_failure *f, char *story)

@@ -18,6 +18,7 @@
 #include "tools/muster/replay/replay_inspect.h"
 #include "tools/muster/trace_file.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -29,51 +30,48 @@
 
 struct repetition {
     const struct muster_scenario *scenario;
-    struct muster_trace_writer *writer; /* may be null */
+    struct muster_trace_writer *writer; /* null: not created yet */
     const char *trace;                  /* path of the trace */
     bool in_memory;                     /* it is no file: keep it short */
-    bool compact;
+    bool is_temporary, compact;
     muster_time until; /* the first record after this time is the last */
     uint64_t limit;    /* in bytes; 0: none */
+    int *error;        /* in shared memory: why the trace could not be written; may be null */
 };
 
 /* Delete a trace that could not be written: half a trace looks like a run that was cut off. */
-static void drop_trace(struct repetition *x)
+static _Noreturn void give_up(const struct repetition *x, int error)
 {
-    muster_trace_writer_close(x->writer, NULL);
-    x->writer = NULL;
-    if (!x->in_memory)
-        unlink(x->trace);
-    else if (truncate(x->trace, 0) != 0)
-        exit(1); /* its story would end early */
+    if (x->error)
+        *x->error = error;
+    if (x->writer)
+        (void)unlink(x->trace);
+    _exit(0); /* guards clean up, as after an interrupt */
 }
 
 /* Every record is written at once, so that it survives a crash of the code under test. */
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct repetition *x = cookie;
-    if (!x->writer)
-        return;
     const bool is_cut = x->limit > 0 && muster_trace_writer_size(x->writer) >= x->limit;
     muster_trace_record(x->writer, w, r);
-    if (muster_trace_writer_flush(x->writer) != 0 ||
-        (x->in_memory && r->number > STORY_RECORDS_MAX))
-        drop_trace(x);
+    const int error = muster_trace_writer_flush(x->writer);
+    if (error || (x->in_memory && r->number > STORY_RECORDS_MAX))
+        give_up(x, error ? -error : EFBIG);
     if (is_cut || r->time > x->until)
-        _exit(is_cut ? EXIT_CUT : 0); /* guards clean up, as after an interrupt */
+        _exit(is_cut ? EXIT_CUT : 0);
 }
 
 /* Only the records are taken, because the header names the scenario's files. */
 static _Noreturn void copy_and_exit(struct repetition *x, const struct muster_trace *cached)
 {
-    if (x->in_memory && cached->count > STORY_RECORDS_MAX) {
-        drop_trace(x);
-        exit(0);
-    }
+    if (x->in_memory && cached->count > STORY_RECORDS_MAX)
+        give_up(x, EFBIG);
     muster_trace_append(x->writer, cached, 0, cached->count);
     const bool is_cut = x->limit > 0 && muster_trace_writer_size(x->writer) >= x->limit;
-    if (muster_trace_close_like(x->writer, cached) != 0)
-        unlink(x->trace);
+    const int error = muster_trace_close_like(x->writer, cached);
+    if (error)
+        give_up(x, -error);
     exit(is_cut ? EXIT_CUT : 0);
 }
 
@@ -83,16 +81,19 @@ static _Noreturn void run_child(struct repetition *x, uint64_t seed)
     struct muster_verdict v;
     muster_watchdog_shorten(); /* a run that hangs now has hung before */
     x->writer = muster_trace_create_as(x->trace, x->scenario, seed, x->compact);
-    if (x->writer && x->limit > 0)
+    if (!x->writer)
+        give_up(x, errno);
+    if (x->limit > 0)
         muster_trace_writer_limit(x->writer, x->limit);
     const struct muster_trace *cached =
-        x->writer && x->until == MUSTER_NEVER ? muster_cache_find_trace(x->scenario, seed) : NULL;
+        x->until == MUSTER_NEVER ? muster_cache_find_trace(x->scenario, seed) : NULL;
     if (cached)
         copy_and_exit(x, cached);
-    if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) == 0 &&
-        muster_runner_once(&arena, x->scenario, seed, on_record, x, &v) && x->writer &&
-        muster_trace_close(x->writer, &v) != 0)
-        unlink(x->trace);
+    const bool has_run = muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) == 0 &&
+                         muster_runner_once(&arena, x->scenario, seed, on_record, x, &v);
+    const int error = has_run ? -muster_trace_close(x->writer, &v) : ENOMEM;
+    if (error)
+        give_up(x, error);
     exit(0);
 }
 
@@ -103,12 +104,27 @@ _Noreturn void muster_repeat_in_child(const struct muster_scenario *s, uint64_t 
     run_child(&x, seed);
 }
 
-static pid_t start_repetition(struct repetition x, uint64_t seed)
+/* Run a child that writes the trace. *ret_status: the result of `await`. False if the trace could
+ * not be written; that is reported unless it was only for a story. */
+static bool repeat(struct repetition x, uint64_t seed, int (*await)(pid_t), int *ret_status)
 {
+    x.error = muster_subprocess_share(sizeof *x.error);
+    if (!x.error)
+        muster_memory_short();
     const pid_t pid = muster_subprocess_fork(true); /* its messages were printed the first time */
     if (pid == 0)
         run_child(&x, seed);
-    return pid;
+    if (pid < 0)
+        *x.error = errno;
+    *ret_status = pid < 0 ? 0 : await(pid);
+    const int error = *x.error;
+    muster_subprocess_unshare(x.error, sizeof *x.error);
+    if (error && !x.in_memory && x.is_temporary)
+        muster_options_say("cannot write a temporary trace in $TMPDIR or /tmp: %s",
+                           strerror(error));
+    else if (error && !x.in_memory)
+        muster_options_say("cannot write the trace '%s': %s", x.trace, strerror(error));
+    return error == 0;
 }
 
 /* is_short: keep the trace in memory, and give up if it gets long. */
@@ -119,9 +135,10 @@ static struct muster_trace *temporary_trace(const struct muster_scenario *s, uin
     struct muster_temporary_file file;
     if (!(is_short ? muster_temporary_file_open(&file) : muster_temporary_file_open_large(&file)))
         return NULL;
-    const struct repetition x = {
-        .scenario = s, .trace = file.path, .in_memory = is_short, .compact = true, .until = until};
-    const bool has_ended = muster_wait_unless_interrupted(start_repetition(x, seed)) != -1;
+    const struct repetition x = {.scenario = s, .trace = file.path, .is_temporary = true,
+                                 .in_memory = is_short, .compact = true, .until = until};
+    int status;
+    const bool has_ended = repeat(x, seed, muster_wait_unless_interrupted, &status) && status != -1;
     if (has_ended && until == MUSTER_NEVER && muster_cache_reserve_trace(s) > 0)
         muster_cache_add_trace(s, seed, &file); /* a report may follow the story */
     struct muster_trace *t = has_ended ? muster_trace_file_verified(file.path, &ignored) : NULL;
@@ -164,20 +181,25 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
     return text;
 }
 
-/* Nobody has asked for the trace beside a finding, so its size is limited. False if it was cut. */
-static bool write_trace(struct repetition x, uint64_t seed)
+enum muster_trace_saving muster_repeat_save(const struct muster_scenario *s, uint64_t seed,
+                                            const char *trace, bool compact)
 {
+    struct repetition x = {
+        .scenario = s, .trace = trace, .compact = compact, .until = MUSTER_NEVER};
     struct muster_memory m = {0};
-    if (strcmp(x.trace, muster_finding_trace_path(x.scenario->path, &m)) == 0)
+    int status;
+    /* Nobody has asked for the trace beside a finding, so its size is limited. */
+    if (strcmp(trace, muster_finding_trace_path(s->path, &m)) == 0)
         x.limit = (uint64_t)FINDING_TRACE_MIB << 20;
     muster_memory_free(&m);
-    const int status = muster_subprocess_wait(start_repetition(x, seed));
+    if (!repeat(x, seed, muster_subprocess_wait, &status))
+        return MUSTER_TRACE_LOST;
     if (x.limit == 0 || !WIFEXITED(status) || WEXITSTATUS(status) != EXIT_CUT)
-        return true;
+        return MUSTER_TRACE_SAVED;
     muster_options_say("note: '%s' stops at %d MiB, before the failure; `muster run %s` with "
                        "'--html' or '--trace-dir' shows the whole run",
-                       x.trace, FINDING_TRACE_MIB, x.scenario->path);
-    return false;
+                       trace, FINDING_TRACE_MIB, s->path);
+    return MUSTER_TRACE_SHORTENED;
 }
 
 char *muster_repeat_story(const struct muster_scenario *s, uint64_t seed, const char *trace,
@@ -187,14 +209,4 @@ char *muster_repeat_story(const struct muster_scenario *s, uint64_t seed, const 
     struct muster_trace *t = trace ? muster_trace_file_verified(trace, &ignored) : NULL;
     return draw_story(
         s, t ? t : temporary_trace(s, seed, MUSTER_NEVER, !muster_service_is_virtual(s)), look);
-}
-
-char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
-                        bool compact, const struct muster_story_look *look)
-{
-    const struct repetition x = {
-        .scenario = s, .trace = trace, .compact = compact, .until = MUSTER_NEVER};
-    if (trace && !write_trace(x, seed))
-        trace = NULL;
-    return look ? muster_repeat_story(s, seed, trace, look) : NULL;
 }

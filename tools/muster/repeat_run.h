@@ -6,13 +6,17 @@
 
 #include "reports/story/story_lines.h"
 
-/* trace: path for its trace, written as far as the run comes; null: none. compact: the form of that
- * trace. look: how to draw its story; null: not at all. Returns the story on the heap, or null if
- * there is none. */
-char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
-                        bool compact, const struct muster_story_look *look);
+enum muster_trace_saving {
+    MUSTER_TRACE_SAVED,     /* as far as the run has come */
+    MUSTER_TRACE_SHORTENED, /* to the size that a trace beside a finding may have */
+    MUSTER_TRACE_LOST,      /* it could not be written, and no part of it is left */
+};
+/* Write the trace of a run to a path. If that does not save all of it, stderr says why. */
+enum muster_trace_saving muster_repeat_save(const struct muster_scenario *s, uint64_t seed,
+                                            const char *trace, bool compact);
 
-/* The same for a run that has written its trace already. */
+/* Draw the story of a run. trace: the path of its whole trace; null: it has none yet. Returns the
+ * story on the heap, or null if there is none. */
 char *muster_repeat_story(const struct muster_scenario *s, uint64_t seed, const char *trace,
                           const struct muster_story_look *look);
 

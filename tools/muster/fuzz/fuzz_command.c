@@ -25,23 +25,18 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static void write_trace(const struct muster_finding_file *f)
-{
-    struct muster_scenario *s = muster_finding_load(f);
-    if (s)
-        free(muster_repeat_run(s, f->failure.seed, muster_finding_trace_path(f->path, f->memory),
-                               false, NULL));
-    muster_scenario_free(s);
-}
-
 static void examine(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
                     const struct muster_finding_file *file)
 {
     struct muster_diagnostics unheard = {0};
-    write_trace(file);
     const char *path = muster_finding_trace_path(file->path, file->memory);
-    struct muster_trace *t =
-        x->frames[f->frame].real_programs ? muster_trace_file_verified(path, &unheard) : NULL;
+    struct muster_scenario *s = muster_finding_load(file);
+    f->is_trace_lost =
+        s && muster_repeat_save(s, file->failure.seed, path, false) == MUSTER_TRACE_LOST;
+    muster_scenario_free(s);
+    struct muster_trace *t = x->frames[f->frame].real_programs && !f->is_trace_lost
+                                 ? muster_trace_file_verified(path, &unheard)
+                                 : NULL;
     muster_fuzz_find_debatable(x, f, file, t && muster_clues_blame_dependency(t));
     muster_trace_free(t);
 }
@@ -129,7 +124,8 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     muster_rate_describe(&f->rate, rate);
     print_indented(f->message);
     print_identity(x, f);
-    print_clues(f);
+    if (!f->is_trace_lost)
+        print_clues(f);
     muster_fuzz_print_faults(x, f);
     if (f->cause == MUSTER_CAUSE_SUPERVISOR)
         print_indented("muster could not complete this run; that does not show a bug in your code");

@@ -35,7 +35,7 @@ static struct muster_report_failure *failure_of(const struct muster_fuzz *x,
     muster_run_result_fail(&result, f->cause, f->property, f->message);
     memcpy(result.difference, f->difference, sizeof result.difference);
     struct muster_memory m = {0};
-    if (f->path[0])
+    if (f->path[0] && !f->is_trace_lost)
         snprintf(result.trace, sizeof result.trace, "%s", muster_finding_trace_path(f->path, &m));
     muster_memory_free(&m);
     if (access(result.trace, R_OK) != 0)

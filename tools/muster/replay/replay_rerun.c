@@ -53,7 +53,7 @@ static void add_changed_files(const struct muster_trace *t, const struct muster_
     if (!log)
         return;
     host->log_files(log);
-    free(muster_repeat_run(s, t->seed, scratch_trace, true, NULL));
+    (void)muster_repeat_save(s, t->seed, scratch_trace, true);
     host->log_files(NULL);
     FILE *out = open_memstream(differences, &size);
     if (!out)
@@ -77,9 +77,9 @@ static int rerun(const struct muster_trace *t, const struct muster_scenario *s,
         muster_options_say("cannot create a temporary file: %s", strerror(errno));
         return MUSTER_EXIT_IO;
     }
-    free(muster_repeat_run(s, t->seed, file.path, true, NULL));
-    struct muster_trace *again = muster_trace_file_verified(file.path, d);
-    const int code = again ? 0 : MUSTER_EXIT_INTERNAL;
+    const bool is_lost = muster_repeat_save(s, t->seed, file.path, true) == MUSTER_TRACE_LOST;
+    struct muster_trace *again = is_lost ? NULL : muster_trace_file_verified(file.path, d);
+    const int code = again ? 0 : is_lost ? MUSTER_EXIT_IO : MUSTER_EXIT_INTERNAL;
     if (again) {
         compare(t, again, divergence);
         *ret_differences = muster_replay_differences(t, again, divergence->found);

@@ -24,9 +24,10 @@ static int inspect_first_seed(const struct muster_inspect_options *o,
         return MUSTER_EXIT_IO;
     }
     muster_inert_printf(stderr, "running seed %" PRIu64 " of %s\n", s->seed_first, s->path);
-    free(muster_repeat_run(s, s->seed_first, file.path, true, NULL));
-    struct muster_trace *t = muster_trace_file_verified(file.path, d);
-    const int code = t ? muster_replay_inspect(o, t, s) : MUSTER_EXIT_INTERNAL;
+    const bool is_lost = muster_repeat_save(s, s->seed_first, file.path, true) == MUSTER_TRACE_LOST;
+    struct muster_trace *t = is_lost ? NULL : muster_trace_file_verified(file.path, d);
+    const int failure = is_lost ? MUSTER_EXIT_IO : MUSTER_EXIT_INTERNAL;
+    const int code = t ? muster_replay_inspect(o, t, s) : failure;
     muster_trace_free(t);
     muster_temporary_file_close(&file);
     return code;

@@ -217,6 +217,8 @@ static bool shrink(struct test_search *x, const struct test_case *c,
     muster_search_progress_clear();
     if (fails)
         stall_from_the_beginning(file);
+    else
+        muster_atomic_release(file->path);
     return fails;
 }
 
@@ -242,8 +244,8 @@ static void show(struct test_search *x, const struct test_case *c, struct muster
     if (x->request.shared.html && !muster_interrupted) {
         snprintf(c->failure->trace, sizeof c->failure->trace, "%s",
                  muster_finding_trace_path(f->path, f->memory));
-        muster_make_parents(f->path);
-        free(muster_repeat_run(s, f->failure.seed, c->failure->trace, false, NULL));
+        if (muster_repeat_save(s, f->failure.seed, c->failure->trace, false) == MUSTER_TRACE_LOST)
+            c->failure->trace[0] = 0;
     }
     f->variables = test_needed_variables(x, s, &f->failure);
     for (const struct muster_doc *name = f->variables->first; name; name = name->next)
