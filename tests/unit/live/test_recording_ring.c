@@ -245,6 +245,17 @@ TEST_IN(member, full_disk_stops_the_recording_and_not_the_member)
     assert_true(replay_all(&records) > 1);
 }
 
+TEST_IN(member, end_that_cannot_be_written_is_reported)
+{
+    open_recorder();
+    live(0, 0, f.run->count / 3);
+    faulty_io.write_error = ENOSPC;
+    muster_live_recorder_close(f.recorder);
+    faulty_io.write_error = 0;
+    assert_int_equal(f.said_count, 1);
+    assert_string_equal(f.said[0], "recording_failed No space left on device");
+}
+
 TEST_IN(member, slow_disk_never_holds_the_member_up)
 {
     size_t records;
