@@ -112,6 +112,9 @@ struct muster_host {
     /* After `close`: complete the verdict as far as the answers so far allow, and return the next
      * open question (sim/world/question.h). Null ends the run. This function is optional. */
     struct muster_question *(*conclude)(void *self);
+    /* A problem of this machine that may explain any failure of a run, as a static message; null
+     * if there is none. This function is optional. */
+    const char *(*machine_problem)(void);
 
     /* ---- Nodes outside the arena, in virtual time ---- */
 

@@ -21,10 +21,11 @@ def sandbox(tmp_path_factory):
     return program
 
 
-def forbid(project, sandbox, call, how='error', run=('sleep', 'infinity')):
+def forbid(project, sandbox, call, how='error', run=('sleep', 'infinity'), **more):
     project.write('s.yaml', {'version': 2, 'duration': '2s', 'seeds': 1, 'cluster': {
         'process': 'command',
-        'groups': {'app': {'nodes': 2, 'run': run, 'files': {'app.conf': {'text': 'x'}}}}}})
+        'groups': {'app': {'nodes': 2, 'run': run, 'files': {'app.conf': {'text': 'x'}}}}},
+        **more})
     words = shlex.join(map(str, [sandbox, SYS[call], how, project.program]))
     project.program = project.write('muster', f'#!/bin/sh\nexec {words} "$@"\n')
     project.program.chmod(0o755)
@@ -44,6 +45,17 @@ def test_every_command_names_the_call(project, sandbox, call, how):
 def test_a_program_that_needs_the_call_gets_no_verdict(project, sandbox):
     forbid(project, sandbox, 'bind', run=LISTENS)
     assert 'system call bind' in project.exits([70], 'run', 's.yaml')
+
+
+def test_a_failure_at_the_end_of_the_run_gets_no_verdict_either(project, sandbox):
+    usual = project.program
+    forbid(project, sandbox, 'bind', workload={
+        'write': "perl -MIO::Socket -e 'exit !IO::Socket::INET->new(Listen => 1, LocalPort => 80)'"
+                 ' && echo $ID >>items; true',
+        'read': 'cat items', 'clients': ['app1'], 'concurrency': 1})
+    assert 'system call bind' in project.exits([70], 'run', 's.yaml')
+    project.program = usual
+    project.passes('run', 's.yaml')
 
 
 def test_a_program_that_does_without_it_passes(project, sandbox):

@@ -44,14 +44,6 @@ static bool has_hit_memory_limit(const struct muster_world *w)
     return false;
 }
 
-void host_trouble_overrule(struct muster_world *w, enum muster_failure_cause cause,
-                           const char *property, const char *text)
-{
-    w->failed = false;
-    w->verdict.evidence = (struct muster_evidence){0};
-    world_fail(w, cause, property, text, (struct muster_mark){0});
-}
-
 void host_trouble_check(struct muster_world *w, const char *directory, const char *error)
 {
     if (!error && is_full(directory))
@@ -59,5 +51,5 @@ void host_trouble_check(struct muster_world *w, const char *directory, const cha
     if (!error && has_hit_memory_limit(w))
         error = "a program lacks memory under the host's limit; raise `ulimit -v` and `ulimit -d`";
     if (error)
-        host_trouble_overrule(w, MUSTER_CAUSE_MACHINE, "machine", error);
+        world_overrule(w, MUSTER_CAUSE_MACHINE, "machine", error);
 }

@@ -5,10 +5,6 @@
 
 #include "sim/world.h"
 
-/* Replace the verdict of a run, even a violation, by a failure that is not the program's. */
-void host_trouble_overrule(struct muster_world *w, enum muster_failure_cause cause,
-                           const char *property, const char *text);
-
 /* At the end of a run, replace its verdict by the internal failure `machine` if `error` is not null
  * or the disk of its temporary `directory` is full. That also explains what no system call reports,
  * such as SIGBUS in a mapped file. */

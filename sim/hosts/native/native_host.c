@@ -22,7 +22,6 @@
 #include "sim/supervisor/snapshot.h"
 #include "sim/supervisor/wait_counts.h"
 #include "sim/trace/trace.h"
-#include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -300,18 +299,8 @@ static void check_machine(const struct native_run *run)
 {
     struct muster_world *w = run->world;
     if (muster_supervisor_error())
-        host_trouble_overrule(w, MUSTER_CAUSE_SUPERVISOR, "supervisor", muster_supervisor_error());
+        world_overrule(w, MUSTER_CAUSE_SUPERVISOR, "supervisor", muster_supervisor_error());
     host_trouble_check(w, run->folder.path, muster_supervisor_host_error());
-}
-
-/* A program may do without a call that the host forbids, but it is not blamed if it fails. */
-static void check_forbidden_call(struct muster_world *w)
-{
-    const char *text = muster_supervisor_forbidden_call();
-    if (text && !w->failed)
-        muster_remark(w, false, "%s", text);
-    else if (text && w->verdict.cause != MUSTER_CAUSE_MACHINE)
-        host_trouble_overrule(w, MUSTER_CAUSE_MACHINE, "machine", text);
 }
 
 static void close_run(void *self)
@@ -348,7 +337,6 @@ static void close_run(void *self)
     (void)world_say(w, MUSTER_EVENT_NOTE + MUSTER_SERVICE_CALLS, 0, 0, 0, 0, 0, hash);
     if (x->trace)
         close_trace(x);
-    check_forbidden_call(w);
     native_redis_close(run);
     native_collect_save(run);
     if (!x->is_branch)
@@ -441,6 +429,7 @@ void muster_native_register(void)
     host.run = run_until;
     host.close = close_run;
     host.conclude = conclude_run;
+    host.machine_problem = muster_supervisor_forbidden_call;
     muster_supervisor_on_memory_short = muster_memory_short;
     (void)native_java_was_seen();
     muster_host_register(&host);
