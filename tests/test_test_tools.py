@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from build_directory import ROOT
-from selection import RANDOM_BUDGET_SECONDS, Case, random_sample, read_seconds
+from case_selection import RANDOM_BUDGET_SECONDS, Case, random_sample, read_seconds
 
 PASSES = 'def test_good(): pass\n'
 SKIPS = '''class Nothing(unittest.TestCase):
@@ -22,7 +22,7 @@ class Tree:
     def __init__(self, root):
         self.root = root
         for name in ('pytest.ini tests/conftest.py tests/lib/build_directory.py tests/run-suites '
-                     'tests/lib/user_project.py tests/lib/selection.py tests/lib/worker_pool.py '
+                     'tests/lib/user_project.py tests/lib/case_selection.py tests/lib/worker_pool.py '
                      'tests/meson_cases.py tests/released/releases.txt '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
                      'tests/lib/under_supervisor.py '

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from selection import REAL_TIME_WORKERS, Case, by_step
+from case_selection import REAL_TIME_WORKERS, Case, by_step
 
 PROCESSORS = (len(os.sched_getaffinity(0)) if hasattr(os, 'sched_getaffinity')
               else os.cpu_count() or 2)
