@@ -151,6 +151,10 @@ def shell(both='', write=''):
     return {'write': f'{both}{write}put $KEY $ID', 'read': f'{both}get $KEY'}
 
 
+def inner_shell(before):
+    return {key: f"{before}sh -c '{command}'" for key, command in shell().items()}
+
+
 @pytest.mark.parametrize('load, app, client, model, has_note', [
     (KEYS, {'run': ['env', 'SECRET_KEY=dev', 'true']}, {}, 'kv', False),
     (KEYS, {'run': ['true', '--KEY=x']}, {'env': {'API_KEY': 'x'}}, 'kv', False),
@@ -162,6 +166,20 @@ def shell(both='', write=''):
     (shell('KEY=ids; '), {}, {}, 'set', False),
     (shell('true&&export KEY=$${KEY:-ids}; '), {}, {}, 'set', False),
     (shell('for KEY in ids; do :; done; '), {}, {}, 'set', False),
+    (shell(': $${KEY:=ids}; '), {}, {}, 'set', True),
+    (shell(': $${KEY=ids}; '), {}, {}, 'set', True),
+    (shell(': $${KEY:-ids}; '), {}, {}, 'kv', True),
+    (shell('KEY=$(cat "a b") OTHER=x\n'), {}, {}, 'set', False),
+    (shell('export KEY=ids OTHER; '), {}, {}, 'set', False),
+    (shell('read -r first KEY </vars; '), {}, {}, 'set', False),
+    (shell('case x in x)KEY=ids;; esac; '), {}, {}, 'set', False),
+    (shell('printf "A=1\\nKEY=ids" >v; . ./v; '), {}, {}, 'set', True),
+    (inner_shell('env KEY=ids '), {}, {}, 'set', False),
+    (inner_shell('env $(cat /vars) '), {}, {'files': {'/vars': {'text': 'KEY=ids'}}}, 'set', True),
+    (shell('KEY=user:$KEY; '), {}, {}, 'kv', True),
+    (shell('env KEY=abc '), {}, {}, 'kv', True),
+    (shell('# KEY=foo, or . ./vars\n'), {}, {}, 'kv', False),
+    (shell('echo "a # b" $#; KEY=ids; '), {}, {}, 'set', False),
     (shell(write='KEY=ids; '), {}, {}, 'set', True),
     (shell('. /vars; '), {}, {'files': {'/vars': {'text': 'KEY=ids'}}}, 'set', True),
     (shell('. ./vars; '), {}, {}, 'kv', True),
