@@ -36,7 +36,7 @@ def check_rule(output, scenario, env):
     assert {name: env[name] for name in HARMLESS} == HARMLESS
     assert all('${' in env[name] for name in CREDENTIALS)
     assert all(f'{name} gets a placeholder' in output for name in scenario['env'])
-    assert 'include: scenario.yaml' in output and 'zq' not in output.lower()
+    assert 'include: scenario.yaml, trace_payloads: 0' in output and 'zq' not in output.lower()
 
 
 def new_daemon(project, monkeypatch, **keys):
@@ -57,8 +57,8 @@ class TestDaemon:
         scenario = load(project)
         check_rule(output, scenario, scenario['cluster']['groups']['daemon']['env'])
         assert set(scenario['env']) == set(CREDENTIALS) and 'warning' not in output
-        project.write('mine.yaml', '{include: scenario.yaml, env: {DB_PASS: real}}')
-        assert '<real>' in project.passes('logs', 'mine.yaml', '--until', '10s')
+        project.write('mine.yaml', '{include: scenario.yaml, env: {DB_PASS: re$al$$(HOME)}}')
+        assert '<re$al$(HOME)>' in project.passes('logs', 'mine.yaml', '--until', '10s')
 
     def test_members_and_settings_from_the_shell_still_work(self, project, monkeypatch):
         export(monkeypatch, {'FIRST': 'north', 'SECOND': 'south', 'LEASE': '3s',
@@ -69,6 +69,16 @@ class TestDaemon:
         scenario = load(project)
         assert scenario['cluster']['groups']['daemon']['nodes'] == ['north', 'south']
         assert list(scenario['env']) == ['TOKEN'] and 'warning' not in output
+
+    def test_a_word_or_number_that_its_key_demands_is_copied(self, project, monkeypatch):
+        settings = {'AUTH': 'voters', 'EXIT': 'restart', 'PPM': '500', 'TRIES': '100'}
+        export(monkeypatch, settings | {'PIN': '4821'})
+        output = new_daemon(project, monkeypatch, authority='${AUTH}', on_exit='${EXIT}',
+                            max_clock_drift_ppm='${PPM}',
+                            health={'command': ['true'], 'failure_threshold': '${TRIES}'},
+                            while_leading=['sh', '-c', 'exec sleep 999', '${PIN}'])
+        env = load(project)['cluster']['groups']['daemon']['env']
+        assert env == settings | {'PIN': '${PIN}'} and 'warning' not in output
 
 
 def new_compose(project, monkeypatch, written, normalized):
@@ -121,7 +131,7 @@ def test_a_path_stays_within_its_volume(project, monkeypatch):
     volumes = {'volumes': [{'type': 'volume', 'source': 'v', 'target': '/srv/data'}]}
     app = new_compose(project, monkeypatch, volumes | {'env_file': 'app.env'},
                       volumes | {'environment': {'PGDATA': '/srv/data/Zq81'}})[2]
-    assert app['env'] == {'PGDATA': '/srv/data/${PGDATA}'}
+    assert app['env'] == {'PGDATA': '/srv/data/${PGDATA_SUBPATH}'}
 
 
 def test_a_value_that_a_name_needs_is_copied_and_named(project, monkeypatch):
@@ -147,3 +157,64 @@ def test_json_alone_keeps_settings_and_says_what_it_cannot_know(project, monkeyp
     output, _, app = new_compose(project, monkeypatch, None,
                                  {'environment': env, 'command': ['-a4821', 'Zq81x']})
     assert app['env']['QUEUE'] == 'orders' and 'pass the Compose file' in output
+
+
+@pytest.mark.parametrize('has_file', [True, False])
+def test_a_password_that_an_image_also_has_is_replaced(project, monkeypatch, has_file):
+    export(monkeypatch, {'DB_PASSWORD': 'shop2024'})
+    image = {'image': 'acme/shop2024-api'}
+    output, _, app = new_compose(
+        project, monkeypatch, has_file and image | {'environment': {'P': '${DB_PASSWORD}'}},
+        image | {'environment': {'P': 'shop2024'}})
+    assert app['env'] == {'P': '${DB_PASSWORD}'} and app['image'] == image['image']
+    assert ('The value of DB_PASSWORD is copied' in output) != has_file
+
+
+def test_an_ordinary_word_of_the_compose_file_is_copied_and_named(project, monkeypatch):
+    export(monkeypatch, {'PW': 'postgres'})
+    output, _, app = new_compose(project, monkeypatch, {'command': 'postgres ${PW}'},
+                                 {'command': ['postgres', 'postgres']})
+    assert app['args'] == ['postgres', 'postgres'] and 'The value of PW is copied' in output
+
+
+@pytest.mark.parametrize('has_file', [True, False])
+def test_a_variable_with_a_secret_in_its_name_is_dropped(project, monkeypatch, has_file):
+    export(monkeypatch, {'TOKEN': 'Zq81a', 'BARE': 'Zq81b', 'LEFT': 'Zq81c', 'PADDED': 'Zq81d=='})
+    written = ['TOKEN:${TOKEN}', '${BARE}', '${LEFT}=1', 'K:${PADDED}', 'KEPT=1']
+    env = {'TOKEN:Zq81a': None, 'Zq81b': None, 'Zq81c': '1', 'K:Zq81d': '=', 'KEPT': '1'}
+    output, _, app = new_compose(project, monkeypatch, has_file and {'environment': written},
+                                 {'environment': env})
+    assert app['env'] == {'KEPT': '1'} and 'zq' not in output.lower()
+    assert all(f'has the value of {name};' in output for name in ('TOKEN', 'BARE', 'PADDED'))
+
+
+@pytest.mark.parametrize('has_file', [True, False])
+@pytest.mark.parametrize('value, words, expected', [
+    ('Zq4"x"yzw', ['Zq4xyzw'], ['${V}']), ('Zq5\\yzw', ['Zq5yzw'], ['${V}']),
+    ('Zq6', ['Zq6'], ['${V}']), ('Zq7;rest', ['Zq7'], ['${V}']),
+    ('Zq2 a b', ['Zq2', 'a', 'b'], ['${V_WORD_1}', '${V_WORD_2}', '${V_WORD_3}']),
+    ('--pass Zq81 -m 1gb', ['--pass', 'Zq81', '-m', '1gb'],
+     ['--pass', '${V_WORD_2}', '-m', '1gb'])])
+def test_a_value_is_found_after_compose_has_split_it(project, monkeypatch, has_file, value, words,
+                                                     expected):
+    export(monkeypatch, {'V': value})
+    app = new_compose(project, monkeypatch, has_file and {'command': 'a --f=${V}'},
+                      {'command': ['a', f'--f={words[0]}', *words[1:]]})[2]
+    assert app['args'] == ['a', f'--f={expected[0]}', *expected[1:]]
+
+
+def test_a_dollar_sign_does_not_escape_a_placeholder(project, monkeypatch):
+    export(monkeypatch, {'V': 'Zq81'})
+    app = new_compose(project, monkeypatch, {'command': ['$$$$${V}']},
+                      {'command': ['$$$$Zq81']})[2]
+    assert app['args'] == ['${DOLLAR:$}${DOLLAR:$}${V}']
+
+
+def test_a_placeholder_has_the_name_of_the_users_variable(project, monkeypatch):
+    url = 'pg://Zq81u:Zq81aaaa@db/x'
+    export(monkeypatch, {'URL': url, 'DB_PASSWORD': 'Zq81aaaa'})
+    output, _, app = new_compose(
+        project, monkeypatch, {'environment': ['URL', 'P=${DB_PASSWORD}']},
+        {'environment': {'URL': url, 'P': 'Zq81aaaa'}})
+    assert app['env'] == {'URL': 'pg://${URL_USER}:${DB_PASSWORD}@db/x', 'P': '${DB_PASSWORD}'}
+    assert 'URL_USER gets a placeholder under `env`; it is a part of URL.' in output

@@ -26,6 +26,8 @@ struct compose {
     struct compose_secret {
         struct compose_secret *next;
         const char *name, *value;
+        const char *whole; /* the variable of whose value this is only a part; may be null */
+        int rank;          /* of its name, if several variables have this value */
         const char *file; /* a mounted one that has the value, too; may be null */
         bool is_used;
         bool is_distinctive; /* it counts even within a word */
@@ -34,7 +36,7 @@ struct compose {
         const struct compose_text_list *next;
         const char *text;
     } const *substituted, /* values that Compose may have put into its strings */
-        *in_names;        /* variables whose values stay, because a name or path has them */
+        *copied;          /* notes on variables whose values stay */
     struct muster_doc *targets; /* the nodes that faults may hit */
     bool has_one_shots;
     struct muster_doc *loads, *checks; /* the items of `workload.commands` and `finally` */
@@ -119,10 +121,17 @@ void compose_search_secrets(struct compose *c, const char *real);
 /* Remember as a secret what is not harmless in a variable of the shell or of .env, which the
  * project may not use at all. */
 void compose_consider_outside(struct compose *c, const char *name, const char *value);
-void compose_consider_env_file(struct compose *c, const char *text);
 /* The same for an item of a service's `environment`, unless the Compose file accounts for it. If
- * only the JSON is known, for what looks like a secret. Call it after the two above. */
+ * only the JSON is known, for what looks like a secret. Call it after all of those. */
 void compose_consider(struct compose *c, const char *name, const char *value);
+/* Null if `name`, of an item of `environment`, may be written. Otherwise the variable whose secret
+ * value went into it. value: of the item; null if it has none. */
+const char *compose_secret_in_name(struct compose *c, const char *name, const char *value);
+/* Add to c->copied the secrets that are in the scenario's text after all, as in an image's name. */
+void compose_check_written(struct compose *c, const char *text);
+/* Remember a part of the value of the variable `whole` as a secret. Returns its reference. */
+const char *compose_part_reference(struct compose *c, const char *whole, const char *suffix,
+                                   const char *value);
 /* Whether a secret value is in a string. A short one counts only as a whole word. */
 bool compose_occurs(const char *text, const char *value);
 /* A reference to the secret variable `name`. */
@@ -131,5 +140,20 @@ const char *compose_reference(struct compose *c, const char *name);
 const char *compose_unescape(struct compose *c, const char *text);
 /* A string of the JSON as a scenario must spell it, with references in place of secrets. */
 const char *compose_text(struct compose *c, const char *text);
+/* The same of a string that is already unescaped. */
+const char *compose_plain_text(struct compose *c, const char *text);
+/* Join a scenario's text with what follows it, so that a final "$" escapes no reference. */
+const char *compose_join(struct compose *c, const char *text, const char *next);
+
+/* ---- compose_env_file.c ---- */
+
+/* Call compose_consider_outside() for each variable in the text of a .env file. */
+void compose_consider_env_file(struct compose *c, const char *text);
+
+/* ---- compose_words.c ---- */
+
+/* As compose_text(), for an item of a command, in which Compose may have unquoted or split a
+ * secret. */
+const char *compose_word(struct compose *c, const json_t *words, size_t index);
 
 #endif

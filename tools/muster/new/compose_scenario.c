@@ -122,17 +122,17 @@ static void write_secrets(struct compose *c)
                            "must agree, set it under `env`",
                         s->name, muster_path_from(c->path, s->file, &c->memory)));
         else
-            muster_inert_printf(c->warnings, "%s: note: %s gets a placeholder under `env`.\n",
-                                c->file, s->name);
+            muster_inert_printf(c->warnings, "%s: note: %s gets a placeholder under `env`%s.\n",
+                                c->file, s->name,
+                                s->whole ? TEXT(c, "; it is a part of %s", s->whole) : "");
         const char *word = TEXT(c, "PlaceholderForTheSecretNumber%03d", count);
         fprintf(c->out, "  %s: %s\n", s->name, muster_new_placeholder(s->value, word, &c->memory));
     }
     if (count > 0)
         muster_inert_printf(c->warnings, "%s: note: %s\n", c->file,
                             muster_new_placeholder_advice(c->path, &c->memory));
-    for (const struct compose_text_list *name = c->in_names; name; name = name->next)
-        report(c, "note",
-               TEXT(c, "The value of %s is copied, because a name or path needs it.", name->text));
+    for (const struct compose_text_list *note = c->copied; note; note = note->next)
+        report(c, "note", note->text);
     if (!c->source[0])
         report(c, "note", "The JSON does not show which values came from an env_file or another "
                           "shell. Check the scenario for credentials, or pass the Compose file.");
@@ -243,6 +243,9 @@ char *compose_convert(struct compose *c)
         muster_new_durability_sections(c->out, c->client, client, pace, c->loads, c->checks);
     else
         muster_new_test_sections(c->out, c->loads, c->checks, host ? host->text : "NODE");
+    if (fflush(c->out) != 0)
+        muster_memory_short();
+    compose_check_written(c, text);
     write_secrets(c);
     write_dropped(c);
     write_differences(c);

@@ -12,6 +12,23 @@
 #define UNRELATED_MIN 6  /* a shorter value of an unrelated variable would match by accident */
 #define PIN_MIN       4  /* … unless it has this length, and a digit */
 #define WORD_MIN      3  /* a shorter word is in any file */
+#define LOWER_CASE    "abcdefghijklmnopqrstuvwxyz"
+
+/* Of several variables with one value, the highest names the placeholder. */
+enum rank { PART, VARIABLE, USED_VARIABLE };
+
+struct origin {
+    const char *variable;
+    const char *suffix; /* names a part of its value; null for all of it */
+    enum rank rank;
+};
+
+static bool is_secret_name(struct compose *c, const char *name);
+
+static struct origin part_of(const char *variable, const char *suffix)
+{
+    return (struct origin){variable, suffix, PART};
+}
 
 static const char *identifier(struct compose *c, const char *name)
 {
@@ -78,18 +95,52 @@ static bool is_distinctive(const struct compose *c, const char *value)
            !strstr(c->source, value);
 }
 
+static const char *unique_name(struct compose *c, const char *name)
+{
+    const char *unique = name;
+    for (int count = 2; find_secret(c, unique); count++)
+        unique = TEXT(c, "%s_%d", name, count);
+    return unique;
+}
+
+/* An invented name yields to that of a variable, unless it has been written. */
+static void name_secret(struct compose *c, struct compose_secret *s, struct origin from)
+{
+    const char *name = identifier(c, from.suffix ? TEXT(c, "%.36s_%s", from.variable, from.suffix)
+                                                 : from.variable);
+    s->name = "";
+    struct compose_secret *other = find_secret(c, name);
+    if (other && !other->is_used && other->rank < (int)from.rank)
+        other->name = unique_name(c, name);
+    s->name = unique_name(c, name);
+    s->whole = from.suffix ? from.variable : NULL;
+    s->rank = (int)from.rank;
+}
+
 /* The list has the longest value first, because one may contain another. */
-static struct compose_secret *add_secret(struct compose *c, const char *name, const char *value)
+static struct compose_secret *add_secret(struct compose *c, struct origin from, const char *value)
 {
     struct compose_secret **at = &c->secrets, *s = muster_memory_take(&c->memory, sizeof *s);
-    for (; *at && strlen((*at)->value) >= strlen(value); at = &(*at)->next)
-        if (value[0] && strcmp((*at)->value, value) == 0)
-            return *at;
-    *s = (struct compose_secret){.next = *at, .name = name, .value = value};
+    for (; *at && strlen((*at)->value) >= strlen(value); at = &(*at)->next) {
+        if (!value[0] || strcmp((*at)->value, value) != 0)
+            continue;
+        if (!(*at)->is_used && (*at)->rank < (int)from.rank)
+            name_secret(c, *at, from);
+        return *at;
+    }
+    *s = (struct compose_secret){.next = *at, .value = value};
     s->is_distinctive = is_distinctive(c, value);
-    for (int count = 2; find_secret(c, s->name); count++)
-        s->name = TEXT(c, "%s_%d", name, count);
+    name_secret(c, s, from);
     return *at = s;
+}
+
+static void note_copy(struct compose *c, const char *variable, const char *reason)
+{
+    const char *note = TEXT(c, "The value of %s is copied, because %s.", variable, reason);
+    for (const struct compose_text_list *seen = c->copied; seen; seen = seen->next)
+        if (strcmp(seen->text, note) == 0)
+            return;
+    c->copied = prepend(c, note, c->copied);
 }
 
 /* ---- values from outside the Compose file ---- */
@@ -128,28 +179,57 @@ static bool is_in_name(struct compose *c, const char *value)
     return false;
 }
 
-static bool is_harmless(struct compose *c, const char *name, const char *value)
+/* As " a b ". */
+static const char *host_names(struct compose *c)
 {
     const char *hosts = " ", *key;
     json_t *service;
     json_object_foreach (json_object_get(c->project, "services"), key, service)
         hosts = TEXT(c, "%s%s %s %s ", hosts, key, compose_string(service, "hostname"),
                      compose_string(service, "container_name"));
-    return muster_new_is_harmless(name, value, hosts) || compose_occurs(c->source, value);
+    return hosts;
 }
 
-static void withhold(struct compose *c, const char *name, const char *value)
+/* A default, as in ${NAME:-value}, is no secret. */
+static bool is_harmless(struct compose *c, const char *name, const char *value)
 {
+    return muster_new_is_harmless(name, value, host_names(c)) ||
+           strstr(c->source, TEXT(c, "${%s:-%s}", name, value)) ||
+           strstr(c->source, TEXT(c, "${%s-%s}", name, value));
+}
+
+static bool is_known_address(struct compose *c, const char *address)
+{
+    return is_harmless(c, "", address) || compose_occurs(c->source, address);
+}
+
+/* Such as "postgres", which may also be a program or a scheme. */
+static bool is_ordinary_word(const char *value)
+{
+    return !value[strspn(value, LOWER_CASE)];
+}
+
+/* If a name has such a value, the name stays, and other occurrences are still replaced. */
+static bool is_credential(struct compose *c, const char *name, const char *value)
+{
+    const bool has_sign = is_secret_name(c, name) || (compose_occurs(c->source, value) &&
+                                                      may_be_pin(value));
+    return has_sign && !is_ordinary_word(value) && !strchr(value, '/') &&
+           !compose_occurs(host_names(c), value);
+}
+
+static void withhold(struct compose *c, struct origin from, const char *value)
+{
+    const char *name = from.suffix ? TEXT(c, "%s_%s", from.variable, from.suffix) : from.variable;
     if (is_harmless(c, name, value))
         return;
-    if (!is_in_name(c, value)) {
-        add_secret(c, identifier(c, name), value);
-        return;
-    }
-    for (const struct compose_text_list *seen = c->in_names; seen; seen = seen->next)
-        if (strcmp(seen->text, name) == 0)
-            return;
-    c->in_names = prepend(c, TEXT(c, "%s", name), c->in_names);
+    const bool is_written = compose_occurs(c->source, value);
+    if (is_credential(c, name, value) || !(is_written || is_in_name(c, value)))
+        add_secret(c, from, value);
+    else if (!is_written)
+        note_copy(c, from.variable, "a name or path needs it");
+    else if (!from.suffix || is_secret_name(c, name))
+        note_copy(c, name, "the Compose file has it, too");
 }
 
 /* A URL of one of the services must still lead there, so each of its parts is judged alone.
@@ -160,18 +240,19 @@ static bool withhold_parts(struct compose *c, const char *name, const char *valu
     char *query = TEXT(c, "%s", value + scheme), *path = strsep(&query, "?");
     char *login = strsep(&path, "/"), *host = strrchr(login, '@');
     const char *address = host ? host + 1 : login;
-    if (scheme == 0 || !address[0] || !is_harmless(c, "", address) || (path && strchr(path, '@')))
+    if (scheme == 0 || !address[0] || !is_known_address(c, address) ||
+        (path && strchr(path, '@')))
         return false;
     if (host) {
         *host = 0;
-        withhold(c, TEXT(c, "%s_USER", name), strsep(&login, ":"));
-        withhold(c, TEXT(c, "%s_PASSWORD", name), login ? login : "");
+        withhold(c, part_of(name, "USER"), strsep(&login, ":"));
+        withhold(c, part_of(name, "PASSWORD"), login ? login : "");
     }
-    withhold(c, TEXT(c, "%s_PATH", name), path ? path : "");
+    withhold(c, part_of(name, "PATH"), path ? path : "");
     for (const char *item; (item = strsep(&query, "&"));) {
         const size_t key = strspn(item, "abcdefghijklmnopqrstuvwxyz_");
         const bool has_key = item[key] == '=' && !strchr("=", item[key + 1]);
-        withhold(c, has_key ? TEXT(c, "%s_%.*s", name, (int)key, item) : name,
+        withhold(c, part_of(name, has_key ? TEXT(c, "%.*s", (int)key, item) : "QUERY"),
                  has_key ? item + key + 1 : item);
     }
     return true;
@@ -195,10 +276,13 @@ static const char *below_mount(const struct compose *c, const char *value)
     return rest;
 }
 
-static void consider_value(struct compose *c, const char *name, const char *value)
+static void consider_value(struct compose *c, struct origin from, const char *value)
 {
-    if (!is_harmless(c, name, value) && !withhold_parts(c, name, value))
-        withhold(c, name, below_mount(c, value));
+    if (is_harmless(c, from.variable, value) ||
+        (!compose_occurs(c->source, value) && withhold_parts(c, from.variable, value)))
+        return;
+    const char *rest = compose_occurs(c->source, value) ? value : below_mount(c, value);
+    withhold(c, rest == value ? from : part_of(from.variable, "SUBPATH"), rest);
 }
 
 static bool is_used(struct compose *c, const char *name)
@@ -211,13 +295,24 @@ static bool is_used(struct compose *c, const char *name)
     return compose_occurs(c->source, name);
 }
 
+/* Whether a match with a variable that the project does not seem to use is unlikely to be an
+ * accident. The JSON does not show which variables a command uses. */
+static bool is_telling(struct compose *c, const char *name, const char *value)
+{
+    if (compose_occurs(c->source, value) ||
+        (is_in_name(c, value) && !is_credential(c, name, value)))
+        return false;
+    return strlen(value) >= UNRELATED_MIN || may_be_pin(value) ||
+           (!c->source[0] && (!is_ordinary_word(value) || is_secret_name(c, name)));
+}
+
 void compose_consider_outside(struct compose *c, const char *name, const char *value)
 {
     if (is_used(c, name)) {
         c->substituted = prepend(c, value, c->substituted);
-        consider_value(c, name, value);
-    } else if ((strlen(value) >= UNRELATED_MIN || may_be_pin(value)) && !is_in_name(c, value)) {
-        consider_value(c, name, value);
+        consider_value(c, (struct origin){name, .rank = USED_VARIABLE}, value);
+    } else if (value[0] && is_telling(c, name, value)) {
+        consider_value(c, (struct origin){name, .rank = VARIABLE}, value);
     }
 }
 
@@ -288,7 +383,8 @@ static bool is_public(struct compose *c, const char *value)
     if (compose_is_one_of(c, value, " root admin user "))
         return true;
     json_object_foreach (json_object_get(c->project, "services"), name, service) {
-        if (compose_occurs(name, value) || compose_occurs(compose_string(service, "image"), value))
+        if (compose_occurs(name, value) ||
+            (is_ordinary_word(value) && compose_occurs(compose_string(service, "image"), value)))
             return true;
         json_object_foreach (json_object_get(service, "environment"), key, other)
             if (strcmp(compose_unescape(c, json_string_value(other)), value) == 0 &&
@@ -304,14 +400,14 @@ static bool is_foreign_url(struct compose *c, const char *value)
     const char *host = value + muster_new_scheme_size(value), *path = host + strcspn(host, "/?");
     return host > value && path[0] && path[1] && memchr(host, '.', (size_t)(path - host)) &&
            !memchr(host, '@', (size_t)(path - host)) &&
-           !is_harmless(c, "", TEXT(c, "%.*s", (int)(path - host), host));
+           !is_known_address(c, TEXT(c, "%.*s", (int)(path - host), host));
 }
 
 static void add_password(struct compose *c, const char *name, const char *start, size_t size)
 {
     const char *value = TEXT(c, "%.*s", (int)size, start);
     if (!is_public(c, value))
-        withhold(c, TEXT(c, "%s_PASSWORD", name), value);
+        withhold(c, part_of(name, "PASSWORD"), value);
 }
 
 /* "USER:PASSWORD", up to `end`, which may be null. */
@@ -344,7 +440,7 @@ static void guess_secrets(struct compose *c, const char *name, const char *value
 {
     const bool is_file = value[0] == '/' && strchr(value, '.'); /* such as TLS_KEY */
     if ((is_secret_name(c, name) && !is_file && !is_public(c, value)) || is_foreign_url(c, value))
-        withhold(c, name, value);
+        withhold(c, (struct origin){name, .rank = VARIABLE}, value);
     else
         find_passwords(c, name, value);
 }
@@ -353,65 +449,66 @@ static void guess_secrets(struct compose *c, const char *name, const char *value
 
 void compose_consider(struct compose *c, const char *name, const char *value)
 {
+    if (compose_secret_in_name(c, name, value))
+        return;
     if (!c->source[0])
         guess_secrets(c, name, value);
     else if (!compose_occurs(c->source, name) || !is_accounted_for(c, value))
-        consider_value(c, name, value);
+        consider_value(c, (struct origin){name, .rank = VARIABLE}, value);
     else
         return;
     c->substituted = prepend(c, value, c->substituted);
 }
 
-/* Decode a quoted value in place; it may span lines. Returns what follows it. */
-static char *unquote(char *value)
-{
-    static const char escapes[] = "nrt\\$", meanings[] = "\n\r\t\\$";
-    const char quote = *value;
-    char *at = value + 1;
-    for (; *at && *at != quote; at++) {
-        const char *escape = quote == '"' && *at == '\\' && at[1] ? strchr(escapes, at[1]) : NULL;
-        at += escape || (*at == '\\' && at[1] == quote) ||
-              (quote == '"' && *at == '$' && at[1] == '$');
-        *value++ = *(escape ? meanings + (escape - escapes) : at);
-    }
-    *value = 0;
-    return at + (*at != 0);
-}
-
-void compose_consider_env_file(struct compose *c, const char *text)
-{
-    for (char *at = TEXT(c, "%s", text); at;) {
-        at += strspn(at, " \t");
-        at += strncmp(at, "export ", strlen("export ")) == 0 ? strlen("export ") : 0;
-        at += strspn(at, " \t");
-        const char *name = TEXT(c, "%.*s", (int)strcspn(at, "=:# \t\r\n"), at);
-        at += strlen(name);
-        at += strspn(at, " \t");
-        if (*at != '=' && *at != ':') {
-            strsep(&at, "\r\n");
-            continue;
-        }
-        char *value = at += 1 + strspn(at + 1, " \t");
-        if (*value == '"' || *value == '\'') {
-            at = unquote(value);
-            compose_consider_outside(c, name, value);
-            continue;
-        }
-        char *end = strstr(strsep(&at, "\r\n"), " #");
-        end = end ? end : strchr(value, 0);
-        while (end > value && isblank((unsigned char)end[-1]))
-            end--;
-        *end = 0;
-        compose_consider_outside(c, name, compose_unescape(c, value));
-    }
-}
-
 const char *compose_reference(struct compose *c, const char *name)
 {
     struct compose_secret *s = find_secret(c, identifier(c, name));
-    s = s ? s : add_secret(c, identifier(c, name), "");
+    s = s ? s : add_secret(c, (struct origin){name, .rank = VARIABLE}, "");
     s->is_used = true;
     return TEXT(c, "${%s}", s->name);
+}
+
+const char *compose_part_reference(struct compose *c, const char *whole, const char *suffix,
+                                   const char *value)
+{
+    /* An ordinary or short word is secret only in this place. */
+    const bool is_local = !may_be_pin(value) && strlen(value) < DISTINCTIVE;
+    struct compose_secret *s = c->secrets;
+    while (s && strcmp(s->value, value) != 0)
+        s = s->next;
+    s = s ? s : find_secret(c, identifier(c, TEXT(c, "%.36s_%s", whole, suffix)));
+    s = s ? s : add_secret(c, part_of(whole, suffix), is_local ? "" : value);
+    return compose_reference(c, s->name);
+}
+
+const char *compose_secret_in_name(struct compose *c, const char *name, const char *value)
+{
+    /* Compose ends the name at the first "=", even if that belongs to a secret. */
+    const char *item = TEXT(c, "%s=%s", name, compose_unescape(c, value));
+    const bool is_usual = !name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_")] && value &&
+                          value[0] && value[0] != '=';
+    if (compose_occurs(c->source, name))
+        return NULL;
+    for (const char *at = item; at < item + strlen(name); at++) {
+        for (const struct compose_secret *s = c->secrets; s; s = s->next) {
+            if (!secret_is_at(s, item, at) || compose_occurs(c->source, s->value) ||
+                (c->source[0] && s->rank != USED_VARIABLE && !may_be_pin(s->value)))
+                continue;
+            if (!is_usual)
+                return s->whole ? s->whole : s->name;
+            if (s->rank == USED_VARIABLE && strstr(name, s->value))
+                note_copy(c, s->name, "a name or path needs it");
+        }
+    }
+    return NULL;
+}
+
+void compose_check_written(struct compose *c, const char *text)
+{
+    for (const struct compose_secret *s = c->secrets; s; s = s->next)
+        if (s->value[0] && (may_be_pin(s->value) || is_credential(c, s->name, s->value)) &&
+            compose_occurs(text, s->value) && !compose_occurs(c->source, s->value))
+            note_copy(c, s->whole ? s->whole : s->name, "a name or path needs it");
 }
 
 const char *compose_unescape(struct compose *c, const char *text)
@@ -425,11 +522,33 @@ const char *compose_unescape(struct compose *c, const char *text)
     return plain;
 }
 
+const char *compose_join(struct compose *c, const char *text, const char *next)
+{
+    size_t size = strlen(text);
+    for (; size > 0 && text[size - 1] == '$' && strncmp(next, "${", 2) == 0; size--)
+        next = TEXT(c, "${DOLLAR:$}%s", next);
+    return TEXT(c, "%.*s%s", (int)size, text, next);
+}
+
 const char *compose_text(struct compose *c, const char *text)
 {
-    const char *done = "", *rest = text = compose_unescape(c, text);
+    return compose_plain_text(c, compose_unescape(c, text));
+}
+
+/* For a text that no variable explains, such as what is left of a value that Compose has cut. */
+static struct origin guess_origin(const struct compose *c, const char *text)
+{
+    for (const struct compose_secret *s = c->secrets; s; s = s->next)
+        if (s->rank == USED_VARIABLE && strstr(s->value, text))
+            return part_of(s->name, "PART");
+    return (struct origin){"VALUE", .rank = PART};
+}
+
+const char *compose_plain_text(struct compose *c, const char *text)
+{
+    const char *done = "", *rest = text;
     if (c->source[0] && !is_accounted_for(c, text))
-        consider_value(c, "VALUE", text);
+        consider_value(c, guess_origin(c, text), text);
     for (const char *at = text; *at;) {
         struct compose_secret *s = c->secrets;
         while (s && !secret_is_at(s, text, at))
@@ -438,8 +557,8 @@ const char *compose_text(struct compose *c, const char *text)
             at++;
             continue;
         }
-        done = TEXT(c, "%s%.*s%s", done, (int)(at - rest), rest,
-                    s ? TEXT(c, "${%s}", s->name) : "$${");
+        done = compose_join(c, TEXT(c, "%s%.*s", done, (int)(at - rest), rest),
+                            s ? TEXT(c, "${%s}", s->name) : "$${");
         rest = at += strlen(s ? s->value : "${");
         if (s)
             s->is_used = true;

@@ -41,7 +41,7 @@ static struct muster_doc *add_words(struct compose *c, struct muster_doc *list, 
                                     size_t from)
 {
     for (size_t i = from; i < json_array_size(words); i++) {
-        const char *word = compose_text(c, json_string_value(json_array_get(words, i)));
+        const char *word = compose_word(c, words, i);
         muster_doc_append(list, NULL, compose_scalar(c, word), &c->memory);
     }
     return list;
@@ -81,6 +81,12 @@ static void convert_environment(struct compose_service *s, struct muster_doc *to
     const char *name;
     json_t *value;
     json_object_foreach (variables, name, value) {
+        const char *secret = compose_secret_in_name(c, name, json_string_value(value));
+        if (secret) {
+            compose_warn(s, TEXT(c, "'environment': dropped a variable whose name has the value of "
+                                    "%s; did you mean NAME=${%s}?", secret, secret));
+            continue;
+        }
         if (json_is_string(value))
             muster_doc_append(env, name,
                               compose_scalar(c, compose_text(c, json_string_value(value))),

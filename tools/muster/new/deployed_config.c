@@ -3,10 +3,13 @@
 #include "tools/muster/new/deployed_config.h"
 
 #include "config/daemon/admin_config.h"
+#include "config/node/daemon_fields.h"
+#include "config/node/enhanced_fields.h"
 #include "config/node/include.h"
 #include "config/node/member_names.h"
 #include "config/yaml/fields.h"
 #include "config/yaml/secrets.h"
+#include "core/base/config_fields.h"
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
 #include "tools/muster/new/outside_values.h"
@@ -22,6 +25,7 @@ struct variables {
     struct muster_doc *values; /* with which the config is read */
     struct muster_doc *env, *placeholders; /* see struct deployed_config */
     const char *members;                   /* as " a b " */
+    const char *settings;                  /* references that find_settings() has found */
     struct muster_memory *m;
 };
 
@@ -31,10 +35,44 @@ static bool is_named_like_secret(const char *name, struct muster_memory *m)
     return muster_secret_find(line, line + strlen(line)).begin;
 }
 
+/* Whether a key takes only certain words, a number or a duration, and the value is of that kind.
+ * No such key has a credential. */
+static bool is_setting(const struct muster_field *f, const char *value)
+{
+    for (const char *const *word = f->words; word && *word; word++)
+        if (strcmp(*word, value) == 0)
+            return true;
+    if (f->type == MUSTER_FIELD_BOOLEAN)
+        return muster_new_is_harmless("", value, "");
+    const char *unit = value + strspn(value, "+-.0123456789");
+    return f->type < MUSTER_FIELD_WORD && unit > value && !unit[strspn(unit, "numshdp%")];
+}
+
+/* Remember the variables that are the whole value of such a key. `node` is a value of `f`. */
+static void find_settings(struct variables *v, const struct muster_doc *node,
+                          const struct muster_field *f)
+{
+    const char *text = node->text ? node->text : "";
+    if (strncmp(text, "${", 2) == 0 && strcmp(text + strcspn(text, "}"), "}") == 0) {
+        const char *value = getenv(muster_memory_copy(v->m, text + 2, strlen(text) - 3));
+        if (value && is_setting(f, value))
+            v->settings = muster_tool_format(v->m, "%s%s", v->settings, text);
+    }
+    for (const struct muster_doc *child = node->first; child; child = child->next) {
+        if (f->form != MUSTER_FIELD_ONE)
+            find_settings(v, child, f);
+        for (const struct muster_field *row = f->fields; child->key && row && row->key; row++)
+            if (strcmp(row->key, child->key) == 0)
+                find_settings(v, child, row);
+    }
+}
+
 /* section: the top-level key under which the variable stands; key: that of its scalar, or null. */
 static bool needs_placeholder(const struct variables *v, const char *name, const char *value,
                               const char *section, const char *key)
 {
+    if (strstr(v->settings, muster_tool_format(v->m, "${%s}", name)))
+        return false;
     if (strcmp(section, "store") == 0 || strcmp(section, "redis") == 0)
         return true; /* the simulated Redis takes its place */
     if (!value[0])   /* any password will do, but an empty one may be refused */
@@ -87,11 +125,18 @@ static void add_variables(struct variables *v, const struct muster_doc *node, co
 static struct variables find_variables(const struct muster_doc *raw, struct muster_memory *m)
 {
     static const char *const first[] = {"node", "members", "store", "redis", NULL};
+    static const struct muster_field *const tables[] = {
+        muster_config_fields,  muster_duty_fields,   muster_enhanced_fields,
+        muster_attempt_fields, muster_daemon_fields, NULL};
     struct variables v = {.values = muster_doc_collection(MUSTER_NODE_MAPPING, m),
                           .env = muster_doc_collection(MUSTER_NODE_MAPPING, m),
                           .placeholders = muster_doc_collection(MUSTER_NODE_MAPPING, m),
                           .members = " ",
+                          .settings = "",
                           .m = m};
+    for (const struct muster_field *const *table = tables; *table; table++)
+        find_settings(&v, raw, &(struct muster_field){.type = MUSTER_FIELD_MAPPING,
+                                                      .fields = *table});
     for (const char *const *key = first; *key; key++)
         if (muster_doc_get(raw, *key))
             add_variables(&v, muster_doc_get(raw, *key), *key);
