@@ -33,6 +33,7 @@ sim_sources += files(
   'request_wait.c',
   'requests.c',
   'resume_judging.c',
+  'machine_problems.c',
   'merge_mistakes.c',
   'missed_entry.c',
   'must_reach.c',

@@ -6,7 +6,7 @@
 #include "sim/history/workload.h"
 #include "sim/world/calm.h"
 #include "sim/world/exercised.h"
-#include "sim/world/goals.h"
+#include "sim/world/machine_problems.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/overtime.h"
 #include "sim/world/private_traits.h"
@@ -107,26 +107,6 @@ static void finish_properties(struct muster_world *w)
     }
 }
 
-void world_overrule(struct muster_world *w, enum muster_failure_cause cause, const char *property,
-                    const char *text)
-{
-    w->failed = false;
-    w->verdict.evidence = (struct muster_evidence){0};
-    world_fail(w, cause, property, text, (struct muster_mark){0});
-}
-
-/* A program may do without what the machine lacks, but it is not blamed if it fails. */
-static void judge_machine(struct muster_world *w)
-{
-    const char *problem = w->host->machine_problem ? w->host->machine_problem() : NULL;
-    if (!problem || w->verdict.cause == MUSTER_CAUSE_MACHINE)
-        return;
-    if (w->verdict.code == MUSTER_RUN_PASSED)
-        muster_remark(w, false, "%s", problem);
-    else
-        world_overrule(w, MUSTER_CAUSE_MACHINE, "machine", problem);
-}
-
 /* With expect_failure the run passes only if the named property is violated first. */
 static void judge_expected_failure(struct muster_world *w)
 {
@@ -181,7 +161,7 @@ void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
         finish_properties(w);
         timeline_finish(w);
         judge_warnings(w);
-        judge_machine(w);
+        world_judge_machine(w);
         judge_expected_failure(w);
         for (uint32_t i = 0; i < w->use_count; i++)
             w->verdict.not_judged += w->use[i].in_force ? 0 : 1;

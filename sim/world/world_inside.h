@@ -344,9 +344,6 @@ uint64_t world_say(struct muster_world *w, uint16_t kind, uint16_t process, uint
 muster_time world_lease_end(const struct muster_world *w, uint32_t process);
 void world_fail(struct muster_world *w, enum muster_failure_cause cause, const char *property,
                 const char *text, struct muster_mark mark);
-/* Replace the verdict of a run, even a violation, by a failure that is not the program's. */
-void world_overrule(struct muster_world *w, enum muster_failure_cause cause, const char *property,
-                    const char *text);
 /* Set the identity (sim/cause.h) that a failure gets from now on; "" takes it back. p: only if this
  * property fails; null: any. */
 void world_identify(struct muster_world *w, const struct muster_property *p, const char *identity);

@@ -22,6 +22,7 @@
 #include "sim/supervisor/snapshot.h"
 #include "sim/supervisor/wait_counts.h"
 #include "sim/trace/trace.h"
+#include "sim/world/machine_problems.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
