@@ -27,7 +27,7 @@ sql() {
 }
 
 holds() {
-    [ "$(sql "$1" "SELECT $2")" = t ]
+    [ "$(unlock; sql "$1" "SELECT $2")" = t ]
 }
 
 # Waits up to $1 seconds for a condition on this database.
@@ -46,15 +46,15 @@ restart() {
     pg_ctl stop -s -D "$data" -m fast -t 5 || kill -KILL "$pid"
 }
 
-# Makes it a standby of the member $1, or of none, from its next start or reload on.
-# With `candidate` as $2, it receives the log, but the primary ignores its acknowledgements.
+# From its next start or reload on, it is a standby of the member $1 with the slot $2, or of none.
 set_upstream() {
     source=
     if [ -n "$1" ]; then
         locate "$1"
-        source="host=$host port=$port user=$PGUSER application_name=${2:-standby} connect_timeout=2"
+        source="host=$host port=$port user=$PGUSER application_name=standby connect_timeout=2"
     fi
-    echo "primary_conninfo = '$source'" >"$home/upstream.new"
+    printf "primary_conninfo = '%s'\nprimary_slot_name = '%s'\n" "$source" "${2:-}" \
+        >"$home/upstream.new"
     sync "$home/upstream.new"
     mv "$home/upstream.new" "$home/upstream.conf"
     sync "$home"
@@ -65,25 +65,44 @@ follows() {
     grep -qsF "'host=$host port=$port " "$home/upstream.conf"
 }
 
-# Until this shell exits, no other can start the server, promote it or replace its data.
+# If the condition $2 holds on the primary $1, gives this member a new `slot` there.
+# Without its slot, a standby can neither receive nor acknowledge. Slots last until the primary's
+# next `run`, and no name is used twice, so restoring either disk cannot bring one back.
+admit() {
+    mine="'standby_' || left(md5('$NODE'), 8)"
+    sql "$1" "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
+              WHERE starts_with(slot_name, $mine) AND NOT active" >/dev/null &&
+        slot=$(sql "$1" "SELECT (pg_create_physical_replication_slot(
+                             $mine || translate(gen_random_uuid()::text, '-', ''))).slot_name
+                         WHERE NOT pg_is_in_recovery() AND $2") && [ -n "$slot" ]
+}
+
+# Until `unlock` or its exit, no other shell can start the server, promote it or replace its data.
 lock() {
     exec 9>>"$home/change.lock"
     flock 9
 }
 
-# Copies the data of the member $1 to `partial`.
-download() {
-    locate "$1"
-    rm -rf "$home/partial"
-    pg_basebackup -h "$host" -p "$port" -D "$home/partial" -c fast --no-manifest --no-sync
+# A child that waits for a server calls this first, or it would keep the locks as an orphan.
+unlock() {
+    exec 8>&- 9>&-
 }
 
-# Makes `partial` the data, and keeps the old data in `previous`.
+# Copies the data of the member $1 to a new directory, which no orphan of an earlier copy writes to.
+download() {
+    locate "$1"
+    partial=$(mktemp -d "$home/partial.XXXXXX") && (
+        unlock
+        exec pg_basebackup -h "$host" -p "$port" -D "$partial" -c fast --no-manifest --no-sync
+    )
+}
+
+# Makes the download the data, and keeps the old data in `previous`.
 swap() {
-    rm -f "$home/partial/was-primary"
-    touch "$home/partial/standby.signal"
+    rm -f "$partial/was-primary"
+    touch "$partial/standby.signal"
     sync -f "$home"
-    mv "$home/partial" "$home/complete"
+    mv "$partial" "$home/complete"
     if [ -d "$data" ]; then
         rm -rf "$home/previous"
         mv "$data" "$home/previous"
@@ -96,21 +115,24 @@ swap() {
 settle() {
     if [ ! -d "$data" ] && [ -d "$home/complete" ]; then mv "$home/complete" "$data"; fi
     rm -rf "$home/complete"
+    rm -rf "$home"/partial* || true # an orphan may still be writing
     sync "$home"
 }
 
 # Replaces the data with a copy of that of the primary $1. The caller has called `lock`.
 # The server is down from before the copy begins, so the copy has all that it has acknowledged.
-# Its upstream does not change: a fenced member stays fenced.
+# It gets no new upstream: a fenced member stays fenced.
 copy() {
     exec 8>>"$home/server.lock"
     restart
     until flock -w 1 8; do restart; done
     settle
     download "$1"
-    grep -qx 'BACKUP FROM: primary' "$home/partial/backup_label" ||
+    grep -qx 'BACKUP FROM: primary' "$partial/backup_label" ||
         fail "$1 is no longer the primary, so its copy may lack commits; the data is unchanged"
+    follows "$1" || set_upstream '' # another primary has admitted only the old data
     swap
+    unlock
 }
 
 create() {
@@ -134,7 +156,7 @@ set_read_only() {
     mv "$home/read-only.new" "$home/read-only.conf"
 }
 
-alone="'standby' NOT IN (SELECT application_name FROM pg_stat_replication)"
+alone="'standby' NOT IN (SELECT application_name FROM pg_stat_replication WHERE state <> 'startup')"
 
 # A primary without a standby may have been replaced. It would serve old data, and keep the clients
 # that find it waiting. While it is read-only, they pass it over.
@@ -150,17 +172,16 @@ watch_standbys() {
 }
 
 receiver="SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'"
-# A candidate does not count, so the policy repeats a `follow` that was interrupted.
-acknowledges="conninfo LIKE '% application_name=standby %'"
 detached="pg_is_in_recovery() AND current_setting('primary_conninfo') = ''"
+replayed="EXISTS (SELECT FROM pg_stat_get_activity(NULL)
+                  WHERE wait_event = 'RecoveryRetrieveRetryInterval')"
 
 # A fenced database has no position until it has replayed all of its log.
 health="SELECT json_build_object('status', 'UP', 'numbers', json_build_object(
     'writable', (NOT pg_is_in_recovery())::int,
-    'streaming', EXISTS ($receiver AND $acknowledges)::int,
+    'streaming', EXISTS ($receiver)::int,
     'position', CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn()
-                     WHEN NOT ($detached) OR EXISTS (SELECT FROM pg_stat_get_activity(NULL)
-                                                WHERE wait_event = 'RecoveryRetrieveRetryInterval')
+                     WHEN NOT ($detached) OR $replayed
                      THEN pg_last_wal_replay_lsn() END - '0/0'))"
 
 attach() {
@@ -168,25 +189,56 @@ attach() {
     pg_ctl reload -s -D "$data" 2>/dev/null || true # it may be starting
 }
 
+# Prints an SQL expression for a hash of the log from the byte $1 up to the byte $2.
+# The file of a segment's latest timeline includes what the earlier ones wrote to that segment.
+log_hash() {
+    echo "(SELECT string_agg(md5(pg_read_binary_file('pg_wal/' || file, low % size, high - low)),
+                             '' ORDER BY low)
+           FROM (SELECT bytes_per_wal_segment::bigint AS size FROM pg_control_init()) AS control,
+                generate_series($1 / size * size, $2 - 1, size) AS base,
+                greatest($1, base) AS low, least($2, base + size) AS high,
+                LATERAL (SELECT max(name) AS file FROM pg_ls_waldir()
+                         WHERE substr(lower(name), 9) = lpad(to_hex(base >> 32), 8, '0') ||
+                               lpad(to_hex(base % 4294967296 / size), 8, '0')) AS files)"
+}
+
+# Attaches it to the primary $1 if its log is a prefix of that one's. Otherwise it would acknowledge
+# commits that it lacks, by reporting the end of its own log. Timelines and positions prove nothing,
+# because a forced or restored primary uses them again. So this compares the log itself, back to the
+# last checkpoint or for 16 MB. Checkpoints and commits have timestamps, which tell histories apart.
+join() {
+    attach '' && await 20 true &&
+        await 15 "$detached AND $replayed AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver)" &&
+        sql "$NODE" CHECKPOINT &&
+        end=$(sql "$NODE" "SELECT pg_last_wal_replay_lsn() - '0/0'") &&
+        start=$(sql "$NODE" "SELECT greatest(checkpoint_lsn - '0/0', $end - 16777216)
+                             FROM pg_control_checkpoint()") &&
+        hash=$(sql "$NODE" "SELECT $(log_hash "$start" "$end")") &&
+        admit "$1" "pg_current_wal_flush_lsn() - '0/0' >= $end
+                    AND $(log_hash "$start" "$end") = '$hash'" &&
+        attach "$1" "$slot" && await 15 "$connected"
+}
+
+has_joined() {
+    follows "$1" &&
+        slot=$(sql "$NODE" "SELECT current_setting('primary_slot_name') WHERE $connected") &&
+        holds "$1" "'$slot' IN (SELECT slot_name FROM pg_replication_slots)"
+}
+
 # Succeeds once it has all that the member $1 had at the start.
 follow() {
     goal=$(sql "$1" 'SELECT pg_current_wal_flush_lsn()') # this fails on a standby
     timeline=$(sql "$1" "SELECT ('x' || left(pg_walfile_name('$goal'), 8))::bit(32)::int")
-    # A former primary may have records that no other database has.
-    if [ -e "$data/was-primary" ]; then (lock; copy "$1"); fi
     locate "$1"
-    connected="$receiver AND sender_host = '$host' AND sender_port = $port
-               AND receive_start_tli = $timeline"
-    if ! holds "$NODE" "EXISTS ($connected)" 2>/dev/null; then
-        # A standby that has diverged reports the end of its own log, which would acknowledge the
-        # primary's commits up to there. So it must first reach the primary's timeline.
-        attach "$1" candidate
-        await 20 true
-        # If it does not, it has diverged, or the log that it needs is gone.
-        if ! await 15 "EXISTS ($connected)"; then (lock; copy "$1"); fi
+    connected="EXISTS ($receiver AND sender_host = '$host' AND sender_port = $port
+                       AND receive_start_tli = $timeline)"
+    # A former primary may have records that no other database has.
+    if [ -e "$data/was-primary" ] || ! { has_joined "$1" || join "$1"; }; then
+        lock
+        copy "$1"
+        join "$1"
     fi
-    attach "$1"
-    await 20 "EXISTS ($connected AND $acknowledges) AND pg_last_wal_replay_lsn() >= '$goal'"
+    await 20 "$connected AND pg_last_wal_replay_lsn() >= '$goal'"
 }
 
 # The policy repeats an action whose result it does not know, so each one is idempotent.
@@ -196,8 +248,8 @@ init)
     if [ "$NODE" = "$2" ]; then
         create
     else
-        set_upstream "$2"
-        until download "$2"; do sleep 1; done
+        until admit "$2" true && download "$2"; do settle; sleep 1; done
+        set_upstream "$2" "$slot"
         swap
     fi
     ;;
@@ -206,12 +258,13 @@ run)
     settle
     # The server's processes inherit this lock. Unlike the pid file, it covers their whole lives.
     exec 8>>"$home/server.lock"
-    flock -s 8
+    flock -w 5 8 || fail "the server of $NODE is still running"
     exec 9>&-
+    rm -rf "$data"/pg_replslot/standby_* # its log may be shorter than when it admitted them
     locate "$NODE"
     set_read_only 1
     (exec 8>&-; watch_standbys 2>/dev/null &)
-    exec postgres -D "$data" -h "$host" -p "$port" -k ''
+    exec postgres -D "$data" -h "$host" -p "$port" -k '' -c max_slot_wal_keep_size=256MB
     ;;
 rebuild)
     [ "$2" != "$NODE" ] || fail "$NODE cannot be rebuilt from itself; name the primary"

@@ -210,7 +210,7 @@ def test_a_server_without_a_pid_file_yet_is_stopped_too(servers):
     copy = servers.script('n2', 'rebuild', 'n1')
     with contextlib.suppress(subprocess.TimeoutExpired):
         copy.wait(2)
-    assert not (servers.path / 'db-n2/partial').exists() and copy.poll() is None
+    assert not list(servers.path.glob('db-n2/partial*')) and copy.poll() is None
     servers.release()
     assert copy.wait(PATIENCE) == 0 and servers.write()
     servers.stop('n1')
@@ -284,8 +284,6 @@ def test_a_standby_that_is_ahead_of_a_forced_primary_acknowledges_nothing(server
     client = servers.script('n3', 'sql', 'BEGIN READ WRITE; INSERT INTO items VALUES (-1); COMMIT')
     servers.until('n3', "'SyncRep' IN (SELECT wait_event FROM pg_stat_activity)")
     follow = servers.script('n2', action='follow', primary='n3')
-    assert wait(lambda: list(servers.path.glob('db-n2/data/pg_wal/*.history')), PATIENCE)
-    (servers.path / 'hurry').touch()
     servers.await_hold()
     assert client.poll() is None
     servers.release()
@@ -301,7 +299,84 @@ def test_an_interrupted_follow_shows_in_the_probe(servers):
     servers.release()
     servers.stop('n2')
     servers.start('n2')
-    servers.until('n2', "status = 'streaming' FROM pg_stat_wal_receiver")
+    servers.until('n2', 'true')
     assert servers.numbers('n2')['streaming'] == servers.write(within=1)
     assert servers.run('n2', action='follow', primary='n1') == 0
     assert servers.numbers('n2')['streaming'] and servers.write()
+
+
+def fill(servers, node):
+    servers.sql(node, 'BEGIN READ WRITE; CREATE TABLE more AS SELECT generate_series(1, 3000); '
+                      'COMMIT')
+
+
+def check_that_it_acknowledges_only_after_a_copy(servers, node):
+    """It has rows that the primary, n1, lacks."""
+    servers.until(node, 'true')
+    servers.until('n1', 'NOT pg_is_in_recovery()')
+    assert not servers.write(within=2)
+    assert servers.run(node, action='follow', primary='n1') == 0 and servers.write()
+    servers.stop('n1')
+    assert not servers.lost_rows(node)
+
+
+def test_a_forced_primary_that_reuses_a_timeline_is_told_apart(servers):
+    servers.add('n3')
+    servers.stop('n1')
+    servers.fence('n3')
+    assert not servers.lost_rows('n2')
+    assert servers.run('n3', action='follow', primary='n2') == 0
+    assert not (servers.path / 'db-n3/previous').exists()  # a prefix needs no copy
+    fill(servers, 'n2')
+    servers.stop('n2')
+    servers.start('n1')
+    assert not servers.lost_rows('n1')
+    check_that_it_acknowledges_only_after_a_copy(servers, 'n3')
+
+
+@pytest.mark.parametrize('then', ['started', 'promoted'])
+def test_a_restored_primary_does_not_count_its_old_standby(servers, then):
+    data, backup = servers.path / 'db-n1/data', servers.path / 'backup'
+    subprocess.run(['cp', '-a', data, backup], check=True)  # it is idle
+    fill(servers, 'n1')
+    servers.stop('n2')
+    servers.stop('n1')
+    shutil.rmtree(data)
+    backup.rename(data)
+    servers.start('n1')
+    if then == 'promoted':
+        assert not servers.lost_rows('n1')
+    servers.start('n2')
+    check_that_it_acknowledges_only_after_a_copy(servers, 'n2')
+
+
+def test_a_restarted_primary_is_followed_without_a_copy(servers):
+    servers.sql('n1', 'SELECT pg_switch_wal()')
+    assert servers.write()
+    servers.stop('n1')
+    servers.start('n1')
+    servers.until('n1', 'true')
+    assert servers.run('n2', action='follow', primary='n1') == 0 and servers.write()
+    assert not (servers.path / 'db-n2/previous').exists()
+
+
+@pytest.mark.parametrize('action', ['rebuild', 'follow'])
+def test_the_orphan_of_a_killed_copy_holds_no_lock_and_spoils_no_later_copy(servers, action):
+    # The script puts PostgreSQL's directory first on the PATH, so this replaces the command.
+    script = servers.path / 'postgres.sh'
+    original = script.read_text()
+    script.write_text(original.replace('pg_basebackup -h', 'sh hang -h'))
+    (servers.path / 'hang').write_text(
+        'mkdir -p "$6"; touch held; while :; do mkdir -p "$6/stray"; sleep 0.02; done')
+    copy = begin_copy(servers, action)
+    try:
+        servers.await_hold()
+        copy.kill()  # only the script
+        copy.wait()
+        assert wait(lambda: servers.sql('n2', 'SELECT 1'), 15)
+        script.write_text(original)
+        assert servers.run('n2', 'rebuild', 'n1', 'confirmed') == 0
+        assert not (servers.path / 'db-n2/data/stray').exists()
+    finally:
+        os.killpg(copy.pid, signal.SIGKILL)
+    assert not servers.lost_rows()
