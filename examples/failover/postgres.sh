@@ -207,10 +207,16 @@ log_hash() {
 # because a forced or restored primary uses them again. So this compares the log itself, back to the
 # last checkpoint or for 16 MB. Checkpoints and commits have timestamps, which tell histories apart.
 join() {
-    attach '' && await 20 true &&
-        await 15 "$detached AND $replayed AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver)" &&
+    # A refused request shows where it would resume: at the start of a segment, which is beyond its
+    # last whole record if it has a part of the next one. The logs must agree up to there, too.
+    resume="pg_last_wal_receive_lsn() - '0/0'"
+    attach "$1" not_admitted && await 20 true &&
+        await 15 "current_setting('primary_slot_name') = 'not_admitted' AND $resume IS NOT NULL
+                  AND $replayed AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver)" &&
         sql "$NODE" CHECKPOINT &&
-        end=$(sql "$NODE" "SELECT pg_last_wal_replay_lsn() - '0/0'") &&
+        end=$(sql "$NODE" "SELECT greatest(pg_last_wal_replay_lsn() - '0/0',
+                                            $resume - ($resume) % bytes_per_wal_segment)
+                           FROM pg_control_init()") &&
         start=$(sql "$NODE" "SELECT greatest(checkpoint_lsn - '0/0', $end - 16777216)
                              FROM pg_control_checkpoint()") &&
         hash=$(sql "$NODE" "SELECT $(log_hash "$start" "$end")") &&

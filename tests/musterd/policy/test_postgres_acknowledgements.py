@@ -380,3 +380,22 @@ def test_the_orphan_of_a_killed_copy_holds_no_lock_and_spoils_no_later_copy(serv
     finally:
         os.killpg(copy.pid, signal.SIGKILL)
     assert not servers.lost_rows()
+
+
+def test_a_standby_that_would_resume_beyond_the_fork_is_copied(servers):
+    """With part of a record at the end of a segment, PostgreSQL asks for the next segment."""
+    long_record = "SELECT pg_logical_emit_message(true, '', repeat('x', 1500000))"
+    servers.add('n3')
+    servers.sql('n1', long_record)
+    end, last = servers.sql('n1', 'SELECT at, pg_walfile_name(at) '
+                                  'FROM pg_current_wal_flush_lsn() AS at').split('|')
+    for node in 'n2', 'n3':
+        servers.until(node, f"pg_last_wal_receive_lsn() >= '{end}'")
+        servers.fence(node)
+        servers.stop(node)
+        (servers.path / f'db-{node}/data/pg_wal' / last).unlink()
+        servers.start(node)
+    assert not servers.lost_rows('n2')
+    servers.sql('n2', f'SET synchronous_commit = local; {long_record}')
+    assert servers.run('n3', action='follow', primary='n2') == 0 and servers.write('n2')
+    assert (servers.path / 'db-n3/previous').exists()
