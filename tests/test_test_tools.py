@@ -178,7 +178,7 @@ def test_a_killed_check_leaves_no_test_running(tree, number):
 
 
 def test_samples_fit_their_budget_and_reach_every_test_that_does():
-    seconds = {'huge.py::one': RANDOM_BUDGET_SECONDS + 1, 'large.py::one': 100,
+    seconds = {'huge.py::one': RANDOM_BUDGET_SECONDS + 1, 'large.py::one': 70,
                **{f'usual{n}.py::one': 20 for n in range(9)},
                **{f'a.py::many[{n}]': 2 for n in range(30)}}
     cases = [Case(name, frozenset(), '', each) for name, each in seconds.items()]
@@ -186,7 +186,7 @@ def test_samples_fit_their_budget_and_reach_every_test_that_does():
     assert samples[0] == random_sample(cases[::-1], '0')
     assert set(sum(samples, [])) == set(cases[1:])
     for sample in samples:
-        assert 100 <= sum(case.seconds for case in sample) <= RANDOM_BUDGET_SECONDS
+        assert RANDOM_BUDGET_SECONDS - 20 <= sum(case.seconds for case in sample) <= RANDOM_BUDGET_SECONDS
 
 
 @pytest.mark.ci
@@ -194,12 +194,13 @@ def test_the_sample_has_the_scenarios_and_the_changed_modules(tree):
     tree.configure(scenarios=['echo scenarios >>ran', 'ci'], brief=['echo brief >>ran', 'ci'],
                    long=['false', 'ci'], unchanged=['false', 'slow'])
     (tree.root / 'tests/seconds.txt').write_text(
-        '999 tests/meson_cases.py::test[long]\n999 tests/meson_cases.py::test[scenarios]\n')
-    tree.write('@pytest.mark.ci\n@pytest.mark.parametrize("n", ["a b", "c, é"])\n'
+        '999 tests/meson_cases.py::test[long]\n999 tests/meson_cases.py::test[scenarios]\n'
+        f'{RANDOM_BUDGET_SECONDS + 1} tests/musterd/test_new.py::test_outdated[a b]\n')
+    tree.write('@pytest.mark.ci\n@pytest.mark.parametrize("n", ["a b"])\n'
                'def test_outdated(n): assert False\n')
     assert sorted(tree.check(0, 'sample')[1]) == ['brief', 'scenarios']
     tree.run(0, 'git', 'init')  # now the module is a new file
-    assert tree.check(1, 'sample')[0].endswith('\n2 passed, 2 failed\n')
+    assert tree.check(1, 'sample')[0].endswith('\n2 passed, 1 failed\n')
     assert read_seconds(tree.root / 'build/meson-logs/seconds.txt')[
         'tests/meson_cases.py::test[long]'] == 999
     tree.run(2, 'env', 'PYTEST_ADDOPTS=-v', sys.executable, 'tests/run-suites', 'build', 'sample')

@@ -22,7 +22,7 @@ REAL_TIME_WORKERS = 6
 ALWAYS_SAMPLED = ('scenarios', 'findings', 'abi', 'released-headers', '*/test_released*.py',
                   '*/test_patches.py', '*/test_parts.py')
 CHANGED_BUDGET_SECONDS = 120
-RANDOM_BUDGET_SECONDS = 120
+RANDOM_BUDGET_SECONDS = 90
 MODULE_BUDGET_SECONDS = 15  # of the random one, so that it reaches several modules
 
 
