@@ -4,7 +4,7 @@
 #ifndef MUSTER_SIM_SUPERVISOR_NEEDED_CALLS_H
 #define MUSTER_SIM_SUPERVISOR_NEEDED_CALLS_H
 
-/* Calls sv_fail if no run can work here. The first call in a process forks a child. */
+/* Calls sv_fail if no run can work here. Under a filter, the first call forks a child. */
 void sv_check_needed_calls(void);
 
 /* After muster_supervisor_open: a message if the host forbids a call that only some runs need, so

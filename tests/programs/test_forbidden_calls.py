@@ -1,17 +1,27 @@
 # SPDX-License-Identifier: Apache-2.0
 """A system call that the machine forbids is never blamed on the program."""
+import functools
+import re
 import shlex
 import subprocess
 
 import pytest
 
-from architecture import SYS
 from build_directory import ROOT
 
 pytestmark = pytest.mark.uninstrumented('b_sanitize')  # the leak checker needs ptrace itself
 
 LISTENS = ['perl', '-MIO::Socket', '-e',
            '$s = IO::Socket::INET->new(Listen => 1, LocalPort => 80) or die; sleep']
+FAILS = ['sh', '-c', 'exit 3']
+
+
+@functools.cache
+def numbers():
+    macros = subprocess.check_output(['cc', '-E', '-dM', '-include', 'sys/syscall.h', '-'],
+                                     input='', text=True)
+    values = dict(re.findall(r'#define (__NR\w+) (\w+)', macros))
+    return {name[5:]: values.get(value, value) for name, value in values.items()}
 
 
 @pytest.fixture(scope='module')
@@ -26,7 +36,8 @@ def forbid(project, sandbox, call, how='error', run=('sleep', 'infinity'), **mor
         'process': 'command',
         'groups': {'app': {'nodes': 2, 'run': run, 'files': {'app.conf': {'text': 'x'}}}}},
         **more})
-    words = shlex.join(map(str, [sandbox, SYS[call], how, project.program]))
+    filters = [word for name in call.split() for word in (sandbox, numbers()[name], how)]
+    words = shlex.join(map(str, [*filters, project.program]))
     project.program = project.write('muster', f'#!/bin/sh\nexec {words} "$@"\n')
     project.program.chmod(0o755)
 
@@ -61,3 +72,22 @@ def test_a_failure_at_the_end_of_the_run_gets_no_verdict_either(project, sandbox
 def test_a_program_that_does_without_it_passes(project, sandbox):
     forbid(project, sandbox, 'bind')
     assert 'system call bind' in project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.parametrize('call', [
+    'fsync', 'fdatasync', 'flock', 'fallocate', 'msync', 'mlock', 'epoll_create1', 'eventfd2',
+    'timerfd_create', 'inotify_init1', 'shmget', 'setuid'])
+def test_calls_that_only_programs_make_are_tried_too(project, sandbox, call):
+    forbid(project, sandbox, call, run=FAILS)
+    assert f'system call {call},' in project.exits([70], 'run', 's.yaml')
+
+
+def test_a_deadly_call_that_no_program_makes_is_only_noted(project, sandbox):
+    forbid(project, sandbox, 'shmget', 'kill')
+    assert 'system call shmget' in project.passes('run', 's.yaml')
+
+
+def test_a_bug_gets_its_verdict_in_a_usual_container(project, sandbox):
+    forbid(project, sandbox, 'mount umount2 unshare setns chroot bpf io_uring_setup keyctl add_key '
+           'clone3 personality userfaultfd perf_event_open vmsplice kcmp mbind', run=FAILS)
+    assert 'service_runs violated' in project.fails('run', 's.yaml')
