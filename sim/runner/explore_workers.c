@@ -299,6 +299,10 @@ static enum muster_explore_end judge_death(const struct muster_explore_pool *poo
     const int status = end_worker(w);
     if (w->desk->end == MUSTER_WALK_FAILED)
         return MUSTER_EXPLORE_FOUND;
+    if (muster_subprocess_hit_filter(status)) {
+        pool->say("stopped by a problem of this machine: %s", MUSTER_FILTER_KILLED_WORKER);
+        return MUSTER_EXPLORE_BROKEN;
+    }
     muster_subprocess_death(status, death, sizeof death);
     if (WIFSIGNALED(status) ? WTERMSIG(status) == SIGKILL
                             : WEXITSTATUS(status) == MUSTER_EXIT_INTERNAL) {

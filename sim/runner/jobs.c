@@ -242,6 +242,9 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
     if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXFSZ)
         muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine",
                                "a file exceeds the host's size limit; raise `ulimit -f`");
+    if (muster_subprocess_hit_filter(status))
+        muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine",
+                               MUSTER_FILTER_KILLED_WORKER);
 }
 
 /* Returns false, after a message, if the host has left the run without a verdict. */

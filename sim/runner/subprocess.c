@@ -106,6 +106,16 @@ void muster_subprocess_death(int status, char *text, size_t size)
         snprintf(text, size, "exit status %d", WEXITSTATUS(status));
 }
 
+bool muster_subprocess_hit_filter(int status)
+{
+#ifdef __linux__
+    return WIFSIGNALED(status) && WTERMSIG(status) == SIGSYS && prctl(PR_GET_SECCOMP) != 0;
+#else
+    (void)status;
+    return false;
+#endif
+}
+
 void *muster_subprocess_share(size_t size)
 {
     void *at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);

@@ -23,6 +23,10 @@ bool muster_subprocess_receive(int socket, void *data, size_t size);
 int muster_subprocess_wait(pid_t pid);
 /* Describe such a status: "signal 6 (Aborted)". */
 void muster_subprocess_death(int status, char *text, size_t size);
+/* Whether it is a death by SIGSYS while this process runs under a seccomp filter. */
+bool muster_subprocess_hit_filter(int status);
+#define MUSTER_FILTER_KILLED_WORKER                                                                \
+    "a worker died of SIGSYS: the host's seccomp filter forbids a system call that it makes"
 
 /* Zeroed memory that is shared with children forked later. Null when memory is short. */
 void *muster_subprocess_share(size_t size);

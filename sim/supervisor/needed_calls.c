@@ -8,6 +8,9 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 
+#define KILLED_BY_FILTER                                                                           \
+    "a program died of SIGSYS: the host's seccomp filter forbids a system call that it makes"
+
 /* No descriptor, process, address or set of flags has the values of INVALID, so the kernel rejects
  * them. A filter answers before it looks. */
 enum arguments { INVALID, NO_IDS, ZEROS };
@@ -152,6 +155,12 @@ void sv_check_needed_calls(void)
         find_forbidden_call();
     if (verdict.is_fatal)
         sv_fail_with(NULL, EPERM, verdict.text);
+}
+
+void sv_check_death(struct sv_thread *t, int status)
+{
+    if (WIFSIGNALED(status) && WTERMSIG(status) == SIGSYS && is_filtered())
+        sv_fail_with(t, EPERM, verdict.text[0] ? verdict.text : KILLED_BY_FILTER);
 }
 
 const char *muster_supervisor_forbidden_call(void)

@@ -91,3 +91,12 @@ def test_a_bug_gets_its_verdict_in_a_usual_container(project, sandbox):
     forbid(project, sandbox, 'mount umount2 unshare setns chroot bpf io_uring_setup keyctl add_key '
            'clone3 personality userfaultfd perf_event_open vmsplice kcmp mbind', run=FAILS)
     assert 'service_runs violated' in project.fails('run', 's.yaml')
+
+
+@pytest.mark.parametrize('call', ['sync', 'pipe2', 'ftruncate'])  # a program's, and the worker's
+def test_death_by_the_filter_gets_no_verdict(project, sandbox, call):
+    forbid(project, sandbox, call, 'kill', run=['sync'])
+    for words in 'run s.yaml', 'fuzz s.yaml --runs 2':
+        output = project.exits([70], *words.split())
+        assert 'seccomp filter' in output and 'violated' not in output
+    assert project.glob('**/*.yaml') == [project.path / 's.yaml']

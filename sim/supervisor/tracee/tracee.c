@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* ptrace: runs a thread to its next system call, and accesses its registers and memory. */
 #include "sim/supervisor/code/breakpoints.h"
+#include "sim/supervisor/needed_calls.h"
 #include "sim/supervisor/code/covered_scripts.h"
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/kernel/kernel.h"
@@ -154,6 +155,7 @@ static void on_fatal_fault(struct sv_thread *t)
     ptrace(PTRACE_GETEVENTMSG, t->real_id, 0, &status);
     if (status == SIGKILL)
         sv_fail_with(t, ENOMEM, KILLED);
+    sv_check_death(t, (int)status);
     sv_deferred_serve(t);
     sv_process_end(t->process, WTERMSIG(status));
 }
