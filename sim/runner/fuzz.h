@@ -186,6 +186,7 @@ struct muster_fuzz_finding {
     struct muster_known_finding *known; /* that it turned out to be after shrinking; or null */
     char path[288];    /* empty: the finding is only counted */
     char aside[512];   /* its path in OUT/unshrunk instead; else empty */
+    char input[512];   /* its first input, saved there because the draft failed; else empty */
     bool unrepeatable; /* the file does not fail like this when it is run alone */
     bool is_trace_lost; /* set by `found`, which has reported it */
     char difference[MUSTER_DIFFERENCE_SIZE]; /* where two runs differ; else empty */
@@ -431,6 +432,10 @@ const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
 void muster_fuzz_save_suspects(struct muster_fuzz *x);
 /* Delete the file of an input that has been merged. */
 void muster_fuzz_clear_suspect(struct muster_fuzz *x, uint32_t input);
+/* The draft of a new finding could not be written: keep its input instead, in `f->input`. */
+void muster_fuzz_keep_input(struct muster_fuzz *x, uint32_t input, struct muster_fuzz_finding *f);
+/* Once the finding is settled: name that file, or delete it if the finding has a better one. */
+void muster_fuzz_settle_input(const struct muster_fuzz *x, struct muster_fuzz_finding *f);
 /* When all workers have ended: report the files that are left. Only an interrupt or an error leaves
  * any, so the exit code is not 0. */
 void muster_fuzz_report_suspects(struct muster_fuzz *x);

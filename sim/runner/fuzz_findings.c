@@ -176,7 +176,10 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
     memcpy(f->identity, result->identity, sizeof f->identity);
     memcpy(f->difference, result->difference, sizeof f->difference);
     memcpy(f->property, result->property, sizeof f->property);
-    x->code = muster_report_graver(x->code, muster_fuzz_save_draft(x, first, f));
+    const int error = muster_fuzz_save_draft(x, first, f);
+    x->code = muster_report_graver(x->code, error);
+    if (error)
+        muster_fuzz_keep_input(x, input, f);
     uint32_t alike = 0;
     for (const struct muster_fuzz_finding *other = x->findings; other < f; other++)
         alike += strcmp(other->property, f->property) == 0;
@@ -291,6 +294,7 @@ void muster_fuzz_finish_finding(struct muster_fuzz *x)
         *f = x->shrinker->finding;
         x->code = muster_report_graver(x->code, x->shrinker->error);
     }
+    muster_fuzz_settle_input(x, f);
     x->is_shrinking = false;
     x->generation++;
     x->ways -= f->known || f->same;

@@ -46,15 +46,40 @@ void muster_fuzz_save_suspects(struct muster_fuzz *x)
     }
 }
 
-void muster_fuzz_clear_suspect(struct muster_fuzz *x, uint32_t input)
+static void delete_input(char *path)
 {
-    char *path = x->suspect[input];
     if (path && path[0] && unlink(path) == 0) {
         *strrchr(path, '/') = 0;
         (void)rmdir(path); /* unless it has other files */
     }
-    free(path);
+}
+
+void muster_fuzz_clear_suspect(struct muster_fuzz *x, uint32_t input)
+{
+    delete_input(x->suspect[input]);
+    free(x->suspect[input]);
     x->suspect[input] = NULL;
+}
+
+void muster_fuzz_keep_input(struct muster_fuzz *x, uint32_t input, struct muster_fuzz_finding *f)
+{
+    struct muster_memory m = {0};
+    const char *path =
+        x->suspect[input] ? x->suspect[input] : muster_fuzz_save_input(x, input, "suspected", &m);
+    snprintf(f->input, sizeof f->input, "%s", path ? path : "");
+    muster_memory_free(&m);
+    free(x->suspect[input]);
+    x->suspect[input] = NULL;
+}
+
+void muster_fuzz_settle_input(const struct muster_fuzz *x, struct muster_fuzz_finding *f)
+{
+    if (f->path[0] || f->aside[0] || f->same || f->known)
+        delete_input(f->input);
+    else if (f->input[0])
+        x->say("the finding of %s is not written, but its input is; `muster run %s` reproduces it",
+               f->property, f->input);
+    f->input[0] = 0;
 }
 
 void muster_fuzz_report_suspects(struct muster_fuzz *x)

@@ -2,6 +2,8 @@
 """Findings and traces are saved under names of their own and can be read, or muster says why."""
 import json
 import os
+import shlex
+import subprocess
 
 import pytest
 
@@ -54,6 +56,25 @@ def test_other_searches_report_it_too(project, command, timeline):
     output = project.exits([74], command, 's.yaml', '-o', 'out.yaml')
     assert output.count("cannot write the trace 'out.jsonl': No space left") == 1
     assert project.glob('out.yaml')
+
+
+@pytest.mark.ci
+def test_the_input_stays_if_the_disk_has_no_room_for_its_finding(project):
+    mount = 'mount -t tmpfs -o size=$(getconf PAGESIZE) none findings'
+    (project.path / 'findings').mkdir()
+    if subprocess.run(['unshare', '-rm', 'sh', '-c', mount], cwd=project.path).returncode:
+        pytest.skip('cannot mount a small disk')
+    project.write('s.yaml', LOSES_ITEMS)
+    usual = project.program
+    script = f'{mount}; "$@"; code=$?; cp -r findings kept; exit $code'
+    words = shlex.join(['unshare', '-rm', 'sh', '-c', script, 'sh', str(usual)])
+    project.program = project.write('muster', f'#!/bin/sh\nexec {words} "$@"\n')
+    project.program.chmod(0o755)
+    output = project.exits([74], *FUZZ)
+    (kept,) = project.glob('kept/**/*.yaml')
+    assert str('findings' / kept.relative_to(project.path / 'kept')) in output
+    project.program = usual
+    project.fails('run', kept)
 
 
 def test_a_node_named_dns_has_a_readable_trace(project):
