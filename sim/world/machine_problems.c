@@ -5,6 +5,8 @@
 #include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
 
+#include <stdio.h>
+
 void world_overrule(struct muster_world *w, enum muster_failure_cause cause, const char *property,
                     const char *text)
 {
@@ -18,8 +20,12 @@ void world_judge_machine(struct muster_world *w)
     const char *problem = w->host->machine_problem ? w->host->machine_problem() : NULL;
     if (!problem || w->verdict.cause == MUSTER_CAUSE_MACHINE)
         return;
-    if (w->verdict.code == MUSTER_RUN_PASSED)
+    if (w->verdict.code == MUSTER_RUN_PASSED) {
         muster_remark(w, false, "%s", problem);
-    else
-        world_overrule(w, MUSTER_CAUSE_MACHINE, "machine", problem);
+        return;
+    }
+    char text[2 * sizeof w->verdict.text]; /* world_fail marks the cut */
+    (void)snprintf(text, sizeof text, "%s. This may have caused the failure of %s: %s", problem,
+                   w->verdict.property ? w->verdict.property : "the run", w->verdict.text);
+    world_overrule(w, MUSTER_CAUSE_MACHINE, "machine", text);
 }

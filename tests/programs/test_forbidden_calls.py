@@ -79,7 +79,9 @@ def test_a_program_that_does_without_it_passes(project, sandbox):
     'timerfd_create', 'inotify_init1', 'shmget', 'setuid'])
 def test_calls_that_only_programs_make_are_tried_too(project, sandbox, call):
     forbid(project, sandbox, call, run=FAILS)
-    assert f'system call {call},' in project.exits([70], 'run', 's.yaml')
+    output = project.exits([70], 'run', 's.yaml')
+    assert f'system call {call},' in output
+    assert re.search('the failure of service_runs: app. exited with .*3', output)
 
 
 def test_a_deadly_call_that_no_program_makes_is_only_noted(project, sandbox):
