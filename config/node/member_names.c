@@ -37,7 +37,8 @@ static bool is_taken(const char *const *names, uint32_t count, const char *name)
 static const char *fault_of(const char *name, const char *const *names, uint32_t count)
 {
     if (!is_good(name))
-        return "is no name of a member: 1 to 63 letters, digits, '_', '-' and '.'";
+        return "is no name of a member: 1 to 63 letters, digits, '_', '-' and '.', "
+               "starting with a letter or digit";
     if (muster_member_names_reserved(name))
         return "means something else already; take another name";
     return is_taken(names, count, name) ? "is there twice" : NULL;

@@ -326,8 +326,7 @@ static void check_message(struct admin_command *c)
         if (strcmp(m->name, r->subject) == 0 && m->has_member != r->names_member &&
             !has_member_in_text(r, m))
             admin_command_end(c, ADMIN_REFUSED, "%s: %s", m->name,
-                              m->has_member ? "it needs a member, in the field 'member'"
-                                            : "it takes no member");
+                              m->has_member ? "it needs a member" : "it takes no member");
 }
 
 /* Choose the healthiest other voter. A member that does not lead gets its refusal from the core. */

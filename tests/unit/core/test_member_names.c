@@ -43,8 +43,10 @@ TEST(bad_names_are_all_told_at_once)
         "'leader' means something else already; take another name",
         "'store.1' means something else already; take another name",
         "'a' is there twice",
-        "'-a' is no name of a member: 1 to 63 letters, digits, '_', '-' and '.'",
-        "'a b' is no name of a member: 1 to 63 letters, digits, '_', '-' and '.'",
+        ("'-a' is no name of a member: 1 to 63 letters, digits, '_', '-' and '.', "
+         "starting with a letter or digit"),
+        ("'a b' is no name of a member: 1 to 63 letters, digits, '_', '-' and '.', "
+         "starting with a letter or digit"),
     };
     load("[a, leader, store.1, a, -a, 'a b', b]");
     assert_int_equal(f.error, MUSTER_E_INVALID);
