@@ -2,11 +2,13 @@
 /* See needed_calls.h. */
 #include "sim/supervisor/needed_calls.h"
 
-#include "sim/supervisor/tracee/tracee.h"
+#include "sim/supervisor/host_limits.h"
+#include "sim/supervisor/supervisor_state.h"
 
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/wait.h>
 
 #define KILLED_BY_FILTER                                                                           \
     "a program died of SIGSYS: the host's seccomp filter forbids a system call that it makes"
@@ -19,8 +21,8 @@ enum arguments { INVALID, NO_IDS, ZEROS };
 #define WITH(name, what) {SYS_##name, #name, .is_for_programs = true, .arguments = (what)}
 
 /* Each call must have no effect outside the child that tries it, and the kernel must not refuse it
- * to any user. Those that usual sandboxes forbid or older kernels lack, such as mount, clone3, statx
- * and personality, do not belong here: no failure would get a verdict there. */
+ * to any user. Those that usual sandboxes forbid or older kernels lack, such as mount, clone3,
+ * statx and personality, do not belong here: no failure would get a verdict there. */
 static const struct needed_call {
     long number;
     const char *name;
@@ -46,7 +48,7 @@ static const struct needed_call {
 #endif
     USUAL(read), USUAL(write), USUAL(pread64), USUAL(preadv), USUAL(pwritev), USUAL(openat),
     USUAL(close), USUAL(fcntl), USUAL(dup), USUAL(fstat), USUAL(newfstatat), USUAL(fstatfs),
-    USUAL(fsync), USUAL(fdatasync), USUAL(syncfs), USUAL(sync_file_range), USUAL(flock),
+    USUAL(fsync), USUAL(fdatasync), USUAL(syncfs), USUAL(sync_file_range),
     USUAL(fallocate), USUAL(ftruncate), USUAL(fadvise64), USUAL(readahead), USUAL(splice),
     USUAL(tee), USUAL(copy_file_range), USUAL(fchown), USUAL(fchownat), USUAL(umask),
     USUAL(getxattr), USUAL(lgetxattr), USUAL(fgetxattr), USUAL(setxattr), USUAL(lsetxattr),
@@ -74,6 +76,7 @@ static const struct needed_call {
     USUAL(getrandom),
     WITH(futex, ZEROS), WITH(setuid, NO_IDS), WITH(setgid, NO_IDS), WITH(setreuid, NO_IDS),
     WITH(setregid, NO_IDS), WITH(setresuid, NO_IDS), WITH(setresgid, NO_IDS),
+    WITH(flock, ZEROS), /* the kernel logs a warning for the flag LOCK_MAND */
 #ifdef SYS_access
     USUAL(open), USUAL(creat), USUAL(stat), USUAL(lstat), USUAL(mkdir), USUAL(mknod),
     USUAL(readlink), USUAL(chown), USUAL(lchown), USUAL(utimes), USUAL(pipe), USUAL(dup2),

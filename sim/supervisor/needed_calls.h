@@ -4,6 +4,9 @@
 #ifndef MUSTER_SIM_SUPERVISOR_NEEDED_CALLS_H
 #define MUSTER_SIM_SUPERVISOR_NEEDED_CALLS_H
 
+#define DOCKER_REMEDY                                                                              \
+    "in Docker, pass --security-opt seccomp=docker-seccomp.json (from `muster docs docker-seccomp`)"
+
 /* Calls sv_fail if no run can work here. Under a filter, the first call forks a child. */
 void sv_check_needed_calls(void);
 

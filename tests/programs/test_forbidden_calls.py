@@ -102,3 +102,11 @@ def test_death_by_the_filter_gets_no_verdict(project, sandbox, call):
         output = project.exits([70], *words.split())
         assert 'seccomp filter' in output and 'violated' not in output
     assert project.glob('**/*.yaml') == [project.path / 's.yaml']
+
+
+@pytest.mark.ci
+def test_nor_does_it_in_real_time(project, sandbox):
+    forbid(project, sandbox, 'sync', 'kill', run=['sync'])
+    project.write('s.yaml', {'version': 2, 'duration': '2s', 'cluster': {
+        'process': 'command', 'time': 'real', 'groups': {'app': {'run': ['sync']}}}})
+    assert 'seccomp filter' in project.exits([70], 'run', 's.yaml')

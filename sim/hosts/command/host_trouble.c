@@ -5,10 +5,14 @@
 #include "sim/world/machine_problems.h"
 #include "sim/world/world_inside.h"
 
+#include <signal.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
 #define FREE_BYTES_MIN (64 << 10)
 
@@ -45,12 +49,25 @@ static bool has_hit_memory_limit(const struct muster_world *w)
     return false;
 }
 
+/* The failure names the signal, or quotes a shell that does. */
+static bool has_hit_filter(const struct muster_world *w)
+{
+#ifdef __linux__
+    return w->failed && strstr(w->verdict.text, strsignal(SIGSYS)) && prctl(PR_GET_SECCOMP) != 0;
+#else
+    (void)w;
+    return false;
+#endif
+}
+
 void host_trouble_check(struct muster_world *w, const char *directory, const char *error)
 {
     if (!error && is_full(directory))
         error = "the host's temporary directory is full; free some space in $TMPDIR or /tmp";
     if (!error && has_hit_memory_limit(w))
         error = "a program lacks memory under the host's limit; raise `ulimit -v` and `ulimit -d`";
+    if (!error && has_hit_filter(w))
+        error = "a program died of SIGSYS: the host's seccomp filter forbids a system call";
     if (error)
         world_overrule(w, MUSTER_CAUSE_MACHINE, "machine", error);
 }

@@ -7,6 +7,7 @@
  *
  *   program | heap ... shared memory ... libraries | loader | stubs | reserved | ... stack */
 #include "sim/supervisor/tracee/elf_summary.h"
+#include "sim/supervisor/needed_calls.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <elf.h>

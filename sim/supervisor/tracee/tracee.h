@@ -7,9 +7,6 @@
 
 #include <assert.h>
 
-#define DOCKER_REMEDY                                                                              \
-    "in Docker, pass --security-opt seccomp=docker-seccomp.json (from `muster docs docker-seccomp`)"
-
 /* ---- tracee.c ---- */
 
 #define CALL_STOP          (SIGTRAP | 0x80)

@@ -3,6 +3,7 @@
 #include "sim/supervisor/code/breakpoints.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/needed_calls.h"
 #include "sim/supervisor/tracee/elf_summary.h"
 #include "sim/supervisor/tracee/program_mapping.h"
 #include "sim/supervisor/tracee/tracee.h"
