@@ -213,13 +213,6 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
             self.assertIn("cannot write into directory 'locked': Permission denied", done.stderr)
             self.assertEqual(done.stdout, "")
 
-    def test_nobody_is_sent_to_a_finding_that_was_not_written(self):
-        os.makedirs(self.path("found/silence-1.yaml.tmp"))  # in its way
-        done = self.run_("fuzz", "base.yaml", "--seeds", "1..1", "-o", "found", code=74)
-        self.assertIn("cannot write 'found/silence-1.yaml'", done.stderr)
-        self.assertNotIn(" run found", done.stdout)
-        self.assertIn("1 more finding of silence, not written\n", done.stdout)
-
     def test_a_property_that_could_not_fail_is_told(self):
         text = """version: 1
 name: base

@@ -63,7 +63,7 @@ def test_the_input_stays_if_the_disk_has_no_room_for_its_finding(project):
     mount = 'mount -t tmpfs -o size=$(getconf PAGESIZE) none findings'
     (project.path / 'findings').mkdir()
     if subprocess.run(['unshare', '-rm', 'sh', '-c', mount], cwd=project.path).returncode:
-        pytest.skip('cannot mount a small disk')
+        pytest.skip('not applicable: this user cannot mount a small disk')
     project.write('s.yaml', LOSES_ITEMS)
     usual = project.program
     script = f'{mount}; "$@"; code=$?; cp -r findings kept; exit $code'
@@ -71,6 +71,8 @@ def test_the_input_stays_if_the_disk_has_no_room_for_its_finding(project):
     project.program = project.write('muster', f'#!/bin/sh\nexec {words} "$@"\n')
     project.program.chmod(0o755)
     output = project.exits([74], *FUZZ)
+    assert "cannot write 'findings/no_lost_items-1.yaml'" in output
+    assert 'run findings/no_lost_items' not in output and ', not written' in output
     (kept,) = project.glob('kept/**/*.yaml')
     assert str('findings' / kept.relative_to(project.path / 'kept')) in output
     project.program = usual

@@ -6,8 +6,8 @@
  * every address that this base can have, so the first gap is always the one below the loader:
  *
  *   program | heap ... shared memory ... libraries | loader | stubs | reserved | ... stack */
-#include "sim/supervisor/tracee/elf_summary.h"
 #include "sim/supervisor/needed_calls.h"
+#include "sim/supervisor/tracee/elf_summary.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <elf.h>

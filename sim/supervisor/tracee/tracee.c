@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* ptrace: runs a thread to its next system call, and accesses its registers and memory. */
 #include "sim/supervisor/code/breakpoints.h"
-#include "sim/supervisor/needed_calls.h"
 #include "sim/supervisor/code/covered_scripts.h"
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/needed_calls.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <sys/uio.h>
