@@ -186,7 +186,7 @@ def test_samples_fit_their_budget_and_reach_every_test_that_does():
     assert samples[0] == random_sample(cases[::-1], '0')
     assert set(sum(samples, [])) == set(cases[1:])
     for sample in samples:
-        assert RANDOM_BUDGET_SECONDS - 20 <= sum(case.seconds for case in sample) <= RANDOM_BUDGET_SECONDS
+        assert 0 <= RANDOM_BUDGET_SECONDS - sum(case.seconds for case in sample) <= 20
 
 
 @pytest.mark.ci
