@@ -15,7 +15,8 @@ PARTS = ('lint', 'release', 'slow', 'sanitizers', 'browser', 'ci', 'short')
 MESON_MODULE = 'tests/meson_cases.py'
 SECONDS_FILE = ROOT / 'tests/seconds.txt'
 LISTED_SECONDS = 1.5  # a faster test is not in that file
-UNLISTED_SECONDS = 0.4
+UNLISTED_SECONDS = 0.3
+UNLISTED_STEP_SECONDS = 600  # a Meson test of the long check, which should start early
 REAL_TIME_WORKERS = 6
 
 # The part `sample` has the tests of `ci` that match one of these, and fills two budgets.
@@ -61,6 +62,11 @@ def read_seconds(path: Path = SECONDS_FILE) -> dict[str, float]:
         return {name: float(seconds) for seconds, name in (line.split(' ', 1) for line in lines)}
     except ValueError as error:
         sys.exit(f'{path}: each line must have seconds and a test: {error}')
+
+
+def unlisted_seconds(name: str, markers: frozenset[str]) -> float:
+    is_long = name.startswith(MESON_MODULE) and 'release' in markers
+    return UNLISTED_STEP_SECONDS if is_long else UNLISTED_SECONDS
 
 
 def format_seconds(seconds: dict[str, float]) -> str:
