@@ -167,7 +167,7 @@ def test_sleeping_tests_run_beside_each_other_and_have_priority(tree):
 @pytest.mark.realtime
 @pytest.mark.parametrize('number', [signal.SIGTERM, signal.SIGKILL], ids=['TERM', 'KILL'])
 def test_a_killed_check_leaves_no_test_running(tree, number):
-    tree.configure(hang=['exec 9>lock; flock 9; sleep 600 & echo >started; wait'])
+    tree.configure(hang=['exec 9>lock; flock 9; sleep 600 & echo >started; wait', 'realtime'])
     os.mkfifo(tree.root / 'build/started')
     with subprocess.Popen([sys.executable, 'tests/run-suites', 'build', 'short'], cwd=tree.root,
                           stdout=subprocess.DEVNULL) as check:
