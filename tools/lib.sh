@@ -111,7 +111,7 @@ packages_need() {
     rm -f "$log"
 }
 
-# Install the servers that the slow tests run. Debian would start them as system services, now and
+# Install the servers that longer tests run. Debian would start them as system services, now and
 # at every boot; this prevents both. Services that were installed before are left alone.
 servers_need() (
     set -- etcd-server haproxy postgresql redis-server
