@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # For Fedora. docs/reference/installation.md says how the archive is made.
 Name:           muster
-Version:        0.9.0
+Version:        0.10.0
 Release:        1%{?dist}
 Summary:        Simulator that tests software which must have one leader
 License:        Apache-2.0
@@ -115,7 +115,7 @@ getent passwd muster >/dev/null ||
 
 %files libs
 %license LICENSE
-%{_libdir}/libmuster.so.0.9*
+%{_libdir}/libmuster.so.0.10*
 
 %files devel
 %{_includedir}/muster
@@ -129,6 +129,9 @@ getent passwd muster >/dev/null ||
 %{_libdir}/pkgconfig/musterd.pc
 
 %changelog
+* Tue Jan 05 2027 muster maintainers <maintainers@muster.invalid> - 0.10.0-1
+- See CHANGELOG.md for what has changed.
+
 * Mon Jan 04 2027 muster maintainers <maintainers@muster.invalid> - 0.9.0-1
 - See CHANGELOG.md for what has changed.
 
