@@ -59,7 +59,7 @@ static void write_electorate(struct muster_text *t, const struct muster_place *p
 static void write_scenario(struct muster_text *t, const struct muster_config *config,
                            const struct muster_place *place)
 {
-    muster_text_add(t, "version: 1\nname: recording\nduration: 1s\n"
+    muster_text_add(t, "version: 2\nname: recording\nduration: 1s\n"
                        "cluster:\n  process: muster\n  nodes: [");
     for (uint32_t i = 0; i < place->count; i++) {
         muster_text_add(t, i > 0 ? ", '" : "'");

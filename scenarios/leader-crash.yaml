@@ -1,8 +1,8 @@
 # The leader dies at 30 s. Its record stays in the store until its TTL ends, and no voter promises again
 # before a full lease after its last echo: the next leader comes within lease_ttl + 2 x renew_every.
-version: 1
+version: 2
 name: leader-crash
-defends: R5, a follower leads only after the lease ran out
+description: R5, a follower leads only after the lease ran out
 tags: [lease, crash]
 seeds: 1..20
 duration: 90s

@@ -1,6 +1,6 @@
 # Common part of scenarios about the lease: three nodes on a quiet network, default timing, and the
 # three properties that make a lease a lease. Never run by itself.
-version: 1
+version: 2
 seeds: 1..20
 cluster: {process: muster, nodes: 3}
 network: {latency: 1ms..5ms}

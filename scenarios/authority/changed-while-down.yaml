@@ -1,8 +1,8 @@
 # The authority is changed while all are down. Then the voters need a durable state, which they have, though nobody has
 # promised anything yet.
-version: 1
+version: 2
 name: changed-while-down
-defends: the authority can be changed while all are down
+description: the authority can be changed while all are down
 seeds: 1..20
 duration: 200s
 cluster: {nodes: 3, config: {authority: store}, configs: {v: {authority: voters}}}

@@ -1,5 +1,5 @@
 # Everybody crashes and comes back, and the store has lost everything meanwhile.
-version: 1
+version: 2
 seeds: 1..20
 duration: 80s
 tags: [authority, crash, loss]

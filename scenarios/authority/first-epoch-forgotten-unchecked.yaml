@@ -1,7 +1,7 @@
 # The run of first-epoch-forgotten, with the assumption dropped.
-version: 1
+version: 2
 name: first-epoch-forgotten-unchecked
-defends: checking ends where a run breaks the dropped assumption consistent_store
+description: checking ends where a run breaks the dropped assumption consistent_store
 seeds: 1..20
 duration: 30s
 cluster: {nodes: 2, config: {authority: store, lease_ttl: 6s}}

@@ -1,8 +1,8 @@
 # Redis makes a member the leader while it is alone, is cut off from it, and forgets everything. Nobody has read this
 # epoch, so the next leader leaves many out: with the same one, a target could not tell the two apart.
-version: 1
+version: 2
 name: forgotten-epoch-is-left-out
-defends: R1, no two leaders have one epoch, though the store has forgotten one that nobody else knows
+description: R1, no two leaders have one epoch, though the store has forgotten one that nobody else knows
 tags: [authority, store, partition]
 seeds: 1..50
 duration: 150s

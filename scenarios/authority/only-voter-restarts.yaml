@@ -1,7 +1,7 @@
 # Members without a vote never lead, so the only voter has no other lease to wait for.
-version: 1
+version: 2
 name: only-voter-restarts
-defends: R1, a record outlives its lease only if there are several voters
+description: R1, a record outlives its lease only if there are several voters
 tags: [authority]
 seeds: 1..5
 duration: 70s

@@ -1,8 +1,8 @@
 # Two followers have read a tombstone, and campaign over slow links. The record of the winner is evicted before the
 # other one has read it.
-version: 1
+version: 2
 name: record-evicted-before-it-is-read
-defends: R1, an acquire fails if a lease was granted since the last poll
+description: R1, an acquire fails if a lease was granted since the last poll
 tags: [authority, pause, loss]
 seeds: 1..20
 duration: 70s

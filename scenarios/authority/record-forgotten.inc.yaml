@@ -1,5 +1,5 @@
 # The leader stands still, and the store loses the leader record.
-version: 1
+version: 2
 seeds: 1..20
 duration: 80s
 tags: [authority, pause, loss]

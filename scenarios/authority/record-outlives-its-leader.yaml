@@ -1,7 +1,7 @@
 # A member is cut off while the other one leads, decides and dies. When it is back, Redis still has the record.
-version: 1
+version: 2
 name: record-outlives-its-leader
-defends: R14, no decision is applied for a record that may be older than its lease
+description: R14, no decision is applied for a record that may be older than its lease
 tags: [authority, crash, partition]
 seeds: 1..20
 duration: 80s

@@ -1,7 +1,7 @@
 # n2 has read the epoch, but its disk never took it.
 include: restart-on-empty-store.inc.yaml
 name: restart-before-epoch-is-stored
-defends: R1, only a member with a new disk takes an empty store for a new cluster
+description: R1, only a member with a new disk takes an empty store for a new cluster
 timeline:
   - {at: 0s, partition: [[n2], [store]], for: 4s}
   - {at: 1s, for: 39500ms, disk: read_only, of: n2}

@@ -1,7 +1,7 @@
 # The disk of n2 has never worked, so it looks new at every start.
 include: restart-on-empty-store.inc.yaml
 name: restart-on-dead-disk
-defends: R1, a member without a working disk does not take an empty store for a new cluster
+description: R1, a member without a working disk does not take an empty store for a new cluster
 timeline:
   - {at: 0s, pause: n2, for: 4s}
   - {at: 0s, disk: error, of: n2}

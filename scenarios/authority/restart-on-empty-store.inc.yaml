@@ -1,5 +1,5 @@
 # n1 leads, and is paused while Redis loses everything. Each scenario then restarts n2.
-version: 1
+version: 2
 seeds: 1..20
 duration: 70s
 tags: [authority, pause, loss]

@@ -1,7 +1,7 @@
 # The disk of n2 recovers between the poll that shows an empty Redis and its campaign.
 include: restart-on-empty-store.inc.yaml
 name: restart-with-late-sync
-defends: R1, a restarted member waits out a lost lease, however late its files are synced
+description: R1, a restarted member waits out a lost lease, however late its files are synced
 timeline:
   - {at: 0s, pause: n2, for: 4s}
   - {at: 40s, pause: n1}

@@ -1,7 +1,7 @@
 # The lease_ttl was raised, and n2 now goes back to the shorter one. Only its disk knows the lease of n1.
 include: restart-on-empty-store.inc.yaml
 name: restart-with-shorter-lease
-defends: R1, a restarted member remembers how long a lost lease may last
+description: R1, a restarted member remembers how long a lost lease may last
 cluster: {configs: {longer: {lease_ttl: 15s}, shorter: {lease_ttl: 6s}}}
 timeline:
   - {at: 0s, pause: n2, for: 4s}

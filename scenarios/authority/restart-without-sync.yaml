@@ -1,7 +1,7 @@
 # n2 can read the epoch from its disk, but never sync it.
 include: restart-on-empty-store.inc.yaml
 name: restart-without-sync
-defends: R2, an epoch on disk counts even if the disk cannot be synced
+description: R2, an epoch on disk counts even if the disk cannot be synced
 timeline:
   - {at: 10s, pause: n2, for: 15s}
   - {at: 10s, store: flushall}  # n1 gets the epoch that a member without memory would get

@@ -1,6 +1,6 @@
 # A replica is promoted, but the leader stays with the old master, which takes its renewals. The
 # others see the record stand still in the new one until its TTL has ended.
-version: 1
+version: 2
 seeds: 1..20
 duration: 100s
 tags: [authority, failover, split]

@@ -1,8 +1,8 @@
 # The leader loses the store; nobody else does. It steps down by its own clock, before the record's
 # TTL has ended and another takes it.
-version: 1
+version: 2
 name: store-cut-off
-defends: R4 and R6, a lease ends before the store lets it go
+description: R4 and R6, a lease ends before the store lets it go
 tags: [authority, partition]
 seeds: 1..20
 duration: 100s

@@ -1,9 +1,9 @@
 # Two voters, so the store is the authority. It loses everything while n2 is down, who led, and n1 leads with a low epoch.
 # n2 comes back and knows higher ones, with a newer ledger and a pause: whoever leads then takes an epoch above those, or it
 # could neither act nor be told to resume.
-version: 1
+version: 2
 name: store-epoch-below-anothers
-defends: R2, an epoch is above all that any voter knows
+description: R2, an epoch is above all that any voter knows
 seeds: 1..20
 duration: 600s
 cluster: {process: muster, nodes: 2}

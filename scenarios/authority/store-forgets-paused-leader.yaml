@@ -1,9 +1,9 @@
 # Redis restarts without persistence while the leader stands still. The store is the authority, so nothing
 # but the epoch that they know tells the others that it has forgotten somebody: they wait until that lease
 # must have ended.
-version: 1
+version: 2
 name: store-forgets-paused-leader
-defends: R1, nobody campaigns at a store whose epoch is below the known one before the old lease has ended
+description: R1, nobody campaigns at a store whose epoch is below the known one before the old lease has ended
 tags: [authority, store, pause]
 seeds: 1..50
 duration: 120s

@@ -1,8 +1,8 @@
 # The leader stands still for longer than its lease while an action waits for it. Another leads when
 # the TTL has ended, and what the former leader does when it wakes is refused.
-version: 1
+version: 2
 name: store-leader-paused
-defends: R13 and R14, also where the store is the authority a stall ends what rests on the lease
+description: R13 and R14, also where the store is the authority a stall ends what rests on the lease
 tags: [authority, pause]
 seeds: 1..20
 duration: 100s

@@ -1,8 +1,8 @@
 # A member alone with a store. It is restarted within the TTL of its record, which it does not take
 # for its own: a new incarnation waits until it has ended.
-version: 1
+version: 2
 name: store-one-member
-defends: R9, a new incarnation does not adopt the record of the old one
+description: R9, a new incarnation does not adopt the record of the old one
 tags: [authority, crash]
 seeds: 1..20
 duration: 90s

@@ -1,9 +1,9 @@
 # Two members, so that the store says who leads, which both say at their start. Nobody waits for
 # promises: there is a leader as soon as it is clear that no twin lives. It is shut down, and the other
 # leads within a renewal; that one dies, and the first leads again when the record is a lease old.
-version: 1
+version: 2
 name: store-quiet
-defends: R1 and R4, where the store is the authority its reply makes a leader
+description: R1 and R4, where the store is the authority its reply makes a leader
 tags: [authority, start, crash]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # The store answers readings and refuses writes. A renewal that was not acknowledged extends no
 # lease, although the record still stands there for all to read.
-version: 1
+version: 2
 name: store-refuses-writes
-defends: R4 and R11, only what the store has acknowledged extends a lease
+description: R4 and R11, only what the store has acknowledged extends a lease
 tags: [authority, store, errors]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # Redis returns to a backup in which the last lease is released, while a later leader is paused. No record is missing,
 # but the counter is below the epoch that the others have read.
-version: 1
+version: 2
 name: store-returns-to-a-tombstone
-defends: R1, nobody campaigns at a store whose epoch is below the known one before the old lease has ended
+description: R1, nobody campaigns at a store whose epoch is below the known one before the old lease has ended
 tags: [authority, store, pause]
 seeds: 1..20
 duration: 80s

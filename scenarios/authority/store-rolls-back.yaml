@@ -1,8 +1,8 @@
 # This breaks the assumption consistent_store: see docs/musterd/guarantees.md. A lease is granted while the other member
 # is down, and Redis returns to a backup in which the last lease is released.
-version: 1
+version: 2
 name: store-rolls-back
-defends: a store that rolls back behind an unread lease gives its epoch out again (a limit)
+description: a store that rolls back behind an unread lease gives its epoch out again (a limit)
 tags: [authority, loss]
 seeds: 1..20
 duration: 90s

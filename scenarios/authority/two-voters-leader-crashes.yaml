@@ -1,7 +1,7 @@
 # The record of a dead leader must not expire: the follower would take that for a loss, and wait a second lease.
-version: 1
+version: 2
 name: two-voters-leader-crashes
-defends: R1, a failover under authority store takes one lease
+description: R1, a failover under authority store takes one lease
 tags: [authority, crash]
 seeds: 1..20
 duration: 70s

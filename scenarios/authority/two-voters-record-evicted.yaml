@@ -1,8 +1,8 @@
 # Two voters trust Redis by default. It evicts the record of a leader that is briefly paused. The follower waits, and
 # the leader, which knows that the lost lease is its own, takes a new one as soon as it resumes.
-version: 1
+version: 2
 name: two-voters-record-evicted
-defends: R1, a vanished record is waited out by everybody but its owner
+description: R1, a vanished record is waited out by everybody but its owner
 tags: [authority, pause, loss]
 seeds: 1..20
 duration: 60s

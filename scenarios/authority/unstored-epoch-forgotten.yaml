@@ -2,7 +2,7 @@
 # between, but restarts before its disk takes it. It then knows just what n1 knew, and gets the same epoch.
 include: restart-on-empty-store.inc.yaml
 name: unstored-epoch-forgotten
-defends: an epoch that both Redis and a restarted member have lost is granted again (a limit)
+description: an epoch that both Redis and a restarted member have lost is granted again (a limit)
 timeline:
   - {at: 10s, disk: read_only, of: n2}
   - {at: 10s, pause: n2, for: 15s}

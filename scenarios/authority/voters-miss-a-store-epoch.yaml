@@ -1,6 +1,6 @@
 # n3 already has `authority: store`, and hears nothing from the paused others. If it took an epoch now, died, and Redis lost
 # everything, nothing would be left to tell them of that epoch. Found by muster fuzz.
-version: 1
+version: 2
 name: voters-miss-a-store-epoch
 description: R21, a former voter takes no epoch from Redis while the others may still be a majority of voters
 seeds: 1..20

@@ -1,7 +1,7 @@
 # The fault of store-record-forgotten, with the voters as the authority.
 include: record-forgotten.inc.yaml
 name: voters-record-forgotten
-defends: R5, a store that forgets the leader record makes no second leader
+description: R5, a store that forgets the leader record makes no second leader
 env: {AUTHORITY: voters}
 expect:
   - {by: 52s, after: 31s, leader: {not: old}}

@@ -1,7 +1,7 @@
 # The fault of store-split, with the voters as the authority.
 include: split.inc.yaml
 name: voters-split
-defends: R4, a store that is split in two has one leader at most
+description: R4, a store that is split in two has one leader at most
 env: {AUTHORITY: voters}
 expect:
   - {by: 55s, after: 43s, leader: any}

@@ -1,7 +1,7 @@
 # Members poll far less often than they write heartbeats, so no record is ever as recent as three heartbeats.
-version: 1
+version: 2
 name: rare-polls-switchover
-defends: a switchover finds its successor alive, even where polls are rare
+description: a switchover finds its successor alive, even where polls are rare
 seeds: 1..10
 duration: 160s
 cluster: {nodes: 3, config: {lease_ttl: 1m, poll_every: 5s, heartbeat_every: 1s}}

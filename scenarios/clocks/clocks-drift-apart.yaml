@@ -2,9 +2,9 @@
 # config allows. The leader stands still before it could notice the end of its lease, and the
 # record is gone. The margin makes up for the clocks: the lease is over before the others promise
 # anew.
-version: 1
+version: 2
 name: clocks-drift-apart
-defends: R6, the margin covers what two clocks can drift apart within a lease
+description: R6, the margin covers what two clocks can drift apart within a lease
 tags: [clock, pause]
 seeds: 1..20
 duration: 90s

@@ -3,7 +3,7 @@
 # reason until the minute is over.
 include: ../lease.inc.yaml
 name: cooldown-and-wall-clock
-defends: R6, cooldowns do not run on the wall clock
+description: R6, cooldowns do not run on the wall clock
 tags: [clock, recovery, origin]
 duration: 150s
 cluster: {config: {poll_interval: 5s, cooldowns: {cache_purge: 60s}}}

@@ -3,7 +3,7 @@
 # every lease: a clock that lies about time itself cannot be outwitted by a margin.
 include: ../lease.inc.yaml
 name: drift-beyond-bounds
-defends: R6, the limit that max_clock_drift_ppm is there for
+description: R6, the limit that max_clock_drift_ppm is there for
 tags: [clock, drift, limit]
 duration: 90s
 timeline:

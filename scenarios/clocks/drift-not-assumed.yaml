@@ -1,9 +1,9 @@
 # A follower's clock runs half as fast again as it should, and the scenario does not assume
 # otherwise. What rests on honest clocks is then not judged; what does not, must hold: one leader
 # per epoch, each with the promise of a majority.
-version: 1
+version: 2
 name: drift-not-assumed
-defends: R3, epochs and majorities do not rest on clocks
+description: R3, epochs and majorities do not rest on clocks
 tags: [clock, drift]
 seeds: 1..20
 duration: 150s

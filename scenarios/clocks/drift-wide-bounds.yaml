@@ -2,7 +2,7 @@
 # taken off the lease: safe, at the price of a shorter lease.
 include: ../lease.inc.yaml
 name: drift-wide-bounds
-defends: R6, the margin follows max_clock_drift_ppm
+description: R6, the margin follows max_clock_drift_ppm
 tags: [clock, drift]
 duration: 180s
 cluster: {config: {max_clock_drift_ppm: 10000}}

@@ -2,7 +2,7 @@
 # from an epoch of its own. The margin pays for that, through a crash and a pause.
 include: ../lease.inc.yaml
 name: drift-within-bounds
-defends: R6, the margin covers two clocks that drift apart by twice the bound
+description: R6, the margin covers two clocks that drift apart by twice the bound
 tags: [clock, drift]
 duration: 180s
 clocks:

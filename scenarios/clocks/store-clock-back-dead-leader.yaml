@@ -3,7 +3,7 @@
 # dead, whatever the store says of its TTL.
 include: ../lease.inc.yaml
 name: store-clock-back-dead-leader
-defends: R5, a dead leader's record does not outlive the voters' wait
+description: R5, a dead leader's record does not outlive the voters' wait
 tags: [clock, store, crash]
 duration: 150s
 timeline:

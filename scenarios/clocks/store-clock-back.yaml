@@ -2,7 +2,7 @@
 # and nothing happens. Neither is anything lost when it drifts.
 include: ../lease.inc.yaml
 name: store-clock-back
-defends: R5, the store's clock is nobody's clock
+description: R5, the store's clock is nobody's clock
 tags: [clock, store]
 duration: 120s
 store: {drift: -20000ppm}

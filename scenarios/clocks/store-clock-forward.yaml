@@ -3,7 +3,7 @@
 # on their own clocks is over, whatever the store says.
 include: ../lease.inc.yaml
 name: store-clock-forward
-defends: R5, a record that ends early gives nobody an early lease
+description: R5, a record that ends early gives nobody an early lease
 tags: [clock, store]
 duration: 120s
 timeline:

@@ -1,9 +1,9 @@
 # The leader's lease clock leaps ahead by 20 s, as CLOCK_BOOTTIME does over a suspend of the
 # machine. To the leader its lease is over; it says that it stalled and steps down. Its clock is
 # then off from the others', so what rests on honest clocks is not judged.
-version: 1
+version: 2
 name: suspend
-defends: R6 and R13, the lease clock counts while the machine sleeps
+description: R6 and R13, the lease clock counts while the machine sleeps
 tags: [clock, pause]
 seeds: 1..20
 duration: 90s

@@ -2,7 +2,7 @@
 # again. No decision is made by a wall clock, so nothing happens.
 include: ../lease.inc.yaml
 name: wall-clock-jumps
-defends: R6, wall clocks decide nothing
+description: R6, wall clocks decide nothing
 tags: [clock, origin]
 duration: 90s
 clocks: {n1: {wall_offset: +30s}, n2: {wall_offset: -7s}}

@@ -1,9 +1,9 @@
 # The first leader decides three times, then hands over. The next one counts its decisions from the
 # beginning: its second, SAFE, has a lower sequence than the last one of its predecessor and is applied all
 # the same, by the node that is well, too.
-version: 1
+version: 2
 name: after-a-handover
-defends: a decision of a higher epoch is applied, whatever its sequence
+description: a decision of a higher epoch is applied, whatever its sequence
 tags: [consensus, shutdown]
 seeds: 1..20
 duration: 150s

@@ -1,8 +1,8 @@
 # With a threshold of two thirds each of three votes is needed. One voter is gone; the two that are
 # left agree about the open circuit, and decide nothing.
-version: 1
+version: 2
 name: all-three-votes-needed
-defends: R8, the votes needed are a share of the configured voters, not of those present
+description: R8, the votes needed are a share of the configured voters, not of those present
 tags: [consensus, crash]
 seeds: 1..20
 duration: 100s

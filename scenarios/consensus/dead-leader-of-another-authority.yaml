@@ -1,6 +1,6 @@
 # Under `authority: store`, a leader's record outlives its lease by a day. A member that already has
 # `authority: voters` must allow for that after a pause.
-version: 1
+version: 2
 name: dead-leader-of-another-authority
 description: while the authority changes, a dead leader's decision is not applied
 tags: [consensus]

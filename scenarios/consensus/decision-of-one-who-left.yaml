@@ -1,8 +1,8 @@
 # n3 is cut off when the others decide on SAFE, and they are shut down before it is back. What it finds
 # is the leader's tombstone, and its decision, of the same epoch. Who has left decides nothing.
-version: 1
+version: 2
 name: decision-of-one-who-left
-defends: R14, a decision is not applied once its leader has released the record
+description: R14, a decision is not applied once its leader has released the record
 tags: [consensus, partition, shutdown]
 seeds: 1..20
 duration: 100s

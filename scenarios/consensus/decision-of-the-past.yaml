@@ -3,9 +3,9 @@
 # the first leader's record and decision as if they were of today. Nobody renews that record, so it
 # applies nothing until somebody leads again.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: decision-of-the-past
-defends: R14, a decision counts only of a leader who is seen to renew its record
+description: R14, a decision counts only of a leader who is seen to renew its record
 tags: [consensus, restore, restart]
 seeds: 1..20
 duration: 120s

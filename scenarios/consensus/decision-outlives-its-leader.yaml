@@ -1,8 +1,8 @@
 # n3 is cut off when the others decide on SAFE, and they die before it is back. The leader record has
 # expired by then, the decision has not: it is nobody's any more, and n3 goes on with what it sees itself.
-version: 1
+version: 2
 name: decision-outlives-its-leader
-defends: R14, without a leader there is no decision
+description: R14, without a leader there is no decision
 tags: [consensus, partition, crash]
 seeds: 1..20
 duration: 100s

@@ -1,6 +1,6 @@
 # As decision-of-the-past, but the restarted member has seen no leader record before the dump is
 # restored. The former leader's record therefore looks as if it had just been written.
-version: 1
+version: 2
 name: decision-restored-after-start
 description: R14, a record that appears between two polls is not yet a renewal
 tags: [consensus, restore, restart]

@@ -2,9 +2,9 @@
 # n2 stands still as it is about to campaign. n1 leads and decides, until it stands still, too, and
 # the store loses its counter: so n2 wakes up and is given the same epoch once more. The decision
 # that it finds there is of that epoch, but not of its own attempt.
-version: 1
+version: 2
 name: epoch-given-out-again
-defends: R14, a decision counts only beside the record of the very leader that made it
+description: R14, a decision counts only beside the record of the very leader that made it
 seeds: 1..50
 duration: 40s
 cluster:

@@ -1,8 +1,8 @@
 # Two of three voters are gone, and the one that is left says SAFE. In the origin its vote was the
 # only one present, and so it was a quorum. Here nothing is decided and nobody leads.
-version: 1
+version: 2
 name: majority-down
-defends: R8, the votes that happen to be present are no quorum
+description: R8, the votes that happen to be present are no quorum
 tags: [consensus, quorum, origin]
 seeds: 1..20
 duration: 120s

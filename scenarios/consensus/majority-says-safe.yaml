@@ -1,8 +1,8 @@
 # Two nodes see two failed components each, the third is well. The majority decides on SAFE, and the
 # healthy node follows; when the faults are gone, all go back to PRIMARY.
-version: 1
+version: 2
 name: majority-says-safe
-defends: R8, a decision of the majority is applied by all
+description: R8, a decision of the majority is applied by all
 tags: [consensus]
 seeds: 1..20
 duration: 150s

@@ -1,9 +1,9 @@
 # The leader has decided four times, SAFE at last, when what it sends no longer reaches the store. All
 # are well again, and the next leader decides on PRIMARY: the first decision of its epoch. Then what
 # the old one has sent arrives: a decision with a higher sequence, of a lower epoch. Nobody applies it.
-version: 1
+version: 2
 name: old-decision-late
-defends: R14, a decision of a former leader is not applied, however late it arrives
+description: R14, a decision of a former leader is not applied, however late it arrives
 tags: [consensus, partition]
 seeds: 1..20
 duration: 150s

@@ -1,9 +1,9 @@
 # The leader has decided on SAFE and is paused. The majority is well again and the next leader
 # decides on PRIMARY. When the old one wakes up, its decision of an older epoch is not applied
 # again by anybody.
-version: 1
+version: 2
 name: old-epoch
-defends: R14, decisions are applied only with the current leader's epoch
+description: R14, decisions are applied only with the current leader's epoch
 tags: [consensus, pause]
 seeds: 1..20
 duration: 180s

@@ -4,7 +4,7 @@
 # Found by muster fuzz.
 include: ../lease.inc.yaml
 name: old-votes-after-an-outage
-defends: a vote is as fresh as the reading before the one that showed it
+description: a vote is as fresh as the reading before the one that showed it
 duration: 60s
 cluster: {config: {heartbeat_every: 400ms, poll_every: 600ms}}
 timeline:

@@ -1,8 +1,8 @@
 # One of three voters is down, the two others say SAFE. Two of three configured voters are a quorum:
 # SAFE is decided and applied by everybody who is there.
-version: 1
+version: 2
 name: one-voter-down
-defends: R8, a quorum is counted from the configured voters
+description: R8, a quorum is counted from the configured voters
 tags: [consensus, quorum]
 seeds: 1..20
 duration: 150s

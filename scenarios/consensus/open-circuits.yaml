@@ -1,7 +1,7 @@
 # The circuits of two nodes are open, the third node is well. HEURISTIC has a majority, and all apply it.
-version: 1
+version: 2
 name: open-circuits
-defends: R8, an open circuit is an answer like others
+description: R8, an open circuit is an answer like others
 tags: [consensus]
 seeds: 1..20
 duration: 100s

@@ -1,9 +1,9 @@
 # Three nodes see three things before anybody leads: n1 is well, n2 has a circuit open, n3 has
 # failed components. The first decision finds no majority for any mode, so there is none to apply,
 # not even the one with most votes: each node goes on with what it sees itself.
-version: 1
+version: 2
 name: opinions-from-the-start
-defends: without a majority for an answer nothing is applied
+description: without a majority for an answer nothing is applied
 tags: [consensus, health]
 seeds: 1..20
 duration: 80s

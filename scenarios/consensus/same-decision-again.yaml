@@ -1,9 +1,9 @@
 # n1, the only voter, has decided on SAFE, loses its record and is elected once more. What it decides is
 # what it had decided before, and it is a decision of the new epoch: n3, which starts only then, applies
 # it.
-version: 1
+version: 2
 name: same-decision-again
-defends: a leader decides anew in each epoch
+description: a leader decides anew in each epoch
 tags: [consensus, loss]
 seeds: 1..20
 duration: 100s

@@ -1,9 +1,9 @@
 # Three nodes, three opinions: PRIMARY, HEURISTIC, SAFE. No mode has a majority. That is split
 # brain, which decides nothing and is applied by nobody: each node keeps the mode that it sees for
 # itself.
-version: 1
+version: 2
 name: three-opinions
-defends: R8, split brain is an outcome and not a mode
+description: R8, split brain is an outcome and not a mode
 tags: [consensus, origin]
 seeds: 1..20
 duration: 120s

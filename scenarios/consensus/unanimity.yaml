@@ -1,8 +1,8 @@
 # The threshold asks for all five voters. One is down: there is a leader, as three promise, but no
 # decision: the four others say SAFE, and SAFE is not decided for the one that is well.
-version: 1
+version: 2
 name: unanimity
-defends: R8, fewer fresh votes than needed decide nothing
+description: R8, fewer fresh votes than needed decide nothing
 tags: [consensus, quorum]
 seeds: 1..20
 duration: 150s

@@ -1,9 +1,9 @@
 # Two health sources fall silent. Their nodes know nothing, and nothing is what they vote for:
 # UNKNOWN agrees with nobody, not even with another UNKNOWN, so the third node alone decides
 # nothing.
-version: 1
+version: 2
 name: unknown-agrees-with-nothing
-defends: R8, UNKNOWN agrees with nothing
+description: R8, UNKNOWN agrees with nothing
 tags: [consensus, health, origin]
 seeds: 1..20
 duration: 120s

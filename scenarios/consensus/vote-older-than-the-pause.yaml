@@ -1,8 +1,8 @@
 # n1 stands still while n2 dies, and reads n2's last record when it goes on. The record is new to n1 and
 # says nothing of what n2 thinks now: a vote counts from the reading before it, not from when it was read.
-version: 1
+version: 2
 name: vote-older-than-the-pause
-defends: a vote that was left behind is not fresh to who stood still
+description: a vote that was left behind is not fresh to who stood still
 tags: [consensus, pause, crash]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # As with muster-lead, each member shuts down when its program has ended. The three programs run one after the other.
 # Redis is the authority, for the last member has no majority.
-version: 1
+version: 2
 name: program-does-its-work-once
-defends: R17, a member that is to stop on exit leaves when its program has ended
+description: R17, a member that is to stop on exit leaves when its program has ended
 tags: [duty]
 seeds: 1..30
 duration: 60s

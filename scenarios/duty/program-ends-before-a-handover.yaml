@@ -1,8 +1,8 @@
 # A switchover and a shutdown keep the leadership until the program has ended. The next program starts right after
 # that.
-version: 1
+version: 2
 name: program-ends-before-a-handover
-defends: R17, a planned handover waits for the program
+description: R17, a planned handover waits for the program
 tags: [duty, operator]
 seeds: 1..30
 duration: 70s

@@ -1,7 +1,7 @@
 # Every run fails after 25 s. That is longer than reset_after, so no failure is the second in a row.
-version: 1
+version: 2
 name: program-fails-now-and-then
-defends: R17, a long run ends a row of failures
+description: R17, a long run ends a row of failures
 tags: [duty]
 seeds: 1..30
 duration: 160s

@@ -1,8 +1,8 @@
 # A member that is its own cluster has nobody to hand over to. It tries on, with pauses of 1, 2, 4, 8, 16, 32 and then
 # 60 s.
-version: 1
+version: 2
 name: program-fails-on-a-lone-member
-defends: R17, without a successor the restarts go on
+description: R17, without a successor the restarts go on
 tags: [duty, local]
 seeds: 1..10
 duration: 200s

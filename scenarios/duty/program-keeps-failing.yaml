@@ -1,8 +1,8 @@
 # The program fails on the leader's machine alone. It is started again after 1, 2 and 4 s. Then the next member takes
 # over, and keeps it.
-version: 1
+version: 2
 name: program-keeps-failing
-defends: R17, restarts with growing pauses, then a handover
+description: R17, restarts with growing pauses, then a handover
 tags: [duty]
 seeds: 1..30
 duration: 90s

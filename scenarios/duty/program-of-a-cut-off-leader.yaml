@@ -1,8 +1,8 @@
 # The leader loses Redis. It steps down at its renew_deadline, early enough for a program that needs all of its
 # stop_timeout.
-version: 1
+version: 2
 name: program-of-a-cut-off-leader
-defends: R17, stop_timeout is taken off the lease
+description: R17, stop_timeout is taken off the lease
 tags: [duty, partition]
 seeds: 1..30
 duration: 80s

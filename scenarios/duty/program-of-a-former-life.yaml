@@ -1,8 +1,8 @@
 # A member that is its own cluster is killed, and leads again at once. Its new guard waits until the old one has
 # stopped the program.
-version: 1
+version: 2
 name: program-of-a-former-life
-defends: R17, a new life of a member waits for the program of the former one
+description: R17, a new life of a member waits for the program of the former one
 tags: [duty, local, crash]
 seeds: 1..10
 duration: 30s

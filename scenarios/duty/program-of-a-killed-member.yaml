@@ -1,7 +1,7 @@
 # The leader's process is killed, and its machine goes on. The guard stops the program, which ignores TERM.
-version: 1
+version: 2
 name: program-of-a-killed-member
-defends: R17, the guard ends the program of a member that has died
+description: R17, the guard ends the program of a member that has died
 tags: [duty, crash]
 seeds: 1..30
 duration: 70s

@@ -1,8 +1,8 @@
 # The leader stands still for longer than its lease, while its program goes on and ignores TERM. When the member wakes
 # up, another one leads.
-version: 1
+version: 2
 name: program-of-a-paused-member
-defends: R17, the guard ends the program within the lease of a member that stands still
+description: R17, the guard ends the program within the lease of a member that stands still
 tags: [duty, pause]
 seeds: 1..30
 duration: 80s

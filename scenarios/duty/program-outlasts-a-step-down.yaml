@@ -1,7 +1,7 @@
 # The leader steps down at once, but its program takes 4 s to stop. The leader record is released only then.
-version: 1
+version: 2
 name: program-outlasts-a-step-down
-defends: R17, no lease is released while the program runs
+description: R17, no lease is released while the program runs
 tags: [duty, operator]
 seeds: 1..30
 duration: 50s

@@ -1,8 +1,8 @@
 # A member that is its own cluster stands still until its guard has stopped the program. It still leads then, and
 # starts the program again at once.
-version: 1
+version: 2
 name: program-outlives-a-short-pause
-defends: R17, an end by the guard is no failure of the program
+description: R17, an end by the guard is no failure of the program
 tags: [duty, local, pause]
 seeds: 1..10
 duration: 40s

@@ -1,8 +1,8 @@
 # An operator has a leader step down, and the program fails on both other machines. The former leader stands back for a
 # lease_ttl, unless a leader names it; the second of them does. Found by muster fuzz.
-version: 1
+version: 2
 name: program-returns-to-a-former-leader
-defends: R17, a member that has stepped down takes over at once from a leader whose program fails
+description: R17, a member that has stepped down takes over at once from a leader whose program fails
 tags: [duty, operator]
 seeds: 1..30
 duration: 50s

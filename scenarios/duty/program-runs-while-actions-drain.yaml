@@ -1,7 +1,7 @@
 # A switchover and a shutdown each wait for an action of 20 s. The program runs until that has ended.
-version: 1
+version: 2
 name: program-runs-while-actions-drain
-defends: R17, a planned change stops the program last
+description: R17, a planned change stops the program last
 tags: [duty, operator]
 seeds: 1..20
 duration: 100s

@@ -1,7 +1,7 @@
 # The program fails everywhere but on n3. Whoever leads first, the leadership goes round until it gets there.
-version: 1
+version: 2
 name: program-works-on-one-machine
-defends: R17, each voter gets its turn with a program that fails on the others
+description: R17, each voter gets its turn with a program that fails on the others
 tags: [duty]
 seeds: 1..30
 duration: 90s

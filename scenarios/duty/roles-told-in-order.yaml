@@ -1,8 +1,8 @@
 # on_change is slow, and once too slow, while the leadership changes faster. Its calls wait for each other, and a
 # shutdown waits for the last one.
-version: 1
+version: 2
 name: roles-told-in-order
-defends: R17, on_change is told of each gain and loss, one at a time
+description: R17, on_change is told of each gain and loss, one at a time
 tags: [duty]
 seeds: 1..30
 duration: 130s

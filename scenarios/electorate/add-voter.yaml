@@ -4,7 +4,7 @@
 # both, and from that election on the four are the electorate: three of them go on without the fourth.
 include: ../lease.inc.yaml
 name: add-voter
-defends: R8, a new electorate counts once majorities of the old and of the new one hold it
+description: R8, a new electorate counts once majorities of the old and of the new one hold it
 tags: [electorate, operator]
 duration: 300s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n3, n4]}

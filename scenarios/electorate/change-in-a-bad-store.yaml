@@ -3,7 +3,7 @@
 # when the first candidate of the next one holds the record; and the leader stands still meanwhile.
 include: ../lease.inc.yaml
 name: change-in-a-bad-store
-defends: R8, a store that shows the old electorate again brings it no leader
+description: R8, a store that shows the old electorate again brings it no leader
 tags: [electorate, store, restore, loss, pause]
 duration: 330s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n4]}

@@ -1,7 +1,7 @@
 # As ledger-of-both, with a dry run that n1 and n3 hold.
-version: 1
+version: 2
 name: dry-run-of-both
-defends: R16, who is elected by both electorates asks both what they hold of the ledger
+description: R16, who is elected by both electorates asks both what they hold of the ledger
 seeds: 1..20
 duration: 450s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n4], config: {orchestrator: enhanced, poll_interval: 5s, cooldowns: {safe_mode: 240s}}}

@@ -1,8 +1,8 @@
 # n1 and n3 hold that safe mode was entered, n2 is away. n2 and n4 start with the next electorate, n1 dies, and n3 is restarted
 # with it, too. Whoever is elected then by both electorates has to ask both what they hold, or it enters safe mode again.
-version: 1
+version: 2
 name: ledger-of-both
-defends: R16, who is elected by both electorates asks both what they hold of the ledger
+description: R16, who is elected by both electorates asks both what they hold of the ledger
 seeds: 1..20
 duration: 450s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n4], config: {poll_interval: 5s, cooldowns: {safe_mode: 240s}}}

@@ -1,9 +1,9 @@
 # n3 joins the voters before the others know of the next electorate. The store forgets everything, and
 # nobody leads: n3 cannot have a majority of either electorate, so it must not take the record that
 # the others need.
-version: 1
+version: 2
 name: newcomer-stands-back
-defends: R8, who cannot be elected does not campaign in the way of others
+description: R8, who cannot be elected does not campaign in the way of others
 seeds: 1..50
 duration: 60s
 cluster:

@@ -3,7 +3,7 @@
 # promise nor echo, until they are restarted with the new one again.
 include: ../lease.inc.yaml
 name: no-way-back
-defends: R8, who holds an electorate does not go back to the one before
+description: R8, who holds an electorate does not go back to the one before
 tags: [electorate, operator]
 duration: 240s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n3, n4]}

@@ -3,7 +3,7 @@
 # its record is lost. Nothing but the old half of the majority keeps n2 and n4 from a second leader.
 include: ../lease.inc.yaml
 name: one-half-alone
-defends: R8, a majority of the next electorate alone leads nobody
+description: R8, a majority of the next electorate alone leads nobody
 tags: [electorate, pause, store]
 duration: 200s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n4]}

@@ -1,8 +1,8 @@
 # n4 replaces n3 as the manual says.
 # The leader keeps its lease until it is stopped last, and the new voters elect the next one at once.
-version: 1
+version: 2
 name: planned-replacement
-defends: R8, a planned change of voters costs one handover
+description: R8, a planned change of voters costs one handover
 tags: [electorate, operator]
 seeds: 1..20
 duration: 190s

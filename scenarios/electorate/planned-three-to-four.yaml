@@ -1,8 +1,8 @@
 # A fourth voter joins as the manual says. It needs voter-init, because the leader cannot admit it yet.
 # The leader keeps its lease until it is stopped last, and the new voters elect the next one at once.
-version: 1
+version: 2
 name: planned-three-to-four
-defends: R8, a planned change of voters costs one handover
+description: R8, a planned change of voters costs one handover
 tags: [electorate, operator]
 seeds: 1..20
 duration: 190s

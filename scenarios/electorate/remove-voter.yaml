@@ -2,7 +2,7 @@
 # votes in the old one. Afterwards it is a member without a vote, and two of the other three lead.
 include: ../lease.inc.yaml
 name: remove-voter
-defends: R8, who has left the electorate votes no more
+description: R8, who has left the electorate votes no more
 tags: [electorate, operator]
 duration: 300s
 cluster: {nodes: 4, voters: 4, next: [n1, n2, n3]}

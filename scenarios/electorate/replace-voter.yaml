@@ -3,7 +3,7 @@
 # vote is not missed, and n1 may be away.
 include: ../lease.inc.yaml
 name: replace-voter
-defends: R8, a leader that crashes while the electorate changes makes no second one
+description: R8, a leader that crashes while the electorate changes makes no second one
 tags: [electorate, operator, crash]
 duration: 330s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n4]}

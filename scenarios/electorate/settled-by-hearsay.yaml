@@ -1,9 +1,9 @@
 # n4 takes the place of n3; n2 and n4 hold the next electorate, n1 leads with n3 by the old one. n4 is restarted with
 # `previous` left out too soon: it has no vote, but says that the electorate is settled (its record is set by hand here).
 # Who believes that leads without the old half, beside n1.
-version: 1
+version: 2
 name: settled-by-hearsay
-defends: R8, a config that leaves the old electorate out too soon makes no second leader
+description: R8, a config that leaves the old electorate out too soon makes no second leader
 seeds: 1..20
 duration: 200s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n4]}

@@ -1,8 +1,8 @@
 # Three voters, and n3 leaves; n2 is restarted first. Of two voters the store would be the authority by default: n2 would
 # lead as soon as the store has lost the record, while n1 still leads by its majority.
-version: 1
+version: 2
 name: three-to-two-mixes
-defends: R8, no second leader while a voter leaves
+description: R8, no second leader while a voter leaves
 seeds: 1..20
 duration: 150s
 cluster: {nodes: 3, voters: 3, next: [n1, n2]}

@@ -1,8 +1,8 @@
 # n3 is dead for good and taken out of the voters. Of two voters the store would be the authority by default; as long as
 # three have their say it is the voters.
-version: 1
+version: 2
 name: three-to-two
-defends: R8, a dead voter leaves
+description: R8, a dead voter leaves
 seeds: 1..20
 duration: 400s
 cluster: {nodes: 3, voters: 3, next: [n1, n2]}

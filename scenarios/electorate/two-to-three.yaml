@@ -1,8 +1,8 @@
 # Two voters, whose authority is the store, grow to three, one restarted after the other. Then the voters are the authority,
 # and need a durable state: the two have one, though nobody has promised anything yet.
-version: 1
+version: 2
 name: two-to-three
-defends: R8, a third voter joins two
+description: R8, a third voter joins two
 seeds: 1..20
 duration: 400s
 cluster: {nodes: 3, voters: 2, next: [n1, n2, n3]}

@@ -1,8 +1,8 @@
 # Three of five members fail, and the store is away for a while. The operator acknowledges the storm before the members have
 # been counted again: that word counts.
-version: 1
+version: 2
 name: acknowledged-after-an-outage
-defends: an acknowledged storm does not block
+description: an acknowledged storm does not block
 seeds: 1..20
 duration: 300s
 cluster: {nodes: 5, voters: 3, config: {orchestrator: enhanced, poll_interval: 5s, blast_radius: {}}}

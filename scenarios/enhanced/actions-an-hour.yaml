@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: actions-an-hour
-defends: max_actions_per_hour is applied, and clears when the hour has passed
+description: max_actions_per_hour is applied, and clears when the hour has passed
 seeds: 1..5
 include: policies.inc.yaml
 duration: 70m

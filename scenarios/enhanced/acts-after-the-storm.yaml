@@ -1,8 +1,8 @@
 # Two of three members are ill, which is a storm: nothing starts. When the operator acknowledges it the leader acts at once,
 # not at its next look at the health, which comes every 100 s.
-version: 1
+version: 2
 name: acts-after-the-storm
-defends: recovery, what was blocked is looked at again as soon as the block is over
+description: recovery, what was blocked is looked at again as soon as the block is over
 tags: [recovery, storm]
 seeds: 1..20
 duration: 190s

@@ -1,7 +1,7 @@
 # A fault comes in the very instant in which a dry run ends. It is answered when the detector says that it stands.
 include: policies.inc.yaml
 name: answered-after-the-same-instant
-defends: a fault that stands is answered when the dry run ends
+description: a fault that stands is answered when the dry run ends
 seeds: 1..20
 timeline:
   - {at: 20s, dry_run: true}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: at-the-threshold
-defends: a severity of exactly the threshold is enough
+description: a severity of exactly the threshold is enough
 seeds: 1..5
 include: policies.inc.yaml
 timeline:

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: backoff
-defends: attempts of one intent wait between each other, longer each time
+description: attempts of one intent wait between each other, longer each time
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {action_backoff: {base: 4, cap: 30, jitter: equal},

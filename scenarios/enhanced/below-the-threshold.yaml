@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: below-the-threshold
-defends: below its severity_threshold a policy does nothing, and says so
+description: below its severity_threshold a policy does nothing, and says so
 seeds: 1..5
 include: policies.inc.yaml
 targets: {power: {runs: reduce_power_load}}

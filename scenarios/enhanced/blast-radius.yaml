@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: blast-radius
-defends: one member is under recovery at a time where the share says so
+description: one member is under recovery at a time where the share says so
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {blast_radius: {share: 10%, min_healthy_share: 0%}, poll_interval: 5s,

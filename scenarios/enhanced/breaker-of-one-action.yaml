@@ -1,6 +1,6 @@
 include: policies.inc.yaml
 name: breaker-of-one-action
-defends: the failures of one action open its own breaker, and no other
+description: the failures of one action open its own breaker, and no other
 seeds: 1..5
 cluster: {config: {action_breaker: {failure_threshold: 2}, cooldowns: {activate_cooling: 1}}}
 targets:

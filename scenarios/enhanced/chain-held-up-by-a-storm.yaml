@@ -1,8 +1,8 @@
 # Two of three members are unknown, which is a storm. The first step of a chain waits for its end and starts
 # at once when an operator acknowledges it; the second step follows.
-version: 1
+version: 2
 name: chain-held-up-by-a-storm
-defends: recovery, a step of a chain that a storm has stopped starts as soon as that is over
+description: recovery, a step of a chain that a storm has stopped starts as soon as that is over
 tags: [recovery, storm]
 seeds: 1..20
 duration: 120s

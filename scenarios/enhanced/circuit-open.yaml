@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: circuit-open
-defends: an action that keeps failing is not handed out until a probe ends well
+description: an action that keeps failing is not handed out until a probe ends well
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {action_breaker: {failure_threshold: 2, success_threshold: 1, recovery_timeout: 40},

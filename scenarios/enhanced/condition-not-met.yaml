@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: condition-not-met
-defends: each step whose condition does not hold is recorded
+description: each step whose condition does not hold is recorded
 seeds: 1..5
 include: policies.inc.yaml
 timeline:

@@ -1,8 +1,8 @@
 # The leader recovers several members at once by the same action. One of these ends while the next one waits until the
 # voters hold that it will start: it does not start then, for the cooldown has begun.
-version: 1
+version: 2
 name: cooldown-begins-meanwhile
-defends: what is prepared asks for its cooldown again before it starts
+description: what is prepared asks for its cooldown again before it starts
 seeds: 1..20
 include: policies.inc.yaml
 duration: 4m

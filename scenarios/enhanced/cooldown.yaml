@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: cooldown
-defends: an action does not run again before its cooldown is over
+description: an action does not run again before its cooldown is over
 seeds: 1..5
 include: policies.inc.yaml
 targets: {power: {runs: reduce_power_load}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: crowd
-defends: more anomalies than there are places neither crash nor silence anything
+description: more anomalies than there are places neither crash nor silence anything
 seeds: 1..5
 include: policies.inc.yaml
 timeline:

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: dry-run-switched-on
-defends: a dry run hands out no further attempt of what runs
+description: a dry run hands out no further attempt of what runs
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {recovery_actions: {activate_cooling: {max_retries: 5}}, action_backoff: false}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: escalation-after-failures
-defends: after two failed steps the next one is taken whatever it says
+description: after two failed steps the next one is taken whatever it says
 seeds: 1..5
 include: policies.inc.yaml
 targets:

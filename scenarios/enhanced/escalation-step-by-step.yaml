@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: escalation-step-by-step
-defends: a chain goes from the least invasive step to the last
+description: a chain goes from the least invasive step to the last
 seeds: 1..5
 include: policies.inc.yaml
 targets: {power: {runs: reduce_power_load}, ground: {runs: alert_ground}, safety: {runs: enter_safe_mode}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: escalation-when-unverified
-defends: failures that show later escalate automatically
+description: failures that show later escalate automatically
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {advanced: {escalation_failure_threshold: 1, max_verification_attempts: 1}}}

@@ -1,7 +1,7 @@
 # A fault comes during a dry run, and still stands when that is over. Then it is answered.
 include: policies.inc.yaml
 name: fault-outlasts-a-dry-run
-defends: a fault that stands is answered when the dry run ends
+description: a fault that stands is answered when the dry run ends
 tags: [anomalies, dry-run]
 seeds: 1..5
 timeline:

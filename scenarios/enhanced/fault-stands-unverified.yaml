@@ -2,7 +2,7 @@
 # gets worse: that is answered, though it has not come anew.
 include: policies.inc.yaml
 name: fault-stands-unverified
-defends: an action whose fault persists is not a success
+description: an action whose fault persists is not a success
 tags: [enhanced, anomalies, verification]
 seeds: 1..5
 duration: 4m

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: fault-takes-a-while-to-go
-defends: health is looked at again before an action is called unverified
+description: health is looked at again before an action is called unverified
 seeds: 1..5
 include: policies.inc.yaml
 timeline:

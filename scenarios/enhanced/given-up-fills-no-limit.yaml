@@ -2,7 +2,7 @@
 # the slow disks have stored it. It has not run, so the next one may.
 include: policies.inc.yaml
 name: given-up-fills-no-limit
-defends: what never ran costs nothing of a limit
+description: what never ran costs nothing of a limit
 tags: [limits, operator, disk]
 seeds: 1..10
 cluster: {config: {advanced: {max_actions_per_hour: 1}}}

@@ -1,8 +1,8 @@
 # A known limit, which the config check warns of: Redis drops each record before the next heartbeat, so healthy
 # members look absent and a storm begins without a fault.
-version: 1
+version: 2
 name: heartbeats-expire
-defends: vote_ttl must outlast a heartbeat
+description: vote_ttl must outlast a heartbeat
 tags: [enhanced]
 seeds: 1..3
 duration: 60s

@@ -1,8 +1,8 @@
 # Two days of one process alone, with a recovery every seven hours: after a day a record goes. The wall clock is
 # set a hundred days ahead, which makes nothing older.
-version: 1
+version: 2
 name: history-ages
-defends: history_retention_days is applied, by the clock that nobody sets
+description: history_retention_days is applied, by the clock that nobody sets
 tags: [recovery, disk, clocks]
 seeds: 1..2
 duration: 50h

@@ -1,8 +1,8 @@
 # The same fault comes again and again, a node restarts meanwhile, once with a torn disk: its history holds the
 # ten newest records, and what was acknowledged goes only when there are ten newer ones.
-version: 1
+version: 2
 name: history-keeps-the-newest
-defends: max_history_entries is applied, also to what was written before a restart
+description: max_history_entries is applied, also to what was written before a restart
 tags: [recovery, disk, crash]
 seeds: 1..10
 duration: 8m

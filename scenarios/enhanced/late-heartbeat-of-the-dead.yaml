@@ -1,8 +1,8 @@
 # A member restarts, writes one heartbeat, is cut off and stops. Its next heartbeat arrives long after. Two records
 # so far apart do not show that it lives, so the storm goes on.
-version: 1
+version: 2
 name: late-heartbeat-of-the-dead
-defends: no action starts in a storm
+description: no action starts in a storm
 tags: [enhanced, partition]
 seeds: 1..10
 duration: 50s

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: lease-lost-while-acting
-defends: R13, a chain whose action was cancelled goes on under the next lease, if ever
+description: R13, a chain whose action was cancelled goes on under the next lease, if ever
 seeds: 1..5
 include: policies.inc.yaml
 targets: {power: {runs: reduce_power_load, result: hang, for: 60s}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: limits-after-a-leader-change
-defends: R16, a leader's limits are its successor's, too
+description: R16, a leader's limits are its successor's, too
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {advanced: {max_actions_per_hour: 1, verify_recovery_success: false}, cooldowns: {reduce_power_load: 1}}}

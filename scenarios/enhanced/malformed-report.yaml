@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: malformed-report
-defends: what a report does not tell is unknown, and nothing acts on that
+description: what a report does not tell is unknown, and nothing acts on that
 seeds: 1..5
 include: policies.inc.yaml
 targets: {power: {runs: reduce_power_load}}

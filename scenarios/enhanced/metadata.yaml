@@ -1,8 +1,8 @@
 # The detector knows more than a type and a severity: which bus, which cell. It is told to whatever answers the fault, at
 # each attempt, also when another fault is reported meanwhile.
-version: 1
+version: 2
 name: metadata
-defends: what a report tells besides reaches the action
+description: what a report tells besides reaches the action
 seeds: 1..5
 include: policies.inc.yaml
 cluster:

@@ -1,8 +1,8 @@
 # The leader's disk fails for ten minutes, so it prepares safe mode again and again, and never starts it. None of that counts in
 # the limits: when the disk is well, safe mode is entered.
-version: 1
+version: 2
 name: never-started-is-no-attempt
-defends: what was never started uses no limit up
+description: what was never started uses no limit up
 seeds: 1..20
 duration: 30m
 cluster: {nodes: 3, config: {orchestrator: enhanced, poll_interval: 10s, cooldowns: {safe_mode: 60s}}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: no-escalation-when-off
-defends: auto_escalate_on_failure can be switched off
+description: auto_escalate_on_failure can be switched off
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {advanced: {auto_escalate_on_failure: false}}}

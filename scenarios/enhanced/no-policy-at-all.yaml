@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: no-policy-at-all
-defends: what nobody answers is recorded all the same, and conditions may speak of it
+description: what nobody answers is recorded all the same, and conditions may speak of it
 seeds: 1..5
 duration: 3m
 cluster:

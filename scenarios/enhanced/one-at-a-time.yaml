@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: one-at-a-time
-defends: a step waits for the action that runs, and is not lost
+description: a step waits for the action that runs, and is not lost
 seeds: 1..5
 include: policies.inc.yaml
 targets: {power: {runs: reduce_power_load, takes: 20s}, cooling: {runs: activate_cooling}}

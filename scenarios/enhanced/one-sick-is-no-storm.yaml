@@ -1,6 +1,6 @@
 include: policies.inc.yaml
 name: one-sick-is-no-storm
-defends: two healthy members of three are enough, so the leader acts
+description: two healthy members of three are enough, so the leader acts
 tags: [storm]
 seeds: 1..5
 cluster: {config: {blast_radius: {min_healthy_share: 60%}, poll_interval: 5s, vote_ttl: 20s}}

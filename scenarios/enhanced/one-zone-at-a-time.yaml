@@ -1,8 +1,8 @@
 # Two members in the east and one in the west have failed. The leader may have all of them under recovery at once, but not
 # in two zones: the other zone waits until the first is done, verification included.
-version: 1
+version: 2
 name: one-zone-at-a-time
-defends: at most max_zones zones have members under recovery
+description: at most max_zones zones have members under recovery
 seeds: 1..10
 include: policies.inc.yaml
 duration: 4m

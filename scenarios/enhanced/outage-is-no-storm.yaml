@@ -1,7 +1,7 @@
 # All are cut off from the store for 30 seconds, and hear nobody. That is no storm, either.
-version: 1
+version: 2
 name: outage-is-no-storm
-defends: the storm gate
+description: the storm gate
 seeds: 1..20
 duration: 400s
 cluster: {nodes: 3, config: {orchestrator: enhanced, poll_interval: 10s, blast_radius: {}}}

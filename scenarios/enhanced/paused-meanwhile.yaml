@@ -1,8 +1,8 @@
 # Recovery is paused when the anomaly comes, and resumed half a minute later, while it is still active:
 # its first step is not lost.
-version: 1
+version: 2
 name: paused-meanwhile
-defends: a step that a pause holds up is taken when it is over
+description: a step that a pause holds up is taken when it is over
 tags: [enhanced, operator, pause]
 seeds: 1..5
 include: policies.inc.yaml

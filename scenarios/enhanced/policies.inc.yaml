@@ -1,5 +1,5 @@
 # A small satellite: policies for three kinds of anomaly, and for all others.
-version: 1
+version: 2
 duration: 3m
 cluster:
   process: muster

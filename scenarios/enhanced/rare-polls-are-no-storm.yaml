@@ -1,7 +1,7 @@
 # Members poll far less often than they write heartbeats. They still count each other as healthy.
-version: 1
+version: 2
 name: rare-polls-are-no-storm
-defends: a storm begins only when too few members are healthy
+description: a storm begins only when too few members are healthy
 tags: [enhanced]
 seeds: 1..5
 duration: 400s

@@ -1,7 +1,7 @@
 # The same three faults as in recurrence.yaml, but the first is out of the window when the third comes.
-version: 1
+version: 2
 name: recurrence-ages
-defends: a fault from before the window is no recurrence
+description: a fault from before the window is no recurrence
 seeds: 1..5
 include: policies.inc.yaml
 duration: 6m

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: recurrence
-defends: what comes back often enough is told the ground
+description: what comes back often enough is told the ground
 seeds: 1..5
 include: policies.inc.yaml
 duration: 6m

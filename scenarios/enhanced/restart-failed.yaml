@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: restart-failed
-defends: restart_failed speaks of restart_radio in this chain
+description: restart_failed speaks of restart_radio in this chain
 seeds: 1..5
 include: policies.inc.yaml
 targets: {radio: {runs: restart_radio, result: fail}, spare: {runs: switch_to_backup_radio}}

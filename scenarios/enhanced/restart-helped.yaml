@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: restart-helped
-defends: without a failure the backup radio stays off
+description: without a failure the backup radio stays off
 seeds: 1..5
 include: policies.inc.yaml
 targets: {spare: {runs: switch_to_backup_radio}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: safe-mode-entries-a-day
-defends: max_safe_mode_entries_per_day is applied
+description: max_safe_mode_entries_per_day is applied
 seeds: 1..5
 include: policies.inc.yaml
 duration: 10m

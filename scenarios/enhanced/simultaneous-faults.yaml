@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: simultaneous-faults
-defends: conditions know how many anomalies are active
+description: conditions know how many anomalies are active
 seeds: 1..5
 include: policies.inc.yaml
 timeline:

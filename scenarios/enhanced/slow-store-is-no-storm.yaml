@@ -1,5 +1,5 @@
 # The heartbeats go stale while a poll is in flight, and no request fails.
-version: 1
+version: 2
 name: slow-store-is-no-storm
 description: a Redis that answers late does not count as a storm
 tags: [enhanced]

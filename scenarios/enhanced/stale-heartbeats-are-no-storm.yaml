@@ -1,5 +1,5 @@
 # The others' heartbeats go stale long before a member considers Redis lost.
-version: 1
+version: 2
 name: stale-heartbeats-are-no-storm
 description: with a short heartbeat_every and poll_interval, no Redis fault counts as a storm
 tags: [enhanced]

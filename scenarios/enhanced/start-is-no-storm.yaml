@@ -1,7 +1,7 @@
 # Who has just started has heard nobody yet. That is no storm, which only an operator could end.
-version: 1
+version: 2
 name: start-is-no-storm
-defends: the storm gate blocks in a storm, and not because a member has just started
+description: the storm gate blocks in a storm, and not because a member has just started
 seeds: 1..20
 duration: 300s
 cluster:

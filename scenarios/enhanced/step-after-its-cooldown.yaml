@@ -1,9 +1,9 @@
 # The radio fails again while its restart cools down. The other step of the policy needs a failed restart,
 # so nothing is left but to wait. The radio is restarted when the cooldown ends, though nobody reports the
 # fault again.
-version: 1
+version: 2
 name: step-after-its-cooldown
-defends: recovery, a step of a chain that a cooldown has stopped starts as soon as that is over
+description: recovery, a step of a chain that a cooldown has stopped starts as soon as that is over
 tags: [recovery, cooldown]
 seeds: 1..20
 include: policies.inc.yaml

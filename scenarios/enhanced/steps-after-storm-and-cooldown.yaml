@@ -1,8 +1,8 @@
 # A detector reports a fault in a storm, and once more while the action cools down that the end of the storm has let run.
 # Each time the action starts by itself when nothing stops it any more.
-version: 1
+version: 2
 name: steps-after-storm-and-cooldown
-defends: recovery, a step that a storm or a cooldown has stopped is taken up without another report
+description: recovery, a step that a storm or a cooldown has stopped is taken up without another report
 tags: [recovery, cooldown, storm]
 seeds: 1..10
 include: policies.inc.yaml

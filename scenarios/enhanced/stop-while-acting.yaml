@@ -1,8 +1,8 @@
 # The leader is asked to stop while the first step of a chain runs. It lets it end, and records the end
 # at once: nobody will be there to verify it.
-version: 1
+version: 2
 name: stop-while-acting
-defends: R12, what ends during a shutdown has its terminal record
+description: R12, what ends during a shutdown has its terminal record
 tags: [enhanced, shutdown]
 seeds: 1..5
 include: policies.inc.yaml

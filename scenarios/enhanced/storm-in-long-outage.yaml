@@ -1,8 +1,8 @@
 # Three of five members crash early in a long outage of the store. The records that they had sent before arrive after it is
 # back, and say that they are healthy. Those count for nothing, so no action starts for the fault of n1.
-version: 1
+version: 2
 name: storm-in-long-outage
-defends: a record from before an outage does not count as a healthy member
+description: a record from before an outage does not count as a healthy member
 seeds: 1..20
 duration: 160s
 cluster: {nodes: 5, voters: 3, config: {orchestrator: enhanced, poll_interval: 5s, blast_radius: {}}}

@@ -1,7 +1,7 @@
 # Three of five members fail while nobody can reach the store. When it is back, nothing starts before they have been counted.
-version: 1
+version: 2
 name: storm-in-outage
-defends: no action starts in a storm
+description: no action starts in a storm
 seeds: 1..200
 duration: 300s
 cluster: {nodes: 5, voters: 3, config: {orchestrator: enhanced, poll_interval: 5s, blast_radius: {}}}

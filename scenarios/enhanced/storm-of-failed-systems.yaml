@@ -1,8 +1,8 @@
 # Two of three members say that their system has failed, and name no component. That is a storm. Once
 # one of them is well again for a minute, what the storm held back starts by itself.
-version: 1
+version: 2
 name: storm-of-failed-systems
-defends: a member whose system has FAILED is not healthy, whatever it says of its components
+description: a member whose system has FAILED is not healthy, whatever it says of its components
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {blast_radius: {min_healthy_share: 60%, clear_after: 60s}, poll_interval: 5s}}

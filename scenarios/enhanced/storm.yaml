@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: storm
-defends: too few healthy members block recovery until an operator acknowledges it; then what was held back starts
+description: too few healthy members block recovery until an operator acknowledges it; then what was held back starts
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {blast_radius: {min_healthy_share: 60%}, poll_interval: 5s}}

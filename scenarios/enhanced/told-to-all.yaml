@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: told-to-all
-defends: whoever comes to lead goes on with what it was told
+description: whoever comes to lead goes on with what it was told
 seeds: 1..5
 include: policies.inc.yaml
 targets: {power: {runs: reduce_power_load}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: two-at-a-time
-defends: max_concurrent_actions is a limit, not one
+description: max_concurrent_actions is a limit, not one
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {advanced: {max_concurrent_actions: 2}}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: unknown-anomaly
-defends: an anomaly without a policy is answered by that of unknown_anomaly
+description: an anomaly without a policy is answered by that of unknown_anomaly
 seeds: 1..5
 include: policies.inc.yaml
 timeline:

@@ -1,7 +1,7 @@
 # Two of three members report that nobody knows how their system is. All else that they say is fine.
-version: 1
+version: 2
 name: unknown-is-not-healthy
-defends: a member whose system is UNKNOWN does not count as healthy
+description: a member whose system is UNKNOWN does not count as healthy
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {blast_radius: {min_healthy_share: 60%}, poll_interval: 5s}}

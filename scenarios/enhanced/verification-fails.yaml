@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: verification-fails
-defends: an action whose fault persists is no success
+description: an action whose fault persists is no success
 seeds: 1..5
 include: policies.inc.yaml
 cluster: {config: {advanced: {max_verification_attempts: 2, verification_delay_seconds: 20}}}

@@ -1,7 +1,7 @@
 # Three members with short times and few polls, so that a lease period has few events; with links
 # that differ, so that few of them fall into one instant. docs/how-to/model-checking.md says what was exhausted
 # with it. Never run by itself.
-version: 1
+version: 2
 cluster:
   process: muster
   nodes: 3

@@ -1,3 +1,3 @@
 include: lease-course.inc.yaml
 name: lease-changes-hands
-defends: R3 to R5, a leader that is cut off is replaced, and never leads beside its successor
+description: R3 to R5, a leader that is cut off is replaced, and never leads beside its successor

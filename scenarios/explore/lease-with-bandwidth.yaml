@@ -2,7 +2,7 @@
 # polls are nearly as rare as a lease of 1 s allows.
 include: lease-course.inc.yaml
 name: lease-with-bandwidth
-defends: R3 to R5, a leader that is cut off is replaced, and never leads beside its successor
+description: R3 to R5, a leader that is cut off is replaced, and never leads beside its successor
 cluster:
   config: {renew_every: 400ms, renew_deadline: 895ms, request_timeout: 90ms, poll_every: 200ms}
 network: {bandwidth: 125000000}

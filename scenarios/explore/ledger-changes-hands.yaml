@@ -1,3 +1,3 @@
 include: ledger-course.inc.yaml
 name: ledger-changes-hands
-defends: R16, the next leader knows of an action that has begun, and keeps its cooldown
+description: R16, the next leader knows of an action that has begun, and keeps its cooldown

@@ -1,8 +1,8 @@
 # The cooldown ends while nobody leads. The next leader writes that into the ledger, so the cooldown does not
 # return when all machines lose power.
-version: 1
+version: 2
 name: cooldown-ends-between-leaders
-defends: R16, a cooldown that is over stays over
+description: R16, a cooldown that is over stays over
 tags: [handover, crash]
 seeds: 1..10
 duration: 190s

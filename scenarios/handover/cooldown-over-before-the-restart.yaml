@@ -1,7 +1,7 @@
 # A cooldown is over when all members crash. It does not begin again with them: the next fault is answered at once.
-version: 1
+version: 2
 name: cooldown-over-before-the-restart
-defends: R16, a cooldown that is over stays over
+description: R16, a cooldown that is over stays over
 tags: [handover, cooldown, crash, restart]
 seeds: 1..20
 duration: 190s

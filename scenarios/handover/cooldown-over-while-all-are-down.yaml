@@ -1,8 +1,8 @@
 # All members crash within the cooldown of an action, and are down until it is over. Their machines run
 # on, and their disks know when they learned of it, so the fault that still stands is answered at once.
-version: 1
+version: 2
 name: cooldown-over-while-all-are-down
-defends: R16, a cooldown that ran out while all members were down does not come back
+description: R16, a cooldown that ran out while all members were down does not come back
 tags: [handover, cooldown, crash, restart]
 seeds: 1..20
 duration: 190s

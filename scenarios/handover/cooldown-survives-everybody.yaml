@@ -2,7 +2,7 @@
 # ledger when it was written: never less than the truth, here some more.
 include: handover.inc.yaml
 name: cooldown-survives-everybody
-defends: R16, a cooldown survives the restart of all members
+description: R16, a cooldown survives the restart of all members
 tags: [handover, cooldown, crash, restart]
 timeline:
   - {when: action_ended, then: 5s, for: 3s, crash: all}

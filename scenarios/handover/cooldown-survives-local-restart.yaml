@@ -1,7 +1,7 @@
 # A process that is its own cluster dies after an action: its own disk is the majority.
-version: 1
+version: 2
 name: cooldown-survives-local-restart
-defends: R16, a process that is its own cluster keeps its cooldowns over a restart
+description: R16, a process that is its own cluster keeps its cooldowns over a restart
 tags: [handover, cooldown, local]
 seeds: 1..20
 duration: 150s

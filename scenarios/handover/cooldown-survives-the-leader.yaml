@@ -2,7 +2,7 @@
 # and waits for what is left of the cooldown: 60 s from the end, not from the takeover.
 include: handover.inc.yaml
 name: cooldown-survives-the-leader
-defends: R16, a cooldown survives a failover, with its age
+description: R16, a cooldown survives a failover, with its age
 tags: [handover, cooldown, crash]
 timeline:
   - {when: action_ended, then: 5s, crash: leader, as: old}

@@ -2,7 +2,7 @@
 # disks, and write it again with their heartbeats.
 include: handover.inc.yaml
 name: cooldown-survives-the-store
-defends: R16, a cooldown survives a store that loses everything together with the leader
+description: R16, a cooldown survives a store that loses everything together with the leader
 tags: [handover, cooldown, crash, store]
 timeline:
   - {when: action_ended, then: 5s, store: flushall}

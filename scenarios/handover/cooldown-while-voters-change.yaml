@@ -2,7 +2,7 @@
 # next electorate, the leader last. Whoever is elected in the end has it from those who held it.
 include: handover.inc.yaml
 name: cooldown-while-voters-change
-defends: R16, a cooldown survives a change of voters
+description: R16, a cooldown survives a change of voters
 tags: [handover, cooldown, electorate]
 duration: 500s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n4], config: {cooldowns: {safe_mode: 240s}}}

@@ -1,7 +1,7 @@
 # The leader does not reach the target of safe mode, and the others do. It learns so when safe mode has no answer, and hands over by name.
-version: 1
+version: 2
 name: cut-off-from-a-target
-defends: R12, a leader that does not reach a target lets a member lead that does
+description: R12, a leader that does not reach a target lets a member lead that does
 tags: [handover, partition]
 seeds: 1..20
 duration: 10m

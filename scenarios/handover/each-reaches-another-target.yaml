@@ -1,7 +1,7 @@
 # The leader reaches one target, the others the other one. None can do more than another, so the leader leads on.
-version: 1
+version: 2
 name: each-reaches-another-target
-defends: R12, a leader hands over only to a member that reaches all that it reaches, and more
+description: R12, a leader hands over only to a member that reaches all that it reaches, and more
 tags: [handover, partition]
 seeds: 1..20
 duration: 10m

@@ -1,8 +1,8 @@
 # The leader is cut off while its action runs. Its ledger with the action's end reaches the successor late. The action
 # did run, so its cooldown stays.
-version: 1
+version: 2
 name: end-arrives-late
-defends: R16, a failover never shortens a cooldown
+description: R16, a failover never shortens a cooldown
 tags: [handover, partition]
 seeds: 1..10
 duration: 100s

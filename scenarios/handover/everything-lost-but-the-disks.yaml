@@ -1,7 +1,7 @@
 # Everybody crashes and the store is empty: what is left is on the disks.
 include: handover.inc.yaml
 name: everything-lost-but-the-disks
-defends: R16, loss of memory and of the store ends no cooldown
+description: R16, loss of memory and of the store ends no cooldown
 tags: [handover, cooldown, crash, store]
 timeline:
   - {when: action_ended, then: 5s, for: 3s, crash: all}

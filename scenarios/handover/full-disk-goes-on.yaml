@@ -1,7 +1,7 @@
 # The leader's disk becomes full, and stays so. The room of its files was kept free from the start on, so the ledger is stored and safe mode runs.
-version: 1
+version: 2
 name: full-disk-goes-on
-defends: R16, a full disk refuses what needs new space, and a leader needs none to act
+description: R16, a full disk refuses what needs new space, and a leader needs none to act
 tags: [handover, disk]
 seeds: 1..20
 duration: 180s

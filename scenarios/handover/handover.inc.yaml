@@ -1,6 +1,6 @@
 # Common part: three nodes that all report the same lasting fault, so that whoever leads answers it,
 # once a minute. Never run by itself.
-version: 1
+version: 2
 seeds: 1..20
 duration: 180s
 cluster: {process: muster, nodes: 3, config: {poll_interval: 5s, cooldowns: {safe_mode: 60s}}}

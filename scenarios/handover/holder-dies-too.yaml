@@ -2,7 +2,7 @@
 # every majority that is left shares a voter with the one that held the ledger.
 include: handover.inc.yaml
 name: holder-dies-too
-defends: R16, the next majority shares a voter with the one that held
+description: R16, the next majority shares a voter with the one that held
 tags: [handover, cooldown, crash]
 cluster: {nodes: 5}
 timeline:

@@ -1,6 +1,6 @@
 # The leader dies with the cluster's first ledger on its disk alone, so the action in it never starts. That version
 # spreads when the member returns. Its successor must replace it, or the next leader takes the action for running.
-version: 1
+version: 2
 name: late-ledger-is-replaced
 description: R16, an action that was prepared long ago starts no cooldown at a later takeover
 tags: [handover, crash]

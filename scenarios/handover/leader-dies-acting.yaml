@@ -2,7 +2,7 @@
 # just ended for whoever takes over: the cooldown begins with the takeover.
 include: handover.inc.yaml
 name: leader-dies-acting
-defends: R16, an intent without an end counts as just now for whoever inherits it
+description: R16, an intent without an end counts as just now for whoever inherits it
 tags: [handover, cooldown, crash]
 targets: {modes: {takes: 8s}}
 timeline:

@@ -2,7 +2,7 @@
 # successor has perhaps heard of it, and counts it as just done then; else it acts itself.
 include: handover.inc.yaml
 name: leader-dies-prepared
-defends: R16, what was prepared and not held starts nothing
+description: R16, what was prepared and not held starts nothing
 tags: [handover, crash]
 timeline:
   - {when: action_prepared, then: 8ms, crash: leader, as: old}

@@ -2,7 +2,7 @@
 # It is given up with the leadership, and has its one end. It never ran, so it costs no cooldown.
 include: handover.inc.yaml
 name: leader-of-a-minority
-defends: R16, a leader without a majority starts nothing, and gives up what it has prepared
+description: R16, a leader without a majority starts nothing, and gives up what it has prepared
 tags: [handover, partition]
 duration: 300s
 timeline:

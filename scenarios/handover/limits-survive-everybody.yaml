@@ -1,7 +1,7 @@
 # One entry into safe mode a day, and it was made. Everybody crashes; whoever leads then says so.
 include: ../enhanced/policies.inc.yaml
 name: limits-survive-everybody
-defends: R16, a limit survives the restart of all members
+description: R16, a limit survives the restart of all members
 tags: [handover, limits, crash]
 seeds: 1..20
 duration: 6m

@@ -2,7 +2,7 @@
 # goes on leading. It starts nothing of the cluster until one of the disks is well again.
 include: handover.inc.yaml
 name: minority-holds
-defends: R16, an action that a minority holds does not start
+description: R16, an action that a minority holds does not start
 tags: [handover, disk]
 timeline:
   - {at: 29s, disk: read_only, of: followers}

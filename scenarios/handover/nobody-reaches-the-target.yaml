@@ -1,7 +1,7 @@
 # Nobody reaches the target of safe mode. The leader asks the others, says so once, and leads on: handing over would change nothing.
-version: 1
+version: 2
 name: nobody-reaches-the-target
-defends: R12, no two members hand over back and forth
+description: R12, no two members hand over back and forth
 tags: [handover, partition]
 seeds: 1..20
 duration: 10m

@@ -1,9 +1,9 @@
 # Two members, so the store says who leads: held is what is on the leader's own disk and in the
 # store. Both crash, and stay away for longer than their records live. The one that comes back has
 # the ledger from the store, if it did not lead.
-version: 1
+version: 2
 name: of-two
-defends: R16, where the store is the authority a new leader reads every voter's ledger
+description: R16, where the store is the authority a new leader reads every voter's ledger
 tags: [handover, cooldown, crash, authority]
 seeds: 1..20
 duration: 240s

@@ -3,7 +3,7 @@
 # the voters hold.
 include: handover.inc.yaml
 name: older-ledger-in-the-store
-defends: R16, an older state of the store brings no older ledger back
+description: R16, an older state of the store brings no older ledger back
 tags: [handover, cooldown, crash, store, restore]
 duration: 240s
 timeline:

@@ -3,7 +3,7 @@
 # it has to ask.
 include: ../enhanced/policies.inc.yaml
 name: older-store-of-two
-defends: R16, an older ledger does not take the place of a newer one
+description: R16, an older ledger does not take the place of a newer one
 tags: [handover, limits, crash, restore, authority]
 seeds: 1..20
 duration: 5m

@@ -2,7 +2,7 @@
 # The next leader goes by the ledger, and acts.
 include: ../enhanced/policies.inc.yaml
 name: storm-acknowledged-once
-defends: R16, one acknowledgement of a storm does for all leaders
+description: R16, one acknowledgement of a storm does for all leaders
 tags: [handover, storm]
 seeds: 1..20
 cluster: {config: {blast_radius: {min_healthy_share: 60%}, poll_interval: 5s}}

@@ -2,7 +2,7 @@
 # of which the ledger knows nothing. It blocks the next leader, though the first one is back by then.
 include: ../enhanced/policies.inc.yaml
 name: storm-after-the-acknowledgement
-defends: R16, an acknowledgement does not cover what got worse after it
+description: R16, an acknowledgement does not cover what got worse after it
 tags: [handover, storm, crash]
 seeds: 1..20
 cluster: {nodes: 5, config: {blast_radius: {min_healthy_share: 60%}, poll_interval: 2s}}

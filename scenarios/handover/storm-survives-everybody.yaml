@@ -2,7 +2,7 @@
 # than it lasts. Everybody crashes when it is over. The block stands in the ledger.
 include: ../enhanced/policies.inc.yaml
 name: storm-survives-everybody
-defends: R16, the block of a storm survives the restart of all members
+description: R16, the block of a storm survives the restart of all members
 tags: [handover, storm, crash]
 seeds: 1..20
 duration: 5m

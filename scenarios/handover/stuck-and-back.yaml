@@ -1,7 +1,7 @@
 # The leader with a dead disk has handed over when the new leader crashes. Two members are left, and one of them cannot promise: nobody leads. Its disk works again, and there is a leader.
-version: 1
+version: 2
 name: stuck-and-back
-defends: R12, a member whose disk takes writes again votes and leads as before
+description: R12, a member whose disk takes writes again votes and leads as before
 tags: [handover, disk, crash]
 seeds: 1..20
 duration: 240s

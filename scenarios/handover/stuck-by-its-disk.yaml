@@ -1,7 +1,7 @@
 # The leader's disk takes no writes any more, so no ledger is stored and safe mode never starts. The leader hands over by name, and the next one enters safe mode.
-version: 1
+version: 2
 name: stuck-by-its-disk
-defends: R12, a leader whose disk refuses the ledger lets another one act
+description: R12, a leader whose disk refuses the ledger lets another one act
 tags: [handover, disk]
 seeds: 1..20
 duration: 10m

@@ -1,7 +1,7 @@
 # The leader's disk refuses the ledger for 8 s, which is no reason to hand over.
-version: 1
+version: 2
 name: stuck-for-a-moment
-defends: R12, a leader hands over only when its disk has refused for a renew_deadline
+description: R12, a leader hands over only when its disk has refused for a renew_deadline
 tags: [handover, disk]
 seeds: 1..20
 duration: 180s

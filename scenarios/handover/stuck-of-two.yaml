@@ -1,7 +1,7 @@
 # Two members, so the store says who leads, and nobody promises. The leader's disk takes no writes: it hands over to the other one.
-version: 1
+version: 2
 name: stuck-of-two
-defends: R12, where the store is the authority a leader that cannot act needs no majority to hand over
+description: R12, where the store is the authority a leader that cannot act needs no majority to hand over
 tags: [handover, disk, authority]
 seeds: 1..20
 duration: 10m

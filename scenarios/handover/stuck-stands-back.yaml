@@ -1,7 +1,7 @@
 # A leader whose disk takes no writes has handed over, and then the next leader stops. The store is the authority, so the former one could lead again at once; the third member leads.
-version: 1
+version: 2
 name: stuck-stands-back
-defends: R12, a member whose disk refuses the ledger campaigns after the others
+description: R12, a member whose disk refuses the ledger campaigns after the others
 tags: [handover, disk, authority]
 seeds: 1..20
 duration: 240s

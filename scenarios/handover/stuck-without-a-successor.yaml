@@ -1,7 +1,7 @@
 # Two disks of three take no writes, so no other member could get its promises. The leader leads on, and acts as soon as its own disk takes the ledger.
-version: 1
+version: 2
 name: stuck-without-a-successor
-defends: R12, a leader that cannot act leads on where no majority can promise another one
+description: R12, a leader that cannot act leads on where no majority can promise another one
 tags: [handover, disk]
 seeds: 1..20
 duration: 10m

@@ -1,8 +1,8 @@
 # n1 followed n3 by a switchover, and is asked to step down when the store comes back as it was before. n3
 # finds its old record there and gives it back, this time to nobody: n1 stays out of the way.
-version: 1
+version: 2
 name: successor-of-the-past
-defends: R12, a successor is named once
+description: R12, a successor is named once
 tags: [operator, store]
 seeds: 1..20
 duration: 50s

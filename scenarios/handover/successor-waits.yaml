@@ -4,7 +4,7 @@
 # cooldown.
 include: handover.inc.yaml
 name: successor-waits
-defends: R16, a new leader does not act before it knows what its majority holds
+description: R16, a new leader does not act before it knows what its majority holds
 tags: [handover, cooldown, partition, store, crash]
 cluster: {config: {heartbeat_every: 9s, cooldowns: {safe_mode: 80s}}}
 timeline:

@@ -1,8 +1,8 @@
 # No member reaches the target, and the leader asks the voters who can do more. Then the target is back. The voters ask
 # it later than the leader did, and so seem to reach more. The leader asks once more before it hands over, and leads on.
-version: 1
+version: 2
 name: target-back-for-all
-defends: R12, a leader does not hand over for a target that answers again
+description: R12, a leader does not hand over for a target that answers again
 tags: [handover, targets]
 seeds: 1..40
 duration: 80s

@@ -1,7 +1,7 @@
 # The disks of the leader and of another voter are full when an operator tells the leader to step down. Both can still promise, so another one leads.
-version: 1
+version: 2
 name: two-full-disks
-defends: R16, two full disks of three take nobody the vote
+description: R16, two full disks of three take nobody the vote
 tags: [handover, disk]
 seeds: 1..20
 duration: 180s

@@ -1,7 +1,7 @@
 # Two voters, so the store is the authority, and nobody promises anything. A switchover finds its successor all the same.
-version: 1
+version: 2
 name: where-the-store-rules
-defends: R12, a planned switchover where the store is the authority
+description: R12, a planned switchover where the store is the authority
 seeds: 1..20
 duration: 100s
 cluster: {nodes: 2}

@@ -1,8 +1,8 @@
 # The leader publishes a prepared action and is cut off before it hears that the voters have stored it. Its successor
 # must assume that the action ran, until the old leader is back and its last ledger says otherwise.
-version: 1
+version: 2
 name: withdrawal-arrives-late
-defends: R16, an action that never ran costs no cooldown once that is known
+description: R16, an action that never ran costs no cooldown once that is known
 tags: [handover, partition]
 seeds: 1..10
 duration: 100s

@@ -1,7 +1,7 @@
 # All members fail at once, and later recover at once.
-version: 1
+version: 2
 name: all-unhealthy
-defends: R12, leadership does not flap among unhealthy members
+description: R12, leadership does not flap among unhealthy members
 tags: [health, handover]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # n2's circuit breaker opens for ten seconds, again and again, always shorter than the threshold.
 # Nothing is restarted for it.
-version: 1
+version: 2
 name: flapping-circuit
-defends: only a circuit that is open for longer than the threshold is restarted
+description: only a circuit that is open for longer than the threshold is restarted
 tags: [health, flapping]
 seeds: 1..20
 duration: 150s

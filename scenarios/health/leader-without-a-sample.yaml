@@ -1,7 +1,7 @@
 # Of two members, the leader loses its health source.
-version: 1
+version: 2
 name: leader-without-a-sample
-defends: R12, unknown health counts as unhealthy
+description: R12, unknown health counts as unhealthy
 tags: [health, handover]
 seeds: 1..20
 duration: 120s

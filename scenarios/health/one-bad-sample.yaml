@@ -1,7 +1,7 @@
 # The leader sees a failure for half a second.
-version: 1
+version: 2
 name: one-bad-sample
-defends: R12, a single bad sample moves nothing
+description: R12, a single bad sample moves nothing
 tags: [health, handover]
 seeds: 1..20
 duration: 120s

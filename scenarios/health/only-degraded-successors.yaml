@@ -1,7 +1,7 @@
 # The leader fails while the others are degraded. It waits until they are healthy.
-version: 1
+version: 2
 name: only-degraded-successors
-defends: R12, only a fully healthy voter takes over
+description: R12, only a fully healthy voter takes over
 tags: [health, handover]
 seeds: 1..20
 duration: 120s

@@ -1,7 +1,7 @@
 # Health fails wherever the program does not run, and during its first 20 s on the successor.
-version: 1
+version: 2
 name: program-starts-slowly
-defends: R12, a starting program has health_start_period to pass
+description: R12, a starting program has health_start_period to pass
 tags: [health, handover]
 seeds: 1..20
 duration: 120s

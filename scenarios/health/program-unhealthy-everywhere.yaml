@@ -1,7 +1,7 @@
 # Each voter tries the program once, and the last keeps it. Once it has worked there, the others are eligible again.
-version: 1
+version: 2
 name: program-unhealthy-everywhere
-defends: R12, a program that is unhealthy everywhere does not rotate forever
+description: R12, a program that is unhealthy everywhere does not rotate forever
 tags: [health, handover]
 seeds: 1..20
 duration: 180s

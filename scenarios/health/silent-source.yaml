@@ -1,8 +1,8 @@
 # A node's health source falls silent. Its health is unknown, which is not "healthy": its score
 # falls, nothing is done on it, and no fault that is known is forgotten.
-version: 1
+version: 2
 name: silent-source
-defends: a missing health state is UNKNOWN and never healthy
+description: a missing health state is UNKNOWN and never healthy
 tags: [health, origin]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # n1 is in SAFE because two components failed; then its health source falls silent, and comes back
 # still failing. Silence must not be taken for recovery: the mode stays.
-version: 1
+version: 2
 name: silent-while-failing
-defends: nothing gets better by not being known
+description: nothing gets better by not being known
 tags: [health, fallback]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # A health source answers later than a request may take. It counts as silent while it does, and its
 # late answers are not taken for an answer to a later question.
-version: 1
+version: 2
 name: slow-source
-defends: an answer that comes too late is no answer
+description: an answer that comes too late is no answer
 tags: [health, slow]
 seeds: 1..20
 duration: 120s

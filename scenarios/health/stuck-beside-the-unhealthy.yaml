@@ -1,7 +1,7 @@
 # The leader cannot reach a target, and the members that can are unhealthy. They would hand the leadership back.
-version: 1
+version: 2
 name: stuck-beside-the-unhealthy
-defends: R12, handovers for targets and for health do not alternate
+description: R12, handovers for targets and for health do not alternate
 tags: [health, handover]
 seeds: 1..20
 duration: 200s

@@ -1,7 +1,7 @@
 # The leader fails just after the others have recovered. They must stay healthy for health_recovery_time.
-version: 1
+version: 2
 name: successor-recovers-first
-defends: R12, a member that has just failed is no successor
+description: R12, a member that has just failed is no successor
 tags: [health, handover]
 seeds: 1..20
 duration: 120s

@@ -1,7 +1,7 @@
 # The leader's health fails. Another member leads within two seconds, and stays when the first recovers.
-version: 1
+version: 2
 name: unhealthy-leader-leaves
-defends: R12, an unhealthy leader hands over
+description: R12, an unhealthy leader hands over
 tags: [health, handover]
 seeds: 1..20
 duration: 120s

@@ -1,7 +1,7 @@
 # Without `health_failover`, health never moves the leadership.
-version: 1
+version: 2
 name: unhealthy-leader-without-the-key
-defends: R12, failover on health is opt-in
+description: R12, failover on health is opt-in
 tags: [health, handover]
 seeds: 1..20
 duration: 120s

@@ -1,7 +1,7 @@
 # Nobody can take over from the leader, twice.
-version: 1
+version: 2
 name: unhealthy-twice
-defends: R12, each confirmed failure is reported and costs the eligibility at once
+description: R12, each confirmed failure is reported and costs the eligibility at once
 tags: [health, handover]
 seeds: 1..5
 duration: 160s

@@ -1,8 +1,8 @@
 # All nodes fall ill at once, are treated, and recover: two components each. One cooldown holds for
 # all, so the leader serves them in turn and forgets nobody.
-version: 1
+version: 2
 name: worse-and-better
-defends: one fault does not starve another
+description: one fault does not starve another
 tags: [health, recovery]
 seeds: 1..20
 duration: 200s

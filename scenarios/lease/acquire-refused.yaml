@@ -1,9 +1,9 @@
 # The only voter asks for the leader record, and the store refuses writes for a fifth of a second. Its
 # acquire was surely not executed, so it is given up at once and not after confirm_timeout: the next
 # campaign comes a poll_every later.
-version: 1
+version: 2
 name: acquire-refused
-defends: R10, what was surely not executed is not waited for
+description: R10, what was surely not executed is not waited for
 tags: [lease, errors, campaign]
 seeds: 1..20
 duration: 60s

@@ -1,5 +1,5 @@
-version: 1
-defends: R4, R8, R9, a leader is lost, and another found, at any moment of a renewal and of a heartbeat
+version: 2
+description: R4, R8, R9, a leader is lost, and another found, at any moment of a renewal and of a heartbeat
 tags: [lease]
 seeds: 1..100
 duration: 150s

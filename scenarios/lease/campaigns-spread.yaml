@@ -1,9 +1,9 @@
 # Seven nodes at the same distance from the store see each tombstone in the same instant. They do not
 # all campaign then: each waits for a part of the jitter that it draws itself, and whoever comes later
 # finds the record taken. Without that, each of the five elections would take up to seven campaigns.
-version: 1
+version: 2
 name: campaigns-spread
-defends: R12, campaigns are jittered
+description: R12, campaigns are jittered
 tags: [lease, shutdown, campaign]
 seeds: 1..20
 duration: 150s

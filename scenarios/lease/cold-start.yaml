@@ -2,7 +2,7 @@
 # might have forgotten, and campaigns; whoever comes first gets epoch 1 and keeps it.
 include: ../lease.inc.yaml
 name: cold-start
-defends: R2, the first leader takes epoch 1 and nobody takes another
+description: R2, the first leader takes epoch 1 and nobody takes another
 tags: [lease, start]
 duration: 60s
 expect:

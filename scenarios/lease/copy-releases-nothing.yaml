@@ -1,8 +1,8 @@
 # A duplicate node with a copy of the leader's disk crashes and restarts while the leader is paused, and so
 # cannot answer. It has the leader's name and promise, but its predecessor is another process.
-version: 1
+version: 2
 name: copy-releases-nothing
-defends: R22, a copy of the disk gives no right to release the lease
+description: R22, a copy of the disk gives no right to release the lease
 tags: [lease, crash]
 seeds: 1..20
 duration: 70s

@@ -2,9 +2,9 @@
 # through: its renewal is executed and echoed, the acknowledgement comes late. Then the leader
 # stands still, past the end of its lease. The lease counts from the sending, so it has ended
 # before the voters promise anew.
-version: 1
+version: 2
 name: cut-off-after-a-late-reply
-defends: R4, the lease counts from the sending of the renewal, never from its acknowledgement
+description: R4, the lease counts from the sending of the renewal, never from its acknowledgement
 tags: [lease, pause]
 seeds: 1..20
 duration: 80s

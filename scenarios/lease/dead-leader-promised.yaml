@@ -1,9 +1,9 @@
 # n3 cannot read the store while n1 hands over to n2 and n2 back to n1, so it still waits for the leadership before
 # those. n1 dies for good. When n3's wait is over, n1's record has not moved for two renewals: to promise it would begin
 # another wait of a lease_ttl, and nobody could lead for so long.
-version: 1
+version: 2
 name: dead-leader-promised
-defends: R5, a voter does not promise who has not renewed for longer than a renew_every
+description: R5, a voter does not promise who has not renewed for longer than a renew_every
 seeds: 1..30
 duration: 55s
 cluster:

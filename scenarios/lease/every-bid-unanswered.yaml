@@ -1,8 +1,8 @@
 # The connection of each member breaks as it bids for the lead, and the bid is lost with it. Nobody knows that, and an
 # attempt may take 20 s. Found by muster fuzz.
-version: 1
+version: 2
 name: every-bid-unanswered
-defends: R11, a bid without an answer is given up after a lease_ttl
+description: R11, a bid without an answer is given up after a lease_ttl
 tags: [lease, store]
 seeds: 1..20
 duration: 40s

@@ -2,7 +2,7 @@
 # of them is elected; the bound is lease_ttl + 2 x renew_every, 21 s with the defaults.
 include: ../lease.inc.yaml
 name: failover-bound
-defends: R5 and R12, a dead leader is replaced within lease_ttl + 2 x renew_every
+description: R5 and R12, a dead leader is replaced within lease_ttl + 2 x renew_every
 tags: [lease, crash]
 duration: 90s
 timeline:

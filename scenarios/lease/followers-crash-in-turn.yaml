@@ -1,5 +1,5 @@
-version: 1
-defends: a leader leads on while its followers crash one after the other
+version: 2
+description: a leader leads on while its followers crash one after the other
 seeds: 1..20
 duration: 5m
 cluster: {nodes: 5}

@@ -3,7 +3,7 @@
 # one renew_every, not after a lease_ttl, and the old one comes back as a follower.
 include: ../lease.inc.yaml
 name: graceful-stop
-defends: R12, a planned handover takes less than one renew_every
+description: R12, a planned handover takes less than one renew_every
 tags: [lease, shutdown]
 duration: 90s
 timeline:

@@ -1,9 +1,9 @@
 # A single member is restarted after the store has held back each of its heartbeats for a minute. For 40 s,
 # heartbeats of the member's former life replace its record. On the channel it hears its own question, and nobody
 # answers: so it has no twin, and it goes on leading.
-version: 1
+version: 2
 name: heartbeats-late-for-long
-defends: R9, heartbeats of the dead are no twin, however long they go on arriving
+description: R9, heartbeats of the dead are no twin, however long they go on arriving
 tags: [lease, twin, restart]
 seeds: 1..50
 duration: 180s

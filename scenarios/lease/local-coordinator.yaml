@@ -1,9 +1,9 @@
 # One process that is its own cluster: no store, and so none that can be lost. It leads as soon as
 # its epoch is on the disk; each life takes a higher one, so that a target refuses what an earlier
 # life has left on its way.
-version: 1
+version: 2
 name: local-coordinator
-defends: the local coordinator always leads, under an epoch of its own
+description: the local coordinator always leads, under an epoch of its own
 tags: [local]
 seeds: 1..20
 duration: 120s

@@ -3,7 +3,7 @@
 # and goes on with it, so that the next epoch is 2 and not 3.
 include: ../lease.inc.yaml
 name: lost-acquire-ack
-defends: R15, a lost acknowledgement is recognised by the attempt in the record
+description: R15, a lost acknowledgement is recognised by the attempt in the record
 tags: [lease, store]
 duration: 90s
 timeline:

@@ -1,9 +1,9 @@
 # The leader hands over: its tombstone frees the voters, and they promise to the next one at once. That
 # promise binds them anew. When the new leader stands still and its record is lost, they wait out a full
 # lease, as if there had never been a tombstone.
-version: 1
+version: 2
 name: lost-after-a-handover
-defends: R5, what frees a voter from one promise does not free it from the next
+description: R5, what frees a voter from one promise does not free it from the next
 tags: [lease, pause, shutdown]
 seeds: 1..20
 duration: 100s

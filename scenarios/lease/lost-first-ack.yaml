@@ -3,7 +3,7 @@
 # their confirm_timeout, and one of them is elected at the next try.
 include: ../lease.inc.yaml
 name: lost-first-ack
-defends: R15, an acquire of unknown outcome is given up after confirm_timeout, not repeated
+description: R15, an acquire of unknown outcome is given up after confirm_timeout, not repeated
 tags: [lease, store, start]
 duration: 60s
 timeline:

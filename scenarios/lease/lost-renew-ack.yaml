@@ -2,7 +2,7 @@
 # renewals, too. It reads the record before it writes again and never loses the lease over it.
 include: ../lease.inc.yaml
 name: lost-renew-ack
-defends: R11 and R15, a renewal without an answer is repeated at the lease's own pace
+description: R11 and R15, a renewal without an answer is repeated at the lease's own pace
 tags: [lease, store]
 duration: 60s
 timeline:

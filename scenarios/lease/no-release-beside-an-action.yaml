@@ -1,7 +1,7 @@
 # The leader's daemon dies during a cluster action, which runs on. The next leader waits for the lease.
-version: 1
+version: 2
 name: no-release-beside-an-action
-defends: R22, a lease under which an action may still run is left to expire
+description: R22, a lease under which an action may still run is left to expire
 tags: [lease, crash]
 seeds: 1..20
 duration: 70s

@@ -2,9 +2,9 @@
 # lives; the store is quick again meanwhile, so its sender has begun another attempt when the first one
 # is executed after all. A record of its own, but of an attempt that it no longer stands for: it is not
 # led with, as nobody remembers when it was sent, but released.
-version: 1
+version: 2
 name: older-attempt-arrives
-defends: R15, a record is recognised by its attempt, not by its owner
+description: R15, a record is recognised by its attempt, not by its owner
 tags: [lease, zombie, campaign]
 seeds: 1..20
 duration: 120s

@@ -2,10 +2,10 @@
 # had sent before arrives after that: the new incarnation sees the old one's sequence advance, several
 # times. It asks whether somebody lives by its name, nobody answers, and it joins once that has ended.
 # Found by muster fuzz.
-version: 1
+version: 2
 include: ../lease.inc.yaml
 name: own-heartbeats-late
-defends: R9, heartbeats of one's own past that arrive late are no twin
+description: R9, heartbeats of one's own past that arrive late are no twin
 tags: [lease, twin, restart]
 duration: 90s
 timeline:

@@ -1,8 +1,8 @@
 # Heartbeats come faster than a request times out, and the store is out of reach for a while: the next
 # heartbeat is due when the answers to the last one are not there. What is under way is not asked again.
-version: 1
+version: 2
 name: quick-heartbeats
-defends: R11, one request of a kind is under way at a time
+description: R11, one request of a kind is under way at a time
 tags: [lease, partition]
 seeds: 1..20
 duration: 90s

@@ -1,8 +1,8 @@
 # The leader's record is gone, so it stops; and a moment later the store shows it again. It is given back, but not before
 # what the leader had begun has had stop_time to end.
-version: 1
+version: 2
 name: record-gone-and-back
-defends: R14, two leaders' actions do not run beside each other
+description: R14, two leaders' actions do not run beside each other
 seeds: 1..20
 duration: 100s
 cluster: {nodes: 3, config: {stop_time: 1s}}

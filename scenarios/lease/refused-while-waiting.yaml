@@ -1,8 +1,8 @@
 # Two processes called n3 have an action that waits for its next attempt, when one of them refuses to work. It can be shut down
 # all the same, and its intent ends.
-version: 1
+version: 2
 name: refused-while-waiting
-defends: R9 and R12, who has refused can be shut down, and its intents end
+description: R9 and R12, who has refused can be shut down, and its intents end
 seeds: 1..20
 duration: 200s
 assumptions: {unique_ids: true}

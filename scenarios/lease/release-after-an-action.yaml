@@ -1,7 +1,7 @@
 # An action that has ended does not hold the lease back, here with Redis as the authority.
-version: 1
+version: 2
 name: release-after-an-action
-defends: R22, only an open action delays the release
+description: R22, only an open action delays the release
 tags: [lease, crash]
 seeds: 1..20
 duration: 70s

@@ -2,9 +2,9 @@
 # are lost. A replica that lags shows the old record once more, and it is about to take that back, too. Then the primary
 # is there again and shows that it has won: what it had to take back is gone, and its new lease must stay.
 # It needs polls that are rarer than heartbeats, and so gets a note.
-version: 1
+version: 2
 name: release-of-the-past
-defends: R5, a leader does not release its own record
+description: R5, a leader does not release its own record
 seeds: 1..50
 duration: 60s
 cluster: {nodes: 3, start: 0s..1s, config: {poll_every: 3s, heartbeat_every: 1100ms}}

@@ -1,7 +1,7 @@
 # The restarted daemon is stopped while the old program still runs, and takes the evidence of the crash with it.
-version: 1
+version: 2
 name: release-only-after-a-crash
-defends: R22, a member releases only the lease of the incarnation just before it
+description: R22, a member releases only the lease of the incarnation just before it
 tags: [lease, crash]
 seeds: 1..20
 duration: 70s

@@ -1,7 +1,7 @@
 # The program of the killed leader is still stopping when the daemon is back.
-version: 1
+version: 2
 name: release-waits-for-the-program
-defends: R22, the lease is released only after the program has exited
+description: R22, the lease is released only after the program has exited
 tags: [lease, crash]
 seeds: 1..20
 duration: 70s

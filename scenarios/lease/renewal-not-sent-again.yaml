@@ -3,7 +3,7 @@
 # Found by muster fuzz.
 include: ../lease.inc.yaml
 name: renewal-not-sent-again
-defends: R11, who has lost the lease renews nothing
+description: R11, who has lost the lease renews nothing
 tags: [lease, slow, crash]
 seeds: 1..50
 duration: 20s

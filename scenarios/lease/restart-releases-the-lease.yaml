@@ -1,7 +1,7 @@
 # Only the leader's daemon dies, and it is restarted after 2 s.
-version: 1
+version: 2
 name: restart-releases-the-lease
-defends: R22, a restarted member releases the lease of its previous incarnation
+description: R22, a restarted member releases the lease of its previous incarnation
 tags: [lease, crash]
 seeds: 1..20
 duration: 70s

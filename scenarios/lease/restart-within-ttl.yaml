@@ -3,7 +3,7 @@
 # else, and the next leader, whoever it is, has a higher epoch.
 include: ../lease.inc.yaml
 name: restart-within-ttl
-defends: R9, an incarnation never adopts another's record
+description: R9, an incarnation never adopts another's record
 tags: [lease, crash, origin]
 duration: 90s
 timeline:

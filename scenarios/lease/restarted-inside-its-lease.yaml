@@ -1,9 +1,9 @@
 # The leader dies and starts again two seconds later, while the record of its former life still
 # stands. Half a second after that it stands still. It has no part in what the record says: the
 # lease was its former life's.
-version: 1
+version: 2
 name: restarted-inside-its-lease
-defends: R9, an incarnation never adopts another's record, not even one with its own id
+description: R9, an incarnation never adopts another's record, not even one with its own id
 tags: [lease, crash, pause]
 seeds: 1..20
 duration: 100s

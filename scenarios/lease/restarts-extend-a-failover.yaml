@@ -1,8 +1,8 @@
 # A majority is up at every instant. But the leader and then a follower restart, and each waits a full lease, so the
 # outage exceeds the failover bound as counted from the crash.
-version: 1
+version: 2
 name: restarts-extend-a-failover
-defends: R5, the failover bound counts from the last restart of a voter
+description: R5, the failover bound counts from the last restart of a voter
 tags: [lease, crash]
 seeds: 1..20
 duration: 90s

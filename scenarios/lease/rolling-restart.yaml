@@ -2,7 +2,7 @@
 # the cluster is never longer without a leader than a renewal, and every node ends up listed.
 include: ../lease.inc.yaml
 name: rolling-restart
-defends: R12, an upgrade that stops one node at a time costs no failover
+description: R12, an upgrade that stops one node at a time costs no failover
 tags: [lease, shutdown]
 duration: 180s
 timeline:

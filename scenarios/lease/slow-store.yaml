@@ -3,7 +3,7 @@
 # When the store is quick again, what still lies in its buffers must not make anybody lead twice.
 include: ../lease.inc.yaml
 name: slow-store
-defends: R11, a leader that cannot renew steps down at renew_deadline
+description: R11, a leader that cannot renew steps down at renew_deadline
 tags: [lease, store]
 duration: 120s
 timeline:

@@ -1,5 +1,5 @@
-version: 1
-defends: a leader that reaches Redis late hands over to nobody as long as it renews in time
+version: 2
+description: a leader that reaches Redis late hands over to nobody as long as it renews in time
 seeds: 1..20
 duration: 3m
 cluster: {nodes: 3, config: {lease_ttl: 15s}}

@@ -1,8 +1,8 @@
 # A renewal is under way when an operator asks its leader to step down. Its answer shows a record that is to be given
 # back, but not before what the leader had begun has had stop_time to end: the tombstone frees the others at once.
-version: 1
+version: 2
 name: stop-time-before-release
-defends: R14, two leaders' actions do not run beside each other
+description: R14, two leaders' actions do not run beside each other
 seeds: 1..60
 duration: 40s
 cluster: {process: muster, nodes: 3, config: {stop_time: 100ms, jitter: 10ms}}

@@ -1,9 +1,9 @@
 # n1 is far from the store. It asks for the leader record and is shut down before the answer is there:
 # somebody else has been quicker and leads. What n1 takes back before it stops is a record of its own,
 # if there is one; the leader's is not touched.
-version: 1
+version: 2
 name: stopped-while-campaigning
-defends: R1, only its owner releases a record
+description: R1, only its owner releases a record
 tags: [lease, shutdown, campaign]
 seeds: 1..20
 duration: 90s

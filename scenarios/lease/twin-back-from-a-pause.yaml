@@ -1,8 +1,8 @@
 # n3 stands still while a second process starts under its name, and both speak and read at one pace: each reads nothing but
 # its own words. Who comes back from a pause asks who else there is.
-version: 1
+version: 2
 name: twin-back-from-a-pause
-defends: R9, two processes of one name part, also after a pause
+description: R9, two processes of one name part, also after a pause
 seeds: 1..40
 duration: 60s
 cluster:

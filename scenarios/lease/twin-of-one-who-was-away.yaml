@@ -1,9 +1,9 @@
 # n4, a member without a vote, does not reach the store for so long that its record there expires. A second
 # n4 is started, sees nobody with its name, and says that it is joining; then the first one is back. It has
 # joined long ago: the newcomer refuses, whichever has the lower incarnation.
-version: 1
+version: 2
 name: twin-of-one-who-was-away
-defends: R9, a newcomer does not drive out a member that has joined
+description: R9, a newcomer does not drive out a member that has joined
 tags: [lease, twin, partition]
 seeds: 1..20
 duration: 120s

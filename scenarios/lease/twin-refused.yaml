@@ -2,7 +2,7 @@
 # for two heartbeats, sees that the id is alive, and refuses; the leader never notices.
 include: ../lease.inc.yaml
 name: twin-refused
-defends: R9, a newcomer whose id is alive refuses and reports
+description: R9, a newcomer whose id is alive refuses and reports
 tags: [lease, twin]
 duration: 90s
 assumptions: {unique_ids: true}

@@ -1,9 +1,9 @@
 # The store fails over while n3 stays with the old master, and a second n3 is started on the new one. Each
 # joins, as neither can see the other. When they meet again, both have lived for a while: the higher
 # incarnation refuses, the lower one stays.
-version: 1
+version: 2
 name: twins-on-two-stores
-defends: R9, of two that have both joined the lower incarnation stays
+description: R9, of two that have both joined the lower incarnation stays
 tags: [lease, twin, split]
 seeds: 1..20
 duration: 120s

@@ -2,7 +2,7 @@
 # the lower incarnation stays, and exactly one of the two joins.
 include: ../lease.inc.yaml
 name: twins-start-together
-defends: R9, of two that start together the lower incarnation stays
+description: R9, of two that start together the lower incarnation stays
 tags: [lease, twin]
 duration: 120s
 timeline:

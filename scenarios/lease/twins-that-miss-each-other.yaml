@@ -1,9 +1,9 @@
 # n3 and its twin write to one key in turn. Each reads as often as it writes, and in a rare seed n3 reads only what
 # it has just written itself. It hears its twin ask, though, and asks back: so it learns that there are two.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: twins-that-miss-each-other
-defends: R9, who hears another ask under its own name finds out who that is
+description: R9, who hears another ask under its own name finds out who that is
 tags: [twin, partition]
 seeds: 201..250
 duration: 35s

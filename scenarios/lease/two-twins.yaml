@@ -2,7 +2,7 @@
 # Both refuse, whatever order they publish in.
 include: ../lease.inc.yaml
 name: two-twins
-defends: R9, of several processes with one id at most one lives
+description: R9, of several processes with one id at most one lives
 tags: [lease, twin]
 duration: 90s
 timeline:

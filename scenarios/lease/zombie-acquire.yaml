@@ -3,7 +3,7 @@
 # after all, for attempts that nobody stands for any more. Their owners release such records.
 include: ../lease.inc.yaml
 name: zombie-acquire
-defends: R15, a command that outlives its client is released by its owner
+description: R15, a command that outlives its client is released by its owner
 tags: [lease, zombie]
 duration: 120s
 timeline:

@@ -2,7 +2,7 @@
 # What helps: let Redis expire the key (token.lua).
 include: [locks.inc.yaml]
 name: clock-of-a-member
-defends: times that one member writes mean nothing to another
+description: times that one member writes mean nothing to another
 seeds: 1..20
 cluster: {process: timestamp.lua}
 clocks: {app2: {wall_offset: +5s}}

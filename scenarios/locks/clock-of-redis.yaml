@@ -2,7 +2,7 @@
 # What helps: nobody sets clocks but a time service that slews them; several Redis (redlock.lua).
 include: [locks.inc.yaml]
 name: clock-of-redis
-defends: Redis expires keys by a clock that people can set
+description: Redis expires keys by a clock that people can set
 seeds: 1..50
 cluster: {process: token.lua}
 timeline:

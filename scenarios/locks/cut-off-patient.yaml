@@ -2,7 +2,7 @@
 # What helps: a timeout well below the time to live (cut-off.yaml), or a look at one's own clock (own-clock.lua).
 include: [locks.inc.yaml]
 name: cut-off-patient
-defends: a client that waits too long for Redis leads on without a lock
+description: a client that waits too long for Redis leads on without a lock
 seeds: 1..20
 cluster: {process: token.lua, config: {request_timeout: 10s}}
 timeline:

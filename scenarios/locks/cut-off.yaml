@@ -2,7 +2,7 @@
 # lock is safe as long as that timeout is short. With a client that waits for ever, the default of many, it is not.
 include: [locks.inc.yaml]
 name: cut-off
-defends: a holder that cannot renew must stop before its lock expires
+description: a holder that cannot renew must stop before its lock expires
 seeds: 1..20
 cluster: {process: token.lua}
 timeline:

@@ -2,7 +2,7 @@
 # What helps: several Redis that know nothing of one another (redlock.lua), or fencing tokens.
 include: [locks.inc.yaml]
 name: failover
-defends: a replica that lags behind gives the lock to a second member
+description: a replica that lags behind gives the lock to a second member
 seeds: 1..20
 cluster: {process: token.lua}
 store: {replicas: 1, lag: 500ms}

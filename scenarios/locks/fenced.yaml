@@ -1,7 +1,7 @@
 # The holder wakes up and writes, and another has the lock: its token is too low, and the target refuses the write.
 include: [locks.inc.yaml]
 name: fenced
-defends: a target that compares fencing tokens refuses an old holder
+description: a target that compares fencing tokens refuses an old holder
 seeds: 1..20
 cluster: {process: fenced.lua}
 targets: {table: {runs: write, takes: 10ms}}

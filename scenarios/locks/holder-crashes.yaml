@@ -1,7 +1,7 @@
 # What the time to live is for: the holder dies with the lock in its hand, and 3 s later somebody else may go on.
 include: [locks.inc.yaml]
 name: holder-crashes
-defends: a crashed holder keeps nobody from the job for good
+description: a crashed holder keeps nobody from the job for good
 seeds: 1..20
 cluster: {process: renewed.lua}
 timeline:

@@ -2,7 +2,7 @@
 # What helps: renew the lock while the job goes on (renewed.lua).
 include: [locks.inc.yaml]
 name: job-outlasts-lock
-defends: a lock without renewal ends before its job
+description: a lock without renewal ends before its job
 seeds: 1..20
 cluster: {process: set-nx.lua}
 expect_failure: one_leader

@@ -3,7 +3,7 @@
 # What helps: look at your own clock before you go on (own-clock.lua), or a target that knows the newest token (fenced.lua).
 include: [locks.inc.yaml]
 name: long-pause
-defends: a holder that wakes up goes on with a lock that another has
+description: a holder that wakes up goes on with a lock that another has
 seeds: 1..20
 cluster: {process: token.lua}
 timeline:

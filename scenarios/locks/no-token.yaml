@@ -2,7 +2,7 @@
 # and a third member gets the lock while the second works. What helps: delete only your own token (own-clock.lua).
 include: [locks.inc.yaml]
 name: no-token
-defends: who deletes a lock without a token may delete another's
+description: who deletes a lock without a token may delete another's
 seeds: 1..20
 cluster: {process: own-clock-no-token.lua}
 timeline:

@@ -2,7 +2,7 @@
 # expired, and stops, before it has asked Redis.
 include: [locks.inc.yaml]
 name: own-clock
-defends: a holder that looks at its own clock stops in time
+description: a holder that looks at its own clock stops in time
 seeds: 1..20
 cluster: {process: own-clock.lua}
 timeline:

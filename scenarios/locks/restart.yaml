@@ -2,7 +2,7 @@
 # faster. What helps: appendfsync always, no Redis for the length of a lock after a crash, or several (redlock.lua).
 include: [locks.inc.yaml]
 name: restart
-defends: a Redis that restarts empty has forgotten who has the lock
+description: a Redis that restarts empty has forgotten who has the lock
 seeds: 1..50
 cluster: {process: token.lua}
 store: {masters: 5, persistence: none}

@@ -1,7 +1,7 @@
 # The same with a target that does not compare: the old holder's write is done after the new one's.
 include: [locks.inc.yaml]
 name: unfenced
-defends: a fencing token that nobody compares helps nobody
+description: a fencing token that nobody compares helps nobody
 seeds: 1..20
 cluster: {process: fenced.lua}
 targets: {table: {runs: write, takes: 10ms, fences: false}}

@@ -1,8 +1,8 @@
 # Members lead at times that anybody can add up: from 2 s to 7 s, at first one, then both, then the
 # other; from 9 s on with a pause of 2 s, and not after the crash at 25 s.
-version: 1
+version: 2
 name: measured-times
-defends: numbers, what runs are measured by is exact
+description: numbers, what runs are measured by is exact
 tags: [numbers]
 duration: 30s
 cluster:

@@ -2,7 +2,7 @@
 # that time counts as without a leader, until another one is elected.
 include: ../lease.inc.yaml
 name: standstill-of-the-leader
-defends: numbers, a paused leader does not count
+description: numbers, a paused leader does not count
 tags: [numbers, pause]
 duration: 90s
 timeline:

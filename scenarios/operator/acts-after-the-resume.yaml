@@ -1,8 +1,8 @@
 # Recovery is paused when members fall ill. When the operator resumes it the leader acts at once, not at its next look at the
 # health, which comes every 100 s.
-version: 1
+version: 2
 name: acts-after-the-resume
-defends: recovery, what was blocked is looked at again as soon as the block is over
+description: recovery, what was blocked is looked at again as soon as the block is over
 tags: [operator, recovery]
 seeds: 1..20
 duration: 190s

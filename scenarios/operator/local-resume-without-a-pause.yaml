@@ -1,7 +1,7 @@
 # An operator resumes a recovery that nobody has paused, and triggers an action while the slow disk stores that order.
-version: 1
+version: 2
 name: local-resume-without-a-pause
-defends: a resume stops nothing in a single member
+description: a resume stops nothing in a single member
 tags: [operator, pause]
 seeds: 1..10
 duration: 40s

@@ -3,7 +3,7 @@
 # epoch, the newest word still counts.
 include: ../lease.inc.yaml
 name: old-resume-comes-late
-defends: R16, an operator's newest word counts, whatever an earlier leader could not make durable
+description: R16, an operator's newest word counts, whatever an earlier leader could not make durable
 tags: [operator, pause, partition]
 duration: 150s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}

@@ -1,7 +1,7 @@
 # A process that is its own cluster is paused, and dies: it comes back paused.
-version: 1
+version: 2
 name: pause-alone
-defends: R16, a process that is its own cluster keeps a pause over a restart
+description: R16, a process that is its own cluster keeps a pause over a restart
 tags: [operator, pause, local]
 seeds: 1..20
 duration: 90s

@@ -1,8 +1,8 @@
 # As pause-of-two, but the follower's disk is read-only: the leader stops and does not acknowledge, since
 # the other one may lead next and does not hold the pause. It does, when all records have ended.
-version: 1
+version: 2
 name: pause-of-two-on-one-disk
-defends: R16, where the store is the authority a pause on one disk of two is not acknowledged
+description: R16, where the store is the authority a pause on one disk of two is not acknowledged
 tags: [operator, pause, crash, disk, authority]
 seeds: 1..20
 duration: 150s

@@ -1,8 +1,8 @@
 # Two members, so the store says who leads. A pause is acknowledged when both have it on disk: either
 # may lead next, and may have met nobody. Everybody crashes and the store forgets every key.
-version: 1
+version: 2
 name: pause-of-two
-defends: R16, where the store is the authority every voter holds a pause before it is acknowledged
+description: R16, where the store is the authority every voter holds a pause before it is acknowledged
 tags: [operator, pause, crash, store, authority]
 seeds: 1..20
 duration: 150s

@@ -3,7 +3,7 @@
 # been acknowledged, they would act against an operator's word.
 include: ../lease.inc.yaml
 name: pause-on-one-disk
-defends: R16, a pause that one disk holds is not acknowledged
+description: R16, a pause that one disk holds is not acknowledged
 tags: [operator, pause, partition, crash]
 duration: 150s
 cluster: {config: {poll_interval: 5s}}

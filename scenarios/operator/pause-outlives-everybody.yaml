@@ -2,7 +2,7 @@
 # back from the voters' disks.
 include: ../lease.inc.yaml
 name: pause-outlives-everybody
-defends: R16, loss of memory and of the store never enables an action
+description: R16, loss of memory and of the store never enables an action
 tags: [operator, pause, crash, store]
 duration: 150s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}

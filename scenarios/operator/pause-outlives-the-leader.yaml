@@ -2,7 +2,7 @@
 # has promised it, and one of them has the pause on its disk.
 include: ../lease.inc.yaml
 name: pause-outlives-the-leader
-defends: R16, a pause that was acknowledged survives the leader
+description: R16, a pause that was acknowledged survives the leader
 tags: [operator, pause, crash]
 duration: 120s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}

@@ -1,7 +1,7 @@
 # Only the leader can pause the cluster: everybody else refuses, and nothing is paused.
 include: ../lease.inc.yaml
 name: pause-refused
-defends: R16, a pause is taken by the leader or not at all
+description: R16, a pause is taken by the leader or not at all
 tags: [operator, pause]
 duration: 60s
 timeline:

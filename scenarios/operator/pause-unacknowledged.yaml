@@ -2,7 +2,7 @@
 # not acknowledge. When it loses the leadership, it says that nobody knows whether the pause holds.
 include: ../lease.inc.yaml
 name: pause-unacknowledged
-defends: R16, a pause is acknowledged only when a majority has it on disk
+description: R16, a pause is acknowledged only when a majority has it on disk
 tags: [operator, pause, partition]
 duration: 120s
 timeline:

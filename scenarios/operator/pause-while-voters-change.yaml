@@ -2,7 +2,7 @@
 # next electorate, and the store forgets. The pause goes over into the slots of the new one.
 include: ../lease.inc.yaml
 name: pause-while-voters-change
-defends: R16 with R8, a pause goes over into the next electorate
+description: R16 with R8, a pause goes over into the next electorate
 tags: [operator, pause, electorate, store]
 duration: 200s
 cluster: {nodes: 4, voters: 3, next: [n1, n2, n4], config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}

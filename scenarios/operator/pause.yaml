@@ -2,7 +2,7 @@
 # not, and goes on when it is resumed. What a node does for itself is not touched by that.
 include: ../lease.inc.yaml
 name: pause
-defends: R16, a paused cluster starts no cluster action until it is resumed
+description: R16, a paused cluster starts no cluster action until it is resumed
 tags: [operator, pause, recovery]
 duration: 120s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 10s, cache_purge: 10s}}}

@@ -1,7 +1,7 @@
 # The recovery is paused, and resumed while n3 is down. The disk of n3 still has the pause when it takes over.
 include: ../lease.inc.yaml
 name: resume-outlives-its-leader
-defends: R16, a resume counts for the next leader, too
+description: R16, a resume counts for the next leader, too
 tags: [operator, pause]
 seeds: 1..20
 duration: 150s

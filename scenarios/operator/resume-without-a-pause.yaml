@@ -1,7 +1,7 @@
 # An operator resumes a recovery that nobody has paused, and triggers an action while the slow disks store that order.
 include: ../lease.inc.yaml
 name: resume-without-a-pause
-defends: a resume stops nothing
+description: a resume stops nothing
 tags: [operator, pause]
 seeds: 1..10
 duration: 40s

@@ -3,7 +3,7 @@
 # when its successor is lost meanwhile.
 include: ../lease.inc.yaml
 name: step-down
-defends: R12, who was asked to step down does not campaign for a lease_ttl
+description: R12, who was asked to step down does not campaign for a lease_ttl
 tags: [operator, lease]
 duration: 90s
 timeline:

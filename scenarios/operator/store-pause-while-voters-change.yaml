@@ -2,9 +2,9 @@
 # electorate when the pause is asked for. n3 has a say until it is restarted into it, and may lead
 # before: so the pause is not acknowledged. The others die; n3 comes back, leads, and recovers, for it
 # has never heard of a pause.
-version: 1
+version: 2
 name: store-pause-while-voters-change
-defends: R16 with R8, a pause that the electorate before does not hold is not acknowledged
+description: R16 with R8, a pause that the electorate before does not hold is not acknowledged
 tags: [operator, pause, electorate, authority]
 seeds: 1..20
 duration: 150s

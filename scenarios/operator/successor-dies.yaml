@@ -2,7 +2,7 @@
 # confirm_timeout, not for ever.
 include: ../lease.inc.yaml
 name: successor-dies
-defends: R12, the others hold back for a named successor for a confirm_timeout only
+description: R12, the others hold back for a named successor for a confirm_timeout only
 tags: [operator, lease, crash]
 duration: 90s
 timeline:

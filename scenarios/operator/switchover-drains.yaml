@@ -3,7 +3,7 @@
 # it counts from its takeover, as it need not know of the end.
 include: ../lease.inc.yaml
 name: switchover-drains
-defends: R12, a planned handover drains what runs under the lease
+description: R12, a planned handover drains what runs under the lease
 tags: [operator, lease, recovery]
 duration: 90s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}

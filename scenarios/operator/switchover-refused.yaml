@@ -3,7 +3,7 @@
 # not lead.
 include: ../lease.inc.yaml
 name: switchover-refused
-defends: R12, a planned handover goes to a voter that can follow at once, or does not begin
+description: R12, a planned handover goes to a voter that can follow at once, or does not begin
 tags: [operator, lease]
 duration: 90s
 cluster: {nodes: 4, voters: 3}

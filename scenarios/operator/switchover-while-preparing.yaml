@@ -2,7 +2,7 @@
 # can begin any more: the leadership goes over at once, and does not wait for the action's timeout.
 include: ../lease.inc.yaml
 name: switchover-while-preparing
-defends: R12, a planned handover waits for what runs, and not for what was only prepared
+description: R12, a planned handover waits for what runs, and not for what was only prepared
 tags: [operator, lease, recovery]
 duration: 90s
 targets: {modes: {runs: safe_mode}}

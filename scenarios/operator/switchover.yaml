@@ -3,7 +3,7 @@
 # renew_every, and it is the named one, every time; and back again.
 include: ../lease.inc.yaml
 name: switchover
-defends: R12, a planned handover takes less than one renew_every, and the named voter follows
+description: R12, a planned handover takes less than one renew_every, and the named voter follows
 tags: [operator, lease]
 duration: 90s
 timeline:

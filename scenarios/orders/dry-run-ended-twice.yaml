@@ -1,9 +1,9 @@
 # A leader is told that a dry run is over, and once more just after it stood still, when it is not sure that it leads.
 # The second word has no date, and must not take that of the first away: the former leader, which was away, still thinks
 # that there is a dry run.
-version: 1
+version: 2
 name: dry-run-ended-twice
-defends: R16, a dry run that a leader was told is over does not come back
+description: R16, a dry run that a leader was told is over does not come back
 seeds: 1..10
 duration: 60s
 cluster:

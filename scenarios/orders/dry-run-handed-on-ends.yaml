@@ -2,9 +2,9 @@
 # n2 is told of a dry run before anybody leads, which no epoch dates, and leads. It hands the dry
 # run on to the next leader, and that one to the third, which is told that it is over. When the
 # second leads again, it must not fall back on a word that it was never told itself.
-version: 1
+version: 2
 name: dry-run-handed-on-ends
-defends: R16, a dry run that one leader took over from another ends for it, too, when a later one is told so
+description: R16, a dry run that one leader took over from another ends for it, too, when a later one is told so
 seeds: 1..50
 duration: 60s
 cluster:

@@ -1,7 +1,7 @@
 # Everybody is told of a dry run, and everybody crashes. The config knows nothing of it; the disks do.
 include: orders.inc.yaml
 name: dry-run-outlives-everybody
-defends: R16, a dry run survives the restart of all members
+description: R16, a dry run survives the restart of all members
 tags: [orders, dry-run, crash]
 timeline:
   - {at: 20s, dry_run: true}

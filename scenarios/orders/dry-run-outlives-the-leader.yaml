@@ -2,7 +2,7 @@
 # ledger.
 include: orders.inc.yaml
 name: dry-run-outlives-the-leader
-defends: R16, a change of leader does not end a dry run
+description: R16, a change of leader does not end a dry run
 tags: [orders, dry-run, handover, crash]
 timeline:
   - {at: 20s, dry_run: true, on: leader}

@@ -3,7 +3,7 @@
 # still stands, can be answered now.
 include: ../phases/phases.inc.yaml
 name: fault-outlasts-a-second-phase
-defends: a fault that stands is answered when what forbade the answer ends
+description: a fault that stands is answered when what forbade the answer ends
 tags: [orders, phases, anomalies, handover, operator]
 seeds: 1..20
 cluster: {config: {initial_phase: DEPLOYMENT}}

@@ -2,7 +2,7 @@
 # could know of it besides.
 include: orders.inc.yaml
 name: kept-and-crashed
-defends: R16, what was acknowledged as kept is there after a crash
+description: R16, what was acknowledged as kept is there after a crash
 tags: [orders, dry-run, crash, disk]
 cluster: {config: {hold_history: false}}
 timeline:

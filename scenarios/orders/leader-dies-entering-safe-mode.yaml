@@ -2,7 +2,7 @@
 # cannot know whether the mission is in SAFE_MODE, and sheds no power, as if it was.
 include: ../phases/phases.inc.yaml
 name: leader-dies-entering-safe-mode
-defends: R16, a phase that is being entered when the leader dies counts as entered
+description: R16, a phase that is being entered when the leader dies counts as entered
 tags: [orders, phases, handover, crash]
 seeds: 1..20
 cluster: {config: {initial_phase: NOMINAL_OPS}}

@@ -3,7 +3,7 @@
 # operator lets it vote again, and so says that the loss is known.
 include: ../phases/phases.inc.yaml
 name: orders-disk-lost
-defends: R16, who has lost its disk does not act as if nothing was forbidden
+description: R16, who has lost its disk does not act as if nothing was forbidden
 tags: [orders, disk, crash]
 seeds: 1..20
 assumptions: {durable_voters: false}

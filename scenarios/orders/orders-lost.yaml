@@ -2,7 +2,7 @@
 # say any more: the member does not act until an operator has ended the dry run.
 include: ../phases/phases.inc.yaml
 name: orders-lost
-defends: R16, who cannot read what it was told does not act as if nothing was forbidden
+description: R16, who cannot read what it was told does not act as if nothing was forbidden
 tags: [orders, crash]
 seeds: 1..20
 cluster:

@@ -2,7 +2,7 @@
 # good one of the two is obeyed.
 include: ../phases/phases.inc.yaml
 name: orders-rot
-defends: R16, what was kept of the phase outlives the loss of one of its two places
+description: R16, what was kept of the phase outlives the loss of one of its two places
 tags: [orders, disk, crash, rot]
 seeds: 1..20
 assumptions: {durable_voters: false}

@@ -2,7 +2,7 @@
 # that it is kept, and the first one is still there: nobody needs an operator to go on.
 include: ../phases/phases.inc.yaml
 name: orders-torn
-defends: R16, a torn write of what nobody was told is kept costs nothing
+description: R16, a torn write of what nobody was told is kept costs nothing
 tags: [orders, disk, crash]
 seeds: 1..40
 cluster: {config: {initial_phase: NOMINAL_OPS, thresholds: {circuit_open_duration: 10}}}

@@ -1,6 +1,6 @@
 # Common part: three nodes that all report the same lasting fault, so that whoever leads enters safe
 # mode every half a minute, unless something forbids it. Never run by itself.
-version: 1
+version: 2
 seeds: 1..20
 duration: 4m
 cluster:

@@ -2,7 +2,7 @@
 # the phase forbids it must know from its own disk, before its first cycle.
 include: ../phases/phases.inc.yaml
 name: phase-outlives-a-restart
-defends: R16, a restart allows no action that the phase forbids
+description: R16, a restart allows no action that the phase forbids
 tags: [orders, phases, crash]
 seeds: 1..20
 cluster: {config: {initial_phase: NOMINAL_OPS, thresholds: {circuit_open_duration: 10}}}

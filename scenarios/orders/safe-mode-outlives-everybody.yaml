@@ -2,7 +2,7 @@
 # then is in SAFE_MODE, too, where no power is shed.
 include: ../phases/phases.inc.yaml
 name: safe-mode-outlives-everybody
-defends: R16, a phase that an action has entered survives the restart of all members
+description: R16, a phase that an action has entered survives the restart of all members
 tags: [orders, phases, handover, crash]
 seeds: 1..20
 cluster: {config: {initial_phase: NOMINAL_OPS}}

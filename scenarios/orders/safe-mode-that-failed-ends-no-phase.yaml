@@ -1,9 +1,9 @@
 # n1 leads, is told of PAYLOAD_OPS and cut off. Its successor, in NOMINAL_OPS, dies while it enters safe mode, which
 # fails. So "SAFE_MODE, or else still NOMINAL_OPS" is what it leaves. That is no word that could end PAYLOAD_OPS: what
 # only that forbids, n1 does not do when it leads again.
-version: 1
+version: 2
 name: safe-mode-that-failed-ends-no-phase
-defends: R16, what may not have come to pass ends no phase
+description: R16, what may not have come to pass ends no phase
 seeds: 1..10
 duration: 100s
 cluster:

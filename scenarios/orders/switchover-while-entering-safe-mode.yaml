@@ -2,7 +2,7 @@
 # the named one learns from the ledger that it was under way.
 include: ../phases/phases.inc.yaml
 name: switchover-while-entering-safe-mode
-defends: R16, a planned switchover does not end SAFE_MODE
+description: R16, a planned switchover does not end SAFE_MODE
 tags: [orders, phases, handover, operator]
 seeds: 1..20
 cluster: {config: {initial_phase: NOMINAL_OPS}}

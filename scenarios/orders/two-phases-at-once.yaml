@@ -3,7 +3,7 @@
 # it, until somebody names a phase.
 include: ../phases/phases.inc.yaml
 name: two-phases-at-once
-defends: R16, of two phases whose order nobody knows both are obeyed
+description: R16, of two phases whose order nobody knows both are obeyed
 tags: [orders, phases, handover, operator]
 seeds: 1..20
 duration: 4m

@@ -2,7 +2,7 @@
 # again: the later word counts, though its own disk has another.
 include: orders.inc.yaml
 name: word-of-a-later-leader
-defends: R16, of two words said to leaders the later leader's counts
+description: R16, of two words said to leaders the later leader's counts
 tags: [orders, dry-run, handover, crash, operator]
 timeline:
   - {at: 20s, dry_run: true, on: leader}

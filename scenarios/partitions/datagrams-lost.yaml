@@ -2,7 +2,7 @@
 # the lease's traffic goes that way: it is as quiet as with a perfect network.
 include: ../lease.inc.yaml
 name: datagrams-lost
-defends: R4, lease, promise and vote need no datagrams
+description: R4, lease, promise and vote need no datagrams
 tags: [partition]
 duration: 90s
 timeline:

@@ -2,7 +2,7 @@
 # without it: nobody leads until the network heals.
 include: ../lease.inc.yaml
 name: even-split
-defends: R4, half of the voters is no majority
+description: R4, half of the voters is no majority
 tags: [partition, quorum]
 duration: 120s
 cluster: {nodes: 4}

@@ -2,7 +2,7 @@
 # the store is lost, and one leader is back within the bound once it answers.
 include: ../lease.inc.yaml
 name: everybody-cut-off
-defends: R11, no store, no leader; and it comes back without help
+description: R11, no store, no leader; and it comes back without help
 tags: [partition, store]
 duration: 120s
 timeline:

@@ -2,7 +2,7 @@
 # makes of that, two never lead, and the cluster is calm once the network is.
 include: ../lease.inc.yaml
 name: flapping-store-link
-defends: R11, a flapping link costs at most one change of the leader at a time
+description: R11, a flapping link costs at most one change of the leader at a time
 tags: [partition, flapping]
 duration: 120s
 timeline:

@@ -3,7 +3,7 @@
 # a follower.
 include: ../lease.inc.yaml
 name: leader-cut-off
-defends: R11, a leader that the store does not hear is no leader after renew_deadline
+description: R11, a leader that the store does not hear is no leader after renew_deadline
 tags: [partition]
 duration: 120s
 timeline:

@@ -2,7 +2,7 @@
 # them: a lease without a majority is none, even if the store is well.
 include: ../lease.inc.yaml
 name: majority-cut-off
-defends: R4, without a majority there is no leader, even if the store answers
+description: R4, without a majority there is no leader, even if the store answers
 tags: [partition, quorum]
 duration: 120s
 timeline:

@@ -2,7 +2,7 @@
 # larger side has a leader within the bound, the smaller none.
 include: ../lease.inc.yaml
 name: minority-of-five
-defends: R4, a minority never leads
+description: R4, a minority never leads
 tags: [partition, quorum]
 duration: 120s
 cluster: {nodes: 5}

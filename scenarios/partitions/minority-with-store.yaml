@@ -2,7 +2,7 @@
 # renew it; they lead nothing, as three promises are needed.
 include: ../lease.inc.yaml
 name: minority-with-store
-defends: R3, whoever has the store has not the majority
+description: R3, whoever has the store has not the majority
 tags: [partition, quorum]
 duration: 120s
 cluster: {nodes: 5}

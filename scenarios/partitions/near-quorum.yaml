@@ -2,7 +2,7 @@
 # again. Whoever leads has a majority at that time, and a leader is back after the last change.
 include: ../lease.inc.yaml
 name: near-quorum
-defends: R3 and R5, every leader had a majority whose members all were up for a lease
+description: R3 and R5, every leader had a majority whose members all were up for a lease
 tags: [partition, quorum, crash]
 duration: 180s
 timeline:

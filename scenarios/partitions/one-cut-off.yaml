@@ -2,7 +2,7 @@
 # the leader has its majority without it. Either way two nodes with the store have a leader.
 include: ../lease.inc.yaml
 name: one-cut-off
-defends: R4, one of three voters less changes nothing for the majority
+description: R4, one of three voters less changes nothing for the majority
 tags: [partition]
 duration: 120s
 timeline:

@@ -2,7 +2,7 @@
 # at renew_deadline; what was held is delivered later and must not revive anything.
 include: ../lease.inc.yaml
 name: one-way-from-leader
-defends: R11, a half-open connection is as good as none
+description: R11, a half-open connection is as good as none
 tags: [partition, one_way]
 duration: 120s
 timeline:

@@ -3,7 +3,7 @@
 # release.
 include: ../lease.inc.yaml
 name: one-way-to-leader
-defends: R11, what is not answered does not count, even if it was done
+description: R11, what is not answered does not count, even if it was done
 tags: [partition, one_way]
 duration: 150s
 timeline:

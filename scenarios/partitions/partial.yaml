@@ -2,7 +2,7 @@
 # happen at all: no election, no suspicion.
 include: ../lease.inc.yaml
 name: partial
-defends: R4, the store is where members meet; a cut between two of them is nothing
+description: R4, the store is where members meet; a cut between two of them is nothing
 tags: [partition]
 duration: 90s
 timeline:

@@ -4,7 +4,7 @@
 # leader has acted on the fault by then, under its own epoch.
 include: ../lease.inc.yaml
 name: between-decision-and-effect
-defends: R14, the executor reads the clock again and drops a late effect
+description: R14, the executor reads the clock again and drops a late effect
 tags: [pause, fencing]
 duration: 120s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}

@@ -3,7 +3,7 @@
 # bound.
 include: ../lease.inc.yaml
 name: everybody-paused
-defends: R13, nobody trusts what it knew before a stall
+description: R13, nobody trusts what it knew before a stall
 tags: [pause]
 duration: 150s
 timeline:

@@ -2,9 +2,9 @@
 # fail everywhere, so that its first look at the world calls for an action. It does not act on
 # what it believed before the pause: first a renewal sent afterwards is echoed by a majority. With the
 # history held, a majority would be heard before the action in any case.
-version: 1
+version: 2
 name: fault-while-the-leader-stood-still
-defends: R13, after a stall no cluster effect starts before a later renewal is echoed
+description: R13, after a stall no cluster effect starts before a later renewal is echoed
 tags: [recovery, pause]
 seeds: 1..20
 duration: 80s

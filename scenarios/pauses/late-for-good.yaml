@@ -1,8 +1,8 @@
 # The leader's machine takes 150 ms for everything, for good. It renews in time, but each of its timers is a stall, after
 # which it may begin nothing before a new echo. It gives the leadership to somebody who can use it.
-version: 1
+version: 2
 name: late-for-good
-defends: R13, a leader that can begin nothing does not keep the leadership
+description: R13, a leader that can begin nothing does not keep the leadership
 seeds: 1..20
 duration: 200s
 cluster: {process: muster, nodes: 3}

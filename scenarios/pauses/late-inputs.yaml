@@ -2,7 +2,7 @@
 # in time; nothing is lost and nothing done late.
 include: ../lease.inc.yaml
 name: late-inputs
-defends: R6, the lease has room for a slow process
+description: R6, the lease has room for a slow process
 tags: [pause, slow]
 duration: 120s
 timeline:

@@ -3,7 +3,7 @@
 # back; the target refuses it, as it knows a higher epoch.
 include: ../lease.inc.yaml
 name: late-packet
-defends: R14, a target refuses an effect of an epoch below the highest that it knows
+description: R14, a target refuses an effect of an epoch below the highest that it knows
 tags: [pause, partition, fencing]
 duration: 150s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}

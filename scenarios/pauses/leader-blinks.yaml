@@ -2,7 +2,7 @@
 # and goes on leading; nobody else campaigns.
 include: ../lease.inc.yaml
 name: leader-blinks
-defends: R13, a short stall costs a renewal, not the leadership
+description: R13, a short stall costs a renewal, not the leadership
 tags: [pause]
 duration: 90s
 timeline:

@@ -3,7 +3,7 @@
 # does anything.
 include: ../lease.inc.yaml
 name: leader-paused
-defends: R13, after a stall nothing is done before a majority has echoed again
+description: R13, after a stall nothing is done before a majority has echoed again
 tags: [pause]
 duration: 120s
 timeline:

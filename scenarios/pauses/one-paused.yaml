@@ -2,7 +2,7 @@
 # again after two heartbeats. If it leads, somebody else takes over.
 include: ../lease.inc.yaml
 name: one-paused
-defends: R4, a voter that stands still is neither needed nor trusted
+description: R4, a voter that stands still is neither needed nor trusted
 tags: [pause]
 duration: 120s
 timeline:

@@ -2,7 +2,7 @@
 # carried out after its successor's. No lease can prevent that, which is why targets have to fence.
 include: ../lease.inc.yaml
 name: unfenced-target
-defends: R14, the limit that fencing is there for
+description: R14, the limit that fencing is there for
 tags: [pause, partition, fencing, limit]
 duration: 150s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}

@@ -2,7 +2,7 @@
 # renew in time, so nobody leads for long; afterwards the cluster recovers without help.
 include: ../lease.inc.yaml
 name: very-late-inputs
-defends: R11 and R13, who is too slow to know does not lead
+description: R11 and R13, who is too slow to know does not lead
 tags: [pause, slow]
 duration: 150s
 timeline:

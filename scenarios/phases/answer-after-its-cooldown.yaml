@@ -2,7 +2,7 @@
 # end of the cooldown, not for another report.
 include: phases.inc.yaml
 name: answer-after-its-cooldown
-defends: recovery, the answer of a phase that a cooldown has stopped is given as soon as that is over
+description: recovery, the answer of a phase that a cooldown has stopped is given as soon as that is over
 tags: [recovery, cooldown, phases]
 seeds: 1..20
 cluster: {config: {initial_phase: DEPLOYMENT, cooldowns: {log_detailed_state: 60}}}

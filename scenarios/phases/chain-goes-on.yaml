@@ -1,8 +1,8 @@
 # As chain-outlives-phase, but the phase that follows leaves such a fault to its policy, too: the chain
 # goes on where it stood.
-version: 1
+version: 2
 name: chain-goes-on
-defends: a chain goes on in a phase that leaves the fault to its policy
+description: a chain goes on in a phase that leaves the fault to its policy
 tags: [phases, escalation]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # A fault is taken up in an hour of work; its chain has three steps. After the first the mission goes to a
 # phase that answers such a fault with nothing: the steps that are left are not taken there.
-version: 1
+version: 2
 name: chain-outlives-phase
-defends: a chain that is under way asks the phase of now before its next step
+description: a chain that is under way asks the phase of now before its next step
 tags: [phases, escalation]
 seeds: 1..20
 duration: 120s

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: critical-at-launch
-defends: a critical fault ends even a launch in safe mode
+description: a critical fault ends even a launch in safe mode
 seeds: 1..5
 include: phases.inc.yaml
 timeline:

@@ -2,7 +2,7 @@
 # first answer runs the others wait; of one that has to give its place up that is recorded.
 include: phases.inc.yaml
 name: crowd-of-answers
-defends: an answer that waits is not forgotten in silence
+description: an answer that waits is not forgotten in silence
 tags: [phases, anomalies]
 seeds: 1..5
 duration: 90s

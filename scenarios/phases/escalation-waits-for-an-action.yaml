@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: escalation-waits-for-an-action
-defends: an escalation that meets a running action is not lost
+description: an escalation that meets a running action is not lost
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: NOMINAL_OPS}}

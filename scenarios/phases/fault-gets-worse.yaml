@@ -2,7 +2,7 @@
 # same, and what answers a second one is not done.
 include: phases.inc.yaml
 name: fault-gets-worse
-defends: a fault that stands and gets worse is no recurrence
+description: a fault that stands and gets worse is no recurrence
 tags: [phases, anomalies]
 seeds: 1..5
 cluster: {config: {initial_phase: DEPLOYMENT}}

@@ -2,7 +2,7 @@
 # which for a second fault would be safe mode; but this is still the first one.
 include: phases.inc.yaml
 name: fault-stands-in-the-next-phase
-defends: a change of phase makes no recurrence of a fault that stands
+description: a change of phase makes no recurrence of a fault that stands
 tags: [phases, anomalies]
 seeds: 1..5
 cluster: {config: {initial_phase: LAUNCH}}

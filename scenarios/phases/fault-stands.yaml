@@ -2,7 +2,7 @@
 # answers a second one is not done, until it comes again.
 include: phases.inc.yaml
 name: fault-stands
-defends: a fault that stands is no recurrence
+description: a fault that stands is no recurrence
 tags: [phases, anomalies]
 seeds: 1..5
 cluster: {config: {initial_phase: DEPLOYMENT}}

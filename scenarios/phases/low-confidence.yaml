@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: low-confidence
-defends: below min_confidence_for_action nothing is done
+description: below min_confidence_for_action nothing is done
 seeds: 1..5
 include: phases.inc.yaml
 timeline:

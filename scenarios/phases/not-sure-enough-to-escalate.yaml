@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: not-sure-enough-to-escalate
-defends: below min_confidence_for_escalation a critical fault does not escalate
+description: below min_confidence_for_escalation a critical fault does not escalate
 seeds: 1..5
 include: phases.inc.yaml
 timeline:

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: phase-change-while-acting
-defends: a phase that forbids an action ends its retries
+description: a phase that forbids an action ends its retries
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: NOMINAL_OPS, action_backoff: false,

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: phase-restriction
-defends: an action that its config forbids in a phase is not run in it
+description: an action that its config forbids in a phase is not run in it
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: NOMINAL_OPS,

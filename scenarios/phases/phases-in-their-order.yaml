@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: phases-in-their-order
-defends: a phase follows only upon those that lead to it
+description: a phase follows only upon those that lead to it
 seeds: 1..5
 include: phases.inc.yaml
 timeline:

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-deployment-dry-run
-defends: a fault that comes back during deployment ends in safe mode, in a dry run as well
+description: a fault that comes back during deployment ends in safe mode, in a dry run as well
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: DEPLOYMENT, dry_run_mode: true}}

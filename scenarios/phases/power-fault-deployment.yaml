@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-deployment
-defends: a fault that comes back during deployment ends in safe mode
+description: a fault that comes back during deployment ends in safe mode
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: DEPLOYMENT}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-launch-dry-run
-defends: a launch alerts and touches nothing, in a dry run as well
+description: a launch alerts and touches nothing, in a dry run as well
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: LAUNCH, dry_run_mode: true}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-launch
-defends: a launch alerts and touches nothing
+description: a launch alerts and touches nothing
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: LAUNCH}}

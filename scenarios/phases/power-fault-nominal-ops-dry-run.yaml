@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-nominal-ops-dry-run
-defends: nominal operations leave a fault to its policy, in a dry run as well
+description: nominal operations leave a fault to its policy, in a dry run as well
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: NOMINAL_OPS, dry_run_mode: true}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-nominal-ops
-defends: nominal operations leave a fault to its policy
+description: nominal operations leave a fault to its policy
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: NOMINAL_OPS}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-payload-ops-dry-run
-defends: payload operations end where power fails, in a dry run as well
+description: payload operations end where power fails, in a dry run as well
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: PAYLOAD_OPS, dry_run_mode: true}}

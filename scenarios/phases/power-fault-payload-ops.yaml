@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-payload-ops
-defends: payload operations end where power fails
+description: payload operations end where power fails
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: PAYLOAD_OPS}}

@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-safe-mode-dry-run
-defends: in safe mode a fault is logged, and that is all, in a dry run as well
+description: in safe mode a fault is logged, and that is all, in a dry run as well
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: SAFE_MODE, dry_run_mode: true}}

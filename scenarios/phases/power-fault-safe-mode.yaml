@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: power-fault-safe-mode
-defends: in safe mode a fault is logged, and that is all
+description: in safe mode a fault is logged, and that is all
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: SAFE_MODE}}

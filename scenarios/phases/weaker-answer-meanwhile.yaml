@@ -1,8 +1,8 @@
 # Safe mode waits for the cooling to end. Meanwhile dry run is switched on, and the fault comes again, weaker:
 # that answer is refused for the dry run. So is safe mode when its turn comes, and that is told, too.
-version: 1
+version: 2
 name: weaker-answer-meanwhile
-defends: why an answer that waited was not carried out is recorded, whatever was refused meanwhile
+description: why an answer that waited was not carried out is recorded, whatever was refused meanwhile
 seeds: 1..5
 include: phases.inc.yaml
 cluster: {config: {initial_phase: NOMINAL_OPS}}

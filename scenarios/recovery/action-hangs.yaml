@@ -1,8 +1,8 @@
 # The purge hangs for ever. Its timeout ends it and its record says so; the next action of another
 # kind is not held up by it.
-version: 1
+version: 2
 name: action-hangs
-defends: an action that does not end is ended by its timeout
+description: an action that does not end is ended by its timeout
 tags: [recovery, timeout]
 seeds: 1..20
 duration: 120s

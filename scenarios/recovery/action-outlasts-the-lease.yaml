@@ -1,9 +1,9 @@
 # The leader has an action under way that takes long when it loses the store, and with it the
 # lease. It steps down and gives the action up; that is the one end which the intent has. Its
 # successor sees the fault and acts itself, when the cooldown that it has inherited is over.
-version: 1
+version: 2
 name: action-outlasts-the-lease
-defends: R14, stepping down cancels what runs under the lease
+description: R14, stepping down cancels what runs under the lease
 tags: [recovery, partition]
 seeds: 1..20
 duration: 110s

@@ -1,8 +1,8 @@
 # Two members are ill, and safe mode is entered for one of them at a time. The other is served when the cooldown ends, not at
 # the next look at the health, which comes every 100 s.
-version: 1
+version: 2
 name: again-after-the-cooldown
-defends: recovery, what was blocked is looked at again as soon as the block is over
+description: recovery, what was blocked is looked at again as soon as the block is over
 tags: [recovery, cooldown]
 seeds: 1..20
 duration: 190s

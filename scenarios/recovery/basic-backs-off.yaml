@@ -1,6 +1,6 @@
-version: 1
+version: 2
 name: basic-backs-off
-defends: breaker and backoff are there for the basic orchestrator, too, when its config asks
+description: breaker and backoff are there for the basic orchestrator, too, when its config asks
 seeds: 1..5
 duration: 5m
 cluster:

@@ -1,8 +1,8 @@
 # The leader dies while its action runs, and the action goes on at the target for a minute. The next leader's seal and
 # first attempt wait for it in vain; the action starts again once the target is free, and never beside the old one.
-version: 1
+version: 2
 name: busy-target
-defends: R14, a new leader waits for a busy target, stays the leader, and acts when the target is free
+description: R14, a new leader waits for a busy target, stays the leader, and acts when the target is free
 tags: [recovery, targets]
 seeds: 1..20
 duration: 150s
@@ -13,7 +13,7 @@ health:
   n1: [{at: 20s, failed_components: 3}]
   n2: [{at: 20s, failed_components: 3}]
   n3: [{at: 20s, failed_components: 3}]
-targets: {modes: {runs: safe_mode, takes: 60s}}
+targets: {modes: {runs: safe_mode, takes: 60s, on_crash: continues}}
 timeline:
   - {when: target_started, then: 1s, crash: leader}
 expect:

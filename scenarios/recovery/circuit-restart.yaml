@@ -1,8 +1,8 @@
 # n2's circuit breaker opens and stays open for longer than the threshold. n2 itself restarts it, as
 # that needs no lease; the restart heals it, and nothing runs a second time.
-version: 1
+version: 2
 name: circuit-restart
-defends: a circuit that is open for too long is restarted, once
+description: a circuit that is open for too long is restarted, once
 tags: [recovery, local]
 seeds: 1..20
 duration: 120s

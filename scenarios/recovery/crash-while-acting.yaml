@@ -1,9 +1,9 @@
 # The leader crashes while a cluster action runs; nobody is left to hear of its end. The next
 # leader sees by the health whether the fault stands. The target has begun the first one, and does
 # not begin that very attempt again.
-version: 1
+version: 2
 name: crash-while-acting
-defends: R14, an effect belongs to its epoch; the successor decides anew
+description: R14, an effect belongs to its epoch; the successor decides anew
 tags: [recovery, cluster, crash]
 seeds: 1..20
 duration: 150s

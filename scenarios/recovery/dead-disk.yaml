@@ -1,8 +1,8 @@
 # A node's disk takes nothing. Its actions go on, and their history waits in memory until the disk
 # is back; what was acknowledged as durable is durable.
-version: 1
+version: 2
 name: dead-disk
-defends: no history record is acknowledged that is not on the disk
+description: no history record is acknowledged that is not on the disk
 tags: [recovery, disk]
 seeds: 1..20
 duration: 150s

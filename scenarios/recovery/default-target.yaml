@@ -1,7 +1,7 @@
 # One target runs what has none of its own: here everything but safe mode.
-version: 1
+version: 2
 name: default-target
-defends: a target that runs `default` runs every action without a target of its own
+description: a target that runs `default` runs every action without a target of its own
 tags: [recovery]
 duration: 60s
 cluster: {process: muster, nodes: 3}

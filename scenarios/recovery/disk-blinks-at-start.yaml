@@ -1,8 +1,8 @@
 # n1 starts, reads that there is no ledger on its disk, and the sync after that fails. It has read it, so nothing is damaged: it
 # must not count as if everything had just been done, for as long as it lives.
-version: 1
+version: 2
 name: disk-blinks-at-start
-defends: R16, a ledger that was read and is empty is none that everything has just been done in
+description: R16, a ledger that was read and is empty is none that everything has just been done in
 seeds: 1..20
 duration: 30m
 cluster: {nodes: 3, config: {orchestrator: enhanced, poll_interval: 10s, cooldowns: {safe_mode: 60s}}}

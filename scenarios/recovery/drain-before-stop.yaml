@@ -1,8 +1,8 @@
 # The leader is asked to stop while an action of the cluster runs. It lets it end, under its lease,
 # records it, and only then releases: no action is left without an end by an upgrade.
-version: 1
+version: 2
 name: drain-before-stop
-defends: R12, a shutdown drains before it releases
+description: R12, a shutdown drains before it releases
 tags: [recovery, shutdown]
 seeds: 1..20
 duration: 120s

@@ -1,9 +1,9 @@
 # The first attempts of an action fail at the target. It is tried again, each attempt under a
 # number of its own, so that a target which knows no repetition does nothing twice for one
 # attempt; then the intent has its one end.
-version: 1
+version: 2
 name: every-attempt-has-a-number
-defends: R14, an effect is named by its intent and its attempt
+description: R14, an effect is named by its intent and its attempt
 tags: [recovery]
 seeds: 1..20
 duration: 70s

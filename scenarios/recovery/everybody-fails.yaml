@@ -1,9 +1,9 @@
 # Components fail on all three nodes at once, and on each a circuit opens. The action for the
 # cluster is the leader's alone; what is local every node does for itself, and each says why it
 # leaves the other to the leader.
-version: 1
+version: 2
 name: everybody-fails
-defends: not every instance runs the actions of the cluster
+description: not every instance runs the actions of the cluster
 tags: [recovery]
 seeds: 1..20
 duration: 90s

@@ -1,8 +1,8 @@
 # The cache purge fails every time. A failure starts the cooldown, too: the fault stands and is not
 # tried again at every poll, as the origin did, but once a minute.
-version: 1
+version: 2
 name: failed-keeps-cooldown
-defends: a cooldown begins after a failure, too
+description: a cooldown begins after a failure, too
 tags: [recovery, cooldown, origin]
 seeds: 1..20
 duration: 200s

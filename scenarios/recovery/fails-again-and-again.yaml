@@ -1,9 +1,9 @@
 # A circuit stays open, and its restart fails each time. A failure starts the cooldown as a
 # success does, and the cooldown runs on the lease clock: that the wall clock jumps a day ahead
 # shortens nothing.
-version: 1
+version: 2
 name: fails-again-and-again
-defends: the cooldown runs after a failure too, on the lease clock
+description: the cooldown runs after a failure too, on the lease clock
 tags: [recovery, clock]
 seeds: 1..20
 duration: 150s

@@ -1,9 +1,9 @@
 # Every attempt of an action hangs at its target. Each is given up when its timeout is over, the
 # next one follows, and after the last one the intent has an end: it does not block recovery for
 # good.
-version: 1
+version: 2
 name: hangs-every-time
-defends: an intent has an end, even when each of its attempts hangs
+description: an intent has an end, even when each of its attempts hangs
 tags: [recovery]
 seeds: 1..20
 duration: 80s

@@ -1,7 +1,7 @@
 # The leader's disk is full while an action ends. Nothing else happens afterwards that would write history.
 include: ../lease.inc.yaml
 name: history-after-a-full-disk
-defends: R16, a record that the disk has refused is written once it works again
+description: R16, a record that the disk has refused is written once it works again
 tags: [recovery, disk]
 seeds: 1..10
 duration: 180s

@@ -1,9 +1,9 @@
 # The leader is cut off from the store while a cluster action runs at its target, which it can
 # still reach. Stepping down cancels the action: what runs under a lease does not outlive it. The
 # next leader sees that the fault stands and acts under its own epoch.
-version: 1
+version: 2
 name: leader-lost-meanwhile
-defends: R14, stepping down cancels what runs under the lease
+description: R14, stepping down cancels what runs under the lease
 tags: [recovery, cluster, partition]
 seeds: 1..20
 duration: 150s

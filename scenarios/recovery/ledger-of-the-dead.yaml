@@ -1,8 +1,8 @@
 # n3 dies as it is alone with the newest ledger, whose key is lost; its record goes on saying that there is one. n2 has
 # the one before, which a majority held. A leader that asks only for the newest never acts again.
-version: 1
+version: 2
 name: ledger-of-the-dead
-defends: R16, a new leader takes what there is, also when the newest of all is gone with its voter
+description: R16, a new leader takes what there is, also when the newest of all is gone with its voter
 seeds: 1..20
 duration: 70s
 cluster:

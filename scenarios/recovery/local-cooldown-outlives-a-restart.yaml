@@ -1,9 +1,9 @@
 # n2 purges its cache, which does not help, and starts anew three times: after a stop, a crash and a
 # power cut. The fault stands all the time, and the next purge waits for the end of the cooldown: 81 s,
 # and up to ten seconds more, because the time in the dark does not count.
-version: 1
+version: 2
 name: local-cooldown-outlives-a-restart
-defends: the cooldown of a local action outlives a restart of its member
+description: the cooldown of a local action outlives a restart of its member
 tags: [recovery, cooldown, local, restart]
 seeds: 1..20
 duration: 180s

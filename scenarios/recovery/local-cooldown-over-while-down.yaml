@@ -1,8 +1,8 @@
 # n2 purges its cache, and is down until the cooldown is over. When it is back, the fault is answered at
 # once.
-version: 1
+version: 2
 name: local-cooldown-over-while-down
-defends: a cooldown of a local action that ran out while its member was down does not come back
+description: a cooldown of a local action that ran out while its member was down does not come back
 tags: [recovery, cooldown, local, restart]
 seeds: 1..20
 duration: 130s

@@ -1,8 +1,8 @@
 # Five members fall ill one after the other. Safe mode is entered for one of them at a time, with a cooldown between; whoever
 # is next is served when that ends, and not at the next look at the health.
-version: 1
+version: 2
 name: nobody-waits-for-nothing
-defends: recovery, a member that is ill and that nothing stands in the way of is served in time
+description: recovery, a member that is ill and that nothing stands in the way of is served in time
 tags: [recovery, cooldown]
 seeds: 1..20
 duration: 290s

@@ -1,9 +1,9 @@
 # A local action runs for twenty seconds. Meanwhile an operator asks for another one, and the
 # retries of the node go up: both have to wait until the first has ended, and the history says
 # why.
-version: 1
+version: 2
 name: one-action-at-a-time
-defends: max_concurrent_actions is 1, for an operator too
+description: max_concurrent_actions is 1, for an operator too
 tags: [recovery]
 seeds: 1..20
 duration: 90s

@@ -1,8 +1,8 @@
 # Health is looked at every poll_interval, which here is shorter than a heartbeat. A fault is
 # acted on within two polls, and again when its cooldown is over.
-version: 1
+version: 2
 name: poll-interval
-defends: a cycle runs every poll_interval
+description: a cycle runs every poll_interval
 tags: [recovery]
 seeds: 1..20
 duration: 90s

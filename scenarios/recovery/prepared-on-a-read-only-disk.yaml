@@ -1,8 +1,8 @@
 # All disks are read-only for a minute, so the ledger that tells of safe mode is not stored. The leader gives the action up
 # once, prepares nothing more meanwhile, and enters safe mode as soon as the disks take the ledger.
-version: 1
+version: 2
 name: prepared-on-a-read-only-disk
-defends: recovery, an action that was never handed out costs no cooldown
+description: recovery, an action that was never handed out costs no cooldown
 tags: [recovery, cooldown, disk]
 seeds: 1..20
 duration: 150s

@@ -1,8 +1,8 @@
 # The leader cannot reach Redis when it falls ill. It prepares safe mode, can tell nobody, and gives it up with its lease. The
 # action never ran, so it costs no cooldown: whoever leads next enters safe mode.
-version: 1
+version: 2
 name: prepared-while-redis-is-away
-defends: recovery, an action that was never handed out costs no cooldown
+description: recovery, an action that was never handed out costs no cooldown
 tags: [recovery, cooldown]
 seeds: 1..20
 duration: 130s

@@ -1,7 +1,7 @@
 # A fault waits for the end of a pause. Its action starts with the resume, not with the next poll.
-version: 1
+version: 2
 name: resume-acts-at-once
-defends: an action begins as soon as nothing stops it
+description: an action begins as soon as nothing stops it
 tags: [recovery, operator]
 seeds: 1..5
 duration: 100s

@@ -1,8 +1,8 @@
 # The purge fails, and its intent has two more tries, at once. They all fail; that is one intent
 # with one end, and one cooldown.
-version: 1
+version: 2
 name: retries
-defends: max_retries are further attempts of one intent
+description: max_retries are further attempts of one intent
 tags: [recovery, retry]
 seeds: 1..20
 duration: 120s

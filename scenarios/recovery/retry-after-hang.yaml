@@ -1,8 +1,8 @@
 # The target hangs at first and works ten seconds later. The first try of the intent times out, the
 # second succeeds and heals.
-version: 1
+version: 2
 name: retry-after-hang
-defends: a try that timed out may be repeated
+description: a try that timed out may be repeated
 tags: [recovery, timeout, retry]
 seeds: 1..20
 duration: 120s

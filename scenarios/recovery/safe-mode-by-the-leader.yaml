@@ -1,8 +1,8 @@
 # Two components of every node fail, one node after the other. Only the leader may switch to safe
 # mode, for whomever; the others record why they do not. In the origin every instance ran it.
-version: 1
+version: 2
 name: safe-mode-by-the-leader
-defends: a cluster action is run by the leader alone
+description: a cluster action is run by the leader alone
 tags: [recovery, cluster, origin]
 seeds: 1..20
 duration: 120s

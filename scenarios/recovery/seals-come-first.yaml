@@ -3,7 +3,7 @@
 # it: the successor's first deed was to tell the target of its epoch.
 include: ../lease.inc.yaml
 name: seals-come-first
-defends: R14, a new leader seals its targets before anything else
+description: R14, a new leader seals its targets before anything else
 tags: [recovery, fencing, partition]
 duration: 150s
 targets: {modes: {runs: safe_mode, takes: 200ms}}

@@ -2,7 +2,7 @@
 # lasts, but nobody recovers a member that says nothing any more.
 include: ../lease.inc.yaml
 name: sick-member-dies
-defends: no action begins for a member that has long been silent
+description: no action begins for a member that has long been silent
 tags: [recovery, crash]
 duration: 150s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 50s}, vote_ttl: 120s, health_ttl: 240s}}

@@ -1,9 +1,9 @@
 # The target has begun when the way to it is cut for all members, and it stays cut until the action's timeout.
 # Whether it was done nobody can tell: the record says unknown, and it is not tried again before
 # its cooldown.
-version: 1
+version: 2
 name: target-out-of-reach
-defends: an outcome that nobody knows is recorded as unknown
+description: an outcome that nobody knows is recorded as unknown
 tags: [recovery, cluster, partition]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # n1 dies while the record of an action is on its way to the disk: the history ends in half a line. After
 # the restart the fault is still there, the action runs again, and its record is a line of its own.
-version: 1
+version: 2
 name: torn-history
-defends: R16, what a crash has torn does not spoil what is written after it
+description: R16, what a crash has torn does not spoil what is written after it
 tags: [recovery, disk, crash]
 seeds: 1..20
 duration: 150s

@@ -1,8 +1,8 @@
 # An operator triggers by hand: on a follower an action that needs the lease, on the leader one
 # that is not configured, and one twice in a row. All that is refused is refused with its reason.
-version: 1
+version: 2
 name: trigger-refused
-defends: a manual trigger is bound by the same rules, and told which
+description: a manual trigger is bound by the same rules, and told which
 tags: [recovery, manual]
 seeds: 1..20
 duration: 90s

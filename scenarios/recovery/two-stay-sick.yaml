@@ -1,7 +1,7 @@
 # Two members stay sick, whatever is done. They share the cooldown of safe mode, and get it in turn.
 include: ../lease.inc.yaml
 name: two-stay-sick
-defends: no sick member waits for ever behind another one
+description: no sick member waits for ever behind another one
 tags: [recovery]
 duration: 200s
 cluster: {config: {poll_interval: 5s, cooldowns: {safe_mode: 30s}}}

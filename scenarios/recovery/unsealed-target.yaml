@@ -2,7 +2,7 @@
 # waits for no more than one renew_every, and then acts where it can.
 include: ../lease.inc.yaml
 name: unsealed-target
-defends: R14, a target that could not be sealed is told of and not waited for
+description: R14, a target that could not be sealed is told of and not waited for
 tags: [recovery, fencing, partition]
 duration: 120s
 cluster: {config: {recovery_actions: {restart_radio: {}, alert_ground: {}}}}

@@ -1,8 +1,8 @@
 # n3 says why it does not act on a fault: others lead. It becomes the leader, and is told to act by hand, which hangs. Meanwhile
 # the fault goes, and comes back when others lead again: that has to be said again.
-version: 1
+version: 2
 name: why-not-said-anew
-defends: every fault that is not acted on has its reason recorded
+description: every fault that is not acted on has its reason recorded
 seeds: 1..20
 duration: 50s
 cluster:

@@ -1,9 +1,9 @@
 # An operator changes the authority from the voters to the store. The leader stands still, and the
 # others restart with the new setting, so they have never seen the leader move; then Redis
 # forgets the leader. What its settings in Redis say keeps them from leading beside it.
-version: 1
+version: 2
 name: authority-changed-beside-a-silent-leader
-defends: R1, who trusts the store does not lead beside a leader of the voters that has been silent since before it came
+description: R1, who trusts the store does not lead beside a leader of the voters that has been silent since before it came
 tags: [settings, authority, pause, store]
 seeds: 1..50
 duration: 200s

@@ -1,9 +1,9 @@
 # An operator changes the authority from the store to the voters by a rolling restart. The last member
 # with the old setting leads and is cut off, and Redis forgets its record at that moment. The others know
 # that it may lead without them, and wait.
-version: 1
+version: 2
 name: authority-changed-live
-defends: members that disagree about the authority elect nobody new
+description: members that disagree about the authority elect nobody new
 tags: [settings, authority, partition, store]
 seeds: 1..50
 duration: 260s

@@ -1,9 +1,9 @@
 # An operator changes the authority from the voters to the store by a rolling restart. The first member
 # with the new setting would take the leadership as soon as Redis shows no leader. A leader by promises is
 # paused, and Redis forgets its record: the member waits until all have the same setting.
-version: 1
+version: 2
 name: authority-changed-to-store
-defends: a member that trusts the store does not lead beside one that the voters elected
+description: a member that trusts the store does not lead beside one that the voters elected
 tags: [settings, authority, pause, store]
 seeds: 1..50
 duration: 260s

@@ -1,9 +1,9 @@
 # Another cluster with this one's name runs in the same Redis: its leader record stands there, and its
 # members are not ours. Whoever is joining refuses and says why. The same happens later to a cluster that
 # runs: it names the stranger and goes on.
-version: 1
+version: 2
 name: foreign-cluster
-defends: two clusters of one name do not merge in silence
+description: two clusters of one name do not merge in silence
 tags: [settings, start]
 seeds: 1..20
 duration: 120s

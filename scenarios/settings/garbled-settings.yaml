@@ -1,7 +1,7 @@
 # Somebody overwrites what a member has published of its settings. The others go on with what they read before, and the
 # member publishes it again.
-version: 1
-defends: R4 and R5, garbled settings change no lease and no vote
+version: 2
+description: R4 and R5, garbled settings change no lease and no vote
 tags: [settings]
 seeds: 1..20
 duration: 80s

@@ -3,7 +3,7 @@
 # long it has to wait.
 include: ../lease.inc.yaml
 name: lease-ttl-lowered
-defends: R5, the length of a lease stands beside the promise on the voter's disk
+description: R5, the length of a lease stands beside the promise on the voter's disk
 tags: [settings, pause, store]
 seeds: 1..50
 duration: 260s

@@ -2,7 +2,7 @@
 # pace they would answer the leader's renewals too late for its short one.
 include: ../lease.inc.yaml
 name: lease-ttl-raised-sixfold
-defends: a voter answers as often as the lease that it backs needs, whatever its own times are
+description: a voter answers as often as the lease that it backs needs, whatever its own times are
 tags: [settings]
 duration: 200s
 cluster: {config: {lease_ttl: 5s}, configs: {longer: {lease_ttl: 30s}}}

@@ -3,7 +3,7 @@
 # only what the voters know of its lease keeps a second leader away.
 include: ../lease.inc.yaml
 name: lease-ttl-raised
-defends: R5, a voter waits for as long as the lease lasts that it backs, whatever its own lease_ttl
+description: R5, a voter waits for as long as the lease lasts that it backs, whatever its own lease_ttl
 tags: [settings, pause, store]
 seeds: 1..50
 duration: 300s

@@ -1,7 +1,7 @@
 # With a lease of five minutes a member still polls often enough to know that the others are well.
-version: 1
+version: 2
 name: long-lease-hears-heartbeats
-defends: poll_every follows from lease_ttl only as far as heartbeat_every
+description: poll_every follows from lease_ttl only as far as heartbeat_every
 tags: [settings]
 seeds: 1..10
 duration: 10m

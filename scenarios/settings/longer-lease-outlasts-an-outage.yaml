@@ -1,8 +1,8 @@
 # Only lease_ttl is set. The other times follow, so that the leader of a longer lease also waits longer
 # for Redis before it steps down.
-version: 1
+version: 2
 name: longer-lease-outlasts-an-outage
-defends: renew_deadline follows from lease_ttl
+description: renew_deadline follows from lease_ttl
 tags: [settings]
 seeds: 1..10
 duration: 5m

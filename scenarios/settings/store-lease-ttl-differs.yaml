@@ -1,9 +1,9 @@
 # Two members trust the store, with a lease_ttl of 30s and of 15s. The one with the long lease stands
 # still, and the store's clock was set back, so that its record stays for longer than it should: the other
 # takes it for dead, but only when that lease has ended.
-version: 1
+version: 2
 name: store-lease-ttl-differs
-defends: where the store is the authority a record is dead only after its own length
+description: where the store is the authority a record is dead only after its own length
 tags: [settings, authority, pause, clock]
 seeds: 1..50
 duration: 200s

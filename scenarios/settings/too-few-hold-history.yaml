@@ -1,8 +1,8 @@
 # One voter has hold_history off and another is down, so no majority can store the ledger. The leader says so at
 # once, and acts when the second voter is back.
-version: 1
+version: 2
 name: too-few-hold-history
-defends: a fault is answered or its blocker is logged
+description: a fault is answered or its blocker is logged
 tags: [settings, recovery]
 seeds: 1..10
 duration: 130s

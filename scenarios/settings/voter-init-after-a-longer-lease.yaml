@@ -3,7 +3,7 @@
 # again, and Redis has forgotten the leader. n2 waits for the longest lease that the others know of.
 include: ../lease.inc.yaml
 name: voter-init-after-a-longer-lease
-defends: R7, a new state waits for the longest lease that the lost one may have backed
+description: R7, a new state waits for the longest lease that the lost one may have backed
 tags: [settings, operator, disk, loss, store]
 seeds: 1..50
 duration: 300s

@@ -3,7 +3,7 @@
 # settings. The disk of n3 remembers for how long n1 may lead.
 include: ../lease.inc.yaml
 name: voter-init-after-everything-is-lost
-defends: R7, the disks of the others remember for how long a lost state may bind
+description: R7, the disks of the others remember for how long a lost state may bind
 tags: [settings, operator, disk, loss, store, flushall]
 seeds: 1..50
 duration: 360s

@@ -1,8 +1,8 @@
 # The followers restart with a wider max_clock_drift_ppm, and their clocks run that fast, while the
 # leader hears nothing. It cannot know of their clocks, so they stretch their own wait.
-version: 1
+version: 2
 name: wider-drift-after-a-restart
-defends: R5, a voter stretches its wait by the drift that it allows itself
+description: R5, a voter stretches its wait by the drift that it allows itself
 tags: [settings, clock, partition, store]
 seeds: 1..50
 duration: 200s

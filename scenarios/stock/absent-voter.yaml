@@ -1,7 +1,7 @@
 # A voter does not reach the store for long. Meanwhile the others elect somebody else.
-version: 1
+version: 2
 name: stock-absent-voter
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

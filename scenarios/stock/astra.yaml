@@ -1,7 +1,7 @@
 # The origin's wire: one lock, votes as JSON. Its lock lives for half a minute, so faults may last longer.
-version: 1
+version: 2
 name: stock-astra
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 180s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # A fault that lasts, and leaders that act at once: they do not wait until the voters hold what is begun, so only the lease
 # stands between an action and what was believed before a pause. Members that have lost Redis freeze.
-version: 1
+version: 2
 name: stock-at-once
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 36s
 tags: [stock]
 lenient: true

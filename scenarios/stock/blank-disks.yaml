@@ -1,7 +1,7 @@
 # Two voters lose their disks, one after the other, and Redis forgets everything. The third one remembers them.
-version: 1
+version: 2
 name: stock-blank-disks
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

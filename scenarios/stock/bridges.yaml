@@ -1,8 +1,8 @@
 # Two bridges stay beside a member of the legacy wire, while an operator switches over, pauses and stops members. The
 # legacy member takes any free lock that it finds, and its health keeps calling for an action.
-version: 1
+version: 2
 name: stock-bridges
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 180s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # An operator changes the authority from the voters to the store, and restarts the followers first. About then the leader
 # stands still, and as soon as members notice that they differ, Redis forgets it. In the end all have the same authority.
-version: 1
+version: 2
 name: stock-changed-authority
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 44s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # The leadership moves every few seconds, so that a member leads again after others were given other orders. Each phase but
 # the first forbids an action that the health calls for.
-version: 1
+version: 2
 name: stock-changing-leaders
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 36s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # Cron jobs: callers on all members at once, callers that leave, and late ones. One member has failed.
-version: 1
+version: 2
 name: stock-claims
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # A detector says again and again that a fault still stands. Operators name phases and begin dry runs, which answer it
 # differently or not at all.
-version: 1
+version: 2
 name: stock-detector
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # A change of voters: a third one joins two. One of them is started with the old config once more.
-version: 1
+version: 2
 name: stock-electorate
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 120s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # Redis is the authority, and loses everything while n1 restarts and the others are paused. Only its disk
 # can then tell it that the cluster is not new, and that fails, perhaps even before the first start.
-version: 1
+version: 2
 name: stock-emptied-store
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

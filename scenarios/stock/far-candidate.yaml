@@ -1,8 +1,8 @@
 # A candidate that is far from the store, and a store that keeps commands waiting: answers come when
 # an attempt to lead is over, or its process is leaving.
-version: 1
+version: 2
 name: stock-far-candidate
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

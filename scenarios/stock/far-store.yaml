@@ -1,8 +1,8 @@
 # All members are far from Redis: an answer comes within the request timeout, but a new connection and its first request
 # together take longer. Connections break, or die without a word.
-version: 1
+version: 2
 name: stock-far-store
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 90s
 tags: [stock]
 lenient: true

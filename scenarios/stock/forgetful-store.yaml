@@ -1,8 +1,8 @@
 # Redis says who leads, and restarts without its data while a new leader stands still. The others may have read its
 # epoch or not.
-version: 1
+version: 2
 name: stock-forgetful-store
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

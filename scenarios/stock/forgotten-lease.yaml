@@ -1,8 +1,8 @@
 # A member with a longer lease_ttl leads by the vote of n2, and then hears nothing any more. n2 loses its disk, an operator
 # lets it vote again, and Redis forgets everything. The others remember for how long that leader may go on.
-version: 1
+version: 2
 name: stock-forgotten-lease
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 lenient: true

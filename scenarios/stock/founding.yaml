@@ -1,8 +1,8 @@
 # The third voter of a new cluster comes late. Meanwhile one of the others loses its disk, one is cut off, and Redis
 # forgets everything: with `bootstrap: all` nobody has voted yet, so nobody can vote twice.
-version: 1
+version: 2
 name: stock-founding
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

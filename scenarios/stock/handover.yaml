@@ -1,8 +1,8 @@
 # Faults that last, and are answered once a cooldown: one by a member itself, one by whoever leads, and what was done about
 # that is handed on from leader to leader.
-version: 1
+version: 2
 name: stock-handover
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # Long enough for the limit of an hour, cooldowns of minutes and the window of recurrences to end.
-version: 1
+version: 2
 name: stock-hour-and-a-half
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 90m
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # A third voter joins two, and they have not been told yet: they lead by the old electorate.
-version: 1
+version: 2
 name: stock-joining-voter
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # A few faults that last long and cost no lease: a disk that takes no writes, a target out of reach. Members need recovery
 # all the time, so a leader that is hit must hand over.
-version: 1
+version: 2
 name: stock-lasting-faults
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # One member is sick for good and a second one for a while, which makes a storm. Only an operator ends its block. A script
 # asks for an action every second, the leadership moves, and once a detector reports more anomalies than a member keeps.
-version: 1
+version: 2
 name: stock-lasting-storm
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 40s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # One of three voters leaves: it is started with the next electorate, and much later the others are.
-version: 1
+version: 2
 name: stock-leaving-voter
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 90s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # Members are started a second time by mistake, where the legacy lock counts: on the legacy wire, or as bridges beside it.
 # The seed decides whether n1 or a bridge takes the lock first.
-version: 1
+version: 2
 name: stock-legacy-twins
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 160s
 tags: [stock]
 lenient: true

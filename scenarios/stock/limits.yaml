@@ -1,7 +1,7 @@
 # Bounds on recovery itself: so many actions an hour, few entries into safe mode, a blast radius.
-version: 1
+version: 2
 name: stock-limits
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # A process that is its own cluster: no Redis, and its disk alone keeps epochs, cooldowns and work items. It leads again
 # at once after a restart or a pause, while its program may still be stopping.
-version: 1
+version: 2
 name: stock-lone-member
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

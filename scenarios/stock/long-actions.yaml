@@ -1,7 +1,7 @@
 # Actions that take longer than a failover, with a short cooldown: the next leader finds its target busy.
-version: 1
+version: 2
 name: stock-long-actions
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 52s
 tags: [stock]
 lenient: true

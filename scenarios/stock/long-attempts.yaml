@@ -1,8 +1,8 @@
 # An attempt to lead may take long. What is known to be over has to be given up before its time is.
 # A voter misses handovers, and must not begin to wait for a leader that is dead by then.
-version: 1
+version: 2
 name: stock-long-attempts
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 36s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # A voter loses its disk. Its operator has left the bootstrap flag in, names a floor from memory, and then the right one.
-version: 1
+version: 2
 name: stock-lost-disk
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 42s
 tags: [stock]
 lenient: true

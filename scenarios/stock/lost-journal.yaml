@@ -1,8 +1,8 @@
 # Disks get lost, and with them the journals of work items. One member alone is healthy, so it soon has run more items than
 # it remembers.
-version: 1
+version: 2
 name: stock-lost-journal
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

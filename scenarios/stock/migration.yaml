@@ -1,8 +1,8 @@
 # Half way from the origin's wire to the native one: two bridges beside a member of the origin's. While a bridge
 # leads, somebody unknown takes the origin's lock, for longer than a lock lives.
-version: 1
+version: 2
 name: stock-migration
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 240s
 tags: [stock]
 lenient: true

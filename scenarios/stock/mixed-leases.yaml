@@ -1,8 +1,8 @@
 # Members are restarted one by one, some with a much longer lease. Meanwhile each submits the same items by its own
 # clock, and Redis remembers their ids.
-version: 1
+version: 2
 name: stock-mixed-leases
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 120s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # An operator at work: recovery is paused and resumed, leaders are asked to go, while faults last.
-version: 1
+version: 2
 name: stock-operator
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 36s
 tags: [stock]
 lenient: true

@@ -1,9 +1,9 @@
 # A fault that lasts, and operators who say dry run and phase: what they said goes on to the next leader, and survives a
 # restart. In SAFE_MODE the fault is not answered, and an anomaly may enter it. One member goes back to an older config,
 # which does not know all phases.
-version: 1
+version: 2
 name: stock-orders
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 36s
 tags: [stock]
 lenient: true

@@ -1,9 +1,9 @@
 # Redis shows the past: it has replicas that lag, and executes commands long after they were sent. Heartbeats are frequent and
 # expire soon, so much that is outdated arrives while it still matters.
 # It needs polls that are rarer than heartbeats, and so gets a note.
-version: 1
+version: 2
 name: stock-past-store
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 42s
 tags: [stock]
 lenient: true

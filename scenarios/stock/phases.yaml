@@ -1,7 +1,7 @@
 # Mission phases that answer the same fault differently, and forbid what would do harm in them.
-version: 1
+version: 2
 name: stock-phases
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 45s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # The enhanced orchestrator: policies, retries that wait, a breaker, a look whether it has helped.
 # No radio answers, and what is done on n1 or n2 does not help. A detector reports to the leader, twice of the radio.
-version: 1
+version: 2
 name: stock-policies
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 lenient: true

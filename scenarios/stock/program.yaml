@@ -1,7 +1,7 @@
 # A program that runs where the leader is, and one that is told of each role.
-version: 1
+version: 2
 name: stock-program
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 32s
 tags: [stock]
 lenient: true

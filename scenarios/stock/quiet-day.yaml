@@ -1,7 +1,7 @@
 # A day and two hours in which little happens, with slow renewals: the daily limit of safe mode ends.
-version: 1
+version: 2
 name: stock-quiet-day
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 26h
 tags: [stock]
 lenient: true

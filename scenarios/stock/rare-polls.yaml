@@ -1,8 +1,8 @@
 # Members poll far less often than they write heartbeats, so what they know of each other's health is old. One member
 # gets sick, and recovery needs most of the others to be healthy.
-version: 1
+version: 2
 name: stock-rare-polls
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 200s
 tags: [stock]
 lenient: true

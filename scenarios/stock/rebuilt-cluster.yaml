@@ -1,7 +1,7 @@
 # All disks and Redis are lost, and the cluster is founded again at epoch 1. The target remembers the old epochs.
-version: 1
+version: 2
 name: stock-rebuilt-cluster
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # A voter is replaced, and the others start with the next electorate one after the other. One was away when the leader acted.
-version: 1
+version: 2
 name: stock-replaced-voter
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 58s
 tags: [stock]
 lenient: true

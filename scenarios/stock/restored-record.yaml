@@ -1,7 +1,7 @@
 # Leaders restore their records, while the fuzzer restarts one member at a time with another authority, lease or role.
-version: 1
+version: 2
 name: stock-restored-record
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 44s
 tags: [stock]
 cluster:

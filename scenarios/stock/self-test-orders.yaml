@@ -1,7 +1,7 @@
 # Operators steer, pause and reload a custom policy under the enhanced orchestrator.
-version: 1
+version: 2
 name: stock-self-test-orders
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 cluster:

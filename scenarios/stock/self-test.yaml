@@ -1,7 +1,7 @@
 # A custom policy repairs two members.
-version: 1
+version: 2
 name: stock-self-test
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 cluster:

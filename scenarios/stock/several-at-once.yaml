@@ -1,8 +1,8 @@
 # Several members fail, and the leader recovers them by the same action, more than one at a time.
 # An action may be verified sooner than the voters store that the next one begins.
-version: 1
+version: 2
 name: stock-several-at-once
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 30s
 tags: [stock]
 lenient: true

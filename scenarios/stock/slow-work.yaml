@@ -1,7 +1,7 @@
 # Work items that take longer than a member waits when it is told to stop, and others that do not; members stop often.
-version: 1
+version: 2
 name: stock-slow-work
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 80s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # A change of voters: one of three leaves, and has its say until it is restarted. An operator pauses meanwhile.
-version: 1
+version: 2
 name: stock-smaller-electorate
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 42s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # The leader stands still again and again, for less than its lease. It polls seldom, waits for a cooldown on behalf of a
 # follower, and does not wait for the voters before it acts.
-version: 1
+version: 2
 name: stock-stalls
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

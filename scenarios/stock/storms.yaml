@@ -1,8 +1,8 @@
 # Recovery needs most members to be healthy, or a storm stops it; one member is sick for most of the run, in three ways.
 # A detector reports faults, one within its cooldown, and does not repeat itself. Cooldowns outlast a restart of all members.
-version: 1
+version: 2
 name: stock-storms
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # A fault that lasts, and leaders that cannot answer it: their disks take no writes, or they do not reach a target.
 # Only n1 reaches the radio, and its disk is read-only for part of the time.
-version: 1
+version: 2
 name: stock-stuck-leader
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 44s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # Actions run on their subjects, again and again, and outlast several renewals of the lease.
-version: 1
+version: 2
 name: stock-subject-actions
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # Actions run on subjects that get duplicated or restored, at a target that checks nothing itself.
-version: 1
+version: 2
 name: stock-subject-twins
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # Members trust the store, and an operator changes lease_ttl by restarts. The store's clock is set back, so that a leader's
 # record stays for longer than its lease lasts.
-version: 1
+version: 2
 name: stock-trusted-lease
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

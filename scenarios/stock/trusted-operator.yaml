@@ -1,7 +1,7 @@
 # An operator at work where the store says who leads: any voter may lead next, whoever is with it.
-version: 1
+version: 2
 name: stock-trusted-operator
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 36s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # The usual lock: the store says who leads, and is believed.
-version: 1
+version: 2
 name: stock-trusted-store
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # A member stands still, and somebody starts it a second time. Each reads as often as it writes, so that one of the
 # two may read nothing but its own record.
-version: 1
+version: 2
 name: stock-twin
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 18s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # Leaders that hand over because their node is unhealthy. For a while all nodes are.
-version: 1
+version: 2
 name: stock-unhealthy-node
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 48s
 tags: [stock]
 lenient: true

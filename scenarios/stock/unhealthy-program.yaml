@@ -1,7 +1,7 @@
 # A program that fails its health check on one member after the other.
-version: 1
+version: 2
 name: stock-unhealthy-program
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 48s
 tags: [stock]
 lenient: true

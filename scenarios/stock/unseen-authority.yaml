@@ -1,8 +1,8 @@
 # One follower gets `authority: store` while the others are paused and Redis forgets the leader. It then crashes,
 # and Redis loses everything. In the end all have the same authority.
-version: 1
+version: 2
 name: stock-unseen-authority
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 50s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # Members that see different things, and agree or do not; without the store they freeze.
-version: 1
+version: 2
 name: stock-votes
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

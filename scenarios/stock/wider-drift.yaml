@@ -1,7 +1,7 @@
 # Two members are restarted with a wider max_clock_drift_ppm, and their clocks run that fast.
-version: 1
+version: 2
 name: stock-wider-drift
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 60s
 tags: [stock]
 lenient: true

@@ -1,7 +1,7 @@
 # Two voters, and a member without a vote that answers its own faults. Two voters tolerate no loss, so theirs are short.
-version: 1
+version: 2
 name: stock-without-vote
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 40s
 tags: [stock]
 lenient: true

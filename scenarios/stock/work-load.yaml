@@ -1,8 +1,8 @@
 # One member alone is healthy for a while, and runs more items than it remembers. Faults hit the other two. Then all
 # submit items that take longer.
-version: 1
+version: 2
 name: stock-work-load
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 36s
 tags: [stock]
 lenient: true

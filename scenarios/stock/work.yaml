@@ -1,7 +1,7 @@
 # Members that take work items all the time, some of them idempotent; one has failed at first.
-version: 1
+version: 2
 name: stock-work
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 39s
 tags: [stock]
 lenient: true

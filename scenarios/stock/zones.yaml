@@ -1,7 +1,7 @@
 # Members of two zones fail. The leader recovers more than one at a time, but not in both zones.
-version: 1
+version: 2
 name: stock-zones
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 duration: 40s
 tags: [stock]
 lenient: true

@@ -1,8 +1,8 @@
 # Somebody has written nonsense to the key of the epochs. No record could be read that counts on from there, and nothing
 # could be above it: the count goes on from what the voters know.
-version: 1
+version: 2
 name: absurd-epoch
-defends: R2, one absurd number ends no elections
+description: R2, one absurd number ends no elections
 seeds: 1..5
 duration: 100s
 cluster: {process: muster, nodes: 3}

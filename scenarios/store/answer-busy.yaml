@@ -2,5 +2,5 @@
 # so the leader steps down, and nobody may believe that its own command was carried out.
 include: ../answers.inc.yaml
 name: answer-busy
-defends: R10, BUSY means that nothing was executed
+description: R10, BUSY means that nothing was executed
 env: {ERROR: BUSY}

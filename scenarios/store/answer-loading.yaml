@@ -2,5 +2,5 @@
 # takes the silence for an empty store.
 include: ../answers.inc.yaml
 name: answer-loading
-defends: R10, LOADING is no answer, neither for the leader nor for candidates
+description: R10, LOADING is no answer, neither for the leader nor for candidates
 env: {ERROR: LOADING}

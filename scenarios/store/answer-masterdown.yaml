@@ -2,5 +2,5 @@
 # Nobody leads by what they read before.
 include: ../answers.inc.yaml
 name: answer-masterdown
-defends: R10, MASTERDOWN is retried until renew_deadline
+description: R10, MASTERDOWN is retried until renew_deadline
 env: {ERROR: MASTERDOWN}

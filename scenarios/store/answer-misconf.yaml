@@ -3,5 +3,5 @@
 # is over.
 include: ../answers.inc.yaml
 name: answer-misconf
-defends: R10, MISCONF refuses the renewal, not the reading
+description: R10, MISCONF refuses the renewal, not the reading
 env: {ERROR: MISCONF}

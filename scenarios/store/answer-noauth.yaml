@@ -3,6 +3,6 @@
 # renew_deadline without a better one the store counts as lost.
 include: ../answers.inc.yaml
 name: answer-noauth
-defends: R10, NOAUTH is reported and retried
+description: R10, NOAUTH is reported and retried
 env: {ERROR: NOAUTH}
 expect: [{by: 46s, event: store_lost, count: 3}]

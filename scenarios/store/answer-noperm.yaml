@@ -2,5 +2,5 @@
 # recovers without a restart when the ACL is mended.
 include: ../answers.inc.yaml
 name: answer-noperm
-defends: R10, NOPERM is reported and retried
+description: R10, NOPERM is reported and retried
 env: {ERROR: NOPERM}

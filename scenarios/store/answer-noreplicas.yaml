@@ -2,5 +2,5 @@
 # loses its lease rather than write what a failover would forget.
 include: ../answers.inc.yaml
 name: answer-noreplicas
-defends: R10, NOREPLICAS refuses the renewal
+description: R10, NOREPLICAS refuses the renewal
 env: {ERROR: NOREPLICAS}

@@ -2,5 +2,5 @@
 # leader steps down in time and the next one is elected when there is room again.
 include: ../answers.inc.yaml
 name: answer-oom
-defends: R10, OOM refuses the renewal
+description: R10, OOM refuses the renewal
 env: {ERROR: OOM}

@@ -2,5 +2,5 @@
 # keeps its pace and steps down in time; it does not believe in a record that it cannot renew.
 include: ../answers.inc.yaml
 name: answer-readonly
-defends: R10, READONLY is retried until renew_deadline, then the leader steps down
+description: R10, READONLY is retried until renew_deadline, then the leader steps down
 env: {ERROR: READONLY}

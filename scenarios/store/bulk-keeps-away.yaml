@@ -1,9 +1,9 @@
 # The store takes no writes for a minute. What nothing rests on, the health of each member, stops
 # going there after five failures, and asks once in a while; the lease goes on asking at its own pace, and is
 # back as soon as the store takes writes. So is the rest, within a recovery_timeout and a heartbeat.
-version: 1
+version: 2
 name: bulk-keeps-away
-defends: a breaker around bulk traffic to the store, and none around the lease
+description: a breaker around bulk traffic to the store, and none around the lease
 tags: [store, errors, breaker]
 seeds: 1..20
 duration: 200s

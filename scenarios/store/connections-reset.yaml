@@ -2,7 +2,7 @@
 # an unknown outcome; each is read before it is written again, and the lease survives all of it.
 include: ../lease.inc.yaml
 name: connections-reset
-defends: R10, a lost connection means an unknown outcome, no more
+description: R10, a lost connection means an unknown outcome, no more
 tags: [store, reset]
 duration: 90s
 timeline:

@@ -2,7 +2,7 @@
 # candidate brings the floor that the voters know.
 include: ../lease.inc.yaml
 name: counter-evicted
-defends: R2, the epoch is above every one the candidate knows of
+description: R2, the epoch is above every one the candidate knows of
 tags: [store, loss]
 duration: 120s
 timeline:

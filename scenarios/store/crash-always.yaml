@@ -2,7 +2,7 @@
 # and its record is still there when the store is back.
 include: ../lease.inc.yaml
 name: crash-always
-defends: R11, a short outage of the store costs no leadership
+description: R11, a short outage of the store costs no leadership
 tags: [store, crash]
 duration: 90s
 store: {persistence: always}

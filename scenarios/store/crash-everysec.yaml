@@ -3,7 +3,7 @@
 # lease.
 include: ../lease.inc.yaml
 name: crash-everysec
-defends: R4, a renewal that the store forgot is repeated
+description: R4, a renewal that the store forgot is repeated
 tags: [store, crash]
 duration: 120s
 store: {persistence: everysec}

@@ -2,7 +2,7 @@
 # scripts. That must not shorten anybody's lease: nobody new leads before the voters' wait is over.
 include: ../lease.inc.yaml
 name: crash-without-persistence
-defends: R5, an empty store is no reason for an early lease
+description: R5, an empty store is no reason for an early lease
 tags: [store, crash]
 duration: 120s
 store: {persistence: none}

@@ -2,7 +2,7 @@
 # answer comes to its next request, nor within another request_timeout. Then the leader dies.
 include: ../lease.inc.yaml
 name: dead-connections
-defends: a connection that died without a word costs no leadership and delays no election
+description: a connection that died without a word costs no leadership and delays no election
 tags: [store, network]
 duration: 60s
 timeline:

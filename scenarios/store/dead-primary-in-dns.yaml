@@ -2,7 +2,7 @@
 # comes back, it follows: nobody is to stay with it.
 include: ../lease.inc.yaml
 name: dead-primary-in-dns
-defends: R10, members ask again, with pauses, until the address leads to a server that lives
+description: R10, members ask again, with pauses, until the address leads to a server that lives
 tags: [store, failover, crash]
 duration: 120s
 store: {replicas: 2}

@@ -1,8 +1,8 @@
 # A firewall forgets the subscriptions only, which are the quietest connections. Each member asks for a confirmation, gets
 # none, and subscribes anew. So a planned switchover 15 s later is as quick as ever, although members poll seldom.
-version: 1
+version: 2
 name: dead-subscription
-defends: a subscription that died without a word is found out within 10 s
+description: a subscription that died without a word is found out within 10 s
 tags: [store, network]
 seeds: 1..20
 duration: 60s

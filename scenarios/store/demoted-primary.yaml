@@ -3,7 +3,7 @@
 # first write that is refused, connects anew, and leads or follows as before.
 include: ../lease.inc.yaml
 name: demoted-primary
-defends: R10, members leave a primary that has become a read-only replica
+description: R10, members leave a primary that has become a read-only replica
 tags: [store, failover]
 duration: 120s
 store: {replicas: 1}

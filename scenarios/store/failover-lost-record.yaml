@@ -3,7 +3,7 @@
 # 2.
 include: ../lease.inc.yaml
 name: failover-lost-record
-defends: R2, a failover to a lagging replica gives no epoch twice
+description: R2, a failover to a lagging replica gives no epoch twice
 tags: [store, failover]
 duration: 120s
 store: {replicas: 1, lag: 20s}

@@ -2,7 +2,7 @@
 # come to the new master, and the record is there: nothing changes.
 include: ../lease.inc.yaml
 name: failover-quick
-defends: R11, a failover that loses nothing costs no leadership
+description: R11, a failover that loses nothing costs no leadership
 tags: [store, failover]
 duration: 120s
 store: {replicas: 2, lag: 2ms}

@@ -2,7 +2,7 @@
 # Then every connection breaks. The attempt to connect outlives the request that began it, so the leader leads on.
 include: ../lease.inc.yaml
 name: far-after-a-reset
-defends: a member that is far from Redis gets a new connection, and keeps its lease
+description: a member that is far from Redis gets a new connection, and keeps its lease
 tags: [store, network]
 duration: 85s
 timeline:

@@ -2,7 +2,7 @@
 # take 50 ms. All of it is slower than the failover bound allows for; a leader there is, and stays.
 include: ../lease.inc.yaml
 name: far-away
-defends: R6, a slow but steady store costs time, not leaders
+description: R6, a slow but steady store costs time, not leaders
 tags: [store, slow]
 duration: 150s
 network: {latency: 150ms..170ms, tail: {share: 1%, max: 300ms}}

@@ -1,7 +1,7 @@
 # n3 is dead, and the store away for 11 of every 25 seconds. What could not be heard is no silence, but n3 is gone all the same.
-version: 1
+version: 2
 name: flaky-and-one-dead
-defends: R8, a member that is dead is gone, whatever the store does
+description: R8, a member that is dead is gone, whatever the store does
 seeds: 1..20
 duration: 400s
 cluster: {nodes: 3}

@@ -2,7 +2,7 @@
 # epoch is ever given twice, and when it ends a leader is there within the bound.
 include: ../lease.inc.yaml
 name: flushall-again-and-again
-defends: R2 and R3, no epoch is given twice, however often the store forgets
+description: R2 and R3, no epoch is given twice, however often the store forgets
 tags: [store, loss]
 duration: 180s
 timeline:

@@ -3,7 +3,7 @@
 # promise.
 include: ../lease.inc.yaml
 name: flushall-at-campaign
-defends: R3, the store may tell two candidates the same, a majority does not
+description: R3, the store may tell two candidates the same, a majority does not
 tags: [store, loss, campaign]
 duration: 150s
 timeline:

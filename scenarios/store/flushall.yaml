@@ -3,7 +3,7 @@
 # out the lease, so the next leader comes with epoch 2, not with 1.
 include: ../lease.inc.yaml
 name: flushall
-defends: R1 and R2, a record that is gone is lost, and epochs survive in the voters
+description: R1 and R2, a record that is gone is lost, and epochs survive in the voters
 tags: [store, loss]
 duration: 120s
 timeline:

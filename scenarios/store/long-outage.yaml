@@ -2,7 +2,7 @@
 # leader is back within the bound after the restart.
 include: ../lease.inc.yaml
 name: long-outage
-defends: R4, without the store local actions go on
+description: R4, without the store local actions go on
 tags: [store, crash, recovery]
 duration: 150s
 cluster: {config: {poll_interval: 5s}}

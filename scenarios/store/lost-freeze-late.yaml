@@ -2,7 +2,7 @@
 # store has been silent for too long: it refuses all the same.
 include: ../lease.inc.yaml
 name: lost-freeze-late
-defends: a member freezes by what its clock says, not when it comes to look
+description: a member freezes by what its clock says, not when it comes to look
 tags: [store, partition]
 duration: 40s
 cluster:

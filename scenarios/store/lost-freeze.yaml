@@ -3,7 +3,7 @@
 # go on all the time.
 include: ../lease.inc.yaml
 name: lost-freeze
-defends: store-lost behaviour, freeze
+description: store-lost behaviour, freeze
 tags: [store, partition]
 duration: 120s
 cluster: {config: {poll_interval: 5s, cooldowns: {cache_purge: 5s}, store_lost: freeze}}

@@ -2,7 +2,7 @@
 # does for itself goes on.
 include: ../lease.inc.yaml
 name: lost-local-only
-defends: store-lost behaviour, local only
+description: store-lost behaviour, local only
 tags: [store]
 duration: 120s
 cluster: {config: {store_lost: local_only}}

@@ -3,7 +3,7 @@
 # epochs are never used again, as the voters promise only what is higher.
 include: ../lease.inc.yaml
 name: older-dump
-defends: R2 and R3, an older state of the store brings no epoch back
+description: R2 and R3, an older state of the store brings no epoch back
 tags: [store, restore]
 duration: 210s
 timeline:

@@ -1,7 +1,7 @@
 # A firewall forgets the subscription of one member. Its commands still get their answers, so only the silence can tell.
-version: 1
+version: 2
 name: one-dead-subscription
-defends: R10, a member watches its subscription apart from its other connection
+description: R10, a member watches its subscription apart from its other connection
 tags: [store, network]
 seeds: 1..20
 duration: 60s

@@ -1,9 +1,9 @@
 # The store fails over while n1 stays with the old master, which goes on taking its writes; on the
 # other side the leader record is lost. Both sides elect, and both masters hand out epoch 2. When
 # they meet again, n1 has promised it to at most one of the two attempts.
-version: 1
+version: 2
 name: one-epoch-from-two-masters
-defends: R3, a voter repeats the pair it has promised, and gives no epoch to a second attempt
+description: R3, a voter repeats the pair it has promised, and gives no epoch to a second attempt
 tags: [voters, store]
 seeds: 1..20
 duration: 100s

@@ -1,8 +1,8 @@
 # Redis is away for longer than any lease. The leader has done nothing wrong, so it leads again afterwards: every move of the
 # lead costs its applications a start.
-version: 1
+version: 2
 name: outage-keeps-the-leader
-defends: R12, behind an outage of the store the member that led last goes first
+description: R12, behind an outage of the store the member that led last goes first
 tags: [store, failover]
 seeds: 1..50
 duration: 150s

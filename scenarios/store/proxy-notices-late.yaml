@@ -3,7 +3,7 @@
 # with growing pauses, until the address leads to the new one.
 include: ../lease.inc.yaml
 name: proxy-notices-late
-defends: R10, members find the new primary soon after the address leads to it
+description: R10, members find the new primary soon after the address leads to it
 tags: [store, failover]
 duration: 120s
 store: {replicas: 1}

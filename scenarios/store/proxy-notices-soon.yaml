@@ -2,7 +2,7 @@
 # cut, and the members are back at the old primary before the proxy has noticed.
 include: ../lease.inc.yaml
 name: proxy-notices-soon
-defends: R10, a member that is back at the old primary too soon goes on to the new one
+description: R10, a member that is back at the old primary too soon goes on to the new one
 tags: [store, failover]
 seeds: 1..50
 duration: 90s

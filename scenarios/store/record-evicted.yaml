@@ -2,7 +2,7 @@
 # leader finds it missing at the next poll or renewal and steps down.
 include: ../lease.inc.yaml
 name: record-evicted
-defends: R1, a record missing at renewal is lost, never recreated
+description: R1, a record missing at renewal is lost, never recreated
 tags: [store, loss]
 duration: 120s
 timeline:

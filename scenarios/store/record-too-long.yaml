@@ -1,7 +1,7 @@
 # Something stands in the leader record that is longer than any record, and has no TTL. Nobody leads by it, so it is replaced.
-version: 1
+version: 2
 name: record-too-long
-defends: R1, what nobody can read keeps nobody from leading
+description: R1, what nobody can read keeps nobody from leading
 seeds: 1..5
 duration: 100s
 cluster: {process: muster, nodes: 3}

@@ -2,7 +2,7 @@
 # a word. Each of them says so once, and once more when there is room again.
 include: ../lease.inc.yaml
 name: refused-from-the-start
-defends: R10, what the store refuses is told once, and again when it is over
+description: R10, what the store refuses is told once, and again when it is over
 tags: [store, errors]
 duration: 180s
 timeline:

@@ -1,9 +1,9 @@
 # A leader steps down, and its release is lost in a crash of the store. It finds its record and releases it as a
 # zombie's; whenever it does, its connection breaks. It keeps the pace of its readings, and does not
 # add to the store's trouble.
-version: 1
+version: 2
 name: release-at-its-pace
-defends: R11, a release that failed is tried again at the pace of readings
+description: R11, a release that failed is tried again at the pace of readings
 seeds: 1..10
 duration: 20s
 cluster:

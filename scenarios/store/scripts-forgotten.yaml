@@ -2,7 +2,7 @@
 # NOSCRIPT, the script is sent whole, and the renewal is in time: nothing else happens.
 include: ../lease.inc.yaml
 name: scripts-forgotten
-defends: R10, NOSCRIPT is answered with the whole script
+description: R10, NOSCRIPT is answered with the whole script
 tags: [store, errors]
 duration: 90s
 timeline:

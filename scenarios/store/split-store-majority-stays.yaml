@@ -3,7 +3,7 @@
 # side. Then the old master discards everything and the new leader's record with it.
 include: ../lease.inc.yaml
 name: split-store-majority-stays
-defends: R4, the majority decides, not the store
+description: R4, the majority decides, not the store
 tags: [store, failover, split]
 duration: 180s
 store: {replicas: 1, lag: 5ms}

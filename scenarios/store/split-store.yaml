@@ -4,7 +4,7 @@
 # anybody else is elected.
 include: ../lease.inc.yaml
 name: split-store
-defends: R4, two stores do not make two leaders
+description: R4, two stores do not make two leaders
 tags: [store, failover, split]
 duration: 150s
 store: {replicas: 1, lag: 5ms}

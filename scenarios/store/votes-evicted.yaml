@@ -2,7 +2,7 @@
 # and publishes again before the next renewal is due: the lease does not notice.
 include: ../lease.inc.yaml
 name: votes-evicted
-defends: R4, a lost echo is published again
+description: R4, a lost echo is published again
 tags: [store, loss]
 duration: 90s
 timeline:

@@ -2,7 +2,7 @@
 # the voters' disks: enough for an epoch above all that were.
 include: ../lease.inc.yaml
 name: all-restart-empty-store
-defends: R2, epochs rise even if nothing but the voters' disks is left
+description: R2, epochs rise even if nothing but the voters' disks is left
 tags: [voter, store, crash]
 duration: 120s
 store: {persistence: none}

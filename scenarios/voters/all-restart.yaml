@@ -2,7 +2,7 @@
 # synced. The promises are there; the next epoch is higher than the last.
 include: ../lease.inc.yaml
 name: all-restart
-defends: R3, promises survive everybody's crash
+description: R3, promises survive everybody's crash
 tags: [voter, crash]
 duration: 120s
 timeline:

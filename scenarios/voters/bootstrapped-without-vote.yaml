@@ -1,8 +1,8 @@
 # Four members start as new ones, three of them voters. The fourth never gets a first state, and needs
 # none: it answers its own faults.
-version: 1
+version: 2
 name: bootstrapped-without-vote
-defends: a member without a vote runs its local actions
+description: a member without a vote runs its local actions
 tags: [voter]
 seeds: 1..5
 duration: 2m

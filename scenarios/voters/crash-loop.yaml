@@ -2,7 +2,7 @@
 # never promises; it echoes no new lease either. The other two do not need it.
 include: ../lease.inc.yaml
 name: crash-loop
-defends: R5, a voter that restarts all the time does no harm
+description: R5, a voter that restarts all the time does no harm
 tags: [voter, crash, flapping]
 duration: 150s
 timeline:

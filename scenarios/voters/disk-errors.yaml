@@ -3,7 +3,7 @@
 # the disks work again a leader is elected.
 include: ../lease.inc.yaml
 name: disk-errors
-defends: R3 and R7, a failed fsync is no promise
+description: R3 and R7, a failed fsync is no promise
 tags: [voter, disk]
 duration: 150s
 timeline:

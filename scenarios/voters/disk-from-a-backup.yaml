@@ -1,5 +1,5 @@
-version: 1
-defends: a member whose disk was put back from a backup takes part again and nobody else is disturbed
+version: 2
+description: a member whose disk was put back from a backup takes part again and nobody else is disturbed
 seeds: 1..20
 duration: 3m
 cluster: {nodes: 3, config: {lease_ttl: 15s}}

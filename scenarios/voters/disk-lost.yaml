@@ -3,7 +3,7 @@
 # others have their majority without it.
 include: ../lease.inc.yaml
 name: disk-lost
-defends: R7, a voter that lost its state is not let in again by itself
+description: R7, a voter that lost its state is not let in again by itself
 tags: [voter, disk, loss]
 duration: 150s
 timeline:

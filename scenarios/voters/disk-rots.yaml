@@ -3,7 +3,7 @@
 # is unfit and is a member without a vote from then on; the other two go on.
 include: ../lease.inc.yaml
 name: disk-rots
-defends: R7, a voter without valid state neither promises nor echoes
+description: R7, a voter without valid state neither promises nor echoes
 tags: [voter, disk, rot]
 duration: 150s
 assumptions: {durable_voters: true}

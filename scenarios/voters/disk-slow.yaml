@@ -1,7 +1,7 @@
 # Two disks take a second for every sync. Promises come late, but they come within confirm_timeout.
 include: ../lease.inc.yaml
 name: disk-slow
-defends: R3, a slow promise is still a promise
+description: R3, a slow promise is still a promise
 tags: [voter, disk, slow]
 duration: 120s
 timeline:

@@ -2,9 +2,9 @@
 # A failover leaves n2 with the old store, where the leader's record stands still: after a full
 # lease_ttl it promises itself a new epoch. Its disk takes two seconds for that, and meanwhile the
 # stores are one again, and n2 reads that the old leader is well. It must not stand for both.
-version: 1
+version: 2
 name: echo-while-promising
-defends: R5, who is about to promise anew echoes the old leader no more
+description: R5, who is about to promise anew echoes the old leader no more
 seeds: 1..50
 duration: 40s
 cluster:

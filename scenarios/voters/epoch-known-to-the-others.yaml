@@ -2,9 +2,9 @@
 # and the store's counter is evicted. When n3 is back, alone, nothing but the records of the other
 # voters tells it of their epoch. It takes one above that, so that they promise as soon as they are
 # back; an epoch they have promised before would be refused.
-version: 1
+version: 2
 name: epoch-known-to-the-others
-defends: R2, an acquire takes an epoch above every one that any voter says it knows
+description: R2, an acquire takes an epoch above every one that any voter says it knows
 tags: [voter, partition, loss]
 seeds: 1..20
 duration: 120s

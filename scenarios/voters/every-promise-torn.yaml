@@ -1,9 +1,9 @@
 # The leader dies. Each time somebody holds the record afterwards, all three nodes crash while their
 # next promise is on its way to the disk, and the store loses everything: all that is left of the
 # past is the other slot of each voter. The torn write must not have touched it.
-version: 1
+version: 2
 name: every-promise-torn
-defends: R7, a write never touches the slot that holds the newest state
+description: R7, a write never touches the slot that holds the newest state
 tags: [voter, disk, crash]
 seeds: 1..20
 duration: 150s

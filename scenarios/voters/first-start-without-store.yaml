@@ -1,9 +1,9 @@
 # The store is out of reach when three new voters start. Nobody can tell them from voters that have
 # lost their disks, and what these were told: until they have formed their first state they start
 # nothing, no local action either.
-version: 1
+version: 2
 name: first-start-without-store
-defends: R16, a voter without a state waits for its first one before it acts
+description: R16, a voter without a state waits for its first one before it acts
 tags: [voter, store]
 seeds: 1..5
 duration: 4m

@@ -1,8 +1,8 @@
 # The machine of a new voter loses its power while its first state is on its way to the disk. It has promised
 # nothing, so it gets its vote by itself as soon as the others remember it.
-version: 1
+version: 2
 name: first-state-torn
-defends: R7, a voter whose first state was cut short is as new as before
+description: R7, a voter whose first state was cut short is as new as before
 tags: [voter, disk, crash, start]
 seeds: 1..50
 duration: 120s

@@ -1,8 +1,8 @@
 # With `bootstrap: all` nobody votes before all three members have been there once, so that each disk
 # remembers the others from the first vote on. n3 comes 40 s late; the others say for whom they wait.
-version: 1
+version: 2
 name: founded-by-all
-defends: R7, with bootstrap set to all a cluster is founded when all its voters are there
+description: R7, with bootstrap set to all a cluster is founded when all its voters are there
 tags: [voter, start, partition]
 seeds: 1..20
 duration: 120s

@@ -1,7 +1,7 @@
 # Without their settings, the founders take each other for version 0.1.0, whose lease may last 15 s.
-version: 1
+version: 2
 name: founded-while-settings-are-evicted
-defends: R7, a new voter does not wait for a lease that was only guessed
+description: R7, a new voter does not wait for a lease that was only guessed
 seeds: 1..20
 duration: 20s
 lenient: true  # most evictions find no key

@@ -1,8 +1,8 @@
 # Redis loses the settings of n2, which restarts soon after it returns. For a moment it looks like version 0.1.0, whose
 # lease may last 15 s. n1 has lost its disk and must honor that guess, but the new voters n2 and n3 need not.
-version: 1
+version: 2
 name: founder-with-late-settings
-defends: R7, a new voter does not wait for a lease that was only guessed
+description: R7, a new voter does not wait for a lease that was only guessed
 seeds: 1..20
 duration: 40s
 cluster: {nodes: 3, config: {bootstrap: all, lease_ttl: 4s, heartbeat_every: 800ms}}

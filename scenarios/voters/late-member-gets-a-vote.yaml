@@ -1,9 +1,9 @@
 # Two of three new members found the cluster; the third cannot reach Redis for the first 40 s, as after
 # a slow rolling start. It has never voted, so the others remember its disk and it gets a vote by itself.
 # Then the leader crashes: without that vote nobody could lead.
-version: 1
+version: 2
 name: late-member-gets-a-vote
-defends: R7, a member that has never voted joins by itself
+description: R7, a member that has never voted joins by itself
 tags: [voter, start, partition]
 seeds: 1..20
 duration: 120s

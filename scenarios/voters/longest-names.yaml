@@ -1,7 +1,7 @@
 # The most voters with the longest names, which differ only at the end, fill every key and record.
-version: 1
+version: 2
 name: longest-names
-defends: node names of 63 bytes work in elections, handovers, ledgers and work items
+description: node names of 63 bytes work in elections, handovers, ledgers and work items
 duration: 40s
 seeds: 1..2
 cluster:

@@ -1,8 +1,8 @@
 # Eighteen members, fifteen of them voters, the most that there can be. The leader dies; the next one has
 # the promises of eight.
-version: 1
+version: 2
 name: many-members
-defends: R8, fifteen voters and members without a vote beside them
+description: R8, fifteen voters and members without a vote beside them
 tags: [voter, quorum]
 seeds: 1..20
 duration: 60s

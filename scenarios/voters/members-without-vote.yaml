@@ -2,7 +2,7 @@
 # voters are down there is no leader, however many members are up.
 include: ../lease.inc.yaml
 name: members-without-vote
-defends: R8, the electorate is the configured voters, not those who are present
+description: R8, the electorate is the configured voters, not those who are present
 tags: [voter, quorum, origin]
 duration: 150s
 cluster: {nodes: 7, voters: 3}

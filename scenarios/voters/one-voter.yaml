@@ -1,7 +1,7 @@
 # A single voter is its own majority: it leads alone, dies, and leads again after its own wait.
 include: ../lease.inc.yaml
 name: one-voter
-defends: R3, one voter is a majority of one
+description: R3, one voter is a majority of one
 tags: [voter]
 duration: 120s
 cluster: {nodes: 1, config: {authority: voters}}

@@ -2,7 +2,7 @@
 # and an attempt of its own is released again; the other two voters are enough.
 include: ../lease.inc.yaml
 name: promise-on-a-read-only-disk
-defends: R3, a promise that is not on the disk is no promise
+description: R3, a promise that is not on the disk is no promise
 tags: [voter, disk]
 duration: 150s
 timeline:

@@ -2,9 +2,9 @@
 # life reads the promise from the machine's memory. Then the power fails, and what was not synced is gone. So the
 # next life syncs what it reads before it tells anybody, or counts it.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: promise-read-before-durable
-defends: R7, what a voter reads at its start is synced before it counts
+description: R7, what a voter reads at its start is synced before it counts
 tags: [voter, disk, crash]
 seeds: 1..20
 duration: 50s

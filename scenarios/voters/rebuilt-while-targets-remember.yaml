@@ -1,8 +1,8 @@
 # After some changes of leader all machines and Redis are replaced, and the cluster is founded anew at epoch 1. The target is
 # the old one. It refuses the first leader and names its epoch; the next one is above that, and its action runs.
-version: 1
+version: 2
 name: rebuilt-while-targets-remember
-defends: R14, a leader that a target refuses as too old gets above its epoch
+description: R14, a leader that a target refuses as too old gets above its epoch
 tags: [voters, fence, disk]
 seeds: 1..20
 duration: 150s

@@ -1,9 +1,9 @@
 # The leader stands still, and the store loses the leader record: nothing but the voters keeps a
 # second leader from coming at once. They wait a full lease after their last echo, by clocks that
 # no wall clock disturbs: those of the others jump an hour ahead at the same time.
-version: 1
+version: 2
 name: record-lost-leader-paused
-defends: R5, a voter waits a full lease after its last echo, whatever store and wall clocks say
+description: R5, a voter waits a full lease after its last echo, whatever store and wall clocks say
 tags: [voters, pause, clock, store]
 seeds: 1..20
 duration: 80s

@@ -1,9 +1,9 @@
 # n1 leads with n3 alone, and pauses the recovery. The power fails; n3's machine is replaced, n1 does not come back, the
 # store keeps nothing. n3 starts first, with bootstrap: true as ever, and sees nobody who knows an epoch: it looks like
 # the first member of a new cluster, and must wait for a majority to be seen.
-version: 1
+version: 2
 name: replaced-machine-bootstraps
-defends: R7, a voter that lost its disk has no vote until voter-init
+description: R7, a voter that lost its disk has no vote until voter-init
 seeds: 1..20
 duration: 150s
 cluster: {nodes: 3}

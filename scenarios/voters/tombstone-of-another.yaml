@@ -2,9 +2,9 @@
 # it campaigns at once, waits for a majority in vain and leaves a tombstone, again and again. The
 # tombstone frees n3 from its own promise, not n2 from the one it gave to the leader: n2 waits out
 # the full lease before it promises anything else.
-version: 1
+version: 2
 name: tombstone-of-another
-defends: R5, only the tombstone of the very pair it promised frees a voter from its wait
+description: R5, only the tombstone of the very pair it promised frees a voter from its wait
 tags: [voter, pause, store]
 seeds: 1..20
 duration: 100s

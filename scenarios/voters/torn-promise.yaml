@@ -3,7 +3,7 @@
 # voter comes back fit, and every attempt that was cut off ends with its TTL.
 include: ../lease.inc.yaml
 name: torn-promise
-defends: R7, of two slots one always survives a crash
+description: R7, of two slots one always survives a crash
 tags: [voter, disk, crash, campaign]
 duration: 240s
 disk: {sync: 5ms..20ms}

@@ -1,9 +1,9 @@
 # n1 and n2 elect a leader while n3 is away. Then both lose their disks, one after the other, and Redis
 # forgets everything. A blank disk gets no vote by itself where the others remember its member with another
 # one: else two members without memory would elect a leader with an epoch that was given out before.
-version: 1
+version: 2
 name: two-disks-lost-in-turn
-defends: R7, a voter that lost its disk is no new member
+description: R7, a voter that lost its disk is no new member
 tags: [voter, disk, loss, store]
 seeds: 1..50
 duration: 200s

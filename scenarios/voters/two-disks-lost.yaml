@@ -2,7 +2,7 @@
 # formed, and none may be. The cluster stays without a leader until an operator helps.
 include: ../lease.inc.yaml
 name: two-disks-lost
-defends: R7, a majority that has forgotten its promises elects nobody
+description: R7, a majority that has forgotten its promises elects nobody
 tags: [voter, disk, loss]
 duration: 150s
 timeline:

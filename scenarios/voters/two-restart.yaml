@@ -3,7 +3,7 @@
 # although the leader's record is long gone.
 include: ../lease.inc.yaml
 name: two-restart
-defends: R5, a voter promises nothing for a lease_ttl after its start
+description: R5, a voter promises nothing for a lease_ttl after its start
 tags: [voter, crash]
 duration: 120s
 timeline:

@@ -1,7 +1,7 @@
 # Two voters tolerate no loss: with one of them down there is no majority of two.
 include: ../lease.inc.yaml
 name: two-voters
-defends: R8, two voters tolerate no loss
+description: R8, two voters tolerate no loss
 tags: [voter, quorum]
 duration: 120s
 cluster: {nodes: 2, voters: 2, config: {authority: voters}}

@@ -1,8 +1,8 @@
 # n1 leads with a longer lease than the others have. n2 loses its disk while Redis has forgotten everything and answers
 # slowly, so it sees the members again before their settings. It must learn how long that lease is before it votes.
 # It needs polls that are rarer than heartbeats, and so gets a note.
-version: 1
-defends: R5, a voter with a new state waits for the longest lease that it may have backed
+version: 2
+description: R5, a voter with a new state waits for the longest lease that it may have backed
 tags: [voters, settings]
 seeds: 1..100
 duration: 60s

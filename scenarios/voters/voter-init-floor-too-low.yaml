@@ -2,7 +2,7 @@
 # others know better, and it is refused. A second try with the right floor is taken.
 include: ../lease.inc.yaml
 name: voter-init-floor-too-low
-defends: R7, a floor below what the voters know is refused
+description: R7, a floor below what the voters know is refused
 tags: [voter, disk, loss, operator]
 duration: 180s
 timeline:

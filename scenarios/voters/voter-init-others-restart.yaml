@@ -3,7 +3,7 @@
 # be all that is left of a command of its former life. So n3 stays without a state.
 include: ../lease.inc.yaml
 name: voter-init-others-restart
-defends: R7, what several lives of a voter have said is not added up
+description: R7, what several lives of a voter have said is not added up
 tags: [voter, disk, loss, crash, partition, operator]
 duration: 150s
 assumptions: {durable_voters: true}   # n3 loses its disk, and nothing may come of it

@@ -4,7 +4,7 @@
 # one of two others is no majority, and n3 refuses. When n1 is back, a higher floor is taken.
 include: ../lease.inc.yaml
 name: voter-init-others-silent
-defends: R7, a new state needs to hear what a majority of the other voters knows
+description: R7, a new state needs to hear what a majority of the other voters knows
 tags: [voter, disk, loss, partition, operator]
 duration: 240s
 timeline:

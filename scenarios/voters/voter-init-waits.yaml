@@ -1,9 +1,9 @@
 # Five voters; n3 and n4 are away while n1 is elected by n1, n2 and n5. Then n1 stands still, and
 # what binds n5 is lost with its disk. n3 and n4 are free to promise, so that n5 would make a second
 # leader beside n1, whose lease has not ended, if it voted as soon as the operator says so.
-version: 1
+version: 2
 name: voter-init-waits
-defends: R7 and R5, a new state waits until no lease rests on what was lost
+description: R7 and R5, a new state waits until no lease rests on what was lost
 tags: [voter, disk, loss, pause, operator]
 seeds: 1..20
 duration: 120s

@@ -4,7 +4,7 @@
 # the cluster outlives the loss of another voter.
 include: ../lease.inc.yaml
 name: voter-init
-defends: R7, a voter that lost its disk votes again on an operator's word
+description: R7, a voter that lost its disk votes again on an operator's word
 tags: [voter, disk, loss, operator]
 duration: 150s
 timeline:

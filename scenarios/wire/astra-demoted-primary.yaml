@@ -1,8 +1,8 @@
 # Members that speak the origin's wire, at a Redis whose primary becomes a read-only replica: first the
 # address leads to the new one at once, then only after ten seconds.
-version: 1
+version: 2
 name: astra-demoted-primary
-defends: R10, members on the origin's wire leave a replica, too
+description: R10, members on the origin's wire leave a replica, too
 tags: [wire, store, failover]
 seeds: 1..20
 duration: 150s

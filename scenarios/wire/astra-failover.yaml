@@ -2,7 +2,7 @@
 # of 30 s has passed since the last renewal; whoever looks next takes it.
 include: astra.inc.yaml
 name: astra-failover
-defends: the origin's lock elects one leader, and another within its TTL and two looks at it
+description: the origin's lock elects one leader, and another within its TTL and two looks at it
 duration: 160s
 health: {n2: [{at: 10s, circuit_breaker: OPEN}]}
 timeline:

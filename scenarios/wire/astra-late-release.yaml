@@ -3,7 +3,7 @@
 # that time: without the lock it would lead by its own clock, beside whoever had taken it.
 include: astra.inc.yaml
 name: astra-late-release
-defends: R15, a late release leaves the lock that the same member has taken since
+description: R15, a late release leaves the lock that the same member has taken since
 timeline: # n1 leads
   - {at: 0s, crash: [n2, n3]}
   - {at: 5s, restart: [n2, n3]}

@@ -2,7 +2,7 @@
 # compares, and leaves it alone.
 include: astra.inc.yaml
 name: astra-late-renewal
-defends: a renewal extends the lock only while it is the own one
+description: a renewal extends the lock only while it is the own one
 timeline: # n1 leads
   - {at: 0s, crash: [n2, n3]}
   - {at: 5s, restart: [n2, n3]}

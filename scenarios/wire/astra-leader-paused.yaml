@@ -3,7 +3,7 @@
 # code goes on until its next renewal: no scenario can promise anything of it.)
 include: astra.inc.yaml
 name: astra-leader-paused
-defends: R13, a stall ends what rests on the lock
+description: R13, a stall ends what rests on the lock
 targets: {safe: {runs: safe_mode}}
 timeline:
   - {at: 30s, pause: leader, as: old, for: 40s}

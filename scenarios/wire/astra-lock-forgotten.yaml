@@ -2,7 +2,7 @@
 # still, and the store loses the lock: another takes it at once, while the first one's time still runs.
 include: astra.inc.yaml
 name: astra-lock-forgotten
-defends: a store that forgets the lock makes a second leader at once (a limit)
+description: a store that forgets the lock makes a second leader at once (a limit)
 timeline:
   - {at: 30s, pause: leader, as: old, for: 20s}
   - {at: 31s, store: evict, key: resilience:leader}

@@ -2,7 +2,7 @@
 # a vote, and none of it does harm; n1 and n2 decide without it, until n3 has written its own again.
 include: astra.inc.yaml
 name: astra-malformed-vote
-defends: a malformed vote is no vote
+description: a malformed vote is no vote
 timeline:
   - {at: 20s, crash: n3}
   - {at: 22s, store: set, key: "astra:resilience:vote:n3", value: '{"circuit_breaker_state": "OPEN", '}

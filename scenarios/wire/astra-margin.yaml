@@ -1,7 +1,7 @@
 # The last renewal is at about 30s, so the lock lasts until 60s.
 include: astra.inc.yaml
 name: astra-margin
-defends: R6, the leader ends its lease early by the stated margin
+description: R6, the leader ends its lease early by the stated margin
 cluster: {config: {margin: 10s}}
 timeline:
   - {at: 0s, crash: [n2, n3]}

@@ -2,7 +2,7 @@
 # kept out by its own old key until the TTL; here the lock is taken again.
 include: astra.inc.yaml
 name: astra-own-old-key
-defends: a restart is not blocked by its own old key
+description: a restart is not blocked by its own old key
 duration: 100s
 timeline:
   - {at: 20s, crash: leader, as: old}

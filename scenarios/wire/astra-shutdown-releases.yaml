@@ -2,7 +2,7 @@
 # own one, and a follower has it at its next look.
 include: astra.inc.yaml
 name: astra-shutdown-releases
-defends: a shutdown gives the lock back
+description: a shutdown gives the lock back
 duration: 100s
 timeline:
   - {at: 20s, stop: leader, as: old}

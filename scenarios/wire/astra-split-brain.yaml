@@ -2,7 +2,7 @@
 # SPLIT_BRAIN on as if it were a mode.
 include: astra.inc.yaml
 name: astra-split-brain
-defends: a split vote is not applied
+description: a split vote is not applied
 health:
   n1: [{at: 30s, failed_components: 2}]
   n2: [{at: 30s, circuit_breaker: OPEN}]

@@ -2,7 +2,7 @@
 # its counter, and the checks go on. They notice the second leader's clock, which runs at half speed during its pause.
 include: astra.inc.yaml
 name: astra-stays-checked
-defends: a change of the leader alone does not break the dropped assumption consistent_store
+description: a change of the leader alone does not break the dropped assumption consistent_store
 assumptions: {consistent_store: false, drift: true}
 timeline:
   - {at: 5s, for: 40s, crash: leader}

@@ -3,7 +3,7 @@
 # nobody has to wait for its TTL.
 include: astra.inc.yaml
 name: astra-stopped-before-it-looked
-defends: a shutdown gives the lock back that an earlier life has taken
+description: a shutdown gives the lock back that an earlier life has taken
 duration: 60s
 timeline: # n1 leads
   - {at: 0s, crash: [n2, n3]}

@@ -1,8 +1,8 @@
 # A process loses the lock to a twin while it drains. Then a second twin takes the lock. That is not a lock of a former
 # life either, so the first process must leave it alone.
-version: 1
+version: 2
 name: astra-stops-between-two-twins
-defends: R9, a process that has met a twin releases only its own locks
+description: R9, a process that has met a twin releases only its own locks
 tags: [wire, twin]
 seeds: 1..20
 duration: 20s

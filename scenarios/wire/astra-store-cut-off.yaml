@@ -2,7 +2,7 @@
 # before the lock's TTL can end. The origin believed in itself until its next renewal.
 include: astra.inc.yaml
 name: astra-store-cut-off
-defends: R11, leadership ends on the leader's own clock before the lock does
+description: R11, leadership ends on the leader's own clock before the lock does
 timeline:
   - {at: 40s, for: 50s, partition: [[n1], [store]]}
   - {at: 0s, crash: [n2, n3]}

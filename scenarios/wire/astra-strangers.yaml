@@ -3,7 +3,7 @@
 # found with SCAN and counted: a quorum of those present. Votes of the configured voters alone count.
 include: astra.inc.yaml
 name: astra-strangers
-defends: the origin's votes are counted of the configured voters, and while they change
+description: the origin's votes are counted of the configured voters, and while they change
 timeline:
   - {at: 20s, crash: [n2, n3]}
   - {at: 41s, crash: n1}

@@ -3,7 +3,7 @@
 # leaves the lock there, so the two do not take it from each other for ever.
 include: astra.inc.yaml
 name: astra-twin
-defends: R9, a member that has lost the lock to its own name does not take it back
+description: R9, a member that has lost the lock to its own name does not take it back
 assumptions: {unique_ids: false}
 timeline:
   - {at: 40s, twin: leader}

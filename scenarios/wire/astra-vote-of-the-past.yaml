@@ -1,9 +1,9 @@
 # Two components of each member fail. n2 votes for safe mode, and the store gets that command 25 s late. Meanwhile n2 has
 # been restarted, is well, and has said so. The old vote then stands in n2's key for up to a heartbeat. Its timestamp is
 # earlier than that of the vote which n1 has read already, so it does not count: n1 is alone with its opinion.
-version: 1
+version: 2
 name: astra-vote-of-the-past
-defends: R8, a vote that the store writes late does not count
+description: R8, a vote that the store writes late does not count
 seeds: 1..20
 duration: 90s
 tags: [wire]

@@ -3,7 +3,7 @@
 # n3 cannot tell, and they do not count.
 include: astra.inc.yaml
 name: astra-votes-of-the-dead
-defends: the origin's votes count while they are seen to change, not because they have changed
+description: the origin's votes count while they are seen to change, not because they have changed
 health:
   n1: &curve [{at: 42s, failed_components: 2}]
   n2: *curve

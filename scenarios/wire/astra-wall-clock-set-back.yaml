@@ -1,8 +1,8 @@
 # The wall clock of n2 is set back by an hour. To the others its votes look like those that the store writes late, so they
 # ignore them, and n2 becomes suspect. After 30 s no late vote can be left, and n2 counts again.
-version: 1
+version: 2
 name: astra-wall-clock-set-back
-defends: R8, votes with an earlier timestamp are ignored for 30 s, and no longer
+description: R8, votes with an earlier timestamp are ignored for 30 s, and no longer
 seeds: 1..20
 duration: 120s
 tags: [wire, clock]

@@ -1,5 +1,5 @@
 # Three members on the origin's wire: one lock, votes as JSON, no epochs in the store.
-version: 1
+version: 2
 seeds: 1..20
 duration: 120s
 tags: [wire]

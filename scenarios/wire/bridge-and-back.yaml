@@ -1,8 +1,8 @@
 # n3 goes back to the origin's wire, as any member may before the last one is a bridge, and n1, the last one there, is
 # restarted as a bridge in the same minute. n3's native record is still young: it must not count as that of one that stays.
-version: 1
+version: 2
 name: bridge-and-back
-defends: no two leaders on the way from the origin's wire
+description: no two leaders on the way from the origin's wire
 seeds: 1..20
 duration: 160s
 cluster:

@@ -3,7 +3,7 @@
 # finds its time over.
 include: bridge.inc.yaml
 name: bridge-astra-leader-hangs
-defends: a bridge leads only when it holds the origin's lock besides
+description: a bridge leads only when it holds the origin's lock besides
 duration: 140s
 timeline: # n1 leads
   - {at: 0s, crash: [n2, n3]}

@@ -3,7 +3,7 @@
 # origin's member leads again.
 include: bridge.inc.yaml
 name: bridge-beside-astra
-defends: the way back is open as long as one voter speaks the origin's wire
+description: the way back is open as long as one voter speaks the origin's wire
 duration: 220s
 timeline: # n1 leads
   - {at: 0s, crash: [n2, n3]}

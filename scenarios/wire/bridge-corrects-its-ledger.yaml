@@ -1,7 +1,7 @@
 # As prepared-while-redis-is-away, on the way from the AstraGuard wire: the former leader tells that the action never ran.
-version: 1
+version: 2
 name: bridge-corrects-its-ledger
-defends: recovery, a bridge corrects its ledger when an action was never handed out
+description: recovery, a bridge corrects its ledger when an action was never handed out
 tags: [wire, recovery, cooldown]
 seeds: 1..20
 duration: 130s

@@ -2,7 +2,7 @@
 # other bridge: the lock bears the successor's name from the moment at which the leader gives it back.
 include: bridge.inc.yaml
 name: bridge-hands-lock-over
-defends: R12, on the way from the legacy wire nobody comes before the successor
+description: R12, on the way from the legacy wire nobody comes before the successor
 duration: 150s
 timeline: # n1 leads
   - {at: 0s, crash: [n2, n3]}

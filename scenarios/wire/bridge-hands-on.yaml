@@ -2,7 +2,7 @@
 # before it is done, so the cooldown holds for the second one, too.
 include: bridge.inc.yaml
 name: bridge-hands-on
-defends: R16, what a bridge has done its successor knows
+description: R16, what a bridge has done its successor knows
 duration: 300s
 targets: {safe: {runs: safe_mode}}
 timeline:

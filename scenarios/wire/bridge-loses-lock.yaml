@@ -2,7 +2,7 @@
 # sees it at its next look and steps down, although its lease is well.
 include: bridge.inc.yaml
 name: bridge-loses-lock
-defends: a bridge that does not hold the origin's lock does not lead
+description: a bridge that does not hold the origin's lock does not lead
 duration: 200s
 timeline: # n1 leads
   - {at: 0s, crash: [n2, n3]}

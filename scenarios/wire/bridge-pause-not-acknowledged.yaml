@@ -2,7 +2,7 @@
 # place for a pause. The bridges keep it, and nobody acknowledges it: when both bridges are gone, n1 leads and acts.
 include: bridge.inc.yaml
 name: bridge-pause-not-acknowledged
-defends: R16, a pause is acknowledged only when every possible leader hears of it
+description: R16, a pause is acknowledged only when every possible leader hears of it
 duration: 180s
 targets: {safe: {runs: safe_mode}}
 timeline: # n1 leads

@@ -1,8 +1,8 @@
 # n3 leads by the origin's lock and is not to be migrated: n4 takes its place. n2 and n1 become bridges, n4 joins the voters,
 # and n3 is stopped last. Before that all voters of the next electorate speak the native wire, and n3 still leads.
-version: 1
+version: 2
 name: bridge-replaces-the-last
-defends: never two leaders while a voter of the origin is replaced
+description: never two leaders while a voter of the origin is replaced
 seeds: 1..20
 duration: 330s
 cluster:

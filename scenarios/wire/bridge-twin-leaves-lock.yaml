@@ -2,7 +2,7 @@
 # lock alone until it knows that nobody else works under that name; here somebody does, and it refuses.
 include: bridge.inc.yaml
 name: bridge-twin-leaves-lock
-defends: R9, a second process with the leader's name does not take the lock from it
+description: R9, a second process with the leader's name does not take the lock from it
 duration: 150s
 assumptions: {unique_ids: false}
 timeline: # n1 leads

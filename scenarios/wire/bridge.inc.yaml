@@ -1,5 +1,5 @@
 # A cluster on the origin's wire, whose members can be restarted as bridges and as native ones.
-version: 1
+version: 2
 seeds: 1..20
 tags: [wire, migration]
 cluster:

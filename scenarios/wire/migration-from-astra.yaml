@@ -4,7 +4,7 @@
 # are restarted as native members. The last voter to come has to be let in, as the cluster has an epoch by then.
 include: bridge.inc.yaml
 name: migration-from-astra
-defends: from the origin's wire to the native one there are never two leaders
+description: from the origin's wire to the native one there are never two leaders
 duration: 260s
 targets: {safe: {runs: safe_mode}}
 timeline: # n1 leads

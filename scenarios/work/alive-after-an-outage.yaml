@@ -1,8 +1,8 @@
 # Nobody can reach the store for 35 seconds. A new leader has heard nothing of the others for as long, and must not take them for
 # gone: what they run would end as unknown.
-version: 1
+version: 2
 name: alive-after-an-outage
-defends: Work, who was only cut off from the store with everybody else is not gone
+description: Work, who was only cut off from the store with everybody else is not gone
 seeds: 1..100
 duration: 200s
 cluster: {nodes: 5, voters: 3, config: {work_items: 16, work_timeout: 100s}}

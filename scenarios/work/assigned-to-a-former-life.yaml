@@ -1,8 +1,8 @@
 # A member is restarted at once. Until it has joined, the store has its new settings beside the record of its
 # former life. That does not make it a member of version 0.1.0, which would get its items without confirming.
-version: 1
+version: 2
 name: assigned-to-a-former-life
-defends: Work, an item that nobody ran does not end as unknown
+description: Work, an item that nobody ran does not end as unknown
 tags: [work, crash]
 include: [work.inc.yaml]
 duration: 90s

@@ -1,8 +1,8 @@
 # A member dies, and seems live for some heartbeats more. It confirms none of the items that it is given
 # meanwhile, so they are not granted, and go to the others. The submitter restarts while they wait.
-version: 1
+version: 2
 name: assigned-to-the-dead
-defends: Work, an item that nobody ran does not end as unknown
+description: Work, an item that nobody ran does not end as unknown
 tags: [work, crash]
 include: [work.inc.yaml]
 duration: 120s

@@ -1,8 +1,8 @@
 # A node dies in the middle of a run and stays down. The leader notices that it is gone and gives the
 # item to another one, with a higher number: it may run twice, and it must end.
-version: 1
+version: 2
 name: assignee-crashes-idempotent
-defends: Work, a successor repeats an interrupted intent that is idempotent
+description: Work, a successor repeats an interrupted intent that is idempotent
 tags: [work, crash]
 include: [work.inc.yaml]
 targets: {cache: {takes: 2s}}

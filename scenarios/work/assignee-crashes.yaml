@@ -1,8 +1,8 @@
 # The same with items that must not run twice. Nobody can know how far the dead node came: the one
 # terminal record says `unknown`, and somebody is alerted.
-version: 1
+version: 2
 name: assignee-crashes
-defends: Work, an interrupted intent that is not idempotent ends as unknown and alerts
+description: Work, an interrupted intent that is not idempotent ends as unknown and alerts
 tags: [work, crash]
 include: [work.inc.yaml]
 targets: {cache: {takes: 2s}}

@@ -1,9 +1,9 @@
 # A node is cut off from the store in the middle of its runs, and goes on with them. The leader gives
 # the idempotent ones to others, and ends the others as unknown; the targets refuse the lower number,
 # and when the node is back nobody waits for its results.
-version: 1
+version: 2
 name: assignee-cut-off
-defends: Work, the number of an item fences a former assignee
+description: Work, the number of an item fences a former assignee
 tags: [work, partition]
 include: [work.inc.yaml]
 targets: {cache: {takes: 1s}}

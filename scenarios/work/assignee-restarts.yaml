@@ -1,9 +1,9 @@
 # A node dies in a run and is back within a second. It is another incarnation, which knows nothing of
 # the run, and does not take it for its own; the leader sees that and need not wait for a vote to
 # run out.
-version: 1
+version: 2
 name: assignee-restarts
-defends: Work, a run belongs to an incarnation, not to a name
+description: Work, a run belongs to an incarnation, not to a name
 tags: [work, crash]
 include: [work.inc.yaml]
 targets: {cache: {takes: 2s}}

@@ -1,8 +1,8 @@
 # A node stands still for a minute with items in its hands. When it goes on it begins nothing from
 # what it read before, and what it had begun is another's by now.
-version: 1
+version: 2
 name: assignee-stands-still
-defends: Work, and R13, after a stall nothing is begun on old grounds
+description: Work, and R13, after a stall nothing is begun on old grounds
 tags: [work, pause]
 include: [work.inc.yaml]
 timeline:

@@ -1,8 +1,8 @@
 # A limitation: Redis loses the id of a period, so a late caller starts the job again.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-after-data-loss
-defends: Claims, only Redis remembers that a period is used up
+description: Claims, only Redis remembers that a period is used up
 tags: [work, claims]
 timeline:
   - {at: 10s, work: {id: report, action: muster.claim}, on: n2}

@@ -1,8 +1,8 @@
 # The only member runs as many long items as it can, and has one more waiting. A caller still gets its answer at once.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-of-a-busy-member
-defends: Claims, long work items do not hold a job back
+description: Claims, long work items do not hold a job back
 tags: [work, claims]
 duration: 90s
 cluster:

@@ -1,9 +1,9 @@
 # n2 dies with its claim on the board, and the others restart after its heartbeat has expired. The leader has never seen
 # n2, and must still remove the claim. Found by muster fuzz.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-of-a-member-never-seen
-defends: Claims, the claim of a dead member does not block its period
+description: Claims, the claim of a dead member does not block its period
 tags: [work, claims]
 timeline:
   - {at: 1s, work: {id: report, action: muster.claim}, on: n2}

@@ -1,8 +1,8 @@
 # n2 is back before it counts as gone, but no longer reads its journal.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-of-a-member-without-work
-defends: "Claims, one whose member restarts with `work_items: 0` does not block its period"
+description: "Claims, one whose member restarts with `work_items: 0` does not block its period"
 tags: [work, claims]
 cluster: {configs: {idle: {work_items: 0}}}
 timeline:

@@ -1,8 +1,8 @@
 # n2 is told to stop as it grants its claim. It cancels the claim for good, and refuses another one.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-of-a-stopping-member
-defends: Claims, a claim that is handed back ends, and frees its period
+description: Claims, a claim that is handed back ends, and frees its period
 tags: [work, claims]
 timeline:
   - {at: 10s, work: {id: report, action: muster.claim}, on: n2}

@@ -1,8 +1,8 @@
 # Every host calls in each of three periods. Then only n3 calls, whose health has long failed.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-on-every-host
-defends: Claims, one caller starts in each period, whatever the health of its member
+description: Claims, one caller starts in each period, whatever the health of its member
 tags: [work, claims]
 health: {n3: [{at: 1s, system: FAILED, circuit_breaker: HALF_OPEN}]}
 timeline:

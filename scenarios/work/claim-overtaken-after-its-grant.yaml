@@ -1,9 +1,9 @@
 # n2 is paused with a grant that only its journal has. The leader removes its claim, and the caller on n3 starts the job.
 # n3 restarts before it records that. When n2 resumes, the board shows neither claim.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-overtaken-after-its-grant
-defends: Claims, a granted claim is not put back on the board
+description: Claims, a granted claim is not put back on the board
 tags: [work, claims]
 timeline:
   - {at: 10s, work: {id: report, action: muster.claim}, on: n2}

@@ -1,9 +1,9 @@
 # A limitation: n2 is paused just before it would tell its caller, who times out. The leader cannot know that the job has
 # not started, so the caller on n3 does not start it either. Found by muster fuzz.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-paused-at-its-run
-defends: Claims, a member that falls silent with its grant uses up the period
+description: Claims, a member that falls silent with its grant uses up the period
 tags: [work, claims]
 timeline:
   - {at: 10s, work: {id: report, action: muster.claim, wait: 5s}, on: n2}

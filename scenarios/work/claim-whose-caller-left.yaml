@@ -1,9 +1,9 @@
 # Before there is a leader, the caller on n1 times out and that on n2 loses its daemon. The caller on n3 waits behind
 # their claims, and starts the job.
-version: 1
+version: 2
 include: claims.inc.yaml
 name: claim-whose-caller-left
-defends: Claims, a period stays free until a caller is told to start
+description: Claims, a period stays free until a caller is told to start
 tags: [work, claims]
 timeline:
   - {at: 1s, work: {id: report, action: muster.claim, wait: 1s}, on: n1}

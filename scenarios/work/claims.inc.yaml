@@ -1,6 +1,6 @@
 # Common part of scenarios about the claims of `musterctl once`. `target_started`: a caller is told to start its job.
 # Never run by itself.
-version: 1
+version: 2
 seeds: 1..20
 duration: 50s
 cluster:

@@ -1,8 +1,8 @@
 # Items are confirmed while their submitter is down, and then an assignee dies. The restarted submitter has never
 # seen that member alive, so it waits until the items are assigned anew.
-version: 1
+version: 2
 name: confirmed-by-the-dead
-defends: Work, an item that nobody ran does not end as unknown
+description: Work, an item that nobody ran does not end as unknown
 tags: [work, crash]
 include: [work.inc.yaml]
 seeds: 1..10

@@ -1,8 +1,8 @@
 # Two nodes reach the store but not the target, and die. Their effects arrive when the items have
 # been run by others; the number tells the target that they are of yesterday.
-version: 1
+version: 2
 name: cut-off-from-its-target
-defends: Work, targets check the number of an item
+description: Work, targets check the number of an item
 tags: [work, partition]
 include: [work.inc.yaml]
 timeline:

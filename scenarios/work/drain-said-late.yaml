@@ -1,7 +1,7 @@
 # n2 is told to stop while the store takes no writes, so the others cannot read that it drains, and go on giving it work.
-version: 1
+version: 2
 name: drain-said-late
-defends: R12, Work, whoever shuts down in good order leaves nothing unknown behind
+description: R12, Work, whoever shuts down in good order leaves nothing unknown behind
 seeds: 1..20
 duration: 120s
 cluster: {nodes: 3, config: {work_items: 16}}

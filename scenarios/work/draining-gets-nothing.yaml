@@ -1,8 +1,8 @@
 # A node is asked to stop while it runs items. It ends what runs, reports it, hands back what it has
 # not begun, and is given nothing more: no run is interrupted, nothing is repeated.
-version: 1
+version: 2
 name: draining-gets-nothing
-defends: Work, and R12, a shutdown drains
+description: Work, and R12, a shutdown drains
 tags: [work, shutdown]
 include: [work.inc.yaml]
 targets: {cache: {takes: 1s}}

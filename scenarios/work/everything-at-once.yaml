@@ -1,8 +1,8 @@
 # Items from every node while leaders die, the store forgets, nodes stand still and the network falls
 # apart: nothing is asked but the properties.
-version: 1
+version: 2
 name: everything-at-once
-defends: Work, all of it
+description: Work, all of it
 tags: [work, storm]
 duration: 400s
 include: [work.inc.yaml]

@@ -1,9 +1,9 @@
 # A submitter dies with items that were just run, and the store forgets their results. Until it is back
 # everybody has run hundreds of others, and there is a new leader, whose epoch the target knows. What
 # the submitter puts back was perhaps run, and nobody remembers: it is not run again.
-version: 1
+version: 2
 name: forgotten-run
-defends: Work, who has forgotten whether he ran an item does not run it
+description: Work, who has forgotten whether he ran an item does not run it
 tags: [work, crash, store]
 include: [work.inc.yaml]
 timeline:

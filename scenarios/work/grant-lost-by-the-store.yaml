@@ -1,9 +1,9 @@
 # n1 has granted an item that must run once, and it runs. The store loses that with its last second, and the next leader
 # offers the item anew while n1 stands still. n1 knows that it may have run: it ends as unknown, and runs no more.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: grant-lost-by-the-store
-defends: Work, what is not idempotent runs at most once, whatever the board says
+description: Work, what is not idempotent runs at most once, whatever the board says
 tags: [work, store, pause]
 seeds: 1..50
 duration: 20s

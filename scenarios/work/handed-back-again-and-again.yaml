@@ -1,9 +1,9 @@
 # n2 is told to stop while a local action of its own runs for long. Until the leader reads that it drains, it gives it
 # the same item again and again, and each time that is handed back: with a quick disk all the numbers that an item has
 # are used up before the next look.
-version: 1
+version: 2
 name: handed-back-again-and-again
-defends: Work, an item that a draining node hands back is run by another one
+description: Work, an item that a draining node hands back is run by another one
 seeds: 1..20
 duration: 60s
 network: {latency: 100us..300us}

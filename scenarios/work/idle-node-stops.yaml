@@ -1,8 +1,8 @@
 # n2 is told to stop and has nothing to do. Until the leader reads that, it gives it work; so n2 stays for two readings
 # more and hands that back. Nothing of it ends as unknown.
-version: 1
+version: 2
 name: idle-node-stops
-defends: R12, Work, whoever shuts down in good order leaves nothing unknown behind
+description: R12, Work, whoever shuts down in good order leaves nothing unknown behind
 seeds: 1..20
 duration: 80s
 cluster: {nodes: 3, config: {work_items: 16}}

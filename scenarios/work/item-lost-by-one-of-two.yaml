@@ -1,8 +1,8 @@
 # n2 is down, and the store forgets an item again and again just after n1 has accepted it. Where the store says who leads, n1
 # goes on alone: it has to put back what its journal holds.
-version: 1
+version: 2
 name: item-lost-by-one-of-two
-defends: Work, an accepted item ends though the store forgets it and one of two voters is down
+description: Work, an accepted item ends though the store forgets it and one of two voters is down
 seeds: 1..10
 duration: 300s
 cluster: {nodes: 2, config: {authority: store, work_items: 8, heartbeat_every: 2s, vote_ttl: 10s, work_timeout: 4s}}

@@ -1,8 +1,8 @@
 # The submitter is killed while its disk syncs what it is to accept. Its machine goes on, so the next life reads the
 # item there. It syncs the journal before it says that the item is accepted: what a power cut can still take is none.
-version: 1
+version: 2
 name: journal-read-before-durable
-defends: Work, an item that a start reads is on the disk before it is accepted
+description: Work, an item that a start reads is on the disk before it is accepted
 tags: [work, crash, disk]
 seeds: 1..20
 duration: 120s

@@ -1,8 +1,8 @@
 # A replica that lags by half a second becomes the master: the newest assignments and results are
 # lost with the old one.
-version: 1
+version: 2
 name: lagging-replica
-defends: Work, what the store acknowledged is not what the submitter trusts
+description: Work, what the store acknowledged is not what the submitter trusts
 tags: [work, store]
 include: [work.inc.yaml]
 store: {replicas: 1, lag: 500ms}

@@ -1,8 +1,8 @@
 # The leader dies as soon as it has given an item to somebody. What it has assigned stands on the
 # board, and runs without it; what it has not waits for the next leader.
-version: 1
+version: 2
 name: leader-crashes-before-the-run
-defends: Work, an assignment outlives the leader that made it
+description: Work, an assignment outlives the leader that made it
 tags: [work, crash]
 include: [work.inc.yaml]
 timeline:

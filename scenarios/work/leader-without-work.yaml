@@ -1,5 +1,5 @@
 # No voter has work, and the items are offered before there is a leader to hear of them.
-version: 1
+version: 2
 name: leader-without-work
 description: "A leader with `work_items: 0` assigns the others' items, and runs none"
 tags: [work]

@@ -1,4 +1,4 @@
-version: 1
+version: 2
 name: member-without-work
 description: "Work goes around a voter and a non-voter with `work_items: 0`"
 tags: [work]

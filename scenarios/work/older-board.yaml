@@ -1,8 +1,8 @@
 # The store is put back to a board that is half a minute old: items on it have ended long ago, others
 # stand there as they once were. Journals and numbers are newer, and nothing runs again.
-version: 1
+version: 2
 name: older-board
-defends: Work, a number is granted once, whatever the store shows
+description: Work, a number is granted once, whatever the store shows
 tags: [work, store]
 include: [work.inc.yaml]
 targets: {cache: {takes: 1s}}

@@ -1,7 +1,7 @@
 # Members speak more often than they read. The work of one that has died goes to others.
-version: 1
+version: 2
 name: rare-readings
-defends: Work, the work of a dead member is run by others
+description: Work, the work of a dead member is run by others
 seeds: 1..20
 duration: 400s
 cluster: {nodes: 4, voters: 3, config: {work_items: 16, heartbeat_every: 1s}}

@@ -1,8 +1,8 @@
 # The submitter's sync fails while it accepts, though what it wrote may have landed: who is told that the
 # item is refused must not see it run, were the submitter to die that very moment.
-version: 1
+version: 2
 name: refused-on-a-bad-disk
-defends: Work, what was refused is never run
+description: Work, what was refused is never run
 tags: [work, crash, disk]
 seeds: 1..50
 duration: 120s

@@ -1,8 +1,8 @@
 # Two nodes accept an item with one id. One of them is run; the other is never, and its terminal record
 # says so.
-version: 1
+version: 2
 name: same-id-twice
-defends: Work, an id on the board is one item
+description: Work, an id on the board is one item
 tags: [work]
 include: [work.inc.yaml]
 targets: {cache: {takes: 3s}}

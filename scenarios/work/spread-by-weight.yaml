@@ -1,8 +1,8 @@
 # Three hundred items, and one node of five is degraded. Rendezvous hashing gives it less than its
 # equal share, and every other node some.
-version: 1
+version: 2
 name: spread-by-weight
-defends: Work, items are spread over live nodes by their health
+description: Work, items are spread over live nodes by their health
 tags: [work]
 include: [work.inc.yaml]
 health: {n5: [{at: 1s, system: DEGRADED, circuit_breaker: HALF_OPEN}]}

@@ -2,7 +2,7 @@
 # of its runs, so no item that has run ends as unknown.
 include: ../lease.inc.yaml
 name: stopped-while-it-works
-defends: results of work survive an orderly stop
+description: results of work survive an orderly stop
 tags: [work, stop]
 duration: 120s
 cluster: {config: {work_items: 16}}

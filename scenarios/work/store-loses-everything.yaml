@@ -1,8 +1,8 @@
 # The store forgets the board again and again, while items are offered, assigned and run. The
 # submitters put back what their journals say, and nothing runs a second time.
-version: 1
+version: 2
 name: store-loses-everything
-defends: Work, the submitter offers again after store loss
+description: Work, the submitter offers again after store loss
 tags: [work, store]
 include: [work.inc.yaml]
 timeline:

@@ -1,8 +1,8 @@
 # The store answers every write with an error for twenty seconds. Nobody asks it more often than at his
 # own pace, and everything ends when it is well again.
-version: 1
+version: 2
 name: store-takes-no-writes
-defends: Work, and R10, errors are answered at the own pace
+description: Work, and R10, errors are answered at the own pace
 tags: [work, store]
 include: [work.inc.yaml]
 timeline:

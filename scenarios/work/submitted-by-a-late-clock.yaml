@@ -1,8 +1,8 @@
 # Each server submits the nightly item by its own clock, and that of n3 is four seconds late: the item has run by then. Its id is
 # remembered for a minute, so it does not run again. After that minute the id is free.
-version: 1
+version: 2
 name: submitted-by-a-late-clock
-defends: Work, the id of an ended item is remembered for as long as the config says
+description: Work, the id of an ended item is remembered for as long as the config says
 tags: [work]
 seeds: 1..20
 duration: 180s

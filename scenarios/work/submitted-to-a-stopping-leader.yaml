@@ -1,8 +1,8 @@
 # An item is submitted to the leader just after that was told to stop. The leader stays for a few seconds in any case, so it
 # takes the item, has another member run it, and sees its end. An item that comes later is refused, and runs nowhere.
-version: 1
+version: 2
 name: submitted-to-a-stopping-leader
-defends: Work, a member that stops takes what it can still see end
+description: Work, a member that stops takes what it can still see end
 tags: [work, shutdown]
 seeds: 1..20
 duration: 90s

@@ -1,8 +1,8 @@
 # The submitter cannot reach the store when it accepts items, and for half a minute after. Accepted is
 # accepted: they are offered when the store is back.
-version: 1
+version: 2
 name: submitter-cut-off
-defends: Work, accepted means journaled, whatever the store says
+description: Work, accepted means journaled, whatever the store says
 tags: [work, partition]
 include: [work.inc.yaml]
 timeline:

@@ -1,8 +1,8 @@
 # Whoever has accepted items dies and comes back: once just after it has accepted one, once just
 # after it has granted a run. Its journal knows them all.
-version: 1
+version: 2
 name: submitter-restarts
-defends: Work, accepted means journaled
+description: Work, accepted means journaled
 tags: [work, crash]
 include: [work.inc.yaml]
 timeline:

@@ -1,8 +1,8 @@
 # A submitter has had hundreds of items run, more than their assignees remember. Then it gets a new disk, and
 # its journal counts from 1 again. Its next items are not taken for runs that were forgotten.
-version: 1
+version: 2
 name: submitter-with-a-new-disk
-defends: Work, the items of a submitter with a new disk run
+description: Work, the items of a submitter with a new disk run
 tags: [work, crash, disk]
 seeds: 1..5
 duration: 130s

@@ -1,8 +1,8 @@
 # The submitter's disk tears what was being written when it died. The version before still stands in
 # the other half of the slot, and nothing was done yet about the torn one.
-version: 1
+version: 2
 name: torn-journal
-defends: Work, a torn line of the journal costs only itself
+description: Work, a torn line of the journal costs only itself
 tags: [work, crash, disk]
 include: [work.inc.yaml]
 disk: {sync: 20ms..60ms}

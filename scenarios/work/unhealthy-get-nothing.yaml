@@ -1,8 +1,8 @@
 # Two nodes have failed, by their health; then all of them have. Nobody who has failed gets an item,
 # and what is offered meanwhile waits for a node that is well.
-version: 1
+version: 2
 name: unhealthy-get-nothing
-defends: Work, only a live, healthy node gets an item
+description: Work, only a live, healthy node gets an item
 tags: [work, health]
 include: [work.inc.yaml]
 health:

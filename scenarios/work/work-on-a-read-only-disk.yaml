@@ -1,8 +1,8 @@
 # The submitter's disk is read-only: what it cannot journal it does not accept. Later its syncs fail while
 # items run: no run is granted, and no end said, before the disk is well again.
-version: 1
+version: 2
 name: work-on-a-read-only-disk
-defends: Work, what is not journaled is neither accepted, granted nor ended
+description: Work, what is not journaled is neither accepted, granted nor ended
 tags: [work, disk]
 include: [work.inc.yaml]
 timeline:

@@ -1,8 +1,8 @@
 # A process that is its own cluster, without a store: its journal is the board. It dies in the middle
 # of runs; what is idempotent it repeats, and of the rest it says that nobody knows.
-version: 1
+version: 2
 name: work-without-store
-defends: Work, with a coordinator of another kind
+description: Work, with a coordinator of another kind
 tags: [work, local]
 include: [work.inc.yaml]
 cluster: {nodes: 1, config: {coordinator: {type: local}}}

@@ -1,8 +1,8 @@
 # n1 has counted three healthy members before it is cut off from the store. Meanwhile n2 stops and n3 falls ill. When the
 # store is back n1 is elected. The step that waited for it must not start before n1 has counted the members anew.
-version: 1
+version: 2
 name: action-on-the-count-before-an-outage
-defends: no action starts on a count of the healthy members from before an outage
+description: no action starts on a count of the healthy members from before an outage
 seeds: 1..20
 duration: 40s
 cluster:

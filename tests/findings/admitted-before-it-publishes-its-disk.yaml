@@ -1,8 +1,8 @@
 # A new voter cannot read its disk for a while, and publishes that it has none. It is admitted before it publishes the disk
 # again, which the others remember; `newcomer_is_new` took it for one with another disk. Found by muster fuzz.
-version: 1
+version: 2
 name: admitted-before-it-publishes-its-disk
-defends: newcomer_is_new, a voter that publishes no disk has not changed it
+description: newcomer_is_new, a voter that publishes no disk has not changed it
 seeds: 2
 duration: 20s
 cluster: {nodes: 3, config: {heartbeat_every: 4s, bootstrap: all}}

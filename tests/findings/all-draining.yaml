@@ -1,7 +1,7 @@
 # Everybody is told to stop while a local action of each hangs: until that times out they drain, and nobody takes work.
-version: 1
+version: 2
 name: all-draining
-defends: while everybody drains nobody can be given work
+description: while everybody drains nobody can be given work
 seeds: 1..20
 duration: 60s
 cluster:

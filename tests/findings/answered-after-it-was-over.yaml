@@ -1,8 +1,8 @@
 # n2 is slow and says why it does not act when the fault is over already; half a second later there is one again, and n2
 # has never seen it gone. `faults_answered` waited for a second word. Found by muster fuzz.
-version: 1
+version: 2
 name: answered-after-it-was-over
-defends: one word is enough for a fault that its process has not seen go
+description: one word is enough for a fault that its process has not seen go
 seeds: 1..10
 duration: 30s
 cluster:

@@ -1,8 +1,8 @@
 # n3 is slow, and then stands still: what its disk answered to an append came behind what it answered to the sync after it, so a read-only disk seemed
 # to have taken a record. The simulated world let the one overtake the other. Found by muster fuzz, once in a million.
-version: 1
+version: 2
 name: answers-in-their-order
-defends: a process hears in the order in which things came, slow or standing still
+description: a process hears in the order in which things came, slow or standing still
 seeds: 1..20
 duration: 30s
 cluster:

@@ -1,8 +1,8 @@
 # n2 is back with an older config, in which phases do not decide about anomalies. It is in LAUNCH, leads, and answers a
 # fault by its policy, as that config says. `phase_answers` goes by the config that all began with.
-version: 1
+version: 2
 name: answers-of-an-older-config
-defends: a process is judged by the config that it was started with
+description: a process is judged by the config that it was started with
 seeds: 1..3
 duration: 60s
 cluster:

@@ -1,7 +1,7 @@
 # n2 acts when it is to ask its targets again, while it still waits for an answer to the question before. Its timer stood in the past until the action ended. Found by muster fuzz.
-version: 1
+version: 2
 name: asked-while-it-acts
-defends: virtual time goes on
+description: virtual time goes on
 seeds: 1..20
 duration: 50s
 cluster: {nodes: 3, config: {lease_ttl: 4s, poll_interval: 1s, cooldowns: {safe_mode: 12}}}

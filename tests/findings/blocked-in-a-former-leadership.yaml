@@ -1,8 +1,8 @@
 # An action waits for another one when its leader loses the lease. The same member leads again after some polls as a
 # follower, and meets the fault anew at its next poll.
-version: 1
+version: 2
 name: blocked-in-a-former-leadership
-defends: block_is_real, a block ends with the leadership
+description: block_is_real, a block ends with the leadership
 seeds: 2
 duration: 40s
 cluster: {nodes: 3, config: {lease_ttl: 10000ms, poll_interval: 3000ms, cooldowns: {safe_mode: 1s}}}

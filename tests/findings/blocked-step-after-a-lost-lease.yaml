@@ -1,8 +1,8 @@
 # A former leader leads again, and takes up the step that a cooldown has just stopped. `chains_followed` took that for
 # an escalation, and demanded the next step once more.
-version: 1
+version: 2
 name: blocked-step-after-a-lost-lease
-defends: a step that a cooldown has stopped comes again alone
+description: a step that a cooldown has stopped comes again alone
 seeds: 2
 duration: 40s
 cluster:

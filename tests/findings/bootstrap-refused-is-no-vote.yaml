@@ -1,8 +1,8 @@
 # n2 is to begin as a voter when the store cannot be read, and refuses when it can: there is an epoch. So n3 is alone,
 # until an operator gives n2 a state. `leader_returns` counted n2 as a voter. Found by muster fuzz.
-version: 1
+version: 2
 name: bootstrap-refused-is-no-vote
-defends: who was refused its first state has no vote
+description: who was refused its first state has no vote
 seeds: 1..5
 duration: 79s
 cluster:

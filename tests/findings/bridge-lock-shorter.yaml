@@ -1,8 +1,8 @@
 # A bridge's lease ends with the origin's lock at the latest. Its leader stands still; the renewal that it sent
 # afterwards is echoed while the lock is not renewed yet.
-version: 1
+version: 2
 name: bridge-lock-shorter
-defends: R13, where the lock ends before the lease, that is no sign of an old renewal
+description: R13, where the lock ends before the lease, that is no sign of an old renewal
 seeds: 1..4
 duration: 200s
 cluster:

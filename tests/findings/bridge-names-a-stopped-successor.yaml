@@ -1,8 +1,8 @@
 # A bridge hands over to one that has stopped. The legacy member campaigns when the name has left the lock.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: bridge-names-a-stopped-successor
-defends: a legacy member waits for a successor only for the leader's confirm_timeout
+description: a legacy member waits for a successor only for the leader's confirm_timeout
 seeds: 13
 duration: 90s
 cluster:

@@ -1,8 +1,8 @@
 # A bridge gives the origin's lock back, the store holds the command up, and by then the bridge leads with it again. The late
 # command deleted that lock, and n1 took it. Found by muster fuzz.
-version: 1
+version: 2
 name: bridge-robbed-by-itself
-defends: a late release leaves the lock that a bridge has taken since
+description: a late release leaves the lock that a bridge has taken since
 seeds: 1..20
 duration: 80s
 cluster:

@@ -1,6 +1,6 @@
 # Redis crashes after each release and loses the tombstone, so n3 releases its record again at every poll. Each crash also
 # costs a subscription and two scripts sent whole, which the bound of `store_spared` left out. Found by muster fuzz.
-version: 1
+version: 2
 name: burst-of-commands
 description: a member that reconnects after each of many Redis crashes keeps its pace
 seeds: 1..20

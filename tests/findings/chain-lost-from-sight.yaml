@@ -1,9 +1,9 @@
 # A fault is answered, the phase changes, and the fault only stands: whether its chain is taken up again depends on what the
 # member remembers, so `chains_followed` follows it no further. Then the chain runs to its last step, which fails. The
 # property had not seen that step begin, and wanted it once more. Found by muster fuzz.
-version: 1
+version: 2
 name: chain-lost-from-sight
-defends: what is not followed is not wanted
+description: what is not followed is not wanted
 seeds: 1..10
 duration: 80s
 cluster:

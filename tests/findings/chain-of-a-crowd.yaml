@@ -1,8 +1,8 @@
 # So many anomalies of other types come that n2 forgets the one it has answered, and answers it once more. What it
 # says of that belongs to a chain that `chains_followed` knew as done. Found by muster fuzz.
-version: 1
+version: 2
 name: chain-of-a-crowd
-defends: a chain that may have been forgotten is followed no further
+description: a chain that may have been forgotten is followed no further
 seeds: 1..5
 duration: 53s
 cluster:

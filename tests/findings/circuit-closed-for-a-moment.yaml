@@ -1,9 +1,9 @@
 # n3 is slow and says why it does not restart its circuit 200 ms after it has asked for its health. Meanwhile the
 # circuit was closed and is open again, which the world calls a fault only from a second later on: the word did not
 # count for it.
-version: 1
+version: 2
 name: circuit-closed-for-a-moment
-defends: one word is enough for a fault that its process has not seen go
+description: one word is enough for a fault that its process has not seen go
 seeds: 1..4
 duration: 40s
 cluster:

@@ -1,6 +1,6 @@
 # n1 dies with a ledger version that nobody else has. It spread after n3 had taken over, and nobody replaced it, so n2
 # took its intent for running 25 minutes later. Found by muster fuzz.
-version: 1
+version: 2
 name: cooldown-starts-again
 description: a leader replaces a later version of the ledger that it inherited
 seeds: 1

@@ -1,8 +1,8 @@
 # A store goes back to its past and forth again, so n3 reads a renewal of the dead leader a second time, which it had echoed long before.
 # `voter_waits` took that for a new echo. Found by muster fuzz.
-version: 1
+version: 2
 name: counter-read-again
-defends: a voter waits for what it echoed, from when it read it first
+description: a voter waits for what it echoed, from when it read it first
 seeds: 1..20
 duration: 20s
 cluster:

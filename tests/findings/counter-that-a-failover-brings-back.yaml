@@ -1,9 +1,9 @@
 # n3 promises n2's record late, when it had read its counter 1 already. A failover shows an older leader, and another
 # one brings n2's record back: the same counter, read and echoed once more. `voter_waits` took that for a new echo, upon
 # which a lease may rest.
-version: 1
+version: 2
 name: counter-that-a-failover-brings-back
-defends: only what is read after the promise begins a new wait
+description: only what is read after the promise begins a new wait
 seeds: 2..9
 duration: 26s
 cluster:

@@ -1,8 +1,8 @@
 # Members watch the record of x1 on one instance until its lease is over, and overwrite it on the
 # other. `leader_record_kept` counted from when it came to the other. Found by muster fuzz.
-version: 1
+version: 2
 name: dead-record-on-another-instance
-defends: a leader record is as old as when any instance had it first
+description: a leader record is as old as when any instance had it first
 seeds: 1..30
 lenient: true
 duration: 30s

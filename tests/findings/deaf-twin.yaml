@@ -1,9 +1,9 @@
 # n2's twin starts while the store answers NOAUTH, also to its SUBSCRIBE: the simulated store gives that no answer, so
 # the twin thinks for good that it is subscribed, and hears no question. n2 is cut off until the twin has joined; then
 # both work until their records have stood against each other for a vote_ttl.
-version: 1
+version: 2
 name: deaf-twin
-defends: who is refused a subscription hears so, and asks again
+description: who is refused a subscription hears so, and asks again
 seeds: 1..5
 duration: 62s
 cluster: {nodes: 3}

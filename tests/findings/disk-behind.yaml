@@ -1,8 +1,8 @@
 # The disks of the followers were slow, and have yet to do what they were given meanwhile when the leader
 # goes: the next one's promises wait behind it. Found by muster fuzz.
-version: 1
+version: 2
 name: disk-behind
-defends: the failover bound as it is judged, a slow disk is a fault until it has done what it was given
+description: the failover bound as it is judged, a slow disk is a fault until it has done what it was given
 seeds: 1..5
 duration: 60s
 cluster:

@@ -1,4 +1,4 @@
-version: 1
+version: 2
 name: disk-full-before-the-first-start
 description: room_kept does not blame a member that could never reserve space
 seeds: 1

@@ -1,9 +1,9 @@
 # All disks are slow until 35 s, and then have seconds of work before them still. A voter promises n2 a
 # pair that n2 has given up long ago, and waits a full lease from then on. The failover bound asks for
 # quick disks, so it counts from when that work is done. Found by looking at what muster fuzz draws.
-version: 1
+version: 2
 name: disks-catch-up
-defends: a disk that has been slow is well when it has caught up
+description: a disk that has been slow is well when it has caught up
 seeds: 1..20
 duration: 60s
 lenient: true

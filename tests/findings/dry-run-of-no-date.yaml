@@ -1,8 +1,8 @@
 # Everybody is told of a dry run, n1 while it stood still: it leads no more, so no epoch dates that word, and it
 # counts for good. `dry_run_ends` dropped that, as another former leader was told the opposite. Found by muster fuzz.
-version: 1
+version: 2
 name: dry-run-of-no-date
-defends: a word that no epoch dates is not outdated by one that was said to nobody who leads
+description: a word that no epoch dates is not outdated by one that was said to nobody who leads
 seeds: 1..10
 duration: 50s
 cluster:

@@ -1,9 +1,9 @@
 # The leader has a dry run on its disk and dies; its successor is told that the dry run is over. The old leader is back, is
 # told of a dry run once more, and dies before it can say that this is on its disk. So the older word comes back, which is over.
 # `dry_run_runs_nothing` took the older word for the newer one. Found by muster fuzz.
-version: 1
+version: 2
 name: dry-run-told-again-and-crashed
-defends: what no member said it has kept may be lost in a crash
+description: what no member said it has kept may be lost in a crash
 seeds: 1..20
 duration: 120s
 cluster:

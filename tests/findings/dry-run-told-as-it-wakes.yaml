@@ -1,9 +1,9 @@
 # A leader stands still for longer than renew_deadline, and the very first thing that it hears then is a dry run. It
 # does not lead any more, so no epoch dates that word, and no later one ends it. `dry_run_ends` dated it by the epoch
 # that the leader was about to give up.
-version: 1
+version: 2
 name: dry-run-told-as-it-wakes
-defends: a word that is heard as a leadership ends has no date
+description: a word that is heard as a leadership ends has no date
 seeds: 12..16
 duration: 60s
 cluster:

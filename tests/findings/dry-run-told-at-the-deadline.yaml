@@ -1,8 +1,8 @@
 # The first leader is slow by less than stop_time, so nothing tells of a stall. It hears of a dry run when its
 # renew_deadline has passed, and its timer has not come yet.
-version: 1
+version: 2
 name: dry-run-told-at-the-deadline
-defends: a word that is heard as a leadership ends has no date
+description: a word that is heard as a leadership ends has no date
 seeds: 1..5
 duration: 60s
 cluster:

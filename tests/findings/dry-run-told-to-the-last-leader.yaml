@@ -1,8 +1,8 @@
 # n3 is told of a dry run as it loses the lead. It still writes the end of its action into the ledger, and the order
 # with it, so the next leader is in dry run, too.
-version: 1
+version: 2
 name: dry-run-told-to-the-last-leader
-defends: dry_run_ends, the last leader hands on an order that it gets after its lease
+description: dry_run_ends, the last leader hands on an order that it gets after its lease
 seeds: 10
 duration: 50s
 cluster:

@@ -1,8 +1,8 @@
 # n1 echoes the newest counter with the reading that lets it join; then a failover shows an older one, which is no
 # news. `voter_waits` had missed the first echo, and took that for one. Found by muster fuzz.
-version: 1
+version: 2
 name: echo-of-the-joining
-defends: a counter that is older than the last echo begins no wait
+description: a counter that is older than the last echo begins no wait
 seeds: 1..20
 duration: 20s
 cluster:

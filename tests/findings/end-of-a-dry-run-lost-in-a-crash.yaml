@@ -1,8 +1,8 @@
 # n1 crashes while it writes down that the dry run is over, and starts again with the older word, which no epoch dates: it counts. `dry_run_ends`
 # took n1 for a leader who knew better. Found by muster fuzz.
-version: 1
+version: 2
 name: end-of-a-dry-run-lost-in-a-crash
-defends: a word that was lost before it was on disk is not held against a leader
+description: a word that was lost before it was on disk is not held against a leader
 seeds: 1..50
 duration: 30s
 cluster:

@@ -1,8 +1,8 @@
 # A leader hands on the dry run that it was told of before it led, is cut off, and told that it is over: the next leader
 # cannot know.
-version: 1
+version: 2
 name: end-that-nobody-heard
-defends: an end that was told to a leader who could not hand it on does not count
+description: an end that was told to a leader who could not hand it on does not count
 seeds: 1..8
 duration: 60s
 cluster:

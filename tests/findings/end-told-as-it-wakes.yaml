@@ -1,7 +1,7 @@
 # A leader hears that a dry run is over as the first thing after it stood still: no epoch dates that.
-version: 1
+version: 2
 name: end-told-as-it-wakes
-defends: a word that is heard as a leadership ends has no date
+description: a word that is heard as a leadership ends has no date
 seeds: 1..5
 duration: 60s
 cluster:

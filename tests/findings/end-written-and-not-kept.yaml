@@ -1,8 +1,8 @@
 # n2 wakes up and is told that the dry run is over, and at once of a new one, on a disk that refuses to sync: after a crash the end stands there, and
 # nothing of the new one. n2 had not said that it kept it. `dry_run_runs_nothing` still counted the first one as kept. Found by muster fuzz.
-version: 1
+version: 2
 name: end-written-and-not-kept
-defends: a dry run is kept from when its member says so, until it is ended
+description: a dry run is kept from when its member says so, until it is ended
 seeds: 1..50
 duration: 40s
 cluster: {nodes: 3, config: {renew_every: 2s, poll_every: 600ms, recovery_policies: {}}}

@@ -1,9 +1,9 @@
 # n2 has an older config and is in LAUNCH, which the others do not know, as it enters safe mode and dies. Its successor
 # cannot read the orders it has left: a dry run, until an operator ends that. `phase_restrictions_kept` still waits for
 # a phase to be named.
-version: 1
+version: 2
 name: entering-under-an-older-config
-defends: what cannot be read is a dry run until an operator ends it
+description: what cannot be read is a dry run until an operator ends it
 seeds: 1..3
 duration: 90s
 cluster:

@@ -1,8 +1,8 @@
 # Every disk rots and the store loses its counter, so the first epoch is won once more, by somebody else. `decided_with_quorum` asked whether the
 # first one to win it was still there. Found by muster fuzz.
-version: 1
+version: 2
 name: epoch-won-again-with-new-disks
-defends: a decision is its leader's, also where all that was promised is lost
+description: a decision is its leader's, also where all that was promised is lost
 seeds: 1..20
 duration: 60s
 cluster:

@@ -1,8 +1,8 @@
 # After a crowd of anomalies, chains_followed does not know whether a chain has escalated. It has: step 2 is skipped
 # for its cooldown, step 3 runs, and step 2 returns. Step 3 is not due a second time.
-version: 1
+version: 2
 name: escalation-skips-its-first-step
-defends: the property chains_followed, an escalation can begin with a skipped step
+description: the property chains_followed, an escalation can begin with a skipped step
 seeds: 1..3
 duration: 80s
 cluster:

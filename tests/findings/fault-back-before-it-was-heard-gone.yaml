@@ -1,9 +1,9 @@
 # A slow process hears of a fault when it has been over for longer than two polls, and refuses to act on it: others lead.
 # At that moment the fault comes back. To the process it is the same one, of which it has said all that there is to say;
 # `faults_answered` wanted a second word. Found by muster fuzz.
-version: 1
+version: 2
 name: fault-back-before-it-was-heard-gone
-defends: a fault is another one when its process has heard that the first was gone
+description: a fault is another one when its process has heard that the first was gone
 seeds: 1..4
 duration: 31s
 cluster:

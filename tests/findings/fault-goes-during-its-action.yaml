@@ -1,8 +1,8 @@
 # n3 says why it does not act on a fault. It becomes the leader, and the fault goes while a manual action hangs. When
 # the fault comes back, others lead, and n3 has to say so again. Found by muster fuzz.
-version: 1
+version: 2
 name: fault-goes-during-its-action
-defends: every fault that is not acted on has its reason recorded
+description: every fault that is not acted on has its reason recorded
 seeds: 1..40
 duration: 40s
 lenient: true

@@ -1,8 +1,8 @@
 # n2 loses its power while it writes the first ledger that the cluster ever had. That version was never stored, so
 # nothing has run, and no limit is full when n2 leads.
-version: 1
+version: 2
 name: first-ledger-cut-short
-defends: limit_is_real, a first write that is cut short is no damage
+description: limit_is_real, a first write that is cut short is no damage
 seeds: 1..20
 duration: 20s
 cluster:

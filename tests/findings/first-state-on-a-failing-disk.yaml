@@ -1,8 +1,8 @@
 # A new voter's disk fails the sync of its first state, and then refuses every write. A later sync succeeds with nothing
 # to do, which local_not_paused took for a durable state.
-version: 1
+version: 2
 name: first-state-on-a-failing-disk
-defends: a voter without a durable state starts nothing
+description: a voter without a durable state starts nothing
 seeds: 1
 duration: 20s
 cluster: {nodes: 3, config: {recovery_policies: {}, bootstrap: all}}

@@ -1,7 +1,7 @@
 # A record of another cluster, with the same epoch, overwrites the leader's and vanishes. Found by muster fuzz.
-version: 1
+version: 2
 name: foreign-record-replaces-the-own
-defends: R1, a leader skips the wait only if the record that vanished was its own
+description: R1, a leader skips the wait only if the record that vanished was its own
 seeds: 1..5
 duration: 45s
 cluster: {nodes: 2}

@@ -1,8 +1,8 @@
 # The leader hands over to a paused member, and restarts with a longer lease_ttl. Its tombstone expires by the old one.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: former-leader-returns-with-a-longer-lease
-defends: the turn of a successor lasts as the config of the handover says
+description: the turn of a successor lasts as the config of the handover says
 seeds: 1
 duration: 20s
 cluster:

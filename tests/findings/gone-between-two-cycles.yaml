@@ -1,8 +1,8 @@
 # n3 does not hear of its health for a second. That is told to it by a sample between two cycles (poll_interval is
 # longer than heartbeat_every), so to its orchestrator the fault was never gone, and it owes no second word.
-version: 1
+version: 2
 name: gone-between-two-cycles
-defends: a fault is gone to who decides on it when a cycle has found it gone
+description: a fault is gone to who decides on it when a cycle has found it gone
 seeds: 1..3
 duration: 40s
 cluster:

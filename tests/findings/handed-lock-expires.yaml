@@ -1,8 +1,8 @@
 # A bridge hands the legacy lock to a successor that shuts down. The lock keeps that name for the bridge's confirm_timeout;
 # `handover_kept` held the legacy member to its own, which is longer. Found by muster fuzz.
-version: 1
+version: 2
 name: handed-lock-expires
-defends: handover_kept, a member of the legacy wire lets a successor pass only while the lock names it
+description: handover_kept, a member of the legacy wire lets a successor pass only while the lock names it
 seeds: 1..10
 duration: 90s
 cluster:

@@ -1,8 +1,8 @@
 # The leader cannot reach its target and decides to hand over. Its running action ends 8 s after the partition, and
 # only then does it step down; `leadership_stable` saw no reason for that. Found by muster fuzz.
-version: 1
+version: 2
 name: handover-waits-beyond-the-fault
-defends: a handover that was decided during a fault belongs to that fault
+description: a handover that was decided during a fault belongs to that fault
 seeds: 1..10
 duration: 70s
 cluster:

@@ -1,8 +1,8 @@
 # As in settings-evicted-while-a-voter-listens.yaml. Redis has lost the settings, the leader hears
 # nothing, and the third voter stands still while its delayed heartbeats arrive. Found by muster fuzz.
-version: 1
+version: 2
 name: heartbeats-arrive-without-settings
-defends: R7, a new state waits for the longest lease that the others have promised
+description: R7, a new state waits for the longest lease that the others have promised
 seeds: 1..10
 duration: 40s
 cluster:

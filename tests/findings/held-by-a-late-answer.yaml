@@ -1,8 +1,8 @@
 # The clocks of the followers jump, so they elect another leader beside n2, and hold its ledger; n2 hears only then that
 # they had held its own, and acts.
-version: 1
+version: 2
 name: held-by-a-late-answer
-defends: where clocks jump, two may lead and hold a ledger each
+description: where clocks jump, two may lead and hold a ledger each
 seeds: 9..12
 duration: 40s
 assumptions: {drift: false}

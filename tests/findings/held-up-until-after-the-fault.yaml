@@ -1,8 +1,8 @@
 # The store was slow for a second only, but what reached it then is executed six seconds later, and a bid of a member
 # that is gone stands in everybody's way. `leader_returns` counted from the fault's end. Found by muster fuzz.
-version: 1
+version: 2
 name: held-up-until-after-the-fault
-defends: it is calm when what a fault has held up is through
+description: it is calm when what a fault has held up is through
 seeds: 1..10
 duration: 40s
 cluster:

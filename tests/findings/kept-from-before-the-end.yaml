@@ -1,8 +1,8 @@
 # Its first leader has kept a dry run, reads in the ledger that it is over, and is told of a new one; it crashes when
 # the end is on its disk, and the new one is not.
-version: 1
+version: 2
 name: kept-from-before-the-end
-defends: only the word that was said to be kept outlives a crash
+description: only the word that was said to be kept outlives a crash
 seeds: 1..5
 duration: 60s
 cluster:

@@ -1,8 +1,8 @@
 # n3 wakes up from a long pause, has a bid of before executed, and gives it up: the tombstone in which n2 had named n1 is gone, so n2 may campaign.
 # `handover_kept` still waited for n1. Found by muster fuzz.
-version: 1
+version: 2
 name: late-bid-of-a-third
-defends: a successor is waited for as long as it is named
+description: a successor is waited for as long as it is named
 seeds: 1..100
 duration: 30s
 cluster:

@@ -1,8 +1,8 @@
 # n3 gives the leadership up to n2 when a bid of n1, held up by a partition, arrives: it writes over the record that
 # names n2. n1 takes it back, and nobody knows the name any more. `handover_kept` did. Found by muster fuzz.
-version: 1
+version: 2
 name: late-bid-takes-the-name
-defends: a successor's name lasts as long as the record that bears it
+description: a successor's name lasts as long as the record that bears it
 seeds: 1..20
 duration: 20s
 cluster:

@@ -1,8 +1,8 @@
 # A slow store is replaced by a replica, and follows it when commands of before still reach it: they change nothing,
 # its new master does. `leader_record_kept` took one for the other. Found by muster fuzz.
-version: 1
+version: 2
 name: late-command-meets-a-replica
-defends: what a replica shows is its master's doing
+description: what a replica shows is its master's doing
 seeds: 1..10
 duration: 30s
 cluster:

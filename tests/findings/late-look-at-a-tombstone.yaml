@@ -1,9 +1,9 @@
 # n3 is slow until 28.1 s, and hears 4 s late that n1 had given the leadership up. By then n2 has led, and named n1,
 # which dies. n3 campaigns at once, as by what it has heard nobody leads and nobody is named. `handover_kept` took who
 # is slow no more for one that hears in time.
-version: 1
+version: 2
 name: late-look-at-a-tombstone
-defends: what a slow member has still to hear is of before, also when it is slow no more
+description: what a slow member has still to hear is of before, also when it is slow no more
 seeds: 4..7
 duration: 36s
 cluster:

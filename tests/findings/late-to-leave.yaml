@@ -1,8 +1,8 @@
 # n3 leaves the electorate and is down until that is settled. Started again it hears so, and takes the new
 # electorate to its disk with the promise that it had. Found by muster fuzz.
-version: 1
+version: 2
 name: late-to-leave
-defends: R8 as it is judged, who has left may take the electorate to its disk, and votes no more
+description: R8 as it is judged, who has left may take the electorate to its disk, and votes no more
 seeds: 1..5
 duration: 80s
 cluster: {nodes: 3, next: [n1, n2], config: {authority: voters}}

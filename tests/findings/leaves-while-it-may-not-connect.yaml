@@ -1,8 +1,8 @@
 # A member of the legacy wire is stopped and loses its connection. Its polls are refused at once until it may connect
 # again, and it sent the next one at once, too. Found by muster fuzz.
-version: 1
+version: 2
 name: leaves-while-it-may-not-connect
-defends: a member that leaves gives up its last look at the lock when a poll fails
+description: a member that leaves gives up its last look at the lock when a poll fails
 seeds: 1..20
 duration: 70s
 cluster: {nodes: 1, config: {coordinator: {wire: astra}}}

@@ -1,9 +1,9 @@
 # A candidate waits for its majority at a store that takes no writes, and looks often. Each look brings four commands:
 # the reading, its own record and ledger, which are refused, and the fetch of a newer ledger that others have, which is
 # gone from the store. `store_spared` had forgotten the last one.
-version: 1
+version: 2
 name: ledger-fetched-in-vain
-defends: what is asked with each reading keeps the pace of the readings
+description: what is asked with each reading keeps the pace of the readings
 seeds: 1..3
 duration: 34s
 cluster:

@@ -1,8 +1,8 @@
 # n1 is slow and its disk is read-only: it is killed before it hears that the new ledger was refused. `history_held` took that ledger for held.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: ledger-refused-and-not-heard
-defends: a ledger that a disk has refused was held by nobody
+description: a ledger that a disk has refused was held by nobody
 seeds: 1..50
 duration: 30s
 cluster:

@@ -1,8 +1,8 @@
 # n3 has left the electorate, which is settled, and has lost its disk. An operator lets it vote again
 # all the same. Nobody counts its promises, so it need not ask what the others know.
-version: 1
+version: 2
 name: left-voter-without-state
-defends: R7 as it is judged, only who votes has to be told of epochs
+description: R7 as it is judged, only who votes has to be told of epochs
 seeds: 1..5
 duration: 80s
 cluster: {nodes: 3, next: [n1, n2], config: {authority: voters}}

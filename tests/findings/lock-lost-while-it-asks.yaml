@@ -1,8 +1,8 @@
 # A bridge has asked for the leadership, and a connection breaks before the answer. Then the origin's lock is lost. The
 # attempt ends with it, and the record that it has left behind is given back. `own_attempt` wanted it to wait.
-version: 1
+version: 2
 name: lock-lost-while-it-asks
-defends: a bridge that loses the origin's lock ends its attempt
+description: a bridge that loses the origin's lock ends its attempt
 seeds: 1..20
 duration: 60s
 cluster:

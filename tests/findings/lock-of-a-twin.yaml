@@ -1,8 +1,8 @@
 # Two processes work as n2, and the origin's lock bears that name. `bridge_has_lock` looked for another one.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: lock-of-a-twin
-defends: a twin reads its own name in the lock
+description: a twin reads its own name in the lock
 seeds: 1..5
 duration: 40s
 cluster:

@@ -2,7 +2,7 @@
 # "renewed", but the key has expired since: the holder must look at its clock before it waits again.
 include: ../../scenarios/locks/locks.inc.yaml
 name: lock-renewed-before-a-pause
-defends: a holder that looks at its own clock stops in its first step after a pause
+description: a holder that looks at its own clock stops in its first step after a pause
 seeds: 1..20
 cluster: {process: ../../scenarios/locks/own-clock.lua}
 timeline:

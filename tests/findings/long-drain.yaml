@@ -1,8 +1,8 @@
 # A switchover waits for an action that runs for long. Meanwhile the leader begins nothing new, and
 # says of a fault of its own that it is for whoever leads: that is as it should be.
-version: 1
+version: 2
 name: long-drain
-defends: a leader leaves its own fault to others only while a switchover waits for what runs
+description: a leader leaves its own fault to others only while a switchover waits for what runs
 seeds: 1..5
 duration: 60s
 cluster:

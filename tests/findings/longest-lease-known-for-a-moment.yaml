@@ -1,8 +1,8 @@
 # n2 lost its disk. Only n3 knows for how long n1 may lead, and restarts just before n2 gets its new state;
 # what it says of its settings then is lost.
-version: 1
+version: 2
 name: longest-lease-known-for-a-moment
-defends: R7, a voter without a state forgets no lease that it may have backed
+description: R7, a voter without a state forgets no lease that it may have backed
 seeds: 1..30
 duration: 40s
 cluster:

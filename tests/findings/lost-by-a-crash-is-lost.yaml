@@ -1,8 +1,8 @@
 # The simulated store brought back at its second restart what the crash before had lost: n1's last
 # record, which n2 then took for a vote. Found by muster fuzz.
-version: 1
+version: 2
 name: lost-by-a-crash-is-lost
-defends: what the store had not on disk when it crashed stays lost
+description: what the store had not on disk when it crashed stays lost
 seeds: 2..6
 duration: 20s
 cluster:

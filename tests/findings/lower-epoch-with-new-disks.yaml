@@ -1,9 +1,9 @@
 # n2 bids while the others sleep, and is killed, so they skip an epoch: their disks hold promises of 1 and 3. The last
 # one rots on both, and the store loses its counter: epoch 2 is won after epoch 3. `decided_with_quorum` held that
 # against its decision, though disks need not be durable here.
-version: 1
+version: 2
 name: lower-epoch-with-new-disks
-defends: a decision is its leader's, also where all that was promised is lost
+description: a decision is its leader's, also where all that was promised is lost
 seeds: 11..12
 duration: 80s
 cluster:

@@ -1,8 +1,8 @@
 # As scenarios/voters/voter-init-before-the-settings-are-back.yaml, in an order of events that few seeds have: n2 sees the
 # other members again one poll before their settings.
-version: 1
+version: 2
 name: members-back-before-their-settings
-defends: R5, a voter with a new state waits for the longest lease that it may have backed
+description: R5, a voter with a new state waits for the longest lease that it may have backed
 seeds: 1..100
 duration: 40s
 cluster:

@@ -1,9 +1,9 @@
 # n3 forms a new state above the floor that it was given. Its slow disk is replaced before the sync ends, so nothing of
 # that is durable, though the sync says so. `new_state_above` took the next write, of an ordinary promise, for the
 # forming.
-version: 1
+version: 2
 name: new-disk-under-a-state-that-is-written
-defends: a state is formed once, when it is written first
+description: a state is formed once, when it is written first
 seeds: 1..3
 duration: 28s
 cluster:

@@ -1,8 +1,8 @@
 # The new leader has no majority of fresh members for 1.8 s, because they were paused. It says so for one of the sick
 # members, and all of them wait for it.
-version: 1
+version: 2
 name: no-quorum-said-once
-defends: the property block_is_real, the lack of a quorum stops what every member needs
+description: the property block_is_real, the lack of a quorum stops what every member needs
 seeds: 3003130006149
 duration: 50s
 lenient: true

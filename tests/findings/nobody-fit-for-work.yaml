@@ -1,7 +1,7 @@
 # The health of all members is FAILED for good: nobody is given work.
-version: 1
+version: 2
 name: nobody-fit-for-work
-defends: who has nobody to give work to owes no end of it
+description: who has nobody to give work to owes no end of it
 seeds: 1..3
 duration: 60s
 cluster:

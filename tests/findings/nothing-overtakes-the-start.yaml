@@ -1,8 +1,8 @@
 # n1 is slow, crashes and is paused before it has heard of its own start; an operator's word comes in the instant it
 # wakes up. The simulated world handed that in first, and the core rightly fell over it. Found by muster fuzz.
-version: 1
+version: 2
 name: nothing-overtakes-the-start
-defends: a process is told of its start before anything else
+description: a process is told of its start before anything else
 seeds: 1..20
 duration: 10s
 cluster: {nodes: 3}

@@ -1,8 +1,8 @@
 # n2's fault waits for a cooldown, and n2 has said so. Then an operator asks for the same action, and is told that
 # n2 does not lead; a moment later it does. `faults_answered` took that for the fault's reason. Found by muster fuzz.
-version: 1
+version: 2
 name: order-refused-before-leading
-defends: what is refused to an operator is not the fault's reason
+description: what is refused to an operator is not the fault's reason
 seeds: 1..20
 duration: 20s
 cluster:

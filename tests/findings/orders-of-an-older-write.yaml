@@ -1,8 +1,8 @@
 # The disk of n3 does not sync, and the power fails: of two words that it had written to one place the older one is
 # there. `orders_stand_twice` took the newer one for it. Found by muster fuzz.
-version: 1
+version: 2
 name: orders-of-an-older-write
-defends: after a crash a place is known when it has been written again
+description: after a crash a place is known when it has been written again
 seeds: 1..20
 duration: 30s
 cluster: {nodes: 3, config: {recovery_policies: {}}}

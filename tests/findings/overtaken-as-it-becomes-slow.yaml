@@ -1,7 +1,7 @@
 # The same the other way round: n3 stands still, and becomes slow before it goes on. What had come before that must not wait behind what came after.
-version: 1
+version: 2
 name: overtaken-as-it-becomes-slow
-defends: a process hears in the order in which things came, slow or standing still
+description: a process hears in the order in which things came, slow or standing still
 seeds: 1..20
 duration: 60s
 disk: {sync: 300ms}

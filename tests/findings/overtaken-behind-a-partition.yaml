@@ -1,7 +1,7 @@
 
-version: 1
+version: 2
 name: overtaken-behind-a-partition
-defends: a connection delivers in order, also what a partition has held up
+description: a connection delivers in order, also what a partition has held up
 seeds: 20..31
 duration: 30s
 cluster:

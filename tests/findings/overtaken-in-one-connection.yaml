@@ -1,7 +1,7 @@
 
-version: 1
+version: 2
 name: overtaken-in-one-connection
-defends: a store executes the commands of one connection in their order
+description: a store executes the commands of one connection in their order
 seeds: 1..15
 duration: 50s
 cluster:

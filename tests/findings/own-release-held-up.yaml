@@ -1,8 +1,8 @@
 # n3 gives the origin's lock back, and the store holds the command up for 40 seconds: by then n3 has it again, and
 # lost it to its own past. `leader_record_kept` had forgotten that command, and named n2. Found by muster fuzz.
-version: 1
+version: 2
 name: own-release-held-up
-defends: who takes a lock that its holder has deleted has taken it from nobody
+description: who takes a lock that its holder has deleted has taken it from nobody
 seeds: 1..10
 duration: 80s
 cluster:

@@ -1,7 +1,7 @@
 # A new leader reports a pause, and not the cooldown that it has inherited. After the resume it rightly waits on.
-version: 1
+version: 2
 name: pause-hides-an-inherited-cooldown
-defends: the property block_is_real, a cooldown may outlast a pause
+description: the property block_is_real, a cooldown may outlast a pause
 seeds: 31349
 duration: 30s
 cluster:

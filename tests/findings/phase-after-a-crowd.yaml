@@ -1,8 +1,8 @@
 # So many anomalies of other types come that `phase_answers` forgot what it had been told of this one, and that the
 # phase had left it to its policy. The core forgets no chain that is under way. Found by muster fuzz.
-version: 1
+version: 2
 name: phase-after-a-crowd
-defends: a chain that is under way goes on, whatever else comes
+description: a chain that is under way goes on, whatever else comes
 seeds: 1..5
 duration: 40s
 cluster: {nodes: 3, config: {phases: {PAYLOAD_OPS: {severity_thresholds: {HIGH: ALERT_OPERATORS}}}}}

@@ -1,7 +1,7 @@
 # 70 other types make `phase_answers` forget what it was told of this one, whose chain is still under way.
-version: 1
+version: 2
 name: phase-after-a-greater-crowd
-defends: a chain that is under way goes on, whatever else comes
+description: a chain that is under way goes on, whatever else comes
 seeds: 1..3
 duration: 60s
 cluster:

@@ -1,8 +1,8 @@
 # n1 was told of NOMINAL_OPS while it did not lead, and the leader of SAFE_MODE: as n1 leads, it goes by both. It starts
 # again, still goes by both, and may go on to PAYLOAD_OPS from the one, though not from the other.
-version: 1
+version: 2
 name: phase-besides-another
-defends: a phase that is named ends all that held besides
+description: a phase that is named ends all that held besides
 seeds: 1..3
 duration: 60s
 cluster:

@@ -1,9 +1,9 @@
 # Two lead for a while, as two clocks have jumped. n2, of the later epoch, is told of PAYLOAD_OPS; then n1, of the
 # earlier one, which stays in NOMINAL_OPS till then, of SAFE_MODE. As n1 leads again it goes by the later epoch, as
 # orders.h says.
-version: 1
+version: 2
 name: phase-of-a-later-epoch
-defends: of two words the one of the later epoch holds, whenever it was said
+description: of two words the one of the later epoch holds, whenever it was said
 seeds: 1..3
 duration: 90s
 assumptions: {drift: false}

@@ -1,9 +1,9 @@
 # NOMINAL_OPS is on n1's disk when n1 is told of PAYLOAD_OPS and, a moment later, of NOMINAL_OPS again. Its power fails
 # when the first of the two words is written and the second is not: it goes on in PAYLOAD_OPS, and has never said
 # otherwise.
-version: 1
+version: 2
 name: phase-there-and-back
-defends: what is on a disk is the word that was said to be there, not one of the same phase
+description: what is on a disk is the word that was said to be there, not one of the same phase
 seeds: 1..5
 duration: 40s
 cluster:

@@ -1,8 +1,8 @@
 # The way to the targets is so slow that some seals of a new leader time out. Their ends arrive while it asks the targets
 # whether they answer: that must not bring the next question, whose cancelled answers would bring another.
-version: 1
+version: 2
 name: probe-upon-probe
-defends: R12, a leader asks its targets one question at a time
+description: R12, a leader asks its targets one question at a time
 seeds: 1..20
 duration: 60s
 include: ../../scenarios/enhanced/policies.inc.yaml

@@ -1,8 +1,8 @@
 # n3's disk is read-only, so its promise waits for the next try. Meanwhile the others settle an electorate that n3 is
 # not in: the promise is none any more, and is not written. Found by muster fuzz.
-version: 1
+version: 2
 name: promise-held-up-by-the-disk
-defends: R8, who has left the electorate writes no promise, not even one that it made before
+description: R8, who has left the electorate writes no promise, not even one that it made before
 seeds: 1..20
 duration: 60s
 cluster:

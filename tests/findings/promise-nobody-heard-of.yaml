@@ -2,9 +2,9 @@
 # one. So the disk holds a promise that n1 takes for failed and tells nobody of, and the next state,
 # with a pause and without that promise, goes over it. Nobody has led by it: what falls is what the
 # disk says, not what anybody was promised. Found by muster fuzz, entries left out by hand.
-version: 1
+version: 2
 name: promise-nobody-heard-of
-defends: R3 as it is judged, a promise that failed and nobody heard of does not count
+description: R3 as it is judged, a promise that failed and nobody heard of does not count
 seeds: 118757
 duration: 60s
 lenient: true

@@ -1,8 +1,8 @@
 # A disk syncs what it had refused to sync before, while it refuses the next write: a promise stands there that its voter was told had failed,
 # and writes over later. `state_kept` went by the disk, and not by what the voter had heard. Found by muster fuzz.
-version: 1
+version: 2
 name: promise-on-a-disk-that-never-said-so
-defends: a promise is kept from when its voter knows that it is
+description: a promise is kept from when its voter knows that it is
 seeds: 1..50
 duration: 40s
 cluster:

@@ -1,8 +1,8 @@
 # Redis loses its data during the first election, and a voter promises another candidate. The leader has to notice that,
 # although it polls far less often than that voter writes heartbeats. Found by muster fuzz.
-version: 1
+version: 2
 name: rare-polls-strand-a-voter
-defends: R19, a leader takes a new epoch for a voter that cannot back it, even where polls are rare
+description: R19, a leader takes a new epoch for a voter that cannot back it, even where polls are rare
 seeds: 1..10
 duration: 200s
 lenient: true

@@ -1,8 +1,8 @@
 # n3 restarts on the old primary, which rejoins when `for` ends. The leader record that n3 reads then changes without a
 # renewal, as after `store: rejoin`.
-version: 1
+version: 2
 name: record-changed-by-a-rejoin
-defends: decided_with_quorum
+description: decided_with_quorum
 seeds: 1..5
 duration: 30s
 cluster: {nodes: 3, config: {renew_deadline: 3s}}

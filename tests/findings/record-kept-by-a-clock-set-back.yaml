@@ -1,8 +1,8 @@
 # The store's clock is set back by half an hour, so it keeps the leader's record for as much longer, and n2 finds it, and its decision, after a
 # long pause. `decided_with_quorum` counted a lease from the moment of the step. Found by muster fuzz.
-version: 1
+version: 2
 name: record-kept-by-a-clock-set-back
-defends: a record is gone when its time is over by the store's own clock
+description: a record is gone when its time is over by the store's own clock
 seeds: 1..20
 duration: 40s
 cluster:

@@ -1,8 +1,8 @@
 # A leader steps down, and its program takes more than a second to end. Its record stays for so long, which own_attempt
 # took for a record that nobody gives back.
-version: 1
+version: 2
 name: record-kept-for-its-program
-defends: R17, a record is kept until the program has ended
+description: R17, a record is kept until the program has ended
 seeds: 1..20
 duration: 30s
 cluster:

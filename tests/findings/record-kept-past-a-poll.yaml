@@ -1,9 +1,9 @@
 # The store's clock is set back, so it keeps n1's record for 1000 s longer. n1 reads the store once more, and is killed
 # before it renews. n3 is back when everybody has been silent for a lease_ttl, and finds record and decision.
 # `decided_with_quorum` had forgotten the step with that reading.
-version: 1
+version: 2
 name: record-kept-past-a-poll
-defends: a record is gone when its time is over by the store's own clock, whatever else its leader has sent
+description: a record is gone when its time is over by the store's own clock, whatever else its leader has sent
 seeds: 1..3
 duration: 50s
 cluster:

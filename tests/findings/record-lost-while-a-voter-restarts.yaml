@@ -1,8 +1,8 @@
 # A voter dies again before it has joined, so its record and its settings are of different incarnations. Then Redis
 # evicts the record of a dead leader. Found by muster fuzz.
-version: 1
+version: 2
 name: record-lost-while-a-voter-restarts
-defends: R1, a restarting voter does not double the wait for a lost lease
+description: R1, a restarting voter does not double the wait for a lost lease
 seeds: 1..10
 duration: 70s
 cluster: {nodes: 3, config: {authority: store}}

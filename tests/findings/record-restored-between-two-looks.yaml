@@ -1,9 +1,9 @@
 # An old dump brings n1's record back. The members see it stand still from then on, and n2 takes it for
 # dead after a lease_ttl; the first script since comes later than the restore, so that what stands
 # after it had stood for longer than since that script. Found by muster fuzz.
-version: 1
+version: 2
 name: record-restored-between-two-looks
-defends: R1 as it is judged, a record that a dump has brought back has stood since then
+description: R1 as it is judged, a record that a dump has brought back has stood since then
 seeds: 1..20
 duration: 40s
 cluster:

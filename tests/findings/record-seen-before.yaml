@@ -1,9 +1,9 @@
 # n3 has read the leader's record before it was cut off from the store, and reads it again when it is
 # back: the store was put back to a dump of that time. So for n3 it has stood still for long.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: record-seen-before
-defends: R1 as it is judged, a leader record that a fault brought back is as old as its writing
+description: R1 as it is judged, a leader record that a fault brought back is as old as its writing
 seeds: 1..5
 duration: 40s
 cluster:

@@ -1,9 +1,9 @@
 # n3's first voter-init has heard the others and is being written to a slow disk. A second one, with too low a floor, is
 # refused, and a third one is taken. `init_informed` took the refusal for one of the first, and missed what had been
 # heard before the third.
-version: 1
+version: 2
 name: refused-beside-one-that-is-written
-defends: an order that is refused says nothing of the one that is being carried out
+description: an order that is refused says nothing of the one that is being carried out
 seeds: 1..3
 duration: 25s
 cluster:

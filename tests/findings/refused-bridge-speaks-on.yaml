@@ -1,8 +1,8 @@
 # A twin on both wires has given way while an action of its own still runs. When that action ends it must not publish on
 # the legacy wire, under a name that is the other's.
-version: 1
+version: 2
 name: refused-bridge-speaks-on
-defends: store_reached
+description: store_reached
 seeds: 2
 duration: 150s
 cluster: {nodes: 3, configs: {bridge: {coordinator: {wire: bridge}}}}

@@ -1,8 +1,8 @@
 # There are two of n3, so one of them refuses: it says so, and does nothing any more, whatever its health calls
 # for. `faults_answered` waited for its answer. Found by muster fuzz.
-version: 1
+version: 2
 name: refused-member-answers-nothing
-defends: a member that has refused owes no answer
+description: a member that has refused owes no answer
 seeds: 1..20
 duration: 40s
 cluster: {nodes: 3, config: {poll_every: 200ms, poll_interval: 800ms, thresholds: {circuit_open_duration: 0s}}}

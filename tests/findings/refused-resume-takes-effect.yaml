@@ -1,8 +1,8 @@
 # The leader stops before its resume is acknowledged, but its disk has it. The pause ends without a note when that
 # member rejoins, so block_is_real cannot tell since when the action was free.
-version: 1
+version: 2
 name: refused-resume-takes-effect
-defends: the property block_is_real, an unacknowledged resume may end a pause at any time
+description: the property block_is_real, an unacknowledged resume may end a pause at any time
 seeds: 7
 duration: 36s
 cluster: {nodes: 2}

@@ -1,8 +1,8 @@
 # A store that takes no writes refuses a candidate's record and its ledger. Both are sent again after
 # each reading, of which there are many while an attempt is confirmed. Found by muster fuzz.
-version: 1
+version: 2
 name: refused-twice-a-reading
-defends: R11 as it is judged, a reading may lead to two commands where a ledger is handed on
+description: R11 as it is judged, a reading may lead to two commands where a ledger is handed on
 seeds: 1..5
 duration: 30s
 cluster:

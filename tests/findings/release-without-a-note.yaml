@@ -1,6 +1,6 @@
 # n2 loses the legacy lock while its acquire is in flight, and releases the record that it gets. The reply is lost, so no note
 # reports the release, and `voter_waits` took the next promise for an early one. Found by muster fuzz.
-version: 1
+version: 2
 name: release-without-a-note
 description: a tombstone frees the voters, even if its sender never learns that it arrived
 seeds: 7

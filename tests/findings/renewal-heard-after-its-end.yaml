@@ -1,7 +1,7 @@
 # A leader on the origin's wire stands still, and hears of its last renewal when that is over. It was held up.
-version: 1
+version: 2
 name: renewal-heard-after-its-end
-defends: steps_down_in_time judges nobody who was held up
+description: steps_down_in_time judges nobody who was held up
 seeds: 1..20
 duration: 70s
 cluster: {nodes: 1, config: {coordinator: {wire: astra}}}

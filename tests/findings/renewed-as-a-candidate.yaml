@@ -1,9 +1,9 @@
 # n3 renews as a candidate, and the store holds that up for 4 s. n3 is elected, decides and dies; n2 is started again,
 # sees the renewal arrive, and applies the decision. `decided_with_quorum` counted only what had been sent after the
 # election as a renewal.
-version: 1
+version: 2
 name: renewed-as-a-candidate
-defends: a record that is renewed late is renewed, also when it was a bid then
+description: a record that is renewed late is renewed, also when it was a bid then
 seeds: 1..4
 duration: 60s
 cluster:

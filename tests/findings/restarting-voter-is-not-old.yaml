@@ -1,8 +1,8 @@
 # A voter restarts while the cluster is founded. Until it has joined, its former record has no settings, like that of
 # version 0.1.0. Found by muster fuzz.
-version: 1
+version: 2
 name: restarting-voter-is-not-old
-defends: R5, new voters do not wait for a lease of version 0.1.0 where there is none
+description: R5, new voters do not wait for a lease of version 0.1.0 where there is none
 seeds: 1..10
 duration: 30s
 cluster: {nodes: 3, config: {lease_ttl: 6s, heartbeat_every: 1200ms, bootstrap: all}}

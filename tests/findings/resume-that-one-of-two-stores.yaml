@@ -1,8 +1,8 @@
 # One of two voters is gone, so that no majority stores what an operator says of a pause: the leader stays paused, and
 # nobody may ask why it does not act.
-version: 1
+version: 2
 name: resume-that-one-of-two-stores
-defends: the property block_is_real, a pause may last
+description: the property block_is_real, a pause may last
 seeds: 2
 duration: 35s
 cluster: {nodes: 2}

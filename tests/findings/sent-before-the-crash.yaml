@@ -1,8 +1,8 @@
 # n3's link to the store is slow when n3 sends its last renewal and crashes: the renewal arrives two seconds later, and
 # the record lives from then. `leader_returns` counted from the crash. Found by muster fuzz.
-version: 1
+version: 2
 name: sent-before-the-crash
-defends: it is calm when what the dead have sent has arrived
+description: it is calm when what the dead have sent has arrived
 seeds: 1..20
 duration: 30s
 cluster:

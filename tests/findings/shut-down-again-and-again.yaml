@@ -1,8 +1,8 @@
 # n2 is shut down with each write of its disk, 150 times, and says each time that it gives up what it
 # had. The tombstone of the leader that it had promised frees it all the same. Found by muster fuzz.
-version: 1
+version: 2
 name: shut-down-again-and-again
-defends: R5 as it is judged, an attempt that is over stays so however often another ends
+description: R5 as it is judged, an attempt that is over stays so however often another ends
 seeds: 1
 duration: 40s
 cluster:

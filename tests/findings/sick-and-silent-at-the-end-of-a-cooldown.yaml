@@ -1,8 +1,8 @@
 # A sick member is cut off until just before its cooldown ends. The leader has no fresh record of it then, and rightly
 # waits for its next poll; block_is_real called that late.
-version: 1
+version: 2
 name: sick-and-silent-at-the-end-of-a-cooldown
-defends: nobody is recovered by an old record
+description: nobody is recovered by an old record
 seeds: 5
 duration: 30s
 cluster:

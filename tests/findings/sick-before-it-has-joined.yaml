@@ -1,8 +1,8 @@
 # A sick member restarts, and watches for a twin for some seconds before it joins. The leader sees only the record of its
 # former life, which grows too old to act on. `block_is_real` demanded the action as soon as the cooldown was over.
-version: 1
+version: 2
 name: sick-before-it-has-joined
-defends: nothing is known of the health of a member that has not joined yet
+description: nothing is known of the health of a member that has not joined yet
 seeds: 3
 duration: 50s
 cluster:

@@ -1,8 +1,8 @@
 # The health source of a sick member does not answer one sample, so the member publishes that its health is unknown. The
 # cooldown ends meanwhile. `block_is_real` demanded the action although the leader knew of no fault.
-version: 1
+version: 2
 name: sick-but-unknown-for-a-moment
-defends: a fault that was out of sight waits for the next poll
+description: a fault that was out of sight waits for the next poll
 seeds: 3
 duration: 40s
 cluster: {nodes: 3, config: {lease_ttl: 7500ms, poll_interval: 3000ms, cooldowns: {safe_mode: 5s}}}

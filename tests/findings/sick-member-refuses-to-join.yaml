@@ -1,8 +1,8 @@
 # A sick member restarts while another cluster uses the same keys, and refuses to join. Nobody hears of its health any
 # more. `members_take_turns` demanded a turn for it.
-version: 1
+version: 2
 name: sick-member-refuses-to-join
-defends: a member that has refused to join waits for no recovery
+description: a member that has refused to join waits for no recovery
 seeds: 1
 duration: 20s
 cluster:

@@ -1,7 +1,7 @@
 # The world read a member's clock at a time before its drift had changed, to find out when a silent subscription is given up.
-version: 1
+version: 2
 name: silence-after-a-change-of-drift
-defends: a subscription may die right after a clock has changed
+description: a subscription may die right after a clock has changed
 seeds: 1
 duration: 40s
 cluster: {nodes: 1}

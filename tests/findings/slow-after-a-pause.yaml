@@ -1,7 +1,7 @@
 # n3 is slow, and stands still for 10 ms meanwhile: `handover_kept` takes it for quick from then on.
-version: 1
+version: 2
 name: slow-after-a-pause
-defends: a slow member that was paused is still slow
+description: a slow member that was paused is still slow
 seeds: 1..3
 duration: 36s
 cluster:

@@ -1,8 +1,8 @@
 # The leader is so slow that each input is a stall, after which it renews and asks for a twin.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: slow-leader-stalls-with-each-input
-defends: the commands that follow a stall are no retries without a pace
+description: the commands that follow a stall are no retries without a pace
 seeds: 80000002773
 duration: 24000s
 cluster:

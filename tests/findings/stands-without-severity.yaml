@@ -1,8 +1,8 @@
 # A detector says that a fault stands, once without its severity and then with it. The fault has been
 # answered, and is no worse than then, whatever was said in between.
-version: 1
+version: 2
 name: stands-without-severity
-defends: a fault that only stands is answered again when it is worse than when it was answered
+description: a fault that only stands is answered again when it is worse than when it was answered
 seeds: 1..5
 duration: 60s
 cluster:

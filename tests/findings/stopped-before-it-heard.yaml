@@ -1,7 +1,7 @@
 # n3 leads, and n2 is away. n1 is slow, and has been stopped before it hears that its read-only disk refused the new ledger.
-version: 1
+version: 2
 name: stopped-before-it-heard
-defends: what a voter has not heard of its disk when it stops is not held
+description: what a voter has not heard of its disk when it stops is not held
 seeds: 1..5
 duration: 70s
 cluster:

@@ -1,9 +1,9 @@
 # The store's clock is put back by more than a lease, then the store itself to a dump: the record of
 # a leader that has crashed stands there again, and would for long. Who has seen it stand still for a
 # lease_ttl takes it over, as it may. Found by muster fuzz.
-version: 1
+version: 2
 name: store-in-the-past
-defends: R1 as it is judged, a leader record that a fault brought back is as old as its writing
+description: R1 as it is judged, a leader record that a fault brought back is as old as its writing
 seeds: 1..5
 duration: 30s
 cluster:

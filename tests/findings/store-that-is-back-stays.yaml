@@ -1,8 +1,8 @@
 # Two crashes overlap, and the store starts once, when the longer one ends. The simulated store was
 # started at both ends, and lost the successor's name. Found by muster fuzz.
-version: 1
+version: 2
 name: store-that-is-back-stays
-defends: a store that is back is not restarted by the end of another crash
+description: a store that is back is not restarted by the end of another crash
 seeds: 1..5
 duration: 20s
 cluster:

@@ -1,8 +1,8 @@
 # Two of four members are healthy when an operator acknowledges the storm. Then the leader dies, and its successor is
 # briefly unhealthy. Found by muster fuzz.
-version: 1
+version: 2
 name: storm-worsens-between-leaders
-defends: R16, an acknowledgement does not cover what got worse after it
+description: R16, an acknowledgement does not cover what got worse after it
 seeds: 1..40
 duration: 100s
 cluster: {nodes: 4, config: {blast_radius: {}, recovery_policies: {}}}

@@ -1,8 +1,8 @@
 # A member that is shutting down reads the settings of another cluster, and says so. `stranger_named` took that for a
 # mistake.
-version: 1
+version: 2
 name: stranger-named-while-stopping
-defends: a member that stops may still tell of another cluster
+description: a member that stops may still tell of another cluster
 seeds: 1
 duration: 20s
 cluster: {nodes: 3, config: {heartbeat_every: 2s, work_items: 16}}

@@ -1,6 +1,6 @@
 # The second report comes between the preparation and the start of the first one's action, and waits for its end. While it
 # waits, the weaker answer to the third is rightly dropped. `anomalies_answered` took that start for its answer. Found by muster fuzz.
-version: 1
+version: 2
 name: strong-answer-still-held
 description: an action that was prepared before a report does not answer it
 seeds: 1..10

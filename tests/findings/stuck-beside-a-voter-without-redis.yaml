@@ -1,8 +1,8 @@
 # The leader's disk takes no writes, and another voter does not reach Redis. The third member alone is no majority, so
 # the leader rightly leads on. Found by muster fuzz, as a false alarm of stuck_leader_leaves.
-version: 1
+version: 2
 name: stuck-beside-a-voter-without-redis
-defends: R12, a stuck leader need not hand over while no majority can elect a successor
+description: R12, a stuck leader need not hand over while no majority can elect a successor
 seeds: 1..5
 duration: 55s
 cluster: {nodes: 3, config: {lease_ttl: 4s, heartbeat_every: 800ms}}

@@ -1,8 +1,8 @@
 # The timer of n1 is due while n1 is slow, and fires 7 s after that fault has ended. `lock_not_left` counted those
 # seconds as free of faults. Found by muster fuzz.
-version: 1
+version: 2
 name: timer-outlasts-the-slowness
-defends: a slow member's fault is over when its late timer has fired
+description: a slow member's fault is over when its late timer has fired
 seeds: 1..20
 duration: 60s
 cluster: {nodes: 1, config: {coordinator: {wire: astra}}}

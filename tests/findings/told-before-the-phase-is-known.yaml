@@ -1,8 +1,8 @@
 # n3 was started anew and hears of an anomaly before it is told of a phase: the new phase is asked of that report.
 # `phase_answers` had not kept it, as it did not know the phase. Found by muster fuzz.
-version: 1
+version: 2
 name: told-before-the-phase-is-known
-defends: a report that came before the phase is known counts for it
+description: a report that came before the phase is known counts for it
 seeds: 5..15
 duration: 30s
 cluster:

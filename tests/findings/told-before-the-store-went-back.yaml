@@ -1,8 +1,8 @@
 # n2 has heard what the others know, and writes its new state, when the store is put back to a former life of n3. `init_informed` began to count anew.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: told-before-the-store-went-back
-defends: what a voter was told it knows, whatever the store shows afterwards
+description: what a voter was told it knows, whatever the store shows afterwards
 seeds: 1..50
 duration: 30s
 cluster:

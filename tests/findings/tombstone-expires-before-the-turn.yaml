@@ -1,8 +1,8 @@
 # The successor that an operator names is dead. The tombstone with its name expires after lease_ttl, long before
 # confirm_timeout, and another member campaigns; `handover_kept` demanded the longer wait. Found by muster fuzz.
-version: 1
+version: 2
 name: tombstone-expires-before-the-turn
-defends: handover_kept, members let a successor pass only while a tombstone names it
+description: handover_kept, members let a successor pass only while a tombstone names it
 seeds: 1..5
 duration: 40s
 cluster: {nodes: 3, config: {lease_ttl: 4s, confirm_timeout: 10s}}

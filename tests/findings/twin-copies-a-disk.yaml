@@ -1,8 +1,8 @@
 # A twin begins with a copy of a disk that has taken one of two writes only. What it has kept is not
 # what it wrote. Found by muster fuzz.
-version: 1
+version: 2
 name: twin-copies-a-disk
-defends: orders_stand_twice, which needs disks that one process writes to
+description: orders_stand_twice, which needs disks that one process writes to
 seeds: 1..5
 duration: 30s
 cluster: {nodes: 3, config: {orchestrator: enhanced}}

@@ -1,8 +1,8 @@
 # Three processes of one name, two of which hear no channel. One of these has joined, gives way for the record of the
 # first, and is a newcomer again: as such it may give way to the third.
-version: 1
+version: 2
 name: twin-gives-way-twice
-defends: twin_refuses
+description: twin_refuses
 seeds: 2
 duration: 50s
 cluster: {nodes: 3, config: {lease_ttl: 6s, heartbeat_every: 600ms, vote_ttl: 8s}}

@@ -1,8 +1,8 @@
 # A twin has run an action and waits to see whether it has helped when it finds the other process. It takes no more
 # samples, so the action ends as unverified at once.
-version: 1
+version: 2
 name: twin-leaves-while-it-verifies
-defends: intents_end
+description: intents_end
 seeds: 2
 duration: 53s
 cluster:

@@ -1,7 +1,7 @@
 # A twin begins with a copy of the disk, so the cooldowns of local actions on it are its own, too.
-version: 1
+version: 2
 name: twin-waits-for-a-cooldown-of-its-disk
-defends: block_is_real
+description: block_is_real
 seeds: 1..5
 duration: 80s
 cluster: {nodes: 1, config: {coordinator: {wire: astra}}}

@@ -1,9 +1,9 @@
 # n3 stands still, and a second process of its name starts. The newcomer's subscription dies without a word, so it does
 # not hear the questions that n3 asks when it wakes up. Each reads only its own record. The newcomer asks by itself once it
 # hears the channel again.
-version: 1
+version: 2
 name: twin-with-a-dead-subscription
-defends: R9, twins part although one of them heard nothing while the other asked
+description: R9, twins part although one of them heard nothing while the other asked
 seeds: 7
 duration: 45s
 cluster: {nodes: 3, config: {lease_ttl: 6s, heartbeat_every: 600ms, vote_ttl: 8s}}

@@ -1,8 +1,8 @@
 # A member stands still while its twin starts, and their subscriptions die in silence. They part only when they have
 # noticed that, up to 10 s later. `twins_part` did not wait for so long. Found by muster fuzz.
-version: 1
+version: 2
 name: twins-without-a-subscription
-defends: R9, twins need a subscription to part
+description: R9, twins need a subscription to part
 seeds: 1..20
 duration: 18s
 lenient: true  # the run ends before the property may judge

@@ -1,8 +1,8 @@
 # The clocks of the followers jump, so they elect another leader beside the first. That one is told that a dry run is
 # over, and the first, which still believes to lead, of one.
-version: 1
+version: 2
 name: two-words-at-once
-defends: of two words to leaders the one of the later epoch counts, whenever it was said
+description: of two words to leaders the one of the later epoch counts, whenever it was said
 seeds: 12..19
 duration: 60s
 assumptions: {drift: false}

@@ -1,8 +1,8 @@
 # The followers are told of a dry run, and that it is over, while their disks are slow: a crash leaves the first word in one of two places.
 # It is read back, and no epoch dates it, so it counts. `dry_run_ends` had looked for it in both places.
-version: 1
+version: 2
 name: undated-word-on-one-place
-defends: a word that was lost before it was on disk is not held against a leader
+description: a word that was lost before it was on disk is not held against a leader
 seeds: 1..40
 duration: 60s
 cluster:

@@ -1,8 +1,8 @@
 # n1's disk does not sync, so it has no vote and echoes nothing, whatever it reads. `voter_waits` took the
 # leader record that it had read since its start for an echo. Found by muster fuzz.
-version: 1
+version: 2
 name: unfit-voter-echoes-nothing
-defends: what a voter without a vote reads does not make it wait longer
+description: what a voter without a vote reads does not make it wait longer
 seeds: 1..5
 duration: 20s
 cluster:

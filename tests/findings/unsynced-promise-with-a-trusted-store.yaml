@@ -1,8 +1,8 @@
 # A voter cannot sync its promise, and restarts with `authority: store`. It joins without telling of that promise.
 # `promise_only_rises` said that it takes part with it.
-version: 1
+version: 2
 name: unsynced-promise-with-a-trusted-store
-defends: a member that trusts the store joins without its promise
+description: a member that trusts the store joins without its promise
 seeds: 1
 duration: 10s
 cluster:

@@ -1,8 +1,8 @@
 # Redis loses its epoch and gives a candidate a used one. The attempt is in vain, and lasts for a long confirm_timeout.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: used-epoch-in-a-long-attempt
-defends: a confirm_timeout above its default may add to a failover
+description: a confirm_timeout above its default may add to a failover
 seeds: 3
 duration: 60s
 cluster: {nodes: 3, config: {lease_ttl: 4s, confirm_timeout: 20s, heartbeat_every: 800ms}}

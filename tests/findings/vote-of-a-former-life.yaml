@@ -1,9 +1,9 @@
 # A store that is restored shows what n1 said in its former life, and n1 is dead. The leader counts that vote, as it has
 # to: nothing in it tells that it is old. `decision_agreed` knows that; `decided_with_quorum` missed n1. With the usual
 # quorum_threshold a leader has heard enough others in any case.
-version: 1
+version: 2
 name: vote-of-a-former-life
-defends: a vote that the store brings back of its past counts from then on, also for the quorum
+description: a vote that the store brings back of its past counts from then on, also for the quorum
 seeds: 1..3
 duration: 45s
 cluster:

@@ -1,8 +1,8 @@
 # A store that is restored says again what n1 said in its former life, and a decision counts it.
 # `decision_agreed` went by when the vote was written. Found by muster fuzz.
-version: 1
+version: 2
 name: vote-that-a-store-brings-back
-defends: a vote that the store brings back of its past counts from then on
+description: a vote that the store brings back of its past counts from then on
 seeds: 1..30
 duration: 20s
 cluster:

@@ -1,8 +1,8 @@
 # n3's promise is on the disk again, its ledger not yet: it has no vote until both are, and echoes nothing it reads.
 # `voter_waits` waited for the promise only. Found by muster fuzz.
-version: 1
+version: 2
 name: vote-that-waits-for-both-files
-defends: a voter echoes once promise and ledger are sure
+description: a voter echoes once promise and ledger are sure
 seeds: 1..30
 duration: 10s
 cluster:

@@ -1,8 +1,8 @@
 # A second voter_init comes while the state of the first is on its way to the disk: what the voter has
 # heard by then was enough, and the second is refused. Found by muster fuzz.
-version: 1
+version: 2
 name: voter-init-twice
-defends: R7 as it is judged, who has heard the others need not hear them again
+description: R7 as it is judged, who has heard the others need not hear them again
 seeds: 1..5
 duration: 30s
 cluster:

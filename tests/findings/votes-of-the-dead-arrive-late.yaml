@@ -1,8 +1,8 @@
 # Two voters die again and again while the store answers late. n2 stays down; the votes of its many lives arrive one by one
 # and count, as the wire cannot tell them from those of a living voter. `decision_agreed` had forgotten what they said.
-version: 1
+version: 2
 name: votes-of-the-dead-arrive-late
-defends: a vote counts from when the store has heard it, however late
+description: a vote counts from when the store has heard it, however late
 seeds: 1..5
 duration: 130s
 cluster: {nodes: 2, config: {coordinator: {wire: astra}}}

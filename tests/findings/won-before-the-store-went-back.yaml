@@ -1,9 +1,9 @@
 # n2 is slow and hears that it is elected when the store has crashed and is back as it was a second ago, with the record
 # of n1, which is dead. n3 was cut off, sees that n1 has renewed, and applies n1's decision. `decided_with_quorum` took
 # n2's epoch for one that was won in the store as it is now.
-version: 1
+version: 2
 name: won-before-the-store-went-back
-defends: of a store that goes back to its past only what was won there since then counts, by when its winner read that
+description: of a store that goes back to its past only what was won there since then counts, by when its winner read that
 seeds: 1..3
 duration: 45s
 cluster:

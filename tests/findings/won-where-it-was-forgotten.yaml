@@ -1,9 +1,9 @@
 # n2 wins an epoch in instance 1, which then follows instance 2, which has never heard of that, and is promoted again.
 # There n1's record of before stands, and n3, which was cut off, applies n1's decision. `decided_with_quorum` still held
 # against it what had once been won in instance 1.
-version: 1
+version: 2
 name: won-where-it-was-forgotten
-defends: of a store that goes back to its past only what was won there since then counts, also after a failover
+description: of a store that goes back to its past only what was won there since then counts, also after a failover
 seeds: 1..4
 duration: 45s
 cluster:

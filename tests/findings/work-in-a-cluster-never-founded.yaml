@@ -1,8 +1,8 @@
 # Both members stop before they have reached Redis, and come back without `bootstrap`. Nobody may found the cluster,
 # so the item waits; `work_ends` took the members for voters. Found by muster fuzz.
-version: 1
+version: 2
 name: work-in-a-cluster-never-founded
-defends: work is owed only where a leader can be elected
+description: work is owed only where a leader can be elected
 seeds: 1..10
 lenient: true
 duration: 40s

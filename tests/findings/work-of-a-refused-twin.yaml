@@ -1,8 +1,8 @@
 # n2 is started again while its twin works, and refuses. What it had accepted stays in its journal until it works again.
 # `work_ends` waited for the end of it. Found by muster fuzz.
-version: 1
+version: 2
 name: work-of-a-refused-twin
-defends: who refuses to work beside its twin owes no end of its items
+description: who refuses to work beside its twin owes no end of its items
 seeds: 1..20
 duration: 60s
 cluster:

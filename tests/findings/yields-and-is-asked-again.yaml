@@ -1,8 +1,8 @@
 # A switchover waits for an action of the cluster that hangs. Until then the leader gives nobody work, and nobody else
 # leads.
-version: 1
+version: 2
 name: yields-and-is-asked-again
-defends: a refused switchover does not end the one before
+description: a refused switchover does not end the one before
 seeds: 1..3
 duration: 60s
 cluster:

@@ -1,8 +1,8 @@
 # A switchover waits for an action of the cluster that hangs. Until then the leader gives nobody work, and nobody else
 # leads.
-version: 1
+version: 2
 name: yields-for-long
-defends: a leader that waits for what runs before it hands over gives no work
+description: a leader that waits for what runs before it hands over gives no work
 seeds: 1..3
 duration: 60s
 cluster:

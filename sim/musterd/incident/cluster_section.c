@@ -129,7 +129,7 @@ static const char *write_whole(struct findings *f)
     const char *voters =
         e->voters < e->members ? evidence_text(e, "  voters: %u\n", (unsigned)e->voters) : "";
     const char *text = evidence_text(e,
-                                     "version: 1\nduration: 1d\ncluster:\n  nodes: [%s]\n%s%s"
+                                     "version: 2\nduration: 1d\ncluster:\n  nodes: [%s]\n%s%s"
                                      "  config: %s\n%s",
                                      findings_names(f, muster_member_set_first(e->members)),
                                      e->voters == 2 ? "  voters: 2\n" : voters, write_start(f),

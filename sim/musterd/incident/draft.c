@@ -185,9 +185,9 @@ static void write_world(const struct findings *f, FILE *out)
     if (f->replicas > 0)
         fprintf(out, "store: {replicas: %u}\n", (unsigned)f->replicas);
     for (size_t i = 0; i < f->targets.count; i++)
-        fprintf(out, "%s  %s: {runs: %s, %s%s}\n", i == 0 ? "targets:\n" : "",
+        fprintf(out, "%s  %s: {runs: %s, %s, on_crash: %s}\n", i == 0 ? "targets:\n" : "",
                 f->targets.at[i].action, f->targets.at[i].action, f->targets.at[i].behaviour,
-                f->targets.at[i].dies ? ", on_crash: dies" : "");
+                f->targets.at[i].dies ? "dies" : "continues");
     write_assumptions(f, out);
 }
 

@@ -45,7 +45,7 @@ static struct muster_scenario *load_draft(struct search *x, const struct draft *
     FILE *out = open_memstream(&text, &size);
     if (!out)
         muster_memory_short();
-    fputs("version: 1\n", out);
+    fputs("version: 2\n", out);
     draft_write(x->k, d, false, out);
     if (expected != TO_THE_END)
         draft_write_leaders(x->k, expected, out);
