@@ -70,9 +70,9 @@ int muster_reload_request(pid_t pid)
     const muster_time asked = muster_live_clock();
     if (kill(pid, SIGHUP) != 0)
         return finish(EX_IOERR, "cannot signal the daemon", strerror(errno));
-    if (!reports) /* an upgrade of the package leaves the old daemon running */
+    if (!reports)
         return finish(0, "sent SIGHUP, but only the log has the result",
-                      "the daemon predates 0.6.0, or has not written $" MUSTER_RELOAD_VARIABLE);
+                      "the daemon has not written $" MUSTER_RELOAD_VARIABLE);
     while (!read_report(path, pid, asked, &result)) {
         if (kill(pid, 0) != 0 || muster_live_clock() - asked > PATIENCE)
             return finish(EX_IOERR, "the reload has no result", "see the daemon's log");

@@ -4,14 +4,14 @@ stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'bridges', 'ch
   'far-store', 'forgetful-store',
   'forgotten-lease', 'founding', 'handover', 'hour-and-a-half', 'joining-voter', 'lasting-faults',
   'lasting-storm', 'leaving-voter', 'legacy-twins', 'limits', 'lone-member', 'long-actions',
-  'long-attempts', 'lost-disk', 'lost-journal', 'lowered-lease', 'migration', 'mixed-leases',
+  'long-attempts', 'lost-disk', 'lost-journal', 'migration', 'mixed-leases',
   'operator', 'orders', 'past-store', 'phases', 'policies', 'program', 'quiet-day',
-  'raised-lease', 'rare-polls', 'rebuilt-cluster', 'replaced-voter', 'restored-record',
+  'rare-polls', 'rebuilt-cluster', 'replaced-voter', 'restored-record',
   'subject-actions', 'subject-twins',
   'self-test', 'self-test-orders', 'several-at-once', 'slow-work', 'smaller-electorate',
   'stalls', 'storms', 'stuck-leader', 'trusted-lease', 'trusted-operator', 'trusted-store',
   'twin', 'unhealthy-node', 'unhealthy-program', 'unseen-authority',
-  'upgrade', 'votes', 'wider-drift', 'without-vote', 'work', 'work-load', 'zones']
+  'votes', 'wider-drift', 'without-vote', 'work', 'work-load', 'zones']
 stock_files = []
 foreach name : stock_names
   stock_files += files('..' / 'scenarios' / 'stock' / name + '.yaml')

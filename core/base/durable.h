@@ -9,7 +9,6 @@
  *
  * A stamp may follow the record and tell when its owner learned it:
  *   0 sequence  8 boot of the machine  16 time of the lease clock  24 CRC-32C of bytes 0..23
- * Version 0.1.0 writes no stamp, and does not read it.
  *
  * A record that was read at a start is not durable yet. A former process may have written it and
  * been killed before its sync; the record is then only in the memory of the machine, until the

@@ -41,7 +41,7 @@ struct muster_replication {
 
     /* the disk */
     uint64_t cluster; /* hash of the cluster's name */
-    uint64_t boot;    /* of this machine (muster_durable_boot), set at START; 0: as version 0.1.0 */
+    uint64_t boot;    /* of this machine (muster_durable_boot), set at START; 0: unknown */
     struct muster_durable file;
     struct muster_ledger_version writing; /* read at the start, or being written: `disk` follows */
 

@@ -21,9 +21,7 @@
  *
  * Nothing about the end of the lease is new, so there are never two leaders. A successor that does
  * not lead within a confirm_timeout is followed by any other voter. The former leader campaigns
- * after the others until its disk takes a write (core/lease/candidate.c).
- *
- * Members of version 0.1.0 read no settings: they answer nothing, and are no successors. */
+ * after the others until its disk takes a write (core/lease/candidate.c). */
 #ifndef MUSTER_CORE_COORDINATOR_STUCK_LEADER_H
 #define MUSTER_CORE_COORDINATOR_STUCK_LEADER_H
 

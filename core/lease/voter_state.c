@@ -22,7 +22,7 @@ void muster_voter_state_encode(const struct muster_voter_state *s,
 /* False: the bytes are no voter state. */
 static bool decode_one(struct muster_voter_state *s, struct muster_bytes record)
 {
-    if (record.size != MUSTER_VOTER_STATE_SIZE && record.size != MUSTER_VOTER_STATE_OLD_SIZE)
+    if (record.size != MUSTER_VOTER_STATE_SIZE && record.size != MUSTER_VOTER_STATE_SHORT)
         return false;
     s->cluster = muster_word_get(record.at);
     s->disk_high = muster_word_get(record.at + 8);
@@ -35,7 +35,7 @@ static bool decode_one(struct muster_voter_state *s, struct muster_bytes record)
     s->pause.count = muster_word_get(record.at + 64);
     s->generation = muster_word_get(record.at + 72);
     s->settled = muster_word_get(record.at + 80);
-    s->length = record.size > MUSTER_VOTER_STATE_OLD_SIZE ? muster_word_get(record.at + 88) : 0;
+    s->length = record.size > MUSTER_VOTER_STATE_SHORT ? muster_word_get(record.at + 88) : 0;
     return s->known >= s->epoch && s->known >= s->pause.epoch;
 }
 

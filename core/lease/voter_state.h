@@ -7,9 +7,8 @@
  *   72 generation of the electorate  80 newest generation that is known to be settled
  *   88 length of the longest lease that the voter may have backed before this state
  *
- * The last word is missing if version 0.1.0 may use the state. That version takes a longer record
- * for damage. So a member that goes back to version 0.1.0 does not vote while a lease may last that
- * it would not wait for.
+ * The last word may be missing, and is then 0. The local coordinator, which backs no lease of
+ * another member, leaves it out.
  *
  * A voter writes and syncs its state before it publishes what the state says (Raft's rule for term
  * and vote, Ongaro and Ousterhout 2014, section 5). */
@@ -22,10 +21,10 @@
 
 /* Numbers of the files: the voter's; 1 is the history, 2 work, 3 the ledger, 4 orders, 5 the memory
  * of the cluster, 6 the local ledger. */
-#define MUSTER_VOTER_STATE_FILE     0
-#define MUSTER_VOTER_STATE_PLACE    128 /* bytes of each of its two places */
-#define MUSTER_VOTER_STATE_SIZE     96  /* of the record */
-#define MUSTER_VOTER_STATE_OLD_SIZE 88  /* of a record for version 0.1.0 */
+#define MUSTER_VOTER_STATE_FILE  0
+#define MUSTER_VOTER_STATE_PLACE 128 /* bytes of each of its two places */
+#define MUSTER_VOTER_STATE_SIZE  96  /* of the record */
+#define MUSTER_VOTER_STATE_SHORT 88  /* of a record without the last word */
 
 struct muster_voter_state {
     uint64_t cluster;             /* muster_voter_state_hash of the cluster's name */

@@ -102,8 +102,8 @@ bool node_delegation_take(struct muster_node *n, const struct muster_input *in,
 
 /* ---- after each input ---- */
 
-void node_delegation_publish(const struct muster_node *n, struct muster_delegation_message *m,
-                             uint64_t tag, struct muster_effects *out)
+static void publish(struct muster_node *n, struct muster_delegation_message *m,
+                    struct muster_effects *out)
 {
     char text[MUSTER_DELEGATION_TEXT_MAX];
     uint8_t room[sizeof text + 2 * MUSTER_KEY_MAX];
@@ -119,16 +119,10 @@ void node_delegation_publish(const struct muster_node *n, struct muster_delegati
     muster_flat_text(&w, MUSTER_FLAT_BULK, text);
     assert(!muster_text_is_cut(&t) && !w.full);
     struct muster_effect *e = muster_effects_add(out, MUSTER_OUT_REQUEST);
-    e->tag = tag;
+    e->tag = ++n->delegation->requests << 8 | MUSTER_TAG_DELEGATION;
     e->request.endpoint = MUSTER_ENDPOINT_STORE;
     e->request.timeout = n->cfg.request_timeout;
     muster_effects_data(out, e, room, w.used);
-}
-
-static void publish(struct muster_node *n, struct muster_delegation_message *m,
-                    struct muster_effects *out)
-{
-    node_delegation_publish(n, m, ++n->delegation->requests << 8 | MUSTER_TAG_DELEGATION, out);
     n->delegation->in_flight++;
 }
 

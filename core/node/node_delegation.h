@@ -27,11 +27,8 @@ bool node_delegation_is_drained(const struct muster_delegation *d);
 /* Keep the lease from being released while a program or a grant rests on it. */
 void node_keep_lease(struct muster_node *n);
 
-/* The next two serve any member. The text of a PUSH, as a span of it; empty: it is malformed. */
+/* The text of a PUSH, as a span of it; empty: it is malformed. */
 struct muster_bytes node_pushed_text(struct muster_bytes push);
-/* Set the message's database, and append a request with this tag that publishes it. */
-void node_delegation_publish(const struct muster_node *n, struct muster_delegation_message *m,
-                             uint64_t tag, struct muster_effects *out);
 
 void node_delegation_state(struct muster_delegation *d, struct muster_state *s);
 

@@ -2,9 +2,7 @@
 /* The settings that a member publishes to the others, in its own key.
  *
  * Members may have different settings, above all while an operator changes one by a rolling
- * restart. A member with such a record understands that a lease carries its length (records.h), and
- * waits that long as a voter. Members of version 0.1.0 have no such record; their votes count only
- * for a lease that is no longer than they are known to wait.
+ * restart.
  *
  *   M <incarnation> lease_ttl=<ms> longest=<ms> authority=<voters|store> hold_history=<on|off>
  *     [blank=yes] [asks=<epoch>.<number>] [answers=<epoch>.<number> unreached=<digits>]
@@ -46,7 +44,7 @@ const char *muster_eligibility_text(enum muster_eligibility eligibility);
 
 /* Which keys a member's config turns on. */
 enum muster_use {
-    MUSTER_USES_STATED = 1, /* the other bits are valid; versions before 0.6.0 publish none */
+    MUSTER_USES_STATED = 1, /* always set; the previous release reads it */
     MUSTER_USES_WITNESS = 2,
     MUSTER_USES_WHILE_LEADING = 4,
     MUSTER_USES_HEALTH_FAILOVER = 8,

@@ -73,7 +73,7 @@ struct muster_policy_member {
     /* The member read `health` and `numbers` from its source at most this long ago, which is at
      * most MUSTER_POLICY_SAMPLE_BEATS beats. Otherwise this is MUSTER_NEVER, and the numbers are
      * unknown. A probe may have measured the numbers one `interval` and `timeout` earlier.
-     * Only a Redis that goes back to older data, or a member before 0.8.0, can exceed this. */
+     * Only a Redis that goes back to older data can exceed this. */
     muster_dur published_ago;
 };
 

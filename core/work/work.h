@@ -32,8 +32,7 @@
  *   older than the journal's: submitter                            as journaled
  *
  * A dead member seems live for some heartbeats, and an item that is granted to it ends as unknown.
- * So an item that is not idempotent is granted only when its assignee has confirmed it. Version
- * 0.1.0 neither confirms nor waits, and is not waited for.
+ * So an item that is not idempotent is granted only when its assignee has confirmed it.
  *
  * WORK_ENDED is the one terminal record of an item. Without a store (`coordinator: {type: local}`)
  * the journal is the board (work_alone.h).

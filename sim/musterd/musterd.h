@@ -32,8 +32,8 @@ bool musterd_draw_policy_input(struct muster_plan_entry *e, const struct muster_
 
 void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *p);
 /* Exclude the faults that a cluster does not promise to survive. trusted: the leases of some member
- * depend on the data in Redis. old: that member runs as version 0.1.0, or on the legacy wire. */
-void musterd_exclude_faults(struct muster_fuzz_profile *p, bool trusted, bool old);
+ * depend on the data in Redis. is_astra: that member has `wire: astra`. */
+void musterd_exclude_faults(struct muster_fuzz_profile *p, bool trusted, bool is_astra);
 /* The time without faults that liveness properties need, from the times of a config. */
 muster_dur plan_quiet_time(muster_dur lease_ttl, muster_dur renew, muster_dur beat,
                            muster_dur poll);

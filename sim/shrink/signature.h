@@ -39,8 +39,6 @@ struct muster_signature {
 
 /* Take a record into account. Call it with every record of a run, in order. */
 void muster_signature_record(struct muster_signature *s, const struct muster_record *r);
-/* Its name in version 0.1.0. */
-#define muster_signature_see muster_signature_record
 
 /* Write the signature of a run that failed, with the property and text of its verdict. */
 void muster_signature_write(const struct muster_signature *s,

@@ -19,7 +19,7 @@
 #define NODE_LOG_MAX    8192
 #define NODE_TEXT_MAX   1200
 #define NODE_PENDING    64
-#define NODE_KINDS      (MUSTER_TAG_RUNS_ON + 1) /* of requests: the low byte of their tags */
+#define NODE_KINDS      (MUSTER_TAG_DELEGATION + 1) /* of requests: the low byte of their tags */
 #define NODE_HIGH       UINT64_C(0x77)
 #define NODE_LOW        UINT64_C(0x1234)
 

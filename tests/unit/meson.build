@@ -155,7 +155,6 @@ unit_programs = {
       'node_voter',
       'node_voter_init',
       'node_work',
-      'old_lease_measuring',
       'outside_parts',
       'phase',
       'phase_defaults',

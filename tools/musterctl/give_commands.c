@@ -128,8 +128,7 @@ static bool check_arguments(const struct command *c, const struct ctl_arguments 
     return ctl_check_arguments(a, c->options | CTL_BIT(WAIT), c->least, most, c->form);
 }
 
-/* Only the policy knows whether a message names a member. A daemon before 0.8.0 does not say, and
- * takes the member from the text. */
+/* Only the policy knows whether a message names a member. */
 static bool is_message_with_member(const struct ctl_survey *s)
 {
     const json_t *policy = json_object_get(s->chosen->answer, "policy");

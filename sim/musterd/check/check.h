@@ -38,8 +38,8 @@ bool muster_check_hands_on(const struct muster_world *w, uint32_t process);
 /* Whether all members were started last with the same authority: else nobody new leads. */
 bool muster_check_agrees(const struct muster_world *w);
 
-/* For how long a lease may last that rests on an attempt, as a member with this config knows:
- * version 0.1.0 takes its own lease_ttl for everybody's. */
+/* For how long a lease may last that rests on an attempt: its stated length, or else the
+ * config's lease_ttl. */
 muster_dur muster_check_lease_length(const struct muster_config *c, uint64_t attempt);
 /* For how long a leader with this config uses it, from the sending of a renewal. */
 muster_dur muster_check_lease_used(const struct muster_config *c, uint64_t attempt);

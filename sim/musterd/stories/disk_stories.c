@@ -48,7 +48,7 @@ void story_failed_sync(struct muster_plan *p, const struct muster_plan_frame *f,
 }
 
 /* One machine loses its power during one of its first writes, before PLAN_FIRST. The others must be
- * enough to found the cluster, and version 0.1.0 would need an operator afterwards. */
+ * enough to found the cluster. */
 void story_torn_founding(struct muster_plan *p, const struct muster_plan_frame *f,
                          struct muster_random *r)
 {

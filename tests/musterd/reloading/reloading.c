@@ -122,8 +122,7 @@ int main(int argc, char **argv)
         .init = init,
         .handle = handle,
         .deadline = deadline,
-        .start_flags = MUSTER_START_SETTINGS | MUSTER_START_0_3 | MUSTER_START_0_5 |
-                       MUSTER_START_0_6 | MUSTER_START_0_7 | MUSTER_START_0_8 | MUSTER_START_0_9,
+        .start_flags = MUSTER_START_RULES,
     };
     static const struct muster_process *const processes[] = {&reloading, NULL};
     static const struct muster_property *const properties[] = {NULL};

@@ -56,7 +56,7 @@ const struct muster_property muster_check_delegation_truthful = {
     .rule = "the result of an attempt with `runs_on: subject` is that of its command, or `unknown`;"
             " without a command it is `failed`, `fenced` or `cancelled`, and none starts later",
     .explain =
-        "A subject may be unreachable, restart or run an older version. Until the leader has sent "
+        "A subject may be unreachable or restart. Until the leader has sent "
         "a grant, it knows that nothing has run. After that, silence proves nothing, and neither "
         "does the word of another incarnation (rule R23). A violation means that a retry or a "
         "policy acts on a false result.",

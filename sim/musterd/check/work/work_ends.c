@@ -6,7 +6,7 @@
 #include "sim/world.h"
 
 struct process {
-    bool unfit;     /* it has no vote: here, with a state that version 0.1.0 cannot read */
+    bool unfit;     /* it has no vote */
     bool is_new;    /* it waits for its first vote */
     bool ails;      /* nobody gives it an item */
     bool yields;    /* it leads, and a switchover waits for what it runs: it gives out none */
