@@ -518,8 +518,8 @@ struct muster_scenario {
     const struct muster_health_state *health_changes; /* what each point of `health` changes */
     const struct muster_workload *workload;           /* null: the scenario has none */
 
-    uint32_t version; /* of the file: 1 or 2. It selects the defaults of keys and nothing else. */
-    uint64_t date;    /* `clocks.date`: the time of day at time 0, in nanoseconds since 1970 */
+    uint32_t action_on_crash; /* enum muster_target_crash: the default of all targets */
+    uint64_t date; /* `clocks.date`: the time of day at time 0, in nanoseconds since 1970 */
     uint32_t trace_payloads; /* bytes of each network payload that records keep */
     const struct muster_redaction *redaction; /* what reports must not show; null: nothing */
     uint32_t disk_model;     /* enum muster_disk_model */

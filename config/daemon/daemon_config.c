@@ -10,6 +10,7 @@
 #include "config/node/electorate_fields.h"
 #include "config/node/include.h"
 #include "config/node/member_names.h"
+#include "config/node/old_keys.h"
 #include "config/node/policy_registry.h"
 #include "config/process.h"
 #include "config/yaml/memory.h"
@@ -367,6 +368,7 @@ static void check_cluster(struct loader *l, const struct muster_doc *root)
 static void load_all(struct loader *l, const struct muster_doc *root, bool local)
 {
     struct muster_live_config *c = l->c;
+    root = muster_old_keys_migrate(muster_old_config_keys, root, c->memory, l->d);
     if (c->lead_program)
         root = muster_live_duty_for_lead(root, c->lead_program, c->memory);
     muster_node_config_load(&c->node, root, muster_daemon_fields, l->d);

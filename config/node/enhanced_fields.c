@@ -211,8 +211,6 @@ const struct muster_field muster_enhanced_fields[] = {
           "how many members one orchestrator may recover at once; off by default",
           INTO(muster_enhanced_config, intents.blast), .by_code = true,
           .fields = muster_blast_fields, .example = "{share: 10%}"),
-    FIELD("dry_run", BOOLEAN, "older name of `dry_run_mode`"),
-    FIELD("policies", ANY, "older name of `recovery_policies`", .form = MUSTER_FIELD_BY_NAME),
     {0},
 };
 

@@ -118,24 +118,6 @@ static bool may_open(struct muster_reading *r, const char *path, struct muster_m
     return !why;
 }
 
-/* Give a scenario's keys their current names, before it is merged with files that may use those. */
-static const struct muster_doc *rename_keys(const struct muster_doc *root, struct muster_reading *r)
-{
-    static const char *const names[][2] = {{"defends", "description"}, {"luck", "schedule"}};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        const char *former = names[i][0], *current = names[i][1];
-        const struct muster_doc *old = muster_doc_get(root, former);
-        if (old && !muster_field_value(root, current)) {
-            root = without(current, root, r->memory);
-            ((struct muster_doc *)(uintptr_t)muster_doc_get(root, former))->key = current;
-        } else if (old && !muster_doc_is_null(old)) {
-            muster_refuse(r->d, old->key_mark, "'%s' is an older name for '%s'; keep one of them",
-                          former, current);
-        }
-    }
-    return root;
-}
-
 /* An escape can write a variable, too. */
 static bool may_vary(const struct muster_source *s)
 {
@@ -162,7 +144,7 @@ static const struct muster_doc *read_file(struct muster_reading *r, const char *
         muster_doc_expect(doc.root, MUSTER_NODE_MAPPING,
                           r->what ? r->what : "a mapping such as poll_interval: 30", r->d) != 0)
         return NULL;
-    const struct muster_doc *root = r->suffix ? rename_keys(doc.root, r) : doc.root;
+    const struct muster_doc *root = doc.root;
     return r->takes_over && r->takes_over(r, &root) ? root : add_files(r, root, &file);
 }
 

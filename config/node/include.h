@@ -20,8 +20,8 @@ struct muster_reading {
     bool raw;                    /* variables stay as they stand */
     bool varies;                 /* comes back: a file may have variables */
     uint32_t files;              /* read so far */
-    /* Sees each file before its `include` is read. If it returns true, it has done that itself, and
-     * *root is the result, or null after an error. May be null. */
+    /* Sees each file before its `include` is read, and may replace *root. If it returns true, it
+     * has read that itself, and *root is the result, or null after an error. May be null. */
     bool (*takes_over)(struct muster_reading *r, const struct muster_doc **root);
 };
 

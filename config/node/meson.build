@@ -19,6 +19,7 @@ config_sources += files(
   'named_actions.c',
   'node_config.c',
   'node_process.c',
+  'old_keys.c',
   'params.c',
   'phases.c',
   'policies.c',

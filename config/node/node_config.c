@@ -8,6 +8,7 @@
 #include "config/node/enhanced_parts.h"
 #include "config/node/legacy_keys.h"
 #include "config/node/label_config.h"
+#include "config/node/old_keys.h"
 #include "config/node/policy_config.h"
 #include "config/node/time_advice.h"
 #include "core/base/config_fields.h"
@@ -84,37 +85,15 @@ int muster_node_config_fits(const struct muster_config *core, const char *const 
 
 /* ---- the door ---- */
 
-/* A value under its name, or under an older one. */
-static const struct muster_doc *get_renamed(struct enhanced_load *e, const struct muster_doc *root,
-                                            const char *key, const char *older)
-{
-    const struct muster_doc *node = muster_field_value(root, key),
-                            *old = muster_field_value(root, older);
-    if (old && node)
-        muster_refuse(e->d, old->key_mark, "'%s' is an older name of '%s', which is here as well",
-                      older, key);
-    else if (old)
-        LOAD_WARNING(e, old->key_mark, "'%s' is an older name; write '%s'", older, key);
-    return node ? node : old;
-}
-
-struct choice {
-    bool enhanced;
-    const struct muster_doc *dry_run, *policies;
-};
-
-static struct choice choose(struct enhanced_load *e, const struct muster_doc *root)
+static bool is_enhanced(struct enhanced_load *e, const struct muster_doc *root)
 {
     static const char *const words[] = {"recovery", "enhanced", NULL};
     uint32_t word = 0;
-    struct choice c = {.dry_run = get_renamed(e, root, "dry_run_mode", "dry_run"),
-                       .policies = get_renamed(e, root, "recovery_policies", "policies")};
     const struct muster_doc *node = muster_field_value(root, "orchestrator");
-    c.enhanced = c.dry_run || muster_doc_get(root, "recovery_policies") ||
-                 muster_doc_get(root, "policies") || muster_doc_get(root, "phases");
     if (node && muster_doc_word(node, words, &word, e->d) == 0)
-        c.enhanced = word == 1;
-    return c;
+        return word == 1;
+    return muster_field_value(root, "dry_run_mode") || muster_doc_get(root, "recovery_policies") ||
+           muster_doc_get(root, "phases");
 }
 
 /* What the basic orchestrator does not read: a policy that nobody follows should be heard of. */
@@ -152,18 +131,18 @@ static void bind_decisions(struct enhanced_load *e)
     }
 }
 
-static void load_enhanced(struct enhanced_load *e, const struct muster_doc *root,
-                          const struct choice *chosen)
+static void load_enhanced(struct enhanced_load *e, const struct muster_doc *root)
 {
+    const struct muster_doc *dry_run = muster_field_value(root, "dry_run_mode");
     struct muster_enhanced_config *c = e->enhanced;
     for (uint32_t i = 0; i < MUSTER_ACTIONS_MAX; i++)
         e->action[i] = e->core->recovery.action[i].name;
     muster_enhanced_config_defaults(c, &e->core->recovery);
     muster_responses_defaults(&e->responses);
-    if (chosen->dry_run)
-        muster_doc_boolean(chosen->dry_run, &c->dry_run, e->d);
+    if (dry_run)
+        muster_doc_boolean(dry_run, &c->dry_run, e->d);
     muster_fields_load(muster_enhanced_fields, root, c, e->d); /* phases ask for `global` */
-    load_policies(e, chosen->policies);
+    load_policies(e, muster_field_value(root, "recovery_policies"));
     load_responses(e, root);
     load_phases(e, root);
     load_conditions(e);
@@ -191,7 +170,7 @@ static void load_basic(struct enhanced_load *e, const struct muster_doc *root,
 bool muster_node_config_has(const char *key)
 {
     const struct muster_field_tables tables = all_keys(NULL);
-    return muster_field_find(&tables, key) != NULL;
+    return muster_field_find(&tables, key) || muster_old_key_find(muster_old_config_keys, key);
 }
 
 bool muster_node_config_is_near(const char *key)
@@ -205,18 +184,20 @@ int muster_node_config_load(struct muster_node_config *c, const struct muster_do
 {
     const struct muster_field_tables keys = all_keys(others);
     struct enhanced_load e = {.core = &c->core, .enhanced = &c->enhanced, .d = d};
+    struct muster_memory scratch = {0};
     uint32_t errors = d->errors;
     memset(c, 0, sizeof *c);
+    mapping = muster_old_keys_migrate(muster_old_config_keys, mapping, &scratch, d);
     (void)muster_core_config_load(&c->core, mapping, &keys, d);
     if (!mapping || mapping->kind != MUSTER_NODE_MAPPING)
         return d->errors == errors ? 0 : MUSTER_E_INVALID;
     muster_legacy_keys_explain(mapping, d);
-    struct choice chosen = choose(&e, mapping);
-    if (chosen.enhanced)
-        load_enhanced(&e, mapping, &chosen);
+    if (is_enhanced(&e, mapping))
+        load_enhanced(&e, mapping);
     else
         load_basic(&e, mapping, &c->intents);
     muster_labels_load(&c->core, &c->labels, mapping, d);
     muster_policy_config_check(&c->core, mapping, d);
+    muster_memory_free(&scratch);
     return d->errors == errors ? 0 : MUSTER_E_INVALID;
 }

@@ -30,6 +30,7 @@ static struct muster_doc *copy_node(const struct muster_doc *node, const char *k
     const struct muster_doc **end = &copy->first;
     *copy = (struct muster_doc){.kind = node->kind,
                                 .quoted = node->quoted,
+                                .unresolved = node->unresolved,
                                 .text = copy_text(node->text, m),
                                 .key = copy_text(key, m),
                                 .mark = node->mark,

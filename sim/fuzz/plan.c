@@ -120,7 +120,6 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     static const char *const no_notes[] = {NULL};
     const muster_dur still = profile.quiet;
     p->seed = s->seed_first;
-    p->version = f->scenario ? f->scenario->version : 0; /* a corpus may be of the other one */
     p->date = f->scenario && f->bounds.surroundings ? muster_date_of(f->scenario->root) : NULL;
     p->duration = s->duration;
     p->stretch = muster_stretch_of(s->root);

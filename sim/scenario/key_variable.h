@@ -6,17 +6,8 @@
 
 #include "config/document.h"
 
-struct muster_key_meaning {
-    bool is_key; /* the model is `kv` */
-    /* A place that suggests the other meaning; null if there is no doubt. */
-    const struct muster_doc *doubt;
-};
-
-/* write, read: shell commands or requests. cluster: that section. client_groups: the names of the
- * groups that run the commands, ending with null. Each may be null. */
-struct muster_key_meaning muster_key_meaning_of(const struct muster_doc *write,
-                                                const struct muster_doc *read,
-                                                const struct muster_doc *cluster,
-                                                const char *const *client_groups);
+/* Whether both use $KEY, neither assigns it, and `read` does not look up $ID. Each is a shell
+ * command, a request or null. The caller checks the `env` of the nodes that run them. */
+bool muster_commands_use_keys(const struct muster_doc *write, const struct muster_doc *read);
 
 #endif

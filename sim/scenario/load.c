@@ -11,6 +11,7 @@
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/load_prepare.h"
 #include "sim/scenario/load_workload.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/origin.h"
 #include "sim/scenario/secret_values.h"
 #include "sim/scenario/start_date.h"
@@ -24,9 +25,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define TEXT_MAX    511
-#define TAGS_MAX    32
-#define VERSION_MAX 2
+#define TEXT_MAX 511
+#define TAGS_MAX 32
 
 static const struct muster_field cluster_fields[] = {
     FIELD("process", TEXT, "`muster`, one of your own, a script such as `lock.lua`, or `command`",
@@ -74,12 +74,11 @@ static const struct muster_field assumption_fields[] = {MUSTER_ASSUMPTIONS(X){0}
 static const char *const failures[] = {"always", "sometimes", NULL};
 
 const struct muster_field muster_scenario_fields[] = {
-    FIELD("version", NUMBER, "selects the defaults of other keys; use 2", .required = true,
-          .least = 1, .most = VERSION_MAX, .example = "2"),
+    FIELD("version", NUMBER, "the file format; an older one is converted at load",
+          .required = true, .least = 1, .most = MUSTER_SCENARIO_VERSION, .example = "2"),
     FIELD("name", TEXT, "name used for reports and trace files", .pattern = "[A-Za-z0-9_.-]{1,127}",
           .otherwise = "the file's name"),
     FIELD("description", TEXT, "the scenario's purpose, in one sentence"),
-    FIELD("defends", TEXT, "an older name for `description`"),
     FIELD("tags", TEXT, "words for `--filter`", .form = MUSTER_FIELD_LIST, .most = TAGS_MAX),
     FIELD("seeds", NUMBER, "runs once with this seed"),
     FIELD("seeds", TEXT, "runs once with each of these seeds", .pattern = "[0-9]+ *[.][.] *[0-9]+",
@@ -106,6 +105,9 @@ const struct muster_field muster_scenario_fields[] = {
           .form = MUSTER_FIELD_LISTS_BY_NAME, .fields = muster_health_fields),
     FIELD("targets", MAPPING, "what actions act on", .form = MUSTER_FIELD_BY_NAME,
           .fields = muster_targets_fields),
+    FIELD("action_on_crash", WORD, "the `on_crash` of all targets, including the built-in one",
+          INTO(muster_scenario, action_on_crash), .words = muster_action_fates,
+          .otherwise = "`random` with `process: muster`, else `continues`"),
     FIELD("prepare", BOOLEAN,
           "the load and a search's faults wait until requests work and the system has settled",
           .otherwise = "false"),
@@ -117,8 +119,6 @@ const struct muster_field muster_scenario_fields[] = {
           .fields = muster_entry_fields),
     FIELD("schedule", MAPPING, "reseeds the run or fixes its order of events",
           .form = MUSTER_FIELD_LIST, .fields = muster_luck_fields),
-    FIELD("luck", MAPPING, "an older name for `schedule`", .form = MUSTER_FIELD_LIST,
-          .fields = muster_luck_fields),
     FIELD("expect", MAPPING, "expected outcomes", .form = MUSTER_FIELD_LIST,
           .fields = muster_expect_fields),
     FIELD("always", TEXT, "safety properties that must have been exercised",
@@ -171,17 +171,6 @@ const struct muster_field muster_scenario_fields[] = {
 };
 
 /* ---- the scenario's own fields ---- */
-
-static void load_version(struct loader *l, const struct muster_doc *root)
-{
-    const struct muster_doc *node = muster_field_value(root, "version");
-    uint64_t version = 1;
-    if (node && muster_doc_integer(node, 0, MUSTER_INTEGER_MAX, &version, l->d) == 0 &&
-        (version < 1 || version > VERSION_MAX))
-        COMPLAIN(l, node->mark, "version %.20s is not known; this muster reads versions 1 and 2",
-                 node->text);
-    l->s->version = version < VERSION_MAX ? 1 : VERSION_MAX;
-}
 
 /* The file's name without folder and ending; "-" is standard input. */
 static const char *stem(struct loader *l, const char *path)
@@ -362,7 +351,6 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     muster_fields_default(muster_scenario_fields, l->s);
     l->s->duration = TIME_MAX; /* until it is known, nothing is late */
     muster_fields_read(muster_scenario_fields, root, "a mapping", l->s, l->d);
-    load_version(l, root);
     load_name(l, root, path);
     load_tags(l, root);
     muster_finding_check(root, l->d);
@@ -433,11 +421,11 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     l->s->path = muster_memory_copy(&l->memory, path, strlen(path));
     uint32_t errors = d->errors;
     const struct muster_doc *root = read_files(l, path, sources);
-    l->s->root = root; /* `finding.format` selects defaults */
+    l->s->root = root;
     if (root)
         load_all(l, root, path);
     if (root && d->errors == errors) {
-        root = inline_configs(l, root, muster_system_of(l->s));
+        root = muster_migrate_configs(inline_configs(l, root, muster_system_of(l->s)), &l->memory);
         root = inline_script(root, sources, &l->memory, d);
     }
     l->s->root = root;

@@ -9,6 +9,7 @@
 #include "config/node/include.h"
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/scenario/secret_values.h"
 #include "sim/scenario/short_finding.h"
@@ -63,6 +64,12 @@ const struct muster_doc *embed_files(struct loader *l, const struct muster_doc *
     return host->embed_files ? host->embed_files(root, l->sources, &l->memory, l->d) : root;
 }
 
+static bool prepare_file(struct muster_reading *r, const struct muster_doc **root)
+{
+    *root = muster_migrate_file(*root, r->memory, r->d);
+    return muster_short_finding_read(r, root);
+}
+
 const struct muster_doc *read_merged(struct loader *l, const char *path,
                                      struct muster_sources *sources)
 {
@@ -76,7 +83,7 @@ const struct muster_doc *read_merged(struct loader *l, const char *path,
                                .suffix = ".inc.yaml",
                                .what = "a mapping that begins with 'version: 2'",
                                .raw = true,
-                               .takes_over = muster_short_finding_read};
+                               .takes_over = prepare_file};
     /* Errors of this pass are found again by the next one. */
     const struct muster_doc *root = muster_read_file(&r, path);
     bool done = root && !r.varies && unheard->count == 0;
@@ -109,6 +116,8 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
     root = apply_changes(l, drop_replaced_script(l, follow_origin(l, root)), sources);
     root = muster_search_keys_apply(root, sources, &l->memory);
     root = muster_time_option_apply(root, sources, &l->memory);
+    if (!l->is_as_written)
+        root = muster_migrate_scenario(root, &l->memory, l->d);
     root = embed_files(l, muster_date_pin(root, sources, &l->memory));
     secrets_require(root, l->d);
     return secrets_list_variables(root, &l->memory);
@@ -116,15 +125,15 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
 
 /* ---- a file that needs no other ---- */
 
-const struct muster_doc *muster_scenario_resolve(const char *path, struct muster_sources *sources,
-                                                 struct muster_memory *memory,
-                                                 struct muster_diagnostics *d)
+static const struct muster_doc *resolve(const char *path, struct muster_sources *sources,
+                                        bool is_as_written, struct muster_memory *memory,
+                                        struct muster_diagnostics *d)
 {
     static const char *const done[] = {"include", "env", "parameters"};
     struct muster_doc_edit edits[3];
     size_t count = 0;
     struct loader *l = muster_memory_take(memory, sizeof *l);
-    *l = (struct loader){.d = d};
+    *l = (struct loader){.d = d, .is_as_written = is_as_written};
     uint32_t errors = d->errors;
     const struct muster_doc *root = read_files(l, path, sources);
     const struct muster_doc *cluster = root ? muster_field_value(root, "cluster") : NULL;
@@ -136,6 +145,22 @@ const struct muster_doc *muster_scenario_resolve(const char *path, struct muster
     const struct muster_doc *all = root ? muster_doc_copy(root, edits, count, memory) : NULL;
     if (all)
         all = inline_script(inline_configs(l, all, system), sources, memory, d);
+    if (all && !is_as_written)
+        all = muster_migrate_configs(all, memory);
     muster_memory_join(memory, &l->memory);
     return d->errors == errors ? all : NULL;
+}
+
+const struct muster_doc *muster_scenario_resolve(const char *path, struct muster_sources *sources,
+                                                 struct muster_memory *memory,
+                                                 struct muster_diagnostics *d)
+{
+    return resolve(path, sources, false, memory, d);
+}
+
+const struct muster_doc *muster_scenario_as_written(const char *path,
+                                                    struct muster_sources *sources,
+                                                    struct muster_memory *memory)
+{
+    return resolve(path, sources, true, memory, &(struct muster_diagnostics){0});
 }

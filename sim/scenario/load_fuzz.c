@@ -210,7 +210,7 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
                                      .named = muster_member_set_first(MUSTER_MEMBERS_MAX),
                                      .shortest = MUSTER_MILLISECOND,
                                      .longest = 20 * MUSTER_SECOND};
-    if (l->s->version >= 2 && l->s->process && muster_host_of(l->s)->configure)
+    if (l->s->process && muster_host_of(l->s)->configure)
         b->kinds = MUSTER_FAULT_SET_ALL;
     const struct muster_doc *fuzz = muster_field_part(muster_scenario_fields, root, "fuzz", l->d);
     if (fuzz) {

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Targets of actions and how they behave. */
 #include "sim/scenario/scenario_inside.h"
-#include "sim/target_defaults.h"
 
 #include <string.h>
 
 static const char *const results[] = {"success", "fail", "hang", NULL};
 static const char *const harmed[] = {"none", "subject", NULL};
 static const char *const busy[] = {"never", "for_other_leaders", "always", NULL};
-static const char *const fates[] = {"continues", "dies", "random", NULL};
+const char *const muster_action_fates[] = {"continues", "dies", "random", NULL};
 
 #define TARGET_FIELDS                                                                              \
     FIELD("runs", TEXT,                                                                            \
@@ -31,8 +30,8 @@ static const char *const fates[] = {"continues", "dies", "random", NULL};
               INTO(muster_target_config, busy), .words = busy,                                     \
               .otherwise = "`for_other_leaders` with `process: muster`, else `never`"),            \
         FIELD("on_crash", WORD, "what becomes of an action when the node that runs it crashes",    \
-              INTO(muster_target_config, on_crash), .words = fates,                                \
-              .otherwise = "`random` with `process: muster` in version 2, else `continues`")
+              INTO(muster_target_config, on_crash), .words = muster_action_fates,                  \
+              .otherwise = "`action_on_crash`")
 
 const struct muster_field muster_target_fields[] = {TARGET_FIELDS, {0}};
 
@@ -144,7 +143,7 @@ static struct muster_target_config usual_target(const struct muster_scenario *s)
     struct muster_target_config t = {.takes = 100 * MUSTER_MILLISECOND, .heals = MUSTER_ANY};
     muster_fields_default(muster_target_fields, &t);
     t.busy = muster_system_of(s)->target_busy;
-    t.on_crash = target_default_on_crash(s);
+    t.on_crash = s->action_on_crash;
     return t;
 }
 
@@ -153,6 +152,11 @@ void load_targets(struct loader *l, const struct muster_doc *root)
     static const struct muster_field_tables keys = {{muster_targets_fields}};
     const struct muster_doc *targets =
         muster_field_part(muster_scenario_fields, root, "targets", l->d);
+    /* An action of musterd is a command, which may or may not have handed its work to another
+     * machine. An action of a model is a request, which its sender's crash cannot stop. */
+    if (!muster_field_value(root, "action_on_crash") &&
+        muster_system_of(l->s) == muster_default_system)
+        l->s->action_on_crash = MUSTER_ON_CRASH_RANDOM;
     for (const struct muster_doc *one = targets ? targets->first : NULL; one; one = one->next) {
         if (muster_doc_is_null(one))
             continue;

@@ -82,7 +82,7 @@ const struct muster_field muster_disk_fields[] = {
           "what a power failure leaves of a program's files; `linux`: XFS for odd seeds, ext4 for "
           "even ones; `durable`: everything",
           INTO(muster_scenario, disk_model), .words = disk_models,
-          .otherwise = "`linux`; `durable` in version 1"),
+          .otherwise = "`linux`"),
     FIELD("sync", RANGE, "how long a sync takes; programs ignore it with `durable`",
           .otherwise = "1ms..3ms", .example = "1ms..3ms"),
     FIELD("tail", MAPPING, "syncs that take longer", INTO(muster_scenario, disk),
@@ -322,6 +322,6 @@ void load_disk(struct loader *l, const struct muster_doc *root)
     const bool has_files = l->d->errors == 0 && muster_host_of(l->s)->records_activity;
     if (model && !has_files && l->d->errors == 0)
         COMPLAIN(l, model->key_mark, "'model' needs 'process: command' in virtual time");
-    if (!model && has_files && l->s->version > 1 && muster_host_of(l->s)->alter_disk)
+    if (!model && has_files && muster_host_of(l->s)->alter_disk)
         l->s->disk_model = MUSTER_MODEL_LINUX;
 }

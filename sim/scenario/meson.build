@@ -39,6 +39,7 @@ sim_sources += files(
   'load_world.c',
   'loader_helpers.c',
   'key_variable.c',
+  'migration.c',
   'mentioned_variables.c',
   'origin.c',
   'relocate.c',

@@ -6,6 +6,7 @@
 #include "config/yaml/path_beside.h"
 #include "core/base/crc32c.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/relocate.h"
 #include "sim/scenario/scenario_inside.h"
 #include "sim/scenario/secret_values.h"
@@ -191,7 +192,7 @@ static const struct muster_doc *follow(struct loader *l, const struct muster_doc
     struct update u = {link, muster_doc_collection(MUSTER_NODE_SEQUENCE, m), m};
     if (muster_doc_runs_programs(root))
         root = muster_host_named("command")->pin_paths(root, m);
-    root = updated(&u, "", root, o.root);
+    root = updated(&u, "", root, muster_migrate_base(o.root, root, m));
     if (strcmp(o.hash, text_of(link, "hash")) != 0)
         note_update(l, &u);
     return root;
@@ -274,7 +275,7 @@ static const char *link_text(const struct muster_doc *root, const struct origin 
     muster_doc_append(link, "file", muster_doc_scalar(path, true, m), m);
     muster_doc_append(link, "hash", muster_doc_scalar(o->hash, true, m), m);
     if (can_follow(root))
-        (void)updated(&u, "", root, o->root);
+        (void)updated(&u, "", root, muster_migrate_base(o->root, root, m));
     if (u.paths->first)
         muster_doc_append(link, "except", u.paths, m);
     muster_doc_append(pair, "origin", link, m);

@@ -22,6 +22,7 @@ struct loader {
     struct muster_diagnostics *d;
     struct muster_sources *sources;
     const struct muster_doc *env;           /* what ${…} stands for; may be null */
+    bool is_as_written;                     /* version 1 is not migrated */
     const char *binding[BINDINGS_MAX + 1];  /* names given with `as`; ends with null */
     uint32_t bindings;
     const char *target_names[MUSTER_TARGETS_MAX + 1]; /* ends with null */
@@ -41,6 +42,7 @@ extern const struct muster_field muster_store_fields[];
 extern const struct muster_field muster_disk_fields[];
 extern const struct muster_field muster_health_fields[]; /* load_health.c */
 extern const struct muster_field muster_target_fields[]; /* load_targets.c */
+extern const char *const muster_action_fates[];          /* … the words of `on_crash` */
 extern const struct muster_field muster_targets_fields[];
 extern const struct muster_field muster_expect_fields[]; /* load_expectations.c */
 extern const struct muster_field muster_fuzz_fields[];   /* load_fuzz.c */

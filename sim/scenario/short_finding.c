@@ -5,6 +5,7 @@
 #include "config/yaml/fields.h"
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/secret_values.h"
 #include "sim/system.h"
 
@@ -156,7 +157,8 @@ static const struct muster_doc *merge(const struct muster_doc *base, const struc
                                       const struct muster_reading *r)
 {
     struct muster_memory *m = r->memory;
-    base = muster_doc_without(with_config_files(base, r), muster_keys_of_a_run, m);
+    base = with_config_files(muster_migrate_base(base, root, m), r);
+    base = muster_doc_without(base, muster_keys_of_a_run, m);
     root = secrets_restore(root, base, m);
     for (const struct muster_doc *path = muster_doc_child(find_path(root, "finding.without"), 0);
          path && path->text; path = path->next)

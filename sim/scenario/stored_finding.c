@@ -158,6 +158,7 @@ static const struct muster_doc *short_form(const struct muster_doc *root,
     const struct muster_doc *own =
         subtract(&x, "", root, muster_doc_without(base, muster_keys_of_a_run, m));
     struct muster_doc *all = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    muster_doc_append(all, "version", muster_doc_get(root, "version"), m);
     muster_doc_append(all, "include", muster_doc_scalar(included, false, m), m);
     own = with_in(own, "finding", "without", x.without->first ? x.without : NULL, m);
     for (const struct muster_doc *one = own->first; one; one = one->next)

@@ -35,7 +35,7 @@ struct muster_try_observer {
 
 /* ---- limits ---- */
 
-/* The defaults of version 2 are the harsher choices, which even a fixed program may not survive. */
+/* The default disk model is a harsh choice, which even a fixed program may not survive. */
 static uint32_t disk_limits_of(const struct muster_scenario *s)
 {
     if (s->disk_model == MUSTER_MODEL_DURABLE)

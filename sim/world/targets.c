@@ -13,7 +13,6 @@
 #include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "sim/system.h"
-#include "sim/target_defaults.h"
 #include "sim/world/action_harm.h"
 #include "sim/world/action_labels.h"
 #include "sim/world/entry_effects.h"
@@ -77,7 +76,7 @@ bool target_create(struct muster_world *w)
     other->takes = 100 * MUSTER_MILLISECOND;
     other->heals = MUSTER_ANY;
     other->fences = other->deduplicates = true;
-    other->on_crash = target_default_on_crash(s);
+    other->on_crash = s->action_on_crash;
     return true;
 }
 

@@ -16,7 +16,7 @@ SMALL = ["--memory", "16"]
 
 # Each member looks whether the lock is free, and then takes it. n2 comes 3 ms after n1: only a late
 # packet lets it look before n1 has taken the lock.
-RACE = """version: 1
+RACE = """version: 2
 name: race
 seeds: 4  # one that passes
 always: [one_leader]
@@ -37,7 +37,7 @@ expect: [{by: 1s, leader: any}]
 """
 
 # The lock expires while its owner cannot renew it, and the owner does not notice.
-CARELESS = """version: 1
+CARELESS = """version: 2
 name: careless
 always: [one_leader]
 duration: 1s
@@ -52,7 +52,7 @@ cluster:
     while true do sleep(50) redis("PEXPIRE", "lock", 100) end
 """
 
-MEMBERS = """version: 1
+MEMBERS = """version: 2
 name: members
 duration: 4s
 network: {latency: 1ms..2ms}
@@ -203,6 +203,8 @@ class Continuing(Exploring):
 
     def test_progress_of_an_earlier_release_resumes(self):
         words = [*BOUND, "--faults", "1", "--jobs", "1"]
+        # The files identify the scenario as it was then.
+        self.write("members.yaml", MEMBERS.replace("version: 2", "version: 1"))
         whole = states(self.explore(*words).stdout)[1]
         for release, rounds in (("0.2.0", [0, 1]), ("0.3.0", [1]), ("0.4.0", [1]), ("0.5.0", [1]),
                                 ("0.6.0", [1]), ("0.7.0", [1]), ("0.8.0", [1])):
@@ -258,7 +260,7 @@ class Usage(Exploring):
         self.explore("nothing.yaml", code=74)
 
     def test_search_begins_after_the_luck_of_its_scenario(self):
-        self.write("x.yaml", CARELESS + "luck: [{at: 0s, until: 40ms}]\n")
+        self.write("x.yaml", CARELESS + "schedule: [{at: 0s, until: 40ms}]\n")
         self.assertIn("give a later '--from'", self.explore("x.yaml", code=64).stderr)
         self.explore("x.yaml", "--from", "41ms", "--until", "300ms", "--faults", "1", "-o",
                      "y.yaml", code=1)
@@ -268,7 +270,7 @@ class Usage(Exploring):
 
 class Luck(Exploring):
     def with_luck(self, luck, more=""):
-        self.write("x.yaml", f"{CARELESS}{more}luck: [{luck}]\n")
+        self.write("x.yaml", f"{CARELESS}{more}schedule: [{luck}]\n")
 
     def test_fault_needs_no_event_at_its_instant_and_ends_after_its_span(self):
         self.with_luck("{at: 0s, until: 34ms, order: [{at: 33ms, fault: cut, of: n1, for: 5ms}]}",

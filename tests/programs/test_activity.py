@@ -107,7 +107,7 @@ class Triggers(ActivityCase):
             self.write("idle", timeline=[{**entry, "crash": "n1"}])
             self.assertIn(message, self.play(65))
         (self.folder / "x.yaml").write_text(
-            "{version: 1, duration: 1s, cluster: {nodes: 1}, expect: [{event: net.lost}]}")
+            "{version: 2, duration: 1s, cluster: {nodes: 1}, expect: [{event: net.lost}]}")
         self.assertIn("needs 'process: command'", self.play(65))
 
 
@@ -198,12 +198,12 @@ class Properties(ActivityCase):
             self.assertIn(message,
                           self.check(code, 'always("p", function() return true end, {%s})' % table))
 
-    def test_older_properties_and_checks_see_no_activity(self):
+    def test_a_check_sees_activity_but_a_property_only_if_it_names_it(self):
         (self.folder / "check.sh").write_text('cp "$1" seen.jsonl')
         self.check(0, 'always("p", function(e) return not e.path, e.event end)',
                    config={"check": ["sh", "check.sh"]}, timeline=[TRUNCATED])
         seen = list(map(json.loads, (self.folder / "seen.jsonl").read_text().splitlines()[1:]))
-        self.assertEqual([r["k"] for r in seen], [r["k"] for r in self.trace()[1:-1]
-                                                  if not re.match(r"(file|process|net)\.", r["k"])])
+        self.assertEqual([r["k"] for r in seen], [r["k"] for r in self.trace()[1:-1]])
+        self.assertIn("file.truncated", [r["k"] for r in seen])
         self.assertEqual([r["i"] for r in seen], list(range(1, len(seen) + 1)))
         self.assertEqual([seen[r["c"] - 1]["k"] for r in seen if r["k"] == "crash"], ["fired"])

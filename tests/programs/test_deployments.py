@@ -215,9 +215,6 @@ def test_a_daemon_stays_down_as_under_the_unit(project, end):
     assert 'the systemd unit would not restart it' in project.fails('run', 's.yaml')
 
 
-@pytest.mark.parametrize('group, keys', [
-    ({'restart_after': '2s'}, {}),
-    ({}, {'finding': {'scenario': 's', 'property': 'x', 'message': 'x', 'format': 3}})])
-def test_a_stated_delay_and_an_older_finding_restart_after_any_exit(project, group, keys):
-    exiting_daemon(project, 'exit 65', group, **keys)
+def test_a_stated_delay_restarts_after_any_exit(project):
+    exiting_daemon(project, 'exit 65', {'restart_after': '2s'})
     assert ' at 03' in project.muster('logs', 's.yaml').output

@@ -34,12 +34,12 @@ class DiskCase(StoreCase):
 class Resizes(DiskCase):
     """A synced file of `size` bytes begins with "a". It is resized, and then begins with "b"."""
 
-    def states(self, size, steps, seeds, model, **keys):
+    def states(self, size, steps, seeds, model):
         """The first byte and the size that each seed leaves."""
         script = SCRIPT % (f"printf %-{size}s a >f; sync; {steps}; printf b 1<>f",
                            "echo left $(head -c1 f) $(wc -c <f)")
         self.write(script + "\nidle", version=2, disk={"model": model}, duration="3s",
-                   timeline=[{**CRASH, "disk": "torn"}], **keys)
+                   timeline=[{**CRASH, "disk": "torn"}])
         return [re.search(r"left (.*)", self.muster(0, "logs", "x.yaml", "--seed", seed))[1]
                 for seed in range(1, seeds + 1)]
 
@@ -61,12 +61,6 @@ class Resizes(DiskCase):
         for model in "linux", "posix":
             for steps in "truncate -s 16384 f; sync f", "truncate -s 0 f", "truncate -s 100 f":
                 self.assertNotIn("b 8192", self.states(8192, steps, 6, model), (model, steps))
-
-    @pytest.mark.ci
-    def test_a_finding_of_0_8_keeps_its_states(self):
-        finding = {"scenario": "x", "property": "service_runs", "message": "exited", "format": 3}
-        self.assertEqual(self.states(8192, "truncate -s 16384 f", 8, "linux", finding=finding),
-                         [f"{first} 16384" for first in "ababaabb"])  # as 0.8.0 gave
 
 
 class Crashes(DiskCase):

@@ -18,7 +18,6 @@ KEYS = {'write': {'url': URL + 'put/$KEY/$ID'}, 'read': {'url': URL + 'get/$KEY'
 ITEMS = {'write': {'url': URL + 'put/$ID/$ID'}, 'read': {'url': URL + 'get/$ID'}}
 RESTART = [{'at': '3s', 'crash': 'app', 'for': '200ms'}]
 LATE_RESTART = [{'at': '6300ms', 'crash': 'app', 'for': '50ms'}]  # the load ends at 6.4 s
-OLD_FINDING = {'scenario': 's', 'property': 'linearizable', 'message': 'm', 'format': 3}
 
 
 @pytest.fixture(autouse=True)
@@ -96,11 +95,10 @@ def test_a_final_read_waits_for_a_key_that_is_unavailable(project):
 
 # ---- old keys ----
 
-@pytest.mark.parametrize('traits, keys, code', [
-    ([], {}, 0), (['keeps=16'], {}, 1), (['keeps=16'], {'finding': OLD_FINDING}, 0)],
-    ids=['correct', 'keeps the latest writes', 'a finding of 0.8.0'])
-def test_the_final_reads_audit_old_writes(project, traits, keys, code):
-    file = scenario(project, KEYS | {'every': '20ms..60ms'}, *traits, timeline=LATE_RESTART, **keys)
+@pytest.mark.parametrize('traits, code', [([], 0), (['keeps=16'], 1)],
+                         ids=['correct', 'keeps the latest writes'])
+def test_the_final_reads_audit_old_writes(project, traits, code):
+    file = scenario(project, KEYS | {'every': '20ms..60ms'}, *traits, timeline=LATE_RESTART)
     assert ('-> null' in project.exits([code], 'run', file)) == bool(code)
 
 
@@ -120,16 +118,13 @@ def test_each_node_reads_the_current_keys_and_one_the_others(project):
 
 @pytest.mark.parametrize('clients', [1, 3])
 def test_operations_on_a_key_overlap_at_the_same_pace(project, clients):
-    def load(**keys):
-        file = scenario(project, KEYS, clients=clients, duration='30s', **keys)
-        return [op for op in operations(project, file) if not op.get('final')]
-
-    done, released = load(), load(finding=OLD_FINDING)
+    file = scenario(project, KEYS, clients=clients, duration='30s')
+    done = [op for op in operations(project, file) if not op.get('final')]
     overlaps = [a for a in done if any(
         a is not b and a['key'] == b['key'] and a['began'] < b['ended'] and b['began'] < a['ended']
         for b in done)]
     assert len(overlaps) > len(done) / 5
-    assert 0.85 < len(done) / len(released) < 1.15
+    assert 0.85 < len(done) / (clients * 24 / 0.4) < 1.15  # 24 s of load, with pauses of 0.4 s
 
 
 # ---- items ----

@@ -138,58 +138,37 @@ def test_a_variable_of_the_scenario_is_no_key(project):
 
 
 def lint_keys(project, load, app=None, client=None):
-    """Returns the model, which `keys` reveals, and whether a note gives the line that states it."""
+    """Returns the model, which `keys` reveals."""
     groups = {'app': {'run': ['true']} | (app or {}), 'client': {'idle': True} | (client or {})}
     file = project.write('s.yaml', {
         'version': 2, 'duration': '5s', 'cluster': {'process': 'command', 'groups': groups},
         'workload': load | {'clients': ['client'], 'keys': 1}})
     output = flat(project.exits([0, 65], 'lint', file))
     assert 'warning:' not in output and output.count('error:') == output.count("'keys' needs")
-    return 'set' if "'keys' needs" in output else 'kv', "or 'model: set' if it is your" in output
+    return 'set' if "'keys' needs" in output else 'kv'
 
 
 def shell(both='', write=''):
     return {'write': f'{both}{write}put $KEY $ID', 'read': f'{both}get $KEY'}
 
 
-def inner_shell(before):
-    return {key: f"{before}sh -c '{command}'" for key, command in shell().items()}
-
-
-@pytest.mark.parametrize('load, app, client, model, has_note', [
-    (KEYS, {'run': ['env', 'SECRET_KEY=dev', 'true']}, {}, 'kv', False),
-    (KEYS, {'run': ['true', '--KEY=x']}, {'env': {'API_KEY': 'x'}}, 'kv', False),
-    (shell('API_KEY=x '), {}, {}, 'kv', False),
-    (shell('env KEY="$KEY" '), {}, {}, 'kv', False),
-    (shell(write='curl "app/?KEY=1&KEY=2"; '), {}, {}, 'kv', False),
-    (KEYS | {'write': {'url': URL, 'body': {'KEY': '$KEY', 'id': '$ID'}}}, {}, {}, 'kv', False),
-    (KEYS, {}, {'env': {'KEY': 'ids'}}, 'set', False),
-    (shell('KEY=ids; '), {}, {}, 'set', False),
-    (shell('true&&export KEY=$${KEY:-ids}; '), {}, {}, 'set', False),
-    (shell('for KEY in ids; do :; done; '), {}, {}, 'set', False),
-    (shell(': $${KEY:=ids}; '), {}, {}, 'set', True),
-    (shell(': $${KEY=ids}; '), {}, {}, 'set', True),
-    (shell(': $${KEY:-ids}; '), {}, {}, 'kv', True),
-    (shell('KEY=$(cat "a b") OTHER=x\n'), {}, {}, 'set', False),
-    (shell('export KEY=ids OTHER; '), {}, {}, 'set', False),
-    (shell('read -r first KEY </vars; '), {}, {}, 'set', False),
-    (shell('case x in x)KEY=ids;; esac; '), {}, {}, 'set', False),
-    (shell('printf "A=1\\nKEY=ids" >v; . ./v; '), {}, {}, 'set', True),
-    (inner_shell('env KEY=ids '), {}, {}, 'set', False),
-    (inner_shell('env $(cat /vars) '), {}, {'files': {'/vars': {'text': 'KEY=ids'}}}, 'set', True),
-    (shell('KEY=user:$KEY; '), {}, {}, 'kv', True),
-    (shell('env KEY=abc '), {}, {}, 'kv', True),
-    (shell('# KEY=foo, or . ./vars\n'), {}, {}, 'kv', False),
-    (shell('echo "a # b" $#; KEY=ids; '), {}, {}, 'set', False),
-    (shell(write='KEY=ids; '), {}, {}, 'set', True),
-    (shell('. /vars; '), {}, {'files': {'/vars': {'text': 'KEY=ids'}}}, 'set', True),
-    (shell('. ./vars; '), {}, {}, 'kv', True),
-    (KEYS, {'env': {'KEY': 'x'}}, {}, 'kv', True),
-    (KEYS | {'model': 'kv'}, {'env': {'KEY': 'x'}}, {'env': {'KEY': 'x'}}, 'kv', False),
-    (shell('. ./vars; ') | {'model': 'set'}, {}, {}, 'set', False)])
-def test_only_a_definition_that_reaches_the_commands_replaces_the_key(project, load, app, client,
-                                                                      model, has_note):
-    assert lint_keys(project, load, app, client) == (model, has_note)
+@pytest.mark.parametrize('load, app, client, model', [
+    (KEYS, {'env': {'KEY': 'x'}}, {'env': {'API_KEY': 'x'}}, 'kv'),
+    (KEYS | {'write': {'url': URL, 'body': {'KEY': '$KEY', 'id': '$ID'}}}, {}, {}, 'kv'),
+    (shell('API_KEY=x '), {}, {}, 'kv'),
+    (shell('env KEY="$KEY" '), {}, {}, 'kv'),
+    (shell('KEY=user:$KEY; '), {}, {}, 'kv'),
+    (shell(write='curl "app/?KEY=1&KEY=2"; '), {}, {}, 'kv'),
+    (KEYS, {}, {'env': {'KEY': 'ids'}}, 'set'),
+    (shell('KEY=ids; '), {}, {}, 'set'),
+    (shell(write='KEY=ids;'), {}, {}, 'set'),
+    (shell('true && export KEY=$${KEY:-ids}; '), {}, {}, 'set'),
+    (shell('case x in x)KEY=ids;; esac; '), {}, {}, 'set'),
+    (KEYS | {'model': 'kv'}, {}, {'env': {'KEY': 'x'}}, 'kv'),
+    (shell('KEY=ids; ') | {'model': 'kv'}, {}, {}, 'kv'),
+    (shell('. ./vars; ') | {'model': 'set'}, {}, {}, 'set')])
+def test_key_follows_the_model_or_else_a_definition(project, load, app, client, model):
+    assert lint_keys(project, load, app, client) == model
 
 
 @pytest.mark.ci

@@ -71,7 +71,7 @@ class Schema(RealCase):
 
     def test_a_seed_of_64_bits_is_valid(self):
         self.validator.validate({"version": 2, "duration": "9s",
-                                 "luck": [{"at": "1s", "seed": 2 ** 64 - 1}]})
+                                 "schedule": [{"at": "1s", "seed": 2 ** 64 - 1}]})
 
     def test_groups_have_keys_of_their_own(self):
         for keys, is_valid in (({"nodes": 2}, True), ({"nodes": ["a"]}, True),

@@ -277,7 +277,7 @@ class Expectations(VerdictCase):
         config, idle = {**LEADS, **JOBS, **READY, "events": {"bad": "x"}}, {"run": ["sleep", "99"]}
         groups = {"db": {**idle, "nodes": 2}, "later": {**idle, "configs": {"two": config}}}
         for event in "bad", "job_done", "leader_elected":
-            for version, of, code in ((2, "db", 65), (2, "db2", 65), (1, "db", 0), (2, "n1", 0),
+            for version, of, code in ((2, "db", 65), (2, "db2", 65), (1, "db", 65), (2, "n1", 0),
                                       (2, "later", 0)):
                 self.write("idle", config, cluster={"groups": groups}, version=version,
                            expect=[{"event": event, "of": of, "count": 0}])

@@ -123,13 +123,6 @@ def test_a_loop_with_a_pause_is_left_alone(project):
     assert SLOWED not in said and attempts > 270
 
 
-def test_a_finding_of_an_earlier_release_keeps_its_loop(project):
-    finding = {'scenario': 's', 'property': 'recovery', 'message': 'm', 'format': 3}
-    write(project, 'blocking', host='db', finding=finding)
-    said, _, attempts = run(project)
-    assert SLOWED not in said and attempts > 300
-
-
 def test_a_loop_that_ends_late_passes(project):
     write(project, 'detour', recovery=True)
     said, at, _ = run(project)

@@ -70,16 +70,14 @@ def test_first_input_is_a_late_power_failure(project):
                      finding.read_text())
 
 
-@pytest.mark.parametrize('entry, keys, breaks', [
-    ({}, {}, False), ({'silent': True}, {}, False), ({'endpoint': 'db'}, {}, True),
-    ({}, {'finding': {'format': 2, 'scenario': 's', 'property': 'service_runs', 'message': 'x'}},
-     True)])
-def test_reset_spares_localhost_unless_named_or_in_an_old_finding(project, entry, keys, breaks):
+@pytest.mark.parametrize('entry, breaks', [
+    ({}, False), ({'silent': True}, False), ({'endpoint': 'db'}, True)])
+def test_reset_spares_localhost_unless_it_is_named(project, entry, breaks):
     echo = ('$l = new_socket(); bind $l, Socket::pack_sockaddr_in(7000, Socket::INADDR_ANY());'
             'listen $l, 1; accept $p, $l; syswrite $p, $_ while <$p>; idle()')
     ping = ('sleep 1; $p = dial("127.0.0.1", 7000);'
             'while (sleep 1) { syswrite $p, "x\\n"; line_in_time(sub { <$p> }) or die }')
-    write(project, {'app': perl(ping), 'db': perl(echo, network='app')}, **keys,
+    write(project, {'app': perl(ping), 'db': perl(echo, network='app')},
           timeline=[{'at': '3500ms', 'reset': 'app', 'optional': True, **entry}])
     (project.fails if breaks else project.passes)('run', 's.yaml')
 

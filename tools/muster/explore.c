@@ -9,6 +9,7 @@
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/scenario/time_option.h"
 #include "sim/system.h"
@@ -128,6 +129,12 @@ static int open_program(struct explorer *x)
     return x->scenario ? 0 : MUSTER_EXIT_INVALID;
 }
 
+static const char *explored_text(struct explorer *x, const struct muster_doc *root)
+{
+    root = with_expected(root, x->model->expect_failure, &x->memory);
+    return write_text(x, muster_explored_scenario(root, x->options.seed, &x->memory), NULL);
+}
+
 /* Load the file, and then the scenario that is made of it: a counterexample has that text. */
 static int open_scenario(struct explorer *x, const struct muster_options *o)
 {
@@ -152,12 +159,11 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
     code = fit_to_model(&x->options, o, s);
     const struct muster_doc *root =
         code ? NULL : muster_scenario_resolve(path, &s->sources, &x->memory, x->d);
+    x->model = s;
     if (root) {
-        root = with_expected(root, s->expect_failure, &x->memory);
-        x->text = write_text(x, muster_explored_scenario(root, x->options.seed, &x->memory), NULL);
+        x->text = explored_text(x, root);
         x->scenario = load_text(x, path, x->text);
     }
-    x->model = s;
     return code ? code : x->scenario ? 0 : MUSTER_EXIT_INVALID;
 }
 
@@ -182,7 +188,9 @@ static int prepare_search(struct explorer *x)
         x->search.totals.faults = o->faults;
     if (!o->progress)
         return 0;
-    muster_search_identify(&x->identity, o, x->text);
+    const struct muster_doc *written =
+        muster_scenario_as_written(x->model->path, &x->model->sources, &x->memory);
+    muster_search_identify(&x->identity, o, written ? explored_text(x, written) : x->text);
     const int code = muster_exploration_load(&x->search, &x->identity, o->progress);
     if (code || access(o->progress, F_OK) == 0)
         return code;

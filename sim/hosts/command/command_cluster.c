@@ -196,8 +196,8 @@ static void list_configs(struct muster_scenario *s, const struct muster_doc *gro
                 continue;
             struct muster_service_config *c = muster_memory_take(memory, sizeof *c);
             *c = (struct muster_service_config){
-                .keys = service_daemon_keys(keys, s->root, memory, d),
-                .restart.follows_unit = service_daemon_follows_unit(keys, s->root),
+                .keys = service_daemon_keys(keys, memory, d),
+                .restart.follows_unit = service_daemon_follows_unit(keys),
                 .group = g,
                 .variant = variant};
             first->all[count++] = c;
@@ -211,7 +211,6 @@ static void load_config(const struct muster_scenario *s, struct muster_service_c
     const struct muster_service_config *first = s->config;
     const struct muster_group *group = &s->groups[c->group];
     const uint32_t errors = d->errors;
-    c->version = s->version;
     muster_service_group_load(c, group->name, memory, d);
     check_env(s, c, d);
     if (d->errors > errors)

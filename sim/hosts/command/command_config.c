@@ -89,8 +89,6 @@ static const struct muster_field alias_fields[] = {
     {0},
 };
 
-#define BY_VERSION(second, first) .otherwise = "`" second "`; version 1: `" first "`"
-
 /* Of `cluster.config` and of groups. */
 static const struct muster_field fields[] = {
     FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
@@ -124,7 +122,7 @@ static const struct muster_field fields[] = {
           .otherwise = "`.`"),
     FIELD("root", TEXT, "the node's file system in virtual time: `private`, `shared` or a "
                         "directory",
-          BY_VERSION("private", "shared")),
+          .otherwise = "`private`"),
     FIELD("mounts", MAPPING, "volumes and host files, by their path on the node",
           .form = MUSTER_FIELD_BY_NAME, .fields = muster_service_mount_fields),
     FIELD("ready", MAPPING, "how a node shows that it is ready", .fields = ready_fields,
@@ -158,7 +156,7 @@ static const struct muster_field fields[] = {
           .fields = muster_service_template_fields),
     FIELD("port", TEXT, "the value of PORT: a number, `auto` or `none`",
           .pattern = "[0-9]+|auto|none",
-          .otherwise = "`auto` if the config uses PORT; version 1: `auto`"),
+          .otherwise = "`auto` if the config uses PORT"),
     FIELD("stop_signal", WORD, "the signal that `stop` sends",
           INTO(muster_service_config, stop_signal), .words = signal_names,
           .otherwise = "the image's, or `SIGTERM`"),
@@ -166,12 +164,10 @@ static const struct muster_field fields[] = {
           INTO(muster_service_config, stop_timeout), .usual = 10 * MUSTER_SECOND, .least = 1,
           .most = WAIT_MAX),
     FIELD("slow_stop", WORD, "whether that SIGKILL fails the run or causes a warning",
-          INTO(muster_service_config, allows_slow_stop), .words = slow_stops,
-          BY_VERSION("warn", "fail")),
+          INTO(muster_service_config, allows_slow_stop), .words = slow_stops, .usual = true),
     FIELD("child_crash", WORD,
           "in virtual time: whether a child's fatal signal, or a thread's death, is reported",
-          INTO(muster_service_config, warns_of_children), .words = child_crashes,
-          BY_VERSION("warn", "ignore")),
+          INTO(muster_service_config, warns_of_children), .words = child_crashes, .usual = true),
     FIELD("may_abort", TEXT,
           "with a restart: SIGABRT is no bug within a second of a line that matches this pattern",
           .example = "'lost the lease'"),
@@ -188,12 +184,11 @@ static const struct muster_field fields[] = {
 
 static const struct muster_field cluster_fields[] = {
     FIELD("time", WORD, "the clock that programs run on", INTO(muster_service_config, timing),
-          .words = timings, BY_VERSION("virtual", "real")),
+          .words = timings, .usual = MUSTER_SERVICE_VIRTUAL_TIME),
     FIELD("resolver", WORD, "names resolve through /etc/hosts or a simulated DNS server",
-          INTO(muster_service_config, has_dns), .words = resolvers, BY_VERSION("dns", "hosts")),
+          INTO(muster_service_config, has_dns), .words = resolvers, .usual = true),
     FIELD("tcp", WORD, "`realistic` splits and coalesces writes between nodes, and has TIME_WAIT",
-          INTO(muster_service_config, realistic_tcp), .words = tcp_models,
-          BY_VERSION("realistic", "ideal")),
+          INTO(muster_service_config, realistic_tcp), .words = tcp_models, .usual = true),
     FIELD("check", SCALAR, "a program that checks the trace", .form = MUSTER_FIELD_LIST),
     FIELD("check_timeout", TIME, "the real time that `check` may take",
           INTO(muster_service_config, check_timeout), .usual = 60 * MUSTER_SECOND,
@@ -481,7 +476,7 @@ static void load_port(const struct muster_doc *mapping, struct muster_service_co
     const bool is_probed = c->leads.url || (c->ready.path && !c->ready.port);
     uint64_t number = 0;
     c->sets_port = port ? strcmp(text, "none") != 0
-                        : c->version < 2 || is_probed || service_mentions_variable(mapping, "PORT");
+                        : is_probed || service_mentions_variable(mapping, "PORT");
     if (port && c->sets_port && strcmp(text, "auto") != 0 &&
         (muster_text_parse_u64(muster_text_bytes(text), &number) != 0 || number == 0 ||
          number > UINT16_MAX))
@@ -489,18 +484,6 @@ static void load_port(const struct muster_doc *mapping, struct muster_service_co
     if (port && !c->sets_port && is_probed)
         muster_refuse(d, port->mark, "a 'url' that is a path needs a port");
     c->port = (uint32_t)number;
-}
-
-/* The field tables hold the defaults of version 1. Every line here is listed under "Versions"
- * in docs/reference/scenario-semantics.md. */
-static void use_version_2_defaults(struct muster_service_config *c)
-{
-    c->timing = MUSTER_SERVICE_VIRTUAL_TIME;
-    c->realistic_tcp = true;
-    c->has_dns = true;
-    c->allows_slow_stop = true;
-    c->warns_of_children = true;
-    c->root.lower = "/";
 }
 
 /* more: the keys that the mapping may have besides `fields`. */
@@ -513,8 +496,6 @@ static void load_program(struct muster_service_config *c, const struct muster_do
     const struct muster_doc *directory = muster_field_value(mapping, "directory");
     muster_fields_default(fields, c);
     muster_fields_default(more, c);
-    if (c->version >= 2)
-        use_version_2_defaults(c);
     muster_fields_check(&(struct muster_field_tables){{fields, more}}, mapping, d);
     muster_fields_load(fields, mapping, c, d);
     load_may_abort(c, mapping, d);
@@ -552,6 +533,14 @@ static void load_program(struct muster_service_config *c, const struct muster_do
         (void)load_pattern(c->events, e->key, d);
 }
 
+/* Real time has no other choice for these keys, but a scenario may state it. */
+static bool holds_in_real_time(const struct muster_service_config *c, const char *key)
+{
+    return (strcmp(key, "root") == 0 && !c->root.lower) ||
+           (strcmp(key, "tcp") == 0 && !c->realistic_tcp) ||
+           (strcmp(key, "resolver") == 0 && !c->has_dns);
+}
+
 static void check_timing(const struct muster_service_config *c, const struct muster_doc *mapping,
                          struct muster_diagnostics *d)
 {
@@ -561,7 +550,7 @@ static void check_timing(const struct muster_service_config *c, const struct mus
                                                "root", "mounts", "image", NULL};
     const bool is_virtual = c->timing == MUSTER_SERVICE_VIRTUAL_TIME;
     for (const char *const *key = virtual_only; *key && !is_virtual; key++)
-        if (muster_field_value(mapping, *key))
+        if (muster_field_value(mapping, *key) && !holds_in_real_time(c, *key))
             muster_refuse(d, muster_field_value(mapping, *key)->key_mark,
                           "'%s' needs 'time: virtual'", *key);
     if (!is_virtual && c->port)

@@ -10,12 +10,11 @@
 #include "sim/hosts/command/command_process.h"
 
 /* The keys of a group with those that `daemon` implies beneath them; without that key, or after a
- * complaint, `keys` itself. root: the scenario's. The result lives in *m. */
-const struct muster_doc *service_daemon_keys(const struct muster_doc *keys,
-                                             const struct muster_doc *root, struct muster_memory *m,
+ * complaint, `keys` itself. The result lives in *m. */
+const struct muster_doc *service_daemon_keys(const struct muster_doc *keys, struct muster_memory *m,
                                              struct muster_diagnostics *d);
 /* Whether a group, by its own keys, is a daemon that restarts as under the shipped systemd unit. */
-bool service_daemon_follows_unit(const struct muster_doc *keys, const struct muster_doc *root);
+bool service_daemon_follows_unit(const struct muster_doc *keys);
 /* Whether `restart_after` starts a program again that has ended with this wait status. */
 bool service_restarts_after(const struct muster_service_config *c, int status);
 /* The path of that small file, for the path of the user's. It lives in *m. */

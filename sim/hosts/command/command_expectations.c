@@ -35,7 +35,7 @@ static bool may_select(const struct muster_scenario *s, const struct muster_expe
 static void check_expectation(const struct muster_scenario *s, const struct muster_expectation *x,
                               struct muster_diagnostics *d)
 {
-    const struct muster_service_config *c, *first = s->config;
+    const struct muster_service_config *c;
     const char *key = NULL;
     for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++) {
         if (!may_select(s, x, c->group))
@@ -45,9 +45,8 @@ static void check_expectation(const struct muster_scenario *s, const struct must
             return;
     }
     assert(key);
-    muster_complain(d, first->version < 2 ? MUSTER_SEVERITY_WARNING : MUSTER_SEVERITY_ERROR,
-                    x->mark, "these nodes never emit this event; set '%s' in their config or group",
-                    key);
+    muster_refuse(d, x->mark,
+                  "these nodes never emit this event; set '%s' in their config or group", key);
 }
 
 void service_check_expectations(const struct muster_scenario *s, struct muster_diagnostics *d)

@@ -96,13 +96,12 @@ void muster_service_root_load(struct muster_service_root *root, const struct mus
 {
     const char *given = load_string(mapping, "root", "private, shared or a directory", d);
     const struct muster_doc *mounts = muster_field_value(mapping, "mounts");
+    root->lower = "/";
     if (given && strcmp(given, "shared") == 0)
         root->lower = NULL;
-    else if (given && strcmp(given, "private") == 0)
-        root->lower = "/";
     else if (given && strchr(given, '/'))
         root->lower = given;
-    else if (given && given[0])
+    else if (given && given[0] && strcmp(given, "private") != 0)
         muster_refuse(d, muster_field_value(mapping, "root")->mark,
                       "'root' is private, shared, or a directory with a slash, such as ./%.60s",
                       given);

@@ -27,7 +27,7 @@ extern const struct muster_field muster_service_mount_fields[];
 /* The octal `mode` of a mount or file; -1 if it is missing or invalid. `d` may be null. */
 int muster_service_mode_of(const struct muster_doc *mapping, struct muster_diagnostics *d);
 
-/* Read both keys from a config or group. root->lower holds the default. */
+/* Read both keys from a config or group. */
 void muster_service_root_load(struct muster_service_root *root, const struct muster_doc *mapping,
                               struct muster_memory *m, struct muster_diagnostics *d);
 

@@ -35,7 +35,6 @@ struct muster_service_command {
 /* One config of a group; `cluster.config` is that of the group without a name. A text
  * that was not given is null. */
 struct muster_service_config {
-    uint32_t version; /* of the scenario; set before any key is read */
     struct muster_service_command run, setup, check;
     bool is_idle;                  /* the node only hosts commands */
     const struct muster_doc *keys; /* the whole config */
@@ -186,7 +185,7 @@ bool service_are_rivals(const struct muster_world *w, uint32_t a, uint32_t b);
 
 /* ---- command_expectations.c ---- */
 
-/* Reject expectations of an event that their nodes have no key for. Version 1 only warns. */
+/* Reject expectations of an event that their nodes have no key for. */
 void service_check_expectations(const struct muster_scenario *s, struct muster_diagnostics *d);
 
 /* Whether a node without `ready` is to emit node_ready now. It does if something waits for that

@@ -7,7 +7,7 @@
 #include "sim/hosts/native/native_run.h"
 
 /* Call these just after the supervisor is opened, and before it is closed. */
-void native_loops_open(struct native_run *run);
+void native_loops_open(void);
 void native_loops_finish(struct native_run *run);
 /* As in native_questions.c. */
 void native_loops_judge(struct native_run *run);

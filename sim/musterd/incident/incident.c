@@ -215,7 +215,8 @@ static void write_file(struct muster_incident *x, FILE *out)
 {
     struct evidence *e = &x->e;
     write_heading(x, out);
-    fprintf(out, "version: 2\ndescription: what happened to cluster %s on %.10s\ntags: [incident]\n",
+    fprintf(out,
+            "version: 2\ndescription: what happened to cluster %s on %.10s\ntags: [incident]\n",
             findings_config(&x->f)->cluster, evidence_time(e, x->f.begin, true));
     draft_write(&x->sketch, &x->r.draft, true, out);
     draft_write_leaders(&x->sketch, x->f.elections.count, out);

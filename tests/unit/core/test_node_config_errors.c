@@ -312,7 +312,7 @@ TEST(older_names_are_warned_of_once)
           "1:2: warning: 'dry_run' is an older name; write 'dry_run_mode'",
           "1:17: warning: 'policies' is an older name; write 'recovery_policies'");
     REFUSES("{dry_run: true, dry_run_mode: true}",
-            "1:2: error: 'dry_run' is an older name of 'dry_run_mode', which is here as well");
+            "1:2: error: 'dry_run' is an older name for 'dry_run_mode'; keep one of them");
     REFUSES("{dry_run_mod: true, orchestrator: advanced}",
             "1:2: error: unknown key 'dry_run_mod', did you mean 'dry_run_mode'?",
             "1:35: error: unknown word 'advanced'; expected one of recovery, enhanced");

@@ -62,11 +62,10 @@ const struct muster_doc *muster_new_command(const char *text, bool is_local,
 bool muster_new_uses_keys(struct muster_new_client client)
 {
     struct muster_memory m = {0};
-    const struct muster_key_meaning meaning =
-        muster_key_meaning_of(muster_new_command(client.write, false, &m),
-                              muster_new_command(client.read, false, &m), NULL, NULL);
+    const bool uses_keys = muster_commands_use_keys(muster_new_command(client.write, false, &m),
+                                                    muster_new_command(client.read, false, &m));
     muster_memory_free(&m);
-    return meaning.is_key;
+    return uses_keys;
 }
 
 uint32_t muster_new_count_steps(struct muster_new_client client)

@@ -233,6 +233,8 @@ static void print_scenario(struct run *x, uint32_t i)
     if ((total.runs > 0 || !s->runs) && (!x->request.quiet || total.code != MUSTER_REPORT_PASSED)) {
         muster_report_line(x->out, s, x->name_width, x->color);
         muster_finding_print(x->out, &x->searches[i]);
+        if (total.code == MUSTER_REPORT_PASSED)
+            muster_finding_print_release(x->out, x->suite.at[i].scenario);
         muster_report_warnings(x->out, s, x->color);
         if (x->request.stats)
             muster_report_numbers(x->out, s);

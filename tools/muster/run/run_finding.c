@@ -5,6 +5,7 @@
 #include "sim/hosts.h"
 #include "sim/runner/nearby_stalls.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/scenario/migration.h"
 #include "sim/scenario/origin.h"
 #include "sim/shrink/known_finding.h"
 #include "sim/world/must_reach.h"
@@ -135,6 +136,16 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
     if (!last->failure)
         muster_memory_short();
     last->failure->of_all_seeds = true;
+}
+
+void muster_finding_print_release(FILE *out, const struct muster_scenario *s)
+{
+    const char *release = s && !s->expect_failure ? muster_finding_older_release(s->root) : NULL;
+    if (release)
+        fprintf(out,
+                "  note: an older release (%s) wrote this finding, and its seeds may now give "
+                "other runs; fuzz the scenario again before you call the bug fixed\n",
+                release);
 }
 
 void muster_finding_print(FILE *out, const struct muster_nearby_search *n)

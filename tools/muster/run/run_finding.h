@@ -22,5 +22,7 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
 void muster_finding_warn_of_variables(struct muster_suite_entry *e);
 /* Print a line about a search that has run and found nothing. */
 void muster_finding_print(FILE *out, const struct muster_nearby_search *n);
+/* For a finding that has passed: print a note if an older release wrote it. s may be null. */
+void muster_finding_print_release(FILE *out, const struct muster_scenario *s);
 
 #endif
