@@ -1,3 +1,3 @@
-version: 1
+version: 2
 duration: 60s
 timeline: *nowhere

@@ -1,4 +1,4 @@
-version: 1
+version: 2
 duration: 60s
 timelime: []
 cluster: {nods: 3}

@@ -1,4 +1,4 @@
-version: 1
+version: 2
 duration: 60s
 timeline:
   - {at: 5s, crash: n7}

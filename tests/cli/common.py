@@ -13,9 +13,9 @@ from build_directory import built
 PROGRAMS = {"muster": built("tools/muster"), "trouble": built("tests/cli/trouble")}
 
 TROUBLES = ["calm", "crash", "segfault", "guess", "spin", "speak"]
-SCENARIO = """version: 1
+SCENARIO = """version: 2
 name: {name}
-defends: {name} is what it says
+description: {name} is what it says
 seeds: 1..3
 duration: 20s
 tags: [{tag}]

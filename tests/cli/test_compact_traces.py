@@ -12,7 +12,7 @@ from common import PROGRAMS, Case
 
 pytestmark = pytest.mark.ci
 
-SCENARIO = """version: 1
+SCENARIO = """version: 2
 name: busy
 seeds: 2..3
 duration: 600s

@@ -14,7 +14,7 @@ PHASES = """phases:
   LAUNCH: {forbidden_actions: [POWER_LOAD_BALANCING]}
   SAFE_MODE: {}
 """
-SCENARIO = """version: 1
+SCENARIO = """version: 2
 duration: 60s
 env: {PHASES: phases.yaml}
 cluster: {nodes: 3, config: {include: [policies.yaml, "${PHASES}"], poll_interval: 5}}
@@ -30,7 +30,7 @@ class Configs(Case):
     def test_lint_tells_each_kind_by_its_keys(self):
         self.write("policies.yaml", POLICIES)
         self.write("phases.json", json.dumps({"phases": {"SAFE_MODE": {}}}))
-        self.write("s.yaml", "version: 1\nduration: 5s\n")
+        self.write("s.yaml", "version: 2\nduration: 5s\n")
         self.write("m.yaml", "node: n1\nmembers: [n1]\nlease_ttl: 20s\nhealth: {file: h}\n")
         done = self.muster("lint", "policies.yaml", "phases.json")
         self.assertEqual(done.stdout, "2 configs, 0 invalid\n")
@@ -90,7 +90,7 @@ class Configs(Case):
 
     def test_lint_prints_the_times_that_follow_from_lease_ttl(self):
         self.write("c.yaml", "lease_ttl: 30s\n")
-        self.write("s.yaml", "version: 1\nduration: 5s\ncluster: {config: {poll_every: 1s}, "
+        self.write("s.yaml", "version: 2\nduration: 5s\ncluster: {config: {poll_every: 1s}, "
                              "configs: {longer: {lease_ttl: 60s}}}\n")
         lines = self.muster("lint", "-v", "c.yaml", "s.yaml").stdout.splitlines()
         self.assertIn("c.yaml: lease_ttl 30s, renew_every 6s, renew_deadline 20s, request_timeout "
@@ -134,7 +134,7 @@ class Configs(Case):
         self.assertIn("identical", done.stdout)
 
     def test_scenario_with_more_healthy_members_than_there_are_is_refused(self):
-        self.write("s.yaml", "version: 1\nduration: 5s\ncluster:\n  nodes: 3\n  config:\n"
+        self.write("s.yaml", "version: 2\nduration: 5s\ncluster:\n  nodes: 3\n  config:\n"
                    "    orchestrator: enhanced\n    blast_radius: {min_healthy: 4}\n")
         done = self.muster("lint", "s.yaml", code=65)
         self.assertIn("s.yaml:7:33: error: 'min_healthy' asks for 4 healthy members, the cluster "

@@ -8,7 +8,7 @@ import re
 
 from common import Case
 
-SCENARIO = "version: 1\nseeds: 1..2\nduration: 60s\ntimeline: [{at: 30s, crash: leader}]\n"
+SCENARIO = "version: 2\nseeds: 1..2\nduration: 60s\ntimeline: [{at: 30s, crash: leader}]\n"
 WHOLE, OTHER_SEED = "own-1.jsonl", "own-2.jsonl"
 WARNING = (r"^cut\.jsonl: warning: the trace has no end line, so nothing is known after "
            r"record 299 at [\d.]+s: the file was cut, or the process .* still runs\n$")
@@ -61,7 +61,7 @@ class CutTraces(Case):
         self.assertFalse(self.reported("stopped.jsonl").get("why"))
 
     def test_an_action_in_a_recording_without_its_end_line_has_run(self):
-        self.write("ill.yaml", "version: 1\nduration: 120s\n"
+        self.write("ill.yaml", "version: 2\nduration: 120s\n"
                    "timeline: [{at: 30s, health: {n1: {failed_components: 2}}}]\n")
         self.muster("run", "ill.yaml", "--seed", "1", "--trace-dir", ".")
         trace = self.read("ill-1.jsonl")

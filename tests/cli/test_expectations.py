@@ -98,7 +98,7 @@ VACUOUS = [
 class Expectations(Case):
     def check(self, scenario, statement, *options, code=0):
         expect = f"expect: [{{{statement}}}]\n"
-        self.write("x.yaml", f"version: 1\nduration: 60s\n{scenario}{expect}")
+        self.write("x.yaml", f"version: 2\nduration: 60s\n{scenario}{expect}")
         done = self.run_("run", "x.yaml", *options, code=code, program="muster")
         return done.stdout + done.stderr
 

@@ -12,7 +12,7 @@ import pytest
 
 from common import Case
 
-LOCK = """version: 1
+LOCK = """version: 2
 name: lock
 duration: 60s
 cluster:
@@ -40,7 +40,7 @@ class Export(Case):
         super().setUp()
         self.write("lock.yaml", LOCK)
         self.run_("run", "lock.yaml", "--seed", "1", "--trace-dir", ".", code=1, program="muster")
-        self.write("own.yaml", "version: 1\nduration: 60s\ntimeline:\n  - {at: 30s, crash: leader, "
+        self.write("own.yaml", "version: 2\nduration: 60s\ntimeline:\n  - {at: 30s, crash: leader, "
                    "for: 5s}\n  - {at: 40s, partition: [[n1], [n2, n3]], for: 5s}\n")
         self.run_("run", "own.yaml", "--seed", "1", "--trace-dir", ".", program="muster")
 
@@ -143,7 +143,7 @@ class Export(Case):
         self.assertIn(("Faults", "fault", "the store restarts", 20, 20), spans)
 
     def test_a_paused_leader_leads_until_its_lease_ends(self):
-        self.write("stuck.yaml", "version: 1\nduration: 90s\ntimeline:\n"
+        self.write("stuck.yaml", "version: 2\nduration: 90s\ntimeline:\n"
                                  "  - {at: 30s, pause: leader, for: 40s}\n")
         self.run_("run", "stuck.yaml", "--seed", "1", "--trace-dir", ".", program="muster")
         spans = self.spans("stuck-1.jsonl")
@@ -169,7 +169,7 @@ class Export(Case):
                                    r"\w+(->>|-->>|-x)\w+: )")
 
     def unmet_diagram(self, more, *words):
-        self.write("x.yaml", "version: 1\nduration: 60s\n" + more)
+        self.write("x.yaml", "version: 2\nduration: 60s\n" + more)
         self.run_("run", "x.yaml", "--seed", "1", "--trace-dir", ".", code=2, program="muster")
         return self.export("x-1.jsonl", "--mermaid", *words).stdout
 

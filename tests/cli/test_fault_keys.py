@@ -84,7 +84,7 @@ class Keys(Case):
 
     def put(self, file, cluster, entry, context=(), more=""):
         entries = [*context, "{at: 5s, " + ", ".join(f"{k}: {v}" for k, v in entry.items()) + "}"]
-        self.write(f"k/{file}.yaml", f"version: 1\nseeds: 1\nduration: 10s\n{cluster}{more}"
+        self.write(f"k/{file}.yaml", f"version: 2\nseeds: 1\nduration: 10s\n{cluster}{more}"
                    f"timeline: [{', '.join(entries)}]\n")
 
     def effects(self, file):

@@ -32,7 +32,7 @@ while true do
   end
 end
 """
-BASE = {"version": 1, "seeds": 1, "duration": f"{SECONDS}s", "network": {"latency": "1ms"},
+BASE = {"version": 2, "seeds": 1, "duration": f"{SECONDS}s", "network": {"latency": "1ms"},
         "disk": {"sync": "1ms"}, "targets": {"valve": {"runs": "open", "takes": "10ms"}},
         "cluster": {"process": "lua", "nodes": 2, "script": PROBE}}
 Fault = namedtuple("Fault", "begin end entry sets clears")

@@ -30,7 +30,7 @@ class Files(Case):
         self.assertEqual(run["text"], 'n1 spoke <loudly> & "clearly"')
 
     def test_junit(self):
-        self.write("bad.yaml", "version: 1\nnmae: \"<&>\"\n")
+        self.write("bad.yaml", "version: 2\nnmae: \"<&>\"\n")
         self.run_("run", "speak.yaml", "calm.yaml", "bad.yaml", "--junit", "j.xml", code=65)
         root = xml.dom.minidom.parse(self.path("j.xml")).documentElement
         self.assertEqual(root.getAttribute("tests"), "7")
@@ -141,7 +141,7 @@ class Files(Case):
         self.assertEqual(done.stderr, "big.yaml: error: the file is larger than 16 MiB\n")
         self.assertIn("FAILED  big.yaml  the file is invalid\n", done.stdout)
         os.rename(self.path("big.yaml"), self.path("big.inc.yaml"))
-        self.write("main.yaml", "version: 1\ninclude: [big.inc.yaml, gone.inc.yaml]\n")
+        self.write("main.yaml", "version: 2\ninclude: [big.inc.yaml, gone.inc.yaml]\n")
         text = self.run_("lint", "main.yaml", code=74).stderr
         self.assertIn("main.yaml:2:11: error: 'big.inc.yaml' is larger than 16 MiB\n", text)
         self.assertIn("main.yaml:2:25: error: cannot read 'gone.inc.yaml': No such file", text)
@@ -149,7 +149,7 @@ class Files(Case):
 
 class Invalid(Case):
     def test_an_invalid_file_is_65_and_the_others_run(self):
-        self.write("bad.yaml", "version: 1\nnmae: x\n")
+        self.write("bad.yaml", "version: 2\nnmae: x\n")
         done = self.run_("run", "bad.yaml", "calm.yaml", "--trace-dir", "t", code=65)
         self.assertIn("bad.yaml:2:1: error: unknown key 'nmae', did you mean 'name'?\nnmae: x\n^\n",
                       done.stderr)
@@ -160,7 +160,7 @@ class Invalid(Case):
 
     def test_lint(self):
         self.assertIn("1 scenario, 0 invalid", self.run_("lint", "calm.yaml").stdout)
-        self.write("bad.yaml", "version: 1\nnmae: x\n")
+        self.write("bad.yaml", "version: 2\nnmae: x\n")
         done = self.run_("lint", "calm.yaml", "bad.yaml", code=65)
         self.assertIn("2 scenarios, 1 invalid", done.stdout)
         self.assertIn("bad.yaml:2:1: error:", done.stderr)

@@ -15,7 +15,7 @@ from common import PROGRAMS, Case
 
 # A process of trouble.c that says the forbidden word when it is restarted would do; `speak` says
 # it always, so that every input fails.
-BASE = """version: 1
+BASE = """version: 2
 name: base
 seeds: 1..1
 duration: 20s
@@ -49,7 +49,7 @@ class Fuzz(Case):
         self.assertEqual(self.read("c1.json"), self.read("c2.json"))
 
     def test_faults_that_are_left_out_are_named_with_the_reason(self):
-        self.write("two.yaml", "version: 1\nname: two\nduration: 90s\ncluster: {nodes: 2}\n")
+        self.write("two.yaml", "version: 2\nname: two\nduration: 90s\ncluster: {nodes: 2}\n")
         said = self.run_("fuzz", "two.yaml", "--runs", "2", program="muster").stdout
         self.assertRegex(said, r"campaign leaves out .*store_restore.* \(.*consistent_store\)")
         said = self.run_("fuzz", "two.yaml", "--runs", "0", "--left-out", program="muster").stdout
@@ -59,7 +59,7 @@ class Fuzz(Case):
     @pytest.mark.ci
     def test_assumptions_and_faults_follow_the_sampled_config(self):
         for base in "voters", "store":
-            self.write("both.yaml", f"""version: 1
+            self.write("both.yaml", f"""version: 2
 name: both
 duration: 60s
 cluster: {{nodes: 3, config: {{authority: {base}, lease_ttl: 6s, heartbeat_every: 1s}}}}
@@ -167,11 +167,11 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
 
     @pytest.mark.ci
     def test_a_broken_file_of_a_corpus_is_left_out(self):
-        self.write("c/broken.yaml", "version: 1\nnonsense: true\n")
+        self.write("c/broken.yaml", "version: 2\nnonsense: true\n")
         words = ("fuzz", "--nodes", "3", "--runs", "10", "--corpus", "c", "-o", "found")
         self.assertEqual(self.run_(*words, program="muster").stderr,
                          "muster: 'c/broken.yaml' is left out: it does not load\n")
-        self.write("c/other.yaml", "version: 1\nnonsense: true\n")
+        self.write("c/other.yaml", "version: 2\nnonsense: true\n")
         self.assertEqual(self.run_(*words, program="muster").stderr,
                          "muster: 'c/broken.yaml' is left out: it does "
                          "not load; left out in all: 2\n")
@@ -214,7 +214,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
             self.assertEqual(done.stdout, "")
 
     def test_a_property_that_could_not_fail_is_told(self):
-        text = """version: 1
+        text = """version: 2
 name: base
 duration: 60s
 cluster: {nodes: 3}
@@ -320,14 +320,14 @@ always: [blast_radius_kept, voter_waits]
     def test_a_scenario_without_a_fault_to_draw(self):
         """It would run for hours, and try nothing."""
         for faults in "disk_lost", "target, target_unfenced":
-            self.write("none.yaml", "version: 1\nname: none\nduration: 60s\ncluster: {nodes: 3}\n"
+            self.write("none.yaml", "version: 2\nname: none\nduration: 60s\ncluster: {nodes: 3}\n"
                                     f"fuzz: {{faults: [{faults}]}}\n")
             done = self.run_("fuzz", "none.yaml", "--runs", "9", code=65, program="muster")
             self.assertIn("'none.yaml' is left out: none of the faults in its 'fuzz' can be used; ",
                           done.stderr)
 
     def test_a_scenario_that_does_not_load(self):
-        self.write("bad.yaml", "version: 1\nduration: 9s\nfuzz: {faults: [crahs], count: 9..2}\n")
+        self.write("bad.yaml", "version: 2\nduration: 9s\nfuzz: {faults: [crahs], count: 9..2}\n")
         done = self.run_("fuzz", "bad.yaml", code=65)
         self.assertIn("unknown fault 'crahs', did you mean 'crash'?", done.stderr)
         self.assertIn("'9..2' ends before it begins", done.stderr)
@@ -355,7 +355,7 @@ class Coverage(Case):
         self.assertIn("\nnever seen: word\n", done.stdout)
         done = self.run_("run", "speak.yaml", "--coverage", "c.json", code=1)
         self.assertNotIn("never seen", done.stdout)
-        self.write("ours.yaml", "version: 1\nname: ours\nduration: 1s\ncluster: {nodes: 1}\n")
+        self.write("ours.yaml", "version: 2\nname: ours\nduration: 1s\ncluster: {nodes: 1}\n")
         done = self.run_("run", "ours.yaml", "--coverage", "c.json", program="muster")
         self.assertIn(" campaign ", done.stdout)
 

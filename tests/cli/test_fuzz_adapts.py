@@ -83,7 +83,7 @@ class Adapts(ScriptCase):
         for start, code in ("", 1), ("from: 0s, ", 1), ("from: 1s, ", 0):
             self.model(script, f"fuzz: {{{start}until: 1.5s, faults: [partition]}}")
             self.find(100, code=code)
-        self.write("x.yaml", "version: 1\nduration: 60s\n"
+        self.write("x.yaml", "version: 2\nduration: 60s\n"
                              "fuzz: {from: 0s, until: 1s, faults: [pause]}\n")
         self.assertNotIn("never took effect", self.find(5, code=0))
 
@@ -91,13 +91,13 @@ class Adapts(ScriptCase):
         script = ('while me == "n1" do send("n2", "beat") sleep(1000) end '
                   'while true do assert(receive(90000)) end')
         self.write("x.yaml", json.dumps({
-            "version": 1, "duration": "10m",
+            "version": 2, "duration": "10m",
             "cluster": {"process": "lua", "nodes": 2, "script": script}}))
         self.find(3)
 
     def test_the_first_inputs_hit_each_kind_of_node(self):
         self.write("x.yaml", json.dumps({
-            "version": 1, "duration": "10s",
+            "version": 2, "duration": "10s",
             "cluster": {"process": "lua", "nodes": ["db1", "db2", "app1"], "script": PINGS}}))
         found = ""
         for seed in range(1, 14):

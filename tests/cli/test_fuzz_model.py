@@ -89,7 +89,7 @@ class FaultModel(ScriptCase):
 
     def test_the_sweep_has_a_bridge_and_a_ring(self):
         self.write("x.yaml", json.dumps({
-            "version": 1, "duration": "10s", "fuzz": {"faults": ["partition"]},
+            "version": 2, "duration": "10s", "fuzz": {"faults": ["partition"]},
             "cluster": {"process": "lua", "nodes": 5, "script": PASSES + GOSSIP}}))
         shapes = []
         for seed in range(1, 9):

@@ -14,7 +14,7 @@ import pytest
 from common import PROGRAMS, Case
 
 LONG = "<b> & a message so long that the heading of a finding has to wrap it, and (at that) twice"
-SCENARIO = """version: 1
+SCENARIO = """version: 2
 duration: 9s
 cluster:
   process: lua

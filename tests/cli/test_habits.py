@@ -26,7 +26,7 @@ class StandardInput(Case):
         self.assertIn("1 scenario, 0 invalid", self.run_("lint", "-", input=text).stdout)
         self.assertIn("1 config, 0 invalid", self.run_("lint", "-", input="lease_ttl: 15s\n",
                                                        program="muster").stdout)
-        done = self.run_("run", "-", code=65, input="version: 1\nnmae: x\n")
+        done = self.run_("run", "-", code=65, input="version: 2\nnmae: x\n")
         self.assertIn("-:2:1: error: unknown key 'nmae', did you mean 'name'?", done.stderr)
         self.assertIn("# Fails: silence", self.run_("shrink", "-", "-o", "-", input=text).stdout)
 
@@ -92,7 +92,7 @@ class LastFailed(Case):
                               "what is to run\n"))
 
     def test_a_file_that_did_not_load_runs_as_a_whole(self):
-        self.write("bad.yaml", "version: 1\nnmae: x\n")
+        self.write("bad.yaml", "version: 2\nnmae: x\n")
         self.first("bad.yaml", "calm.yaml", code=65)
         self.scenario("bad", "calm")
         self.assertEqual(self.again()[0], {"bad": [1, 2, 3]})
@@ -113,7 +113,7 @@ class LastFailed(Case):
         self.write("lock.lua", "if me == 'n1' or config.ttl < 5000 then leading(true) end "
                                "sleep(99999)\n")
         self.write("other/both.lua", "leading(true) sleep(99999)\n")
-        self.write("lock.yaml", "version: 1\nseeds: 1..3\nduration: 10s\nalways: [one_leader]\n"
+        self.write("lock.yaml", "version: 2\nseeds: 1..3\nduration: 10s\nalways: [one_leader]\n"
                                 "cluster: {process: lock.lua, nodes: 2, config: {ttl: 20s}}\n")
         self.write("soon.yaml", "ttl: 1s\n")
         for options, shown in ((["--with", "ttl=1s"], "--with ttl=1s"),
@@ -191,7 +191,7 @@ class Reports(Case):
                 self.check(child)
 
     def test_junit_keeps_the_schema_of_jenkins(self):
-        self.write("bad.yaml", "version: 1\nnmae: x\n")
+        self.write("bad.yaml", "version: 2\nnmae: x\n")
         for more in ([], ["--fail-fast"]):
             self.run_("run", "calm.yaml", "speak.yaml", "crash.yaml", "guess.yaml", "bad.yaml",
                       "--junit", "j.xml", *more, code=65)
@@ -207,7 +207,7 @@ class Reports(Case):
                           text)
 
     def test_github_shows_every_error_at_its_line(self):
-        self.write("bad.yaml", "version: 1\nnmae: x\nduration: 5x\nseeds: 9..1\n")
+        self.write("bad.yaml", "version: 2\nnmae: x\nduration: 5x\nseeds: 9..1\n")
         self.assertEqual([found[:3] for found in self.annotations("./bad.yaml", code=65)],
                          [("bad.yaml", line, "invalid scenario") for line in "234"])
 

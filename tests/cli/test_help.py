@@ -165,7 +165,7 @@ class Usage(Case):
 
     def test_a_folder_without_scenarios(self):
         os.mkdir(self.path("empty"))
-        self.write("empty/part.inc.yaml", "version: 1\n")
+        self.write("empty/part.inc.yaml", "version: 2\n")
         self.wrong("run", "empty", says="no scenarios in directory 'empty' (looked for *.yaml, "
                                         "*.yml and *.json)")
         self.wrong("run", "empty/part.inc.yaml", says="can only be included by scenarios")

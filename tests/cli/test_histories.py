@@ -75,7 +75,7 @@ class Workloads(Case):
         self.write("client.lua", script)
         self.write("counter.lua", COUNTER)
         config = f", config: {{bug: {bug}, model: {model}}}" if script == CLIENT else ""
-        self.write("s.yaml", f"version: 1\nduration: 5s\ncluster: {{process: client.lua{config}}}\n"
+        self.write("s.yaml", f"version: 2\nduration: 5s\ncluster: {{process: client.lua{config}}}\n"
                    + (f"workload: {{model: {model}{keys}}}\n" if model else "") + more)
         done = self.run_("run", "s.yaml", "--trace-dir", ".", "--check-determinism", code=code)
         return " ".join((done.stdout + done.stderr).split())

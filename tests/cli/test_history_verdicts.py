@@ -83,7 +83,7 @@ BROKEN = {
 class Generated(Case):
     def play(self, workload, script, code, checked, more=""):
         self.write("system.lua", script.replace("IS_SET", str(workload[:3] == "set").lower()))
-        self.write("s.yaml", "version: 1\nduration: 30s\ncluster: {process: system.lua, nodes: 1}\n"
+        self.write("s.yaml", "version: 2\nduration: 30s\ncluster: {process: system.lua, nodes: 1}\n"
                    f"workload: {{clients: all, model: {workload}}}\n{more}")
         self.run_("run", "s.yaml", "--strict", "--trace-dir", ".", code=code)
         self.run_("export", "s-1.jsonl", "-o", "h.edn")
@@ -147,7 +147,7 @@ class Stored(Case):
 
 class IdleFaults(Case):
     def warning(self, text):
-        self.write("s.yaml", "version: 1\nduration: 60s\n" + text)
+        self.write("s.yaml", "version: 2\nduration: 60s\n" + text)
         self.run_("run", "s.yaml")
         done = self.run_("run", "s.yaml", "--strict", code=2)
         return " ".join((done.stdout + done.stderr).split())

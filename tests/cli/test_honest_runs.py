@@ -11,7 +11,7 @@ import pytest
 
 from common import PROGRAMS, Case
 
-CLUSTER = """version: 1
+CLUSTER = """version: 2
 duration: 60s
 seeds: 1..3
 cluster: {{nodes: 3{cluster}}}
@@ -96,7 +96,7 @@ class Effects(Case):
         self.write("two/base.inc.yaml", fragment)
         for name in "ab":
             self.write(f"two/{name}.yaml",
-                       "include: base.inc.yaml\nversion: 1\nduration: 30s\ncluster: {nodes: 3}\n")
+                       "include: base.inc.yaml\nversion: 2\nduration: 30s\ncluster: {nodes: 3}\n")
         done = self.run_("run", "two", program="muster")
         self.assertEqual(done.stderr.count("do nothing to a stream"), 1, done.stderr)
         self.assertNotIn("warning", done.stdout)
@@ -109,10 +109,10 @@ class Effects(Case):
 
 class Folders(Case):
     def test_scenarios_of_any_ending_are_run_and_other_files_are_left_alone(self):
-        text = "version: 1\nduration: 5s\ncluster: {process: trouble}\n"
+        text = "version: 2\nduration: 5s\ncluster: {process: trouble}\n"
         self.write("all/a.yaml", text)
         self.write("all/b.yml", text)
-        self.write("all/c.json", '{"version": 1, "duration": "5s", "cluster": {"nodes": 1, '
+        self.write("all/c.json", '{"version": 2, "duration": "5s", "cluster": {"nodes": 1, '
                                  '"process": "trouble"}}')
         self.write("all/package.json", '{"name": "x", "version": "1.0.0"}')
         self.write("all/part.inc.yml", "duration: 5s\n")
@@ -124,7 +124,7 @@ class Folders(Case):
                                       "a scenario needs 'version' and 'duration'\n")
 
     def test_a_scenario_with_a_misspelt_key_is_not_left_alone(self):
-        self.write("all/a.yaml", "version: 1\nduraton: 5s\n")
+        self.write("all/a.yaml", "version: 2\nduraton: 5s\n")
         self.assertIn("duration", self.run_("run", "all", code=65).stderr)
         for key in "inclde", "includes", "Include":
             self.write("all/a.yaml", f"{key}: ../calm.yaml\nseeds: 1..2\n")
@@ -159,7 +159,7 @@ class Limits(Case):
 
     @pytest.mark.ci
     def test_entries_that_set_each_other_off_are_named(self):
-        self.write("x.yaml", """version: 1
+        self.write("x.yaml", """version: 2
 duration: 10m
 cluster: {process: trouble, nodes: 2}
 timeline:
@@ -177,7 +177,7 @@ timeline:
     @pytest.mark.ci
     def test_a_storm_of_messages_is_no_failure_of_the_members(self):
         self.write("storm.lua", STORM)
-        self.write("storm.yaml", "version: 1\nduration: 60s\ncluster: {process: storm.lua}\n")
+        self.write("storm.yaml", "version: 2\nduration: 60s\ncluster: {process: storm.lua}\n")
         run = self.limit("storm.yaml", "--trace-dir", "traces")
         self.assertRegex(run["text"], "wait at once: most are messages from n1 and n2")
         self.assertLess(os.path.getsize(self.path(run["trace"])), 260 << 20)
@@ -185,7 +185,7 @@ timeline:
     @pytest.mark.ci
     def test_fuzz_keeps_its_time_in_a_storm_and_obeys_a_signal(self):
         self.write("storm.lua", STORM)
-        self.write("storm.yaml", "version: 1\nduration: 60s\ncluster: {process: storm.lua}\n")
+        self.write("storm.yaml", "version: 2\nduration: 60s\ncluster: {process: storm.lua}\n")
         words = [PROGRAMS["muster"], "fuzz", "storm.yaml", "-o", "found", "-j", "2", "--time"]
         began = children_cpu_seconds()
         subprocess.run([*words, "2s"], cwd=self.dir, capture_output=True, check=False, timeout=600)

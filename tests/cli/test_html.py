@@ -50,7 +50,7 @@ class Html(Case):
 
     def lua_report(self, script, timeline=""):
         self.write("x.lua", script)
-        self.write("x.yaml", "version: 1\nseeds: 1\nduration: 9s\n"
+        self.write("x.yaml", "version: 2\nseeds: 1\nduration: 9s\n"
                    f"cluster: {{process: x.lua, nodes: 5}}\ntimeline: [{timeline}]\n")
         self.run_("run", "x.yaml", "--html", "r.html")
         parts = self.parts("r.html")
@@ -102,7 +102,7 @@ class Html(Case):
 
     def test_a_run_has_the_command_of_the_terminal(self):
         """The same lock under other names and options, from a suite and from its traces."""
-        lock = "version: 1\nduration: 10s\ncluster: {process: lock.lua, nodes: 2}\n"
+        lock = "version: 2\nduration: 10s\ncluster: {process: lock.lua, nodes: 2}\n"
         self.write("lock.yaml", lock + "always: [one_leader]\n")
         self.write("lock.lua", "sleep(99999)\n")
         self.write("other/both.lua", "leading(true) sleep(99999)\n")

@@ -8,7 +8,7 @@ import pytest
 
 from common import Case
 
-HEAD = "version: 1\nduration: 120s\nassumptions: {durable_voters: false}\n"
+HEAD = "version: 2\nduration: 120s\nassumptions: {durable_voters: false}\n"
 
 
 class Language(Case):

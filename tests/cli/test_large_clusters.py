@@ -3,7 +3,7 @@
 
 from common import Case
 
-HEAD = "version: 1\nname: large\nseeds: 1..1\n"
+HEAD = "version: 2\nname: large\nseeds: 1..1\n"
 
 
 class Large(Case):

@@ -80,7 +80,7 @@ class Modules(ScriptCase):
         self.write("src/lib/a.lua", 'if disk.read() then require "b"() end\n'
                    'disk.write("x") disk.sync()')
         self.write("src/b.lua", 'return function() error("restarted ${x}") end')
-        self.write("s.yaml", "version: 1\nseeds: 1..1\nduration: 60s\nfuzz: {faults: [crash]}\n"
+        self.write("s.yaml", "version: 2\nseeds: 1..1\nduration: 60s\nfuzz: {faults: [crash]}\n"
                    "cluster: {process: src/s.lua}\ntimeline: [{at: 3s, for: 1s, crash: n1}]\n"
                    + RUNS)
         self.run_("run", "s.yaml", "--trace-dir", "t", code=1)

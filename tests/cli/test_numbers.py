@@ -17,7 +17,7 @@ leading(false)
 sleep(4000)
 leading(true)
 """
-SCENARIO = """version: 1
+SCENARIO = """version: 2
 name: {name}
 seeds: 1..20
 duration: 30s
@@ -147,7 +147,7 @@ class Compare(Case):
         super().setUp()
         self.write("wait.lua", "sleep(1000) leading(true) sleep(1000) leading(false)\n"
                    "sleep(config.pause or config.more.pause)\nleading(true)\n")
-        self.write("s/wait.yaml", "version: 1\nseeds: 1..20\nduration: 30s\n"
+        self.write("s/wait.yaml", "version: 2\nseeds: 1..20\nduration: 30s\n"
                    "cluster: {process: ../wait.lua, nodes: [a], config: {pause: 2s}}\n")
 
     def run_with(self, *words, code=0):
@@ -179,7 +179,7 @@ class Compare(Case):
                       self.run_with("unchanged", "puase=3s").stdout)
 
     def test_a_wrong_change_gets_the_message_of_a_wrong_file(self):
-        self.write("m.yaml", "version: 1\nduration: 30s\ncluster: {config: {lease_ttl: 15s}}\n")
+        self.write("m.yaml", "version: 2\nduration: 30s\ncluster: {config: {lease_ttl: 15s}}\n")
         for change, text in (
                 ("lease_tl=3s", "--with lease_tl=3s:1:1: error: unknown key 'lease_tl', did you "
                                 "mean 'lease_ttl'?"),
@@ -196,7 +196,7 @@ class Compare(Case):
                   program="muster")
 
     def test_a_key_may_be_a_path_and_a_value_have_commas(self):
-        self.write("m.yaml", "version: 1\nduration: 30s\nseeds: 1..2\n"
+        self.write("m.yaml", "version: 2\nduration: 30s\nseeds: 1..2\n"
                    "cluster: {config: {lease_ttl: 15s}}\n")
         self.run_("run", "m.yaml", "--with", "cooldowns.safe_mode=60s,cooldowns.cache_purge=70s",
                   program="muster")

@@ -17,7 +17,7 @@ FALSE = "expect: [{at: 9s, leader: none}]"
 class ScriptCase(Case):
     def model(self, script, *lines, name="x.yaml"):
         cluster = {"process": "lua", "script": script + "\nsleep(1e6)"}
-        self.write(name, "\n".join(["version: 1", "duration: 10s", *lines,
+        self.write(name, "\n".join(["version: 2", "duration: 10s", *lines,
                                     "cluster: " + json.dumps(cluster, ensure_ascii=False), ""]))
 
     def said(self, command, code=0):
@@ -109,7 +109,7 @@ class Outcomes(ScriptCase):
 
     def test_explore_names_the_limits_of_its_search(self):
         for count, late, text in (65, 1, "64 latencies"), (300, 0, "512 events"):
-            self.write("x.yaml", "version: 1\nduration: 1s\nalways: [script_runs]\n"
+            self.write("x.yaml", "version: 2\nduration: 1s\nalways: [script_runs]\n"
                        "cluster: {nodes: 2, process: lua, script: "
                        f"\"for i = 1, {count} do send(me == 'n1' and 'n2' or 'n1', 'x') end\"}}")
             until = "1us" if late else "1s"
@@ -126,20 +126,20 @@ class Outcomes(ScriptCase):
         self.assertNotIn("checked besides", text)
 
     def test_shrinking_keeps_the_modes_that_were_seen(self):
-        self.write("x.yaml", "version: 1\nduration: 70s\nexpect: [{at: 65s, mode: SAFE}]\n"
+        self.write("x.yaml", "version: 2\nduration: 70s\nexpect: [{at: 65s, mode: SAFE}]\n"
                    "timeline: [{at: 9s, health: {n3: {system: DEGRADED, failed_components: 3}}}]")
         self.assertRegex(self.said("run x.yaml", 2), "n. is PRIMARY, n. is SAFE")
         self.said("shrink x.yaml -o s.yaml")
         self.assertIn(" is SAFE\n", self.said("run s.yaml", 2))
 
     def test_an_unmet_state_shows_what_the_node_reports(self):
-        self.write("x.yaml", "version: 1\nduration: 30s\n"
+        self.write("x.yaml", "version: 2\nduration: 30s\n"
                    "expect: [{at: 30s, of: leader, state: {lease: idle, role: x}}]")
         self.assertIn("it reports lease=leading, no key role", self.said("run x.yaml", 2))
 
     def test_shrinking_keeps_a_script_error(self):
         self.write("m.lua", "sleep(1)\nassert(config.wait)\nassert(config.missing)\n")
-        self.write("x.yaml", "version: 1\nduration: 9s\nnetwork: {latency: 3ms}\n"
+        self.write("x.yaml", "version: 2\nduration: 9s\nnetwork: {latency: 3ms}\n"
                              "cluster: {process: m.lua, config: {wait: 5, other: 1}}\n")
         self.said("shrink x.yaml -o s.yaml")
         line = int(re.search(r":(\d+): assertion failed", self.said("run s.yaml", 1))[1])
@@ -183,11 +183,11 @@ class NothingLeftOut(ScriptCase):
         self.assertIn("nothing to compare", self.said("replay cut.jsonl", 64))
 
     def test_health_takes_a_role(self):
-        self.write("x.yaml", "version: 1\nseeds: 1..3\nduration: 40s\n"
+        self.write("x.yaml", "version: 2\nseeds: 1..3\nduration: 40s\n"
                              "timeline: [{at: 30s, health: {leader: {system: FAILED}}}]\n")
         self.assertRegex(self.said("run x.yaml -v"), r"(n\d) leads\n.*\1 becomes unhealthy")
 
     def test_charts_have_the_times_of_the_scenario(self):
-        self.write("x.yaml", "version: 1\nduration: 9s\ncluster: {start: 2s}\n"
+        self.write("x.yaml", "version: 2\nduration: 9s\ncluster: {start: 2s}\n"
                              "timeline: [{at: 5s, crash: n1}]\n")
         self.assertRegex(self.said("run x.yaml -v"), r" 5\.000 s .*n1")

@@ -3,7 +3,7 @@
 
 from common import Case, call
 
-SCENARIO = """version: 1
+SCENARIO = """version: 2
 duration: 60s
 seeds: 1..2
 cluster: {{process: check.lua, nodes: 2}}
@@ -129,7 +129,7 @@ SHORTFALLS = {
 class Results(Case):
     def play(self, script, timeline, more="", start="0s"):
         self.write("x.lua", "local ok = event 'ok' " + script)
-        self.write("x.yaml", "version: 1\nseeds: 1\nduration: 10s\n"
+        self.write("x.yaml", "version: 2\nseeds: 1\nduration: 10s\n"
                    "assumptions: {unique_ids: false, durable_voters: false, drift: false}\n"
                    f"cluster: {{process: x.lua, nodes: 2, start: {start}}}\n"
                    f"timeline: [{timeline}]\n{more}\n")

@@ -32,7 +32,7 @@ class Durability(Case):
     def model(self, script, store, timeline, nodes=1, **keys):
         self.write("m.lua", script)
         self.write("m.yaml", json.dumps({
-            "version": 1, "duration": "10s", "seeds": "1..5", "store": store, "timeline": timeline,
+            "version": 2, "duration": "10s", "seeds": "1..5", "store": store, "timeline": timeline,
             "cluster": {"process": "m.lua", "nodes": nodes}, **keys}))
 
     def probe(self, script, *timeline, **store):

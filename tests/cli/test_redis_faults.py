@@ -119,7 +119,7 @@ def generate(seed):
         for node in NODES:
             rows[node].append([group.probe(node) for group in groups])
     table = ", ".join(f"{n} = {rows[n]}" for n in NODES).replace("[", "{").replace("]", "}")
-    return {"version": 1, "duration": f"{(STEPS + 4) * STEP}s", "store": store,
+    return {"version": 2, "duration": f"{(STEPS + 4) * STEP}s", "store": store,
             "cluster": {"process": "lua", "nodes": 2, "script": PROBE % table},
             "timeline": timeline, "expect": [{"event": "probed", "count": 2}]}
 
@@ -131,7 +131,7 @@ class RedisFaults(Case):
         self.run_("run", "random", program="muster")
 
     def play(self, script, timeline, more=""):
-        self.write("x.yaml", "version: 1\nduration: 60s\nexpect: [{event: probed, count: 2}]\n"
+        self.write("x.yaml", "version: 2\nduration: 60s\nexpect: [{event: probed, count: 2}]\n"
                    f"timeline: [{timeline}]\n{more}\ncluster:\n  process: lua\n  nodes: 2\n"
                    f"  script: |\n    local probed = event 'probed' {script} probed() sleep(1e6)\n")
         result = self.run_("run", "x.yaml", program="muster")

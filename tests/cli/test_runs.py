@@ -10,7 +10,7 @@ import pytest
 
 from common import PROGRAMS, SCENARIO, Case
 
-SLOW_FIRST_SEED = """version: 1
+SLOW_FIRST_SEED = """version: 2
 name: slow
 seeds: 1..2
 duration: 1s
@@ -32,7 +32,7 @@ expect: [{by: 1s, leader: any}]
 
 class Run(Case):
     def test_the_order_of_keys_does_not_change_how_a_fault_is_described(self):
-        self.write("order.yaml", "version: 1\nduration: 5s\ncluster: {nodes: 3}\ntimeline:\n"
+        self.write("order.yaml", "version: 2\nduration: 5s\ncluster: {nodes: 3}\ntimeline:\n"
                    "  - {at: 1s, step: +1m, which: wall, clock: n1}\n"
                    "  - {at: 2s, disk: cached, crash: n2}\n")
         self.assertRegex(self.run_("run", "order.yaml", "-v").stdout,
@@ -217,14 +217,14 @@ class Run(Case):
         self.assertIn(", 23, …\n", text)
 
     def test_the_gravest_code_wins(self):
-        self.write("bad.yaml", "version: 1\nnmae: x\n")
+        self.write("bad.yaml", "version: 2\nnmae: x\n")
         self.run_("run", "speak.yaml", "unmet.yaml", code=1)
         self.run_("run", "guess.yaml", "speak.yaml", code=3)
         self.run_("run", "guess.yaml", "bad.yaml", code=65)
 
     def test_what_is_wrong_with_a_path_does_not_keep_the_others_from_running(self):
         os.mkdir(self.path("empty"))
-        self.write("bad.yaml", "version: 1\nnmae: x\n")
+        self.write("bad.yaml", "version: 2\nnmae: x\n")
         done = self.run_("run", "calm.yaml", "empty", code=64)
         self.assertIn("passed  calm", done.stdout)
         self.assertIn("no scenarios in directory 'empty'", done.stderr)

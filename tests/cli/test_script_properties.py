@@ -7,7 +7,7 @@ from common import Case
 class ScriptCase(Case):
     def check(self, script, code=0, said="", more="", nodes=1, config="", strict=True):
         self.write("s.lua", script)
-        self.write("s.yaml", "version: 1\nseeds: 1..1\nduration: 60s\n"
+        self.write("s.yaml", "version: 2\nseeds: 1..1\nduration: 60s\n"
                    f"cluster: {{process: s.lua, nodes: {nodes}, config: {{{config}}}}}\n{more}\n")
         done = self.run_("run", "s.yaml", *["--strict"] * strict, code=code)
         self.assertIn(said, " ".join((done.stdout + done.stderr).split()))

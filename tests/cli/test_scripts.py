@@ -8,7 +8,7 @@ import pytest
 
 from common import Case
 
-SCENARIO = """version: 1
+SCENARIO = """version: 2
 seeds: 1..2
 duration: 10s
 cluster: {{process: {process}, nodes: 2, config: {{ttl: 20s}}}}
@@ -79,7 +79,7 @@ class Scripts(Case):
 
     def test_a_script_can_stand_in_the_scenario(self):
         inside = "  script: |\n" + "".join("    " + line for line in LOCK.splitlines(True))
-        head = "version: 1\nduration: 10s\ncluster:\n  process: lua\n  config: {ttl: 20s}\n"
+        head = "version: 2\nduration: 10s\ncluster:\n  process: lua\n  config: {ttl: 20s}\n"
         self.write("in.yaml", head + inside + "always: [one_leader]\n")
         self.run_("run", "in.yaml")
         self.write("in.yaml", head + inside.replace("me,", "you,"))
@@ -144,7 +144,7 @@ for i = 1, 9 do took(i) sleep(100) end
         self.write("other/mine.lua", "sleep(1)\n  while true dp\n")
         self.assertIn("other/mine.lua:2:3: error: 'do' expected near 'dp'\n",
                       self.run_("run", "s.yaml", "--process", "other/mine.lua", code=65).stderr)
-        self.write("plain.yaml", "version: 1\nduration: 1s\n")
+        self.write("plain.yaml", "version: 2\nduration: 1s\n")
         self.assertIn("plain.yaml: error: names no process that a script could replace",
                       self.run_("run", "plain.yaml", "--process", "s.lua", code=65).stderr)
 
@@ -155,7 +155,7 @@ for i = 1, 9 do took(i) sleep(100) end
         for cluster in ("cluster:\n  process: lua\n  script: |\n    leading(true)\n  nodes: 2\n",
                         "cluster: {script: 'leading(true)', process: lua, nodes: 2}\n",
                         "include: [c.inc.yaml]\ncluster: {process: lua, nodes: 2}\n"):
-            self.write("s.yaml", "version: 1\nduration: 5s\nalways: [one_leader]\n" + cluster)
+            self.write("s.yaml", "version: 2\nduration: 5s\nalways: [one_leader]\n" + cluster)
             self.assertEqual(self.hashes("s.yaml", "--process", "same.lua", code=1),
                              self.hashes("s.yaml", code=1))
             self.run_("run", "s.yaml", "--process", "mended.lua", "--trace-dir", "t")
@@ -168,7 +168,7 @@ for i = 1, 9 do took(i) sleep(100) end
 
     def test_a_story_ends_with_the_leader_that_wakes_up(self):
         for pause in ("timeline: [{at: 5s, for: 30s, pause: leader}]\n",
-                      "luck: [{at: 5s, until: 6s, order: [{at: 5s, fault: pause, of: n1, "
+                      "schedule: [{at: 5s, until: 6s, order: [{at: 5s, fault: pause, of: n1, "
                       "for: 30s}]}]\n"):
             self.script('if me == "n2" then sleep(300) end\n' + LOCK,
                         more="always: [one_leader]\n" + pause)

@@ -74,7 +74,7 @@ class Shards(Case):
         self.merge("speak", 0, "--known", "out/1/found")
         self.scenario("speak", "calm")
         self.assertIn("not repeatable", self.merge("speak", 1).stdout)
-        self.write("out/1/found/silence-1.yaml", "version: 1\nduration: never\n")
+        self.write("out/1/found/silence-1.yaml", "version: 2\nduration: never\n")
         self.assertIn("shard 1/4 failed with exit code 1", self.merge("speak", 1).stderr)
 
     def test_the_merge_names_a_shard_whose_findings_are_gone(self):
@@ -111,7 +111,7 @@ class Shards(Case):
         self.run_(*shard(1, "calm", "--runs", "1"))
         self.assertNotIn("other scenarios", self.merge("calm", 0).stderr)
         self.assertIn("shard 1/4 fuzzed other scenarios", self.merge("speak", 0).stderr)
-        self.write("bad.yaml", "version: 1\nduration: never\n")
+        self.write("bad.yaml", "version: 2\nduration: never\n")
         self.run_(*shard(1, "bad"), code=65)
         self.merge("calm", 65)
 

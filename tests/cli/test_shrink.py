@@ -78,7 +78,7 @@ class Shrink(Case):
 
     def shrunk(self, name, text):
         """Shrink a scenario of muster's own process; the lines of its timeline, and the whole."""
-        self.write(name + ".yaml", "version: 1\nseeds: 1..3\n" + text)
+        self.write(name + ".yaml", "version: 2\nseeds: 1..3\n" + text)
         self.run_("shrink", name + ".yaml", program="muster")
         small = self.read(name + "-shrunk.yaml")
         return re.findall(r"(?m)^  - {(?:at|after|when).*$", small.split("expect:")[0]), small
@@ -152,7 +152,7 @@ expect: [{at: 90s, leader: any}]
             self.run_("run", "less.yaml", program="muster")
 
     def test_a_script_stays_and_its_lines_are_those_of_the_file(self):
-        self.write("script.yaml", """version: 1
+        self.write("script.yaml", """version: 2
 duration: 60s
 timeline: [{at: 1s, for: 1s, slow: n1, by: 5ms}]
 cluster:
@@ -301,7 +301,7 @@ class NotShrunk(Case):
     def test_files_that_are_none(self):
         self.wrong(74, "nowhere.yaml", "nowhere.yaml")
         self.wrong(74, "nowhere.jsonl", "nowhere.jsonl")
-        self.write("bad.yaml", "version: 1\nduratoin: 3s\n")
+        self.write("bad.yaml", "version: 2\nduratoin: 3s\n")
         self.wrong(65, "unknown key 'duratoin', did you mean 'duration'?", "bad.yaml")
         self.write("bad.jsonl", "{}\n")
         self.wrong(65, "bad.jsonl", "bad.jsonl")

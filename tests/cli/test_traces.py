@@ -138,8 +138,8 @@ class Traces(Case):
             self.assertIn(says.format("calm.yaml"), self.run_(*words, "calm.yaml", code=65).stderr)
         self.assertIn(says.format("-"),
                       self.run_("replay", "-", input=self.read("calm.yaml"), code=65).stderr)
-        for text in ('{"version": 1, "duration": "5s"}\n', "include: [a.inc.yaml]\n",
-                     "version: 1\nduration: [5s\n"):
+        for text in ('{"version": 2, "duration": "5s"}\n', "include: [a.inc.yaml]\n",
+                     "version: 2\nduration: [5s\n"):
             self.write("my file", text)
             self.assertIn(says.format("'my file'"), self.run_("replay", "my file", code=65).stderr)
 
@@ -200,7 +200,7 @@ class Traces(Case):
         self.run_("diff", "t/calm-1.jsonl", "calm.yaml", code=65)
 
     def test_runs_with_other_seeds_are_compared_by_what_happens(self):
-        self.write("late.yaml", """version: 1
+        self.write("late.yaml", """version: 2
 seeds: 1..12
 duration: 60s
 cluster: {nodes: 3, config: {lease_ttl: 12s}}

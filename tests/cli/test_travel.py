@@ -76,7 +76,7 @@ class Travel(Case):
 
     def test_faults_of_luck_are_listed_while_they_last(self):
         pause, cut = "pause: n1, for: 4s", "partition: n2, for: 1s"
-        self.assertEqual(self.lasting("luck:\n  - at: 2s\n    until: 12s\n    order:\n"
+        self.assertEqual(self.lasting("schedule:\n  - at: 2s\n    until: 12s\n    order:\n"
                                       "      - {at: 2500ms, fault: pause, of: n1, for: 4s}\n"
                                       "      - {at: 3500ms, fault: cut, of: n2, for: 1s}\n"
                                       "      - {at: 9500ms, fault: crash, of: n2}\n",
@@ -247,7 +247,7 @@ class Travel(Case):
             self.assertEqual(seen, ((goal + 3) // 4, (goal + 1) // 4))
 
     def test_the_store_is_shown_where_the_run_can_be_repeated(self):
-        self.write("real.yaml", "version: 1\nname: real\nduration: 40s\nseeds: 3..3\n"
+        self.write("real.yaml", "version: 2\nname: real\nduration: 40s\nseeds: 3..3\n"
                    "cluster: {process: muster, nodes: 3}\n")
         self.run_("run", "real.yaml", "--trace-dir", "t", program="muster")
         at = lambda *w: self.run_("replay", "t/real-3.jsonl", "--at", *w, program="muster").stdout
@@ -269,7 +269,7 @@ class Travel(Case):
             redis("RPUSH", "l", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12)
             redis("XADD", "x", "1-1", "a", "b")
             sleep(99999)""")
-        self.write("parts.yaml", "version: 1\nduration: 5s\n"
+        self.write("parts.yaml", "version: 2\nduration: 5s\n"
                                  "cluster: {process: parts.lua, nodes: 1}\n")
         self.run_("run", "parts.yaml", "--seed", "1", "--trace-dir", "t", program="muster")
         text = self.run_("replay", "t/parts-1.jsonl", "--at", "4s", program="muster").stdout

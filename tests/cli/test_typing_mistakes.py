@@ -15,7 +15,7 @@ while true do
   sleep(config.pause or 1000)
 end
 """
-SCENARIO = """version: 1
+SCENARIO = """version: 2
 seeds: 1..2
 duration: 10s
 cluster: {{process: lock.lua, nodes: [app1, app2, app3], config: {{ttl: 20s}}}}

@@ -47,7 +47,7 @@ class UserText(ScriptCase):
 
     def test_paths_descriptions_and_source_lines(self):
         name = f"odd/{WORD}\x1b[2J\n::error::a.yaml"
-        self.model("", "name: x", r'defends: "\e[2J"', "env: {A: '##[error]'}", name=name)
+        self.model("", "name: x", r'description: "\e[2J"', "env: {A: '##[error]'}", name=name)
         self.check(self.said("list odd"))
         self.check(self.said("run odd --strict --github", 2))
         self.write("x.yaml", f"::error::{WORD}: 1\n")

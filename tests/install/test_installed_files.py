@@ -94,7 +94,7 @@ class Project(unittest.TestCase):
 
     def test_a_program_for_version_0_1_0_shrinks_a_scenario(self):
         pathlib.Path('fails.yaml').write_text(
-            'version: 1\nname: fails\nduration: 60s\ncluster: {nodes: 3}\n'
+            'version: 2\nname: fails\nduration: 60s\ncluster: {nodes: 3}\n'
             'timeline: [{at: 1s, pause: n1, for: 1s}, {at: 58s, crash: leader}]\n'
             'expect: [{at: 59s, leader: any}]\n')
         for options in (['-I', ROOT, *static_flags()], flags('--cflags', '--libs')):

@@ -2,7 +2,7 @@
 # trusts Redis, so no fault that is drawn makes Redis forget a key.
 include: ../../scenarios/locks/locks.inc.yaml
 name: own-clock-stock
-defends: what muster fuzz starts from holds without faults
+description: what muster fuzz starts from holds without faults
 cluster: {process: ../../scenarios/locks/own-clock.lua}
 fuzz: {faults: [crash, pause, partition, partition_one_way, reset, reset_silent, store_lose_reply]}
 always: [one_leader]

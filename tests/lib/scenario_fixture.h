@@ -75,7 +75,7 @@ static inline void load(const char *more)
 {
     char text[8192];
     clear();
-    snprintf(text, sizeof text, "version: 1\nduration: 60s\n%s", more);
+    snprintf(text, sizeof text, "version: 2\nduration: 60s\n%s", more);
     add("s.yml", text);
     load_file("s.yml");
 }
@@ -106,9 +106,9 @@ static inline void expect_error(const char *more, const char *error)
 
 /* The example of README.md. */
 static const char normative[] =
-    "version: 1\n"
+    "version: 2\n"
     "name: leader-crash\n"
-    "defends: R5, a follower leads only after the lease ran out\n"
+    "description: R5, a follower leads only after the lease ran out\n"
     "seeds: 1..20\n"
     "duration: 90s\n"
     "cluster: {process: muster, nodes: 3, config: {lease_ttl: 15s}}\n"

@@ -14,7 +14,7 @@
 #define ARENA ((size_t)64 << 20)
 
 #define HEAD                                                                                       \
-    "version: 1\n"                                                                                 \
+    "version: 2\n"                                                                                 \
     "name: storm\n"                                                                                \
     "tags: [a]\n"                                                                                  \
     "duration: 300s\n"

@@ -22,6 +22,26 @@ def wait_for(condition):
         time.sleep(0.02)
 
 
+def in_plain_surroundings(scenario):
+    """The scenario in real time, on the host's files and with an ideal network and disk, except
+    where it says otherwise."""
+    cluster = scenario["cluster"]
+    config = {"time": "real", "resolver": "hosts", "tcp": "ideal", **cluster.get("config", {})}
+    is_virtual = config["time"] == "virtual"
+
+    def plain(keys):
+        return {"port": "auto", "slow_stop": "fail",
+                **({"child_crash": "ignore"} if is_virtual else {}),
+                **({} if {"image", "machine"} & set(keys) else {"root": "shared"}), **keys}
+
+    has_nodes = "run" in config or "image" in config
+    cluster = {**cluster, "config": plain(config) if has_nodes else config}
+    if "groups" in cluster:
+        cluster["groups"] = {name: plain(keys) for name, keys in cluster["groups"].items()}
+    disk = {"disk": {"model": "durable", **scenario.get("disk", {})}} if is_virtual else {}
+    return {**scenario, "cluster": cluster, **disk}
+
+
 class RealCase(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
@@ -34,12 +54,15 @@ class RealCase(unittest.TestCase):
                             "XDG_CACHE_HOME": str(self.folder / "cache")}
 
     def write(self, member, config=None, nodes=1, **keys):
-        """x.yaml, whose members run a shell script. In it `ask` sends a command to Redis."""
+        """x.yaml, whose members run a shell script. In it `ask` sends a command to Redis.
+        A test that passes `version` gets its defaults instead of the plain surroundings."""
         (self.folder / "member.sh").write_text(  # redis-cli hangs under libfaketime
             'ask() { LD_PRELOAD= redis-cli -u "$REDIS_URL" "$@" 2>&1; }\n' + member + "\n")
         cluster = {"process": "command", "nodes": nodes,
                    "config": {"run": ["sh", "member.sh"], **(config or {})}}
-        scenario = {"version": 1, "duration": "60s", "cluster": cluster, **keys}
+        scenario = {"version": 2, "duration": "60s", "cluster": cluster, **keys}
+        if "version" not in keys:
+            scenario = in_plain_surroundings(scenario)
         (self.folder / "x.yaml").write_text(json.dumps(scenario))
 
     def start(self, *words):

@@ -17,7 +17,7 @@ QUICK = {"lease_ttl": "3s", "poll_interval": "1s"}
 
 class Daemons(RealCase):
     def write_cluster(self, **keys):
-        scenario = {"version": 1, "duration": "60s", "cluster": {"config": QUICK}, **keys}
+        scenario = {"version": 2, "duration": "60s", "cluster": {"config": QUICK}, **keys}
         (self.folder / "x.yaml").write_text(json.dumps(scenario))
 
     def test_scenarios_pass_as_in_the_simulator(self):

@@ -169,7 +169,7 @@ class Summaries(Case):
         for timeline, wanted, title in [([{"at": "30s", "crash": "all"}], "any", "Nobody leads"),
                                         ([], "none", "An unexpected node leads")]:
             (self.folder / "x.yaml").write_text(json.dumps({
-                "version": 1, "duration": "60s", "cluster": {"nodes": 3}, "timeline": timeline,
+                "version": 2, "duration": "60s", "cluster": {"nodes": 3}, "timeline": timeline,
                 "expect": [{"at": "60s", "leader": wanted}]}))
             self.play(2)
             trace = self.folder / "traces/x-1.jsonl"

@@ -88,7 +88,7 @@ class Machine(MachineCase):
                 assert len({os.stat(x).st_dev for x in (path, fd, os.path.dirname(path))}) == 1
             """, mounts={"/v": {"volume": "v"}, "/out": {"host": "out", "writable": True}})
         disk, memory, relative = self.lines(
-            "cd /dev/shm; : >f; stat -c %d $MUSTER_STATE/. /dev/shm f", version=1)
+            "cd /dev/shm; : >f; stat -c %d $MUSTER_STATE/. /dev/shm f", root="shared")
         self.assertTrue(disk != memory == relative, (disk, memory, relative))
 
     def test_a_copy_on_write_directory_keeps_its_own_device(self):

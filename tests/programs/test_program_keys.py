@@ -141,7 +141,7 @@ class Files(KeysCase):
         self.assertIn("'text' is missing", self.error({"files": {"a": {}}}))
         self.assertIn("cannot write", self.failure({"files": {"x.yaml/a": {"text": ""}}}))
         self.assertIn("root: private",
-                      self.failure({"files": {"a": {"text": ""}}, "time": "virtual"}, version=1))
+                      self.failure({"files": {"a": {"text": ""}}, "root": "shared"}))
         self.assertFalse((self.folder / "a").exists())
 
 

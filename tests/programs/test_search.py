@@ -49,11 +49,11 @@ class SearchCase(KeysCase):
 
 class Aiming(SearchCase):
     def test_a_rare_operation_counts_as_much_as_a_frequent_one(self):
-        self.write({**RARE, "time": "virtual"}, version=1, fuzz={"faults": ["crash"]})
+        self.write(RARE, disk={"model": "durable"}, fuzz={"faults": ["crash"]})
         self.assertIn("file.created", self.finding(32))
 
     def test_recovery_is_the_target_of_the_next_fault(self):
-        self.write({**RECOVERY, "time": "virtual"}, version=1, fuzz={"faults": ["crash"]})
+        self.write(RECOVERY, disk={"model": "durable"}, fuzz={"faults": ["crash"]})
         self.assertRegex(self.finding(48), r"file.created.*/a")
 
     def test_a_stall_exposes_a_race_and_shrinks(self):

@@ -25,7 +25,7 @@ class Strategies(SearchCase):
 
     @pytest.mark.ci
     def test_the_totals_add_up_and_name_the_finder(self):
-        self.write({**RECOVERY, "time": "virtual"}, version=1, fuzz={"faults": ["crash"]})
+        self.write(RECOVERY, disk={"model": "durable"}, fuzz={"faults": ["crash"]})
         report = self.report(1, 48, "--first", "--skip-strategy", "matrix")
         used = self.used(report)
         for key in "runs", "failed":

@@ -24,7 +24,7 @@ PAUSE = [{"at": "0s", "program": "all", "stops_in": "1h"},
 class DaemonCase(RealCase):
     def write_cluster(self, nodes=1, **keys):
         cluster = {"nodes": nodes, "config": {"lease_ttl": "4s", "while_leading": ["app"]}}
-        scenario = {"version": 1, "duration": "18s", "cluster": cluster, **keys}
+        scenario = {"version": 2, "duration": "18s", "cluster": cluster, **keys}
         (self.folder / "x.yaml").write_text(json.dumps(scenario))
 
 

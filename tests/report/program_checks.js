@@ -225,7 +225,7 @@ export const programChecks = {
     async 'every lost item is marked, and plotted with the other outcomes'(reports) {
         for (const [model, add, read] of [['set', 'add', 'read'], ['queue', 'enqueue', 'drain']]) {
             reports.write('items.lua', FORGETFUL.replaceAll('ADD', add).replace('READ', read));
-            reports.write('items.yaml', 'version: 1\nseeds: 1\nduration: 1s\n'
+            reports.write('items.yaml', 'version: 2\nseeds: 1\nduration: 1s\n'
                 + `cluster: {process: items.lua, nodes: 1}\nworkload: {model: ${model}}\n`);
             reports.run('run', 'items.yaml', '--html', 'items.html');
             const page = await reports.open('items.html');

@@ -17,7 +17,7 @@ while true do
   sleep(1000)
 end
 `;
-const SCENARIO = `version: 1
+const SCENARIO = `version: 2
 name: forgetful
 seeds: 1..12
 duration: 60s
@@ -33,7 +33,7 @@ const RUNS = 12;
 function longScenario(minutes) {
     const pauses = Array.from({ length: minutes / 10 - 1 }, (_, i) =>
         `  - {at: ${(i + 1) * 10}m, for: 20s, pause: leader}\n`);
-    return `version: 1\nname: long\nduration: ${minutes}m\nevents_max: 20000000\n`
+    return `version: 2\nname: long\nduration: ${minutes}m\nevents_max: 20000000\n`
         + `cluster: {process: muster, nodes: 5}\ntimeline:\n${pauses.join('')}`;
 }
 
@@ -55,7 +55,7 @@ else
   workload.ok(workload.invoke("read"), value)
 end
 `;
-const STALE = `version: 1
+const STALE = `version: 2
 seeds: 1
 duration: 9s
 cluster: {process: register.lua, nodes: 2}
@@ -171,7 +171,7 @@ end`);
     async 'bidirectional controls are spelled out'(reports) {
         reports.write('bidi.lua', 'sleep(9) error("a\u202eb\u009bc")');
         reports.write('bidi.yaml',
-                      'version: 1\nduration: 9s\ncluster: {process: bidi.lua, nodes: 1}\n');
+                      'version: 2\nduration: 9s\ncluster: {process: bidi.lua, nodes: 1}\n');
         reports.run('run', 'bidi.yaml', '--html', 'bidi.html');
         const page = await reports.open('bidi.html', { hash: '#run=0' });
         assert.match(await textOf(page, '.why'), /a\\u202eb\\u009bc/);

@@ -28,9 +28,9 @@ MUSTER = built('tools/muster')
 MUSTERD = built('tools/musterd')
 EVERYTHING = bool(os.environ.get('ALL_SAMPLES'))
 
-SAMPLE = """version: 1
+SAMPLE = """version: 2
 name: sample
-defends: caf\u00e9 \U0001f600
+description: caf\u00e9 \U0001f600
 seeds: 3
 duration: 20s
 lenient: false
@@ -338,21 +338,21 @@ class Parameters(Files):
     def test_a_script_gets_booleans(self):
         self.save('\ufeffassert(config.a == false and config.b == 0.5 and config.c == 500)\r\n'
                   'while sleep(1000) do end\r\n', 'member.lua')
-        self.trace('version: 1\nseeds: 3\nduration: 1s\n'
+        self.trace('version: 2\nseeds: 3\nduration: 1s\n'
                    'cluster: {process: member.lua, config: {a: False, b: .5, c: .5s}}\n')
 
 
 class Refusals(Files):
     def test_each_names_its_line_and_cause(self):
         for old, new, cause in (
-                ('defends: caf', 'defends: R5: caf', 'put a text that has one in quotes'),
+                ('description: caf', 'description: R5: caf', 'put a text that has one in quotes'),
                 ('nodes: 3', 'nodes:\u00a03', 'a non-breaking space'),
                 ('seeds: 3', 'seeds:\u00a03', 'a non-breaking space'),
                 ('  nodes', '\u00a0\u00a0nodes', 'a non-breaking space'),
                 ('seeds: 3', 'seeds:3', "with a blank behind the ':'"),
                 ('  nodes', '\tnodes', 'a tab'),
                 ('seeds: 3', '// a comment\nseeds: 3', "a comment begins with '#'"),
-                ('version: 1', '```yaml\nversion: 1', 'a fence of Markdown'),
+                ('version: 2', '```yaml\nversion: 2', 'a fence of Markdown'),
                 ('name: sample', 'name: "C:\\dir"', 'or use single quotes'),
                 ('name: sample', 'name: "\\ud83d"', 'come in pairs'),
                 ('name: sample', 'name: @home', 'put it in quotes'),
@@ -386,7 +386,7 @@ class Refusals(Files):
 
     def test_a_folder_passes_over_no_scenario(self):
         self.save(SAMPLE, 'A.YAML')
-        self.save(self.changed('defends: caf', 'defends: R5: caf'), 'b.yml')
+        self.save(self.changed('description: caf', 'description: R5: caf'), 'b.yml')
         self.save('{"broken": ', 'package.json')
         self.assertIn('2 scenarios, 1 invalid', self.muster('lint', '.')[1])
 

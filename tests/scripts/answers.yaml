@@ -1,5 +1,5 @@
 # What redis() gives back: statuses and texts, numbers, lists; nil and a text for errors.
-version: 1
+version: 2
 seeds: 1..3
 duration: 10s
 cluster: {process: answers.lua, nodes: 2, config: {request_timeout: 200ms, share: 0.5, on: true, word: "7"}}

@@ -1,5 +1,5 @@
 # What a member has synced it finds after a crash; what it has only written, it does not.
-version: 1
+version: 2
 seeds: 1..5
 duration: 20s
 cluster: {process: disk.lua, nodes: 1}

@@ -1,5 +1,5 @@
 # Five stores that know nothing of one another: keys, crashes and partitions of one are not another's.
-version: 1
+version: 2
 seeds: 1..5
 duration: 20s
 cluster: {process: masters.lua, nodes: 2, config: {request_timeout: 200ms}}

@@ -1,5 +1,5 @@
 # A target compares fencing tokens, and says how it went.
-version: 1
+version: 2
 seeds: 1..3
 duration: 60s
 cluster: {process: targets.lua, nodes: 2}

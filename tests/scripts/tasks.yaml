@@ -1,5 +1,5 @@
 # Several tasks, messages, an operator's words, a shutdown with a last act.
-version: 1
+version: 2
 seeds: 1..3
 duration: 20s
 cluster: {process: tasks.lua, nodes: 3}

@@ -1,8 +1,8 @@
 # Noise for `muster shrink`: seven nodes that act on faults and take work while leaders die, disks
 # tear and targets hang. Passes without a bug.
-version: 1
+version: 2
 name: storm-acting
-defends: nothing; what fails here is to be shrunk
+description: nothing; what fails here is to be shrunk
 tags: [shrink]
 seeds: 1..20
 duration: 400s

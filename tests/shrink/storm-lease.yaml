@@ -1,8 +1,8 @@
 # Noise for `muster shrink`: seven nodes and everything that can happen to a lease, so that the one
 # or two things that a bug needs have to be found among them. Passes without a bug.
-version: 1
+version: 2
 name: storm-lease
-defends: nothing; what fails here is to be shrunk
+description: nothing; what fails here is to be shrunk
 tags: [shrink]
 seeds: 1..20
 duration: 420s

@@ -61,7 +61,7 @@ class Determinism(unittest.TestCase):
 
     def worker(self, *command):
         scenario = self.workers / 'scenario.yaml'
-        scenario.write_text(json.dumps({'version': 1, 'include': 'workers.inc.yaml',
+        scenario.write_text(json.dumps({'version': 2, 'include': 'workers.inc.yaml',
                                         'cluster': {'config': {'run': command}}}, default=str))
         self.assert_repeats(scenario)
 

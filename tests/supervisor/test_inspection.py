@@ -166,7 +166,7 @@ class Commands(Unprivileged):
                 ('--node n1 --pid 7', 'no such process'), ('--gdb app.yaml', 'exactly one')):
             self.assertIn(message, self.replay(options, 64))
         self.assertIn('new directory', self.replay('--node n1 --copy .', 74))
-        (self.work / 'app.yaml').write_text('version: 1\nduration: 1s\n')
+        (self.work / 'app.yaml').write_text('version: 2\nduration: 1s\n')
         self.assertIn('only unmodified programs', self.replay('--gdb', 64))
 
 

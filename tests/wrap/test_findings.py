@@ -10,7 +10,7 @@ class Stranger(Case):
     target = "tests/wrap/stranger"
 
     def scenario(self, bug, more):
-        self.write("s.yaml", "version: 1\nname: s\nduration: 20s\n"
+        self.write("s.yaml", "version: 2\nname: s\nduration: 20s\n"
                    f"cluster: {{process: stranger, nodes: 2, config: {{bug: {bug}}}}}\n{more}")
 
 

@@ -193,7 +193,7 @@ class Timers(Case):
 
 class DrawnConfig(Case):
     def scenario(self, drawn):
-        self.write("s.yaml", "version: 1\nname: s\nduration: 10s\n"
+        self.write("s.yaml", "version: 2\nname: s\nduration: 10s\n"
                    "cluster: {process: puppet, nodes: 1, config: {memory_kib: 64, batch: 2}}\n"
                    f"fuzz:\n  faults: [pause]\n  config: {drawn}\n")
 

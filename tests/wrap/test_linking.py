@@ -24,7 +24,7 @@ static const struct muster_wrapped it = {
     .name = "it", .state_size = sizeof(void *), .start = start, .input = input};
 int main(int argc, char **argv) { return muster_wrap_main(argc, argv, &it, NULL); }
 """
-SCENARIO = "version: 1\nname: s\nduration: 5s\ncluster: {process: it, nodes: 2}\n"
+SCENARIO = "version: 2\nname: s\nduration: 5s\ncluster: {process: it, nodes: 2}\n"
 
 
 class Linking(Case):
@@ -75,6 +75,6 @@ class Cplusplus(Linking):
     def test_a_program_links_and_runs(self):
         self.link("g++", os.path.join(ROOT, "tests", "wrap", "greeter.cc"))
         for process, said in ("plain", "plain has class 2"), ("wrapped", "wrapped has class 3"):
-            self.write("s.yaml", "version: 1\nname: s\nduration: 1s\neventually: [classless]\n"
+            self.write("s.yaml", "version: 2\nname: s\nduration: 1s\neventually: [classless]\n"
                        f"cluster: {{process: {process}, nodes: 1}}\n")
             self.assertIn(said, self.execute(["./program", "run", "s.yaml"], 2))

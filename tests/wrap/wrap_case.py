@@ -57,7 +57,7 @@ class Case(unittest.TestCase):
 
     def play(self, *entries, code=0, config="", more="", nodes=2, duration="10s"):
         """Run a timeline over the puppet, twice. Returns what was printed."""
-        self.write("s.yaml", f"version: 1\nname: s\nduration: {duration}\nseeds: 1\n"
+        self.write("s.yaml", f"version: 2\nname: s\nduration: {duration}\nseeds: 1\n"
                    f"cluster: {{process: puppet, nodes: {nodes}, config: {{{config}}}}}\n"
                    f"timeline: [{', '.join('{' + entry + '}' for entry in entries)}]\n{more}\n")
         return self.call("run", "s.yaml", "--check-determinism", "--trace-dir", ".", code=code)

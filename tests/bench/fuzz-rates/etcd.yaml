@@ -1,5 +1,5 @@
 # Three etcd nodes and three Python clients.
-version: 1
+version: 2
 duration: 15s
 cluster:
   process: command
@@ -7,6 +7,12 @@ cluster:
   config:
     time: virtual
     run: [/usr/bin/python3, ../../../examples/servers/etcd_client.py]
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   groups:
     etcd:
       nodes: 3
@@ -18,6 +24,11 @@ cluster:
           --initial-advertise-peer-urls "http://$MUSTER_NODE:2380" --listen-peer-urls http://0.0.0.0:2380
           --advertise-client-urls "http://$MUSTER_NODE:2379" --listen-client-urls http://0.0.0.0:2379
       ready: {output: ready to serve client requests}
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
+disk: {model: durable}
 workload:
   model: register
   clients: [client1, client2, client3]

@@ -1,5 +1,5 @@
 # Three redis-py workers on the fake Redis.
-version: 1
+version: 2
 duration: 30s
 cluster:
   process: command
@@ -9,5 +9,12 @@ cluster:
     run: [/usr/bin/python3, ../../../examples/service/python/worker_mended.py]
     leads: {output: became leader, until: lost the lock}
     acts: {output: 'job (\d+) done'}
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
+disk: {model: durable}
 store: {persistence: none}
 always: [no_job_twice]

@@ -1,5 +1,5 @@
 # Three ZooKeeper servers without clients.
-version: 1
+version: 2
 duration: 30s
 cluster:
   process: command
@@ -22,3 +22,10 @@ cluster:
         org.apache.zookeeper.server.quorum.QuorumPeerMain ./zoo.cfg
     env: {CLASSPATH: '/usr/share/java/slf4j-simple.jar:/usr/share/java/zookeeper.jar'}
     ready: {output: 'Peer state changed: \w+ - broadcast'}
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
+disk: {model: durable}

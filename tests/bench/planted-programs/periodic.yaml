@@ -1,4 +1,6 @@
-version: 1
+version: 2
 duration: 30s
-cluster: {process: command, nodes: 2, config: {time: virtual, run: [perl, programs.pl, periodic]}}
+cluster: {process: command, nodes: 2, config: {time: virtual, run: [perl, programs.pl, periodic],
+                                               resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail, child_crash: ignore}}
+disk: {model: durable}
 fuzz: {faults: [crash, partition]}  # so that the length of a fault decides

@@ -1,6 +1,6 @@
 # Five members that do nothing but lead, follow and vote: default timings, store, all checks.
-version: 1
+version: 2
 name: five-idle
-defends: the speed of an idle cluster
+description: the speed of an idle cluster
 duration: 1h
 cluster: {nodes: 5}

@@ -1,8 +1,8 @@
 # Five members that take 64 work items a second, from whichever node: each is journaled, assigned,
 # granted, run and ended.
-version: 1
+version: 2
 name: five-work
-defends: the speed of a cluster at work
+description: the speed of a cluster at work
 duration: 120s
 cluster: {nodes: 5, config: {work_items: 64}}
 targets: {cache: {runs: cache_purge, takes: 50ms}}

@@ -1,7 +1,7 @@
 # A minute with one crash of the leader and its return.
-version: 1
+version: 2
 name: three-failover
-defends: the speed of a failover
+description: the speed of a failover
 duration: 60s
 cluster: {nodes: 3}
 timeline:

@@ -1,6 +1,6 @@
 # What a snapshot has to copy: three members.
-version: 1
+version: 2
 name: three-idle
-defends: the speed of a snapshot
+description: the speed of a snapshot
 duration: 120s
 cluster: {nodes: 3}

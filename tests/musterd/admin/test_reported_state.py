@@ -80,7 +80,7 @@ def test_work_without_the_channel_under_a_leader_without_work(folder):
 
 @pytest.mark.parametrize('margin, warns', [('10s', False), ('20s', True)])
 def test_a_margin_that_the_legacy_wire_cannot_keep(folder, margin, warns):
-    write(f'{folder}/s.yaml', 'version: 1\nduration: 2m\nexpect: [{event: leader_lost, count: 0}]\n'
+    write(f'{folder}/s.yaml', 'version: 2\nduration: 2m\nexpect: [{event: leader_lost, count: 0}]\n'
           f'cluster: {{config: {{coordinator: {{wire: astra}}, margin: {margin}}}}}\n')
     done = subprocess.run([tool('muster'), 'run', 's.yaml'], cwd=folder, check=True, text=True,
                           capture_output=True)

@@ -43,7 +43,7 @@ class Incident(unittest.TestCase):
 
     def record(self, *timeline, head='cluster: {nodes: 3}', duration='110s', code=0):
         (self.folder / 'run.yaml').write_text(
-            f'version: 1\nduration: {duration}\n{head}\ntimeline: [{", ".join(timeline)}]\n')
+            f'version: 2\nduration: {duration}\n{head}\ntimeline: [{", ".join(timeline)}]\n')
         self.muster('run', 'run.yaml', '--seed', SEED, '--trace-dir', '.', code=code)
 
     def leaders(self):

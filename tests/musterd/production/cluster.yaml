@@ -1,5 +1,5 @@
 version: 2
-defends: members that know one node of a Redis Cluster follow their slot through a failover
+description: members that know one node of a Redis Cluster follow their slot through a failover
 include: [members.inc.yaml, ../../../examples/servers/redis-cluster.inc.yaml, witness.inc.yaml]
 cluster:
   config:

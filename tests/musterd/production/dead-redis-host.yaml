@@ -1,5 +1,5 @@
 version: 2
-defends: with the settings in the manual, the loss of the primary's host does not interrupt the service
+description: with the settings in the manual, the loss of the primary's host does not interrupt the service
 include: [members.inc.yaml, replicated.inc.yaml, witness.inc.yaml]
 env: {shutdown: 70s, duration: 80s, until: 40s}
 cluster:

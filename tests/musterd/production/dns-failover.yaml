@@ -1,5 +1,5 @@
 version: 2
-defends: members follow a name to the new primary, while the old one keeps their connections
+description: members follow a name to the new primary, while the old one keeps their connections
 include: [members.inc.yaml, replicated.inc.yaml, witness.inc.yaml]
 cluster:
   config:

@@ -1,5 +1,5 @@
 version: 2
-defends: actions are fenced and keep their cooldown across a failover
+description: actions are fenced and keep their cooldown across a failover
 include: [members.inc.yaml, acting.inc.yaml]
 env: {cooldown_ms: 12000}
 cluster:

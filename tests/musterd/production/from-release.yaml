@@ -1,5 +1,5 @@
 version: 2
-defends: members of the last release are upgraded one by one, and keep cooldowns and history
+description: members of the last release are upgraded one by one, and keep cooldowns and history
 include: [members.inc.yaml, acting.inc.yaml]
 env: {cooldown_ms: 3600000}
 cluster:

@@ -1,5 +1,5 @@
 version: 2
-defends: every job runs once, whether one caller asks for it or two
+description: every job runs once, whether one caller asks for it or two
 include: [members.inc.yaml, callers.inc.yaml]
 env: {until: 22s, shutdown: 52s, duration: 56s}
 cluster:

@@ -1,5 +1,5 @@
 version: 2
-defends: the service survives a power failure of its leader, and a Redis that forgets
+description: the service survives a power failure of its leader, and a Redis that forgets
 include: [members.inc.yaml]
 seeds: 1
 cluster:

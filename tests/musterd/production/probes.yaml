@@ -1,5 +1,5 @@
 version: 2
-defends: each kind of probe works, and an unhealthy leader hands over
+description: each kind of probe works, and an unhealthy leader hands over
 include: [members.inc.yaml]
 cluster:
   config:

@@ -1,5 +1,5 @@
 version: 2
-defends: members change lease_ttl by reloading, one at a time
+description: members change lease_ttl by reloading, one at a time
 include: [members.inc.yaml]
 cluster:
   script: require "promises" {lease = 8000}

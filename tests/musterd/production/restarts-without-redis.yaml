@@ -1,5 +1,5 @@
 version: 2
-defends: members stop and start while they try to reach Redis, and serve once it is back
+description: members stop and start while they try to reach Redis, and serve once it is back
 include: [members.inc.yaml]
 cluster:
   config:

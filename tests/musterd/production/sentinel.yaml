@@ -1,5 +1,5 @@
 version: 2
-defends: members follow a Sentinel failover
+description: members follow a Sentinel failover
 include: [members.inc.yaml, replicated.inc.yaml, witness.inc.yaml]
 cluster:
   config:

@@ -1,5 +1,5 @@
 version: 2
-defends: members find the primary behind a replica, each time they start
+description: members find the primary behind a replica, each time they start
 include: [members.inc.yaml, replicated.inc.yaml]
 cluster:
   config:

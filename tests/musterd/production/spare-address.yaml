@@ -1,5 +1,5 @@
 version: 2
-defends: DNS faults cause no outage if one address needs no lookup
+description: DNS faults cause no outage if one address needs no lookup
 include: [members.inc.yaml]
 cluster:
   script: 'require "promises" {stop = 2500, harmless = {"dns:"}}'

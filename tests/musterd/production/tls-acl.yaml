@@ -1,5 +1,5 @@
 version: 2
-defends: members reconnect over mutual TLS, with the documented ACL rule
+description: members reconnect over mutual TLS, with the documented ACL rule
 include: [members.inc.yaml]
 cluster:
   config:

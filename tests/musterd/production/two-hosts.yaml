@@ -1,5 +1,5 @@
 version: 2
-defends: beside a witness, the service survives a power failure of its leader, and keeps running when Redis forgets
+description: beside a witness, the service survives a power failure of its leader, and keeps running when Redis forgets
 include: [members.inc.yaml]
 cluster:
   config:

@@ -1,5 +1,5 @@
 version: 2
-defends: n4 replaces the voter n3
+description: n4 replaces the voter n3
 include: [members.inc.yaml]
 cluster:
   nodes: 4

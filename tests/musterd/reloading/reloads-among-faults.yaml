@@ -1,8 +1,8 @@
 # Leases of 8 s, 15 s and 40 s follow each other, while the leader stands still, is cut off or
 # killed, and Redis forgets the leader record. Until the first fault the leader stays.
-version: 1
+version: 2
 name: reloads-among-faults
-defends: R5, a voter waits for the lease that it has backed, whatever it reloads
+description: R5, a voter waits for the lease that it has backed, whatever it reloads
 seeds: 1..20
 duration: 700s
 cluster:

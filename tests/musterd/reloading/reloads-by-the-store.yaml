@@ -1,7 +1,7 @@
 # Redis alone says who leads, so the TTL of the leader record must cover the leader's lease.
-version: 1
+version: 2
 name: reloads-by-the-store
-defends: R6, a leader keeps the times of its lease until that has ended
+description: R6, a leader keeps the times of its lease until that has ended
 seeds: 1..20
 duration: 500s
 cluster:

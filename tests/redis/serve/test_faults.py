@@ -195,7 +195,7 @@ class Scenario(Case):
 
     def play(self, text):
         with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
-            file.write("version: 1\nname: trouble\nduration: 60s\n" + text)
+            file.write("version: 2\nname: trouble\nduration: 60s\n" + text)
             file.flush()
             self.server = self.serve("--scenario", file.name)
         self.client = self.connect()

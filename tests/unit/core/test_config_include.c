@@ -138,7 +138,7 @@ TEST(kind_is_told_by_the_keys_at_the_top)
         const char *text;
         enum muster_file_kind kind;
     } rows[] = {
-        {"{version: 1, cluster: {nodes: 3}}", MUSTER_FILE_SCENARIO},
+        {"{version: 2, cluster: {nodes: 3}}", MUSTER_FILE_SCENARIO},
         {"{duration: 5s, poll_interval: 3}", MUSTER_FILE_SCENARIO},
         {"{cluster: {nodes: 3}}", MUSTER_FILE_SCENARIO},
         {"{cluster: eu}", MUSTER_FILE_CONFIG},

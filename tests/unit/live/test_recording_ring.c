@@ -21,14 +21,14 @@
 
 /* A member with faults of every kind that it notices, again and again … */
 static const char among_three[] =
-    "version: 1\nname: ring\nduration: 1h\ncluster: {nodes: 3}\ntimeline:\n"
+    "version: 2\nname: ring\nduration: 1h\ncluster: {nodes: 3}\ntimeline:\n"
     "  - {at: 5m, every: 10m, count: 5, for: 40s, partition: [[n1], [n2, n3, store]]}\n"
     "  - {at: 7m, every: 10m, count: 5, for: 30s, store: crash}\n"
     "  - {at: 9m, every: 10m, count: 5, for: 60s, health: {n1: {failed_components: 2}}}\n";
 
 /* … and one that is its own cluster, so that a month passes in seconds. */
 static const char alone[] =
-    "version: 1\nname: ring\nduration: 1h\n"
+    "version: 2\nname: ring\nduration: 1h\n"
     "cluster: {nodes: 1, config: {coordinator: {type: local}}}\n"
     "timeline:\n"
     "  - {at: 5m, every: 10m, count: 5, for: 60s, disk: full, of: n1}\n"

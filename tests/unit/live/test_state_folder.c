@@ -16,7 +16,7 @@
 /* Two faults that never end, so that an action is due every five minutes; and everything that a
  * daemon meets: crashes, pauses, a full disk, and operators. */
 static const char month[] =
-    "version: 1\nname: month\nduration: 720h\n"
+    "version: 2\nname: month\nduration: 720h\n"
     "cluster:\n  nodes: 1\n  config:\n"
     "    {coordinator: {type: local}, orchestrator: enhanced, poll_interval: 1m,\n"
     "     heartbeat_every: 1m, cooldowns: {cache_purge: 300s, safe_mode: 300s},\n"

@@ -25,7 +25,7 @@ static struct muster_scenario *try_to_load(const char *yaml)
 static struct muster_scenario *load_with(const char *sections)
 {
     char text[1024];
-    snprintf(text, sizeof text, "version: 1\nduration: 40s\nlenient: true\n%s", sections);
+    snprintf(text, sizeof text, "version: 2\nduration: 40s\nlenient: true\n%s", sections);
     return try_to_load(text);
 }
 
@@ -58,8 +58,8 @@ static uint64_t hash_until(const char *sections, uint64_t seed, muster_time unti
 
 TEST(a_change_of_luck_leaves_the_past_and_changes_the_future)
 {
-    const char *plain = "", *one = "luck: [{at: 20s, seed: 1}]",
-               *two = "luck: [{at: 20s, seed: 2}]";
+    const char *plain = "", *one = "schedule: [{at: 20s, seed: 1}]",
+               *two = "schedule: [{at: 20s, seed: 2}]";
     const muster_time before = 20 * MUSTER_SECOND - 1;
     assert_int_equal(hash_until(plain, 7, before), hash_until(one, 7, before));
     assert_int_not_equal(hash_until(plain, 7, MUSTER_NEVER), hash_until(one, 7, MUSTER_NEVER));
@@ -74,7 +74,7 @@ static void assert_refused(const char *luck, const char *complaint)
 
 TEST(changes_that_make_no_sense_are_refused)
 {
-    assert_refused("luck: [{at: 0s, seed: 1}]", "under 'seeds'");
-    assert_refused("luck: [{at: 2s, seed: 1}, {at: 2s, seed: 2}]", "order them by time");
-    assert_refused("luck: [{at: 2s, until: 3s, seed: 1}]", "leave 'until' and 'order' out");
+    assert_refused("schedule: [{at: 0s, seed: 1}]", "under 'seeds'");
+    assert_refused("schedule: [{at: 2s, seed: 1}, {at: 2s, seed: 2}]", "order them by time");
+    assert_refused("schedule: [{at: 2s, until: 3s, seed: 1}]", "leave 'until' and 'order' out");
 }

@@ -176,7 +176,7 @@ static bool simulator_passes(struct muster_arena *a, const char *expectation,
     const unsigned n = (unsigned)world_seed;
     char text[512];
     snprintf(text, sizeof text,
-             "version: 1\nduration: %ds\ncluster: {process: actor, nodes: 3}\ntimeline:\n"
+             "version: 2\nduration: %ds\ncluster: {process: actor, nodes: 3}\ntimeline:\n"
              "  - {at: %us, for: 16s, crash: n%u, as: old}\n  - {at: %us, for: 16s, pause: n3}\n"
              "expect: [%s]\n",
              TICKS, 7 + 16 * (n % 5), 1 + n / 4 % 2, 15 + 16 * (n % 4), expectation);

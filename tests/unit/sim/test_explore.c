@@ -180,7 +180,7 @@ static struct muster_scenario *load(const char *text)
 static void use_scenario(const char *rest)
 {
     char text[1024];
-    snprintf(text, sizeof text, "version: 1\nduration: 10s\n%s\n", rest);
+    snprintf(text, sizeof text, "version: 2\nduration: 10s\n%s\n", rest);
     muster_scenario_free(f.scenario);
     f.scenario = load(text);
     f.repeats_every = 0;

@@ -185,7 +185,7 @@ TESTS_SHARE(open_fixture, close_fixture)
 static void use_voters(const char *cluster, const char *rest)
 {
     char text[512];
-    snprintf(text, sizeof text, "version: 1\nduration: 1s\ncluster: {process: voter, %s}\n%s\n",
+    snprintf(text, sizeof text, "version: 2\nduration: 1s\ncluster: {process: voter, %s}\n%s\n",
              cluster, rest);
     muster_scenario_free(f.scenario);
     f.scenario = scenario_from(text, &f.registry);

@@ -75,7 +75,7 @@ static struct muster_verdict play(const struct step *list, const char *more)
     char text[2048];
     steps = list;
     snprintf(text, sizeof text,
-             "version: 1\nduration: 30s\ncluster: {process: actor, nodes: 2}\n%s", more);
+             "version: 2\nduration: 30s\ncluster: {process: actor, nodes: 2}\n%s", more);
     struct muster_scenario *s = scenario_from(text, &registry);
     const struct muster_verdict v = simulate(s, 1, NULL, NULL);
     muster_scenario_free(s);

@@ -170,7 +170,7 @@ TEST(faults_end_before_it_is_calm)
 }
 
 static const char scenario[] =
-    "version: 1\nname: own\nseeds: 1..3\nduration: 90s\n"
+    "version: 2\nname: own\nseeds: 1..3\nduration: 90s\n"
     "cluster: {nodes: [a, b, c], config: {lease_ttl: 10s, renew_every: 2s, renew_deadline: 6s,"
     " poll_every: 1s}}\n"
     "fuzz: {faults: [pause, store_evict, store_reset], nodes: [b], count: 3..6, length: 1s..2s, "
@@ -228,7 +228,7 @@ TEST(no_fault_and_no_story_hits_a_member_that_the_scenario_spares)
     static struct muster_plan base;
     uint32_t restarts = 0;
     struct muster_scenario *s =
-        load("version: 1\nname: spares\nduration: 200s\ntargets: {things: {runs: default}}\n"
+        load("version: 2\nname: spares\nduration: 200s\ntargets: {things: {runs: default}}\n"
              "cluster: {nodes: [ant, bee, cow], configs: {longer: {lease_ttl: 20s}},"
              " config: {orchestrator: enhanced, work_items: 8}}\n"
              "fuzz: {surroundings: true, nodes: [bee], often: [restart]}\n");
@@ -253,7 +253,7 @@ TEST(texts_of_a_scenario_mean_the_same_in_its_plans)
     const char *problem = NULL;
     static struct muster_plan base;
     struct muster_scenario *s =
-        load("version: 1\nname: texts\nduration: 60s\ntimeline:\n"
+        load("version: 2\nname: texts\nduration: 60s\ntimeline:\n"
              "  - at: 20s\n    trigger: safe_mode\n    on:\n    reason: 10 failures, then stop\n"
              "  - {at: 21s, trigger: cache_purge, reason: \"in $${HOME}\"}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
@@ -288,7 +288,7 @@ TEST(crashes_and_restarts_do_not_both_repeat)
     struct muster_plan_frame f;
     const char *problem = NULL;
     static struct muster_plan base;
-    struct muster_scenario *s = load("version: 1\nname: loops\nduration: 60s\n"
+    struct muster_scenario *s = load("version: 2\nname: loops\nduration: 60s\n"
                                      "cluster: {nodes: 3, configs: {longer: {lease_ttl: 20s}}}\n"
                                      "fuzz: {faults: [crash, restart], count: 8..12}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
@@ -309,7 +309,7 @@ TEST(crashes_and_restarts_do_not_both_repeat)
     muster_scenario_free(s);
 }
 
-static const char stock[] = "version: 1\nname: stock\nduration: 60s\ncluster: {nodes: 3}\n"
+static const char stock[] = "version: 2\nname: stock\nduration: 60s\ncluster: {nodes: 3}\n"
                             "clocks: {n1: {offset: 5s}}\nfuzz: {surroundings: true}\n"
                             "timeline:\n  - {at: 20s, stop: n3}\n  - {at: 21s, restart: n3}\n";
 
@@ -349,7 +349,7 @@ static uint32_t count_hurried_switchovers(const char *often)
     char source[256];
     uint32_t count = 0;
     snprintf(source, sizeof source,
-             "version: 1\nname: asks\nduration: 90s\ncluster: {nodes: 3}\n"
+             "version: 2\nname: asks\nduration: 90s\ncluster: {nodes: 3}\n"
              "fuzz: {surroundings: true, often: [%s]}\n",
              often);
     struct muster_scenario *s = load(source);
@@ -391,7 +391,7 @@ TEST(every_compiler_draws_the_same_plans)
     const char *problem = NULL;
     static struct muster_plan base;
     struct muster_scenario *s =
-        load("version: 1\nname: all\nduration: 200s\ntargets: {things: {runs: default}}\n"
+        load("version: 2\nname: all\nduration: 200s\ntargets: {things: {runs: default}}\n"
              "cluster: {nodes: 3, config: {orchestrator: enhanced, blast_radius: {share: 50%},"
              " recovery_policies: {odd: {escalation_chain: [{action: alert_ground}]}}}}\n"
              "assumptions: {durable_voters: false}\n"
@@ -410,7 +410,7 @@ TEST(no_fault_begins_before_the_scenario_allows_it)
     struct muster_plan_frame f;
     const char *problem = NULL;
     static struct muster_plan base;
-    struct muster_scenario *s = load("version: 1\nname: late\nduration: 120s\ncluster: {nodes: 3}\n"
+    struct muster_scenario *s = load("version: 2\nname: late\nduration: 120s\ncluster: {nodes: 3}\n"
                                      "assumptions: {durable_voters: false}\n"
                                      "timeline: [{at: 31s, voter_init: n3, floor: 9}]\n"
                                      "fuzz: {surroundings: true, from: 30s}\n");
@@ -446,8 +446,8 @@ TEST(no_entry_restarts_a_real_program_thousands_of_times)
     const char *problem;
     uint32_t loops = 0;
     struct muster_scenario *s =
-        load("{version: 1, duration: 70s, fuzz: {faults: [crash, stop]}, always: [service_runs],\n"
-             " cluster: {process: command, nodes: 3, config: {run: [sleep, '99']}}}\n");
+        load("{version: 2, duration: 70s, fuzz: {faults: [crash, stop]}, always: [service_runs],\n"
+             " cluster: {process: command, nodes: 3, config: {time: real, run: [sleep, '99']}}}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
     for (uint64_t seed = 0; seed < DRAWS; seed++) {
         muster_plan_draw(&plan, &f, seed);
@@ -468,7 +468,7 @@ TEST(a_long_timeline_stays_whole_and_gets_faults)
     const char *problem;
     struct muster_text t = muster_text_in(second, sizeof second);
     muster_text_add(&t,
-                    "version: 1\nduration: 300s\nfuzz: {faults: [crash], count: 3}\ntimeline:\n");
+                    "version: 2\nduration: 300s\nfuzz: {faults: [crash], count: 3}\ntimeline:\n");
     for (unsigned i = 200; i > 0; i--)
         muster_text_add(&t, plan_format("  - {at: %us, pause: n1, for: 1ms}\n", i).text);
     struct muster_scenario *s = load(second);

@@ -27,7 +27,7 @@ static char *complaints_of(const char *process, const char *more)
     char text[1024], *said;
     size_t size;
     d = (struct muster_diagnostics){.count = 0};
-    snprintf(text, sizeof text, "version: 1\nduration: 60s\ncluster: {process: %s}\n%s", process,
+    snprintf(text, sizeof text, "version: 2\nduration: 60s\ncluster: {process: %s}\n%s", process,
              more);
     muster_source_add(&sources, "s.yml", text, strlen(text));
     struct muster_scenario *s = muster_scenario_load("s.yml", &sources, &registry, &d);

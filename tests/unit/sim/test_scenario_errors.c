@@ -5,7 +5,7 @@
 TEST(include_cycles_and_missing_files_are_errors)
 {
     clear();
-    add("s.yml", "version: 1\ninclude: [a.inc.yaml, plain.yml, gone.inc.yaml]\n");
+    add("s.yml", "version: 2\ninclude: [a.inc.yaml, plain.yml, gone.inc.yaml]\n");
     add("a.inc.yaml", "include: [a.inc.yaml]\n");
     load_file("s.yml");
     assert_null(f.s);
@@ -218,7 +218,7 @@ TEST(no_more_properties_than_can_be_judged)
         }
         const struct muster_registry own = {processes, all};
         clear();
-        add("s.yml", "version: 1\nduration: 60s\n");
+        add("s.yml", "version: 2\nduration: 60s\n");
         f.s = muster_scenario_load("s.yml", &f.sources, &own, &f.d);
         assert_int_equal(f.s == NULL, more);
         if (more)

@@ -213,7 +213,7 @@ TEST(every_expectation_loads)
 TEST(includes_merge_and_variables_cross_files)
 {
     clear();
-    add("suite/s.yml", "version: 1\nduration: ${LONG}\ninclude: [lib/base.inc.yaml]\n"
+    add("suite/s.yml", "version: 2\nduration: ${LONG}\ninclude: [lib/base.inc.yaml]\n"
                        "parameters: {ttl: 20s}\ncluster: {nodes: 5}\n"
                        "timeline: [{at: 2s, crash: n5}]\n");
     add("suite/lib/base.inc.yaml", "include: deep.inc.yaml\nenv: {LONG: 40s, ttl: 16s}\n"

@@ -26,7 +26,7 @@ static struct muster_scenario *load_with(const char *config, const char *timelin
     sources = (struct muster_sources){.sealed = true};
     d = (struct muster_diagnostics){.count = 0};
     snprintf(text, sizeof text,
-             "version: 1\nduration: 60s\ncluster: {process: muster%s}\ntimeline:\n  - %s\n", config,
+             "version: 2\nduration: 60s\ncluster: {process: muster%s}\ntimeline:\n  - %s\n", config,
              timeline);
     muster_source_add(&sources, "s.yml", text, strlen(text));
     return muster_scenario_load("s.yml", &sources, &registry, &d);

@@ -12,7 +12,7 @@
 #define ARENA_SIZE ((size_t)64 << 20)
 
 #define SCENARIO                                                                                   \
-    "version: 1\nduration: 300ms\nparameters: {N: n1}\n"                                           \
+    "version: 2\nduration: 300ms\nparameters: {N: n1}\n"                                           \
     "cluster: {nodes: 1, config: {coordinator: {type: local}}}\n"                                  \
     "store: {replicas: 1}\nnetwork: {links: {n1-store: {latency: 1ms}}}\n"                         \
     "targets: {radio: {runs: restart_radio}}\nhealth: {n1: [{at: 20ms, healthy: true}]}\n"         \

@@ -353,7 +353,7 @@ TEST(what_was_never_judged_has_not_failed)
 TEST(a_file_that_does_not_load_says_so)
 {
     struct fixture f;
-    shrink_within(&f, "version: 1\n", NULL, UINT64_MAX);
+    shrink_within(&f, "version: 2\n", NULL, UINT64_MAX);
     assert_int_equal(f.error, MUSTER_E_INVALID);
     assert_false(f.result.outcome.loaded);
     done(&f);

@@ -43,7 +43,7 @@ static struct seen run(const char *timeline)
     char text[1024];
     struct seen seen = {0};
     snprintf(text, sizeof text,
-             "version: 1\nname: t\nduration: 60s\nseeds: 3\ncluster: {nodes: 3}\n"
+             "version: 2\nname: t\nduration: 60s\nseeds: 3\ncluster: {nodes: 3}\n"
              "store: {replicas: 1}\ntimeline:\n%s",
              timeline);
     struct muster_scenario *s = scenario_from(text, &muster_registry_builtin);

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#define HEAD  "version: 1\nduration: 30s\n"
+#define HEAD  "version: 2\nduration: 30s\n"
 #define THREE HEAD "cluster: {process: hooked, nodes: 3}\n"
 
 static struct muster_process hooked;

@@ -272,7 +272,7 @@ TEST(a_damaged_file_ends_in_a_complaint_or_in_less)
 /* ---- with a world ---- */
 
 static const char scenario_text[] =
-    "version: 1\nname: all\nduration: 60s\nhealth: {n2: [{at: 5s, circuit_breaker: OPEN}]}\n"
+    "version: 2\nname: all\nduration: 60s\nhealth: {n2: [{at: 5s, circuit_breaker: OPEN}]}\n"
     "timeline:\n  - {at: 30s, crash: leader, as: old}\n  - {at: 40s, restart: old}\n"
     "  - {at: 45s, twin: n1}\n  - {at: 47s, twin: n2}\n  - {at: 50s, stop: n3}\n";
 

@@ -11,9 +11,9 @@
 #define ARENA ((size_t)64 << 20)
 
 static const char crash_and_partition[] =
-    "version: 1\n"
+    "version: 2\n"
     "name: t\n"
-    "defends: R5, a test\n"
+    "description: R5, a test\n"
     "duration: 90s\n"
     "cluster: {nodes: 3, config: {poll_interval: 5s}}\n"
     "store: {replicas: 1}\n"
@@ -123,10 +123,10 @@ static struct instants instants_of(const char *text, uint64_t seed)
 
 TEST(a_seed_draws_times_from_their_ranges)
 {
-    static const char alone[] = "version: 1\nduration: 30s\ncluster: {start: 1s..3s}\ntimeline:\n"
+    static const char alone[] = "version: 2\nduration: 30s\ncluster: {start: 1s..3s}\ntimeline:\n"
                                 "  - {at: 10s..12s, clock: n1, step: 1ms}\n"
                                 "  - {at: 10s..12s, clock: n1, step: 1ms}\n";
-    static const char with_another[] = "version: 1\nduration: 30s\ncluster: {start: 1s..3s}\n"
+    static const char with_another[] = "version: 2\nduration: 30s\ncluster: {start: 1s..3s}\n"
                                        "timeline:\n  - {at: 5s..20s, clock: n2, step: 1ms}\n"
                                        "  - {at: 10s..12s, clock: n1, step: 1ms}\n"
                                        "  - {at: 10s..12s, clock: n1, step: 1ms}\n";
@@ -199,7 +199,7 @@ TEST(nothing_overtakes_behind_partitions_that_come_and_go)
 {
     char text[4096];
     int n = snprintf(text, sizeof text,
-                     "version: 1\nname: t\ndefends: a test\nduration: 10s\n"
+                     "version: 2\nname: t\ndescription: a test\nduration: 10s\n"
                      "cluster: {nodes: 3, config: {heartbeat_every: 100ms}}\n"
                      "network: {latency: 5ms..60ms}\n"
                      "timeline:\n");
@@ -227,7 +227,7 @@ TEST(two_thousand_seeds_have_hashes_of_their_own)
 {
     enum { SEEDS = 2000, TABLE = 8192 };
     static uint64_t seen[TABLE];
-    struct muster_scenario *s = load("version: 1\nname: t\ndefends: a test\nduration: 20s\n"
+    struct muster_scenario *s = load("version: 2\nname: t\ndescription: a test\nduration: 20s\n"
                                      "cluster: {nodes: 3}\n");
     struct muster_arena a;
     uint32_t own = 0;
@@ -308,7 +308,7 @@ TEST(a_write_past_either_end_of_a_process_is_found)
         char text[256];
         struct muster_verdict v;
         snprintf(text, sizeof text,
-                 "version: 1\nduration: 9s\ncluster: {process: own, nodes: 2}\n"
+                 "version: 2\nduration: 9s\ncluster: {process: own, nodes: 2}\n"
                  "timeline: [{at: 2s, command: '%c', to: n2}]\n",
                  where[i]);
         struct muster_scenario *s = scenario_from(text, &registry);
@@ -350,7 +350,7 @@ TEST(the_room_of_a_property_is_aligned_behind_states_of_any_size)
     static const struct muster_property *const properties[] = {&odd, NULL};
     const struct muster_registry registry = {muster_registry_builtin.processes, properties};
     struct muster_scenario *s =
-        scenario_from("version: 1\nduration: 1s\ncluster: {nodes: 3}\n", &registry);
+        scenario_from("version: 2\nduration: 1s\ncluster: {nodes: 3}\n", &registry);
     struct muster_arena a;
     assert_int_equal(muster_arena_map(&a, ARENA, NULL), 0);
     assert_non_null(muster_world_create(&a, s, 1));
@@ -388,7 +388,7 @@ TEST(a_property_sees_a_process_only_while_it_applies_to_its_config)
     static const struct muster_property *const properties[] = {&choosy, NULL};
     const struct muster_registry registry = {muster_registry_builtin.processes, properties};
     struct muster_scenario *s =
-        scenario_from("version: 1\nduration: 40s\n"
+        scenario_from("version: 2\nduration: 40s\n"
                       "cluster: {nodes: 3, configs: {longer: {lease_ttl: 30s}}}\n"
                       "timeline:\n"
                       "  - {at: 9s, crash: n2}\n"

@@ -1,4 +1,4 @@
-version: 1
+version: 2
 duration: 60s
 cluster:
   process: command
@@ -8,9 +8,16 @@ cluster:
     run: [python3, celery_worker.py]
     restart_after: 1s
     events: {done: task done}
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   script: |
     local last = 0
     eventually("tasks_resume", function(e)
       if e.event == "done" then last = e.at end
       return e.event == "end" and e.at - last < 10000, "no task ran in the last 10 s"
     end)
+disk: {model: durable}

@@ -1,10 +1,11 @@
 # A member always starts again from its own data directory (service_runs), and writes resume.
-version: 1
+version: 2
 duration: 30s
 cluster:
   process: command
   nodes: [writer]
-  config: {time: virtual, run: [python3, steady_writer.py], events: {written: ^written}}
+  config: {time: virtual, run: [python3, steady_writer.py], events: {written: ^written},
+           resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail, child_crash: ignore}
   groups:
     etcd:
       nodes: 3
@@ -17,6 +18,11 @@ cluster:
           --initial-advertise-peer-urls http://$MUSTER_NODE:2380 --listen-peer-urls http://0.0.0.0:2380
           --advertise-client-urls http://$MUSTER_NODE:2379 --listen-client-urls http://0.0.0.0:2379
       ready: {port: 2379}
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
   script: |
     eventually("writes_resume", function(e) return e.event == "written" end)
+disk: {model: durable}
 eventually: [writes_resume]

@@ -1,5 +1,5 @@
 # All members store a write under the same revision, also while they are upgraded one by one.
-version: 1
+version: 2
 duration: 30s
 cluster:
   process: command
@@ -17,12 +17,22 @@ cluster:
         --advertise-client-urls http://$MUSTER_NODE:2379 --listen-client-urls http://0.0.0.0:2379
     ready: {port: 2379}
     after: []
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   configs:
     upgraded: {env: {ETCD: etcd-new}}
   groups:
     client:
       run: [sh, -c, 'sleep 3; exec python3 lease_writer.py']
       events: {stored: '(\w+) has (\w+) at revision (\d+)'}
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
   script: |
     local revision = {}
     always("same_revisions", function(e)
@@ -30,5 +40,6 @@ cluster:
       revision[e[2]] = revision[e[2]] or e[3]
       return revision[e[2]] == e[3], e[1] .. " has revision " .. e[3] .. " for a write that another has at " .. revision[e[2]]
     end)
+disk: {model: durable}
 always: [same_revisions]
 fuzz: {often: [restart]}

@@ -1,4 +1,4 @@
-version: 1
+version: 2
 duration: 24s
 cluster:
   process: command
@@ -8,6 +8,12 @@ cluster:
     run: [python3, kazoo_lock.py]
     restart_after: 1s
     events: {locked: ^locked}
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   groups:
     zookeeper:
       run:
@@ -18,9 +24,14 @@ cluster:
           org.apache.zookeeper.server.ZooKeeperServerMain 2181 "$MUSTER_STATE" 500
       env: {CLASSPATH: /usr/share/java/zookeeper.jar}
       ready: {port: 2181}
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
   script: |
     local last = 0
     eventually("no_deadlock", function(e)
       if e.event == "locked" then last = e.at end
       return e.event == "end" and e.at - last < 4000, "nobody got the lock in the last 4 s"
     end)
+disk: {model: durable}

@@ -1,4 +1,4 @@
-version: 1
+version: 2
 duration: 45s
 cluster:
   process: command
@@ -8,6 +8,12 @@ cluster:
     run: [python3, raft_voter.py]
     restart_after: 1s
     events: {follows: 'the leader is (\w+)'}
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   script: |
     local of = {n1 = "None", n2 = "None", n3 = "None"}
     eventually("leader_agreed", function(e)
@@ -15,3 +21,4 @@ cluster:
       return e.event == "end" and of.n1 ~= "None" and of.n1 == of.n2 and of.n2 == of.n3,
         ("the nodes follow %s, %s and %s"):format(of.n1, of.n2, of.n3)
     end)
+disk: {model: durable}

@@ -1,5 +1,5 @@
 # A replica that lost its connection continues from the backlog, unless either server restarted.
-version: 1
+version: 2
 duration: 20s
 cluster:
   process: command
@@ -8,6 +8,12 @@ cluster:
     time: virtual
     run: [redis-cli, -h, primary, -r, "-1", -i, "0.5", incr, counter]
     restart_after: 1s
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   groups:
     primary:
       run:
@@ -16,6 +22,10 @@ cluster:
         - exec redis-server --dir "$MUSTER_STATE" --protected-mode no --repl-timeout 3
           --repl-ping-replica-period 1 --repl-diskless-sync-delay 0
       ready: {output: Ready to accept connections}
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
     replica:
       after: [primary]
       run: [sh, -c, 'exec redis-server --dir "$MUSTER_STATE" --repl-timeout 3 --replicaof primary 6379']
@@ -23,6 +33,10 @@ cluster:
         booted: Redis is starting
         copying: 'Full resync from master: (\w+)'
         copied: Finished with success
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
   script: |
     local offered, held  -- replication IDs; the primary gets a new one when it restarts
     always("one_full_copy", function(e)
@@ -33,3 +47,4 @@ cluster:
         return offered ~= held, "the replica copies the whole data set again"
       end
     end)
+disk: {model: durable}

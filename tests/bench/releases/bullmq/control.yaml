@@ -1,5 +1,5 @@
 # Wrong on purpose: Redis forgets the jobs when it restarts.
-version: 1
+version: 2
 include: system.inc.yaml
 cluster:
   groups:

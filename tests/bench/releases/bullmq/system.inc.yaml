@@ -9,6 +9,12 @@ cluster:
     run: [node, flows.js, work]
     acts: {output: '^completed (\S+)'}
     events: {parent_ran: '^parent (\S+) has (\d+) results'}
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   groups:
     redis:
       env: {APPENDONLY: "yes"}
@@ -18,10 +24,18 @@ cluster:
         - exec redis-server --dir "$MUSTER_STATE" --protected-mode no --save '' --hz 1
           --appendonly "$APPENDONLY" --appendfsync always
       ready: {output: Ready to accept connections}
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
     producer:
       after: [redis]
       run: [node, flows.js, produce]
       events: {unfinished: '^(\d+) unfinished(.*)'}
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
   script: |
     always("children_first", function(e)
       if e.event == "parent_ran" then return e[2] == 2, e[1] .. " ran before its children" end
@@ -31,5 +45,6 @@ cluster:
       if e.event == "unfinished" then count, jobs = e[1], e[2] end
       if e.event == "end" then return count == 0, "unfinished:" .. (jobs or "") end
     end)
+disk: {model: durable}
 always: [no_job_twice]
 fuzz: {nodes: [worker1, worker2, redis], until: 25s}

@@ -4,7 +4,7 @@ version: 2
 name: scenario-27
 include: system.inc.yaml
 seeds: 18
-luck:
+schedule:
   - {at: 7.001s, seed: 27}
 timeline:
   - {after: 9s, when: done, for: 2.236s, partition: [[store], [n1]]}

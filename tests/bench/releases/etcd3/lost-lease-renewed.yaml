@@ -3,7 +3,7 @@
 version: 2
 name: scenario-8
 include: system.inc.yaml
-luck:
+schedule:
   - {at: 5.134s, seed: 8}
 timeline:
   - {at: 6.136s, for: 13.864s, crash: etcd}

@@ -2,7 +2,7 @@
 version: 2
 include: scenario-members.yaml
 seeds: 2000386
-luck:
+schedule:
   - {at: 4.818s, seed: 2000507}
 timeline:
   - {at: 7.710798s, for: 3.473ms, crash: n1}

@@ -2,7 +2,7 @@
 version: 2
 include: scenario-members.yaml
 seeds: 2000129
-luck:
+schedule:
   - {at: 4.818s, seed: 2000156}
 timeline:
   - {at: 4.81874s, for: 10.181s, stall: all, by: 1.572s, call: read, point: after}

@@ -3,7 +3,7 @@
 version: 2
 name: scenario-5
 include: system.inc.yaml
-luck:
+schedule:
   - {at: 2.027s, seed: 5}
 timeline:
   - {at: 4.154s, for: 8.129s, partition: [[leader], [followers]]}

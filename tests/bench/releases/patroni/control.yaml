@@ -1,5 +1,5 @@
 # Wrong on purpose: replication is asynchronous.
-version: 1
+version: 2
 include: system.inc.yaml
 cluster:
   groups:

@@ -3,7 +3,7 @@
 version: 2
 name: scenario-15
 include: system.inc.yaml
-luck:
+schedule:
   - {at: 1.033s, seed: 15}
 timeline:
   - {at: 2.052s, for: 7.449s, pause: n1}

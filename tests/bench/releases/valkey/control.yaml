@@ -1,5 +1,5 @@
 # Wrong on purpose: Sentinel cannot turn redis1 into a replica.
-version: 1
+version: 2
 include: system.inc.yaml
 cluster:
   groups:

@@ -7,12 +7,23 @@ cluster:
   config:
     run: [python3, observer.py]
     events: {view: '^(converged|diverged): (.*)'}
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   groups:
     sentinel:
       events:
         new_epoch: '\+new-epoch (\d+)'
         try_failover: '\+try-failover'
         elected: '\+elected-leader'
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
+    redis: {root: shared, port: auto, slow_stop: fail, child_crash: ignore}
   script: |
     local current, tried, winner, view = {}, {}, {}, {}
     always("one_failover_per_epoch", function(e)
@@ -28,5 +39,6 @@ cluster:
       if e.event == "view" then view = {e[1], e[2]} end
       if e.event == "end" then return view[1] == "converged", view[2] or "no output" end
     end)
+disk: {model: durable}
 # Sentinels first have to discover each other. After a pause, they stay passive for 30 s (TILT).
 fuzz: {nodes: [redis1, redis2, redis3, sentinel1, sentinel2, sentinel3], from: 5s, until: 30s}

@@ -1,6 +1,6 @@
 # The thread that receives votes checks `self.leader` for null, and then reads it again. If the
 # leader steps down in between, the thread dies, and that server never joins a quorum again.
-version: 1
+version: 2
 include: ../../fuzz-rates/zookeeper.yaml
 seeds: 2
 timeline:

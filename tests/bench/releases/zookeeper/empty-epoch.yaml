@@ -1,6 +1,6 @@
 # A follower stores the leader's snapshot, and only then its epoch. loadDataBase bridges a crash
 # between the two by reading currentEpoch.tmp, but that is empty at first. The server cannot start.
-version: 1
+version: 2
 include: ../../fuzz-rates/zookeeper.yaml
 duration: 22s
 seeds: 2

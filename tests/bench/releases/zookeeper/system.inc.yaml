@@ -8,6 +8,12 @@ cluster:
     run: [java, Client]
     ready: {output: ^ready}
     events: {latch: '^latch (true|false)'}
+    resolver: hosts
+    tcp: ideal
+    root: shared
+    port: auto
+    slow_stop: fail
+    child_crash: ignore
   groups:
     zk:
       nodes: 3
@@ -27,6 +33,10 @@ cluster:
           org.apache.zookeeper.server.quorum.QuorumPeerMain ./zoo.cfg
       ready: {output: 'Peer state changed: \w+ - broadcast'}
       events: {leading: 'Peer state changed: leading - broadcast'}
+      root: shared
+      port: auto
+      slow_stop: fail
+      child_crash: ignore
   script: |
     local holds = {}
     eventually("one_latch_holder", function(e)
@@ -34,6 +44,7 @@ cluster:
       if e.event ~= "end" then return end
       return holds.client1 ~= holds.client2, holds.client1 and "both lead" or "nobody leads"
     end)
+disk: {model: durable}
 workload: {model: register, clients: [client1, client2], every: 300ms..1s, timeout: 10s}
 eventually: [clients_progress]
 fuzz: {until: 30s}

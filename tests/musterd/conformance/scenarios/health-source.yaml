@@ -1,7 +1,7 @@
 # A circuit that has been open for 400 s is reported as such.
-version: 1
+version: 2
 name: health-source
-defends: DESIGN 7, the health source of the world and of a machine say the same
+description: DESIGN 7, the health source of the world and of a machine say the same
 seeds: 1..5
 duration: 410s
 cluster: {process: conformance, nodes: 1}

@@ -1,7 +1,7 @@
 # Every port of the world, put to the test by the suites that the daemon's ports have to pass, too.
-version: 1
+version: 2
 name: ports
-defends: DESIGN 7, a port has one conformance suite for its two twins
+description: DESIGN 7, a port has one conformance suite for its two twins
 seeds: 1..20
 duration: 120s
 cluster: {process: conformance, nodes: 1}

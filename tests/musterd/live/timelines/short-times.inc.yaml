@@ -1,5 +1,5 @@
 # A cluster with short times, so that a timeline takes half a minute over real processes.
-version: 1
+version: 2
 duration: 22s
 cluster:
   process: muster

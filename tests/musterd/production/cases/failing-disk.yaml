@@ -1,5 +1,5 @@
 version: 2
-defends: a leader whose disk takes no writes says so and hands over, and recovers with the disk
+description: a leader whose disk takes no writes says so and hands over, and recovers with the disk
 include: [../members.inc.yaml, ../acting.inc.yaml]
 env: {until: 20s, shutdown: 34s, duration: 37s, cooldown_ms: 4000}
 cluster:

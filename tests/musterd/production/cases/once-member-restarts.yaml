@@ -1,5 +1,5 @@
 version: 2
-defends: a call is retried if its member stops between the grant and the start of the job
+description: a call is retried if its member stops between the grant and the start of the job
 include: [../members.inc.yaml, ../callers.inc.yaml]
 env: {until: 14s, shutdown: 22s, duration: 26s}
 cluster:

@@ -1,5 +1,5 @@
 version: 2
-defends: a call moves on from a listed member that answers, but has just lost Redis
+description: a call moves on from a listed member that answers, but has just lost Redis
 include: [../members.inc.yaml, ../callers.inc.yaml]
 cluster:
   groups:

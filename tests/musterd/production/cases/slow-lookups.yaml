@@ -1,5 +1,5 @@
 version: 2
-defends: a lookup that gets no answer delays no probe, shutdown or musterctl beyond their timeouts
+description: a lookup that gets no answer delays no probe, shutdown or musterctl beyond their timeouts
 include: ../members.inc.yaml
 env: {until: 10s, shutdown: 26s, duration: 30s}
 cluster:

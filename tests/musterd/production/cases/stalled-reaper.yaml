@@ -1,5 +1,5 @@
 version: 2
-defends: the service ends with its lease, although the guard's inner process stalls
+description: the service ends with its lease, although the guard's inner process stalls
 include: ../members.inc.yaml
 env: {until: 10s, shutdown: 24s, duration: 27s}
 cluster:

@@ -1,5 +1,5 @@
 version: 2
-defends: members that start on a full, failing or read-only disk serve once it is repaired
+description: members that start on a full, failing or read-only disk serve once it is repaired
 include: ../members.inc.yaml
 env: {until: 10s, shutdown: 24s, duration: 26s}
 cluster:
