@@ -2,6 +2,7 @@
 /* See node_states.h. */
 #include "reports/node_states.h"
 
+#include "config/yaml/inert_text.h"
 #include "reports/json_text.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/runner/subprocess.h"
@@ -51,7 +52,8 @@ static size_t write_change(FILE *out, const struct muster_player *player, uint32
     return text ? strlen(text) : 0;
 }
 
-static void replay(FILE *out, const struct muster_trace *t, size_t focus,
+/* False if it diverges. */
+static bool replay(FILE *out, const struct muster_trace *t, size_t focus,
                    const struct muster_registry *registry)
 {
     static struct muster_diagnostics ignored;
@@ -63,7 +65,7 @@ static void replay(FILE *out, const struct muster_trace *t, size_t focus,
     muster_watchdog_end();
     if (!player || !muster_player_scenario(player)->process->describe ||
         !(muster_host_of(muster_player_scenario(player))->capabilities & MUSTER_HOST_REPLAY))
-        return;
+        return true;
     muster_player_keep_no_checkpoints(player);
     muster_watchdog_play(player);
     const size_t first = focus > RECORDS_AROUND ? focus - RECORDS_AROUND : 0;
@@ -78,6 +80,7 @@ static void replay(FILE *out, const struct muster_trace *t, size_t focus,
     }
     fprintf(out, "[%zu]\n", muster_player_position(player));
     fflush(out);
+    return !divergence.found;
 }
 
 void muster_node_states_write(FILE *out, const struct muster_trace *t, size_t focus,
@@ -92,13 +95,17 @@ void muster_node_states_write(FILE *out, const struct muster_trace *t, size_t fo
         FILE *lines = fdopen(ends[1], "w");
         const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC); /* for what the nodes print */
         close(ends[0]);
-        if (lines && nowhere >= 0 && dup2(nowhere, STDOUT_FILENO) >= 0)
-            replay(lines, t, focus, registry);
-        _exit(0);
+        _exit(lines && nowhere >= 0 && dup2(nowhere, STDOUT_FILENO) >= 0 &&
+              !replay(lines, t, focus, registry));
     }
     close(ends[1]);
     for (ssize_t n; (n = read(ends[0], block, sizeof block)) > 0;)
         fwrite(block, 1, (size_t)n, out);
     close(ends[0]);
-    (void)muster_subprocess_wait(pid);
+    const char *release = muster_trace_other_release(t);
+    if (muster_subprocess_wait(pid) != 0 && release)
+        muster_inert_printf(stderr,
+                            "muster: note: the report lacks the later node states of %s; replay "
+                            "this trace with muster %s, which recorded it\n",
+                            t->path, release);
 }

@@ -10,7 +10,8 @@
  * first line's record to the last line's, which may be just [record number].
  *
  * Of a long trace, only the part up to the record `focus` and shortly after it is covered. The
- * replay runs in a child process; if it is impossible, crashes or diverges, the lines end there. */
+ * replay runs in a child process; if it is impossible, crashes or diverges, the lines end there.
+ * If another release has recorded such a trace, a note on stderr names that release. */
 void muster_node_states_write(FILE *out, const struct muster_trace *t, size_t focus,
                               const struct muster_registry *registry);
 

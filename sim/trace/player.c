@@ -84,24 +84,11 @@ static struct muster_record record_of(const struct muster_effect *e,
     return r;
 }
 
-static bool has_data_of(const struct muster_record *r, const struct muster_effect *e)
-{
-    /* Version 0.2.0 printed this placeholder where a Lua script now prints a table's contents. */
-    static const char table[] = "table: 0";
-    const struct muster_bytes a = r->data, b = e->data;
-    size_t same = 0;
-    if (a.size == b.size && (a.size == 0 || memcmp(a.at, b.at, a.size) == 0))
-        return true;
-    while (same < a.size && same < b.size && a.at[same] == b.at[same])
-        same++;
-    return e->kind == MUSTER_OUT_NOTE && same < b.size && b.at[same] == '{' &&
-           a.size - same >= strlen(table) && memcmp(a.at + same, table, strlen(table)) == 0;
-}
-
 static bool shows_effect(const struct muster_record *r, const struct muster_effect *e)
 {
     return r->kind == kind_of(e) && r->tag == e->tag &&
-           memcmp(r->arg, e->arg, sizeof r->arg) == 0 && has_data_of(r, e);
+           memcmp(r->arg, e->arg, sizeof r->arg) == 0 && r->data.size == e->data.size &&
+           (r->data.size == 0 || memcmp(r->data.at, e->data.at, r->data.size) == 0);
 }
 
 /* Report a difference. Only the first one counts. expected, actual: null if there is none. */

@@ -50,3 +50,10 @@ int muster_trace_replay(const struct muster_trace *t, const struct muster_regist
     muster_player_close(p);
     return error;
 }
+
+const char *muster_trace_other_release(const struct muster_trace *t)
+{
+    if (strcmp(t->version, "0.2.0") == 0)
+        return "0.2.0 or 0.3.0"; /* both write this version */
+    return strcmp(t->version, MUSTER_VERSION) == 0 ? NULL : t->version;
+}

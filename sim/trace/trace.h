@@ -217,4 +217,8 @@ int muster_trace_replay(const struct muster_trace *t, const struct muster_regist
 void muster_trace_diff(const struct muster_trace *a, const struct muster_trace *b,
                        struct muster_divergence *divergence);
 
+/* The release that has recorded a trace, and so replays it, for a message; null if that is this
+ * version. The text lives as long as the trace. */
+const char *muster_trace_other_release(const struct muster_trace *t);
+
 #endif

@@ -5,7 +5,8 @@ import gzip
 import json
 import os
 
-from common import Case
+from common import PROGRAMS, Case
+from releases import assert_replays_or_names_release
 
 
 class Traces(Case):
@@ -18,8 +19,9 @@ class Traces(Case):
         self.assertIn(old, text)
         self.write(name, text.replace(old, new, count))
 
-    def test_a_table_that_version_0_2_0_printed_replays(self):
-        self.run_("replay", os.path.abspath(__file__ + "/../traces/printed-table-0.2.0.jsonl"))
+    def test_a_trace_of_version_0_2_0_names_both_releases_that_call_themselves_so(self):
+        trace = os.path.abspath(__file__ + "/../traces/printed-table-0.2.0.jsonl")
+        self.assertIn("with muster 0.2.0 or 0.3.0,", self.run_("replay", trace, code=3).stdout)
 
     def test_traces_replay(self):
         names = [f"t/{name}-{seed}.jsonl" for name in ("calm", "documented") for seed in (1, 2, 3)]
@@ -29,20 +31,22 @@ class Traces(Case):
         for line, name in zip(lines, names):
             self.assertRegex(line, rf"^identical  {name} +\d+ records  [0-9a-f]{{16}}$")
 
-    def test_a_trace_of_version_0_1_0_opens_and_replays_whole(self):
+    def test_a_trace_of_version_0_1_0_opens_and_names_its_release(self):
         packed = os.path.join(os.path.dirname(os.path.abspath(__file__)), "traces")
         with gzip.open(os.path.join(packed, "version-0.1.0.jsonl.gz"), "rt") as file:
             self.write("old.jsonl", file.read())
         self.assertEqual(self.run_("diff", "old.jsonl", "old.jsonl").stderr, "")
         self.run_("export", "old.jsonl", "-o", "old.mmd")
         self.assertIn("leads", self.read("old.mmd"))
-        self.assertIn("identical", self.run_("replay", "old.jsonl", program="muster").stdout)
+        self.run_("report", "old.jsonl", "-o", "old.html", program="muster")
+        assert_replays_or_names_release(PROGRAMS["muster"], self.path("old.jsonl"), "0.1.0")
 
-    def test_a_recording_of_version_0_1_0_with_a_blocked_action_replays(self):
+    def test_a_recording_of_version_0_1_0_with_a_blocked_action_opens(self):
         packed = os.path.abspath(__file__ + "/../traces/blocked-action-0.1.0.jsonl.gz")
         with gzip.open(packed, "rt") as file:
             self.write("old.jsonl", file.read())
-        self.assertIn("identical", self.run_("replay", "old.jsonl", program="muster").stdout)
+        self.run_("report", "old.jsonl", "-o", "old.html", program="muster")
+        assert_replays_or_names_release(PROGRAMS["muster"], self.path("old.jsonl"), "0.1.0")
 
     def test_traces_are_the_same_each_time(self):
         before = self.read("t/calm-2.jsonl")

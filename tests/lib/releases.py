@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The released versions, their files, and the results that have been corrected since."""
+"""The released versions and their files."""
+import gzip
 import shutil
 import subprocess
-import tomllib
 from pathlib import Path
 
 import pytest
@@ -12,7 +12,7 @@ from build_directory import ROOT
 RELEASED = ROOT / 'tests/released'
 # The commit of each version, oldest first.
 RELEASES = dict(line.split() for line in (RELEASED / 'releases.txt').read_text().splitlines())
-CORRECTIONS = tomllib.loads((RELEASED / 'corrections.toml').read_text())
+LAST_RELEASE = list(RELEASES)[-1]
 
 
 def git_lines(*arguments: str) -> list[str]:
@@ -34,3 +34,19 @@ def extract(release: str, target: Path, *paths: str) -> Path:
     archive = subprocess.check_output(['git', '-C', ROOT, 'archive', RELEASES[release], *paths])
     subprocess.run(['tar', '-xC', target], input=archive, check=True)
     return target
+
+
+def unpack(release: str, target: Path) -> Path:
+    """Copies a release's stored files into the target, decompresses them, and returns it."""
+    shutil.copytree(RELEASED / release, target, dirs_exist_ok=True)
+    for packed in list(target.rglob('*.gz')):
+        packed.with_suffix('').write_bytes(gzip.decompress(packed.read_bytes()))
+        packed.unlink()
+    return target
+
+
+def assert_replays_or_names_release(program: str | Path, trace: str | Path, release: str) -> None:
+    """`program replay` finds a trace identical, or fails and names the release that recorded it."""
+    done = subprocess.run([program, 'replay', trace], text=True, capture_output=True)
+    expected = 'identical' if done.returncode == 0 else f'with muster {release}, which recorded it'
+    assert done.returncode in (0, 3, 65) and expected in done.stdout, done

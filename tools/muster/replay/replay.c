@@ -6,6 +6,7 @@
 #include "sim/trace/trace.h"
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/options.h"
+#include "tools/muster/replay/replay_differences.h"
 #include "tools/muster/replay/replay_options.h"
 #include "tools/muster/replay/replay_rerun.h"
 #include "tools/muster/replay/replay_source.h"
@@ -182,34 +183,26 @@ static int rerun_trace(const struct replay_trace *x, const struct muster_trace *
     return divergence.found ? MUSTER_REPORT_DIVERGED : code;
 }
 
-static int replay_file(const struct replay_trace *x, const char *path)
+static int replay_opened(const struct replay_trace *x, const struct muster_trace *t,
+                         struct muster_diagnostics *d)
 {
-    struct muster_diagnostics *d = calloc(1, sizeof *d);
-    if (!d)
-        return MUSTER_EXIT_INTERNAL;
-    struct muster_trace *t = muster_trace_file_open(path, d);
-    int code = muster_trace_file_code(d);
-    if (t && muster_replay_needs_rerun(t))
-        code = rerun_trace(x, t, d);
-    else if (t && x->travels)
-        code = muster_replay_run(&x->travel, t, x->registry, d);
-    else if (t)
-        code = replay_trace(x, t, d);
+    const int code = muster_replay_needs_rerun(t) ? rerun_trace(x, t, d)
+                     : x->travels ? muster_replay_run(&x->travel, t, x->registry, d)
+                                  : replay_trace(x, t, d);
     muster_diagnostics_print(d, stderr);
-    muster_trace_free(t);
-    free(d);
     return code;
 }
 
 /* Replay in a child process: the inputs in a trace may be new to this version and crash it. */
-static int replay_in_child(const struct replay_trace *x, const char *path)
+static int replay_in_child(const struct replay_trace *x, const struct muster_trace *t,
+                           struct muster_diagnostics *d)
 {
     char death[96];
     struct termios terminal;
     bool is_terminal = tcgetattr(STDIN_FILENO, &terminal) == 0;
     pid_t pid = muster_subprocess_fork(false);
     if (pid == 0) {
-        int code = replay_file(x, path);
+        int code = replay_opened(x, t, d);
         exit(fflush(stdout) == 0 && !ferror(stdout) ? code
                                                     : muster_report_graver(code, MUSTER_EXIT_IO));
     }
@@ -223,8 +216,27 @@ static int replay_in_child(const struct replay_trace *x, const char *path)
     if (is_terminal)
         tcsetattr(STDIN_FILENO, TCSANOW, &terminal); /* the child may have died in --step */
     muster_subprocess_death(status, death, sizeof death);
-    muster_inert_printf(stdout, "CRASHED    %s\n  the code under test died of %s\n", path, death);
+    muster_inert_printf(stdout, "CRASHED    %s\n  the code under test died of %s\n", t->path,
+                        death);
     return MUSTER_REPORT_DIVERGED;
+}
+
+static int replay_file(const struct replay_trace *x, const char *path)
+{
+    struct muster_diagnostics *d = calloc(1, sizeof *d);
+    if (!d)
+        return MUSTER_EXIT_INTERNAL;
+    struct muster_trace *t = muster_trace_file_open(path, d);
+    const int code = t ? replay_in_child(x, t, d) : muster_trace_file_code(d);
+    if (!t)
+        muster_diagnostics_print(d, stderr);
+    else if (code == MUSTER_REPORT_DIVERGED || /* or it is intact, but its model cannot start */
+             (code == MUSTER_EXIT_INVALID && !muster_replay_needs_rerun(t) &&
+              muster_trace_verify(t, d)))
+        muster_replay_name_release(t);
+    muster_trace_free(t);
+    free(d);
+    return code;
 }
 
 static int replay_all(const struct replay_trace *x, const struct muster_options *o)
@@ -232,7 +244,7 @@ static int replay_all(const struct replay_trace *x, const struct muster_options 
     const int count = o->operand_count;
     int code = 0, empty = 0;
     for (int k = 0; code != MUSTER_EXIT_USAGE && k < count; k++) {
-        const int result = replay_in_child(x, muster_options_operand(o, k));
+        const int result = replay_file(x, muster_options_operand(o, k));
         if (result == NOTHING_COMPARED)
             empty++;
         else

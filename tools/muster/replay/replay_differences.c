@@ -109,3 +109,11 @@ char *muster_replay_differences(const struct muster_trace *recorded,
         muster_memory_short();
     return text;
 }
+
+void muster_replay_name_release(const struct muster_trace *t)
+{
+    const char *release = muster_trace_other_release(t);
+    if (release)
+        muster_inert_printf(stdout, "  replay this trace with muster %s, which recorded it\n",
+                            release);
+}

@@ -11,4 +11,8 @@
 char *muster_replay_differences(const struct muster_trace *recorded,
                                 const struct muster_trace *again, bool has_diverged);
 
+/* After a replay has failed: if another release has recorded the trace, print a line that names
+ * that release. */
+void muster_replay_name_release(const struct muster_trace *t);
+
 #endif

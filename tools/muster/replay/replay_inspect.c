@@ -11,6 +11,7 @@
 #include "sim/runner/watchdog.h"
 #include "sim/world/redaction.h"
 #include "tools/muster/options.h"
+#include "tools/muster/replay/replay_differences.h"
 #include "tools/muster/replay/replay_options.h"
 
 #include <errno.h>
@@ -248,6 +249,7 @@ static void follow_record(struct session *x, const struct muster_record *r)
                        r->number);
     x->wanted.is_over = true;
     x->code = MUSTER_REPORT_DIVERGED;
+    muster_replay_name_release(x->trace);
 }
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
