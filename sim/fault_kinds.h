@@ -98,7 +98,7 @@ enum muster_reply_fault {
     MUSTER_REPLY_NEVER,
 };
 
-/* A set of kinds, with a bit for each. Structs overlay its first 64 bits with a uint64_t. */
+/* A set of kinds, with a bit for each. */
 #if defined(__SIZEOF_INT128__) && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
 __extension__ typedef unsigned __int128 muster_fault_set __attribute__((aligned(8)));
 #elif defined(__BITINT_MAXWIDTH__) && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
@@ -110,9 +110,6 @@ static_assert(MUSTER_FAULT_COUNT <= 8 * sizeof(muster_fault_set), "a set has a b
 
 #define MUSTER_FAULT_SET(id) ((muster_fault_set)1 << MUSTER_FAULT_##id)
 #define MUSTER_FAULT_SET_ALL (((muster_fault_set)2 << (MUSTER_FAULT_COUNT - 1)) - 1)
-/* The same for the first 64 kinds, as a uint64_t. */
-#define MUSTER_FAULT_BIT(id) (UINT64_C(1) << MUSTER_FAULT_##id)
-#define MUSTER_FAULTS_ALL    ((uint64_t)MUSTER_FAULT_SET_ALL)
 
 /* The set of one kind. */
 static inline muster_fault_set muster_fault_only(uint32_t kind)

@@ -411,18 +411,9 @@ struct muster_fuzz_choice {
 
 /* Limits for what `muster fuzz` changes in a scenario: its section `fuzz`, or the defaults. */
 struct muster_fuzz_bounds {
-    union {
-        muster_fault_set kinds;
-        uint64_t faults; /* the first 64 of them */
-    };
-    union {
-        muster_fault_set often_kinds; /* those among `kinds` that every plan may use */
-        uint64_t often;               /* the first 64 of them */
-    };
-    union {
-        struct muster_member_set named; /* the members that may be named */
-        uint64_t members;               /* the first 64 of them, a bit each */
-    };
+    muster_fault_set kinds;
+    muster_fault_set often_kinds;   /* those among `kinds` that every plan may use */
+    struct muster_member_set named; /* the members that may be named */
     uint32_t low, high;           /* number of new entries */
     muster_dur shortest, longest; /* how long a fault lasts */
     muster_time until;            /* the end of the last fault; 0: as late as liveness allows */

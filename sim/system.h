@@ -22,12 +22,7 @@ extern "C" {
 
 /* How to fuzz a scenario. The hook receives the defaults. */
 struct muster_fuzz_profile {
-    /* The kinds to try. The default has no operator commands, and none beyond the first 64, which
-     * a hook that assigns to `faults` could not remove. */
-    union {
-        muster_fault_set kinds;
-        uint64_t faults; /* the first 64 of them */
-    };
+    muster_fault_set kinds; /* the kinds to try; the default has no operator commands */
     muster_dur pace;      /* scale of fault durations, at least 30 ms; default: duration / 30 */
     muster_dur deadline;  /* how long an isolated leader carries on; default: duration / 10 */
     muster_dur quiet;     /* fault-free time at the end of a run; default: duration / 3 */

@@ -48,10 +48,7 @@ struct muster_mistake {
     uint32_t kind;  /* enum muster_mistake_kind */
     uint32_t line;  /* of the script where it was first made; 0: unknown */
     uint64_t count; /* how often */
-    union {
-        struct muster_member_set made_by;
-        uint64_t members; /* the first 64 of them, a bit each */
-    };
+    struct muster_member_set made_by;
     char text[112];
 };
 

@@ -94,7 +94,7 @@ tooling_tests = {
     'core/lease/voter.c', '--sample', '12', '--build', meson.project_build_root()]],
   'mutation-changed': ['slow', '../tools/mutate', ['--changed', '--build',
     meson.project_build_root(), '--work', meson.project_build_root() / 'mutate-changed']],
-  'upgrade-from-last': [['slow', 'realtime'], '../tools/upgrade', '--last'],
+  'upgrade': [['slow', 'realtime'], '../tools/upgrade', []],
 }
 release_files = meson.project_build_root() / 'release-files'
 tooling_tests += {
@@ -107,7 +107,6 @@ tooling_tests += {
   'power-loss-stores': ['release', '../tools/test-power-loss', []],
   'redis-8': [['release', 'realtime'], '../tools/test-servers', 'redis'],
   'valkey': [['release', 'realtime'], '../tools/test-servers', 'valkey'],
-  'upgrade': [['release', 'realtime'], '../tools/upgrade', []],
   'kubernetes': [['release', 'realtime'], '../tools/test-kubernetes', []],
   'coverage-floors': ['release', '../tools/coverage', []],
   'fuzzed-parsers': ['release', '../tools/fuzz', '10'],

@@ -46,10 +46,8 @@ struct muster_fuzz_profile plan_profile(const struct muster_scenario *s)
                                           .deadline = s->duration / 30 * 3,
                                           .quiet = s->duration / 3};
     profile.kinds &= ~PROGRAM_FAULTS;
-    if (system->fuzz_profile) {
-        profile.kinds &= MUSTER_FAULTS_ALL; /* see struct muster_fuzz_profile */
+    if (system->fuzz_profile)
         system->fuzz_profile(s, &profile);
-    }
     if (!muster_host_of(s)->stall) /* a hook may ask for MUSTER_FAULT_SET_ALL */
         profile.kinds &= ~PROGRAM_FAULTS;
     profile.kinds &= ~plan_senseless(s->store.replicas, s->config_count > 1);

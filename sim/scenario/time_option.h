@@ -11,7 +11,7 @@
 #define MUSTER_TIME_VIRTUAL "--time virtual"
 #define MUSTER_TIME_DAEMONS "--real --time virtual"
 
-/* One of the first two for a value of `--time`; null if it is neither "real" nor "virtual". */
+/* One of the first two for a value of `--clock`; null if it is neither "real" nor "virtual". */
 const char *muster_time_option(const char *value);
 /* Add one of the three, or null for none, before the scenario at `path` is loaded. Returns false,
  * with an error in *d, if that cannot be read. */

@@ -145,7 +145,7 @@ class Drawing(Exploring):
     def test_drawn_run_that_fails_is_a_counterexample(self):
         for name, bound in (("race", ["--late", "1"]),
                             ("careless", ["--until", "300ms", "--faults", "1"])):
-            found = self.explore(name + ".yaml", *bound, "--draw", "500", code=1).stdout
+            found = self.explore(name + ".yaml", *bound, "--runs", "500", code=1).stdout
             self.assertIn("FAILED  one_leader", found)
             self.run_("run", name + "-counterexample.yaml", code=1)
 
@@ -153,10 +153,10 @@ class Drawing(Exploring):
         for words in (["race.yaml", "--late", "0"], ["careless.yaml", "--faults", "0"],
                       ["careless.yaml", "--faults", "2", "--kinds", "crash"]):
             self.assertIn("not exhausted: nothing is violated in 200 sampled runs",
-                          self.explore(*words, "--draw", "200", code=2).stdout)
+                          self.explore(*words, "--runs", "200", code=2).stdout)
 
     def test_crash_of_the_process_is_a_finding(self):
-        self.assertIn("FAILED  no_crash", self.explore("crash.yaml", "--draw", "1", code=1).stdout)
+        self.assertIn("FAILED  no_crash", self.explore("crash.yaml", "--runs", "1", code=1).stdout)
 
 
 class Continuing(Exploring):
@@ -207,7 +207,7 @@ class Continuing(Exploring):
         self.write("members.yaml", MEMBERS.replace("version: 2", "version: 1"))
         whole = states(self.explore(*words).stdout)[1]
         for release, rounds in (("0.2.0", [0, 1]), ("0.3.0", [1]), ("0.4.0", [1]), ("0.5.0", [1]),
-                                ("0.6.0", [1]), ("0.7.0", [1]), ("0.8.0", [1])):
+                                ("0.6.0", [1]), ("0.7.0", [1]), ("0.8.0", [1]), ("0.9.0", [1])):
             # Written with these options and `--states 200`.
             packed = Path(__file__).parent / f"progress/members-{release}.gz"
             saved = gzip.decompress(packed.read_bytes())
@@ -254,7 +254,7 @@ class Usage(Exploring):
                             (["race.yaml", "--until", "50ms", "--from", "40ms"],
                              "nothing happens between"),
                             (["race.yaml", "--faults", "17"], "0 to 16"),
-                            (["race.yaml", "--draw", "5", "--progress", "p"], "be resumed"),
+                            (["race.yaml", "--runs", "5", "--progress", "p"], "be resumed"),
                             (["race.yaml", "-o", "./race.yaml"], "is the scenario itself")):
             self.assertIn(says, self.explore(*words, code=64).stderr)
         self.explore("nothing.yaml", code=74)

@@ -79,12 +79,6 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
                          code=65)
         self.assertIn("does not work with --nodes 2", done.stderr)
 
-    def test_no_branches_is_accepted_and_changes_nothing(self):
-        for name, *options in ("usual",), ("plain", "--no-branches"):
-            self.run_("fuzz", "--stock", "lone-member", "--runs", "20", "--corpus", name, *options,
-                      program="muster")
-        self.assertEqual(self.contents("usual"), self.contents("plain"))
-
     def test_a_finding_is_a_scenario_that_fails_alike(self):
         done = self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "found", code=1)
         self.assertRegex(done.stdout, r"silence +\d+ times? +.+ run found/silence-\d+\.yaml\n")

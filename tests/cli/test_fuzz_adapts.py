@@ -39,7 +39,8 @@ while sleep(500) do send(members[1], "ping") if receive(100) then pinged() end e
 
 class Adapts(ScriptCase):
     def find(self, runs, options="", code=1):
-        return self.said(f"fuzz x.yaml --first -j1 --shrink-time 0 --runs {runs} {options}", code)
+        return self.said(f"fuzz x.yaml --fail-fast -j1 --shrink-time 0 --runs {runs} {options}",
+                         code)
 
     def texts(self, folder):
         return [self.read(name) for name in sorted(glob.glob(self.path(folder + "/*.yaml")))]

@@ -55,7 +55,7 @@ class FaultModel(ScriptCase):
     @pytest.mark.ci
     def test_one_node_at_a_time_includes_the_leader(self):
         self.model(TWO_ARE_OUT + GOSSIP, "fuzz: {faults: [pause, crash]}")
-        self.assertIn("two nodes are out", self.fuzz(1, 40, "--first"))
+        self.assertIn("two nodes are out", self.fuzz(1, 40, "--fail-fast"))
         self.model(TWO_ARE_OUT + GOSSIP, "fuzz: {faults: [pause, crash], at_once: 1}")
         victims = [set(re.findall(r"(?:pause|crash): (\w+)", each)) for each in self.inputs(400)]
         self.assertIn({"leader"}, victims)
@@ -79,7 +79,7 @@ class FaultModel(ScriptCase):
     def test_the_printed_line_excludes_the_fault(self):
         script = NEVER % 'e.event == "fired" and e.data:find("wall")'
         self.model(script, "fuzz: {without: [slow]}")
-        line, = re.findall(r"set (fuzz: .*)", self.fuzz(1, 100, "--first"))
+        line, = re.findall(r"set (fuzz: .*)", self.fuzz(1, 100, "--fail-fast"))
         self.assertEqual(line, "fuzz: {without: [slow, clock_wall]}")
         self.model(script, line)
         self.assertIn("leaves out slow clock_wall (listed under 'without'",

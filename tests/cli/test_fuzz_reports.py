@@ -66,7 +66,7 @@ class Campaigns(Case):
     @pytest.mark.ci
     def test_only_new_failures_fail_a_campaign(self):
         for known, shrink in ("shrunk", "1m"), ("draft", "0"):
-            self.fuzz(1, "--first", "-o", known, "--shrink-time", shrink)
+            self.fuzz(1, "--fail-fast", "-o", known, "--shrink-time", shrink)
             path, = glob.glob(self.path(known + "/*.yaml"))
             text = self.read(path)
             self.write(path, re.sub(r"(?m)^(#|name:).*\n", "", text))
@@ -75,7 +75,7 @@ class Campaigns(Case):
             self.assertEqual(keys, 1)
             self.assertLessEqual(max(len(s) for s in text.splitlines() if s[0] != "#"), 100)
             self.write(path, "\ufeff# accepted\r\n" + text.replace("\n", "\r\n"))
-            said = self.fuzz(0, "--known", known, "--first", "-o", "none").stdout
+            said = self.fuzz(0, "--known", known, "--fail-fast", "-o", "none").stdout
             self.assertRegex(said, r"(?s)calm +[1-9]\d* times  known: .*20 runs")
             self.assertEqual(os.listdir(self.path("none")), [])
             self.fuzz(0, "--known", path, bug=f"{PAUSE} or {CRASH}")
@@ -88,7 +88,7 @@ class Campaigns(Case):
 
     def test_shrinking_keeps_the_message(self):
         message = '" .. (e.at % 1000 == 0 and "round" or "odd") .. "'
-        done = self.fuzz(1, "--first", "--json", "-", message=message)
+        done = self.fuzz(1, "--fail-fast", "--json", "-", message=message)
         finding, = json.loads(done.stdout)["findings"]
         self.assertEqual((finding["shrunk"], finding["text"][-3:]), (True, "odd"))
 

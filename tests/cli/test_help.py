@@ -68,23 +68,19 @@ class Help(Case):
         for command in "run", "fuzz":
             text = self.run_("help", command).stdout
             self.assertRegex(text, r"\noverrides:\n +--with ")
-            self.assertNotRegex(text, "more options|--no-branches")
+            self.assertNotRegex(text, "more options")
 
     def test_an_option_means_the_same_in_every_command(self):
         text = self.run_("help", "--all", program="muster").stdout
         self.assertEqual(set(re.findall(r"(?m)^ +--time (\w+)", text)), {"T"})
         self.assertEqual(set(re.findall(r"(?m)^ +-o\b(.{10})", text)), {", --output"})
-        self.assertNotRegex(text, "--first|--memory-mib|--draw|--numbers")
 
-    def test_older_spellings_of_options_still_work(self):
-        self.assertEqual(self.run_("list", "--numbers").stdout, self.run_("list", "--stats").stdout)
-        for name in "--time", "--clock":
-            self.run_("run", "calm.yaml", f"{name}=virtual")
-            self.assertIn(f"'noon' for '{name}'",
-                          self.run_("run", "calm.yaml", name, "noon", code=64).stderr)
-            for command in "fuzz", "shrink":
-                self.assertIn("use '--clock virtual'",
-                              self.run_(command, "calm.yaml", name, "real", code=64).stderr)
+    def test_a_search_refuses_real_time(self):
+        self.assertIn("'noon' for '--clock'",
+                      self.run_("run", "calm.yaml", "--clock", "noon", code=64).stderr)
+        for command in "fuzz", "shrink":
+            self.assertIn("use '--clock virtual'",
+                          self.run_(command, "calm.yaml", "--clock", "real", code=64).stderr)
 
     def test_older_names_of_keys_merge_with_the_current_ones(self):
         start, change = "version: 2\nname: x\nduration: 20s\n", "[{at: 1s, seed: 7}]\n"

@@ -289,7 +289,7 @@ class Check(Case):
         hard += log(("read", "nil", "ok", 99))
         self.assertIn("unknown: the search needs more",
                       self.check("register", hard, "--steps", "999", code=2))
-        self.assertIn("out of memory", self.check("register", hard, "--memory-mib", "1", code=2))
+        self.assertIn("out of memory", self.check("register", hard, "--memory", "1", code=2))
 
     def test_many_timeouts_do_not_hide_a_violation(self):
         for model, rounds, end in (
@@ -325,7 +325,7 @@ class Check(Case):
 
     @pytest.mark.slow
     def test_a_long_history_needs_few_steps_and_little_memory(self):
-        budget = ("--steps", "5000000", "--memory-mib", "32")
+        budget = ("--steps", "5000000", "--memory", "32")
         text = long_history(100_000)
         self.check("register", text, *budget)
         stale = '{"process":9,"type":"invoke","f":"read"}{"process":9,"type":"ok"}'

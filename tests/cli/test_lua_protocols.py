@@ -169,4 +169,4 @@ class Liveness(ScriptCase):
                    more=RUNS, nodes=3)
         words = ("explore", "s.yaml", "--until", "1s", "--faults", "0", "--late", "0")
         self.assertIn("--runs", self.run_(*words, "--states", "1500", code=2).stdout)
-        self.assertNotIn("--runs", self.run_(*words, "--draw", "2", code=2).stdout)
+        self.assertNotIn("--runs", self.run_(*words, "--runs", "2", code=2).stdout)

@@ -66,7 +66,7 @@ class Numbers(Case):
         page = os.path.join(os.path.dirname(__file__), "../../docs/reference/properties.md")
         with open(page, encoding="utf-8") as file:
             rows = file.read()
-        listed = self.run_("list", "--numbers", program="muster").stdout.splitlines()
+        listed = self.run_("list", "--stats", program="muster").stdout.splitlines()
         self.assertEqual(len(listed), 9)
         for line in listed:
             name, what = line.split(None, 1)

@@ -103,7 +103,7 @@ class Outcomes(ScriptCase):
                    'if e.event == "end" then return not crashed or "bad" end end) sleep(5)')
         self.said("explore x.yaml --jobs 1 --faults 0")
         self.said("explore x.yaml --jobs 1 --until 1s", 2)
-        for how in "", "--draw 50":
+        for how in "", "--runs 50":
             self.said("explore x.yaml --jobs 1 --faults 1 --kinds crash -o c.yaml " + how, 1)
             self.assertIn("p violated at 10.0s", self.said("run c.yaml", 1))
 

@@ -38,11 +38,6 @@ class Reference(unittest.TestCase):
                                 if not page.name.endswith('_8h_source.html'))
         cls.entries = re.findall(r'"memtitle">.*?</span>(\w+)(.*?)(?=<h2|</body>)', cls.pages, re.S)
 
-    def test_every_released_symbol_has_an_entry(self):
-        symbols = re.findall(r'^\w+', (ROOT / 'tests/install/released-symbols.txt').read_text(),
-                             re.M)
-        self.assertEqual(set(symbols) - {name for name, _ in self.entries}, set())
-
     def test_every_comment_is_shown(self):
         text = visible(self.pages)
         missing = [(header, comment) for header in HEADERS

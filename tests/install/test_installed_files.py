@@ -60,10 +60,6 @@ def exported(*words):
     return re.findall(r'^[0-9a-f]+ [A-Z] (\w+)', run('nm', '--defined-only', *words), re.M)
 
 
-def released(kind):
-    return re.findall(r'^[^#\s]+', (ROOT / f'tests/install/released-{kind}.txt').read_text(), re.M)
-
-
 def static_flags():
     return ['-l:libmuster.a' if word == '-lmuster' else word
             for word in flags('--libs', '--static')]
@@ -91,19 +87,6 @@ class Project(unittest.TestCase):
             hashes.append(re.search(r'\b[0-9a-f]{16}\b', report)[0])
         self.assertNotIn('libmuster', run('readelf', '-d', 'ring'))
         self.assertEqual(hashes[0], hashes[1])
-
-    def test_a_program_for_version_0_1_0_shrinks_a_scenario(self):
-        pathlib.Path('fails.yaml').write_text(
-            'version: 2\nname: fails\nduration: 60s\ncluster: {nodes: 3}\n'
-            'timeline: [{at: 1s, pause: n1, for: 1s}, {at: 58s, crash: leader}]\n'
-            'expect: [{at: 59s, leader: any}]\n')
-        for options in (['-I', ROOT, *static_flags()], flags('--cflags', '--libs')):
-            run('cc', '-std=c11', *STRICT, '-o', 'old', ROOT / 'tests/install/first_release.c',
-                *options)
-            before, after = run('./old', 'fails.yaml').split('=====\n')
-            self.assertIn('pause: n1', before)
-            self.assertNotIn('pause: n1', after)
-            self.assertIn('leader: any', after)
 
     def test_a_changed_copy_of_the_raft_properties_replaces_the_original(self):
         source = (PREFIX / 'share/muster/examples/raft_properties.c').read_text(encoding='utf-8')
@@ -241,12 +224,9 @@ class Library(unittest.TestCase):
         run('c++', '-std=c++17', *STRICT, '-o', 'all', source, *flags('--cflags', '--libs'))
         self.assertIn('muster', run('./all', 'version'))
 
-    def test_released_include_paths_are_installed(self):
-        run(ROOT / 'tests/install/compile-released-headers', *flags('--cflags'))
-
-    def test_released_symbols_are_still_exported(self):
-        for words in ([LIBRARIES / 'libmuster.a'], ['-D', LIBRARIES / 'libmuster.so']):
-            self.assertEqual(set(released('symbols')) - set(exported(*words)), set())
+    def test_each_header_compiles_by_itself_as_cxx(self):
+        run('c++', '-std=c++11', *STRICT, '-fsyntax-only', *flags('--cflags'), '-xc++',
+            *(self.folder / header for header in self.headers))
 
     def test_the_shared_library_exports_only_what_headers_declare(self):
         text = run('cc', '-E', '-P', '-xc', '-', *flags('--cflags'),

@@ -20,8 +20,8 @@ UNLISTED_STEP_SECONDS = 600  # a Meson test of the long check, which should star
 REAL_TIME_WORKERS = 6
 
 # The part `sample` has the tests of `ci` that match one of these, and fills two budgets.
-ALWAYS_SAMPLED = ('scenarios', 'findings', 'abi', 'released-headers', '*/test_released*.py',
-                  '*/test_patches.py', '*/test_parts.py')
+ALWAYS_SAMPLED = ('scenarios', 'findings', '*/test_released*.py', '*/test_patches.py',
+                  '*/test_parts.py')
 CHANGED_BUDGET_SECONDS = 120
 RANDOM_BUDGET_SECONDS = 90
 MODULE_BUDGET_SECONDS = 15  # of the random one, so that it reaches several modules

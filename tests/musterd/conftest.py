@@ -17,7 +17,6 @@ FLAG = {'action': 'store_true'}
 OPTIONS = {
     'count': {'type': int, 'help': 'repeat a fault or change so many times'},
     'seed': {'type': int, 'default': 1, 'help': 'choose other faults, or another schedule'},
-    'steps': {'type': int, 'default': 6, 'help': 'take so many steps between two versions'},
     'old_musterd': {'type': os.path.abspath, 'help': 'upgrade from this released daemon'},
     'record': {'type': os.path.abspath, 'help': 'record the state of this released daemon'},
     'default_times': {**FLAG, 'help': 'fail over with the default timeouts'},

@@ -81,7 +81,7 @@ class Triggers(ActivityCase):
             return not (empty and e.event == "resume"), "resumed" end)\n'''
         self.write(REWRITE, timeline=[TRUNCATED], cluster={"script": script},
                    fuzz={"faults": ["pause"]})
-        self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 30, "-o", "found", "--jobs", 1)
+        self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 30, "-o", "found", "--jobs", 1)
         self.assertRegex("".join(p.read_text() for p in self.folder.glob("found/*.yaml")),
                          "path: .?state")
 

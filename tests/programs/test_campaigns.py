@@ -54,7 +54,7 @@ class Campaigns(KeysCase):
     def test_runs_of_full_length_still_find_late_damage(self):
         for path in *LATE_AUDIT.iterdir(), LATE_AUDIT.parent / "Pair.pm":
             shutil.copy(path, self.folder)
-        self.fuzz(1, 200, "--first", *self.past_the_first_inputs(), scenario="scenario.yaml")
+        self.fuzz(1, 200, "--fail-fast", *self.past_the_first_inputs(), scenario="scenario.yaml")
         self.assertIn("extra bonus", self.output)
 
     def test_early_faults_share_a_snapshot_and_one_input_in_32_does_not(self):
@@ -79,8 +79,8 @@ class Campaigns(KeysCase):
     def test_the_merge_takes_a_shrunk_finding_as_it_is_even_from_a_moved_shard(self):
         (self.folder / "app.sh").write_text(ONCE["run"][2])
         self.write({"run": ["sh", "app.sh"]}, fuzz={"faults": ["crash"]})
-        self.fuzz(1, 20, "--first", "--shard", "1/2", "-o", "out/1", "--shrink-time", 0)
-        shrunk, = self.fuzz(1, 20, "--first", "--shard", "2/2", "-o", "out/2")["findings"]
+        self.fuzz(1, 20, "--fail-fast", "--shard", "1/2", "-o", "out/1", "--shrink-time", 0)
+        shrunk, = self.fuzz(1, 20, "--fail-fast", "--shard", "2/2", "-o", "out/2")["findings"]
         heading = re.search("^# From .*", (self.folder / shrunk["path"]).read_text(), re.M)[0]
         shutil.move(self.folder / "out", self.folder / "artifacts/all")
         merged, = self.fuzz(1, 0, "--merge", "artifacts")["findings"]

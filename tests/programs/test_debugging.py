@@ -251,7 +251,7 @@ class InertText(Case):
         outputs = [
             self.play(1, "--logs", "--github", "--junit=r.xml", "--json=r.json", "--html=r.html"),
             self.muster(0, "logs", trace, "--network", "--files"),
-            self.muster(1, "fuzz", "x.yaml", "--first", "-j1", "--shrink-time", "0"),
+            self.muster(1, "fuzz", "x.yaml", "--fail-fast", "-j1", "--shrink-time", "0"),
             *(self.muster(0, "export", trace, "--" + form)
               for form in ("mermaid", "perfetto", "edn", "jsonl")),
             json.dumps([self.html()[key] for key in ("steps", "records")], ensure_ascii=False)]

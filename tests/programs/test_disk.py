@@ -321,7 +321,7 @@ class Searches(DiskCase):
 
     def test_the_fuzzer_finds_a_file_that_is_rewritten_in_place(self):
         self.store("file truncate file", 6, every="200ms..400ms")
-        self.assertIn("service_runs", self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 200,
+        self.assertIn("service_runs", self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 200,
                                                   "--shrink-time", 0, "--jobs", 1))
 
     def test_the_fuzzer_cuts_all_power_and_interrupts_recovery(self):
@@ -333,7 +333,7 @@ class Searches(DiskCase):
         for text, keys in (("exited with status 1", {}),
                            ("all at once", {"nodes": 3, "cluster": {"script": both}})):
             self.write(script.split("\n")[-1] if keys else script, version=2, duration="6s", **keys)
-            self.assertIn(text, self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 300,
+            self.assertIn(text, self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 300,
                                             "--shrink-time", 0, "--jobs", 1))
 
     def test_io_errors_do_no_harm_to_a_correct_program(self):

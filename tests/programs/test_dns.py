@@ -152,7 +152,7 @@ class Fuzzing(NetworkCase):
         """The shrunk entries that make a client fail."""
         self.write(f"while sleep 3; do a=$(getent hosts main.example); {failure} && exit 1; done",
                    cluster=DB, fuzz={"faults": faults})
-        self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 60, "-o", "found", "--jobs", 1)
+        self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 60, "-o", "found", "--jobs", 1)
         finding = min((self.folder / "found").glob("*.yaml"), key=lambda p: len(p.name))
         return "\n".join(re.findall(r"- {(.*(?:dns|crash).*)", finding.read_text()))
 
@@ -165,7 +165,7 @@ class Fuzzing(NetworkCase):
                    cluster={"groups": {"db": {"run": SERVER, "ready": {"port": 6379}}}},
                    fuzz={"faults": ["dns", "reset"], "from": "9s", "length": "100ms..100ms",
                          "count": "1..2", "nodes": ["n1"]})
-        self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 30, "-o", "found", "--jobs", 1,
+        self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 30, "-o", "found", "--jobs", 1,
                     "--shrink-time", 0)
         self.assertRegex(next((self.folder / "found").glob("*.yaml")).read_text(),
                          r"dns: fail.*\n.*reset: .?n1")
@@ -181,6 +181,6 @@ class Fuzzing(NetworkCase):
         self.write("sleep 5; [[ $(getent hosts main.example) = 10.0.0.2* ]] && exit 1; idle",
                    cluster=DB, fuzz={"faults": ["dns"], "nodes": ["n1"]},
                    timeline=[{"at": "4s", **MOVE}])
-        self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 60, "-o", "found", "--jobs", 1,
+        self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 60, "-o", "found", "--jobs", 1,
                     "--shrink-time", 0)
         self.assertIn("dns: stale", next((self.folder / "found").glob("*.yaml")).read_text())

@@ -43,7 +43,8 @@ class Examples(RealCase):
                                    ("etcd-serializable", 1, "linearizable"),
                                    ("sentinel-set", 1, "no_lost_items")]:
             self.assertIn(result, self.muster(code, "fuzz", ROOT / f"examples/servers/{name}.yaml",
-                                              "--first", "--runs", 4, "--shrink-time", 0, "-j1"))
+                                              "--fail-fast", "--runs", 4, "--shrink-time", 0,
+                                              "-j1"))
 
     def test_locks_end_as_in_lua(self):
         files = [f for f in sorted(LOCKS.glob("*.yaml"))

@@ -116,7 +116,7 @@ class FailedTests(RealCase):
         script = "a=$(date +%s); sleep 4; sleep 4; [ $(($(date +%s) - a)) = 8 ] || ! cat output"
         self.write(script, {"time": "virtual", "ready": {"exits": True}}, version=2, duration="30s",
                    fuzz={"faults": ["pause"], "from": "1s", "until": "9s", "length": "5s..6s"})
-        fuzz = "fuzz", "x.yaml", "-j1", "--first", "--runs", 10, "--shrink-time", 0
+        fuzz = "fuzz", "x.yaml", "-j1", "--fail-fast", "--runs", 10, "--shrink-time", 0
         sample = (SAMPLES / "pytest-quiet").read_text()
         (self.folder / "output").write_text(sample)
         self.muster(1, *fuzz, "-o", "known")

@@ -192,7 +192,7 @@ class Finally(FinalCase):
 class Campaigns(FinalCase):
     def test_a_store_that_never_recovers_is_a_finding(self):
         self.write(BREAKS, workload=REGISTER, fuzz={"faults": ["crash"]})
-        self.assertEqual(self.fuzz(2, "--first")[1]["findings"][0]["property"], "recovery")
+        self.assertEqual(self.fuzz(2, "--fail-fast")[1]["findings"][0]["property"], "recovery")
         self.assertIn("corrupt", self.muster(2, "run", "findings"))
         self.write(BREAKS, workload=REGISTER, fuzz={"faults": ["crash"]}, recovery=False)
         self.assertEqual(self.fuzz(0)[1]["scenarios"][0]["dropped"], ["recovery"])

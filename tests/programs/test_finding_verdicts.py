@@ -36,7 +36,7 @@ class Campaign(FindingCase):
         return json.loads((self.folder / "r.json").read_text())
 
     def find(self, code=1):
-        finding, = self.fuzz(code, "--first")["findings"]
+        finding, = self.fuzz(code, "--fail-fast")["findings"]
         self.assertTrue(finding["shrunk"])
         return (self.folder / finding["path"]).read_text().replace("'", "")
 
@@ -195,7 +195,7 @@ class Identity(Campaign):
         self.scenario(RETRIES % 1, JOBS, fuzz={"faults": ["pause"]})
         self.find()
         self.edit(RETRIES % 5)
-        known, = self.fuzz(1, "--known", "findings", "--shrink-time", 0, "--first")["known"]
+        known, = self.fuzz(1, "--known", "findings", "--shrink-time", 0, "--fail-fast")["known"]
         self.assertEqual((known["still_fails"], known["count"]), (False, 0))
         self.assertIn("now passes", self.said)
 
@@ -216,6 +216,6 @@ class Tutorial(Campaign):
             self.assertGreater(known["count"], 0)
         server = self.folder / "payments.py"
         server.write_text(server.read_text().replace("= EXTRA", "= OFF"))
-        report = self.night(1, "--known", "known", "--runs", 500, "--first", "--shrink-time", 0)
+        report = self.night(1, "--known", "known", "--runs", 500, "--fail-fast", "--shrink-time", 0)
         self.assertTrue(report["known"][0]["still_fails"])
         self.assertIn("sqlite3", report["findings"][0]["text"])

@@ -86,7 +86,7 @@ class FaultsCase(SearchCase):
         return json.loads((self.folder / "out.json").read_text())
 
     def finder(self, runs):
-        self.fuzz(1, runs, "--first", "--shrink-time", 0)
+        self.fuzz(1, runs, "--fail-fast", "--shrink-time", 0)
         return self.report()["findings"][0]["strategy"]
 
 
@@ -170,7 +170,8 @@ class Model(FaultsCase):
           save('at', $ENV{MUSTER_ADDRESS}); serve(sub { 'ok' })"""
         client = "ask('db', 'x') while sleep 2"
         self.pair(client, server, fuzz={"faults": ["kill", "new_address"], "nodes": ["db"]})
-        self.assertIn("{without: [new_address]}", self.fuzz(1, 16, "--first", "--shrink-time", 0))
+        self.assertIn("{without: [new_address]}",
+                      self.fuzz(1, 16, "--fail-fast", "--shrink-time", 0))
         self.pair(client, server,
                   fuzz={"faults": ["kill", "dns"], "without": ["new_address"], "nodes": ["db"]})
         self.fuzz(0, 16)
@@ -191,7 +192,7 @@ class Model(FaultsCase):
         cluster = {"script": script, "groups": dict.fromkeys("ab", {"nodes": 2, "run": IDLE})}
         for group, code in ("a", 0), ("b", 1):
             self.write({}, cluster=cluster, fuzz={"faults": ["crash"], "at_once": {group: 1}})
-            self.fuzz(code, 20, "--first", "--shrink-time", 0)
+            self.fuzz(code, 20, "--fail-fast", "--shrink-time", 0)
         self.assertIn("unknown group", self.error({}, cluster=cluster, fuzz={"at_once": {"c": 1}}))
 
     def test_left_out_gives_reasons_that_can_be_acted_on(self):

@@ -128,7 +128,7 @@ class Tools(ImageCase):
         muster = Path(self.program)
         self.program = muster.parents[1] / "tests/supervisor/contained"
         self.assertIn("is still unhealthy", self.muster(
-            2, muster, "fuzz", "scenario.yaml", "--first", "--runs", 200, "--shrink-time", 0))
+            2, muster, "fuzz", "scenario.yaml", "--fail-fast", "--runs", 200, "--shrink-time", 0))
         worker = self.folder / "invoices.py"
         worker.write_text(
             worker.read_text().replace("{number})", "{number}) ON CONFLICT DO NOTHING"))

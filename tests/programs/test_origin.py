@@ -50,7 +50,7 @@ class Origin(RealCase):
         return self.muster(code, "run", finding, *(["--seed", 1] if code == 0 else []), "-j1")
 
     def find(self):
-        self.muster(1, "fuzz", "x.yaml", "-j1", "--first", "--runs", 9, "--shard", "1/1",
+        self.muster(1, "fuzz", "x.yaml", "-j1", "--fail-fast", "--runs", 9, "--shard", "1/1",
                     "--shrink-time", 0)
         next(self.folder.glob("findings/*.yaml")).rename(self.folder / "f.yaml")
         text = (self.folder / "f.yaml").read_text().replace("'../x.yaml'", "x.yaml")
@@ -58,7 +58,7 @@ class Origin(RealCase):
 
     @pytest.mark.ci
     def test_a_fix_in_any_file_reaches_the_finding(self):
-        self.muster(1, "fuzz", "x.yaml", "-j1", "--first", "--runs", 9, "--shard", "1/1")
+        self.muster(1, "fuzz", "x.yaml", "-j1", "--fail-fast", "--runs", 9, "--shard", "1/1")
         self.folder = self.folder.rename(self.folder.with_name("moved"))
         self.assertNotIn("has changed", self.rerun(1, "findings"))
         for name, words, key in FIXES:
@@ -102,7 +102,7 @@ class Origin(RealCase):
 
     def test_an_older_model_says_that_its_script_has_changed(self):
         shutil.copytree(ROOT / "examples/lock", self.folder, dirs_exist_ok=True)
-        self.muster(1, "fuzz", "lock.yaml", "-j1", "--first", "--shard", "1/1")
+        self.muster(1, "fuzz", "lock.yaml", "-j1", "--fail-fast", "--shard", "1/1")
         finding, = self.folder.glob("findings/*.yaml")
         finding.write_text(finding.read_text().replace("  file: lock.yaml\n", ""))  # as in 0.5.0
         self.assertNotIn("has changed", self.rerun(1, finding))

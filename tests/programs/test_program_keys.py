@@ -233,7 +233,7 @@ class Date(KeysCase):
         self.assertIn("identical", self.muster(0, "replay", "traces/x-1.jsonl"))
         self.write({"run": ["sh", "-c", "mkdir $MUSTER_STATE/d && exec sleep 99"]},
                    clocks={"date": "now"}, fuzz={"faults": ["stop"], "surroundings": True})
-        self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 20, "-o", "found", "--jobs", 1)
+        self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 20, "-o", "found", "--jobs", 1)
         dates = {re.search(r'(?s)include: .*date: .(\d+-[-\dT:]+Z)', path.read_text())[1]
                  for path in (self.folder / "found").glob("*.yaml")}
         self.assertEqual(len(dates), 1)

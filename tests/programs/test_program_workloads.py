@@ -97,7 +97,7 @@ class Maelstrom(VirtualCase):
         example = ROOT / "examples/maelstrom/broadcast.yaml"
         self.environment["PATH"] = "/usr/bin:" + self.environment["PATH"]
         self.muster(0, "run", "--strict", example)
-        self.assertIn("no_lost_items", self.muster(1, "fuzz", example, "--first", "--runs", 20,
+        self.assertIn("no_lost_items", self.muster(1, "fuzz", example, "--fail-fast", "--runs", 20,
                                                    "--shrink-time", 0, "--jobs", 1))
 
 

@@ -37,7 +37,7 @@ class Regression(FindingCase):
         worker = "echo job $((SRANDOM % 8)); nap 99"
         self.write("", JOBS, 2, duration="1s")
         self.edit(worker)
-        said = self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 200, "-j1",
+        said = self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 200, "-j1",
                            "--shrink-time", "1h")
         self.assertRegex(said, r"yaml\n    n\d repeated job .*\n    \d+ of \d+ fresh seeds fail")
         finding, = self.folder.glob("findings/*.yaml")

@@ -41,7 +41,7 @@ class SearchCase(KeysCase):
         return output
 
     def finding(self, runs, shrink_time="0"):
-        self.fuzz(1, runs, "--first", "--shrink-time", shrink_time)
+        self.fuzz(1, runs, "--fail-fast", "--shrink-time", shrink_time)
         path, = self.folder.glob("findings/*.yaml")
         self.muster(1, "run", path, "--fail-fast", "-j1")
         return " ".join(path.read_text().partition("timeline:")[2].split())
@@ -59,7 +59,7 @@ class Aiming(SearchCase):
     def test_a_stall_exposes_a_race_and_shrinks(self):
         self.write(LOST_UPDATE, duration="3s", fuzz={"faults": ["stall"]})
         self.play(0)
-        self.fuzz(1, 32, "--first", "--shrink-time", 0, "-o", "any-length")
+        self.fuzz(1, 32, "--fail-fast", "--shrink-time", 0, "-o", "any-length")
         # Short stalls may all be needed, because they add up. One long stall is enough.
         self.write(LOST_UPDATE, duration="3s", fuzz={"faults": ["stall"], "length": "340ms..400ms"})
         self.assertEqual(self.finding(32, "60s").count("stall:"), 1)
@@ -70,7 +70,7 @@ class Aiming(SearchCase):
           return e.event ~= "partition" and e.event ~= "link" and e.event ~= "store", "hit" end)"""
         self.write({}, cluster={"script": script})
         self.fuzz(0, 40)
-        self.fuzz(1, 40, "--unguided", "--first", "--shrink-time", 0)
+        self.fuzz(1, 40, "--unguided", "--fail-fast", "--shrink-time", 0)
 
 
 class EarlyInputs(SearchCase):
@@ -85,7 +85,7 @@ class EarlyInputs(SearchCase):
           return e.event ~= "pause" or e.member ~= "c1" or e.at > 1000, "hit" end)"""
         self.write({}, duration="6s", fuzz={"faults": ["pause", "crash"]},
                    cluster={"nodes": ["a1", "a2", "b1", "b2", "c1", "c2"], "script": script})
-        self.fuzz(1, 8, "--first", "--shrink-time", 0, "--skip-strategy", "matrix", *(
+        self.fuzz(1, 8, "--fail-fast", "--shrink-time", 0, "--skip-strategy", "matrix", *(
             f"--skip-strategy={name}" for name in ("tour", "transitions", "maintenance", "holds")))
         self.assertIn("pause: c1", next(self.folder.glob("findings/*.yaml")).read_text())
 
@@ -142,7 +142,7 @@ class Shards(SearchCase):
             for file in ("x.yaml", "app.pl"):
                 shutil.copy(top / file, self.folder)
             self.fuzz(1, 48, "--shard", f"{shard}/2", "--corpus", "out/corpus", "-o", "out/found",
-                      "--first", "--shrink-time", 0)
+                      "--fail-fast", "--shrink-time", 0)
             shutil.copytree(self.folder / "out", top / "shards" / str(shard))
             shutil.rmtree(self.folder)
         self.folder = top

@@ -26,7 +26,7 @@ class Strategies(SearchCase):
     @pytest.mark.ci
     def test_the_totals_add_up_and_name_the_finder(self):
         self.write(RECOVERY, disk={"model": "durable"}, fuzz={"faults": ["crash"]})
-        report = self.report(1, 48, "--first", "--skip-strategy", "matrix")
+        report = self.report(1, 48, "--fail-fast", "--skip-strategy", "matrix")
         used = self.used(report)
         for key in "runs", "failed":
             self.assertEqual(sum(each[key] for each in used.values()), report[key])

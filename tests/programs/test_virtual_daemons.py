@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`--real --time virtual`: musterd, its guard and a redis-server under the supervisor."""
+"""`--real --clock virtual`: musterd, its guard and a redis-server under the supervisor."""
 
 import json
 import os
@@ -12,7 +12,7 @@ from real_case import ROOT, RealCase
 
 pytestmark = [pytest.mark.needs("musterd"), pytest.mark.uninstrumented("b_sanitize")]
 
-VIRTUAL = ("--real", "--time", "virtual")
+VIRTUAL = ("--real", "--clock", "virtual")
 SCENARIOS = ("lease/acquire-refused", "lease/cold-start", "operator/pause-refused",
              "orders/dry-run-handed-on-ends", "recovery/default-target",
              "recovery/why-not-said-anew", "stock/forgetful-store", "stock/lost-disk",
@@ -62,7 +62,7 @@ class Slow(DaemonCase):
         self.write_cluster(duration="42s",
                            fuzz={"faults": ["pause", "reset"], "count": "1..3", "length": "5s..8s",
                                  "from": "11s", "until": "30s"})
-        fuzz = ("fuzz", "x.yaml", "--real", "--first", "--jobs", 1, "--runs")
+        fuzz = ("fuzz", "x.yaml", "--real", "--fail-fast", "--jobs", 1, "--runs")
         self.muster(0, *fuzz, 3)
         tools = pathlib.Path(self.program).parent
         for name in ("muster", "musterd", "muster-fence"):

@@ -61,7 +61,7 @@ class Commands(VirtualCase):
     def test_a_finding_is_shrunk_and_runs_from_another_directory(self):
         self.write(LOCK, LEADS, 2, duration="30s",
                    fuzz={"faults": ["pause"], "count": "2..3", "length": "8s..9s"})
-        self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 30, "-o", "found", "--jobs", 1)
+        self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 30, "-o", "found", "--jobs", 1)
         finding = min((self.folder / "found").glob("*.yaml"), key=lambda p: len(p.name))
         self.assertEqual(len(re.findall(r"- {.*pause", finding.read_text())), 1)
         self.assertIn("one_leader violated", self.muster(1, "run", finding))
@@ -128,15 +128,15 @@ class Commands(VirtualCase):
     @pytest.mark.ci
     def test_the_time_option(self):
         self.write("sleep 600; exit 1", {"time": "real"}, duration="1h")
-        self.assertIn("--seed 1 --clock virtual", self.play(1, "--time", "virtual"))
+        self.assertIn("--seed 1 --clock virtual", self.play(1, "--clock", "virtual"))
         self.muster(0, "replay", "traces/x-1.jsonl")
-        self.muster(0, "shrink", "x.yaml", "--time", "virtual", "--time", "1m")
+        self.muster(0, "shrink", "x.yaml", "--clock", "virtual", "--time", "1m")
         self.muster(1, "run", "x-shrunk.yaml")
-        self.muster(1, "fuzz", "x.yaml", "--time", "virtual", "--runs", 3, "--shrink-time", 0)
-        self.assertIn("do not repeat", self.muster(64, "fuzz", "x.yaml", "--time", "real"))
-        self.play(64, "--time", "soon")
+        self.muster(1, "fuzz", "x.yaml", "--clock", "virtual", "--runs", 3, "--shrink-time", 0)
+        self.assertIn("do not repeat", self.muster(64, "fuzz", "x.yaml", "--clock", "real"))
+        self.play(64, "--clock", "soon")
         self.write('echo "$REDIS_HOST"; exit 1', expect_failure="service_runs")
-        self.play(0, "--time", "real")
+        self.play(0, "--clock", "real")
         self.assertEqual(self.printed(), ["127.0.0.1"])
 
     def test_a_failure_that_does_not_repeat_is_a_divergence(self):
@@ -365,7 +365,7 @@ class Events(VirtualCase):
     def test_a_line_needs_no_newline(self):
         self.write("printf elected; idle", LEADS, 2)
         for clock in ("virtual", "real"):
-            self.assertIn("one_leader violated", self.play(1, "--time", clock))
+            self.assertIn("one_leader violated", self.play(1, "--clock", clock))
 
     def test_every_match_counts_once(self):
         self.write("printf 'job a, job'; sleep 1; echo x >&2; echo ' b, job c'; printf end; idle",
@@ -387,7 +387,7 @@ class Events(VirtualCase):
     def test_an_event_that_never_matches_is_reported(self):
         self.write("echo paid; idle", {"events": {"good": "paid", "typo": "payd"}}, duration="1s",
                    expect=[{"event": "typo", "at_most": 1}])
-        self.assertIn("`events.typo`", self.play(2, "--strict", "--time", "real"))
+        self.assertIn("`events.typo`", self.play(2, "--strict", "--clock", "real"))
         self.assertEqual(set(re.findall(r"`events.(\w+)`", self.play(2, "--strict"))), {"typo"})
 
     def test_leader_by_key(self):

@@ -142,6 +142,7 @@ class Programs(Unprivileged):
 
     def test_the_fuzzer_finds_the_bug_of_the_tutorial(self):
         shutil.copytree(HERE / '../../examples/tutorial', self.work / 'shop')
-        self.sh('muster fuzz shop/shop.yaml --first --runs 30 --shrink-time 0 -j1 -o findings', 1)
+        self.sh('muster fuzz shop/shop.yaml --fail-fast --runs 30 --shrink-time 0 -j1 -o findings',
+                1)
         finding, = self.work.glob('findings/no_job_twice-*.yaml')
         self.assertIn('architecture: arm64', finding.read_text())

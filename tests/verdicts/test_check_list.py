@@ -101,7 +101,7 @@ def test_reported_tokens_must_differ(project):
     script = 'while sleep(700) do local t = %s if t then leading(true, t) leading(false) end end'
     model(project, script % 'redis("INCR", "token")', fuzz={'faults': ['store_flushall']})
     project.passes('run', 's.yaml')
-    assert 'one_leader_per_epoch' in project.fails('fuzz', 's.yaml', '--first', '--runs', 99)
+    assert 'one_leader_per_epoch' in project.fails('fuzz', 's.yaml', '--fail-fast', '--runs', 99)
     assert 'one_leader_per_epoch' in project.fails('run', 'findings')
     model(project, script % 'now() * 2 + (me == "n1" and 1 or 0)',
           fuzz={'faults': ['store_flushall']})

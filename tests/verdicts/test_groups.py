@@ -43,7 +43,7 @@ def test_the_fuzzer_varies_groups(project, is_named):
     write(project, {'a': group(env={'LARGE': 'x' * 9000}),
                     'b': group(NEEDS_MODE, env={'MODE': 'good'})},
           fuzz={'faults': ['pause'], 'config': {'groups': {'b': varied}} if is_named else varied})
-    project.fails('fuzz', 's.yaml', '--runs', 20, '--first', '--shrink-time', 0, '-o', 'found')
+    project.fails('fuzz', 's.yaml', '--runs', 20, '--fail-fast', '--shrink-time', 0, '-o', 'found')
     assert 'b exit' in project.fails('run', project.glob('found/*.yaml')[0], '--fail-fast')
 
 
@@ -120,7 +120,7 @@ def test_groups_with_one_alias_need_not_be_adjacent(project):
     write(project, {'a': group(aliases=shared), 'client': group(f'getent hosts pool; {IDLE}'),
                     'b': group(f'[ $MUSTER_ADDRESS = 10.0.0.3 ] && {IDLE}', aliases=shared)},
           duration='20s', fuzz={'faults': ['crash', 'dns'], 'nodes': ['b']})
-    project.fails('fuzz', 's.yaml', '--runs', 40, '--first', '--shrink-time', 0, '-o', 'found')
+    project.fails('fuzz', 's.yaml', '--runs', 40, '--fail-fast', '--shrink-time', 0, '-o', 'found')
     assert 'address: new' in project.glob('found/*.yaml')[0].read_text()
 
 

@@ -39,10 +39,10 @@ def one_for_each_property(names):
 
 def fuzz_and_fix(pair, shrink_time):
     """The fixed program gets the finding's own search, and the fuzzer's first tours of faults."""
-    pair.fails('fuzz', 'scenario.yaml', '--first', '--runs', RUNS_TO_FIND,
+    pair.fails('fuzz', 'scenario.yaml', '--fail-fast', '--runs', RUNS_TO_FIND,
                '--shrink-time', shrink_time)
     pair.fix_and_compare('findings/*.yaml')
-    pair.passes('fuzz', 'scenario.yaml', '--first', '--runs', 16, '--shrink-time', 0)
+    pair.passes('fuzz', 'scenario.yaml', '--fail-fast', '--runs', 16, '--shrink-time', 0)
 
 
 @over(pairs_for('run'), usual_part)

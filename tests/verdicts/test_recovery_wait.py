@@ -82,7 +82,7 @@ def test_a_wrong_list_is_refused(project, nodes, error):
 def test_a_restart_does_not_hide_a_fatal_signal_from_a_search(project):
     once = '[ -e /died ] || { : >/died; ulimit -c 0; %s; }'
     write(project, config(env={'AGAIN': once % 'kill -SEGV $$'}, restart='always'))
-    assert 'died of SIGSEGV' in project.fails('fuzz', 's.yaml', '--first', '--runs', 30)
+    assert 'died of SIGSEGV' in project.fails('fuzz', 's.yaml', '--fail-fast', '--runs', 30)
     project.fails('run', 'findings', '--fail-fast')
     write(project, config(env={'AGAIN': once % 'exit 1'}, restart='always'))
     project.passes('run', 'findings')

@@ -111,13 +111,13 @@ class First(Stranger):
     def test_the_first_failure_ends_the_campaign_whatever_the_workers(self):
         self.scenario("unlucky", "always: [sane]\n" + FAULTS)
         for jobs in "1", "3":
-            said = self.call("fuzz", "s.yaml", "--first", "--time", "1h", "-j", jobs, "-o", jobs,
-                             "--corpus", "c" + jobs, code=1)
+            said = self.call("fuzz", "s.yaml", "--fail-fast", "--time", "1h", "-j", jobs,
+                             "-o", jobs, "--corpus", "c" + jobs, code=1)
             name, = self.files(jobs + "/*.yaml")
             number = int(name[len("1/sane-"):-len(".yaml")])
             self.assertRegex(said, rf"\n{number} runs?, .*: 1 failed \(1 distinct failure\)\n")
             self.assertEqual(self.read(f"c{jobs}/next"), f"{number + 1}\n")
         self.assertEqual(self.files("3/*.yaml"), [f"3/sane-{number}.yaml"])
         self.assertEqual(self.files("1/*.yaml"), [f"1/sane-{number}.yaml"])
-        said = self.call("fuzz", "s.yaml", "--first", "--runs", str(number - 1), code=2)
+        said = self.call("fuzz", "s.yaml", "--fail-fast", "--runs", str(number - 1), code=2)
         self.assertRegex(said, r": no finding, but FAILED: .*sane was never exercised")

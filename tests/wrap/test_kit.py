@@ -200,7 +200,7 @@ class DrawnConfig(Case):
     def test_a_bug_behind_two_settings_is_found_and_the_finding_has_them(self):
         self.scenario("{batch: 1..64, eager: [false, true], patience: 1ms..1m}")
         self.call("run", "s.yaml")
-        self.call("fuzz", "s.yaml", "--runs", "200", "--first", code=1)
+        self.call("fuzz", "s.yaml", "--runs", "200", "--fail-fast", code=1)
         name, = self.files("findings/*.yaml")
         self.assertRegex(self.read(name), r"batch: [4-6]\d.*eager: true")
         self.call("run", name, code=1)

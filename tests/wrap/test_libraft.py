@@ -47,7 +47,7 @@ class Libraft(Case):
         for key, name in MISUSES.items():
             misused = f"nodes: 3, config: {{{key}: false}}"
             self.write("s.yaml", stock.replace("nodes: 3", misused))
-            said = self.call("fuzz", "s.yaml", "--first", "--runs", "500", "-o", key, code=1)
+            said = self.call("fuzz", "s.yaml", "--fail-fast", "--runs", "500", "-o", key, code=1)
             (found, command), = self.commands(said)
             self.assertEqual(found, name)
             self.assertIn(name + " violated", self.type_in(command, code=1))
@@ -62,7 +62,7 @@ class Libraft(Case):
         return {name for name, _ in self.commands(said)}
 
     def test_the_fuzzer_finds_that_the_library_commits_too_early(self):
-        self.assertEqual(self.campaign("--first", "--runs", "3000"), {"raft_commit_is_final"})
+        self.assertEqual(self.campaign("--fail-fast", "--runs", "3000"), {"raft_commit_is_final"})
 
     def test_it_finds_nothing_else(self):
         self.assertLessEqual(self.campaign("--seeds", "10001..10200"), OF_THE_LIBRARY)

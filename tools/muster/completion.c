@@ -81,8 +81,7 @@ static void write_bash_command(const struct muster_command *c)
 {
     printf("    %s)\n        options='", c->name);
     for (const struct muster_option *x = c->options; x->name; x++)
-        if (x->help[0])
-            printf("%s%s%s ", x->letter ? x->letter : "", x->letter ? " " : "", x->name);
+        printf("%s%s%s ", x->letter ? x->letter : "", x->letter ? " " : "", x->name);
     printf("--help'\n");
     if (operand_of(c) == OPERAND_WORDS) {
         printf("        words='");
@@ -142,8 +141,7 @@ static void write_zsh_command(const struct muster_command *c)
 {
     printf("    %s)\n        _arguments -s", c->name);
     for (const struct muster_option *x = c->options; x->name; x++)
-        if (x->help[0])
-            write_zsh_option(x);
+        write_zsh_option(x);
     if (operand_of(c) == OPERAND_FILES)
         printf(" \\\n            '*:file:_files'");
     if (operand_of(c) == OPERAND_PROPERTY)
@@ -216,8 +214,7 @@ static void write_fish(const char *program, const char *function)
         if (operand_of(c) != OPERAND_FILES)
             putchar('\n');
         for (const struct muster_option *x = c->options; x->name; x++)
-            if (x->help[0])
-                write_fish_option(program, c, x);
+            write_fish_option(program, c, x);
     }
 }
 

@@ -48,8 +48,6 @@ const char *muster_parse_seed(void *shared, const char *value)
 const char *muster_parse_time(void *shared, const char *value)
 {
     struct muster_shared_options *x = shared;
-    if (muster_time_option(value)) /* an older spelling of --clock */
-        return muster_parse_clock(shared, value);
     return muster_options_time(value, &x->time) && x->time > 0 && x->time <= TIME_MAX
                ? NULL
                : "expected a duration, such as 60s";

@@ -37,8 +37,7 @@ struct muster_shared_options {
      MUSTER_SHARED(TEXTS, changes), .parse = muster_parse_change, .path = MUSTER_PATH_INPUT},      \
     {"--process", "FILE.lua", "run this script instead of the process that a scenario names",      \
      MUSTER_SHARED(TEXT, process), .path = MUSTER_PATH_INPUT}
-#define MUSTER_CLOCK_OPTION(...)                                                                   \
-    {"--clock", "CLOCK", __VA_ARGS__, MUSTER_PARSED_BY(muster_parse_clock)}
+#define MUSTER_CLOCK_OPTION(help) {"--clock", "CLOCK", help, MUSTER_PARSED_BY(muster_parse_clock)}
 #define MUSTER_VIRTUAL_CLOCK_HELP "run programs in 'virtual' time [as in the file]"
 #define MUSTER_REAL_OPTION(help)   {"--real", NULL, help, MUSTER_SHARED(FLAG, real)}
 #define MUSTER_STRICT_OPTION(help) {"--strict", NULL, help, MUSTER_SHARED(FLAG, strict)}

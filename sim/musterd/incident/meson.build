@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# From the recordings of an incident to a scenario: `muster new --from`.
+# From the recordings of an incident to a scenario: `muster new --recording`.
 incident_sources = files(
   'align_clocks.c',
   'cluster_section.c',

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`muster new --from` on runs whose faults are known.
+"""`muster new --recording` on runs whose faults are known.
 
 Of a simulated run it reads only what the members can record. It must find each fault at about its
 time, and nothing else.
@@ -59,7 +59,7 @@ class Incident(unittest.TestCase):
 
     def infer(self, *more, code=0):
         (self.folder / 'incident.yaml').unlink(missing_ok=True)
-        self.muster('new', '--from', self.trace, *more, code=code)
+        self.muster('new', '--recording', self.trace, *more, code=code)
         self.text = (self.folder / 'incident.yaml').read_text()
         self.assertEqual(self.muster('lint', 'incident.yaml'), '1 scenario, 0 invalid\n')
 
@@ -334,7 +334,7 @@ class Recordings(Incident):
 
     def test_the_same_recordings_give_the_same_file(self):
         self.round_trip('{at: 30s, crash: leader}', (30, 0, 'crash: leader'))
-        again = self.muster('new', '--from', self.trace, '--from', self.trace, '-')
+        again = self.muster('new', '--recording', self.trace, '--recording', self.trace, '-')
         self.assertIn(self.text, again)
 
 
@@ -378,12 +378,13 @@ class Refusals(Incident):
         self.trace.replace(self.folder / 'other.jsonl')
         self.record('', duration='20s')
         (self.folder / 'head.jsonl').write_text(self.trace.read_text().partition('\n')[0] + '\n')
-        own = ('--from', self.trace)
-        self.refuses(74, 'absent.jsonl: error: cannot be read', '--from', 'absent.jsonl')
-        self.refuses(65, 'this is a scenario, not a trace', '--from', 'run.yaml')
-        self.refuses(65, 'no record of a member', '--from', 'head.jsonl')
-        self.refuses(65, 'its members or voters are not those of', *own, '--from', 'five.jsonl')
-        self.refuses(65, "a recording of cluster 'other'", *own, '--from', 'other.jsonl')
+        own = ('--recording', self.trace)
+        self.refuses(74, 'absent.jsonl: error: cannot be read', '--recording', 'absent.jsonl')
+        self.refuses(65, 'this is a scenario, not a trace', '--recording', 'run.yaml')
+        self.refuses(65, 'no record of a member', '--recording', 'head.jsonl')
+        self.refuses(65, 'its members or voters are not those of', *own,
+                     '--recording', 'five.jsonl')
+        self.refuses(65, "a recording of cluster 'other'", *own, '--recording', 'other.jsonl')
         self.refuses(65, 'the recordings are from 2026-01-01', *own, '--since', '2030-01-01 00:00')
         self.refuses(64, 'expected a time in UTC', *own, '--since', 'yesterday')
         self.refuses(64, "each needs '--recording'", *own, 'five.jsonl')
@@ -394,4 +395,4 @@ class Refusals(Incident):
         self.record('', head='cluster: {nodes: 5}', duration='20s')
         self.trace.replace(f'{self.trace}.1')
         self.record('', duration='20s')
-        self.assertIn('and older files are left out', self.muster('new', '--from', self.trace))
+        self.assertIn('and older files are left out', self.muster('new', '--recording', self.trace))

@@ -2,7 +2,7 @@
 """An incident of real daemons becomes a scenario.
 
 The leader is paused while Redis fails over to its replica; later the next leader is killed and
-started again. `muster new --from` must find these faults and the leaders that the daemons' logs
+started again. `muster new --recording` must find these faults, and the leaders that the logs
 name: from all recordings, from recordings whose clocks differ, and without one of them.
 """
 import datetime
@@ -95,8 +95,8 @@ def kill_leader(cluster):
 
 def make_scenario(folder, name, members=NAMES, *more):
     path = os.path.join(folder, name + '.yaml')
-    made = muster('new', *(w for m in members for w in ('--from', f'{folder}/{m}.jsonl')), *more,
-                  path)
+    made = muster('new', *(w for m in members for w in ('--recording', f'{folder}/{m}.jsonl')),
+                  *more, path)
     if made.returncode != 0:
         print(made.stdout, made.stderr)
     if not os.path.exists(path):

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Three daemons of a release are upgraded one by one, the leader last.
+"""Three daemons of the previous release are upgraded one by one, the leader last.
 
-Votes, epochs, a cooldown and the history must survive, and the old recordings must replay. This
-runs under both authorities. `tools/upgrade` builds the releases and calls it.
+Votes, epochs, a cooldown and the history must survive, and the old recordings must replay, or name
+their release. This runs under both authorities. `tools/upgrade` builds the release and calls it.
 """
 import contextlib
 import glob
@@ -13,6 +13,7 @@ import time
 
 import pytest
 
+from releases import LAST_RELEASE, assert_replays_or_names_release
 from rolling import TIMES, RollingCluster
 from live_checks import TOOLS, check, judge, wait
 
@@ -54,11 +55,11 @@ def upgrade(cluster, tools, authority):
           f'{what}: nobody loses its vote')
     for daemon in cluster.daemons.values():
         check(daemon.stop() == 0, f'{what}: {daemon.name} stops gracefully')
-        for recording in daemon.recordings:
-            replay = subprocess.run([tools['muster'], 'replay', recording], capture_output=True,
-                                    text=True, timeout=60, check=False)
-            if not check(replay.returncode == 0, f'{what}: {os.path.basename(recording)} replays'):
-                print(replay.stdout, replay.stderr)
+        *old, new = daemon.recordings
+        for recording in old:
+            assert_replays_or_names_release(tools['muster'], recording, LAST_RELEASE)
+        check(subprocess.call([tools['muster'], 'replay', new]) == 0,
+              f'{what}: {os.path.basename(new)} replays')
     judge(cluster, tools, what,
           ('lease_has_majority', 'promise_only_rises') if authority == 'store' else ())
 

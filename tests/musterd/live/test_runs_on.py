@@ -5,7 +5,6 @@ n1 leads, and n2 is the subject.
 """
 import contextlib
 import os
-import subprocess
 import time
 
 import pytest
@@ -14,7 +13,7 @@ from rolling import RollingCluster
 from live_checks import TOOLS, check, wait
 
 PATIENCE = 30
-QUIET = 4  # ten heartbeats, in which an older member is probed often enough
+QUIET = 4  # ten heartbeats
 
 
 @contextlib.contextmanager
@@ -33,9 +32,7 @@ def running(folder, places, musterds=()):
 
 
 def configure(daemon, place):
-    """Versions before 0.8.0 do not know the key."""
-    key = ', runs_on: subject' if place == 'subject' else ''
-    daemon.set(recovery_actions=f'{{safe_mode: {{timeout: 5s{key}}}}}',
+    daemon.set(recovery_actions=f'{{safe_mode: {{timeout: 5s, runs_on: {place}}}}}',
                **{'  default': f'[touch, {daemon.cluster.folder}/ran-on-{daemon.name}]'})
 
 
@@ -78,29 +75,13 @@ def same_config_is_not_reported(folder, old, place):
         check(wait(lambda: machines(cluster), PATIENCE) == expected, f'it runs on the {place}')
         check(not any(cluster.said('setting_differs', name) for name in cluster.daemons),
               f'nobody warns if all have runs_on: {place}')
-        for daemon in cluster.daemons.values():
-            daemon.stop()
-            replay = subprocess.run([TOOLS['muster'], 'replay', daemon.recordings[-1]],
-                                    capture_output=True, timeout=60, check=False)
-            check(replay.returncode == 0, f'the recording of {daemon.name} replays')
 
 
 @pytest.mark.tooling
 @pytest.mark.realtime
 def test_beside_a_release(folder, options):
     old, new = options.old_musterd, TOOLS['musterd']
-    version = subprocess.check_output([old, '--version'], text=True).split()[1]
-    if version not in ('0.7.0', '0.8.0'):
-        pytest.skip('not applicable: 0.7.0 and 0.8.0 are the two kinds of member that get probes')
-    same_config_is_not_reported(f'{folder}/a', old, 'leader')
-    with running(f'{folder}/b', ('leader', 'subject', 'subject'), (old,)) as cluster:
-        logs(cluster, 'n2', 'setting_differs', 'runs_on of safe_mode is subject here and not at n1')
-    with running(f'{folder}/c', ('subject', 'leader', 'subject'), (new, old)) as cluster:
-        logs(cluster, 'n1', 'setting_differs', 'runs_on of safe_mode is subject here and not at n2')
-        cluster.set_health('n2', failed=3)
-        logs(cluster, 'n1', 'delegation_ended', 'not started')
-        check(not machines(cluster), 'the action for an old subject without it runs nowhere')
-    if version == '0.8.0':
-        same_config_is_not_reported(f'{folder}/d', old, 'subject')
-        with running(f'{folder}/e', ('leader', 'subject', 'subject'), (new, old, old)) as cluster:
-            skips_until_it_agrees(cluster)
+    for place in 'leader', 'subject':
+        same_config_is_not_reported(f'{folder}/{place}', old, place)
+    with running(f'{folder}/a', ('leader', 'subject', 'subject'), (new, old, old)) as cluster:
+        skips_until_it_agrees(cluster)

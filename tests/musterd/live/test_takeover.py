@@ -128,12 +128,6 @@ def beside_the_old(cluster, state):
     pair, counter = leader[1:3], int(leader[3])
     check(own[5:7] == pair and counter - 3 <= int(own[7]) <= counter,
           f'n1 acknowledges the renewals of an old leader: {own[7]} of {counter}')
-    if state['release'] != '0.1.0':
-        return int(pair[0])  # they publish their lease, so n1 need not measure it
-    settings = dict(word.split('=') for word in
-                    cluster.master.ask('GET', KEY + 'settings:n1').split()[2:])
-    check(int(settings.get('old_least', 0)) <= 1000 * LEASE_TTL <= int(settings.get('old_most', 0)),
-          f'n1 sees for how long old members lead: {settings}')
     return int(pair[0])
 
 
@@ -163,13 +157,13 @@ def take_over(cluster, tools, state):
     check(any(before.values()) and after == before, f'the history is still there: {after}')
 
 
-@pytest.mark.parametrize('release', ['0.1.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0'])
+@pytest.mark.parametrize('release', ['0.1.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0'])
 def test_takeover(folder, options, release):
     if options.record:
         os.mkdir(os.path.join(folder, 'old'))
         record(os.path.join(folder, 'old'), TOOLS, os.path.abspath(options.record), release)
     with open(STATE.format(release), encoding='utf-8') as file:
-        state = {**json.load(file), 'release': release}
+        state = json.load(file)
     cluster = start_cluster(folder, TOOLS)
     try:
         for name, files in state['members'].items():

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Every released client can name the member of a message, and no sentence names one by accident."""
+"""A client names the member of a message explicitly, so no sentence names one by accident."""
 import json
 import subprocess
 
@@ -38,19 +38,16 @@ def state(tmp_path_factory):
         daemon.kill()
 
 
-@pytest.mark.parametrize('agent, body, answer', [
-    ('', {'message': 'rejoin', 'text': 'n1'}, REACHED),  # musterctl 0.7.0
-    ('', {'message': 'retire', 'text': 'n1 bad disk'}, REACHED),
-    ('', {'message': 'retire', 'text': 'n9 bad disk'}, 'no member has that name'),
-    ('', {'message': 'retire', 'member': 'n1', 'text': 'bad disk'}, REACHED),  # 0.8.0
-    ('curl', {'message': 'rejoin', 'text': 'n1'}, REACHED),
-    ('curl', {'message': 'retire', 'text': 'n1'}, REACHED),
-    ('curl', {'message': 'retire', 'text': 'n1 takes over'}, 'needs a member'),
-    ('', {'message': 'retire', 'member': None, 'text': 'n1'}, 'needs a member')])
-def test_bodies(state, agent, body, answer):
+@pytest.mark.parametrize('body, answer', [
+    ({'message': 'retire', 'member': 'n1', 'text': 'bad disk'}, REACHED),
+    ({'message': 'retire', 'member': 'n9', 'text': 'bad disk'}, 'no member'),
+    ({'message': 'rejoin', 'text': 'n1'}, 'needs a member'),
+    ({'message': 'retire', 'text': 'n1 takes over'}, 'needs a member'),
+    ({'message': 'retire', 'member': None, 'text': 'n1'}, 'needs a member')])
+def test_bodies(state, body, answer):
     assert answer in subprocess.check_output(
         ['curl', '-s', '--noproxy', '*', '--unix-socket', state / 'api.sock', 'localhost/tell',
-         '-H', f'User-Agent:{agent}', '-d', json.dumps(body)], text=True)
+         '-d', json.dumps(body)], text=True)
 
 
 @pytest.mark.parametrize('operands', [['n1', 'bad', 'disk'], ['n1', 'bad disk'], ['n1 bad disk'],

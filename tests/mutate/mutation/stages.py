@@ -174,7 +174,7 @@ class Stages:
     # ---- the fuzzer ----
 
     def fuzz_words(self, inputs: int) -> list[str | Path]:
-        return [self.switched.program(MUSTER), 'fuzz', '-q', '-j1', '--nodes', '3', '--first',
+        return [self.switched.program(MUSTER), 'fuzz', '-q', '-j1', '--nodes', '3', '--fail-fast',
                 '--seeds', f'1..{inputs}', '--shrink-time', '0', '-o', '{scratch}/findings']
 
     def measure_fuzzer(self, inputs: int) -> Baseline:

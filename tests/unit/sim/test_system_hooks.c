@@ -59,7 +59,7 @@ static void explain_no_leader(const void *config, muster_time now, struct muster
 static void fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *profile)
 {
     profile->pace = ((const struct raft_config *)s->config)->election;
-    profile->faults = s->members > 1 ? MUSTER_FAULT_BIT(PAUSE) : 0;
+    profile->kinds = s->members > 1 ? MUSTER_FAULT_SET(PAUSE) : 0;
 }
 
 static void add_faults(struct muster_plan *p, muster_time from, muster_time until,

@@ -2,8 +2,8 @@
 /* A threaded HTTP server, its client and durable files, for the services in this directory.
  * A request is GET /VERB/ARGUMENT. One lock protects all state: a thread holds it except while it
  * is in http_call or sleep_unlocked. */
-#ifndef TESTS_RELEASED_SERVICES_TINY_HTTP_H
-#define TESTS_RELEASED_SERVICES_TINY_HTTP_H
+#ifndef TESTS_PROGRAMS_LIMITED_SERVICES_TINY_HTTP_H
+#define TESTS_PROGRAMS_LIMITED_SERVICES_TINY_HTTP_H
 
 #include <stdbool.h>
 

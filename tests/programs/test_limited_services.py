@@ -2,7 +2,7 @@
 """Campaigns raise no false alarm on correct services with limits by design.
 
 One that cannot survive a burst or a long outage gets the line that excludes it, and then passes.
-See tests/released/README.md.
+See limited-services/README.md.
 """
 import re
 import shutil
@@ -12,11 +12,15 @@ import pytest
 
 from build_directory import ROOT
 from program_pairs import header_of
-from releases import CORRECTIONS, RELEASED
 
-SERVICES = RELEASED / 'services'
+SERVICES = ROOT / 'tests/programs/limited-services'
 NAMES = sorted(path.stem for path in SERVICES.glob('*.yaml'))
-CORRECTED = {row['name']: row for row in CORRECTIONS['service']}
+# The input that a service cannot survive, as its finding names it.
+LIMITS = {'stock': 'a burst of requests',  # it buys more than the stock for the written load
+          'idle': 'a long outage',  # its session expires after ten minutes
+          'ttl': 'a long outage'}  # it drops a message after ten minutes
+# Only bursts of 24, or a long outage of the backend, show these. A campaign may have none.
+MAY_PASS = ('stock', 'ttl')
 RUNS = 60
 
 
@@ -48,27 +52,24 @@ def test_first_inputs_pass(services, name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize('name', [name for name in NAMES if name not in CORRECTED])
+@pytest.mark.parametrize('name', [name for name in NAMES if name not in LIMITS])
 def test_campaign_passes(services, name):
     services.passes(*campaign(name, RUNS))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize('name', CORRECTED)
+@pytest.mark.parametrize('name', LIMITS)
 def test_campaign_passes_after_its_advice(services, name):
-    row = CORRECTED[name]
     code, output = services.muster(*campaign(name, RUNS))
-    if code == 0 and row.get('may_pass'):
+    if code == 0 and name in MAY_PASS:
         return
     assert code == 2
-    [line] = re.findall(f'it needs {row["advice"]}; .*, set (.*)', output)
+    [line] = re.findall(f'it needs {LIMITS[name]}; .*, set (.*)', output)
     services.write('advised.yaml', f'include: {name}.yaml\n{line}\n')
     services.passes(*campaign('advised', RUNS))
 
 
-def test_every_entry_names_its_change_and_its_program():
-    rows = CORRECTIONS['service'] + CORRECTIONS['pair']
-    assert {row['stricter_campaign'] for row in rows} == set(CORRECTIONS['stricter_campaigns'])
-    assert set(CORRECTED) <= set(NAMES)
-    for row in CORRECTIONS['pair']:
-        assert header_of(row['name'])['failure'].startswith('recovery')
+@pytest.mark.parametrize('name', ['load-half-still-fail', 'load-retry-storm'])
+def test_a_service_that_stays_degraded_fails_its_recovery(name):
+    """test_pairs.py checks the verdict that the header states."""
+    assert header_of(name)['failure'].startswith('recovery')

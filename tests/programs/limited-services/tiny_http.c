@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See tiny_http.h. */
-#include "tests/released/services/tiny_http.h"
+#include "tests/programs/limited-services/tiny_http.h"
 
 #include <fcntl.h>
 #include <netdb.h>

@@ -7,7 +7,7 @@
 #include <sys/random.h>
 #include <time.h>
 
-#include "tests/released/services/tiny_http.h"
+#include "tests/programs/limited-services/tiny_http.h"
 
 #define MINUTE   60
 #define ID_SIZE  64
