@@ -62,7 +62,7 @@ static inline muster_time await_request(const char *words)
 /* A twin that is active has answered, and its incarnation is the lower one. */
 static inline void refuse_for_twin(void)
 {
-    node_push(n, "A n1 00000000000000770000000000001234 00000000000000010000000000000001 A");
+    node_push(n, "A n1 00000000776f72300000000000001234 00000000000000010000000000000001 A");
     assert_true(node_says(n, "life=refused"));
 }
 

@@ -29,7 +29,11 @@ static inline struct muster_bytes span(void)
 
 static inline void see(void)
 {
-    struct muster_lease_view v = {.voter = voter, .present = present, .leader_text = span()};
+    static const bool all[VOTERS] = {true, true, true};
+    struct muster_lease_view v = {.voter = voter,
+                                  .present = present,
+                                  .has_settings = all,
+                                  .leader_text = span()};
     v.has_leader = muster_leader_record_parse(&v.leader, span()) == 0;
     out.count = out.used = 0;
     muster_lease_polled(&l, now, &v, &out);
@@ -82,6 +86,7 @@ static inline int set_up(void **state)
 {
     muster_config_defaults(&config);
     muster_config_finish(&config);
+    config.max_clock_drift_ppm = 0; /* so a voter waits for exactly a lease */
     memset(voter, 0, sizeof voter);
     memset(present, 0, sizeof present);
     memset(stored, 0, sizeof stored);
@@ -91,6 +96,7 @@ static inline int set_up(void **state)
     struct muster_voter_state first = {.electorate = l.electorate.digest};
     muster_lease_restore(&l, &first);
     l.active = true;
+    l.others.recent = UINT32_MAX;
     for (uint32_t i = 1; i < VOTERS; i++) { /* else nobody would campaign */
         present[i] = true;
         voter[i].state = MUSTER_MEMBER_ACTIVE;

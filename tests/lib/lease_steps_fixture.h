@@ -20,7 +20,7 @@
 #define USABLE          (TTL - MARGIN)
 
 #define ATTEMPT     muster_attempt_with_length(0x77, TTL) /* of another member */
-#define OLD_ATTEMPT 0x77                                  /* of version 0.1.0: without a length */
+#define BARE_ATTEMPT 0x77 /* without a length */
 #define OWN         ((struct muster_incarnation){0xa, 0xb})
 #define OTHER       ((struct muster_incarnation){0xc, 0xd})
 #define COUNT(a)    (sizeof(a) / sizeof((a)[0]))
@@ -58,7 +58,7 @@ static inline struct muster_lease_view view(void)
                                   .epoch = store_epoch,
                                   .voter = member,
                                   .present = is_there,
-                                  .shares_settings = has_settings};
+                                  .has_settings = has_settings};
     v.has_leader = stored[0] && muster_leader_record_parse(&last_parsed, span()) == 0;
     v.leader = last_parsed;
     return v;
@@ -262,8 +262,9 @@ static inline void start_blank(const struct muster_place *p, enum muster_lease_a
     muster_config_finish(&config);
     now = START;
     muster_lease_init(&l, &config, p, OWN, 9, now);
-    l.shares_settings = l.active = true;
+    l.active = true;
     l.others.longest = TTL;
+    l.others.recent = UINT32_MAX;
     lose_record();
     store_epoch = 0;
     last_parsed = (struct muster_leader_record){0};

@@ -33,12 +33,12 @@ static inline int fresh(void **state)
     return 0;
 }
 
-/* n2 leads with (1, beef), which n has promised. */
+/* n2 leads with (1, NODE_ATTEMPT), which n has promised. */
 static inline int following(void **state)
 {
     fresh(state);
     node_wait(n, S(13));
-    node_foreign_leader(n, 1, 0xbeef, 0);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 0);
     node_wait(n, S(4));
     assert_true(node_says(n, "promise=1"));
     return 0;

@@ -15,9 +15,9 @@
 #define POLL        "MGET " KEY("leader")
 #define SET_RECORD  "SET " KEY("node:")
 #define MESSAGE     "PUBLISH " KEY("state ")
-#define OWN_LIFE    "00000000000000770000000000001234"
+#define OWN_LIFE    "00000000776f72300000000000001234"
 #define LOWER_LIFE  "00000000000000050000000000000006"
-#define HIGHER_LIFE "00000000000000990000000000000006"
+#define HIGHER_LIFE "00000000990000000000000000000006"
 
 static const struct muster_coordinator_kind *const table = &muster_coordinator_redis;
 static void *coordinator;
@@ -126,7 +126,7 @@ static inline void store_answers(enum node_answer how)
         MUSTER_ASK_HEALTH,     MUSTER_ASK_DECISION,     MUSTER_ASK_WAKE,
         MUSTER_ASK_STATE,      MUSTER_ASK_TWIN,         MUSTER_ASK_LEDGER_SET,
         MUSTER_ASK_LEDGER_GET, MUSTER_ASK_SETTINGS_SET, MUSTER_ASK_SETTINGS_GET,
-        MUSTER_ASK_STRANGER,   MUSTER_ASK_TTL};
+        MUSTER_ASK_STRANGER};
     n->error = "LOADING Redis is loading the dataset in memory";
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         n->answer[kinds[i]] = how;
@@ -160,7 +160,6 @@ static inline const char *write_peer_settings(const struct scripted_node *node, 
 /* Before the start: members exchange settings, and the other voters have the same ones as n. */
 static inline void exchange_settings(void)
 {
-    n->flags = MUSTER_START_SETTINGS;
     n->settings_of = write_peer_settings;
     for (uint32_t i = 0; i < n->place.voters; i++)
         peer_settings[i] = (struct muster_member_settings){.incarnation = {100 + i, 1},
@@ -168,7 +167,8 @@ static inline void exchange_settings(void)
                                                            .longest = n->config.lease_ttl,
                                                            .trusts_store = n->config.authority ==
                                                                            MUSTER_AUTHORITY_STORE,
-                                                           .hold_history = n->config.hold_history};
+                                                           .hold_history = n->config.hold_history,
+                                                           .uses = MUSTER_USES_STATED};
 }
 
 /* n2 leads with this pair for some seconds, and renews its record in each. */

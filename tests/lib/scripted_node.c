@@ -58,7 +58,7 @@ void node_start(struct scripted_node *n, bool bootstrap)
     in.start.incarnation_high = NODE_HIGH;
     in.start.incarnation_low = NODE_LOW;
     in.start.seed = n->seed;
-    in.start.flags = n->flags | (bootstrap ? MUSTER_START_BOOTSTRAP : 0);
+    in.start.flags = bootstrap ? MUSTER_START_BOOTSTRAP : 0;
     in.data = n->boot ? muster_text_bytes(n->boot) : (struct muster_bytes){NULL, 0};
     node_input(n, &in);
 }
@@ -122,6 +122,24 @@ static void put(struct muster_flat_writer *w, const char *text)
         muster_flat_text(w, MUSTER_FLAT_BULK, text);
     else
         muster_flat_nil(w);
+}
+
+static void put_settings(const struct scripted_node *n, uint32_t i, struct muster_flat_writer *w)
+{
+    char room[MUSTER_SETTINGS_MAX];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    const struct muster_member_settings s = {
+        .incarnation = {100 + i, 1 + n->peer[i].restarts},
+        .lease_ttl = n->config.lease_ttl,
+        .longest = n->config.lease_ttl,
+        .trusts_store = muster_electorate_trusts_store(&n->place, &n->config),
+        .hold_history = n->config.hold_history,
+        .uses = MUSTER_USES_STATED | (n->config.duty.has_program ? MUSTER_USES_WHILE_LEADING : 0U)};
+    if (n->settings_of)
+        muster_text_add(&t, n->settings_of(n, i));
+    else if (i != n->place.index && n->peer[i].up)
+        muster_member_settings_write(&s, &n->place, &t);
+    put(w, room);
 }
 
 static void read_all(struct scripted_node *n, struct muster_flat_writer *w)
@@ -235,7 +253,7 @@ static void execute(struct scripted_node *n, struct node_pending *p, struct must
     } else if (strcmp(argv[0], "MGET") == 0 && strstr(argv[1], ":settings:")) {
         muster_flat_array(w, p->argc - 1);
         for (uint32_t i = 0; i + 1 < p->argc; i++)
-            put(w, n->settings_of ? n->settings_of(n, i) : "");
+            put_settings(n, i, w);
     } else if (strcmp(argv[0], "TIME") == 0) {
         tell_time(n, w);
     } else if (strcmp(argv[0], "MGET") == 0) {

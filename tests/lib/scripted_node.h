@@ -20,7 +20,8 @@
 #define NODE_TEXT_MAX   1200
 #define NODE_PENDING    64
 #define NODE_KINDS      (MUSTER_TAG_DELEGATION + 1) /* of requests: the low byte of their tags */
-#define NODE_HIGH       UINT64_C(0x77)
+#define NODE_HIGH       UINT64_C(0x776f7230) /* the mark of a member without work */
+#define NODE_ATTEMPT    muster_attempt_with_length(0xbeef, 15 * MUSTER_SECOND) /* of a peer */
 #define NODE_LOW        UINT64_C(0x1234)
 
 /* What happens to a request of one kind. */
@@ -86,7 +87,6 @@ struct scripted_node {
     struct muster_effects out; /* of the last input */
 
     uint64_t seed;  /* of START */
-    uint64_t flags; /* of START, beside BOOTSTRAP */
     enum node_answer answer[NODE_KINDS];
     enum node_answer history_sync;
     enum node_answer seals;  /* NORMAL: sealed; LOSE: not; HANG: no end; RAW: the target … */
@@ -107,7 +107,7 @@ struct scripted_node {
     uint64_t electorate;
     struct node_peer peer[MUSTER_MEMBERS_MAX];
     char own_ledger[NODE_TEXT_MAX];
-    /* The settings of a voter as text; null: none has any. */
+    /* The settings of a voter as text; null: the same as those of the node. */
     const char *(*settings_of)(const struct scripted_node *n, uint32_t voter);
     uint8_t disk[MUSTER_DISK_READ_MAX], ledger[2 * MUSTER_LEDGER_PLACE];
     uint32_t disk_size, ledger_size;

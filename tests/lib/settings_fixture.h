@@ -11,6 +11,7 @@
 #include "core/coordinator/settings_exchange.h"
 #include "core/coordinator/store_commands.h"
 #include "core/flat.h"
+#include "core/records/work_mark.h"
 #include "tests/lib/unit_test.h"
 
 #define S(seconds)  ((muster_dur)(seconds)*MUSTER_SECOND)
@@ -32,7 +33,7 @@ struct member {
 
 /* The requests of one call of settings_advance. */
 struct requests {
-    bool writes_key, reads_keys, reads_ttl;
+    bool writes_key, reads_keys;
 };
 
 static struct muster_config config;
@@ -108,8 +109,7 @@ static inline void start(void)
 {
     const struct muster_coordinator_kind *kind = &muster_coordinator_redis;
     struct muster_input in = {.kind = MUSTER_IN_START, .now = now};
-    in.start.flags = MUSTER_START_SETTINGS;
-    in.start.incarnation_high = 500 + place.index;
+    in.start.incarnation_high = 500;
     in.start.incarnation_low = 100 * (place.index + 1);
     free(c);
     c = calloc(1, kind->size(&place));
@@ -119,13 +119,14 @@ static inline void start(void)
     kind->handle(c, &in, &out);
     forget_notes();
     for (uint32_t i = 0; i < place.count; i++) {
-        const struct muster_incarnation life = {500 + i, 100 * (i + 1)};
+        const struct muster_incarnation life = muster_work_marked(500, 100 * (i + 1), &config);
         member[i] = (struct member){
             .is_up = true,
             .has_settings = i < place.voters && i != place.index,
             .record = {MUSTER_MEMBER_ACTIVE, life, .electorate = c->lease.electorate.digest},
             .settings = {life, config.lease_ttl, config.lease_ttl, c->lease.trusts_store,
-                         config.hold_history, .memory = {.disk = 71 + i}},
+                         config.hold_history, .memory = {.disk = 71 + i},
+                         .uses = MUSTER_USES_STATED},
         };
     }
 }
@@ -172,7 +173,7 @@ static inline void poll_with(const struct muster_leader_record *leader)
     muster_members_polled(&c->members, now, c->poll_sent, MEMBERS_MAX, &liveness);
     if (leader)
         c->leader = *leader;
-    settings_polled(c, now, leader != NULL, &out);
+    settings_polled(c, now, &out);
 }
 
 static inline void poll_store(void)
@@ -212,7 +213,6 @@ static inline struct requests advance(void)
     settings_advance(c, now, &sent);
     for (const struct muster_effect *e = sent.at; e < sent.at + sent.count; e++) {
         r.reads_keys |= muster_text_equal(word_of(e, 0), "MGET");
-        r.reads_ttl |= muster_text_equal(word_of(e, 0), "PTTL");
         if (!muster_text_equal(word_of(e, 0), "SET"))
             continue;
         uint8_t room[16];
@@ -280,8 +280,8 @@ static inline void end_restart(uint32_t voter)
     member[voter].record.incarnation = member[voter].settings.incarnation;
 }
 
-/* A voter restarts with version 0.1.0. Its former settings stay in the store. */
-static inline void downgrade(uint32_t voter)
+/* A voter restarts, and Redis loses its new settings. Its former ones stay in the store. */
+static inline void restart_without_settings(uint32_t voter)
 {
     member[voter].record.incarnation.low += 50;
 }

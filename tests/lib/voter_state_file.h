@@ -13,7 +13,7 @@ static inline void put_voter_state(uint8_t *file, uint64_t sequence,
 {
     uint8_t record[MUSTER_VOTER_STATE_SIZE];
     muster_voter_state_encode(s, record);
-    muster_durable_encode(sequence, (struct muster_bytes){record, MUSTER_VOTER_STATE_OLD_SIZE},
+    muster_durable_encode(sequence, (struct muster_bytes){record, MUSTER_VOTER_STATE_SHORT},
                           file + (sequence & 1) * MUSTER_VOTER_STATE_PLACE);
 }
 

@@ -213,8 +213,8 @@ TEST_AFTER(set_up, lock_that_a_twin_has_taken_is_left_to_it)
         assert_false(l.held || l.stands);
         assert_int_equal(seen(NOW + S(17), twins), MUSTER_ASTRA_SAME);
         assert_int_equal(holder, MUSTER_ASTRA_OTHER);
-        seen(NOW + S(18), "00000000000000050000000000000006.1"); /* of an earlier life */
-        assert_int_equal(holder, MUSTER_ASTRA_OWN);
+        seen(NOW + S(18), "00000000000000050000000000000006.1"); /* the twin has restarted */
+        assert_int_equal(holder, MUSTER_ASTRA_OTHER);
     }
 }
 

@@ -59,11 +59,10 @@ TEST(pauses_between_refused_subscriptions_grow_and_differ_with_the_seed)
 }
 
 /* The questions for a twin when two messages come after a lost subscription. */
-static uint32_t questions_after_a_lost_subscription(bool is_version_0_1_0)
+static uint32_t questions_after_a_lost_subscription(void)
 {
     open_member(0, 3, 3);
     exchange_settings();
-    n->config.release_0_1 = is_version_0_1_0;
     start_and_join();
     end_subscription();
     for (uint32_t i = 0; i < 2; i++) {
@@ -77,8 +76,7 @@ static uint32_t questions_after_a_lost_subscription(bool is_version_0_1_0)
 
 TEST(member_asks_once_for_a_twin_when_it_hears_the_channel_again)
 {
-    assert_int_equal(questions_after_a_lost_subscription(false), 1);
-    assert_int_equal(questions_after_a_lost_subscription(true), 0);
+    assert_int_equal(questions_after_a_lost_subscription(), 1);
 }
 
 /* ---- messages ---- */
@@ -112,14 +110,6 @@ TEST_IN(joined, push_of_four_values_is_no_message)
         muster_flat_text(&w, MUSTER_FLAT_BULK, values[i]);
     node_input(n, &(struct muster_input){.kind = MUSTER_IN_PUSH, .data = muster_flat_written(&w)});
     assert_null(node_request(n, POLL));
-}
-
-TEST_IN(unstarted, member_of_version_0_1_0_does_not_report_a_state_from_another_database)
-{
-    n->peer[1].up = false;
-    start_and_join();
-    node_push(n, "S n2 circuit=CLOSED database=3");
-    assert_null(node_note(n, MUSTER_NOTE_SETTING_DIFFERS));
 }
 
 /* ---- strangers ---- */

@@ -98,13 +98,11 @@ TEST_IN(unstarted, voter_founds_nothing_on_a_disk_that_it_reads_late_and_finds_d
 TEST(known_epoch_is_reported_once_to_a_founder_that_no_other_voter_can_admit)
 {
     static const struct {
-        bool may_found, exchanges_settings;
+        bool may_found;
         uint32_t voters, reports;
-    } cases[] = {{true, false, 3, 1}, {false, false, 3, 0}, {true, true, 3, 0}, {true, true, 1, 1}};
+    } cases[] = {{false, 3, 0}, {true, 3, 0}, {true, 1, 1}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         open_member(0, 3, cases[i].voters);
-        if (cases[i].exchanges_settings)
-            exchange_settings();
         strcpy(n->epoch, "5");
         node_start(n, cases[i].may_found);
         node_wait(n, S(2));
@@ -120,18 +118,15 @@ TEST(voter_without_a_state_is_unfit_and_forming_while_it_may_still_get_its_first
 {
     static const struct {
         uint32_t index;
-        bool may_found, exchanges_settings, unfit, forming;
+        bool may_found, unfit, forming;
     } cases[] = {
-        {0, false, false, true, false},
-        {0, true, false, true, true},
-        {0, false, true, true, true}, /* the others may admit it */
-        {3, true, false, false, false},
+        {0, true, true, true},
+        {0, false, true, true}, /* the others may admit it */
+        {3, true, false, false},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         open_member(cases[i].index, 4, 3);
         n->peer[1].up = n->peer[2].up = false;
-        if (cases[i].exchanges_settings)
-            exchange_settings();
         node_start(n, cases[i].may_found);
         node_wait(n, S(1));
         assert_int_equal(standing().unfit, cases[i].unfit);

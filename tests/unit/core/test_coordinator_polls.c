@@ -22,12 +22,12 @@ TEST_IN(unstarted, candidate_polls_twelve_times_in_a_renew_every_while_it_waits_
 TEST(voter_polls_five_times_in_a_lease_that_is_shorter_than_its_own)
 {
     static const struct {
-        bool exchanges_settings;
         muster_dur backed, pause;
     } cases[] = {
-        {true, S(10), S(2)},          {true, S(2), MILLIS(550)}, /* renew_every / 12 at least */
-        {true, S(15), MILLIS(3300)},  {true, S(16), MILLIS(3300)},
-        {false, S(10), MILLIS(3300)}, /* version 0.1.0 knows no lengths */
+        {S(10), S(2)},
+        {S(2), MILLIS(550)}, /* renew_every / 12 at least */
+        {S(15), MILLIS(3300)},
+        {S(16), MILLIS(3300)},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const uint64_t attempt = muster_attempt_with_length(7, cases[i].backed);
@@ -35,8 +35,6 @@ TEST(voter_polls_five_times_in_a_lease_that_is_shorter_than_its_own)
         n->config.renew_every = MILLIS(6600);
         n->config.renew_deadline = MILLIS(14500);
         n->config.poll_every = MILLIS(3300);
-        if (cases[i].exchanges_settings)
-            exchange_settings();
         node_start(n, true);
         node_wait(n, S(3));
         n2_leads(1, attempt, 20);
@@ -49,6 +47,7 @@ TEST(voter_polls_five_times_in_a_lease_that_is_shorter_than_its_own)
 TEST_IN(unstarted, member_polls_once_at_the_end_of_its_wait_and_goes_on_at_its_pace)
 {
     const muster_time wait_end = NODE_START + n->config.lease_ttl;
+    n->config.max_clock_drift_ppm = 0;
     node_start(n, false);
     node_run(n, wait_end - 1);
     node_mark(n);
@@ -152,15 +151,4 @@ TEST_IN(unstarted, settings_of_an_unknown_leader_are_read_once_for_each_leadersh
         show_leader(steps[i].record);
         assert_int_equal(node_requests(n, "GET " KEY("settings:x1")), steps[i].reads);
     }
-}
-
-TEST_IN(unstarted, number_that_a_publish_returns_is_not_taken_for_the_ttl_of_the_leader_record)
-{
-    exchange_settings();
-    n->answer[MUSTER_ASK_TTL] = NODE_HANG;
-    start_and_join();
-    n2_leads(1, 0xbeef, 3);
-    node_push(n, "Q n1 " HIGHER_LIFE);
-    n2_leads(1, 0xbeef, 3);
-    assert_null(strstr(node_request(n, "SET " KEY("settings:n1"))->text, "old_least"));
 }

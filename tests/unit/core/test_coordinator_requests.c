@@ -87,7 +87,7 @@ TEST_IN(unstarted, heartbeat_writes_record_and_health_with_their_lifetimes_and_t
     node_wait(n, n->config.heartbeat_every);
     assert_request_ends(SET_RECORD "n1 V ", " PX 31000");
     assert_request("SET " KEY("health:n1 "), "circuit=CLOSED mode=PRIMARY score=1000000 PX 62000");
-    assert_request(MESSAGE "S ", "n1 circuit=CLOSED mode=PRIMARY score=1000000 database=4");
+    assert_request(MESSAGE "S ", "n1 circuit=CLOSED mode=PRIMARY score=1000000 on_subject= database=4");
 }
 
 TEST_IN(unstarted, record_has_no_number_of_failed_components_before_the_first_sample)
@@ -113,12 +113,6 @@ TEST_IN(unstarted, acquire_among_voters_leaves_no_epochs_out)
 {
     exchange_settings();
     assert_acquire(MUSTER_SCRIPT_ACQUIRE, OWN_LIFE " 15000  0");
-}
-
-TEST_IN(unstarted, acquire_of_version_0_1_0_has_no_argument_for_epochs_to_leave_out)
-{
-    n->config.authority = MUSTER_AUTHORITY_STORE;
-    assert_acquire(MUSTER_SCRIPT_ACQUIRE_0_1, OWN_LIFE " 15000 ");
 }
 
 static uint64_t first_attempt(uint64_t seed)

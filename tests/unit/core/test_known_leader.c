@@ -17,13 +17,12 @@ static void assert_leader(uint64_t epoch, const char *name)
 static int with_record(void **state)
 {
     n = node_open(&(struct node_options){.members = 4});
-    node_foreign_leader(n, 5, 0xbeef, 0);
+    node_foreign_leader(n, 5, NODE_ATTEMPT, 0);
     return 0;
 }
 
 TEST_IN(with_record, record_without_promises_is_a_candidates)
 {
-    n->flags = MUSTER_START_SETTINGS;
     node_start(n, false);
     assert_leader(0, "");
 }
@@ -32,6 +31,8 @@ TEST_IN(with_record, record_is_enough_where_the_store_is_the_authority)
 {
     n->config.authority = MUSTER_AUTHORITY_STORE;
     node_start(n, false);
+    node_wait(n, n->config.poll_every);
+    node_foreign_leader(n, 5, NODE_ATTEMPT, 1); /* it is not stale */
     assert_leader(5, "n2");
 }
 

@@ -38,7 +38,7 @@ TEST_AFTER(leading, lease_ends_at_its_exact_deadline)
 
 TEST_AFTER(set_up, fitness_and_activity_are_needed_for_a_promise)
 {
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     now += config.lease_ttl;
     l.active = false;
     see();
@@ -56,7 +56,7 @@ TEST_AFTER(confirming, candidate_whose_own_promise_fails_gives_the_attempt_up_an
     write_slot(MUSTER_STATUS_IOERROR);
     assert_int_equal(l.state, MUSTER_LEASE_IDLE);
     assert_int_equal(notes(MUSTER_NOTE_ATTEMPT_RELEASED), 1);
-    snprintf(stored, sizeof stored, "R 1 aa 0 n2 %032x", 9);
+    snprintf(stored, sizeof stored, "R 1 800005dc000000aa 0 n2 %032x", 9);
     now += config.lease_ttl - 1;
     see();
     assert_true(l.candidate.campaign_at == MUSTER_NEVER);
@@ -73,7 +73,7 @@ TEST_AFTER(confirming, member_that_withdraws_before_the_write_promises_nothing)
 TEST_AFTER(confirming, failed_promise_is_tried_again_once_in_renew_every)
 {
     write_slot(MUSTER_STATUS_IOERROR);
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     now += config.renew_every - 1;
     see();
     assert_false(l.voter.writes);
@@ -86,7 +86,7 @@ TEST_AFTER(confirming, promising_higher_gives_the_own_attempt_up)
 {
     write_slot(MUSTER_STATUS_OK);
     l.voter.released = true; /* were it not for the wait */
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     see();
     assert_int_equal(l.state, MUSTER_LEASE_IDLE);
     assert_int_equal(notes(MUSTER_NOTE_ATTEMPT_RELEASED), 1);
@@ -131,7 +131,7 @@ TEST_AFTER(leading, counter_whose_sending_is_forgotten_extends_nothing)
 TEST_AFTER(leading, renewal_answered_with_anothers_record_is_lost)
 {
     renew(false);
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     out.count = out.used = 0;
     muster_lease_script_done(&l, now, span(), &out);
     assert_int_equal(notes(MUSTER_NOTE_LEADER_LOST), 1);
@@ -171,7 +171,7 @@ TEST_AFTER(set_up, acquire_of_a_held_record_changes_nothing)
     now = l.candidate.campaign_at;
     muster_lease_tick(&l, now, &out);
     muster_lease_script_sent(&l, now, &out);
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     muster_lease_script_done(&l, now, span(), &out);
     assert_int_equal(l.state, MUSTER_LEASE_IDLE);
     assert_int_equal(l.record.release_at, MUSTER_NEVER);
@@ -195,7 +195,7 @@ TEST_AFTER(set_up, campaign_is_not_started_when_a_leader_has_come_meanwhile)
     now += config.lease_ttl;
     see();
     assert_true(l.candidate.campaign_at != MUSTER_NEVER);
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     see();
     assert_int_equal(l.candidate.campaign_at, MUSTER_NEVER);
 }
@@ -352,21 +352,21 @@ static void leader_shows(const char *record)
 TEST_AFTER(set_up, voter_with_a_new_promise_echoes_the_old_pair_no_more)
 {
     now += config.lease_ttl;
-    leader_shows("H 5 aa 0");
+    leader_shows("H 5 800005dc000000aa 0");
     write_slot(MUSTER_STATUS_OK);
-    leader_shows("H 5 aa 1");
+    leader_shows("H 5 800005dc000000aa 1");
     assert_int_equal(l.voter.echo, 1);
     now += config.lease_ttl;
-    leader_shows("H 6 bb 0");
+    leader_shows("H 6 800005dc000000bb 0");
     assert_int_equal(l.voter.next.epoch, 6);
-    leader_shows("H 5 aa 2"); /* the store has gone back */
+    leader_shows("H 5 800005dc000000aa 2"); /* the store has gone back */
     write_slot(MUSTER_STATUS_IOERROR);
-    leader_shows("H 5 aa 3");
+    leader_shows("H 5 800005dc000000aa 3");
     assert_int_equal(l.voter.echo, 1);
     now += config.renew_every + config.poll_every;
     muster_lease_tick(&l, now, &out); /* it writes what it stands for once more */
     assert_int_equal(l.voter.next.epoch, 5);
     write_slot(MUSTER_STATUS_OK);
-    leader_shows("H 5 aa 4");
+    leader_shows("H 5 800005dc000000aa 4");
     assert_int_equal(l.voter.echo, 4);
 }

@@ -194,7 +194,7 @@ TEST_AFTER(under_store, a_stuck_member_lets_the_others_go_first_in_each_vacancy)
     for (uint64_t epoch = 1; epoch <= 2; epoch++) {
         put_others_record(epoch, ATTEMPT, 0);
         poll_at(now + SECONDS(1));
-        lose_record();
+        put_others_tombstone(epoch, "");
         const muster_time vacant = now + SECONDS(1);
         poll_at(vacant);
         poll_at(vacant + SECONDS(1));
@@ -248,8 +248,7 @@ TEST(the_last_leader_goes_first_unless_it_gave_the_lead_up_or_was_replaced)
 TEST_AFTER(leading_by_store, the_last_leader_does_not_go_first_once_another_has_taken_an_epoch)
 {
     step_down(MUSTER_LOST_RECORD_GONE, 0);
-    lose_record();
-    store_epoch++;
+    put_others_tombstone(store_epoch + 1, "");
     assert_false(would_campaign_within(now, 0));
     assert_true(would_campaign(now));
 }
@@ -266,9 +265,7 @@ TEST_AFTER(leading_by_store, the_poll_that_finds_the_record_gone_begins_the_next
 
 static void store_forgets_the_epoch(void)
 {
-    put_others_record(4, ATTEMPT, 0);
-    poll_at(now);
-    lose_record();
+    l.known = 4;
     store_epoch = 0;
 }
 
@@ -278,13 +275,6 @@ TEST_AFTER(under_store, the_wait_for_a_forgotten_lease_ends_when_the_store_has_t
     poll_at(now);
     assert_may_campaign_from(now + WAIT);
     store_epoch = 4;
-    assert_true(would_campaign(now));
-}
-
-TEST_AFTER(under_store, version_0_1_0_does_not_wait_for_a_forgotten_lease)
-{
-    l.shares_settings = false;
-    store_forgets_the_epoch();
     assert_true(would_campaign(now));
 }
 
@@ -369,7 +359,7 @@ TEST_AFTER(under_voters, after_a_refused_promise_no_campaign_begins_until_the_di
     assert_true(would_campaign(now));
 }
 
-/* ---- a voter of version 0.1.0 that would not wait for this lease ---- */
+/* ---- a voter whose settings are missing ---- */
 
 static void attempt_times_out(void)
 {

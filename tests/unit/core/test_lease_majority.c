@@ -32,20 +32,15 @@ TEST_AFTER(under_voters, the_promises_of_all_others_elect_nobody_before_the_own_
     assert_true(muster_lease_leads(&l, now));
 }
 
-TEST(the_promise_of_an_old_voter_counts_only_if_it_surely_waits_for_the_lease)
+TEST(the_promise_of_a_voter_counts_only_with_its_settings)
 {
-    static const struct {
-        struct muster_old_lease old;
-        bool counts;
-    } cases[] = {{{0, 0}, false}, {{TTL, TTL + 5}, true}, {{SECONDS(7), SECONDS(20)}, false}};
-    for (size_t i = 0; i < COUNT(cases); i++) {
+    for (int are_read = 0; are_read <= 1; are_read++) {
         under_voters(state);
-        l.others.old_lease = cases[i].old;
-        has_settings[N2] = false;
+        has_settings[N2] = are_read;
         acquire();
         backs_us(N2, 0);
         poll_at(now);
-        assert_int_equal(muster_lease_leads(&l, now), cases[i].counts);
+        assert_int_equal(muster_lease_leads(&l, now), are_read);
     }
 }
 
@@ -54,7 +49,7 @@ TEST_AFTER(under_voters, in_a_view_without_settings_every_voter_is_an_old_one)
     acquire();
     backs_us(N2, 0);
     struct muster_lease_view v = view();
-    v.shares_settings = NULL;
+    v.has_settings = NULL;
     muster_lease_polled(&l, now, &v, effects());
     assert_false(muster_lease_leads(&l, now));
 }
@@ -62,7 +57,7 @@ TEST_AFTER(under_voters, in_a_view_without_settings_every_voter_is_an_old_one)
 /* ---- the hope of a majority ---- */
 
 /* A letter for each member: a active, u unfit, f of another electorate, - no record (the last one
- * was active). A capital, or '_' without a record: of version 0.1.0. */
+ * was active). A capital, or '_' without a record: without settings. */
 static void set_members(const char *letters)
 {
     for (uint32_t i = 0; i < MEMBERS; i++) {

@@ -59,15 +59,6 @@ TEST(a_record_that_has_stood_for_a_renew_every_gets_no_promise)
     }
 }
 
-TEST_AFTER(under_voters, a_leader_of_version_0_1_0_gets_no_promise_until_its_lease_has_a_bound)
-{
-    assert_false(begins_to_promise(4, OLD_ATTEMPT, 0));
-    l.others.old_lease.least = SECONDS(14);
-    assert_false(begins_to_promise(4, OLD_ATTEMPT, 1));
-    l.others.old_lease.most = SECONDS(15);
-    assert_true(begins_to_promise(4, OLD_ATTEMPT, 2));
-}
-
 TEST_AFTER(under_voters, each_refused_promise_is_tried_again_after_a_renew_every)
 {
     uint64_t counter = 0;
@@ -83,15 +74,11 @@ TEST_AFTER(under_voters, each_refused_promise_is_tried_again_after_a_renew_every
 
 TEST(a_voter_that_withdraws_before_the_write_keeps_its_former_promise)
 {
-    const uint64_t attempts[] = {ATTEMPT, OLD_ATTEMPT};
-    for (size_t i = 0; i < COUNT(attempts); i++) {
-        restart_with((struct muster_voter_state){.epoch = 3000, .attempt = ATTEMPT});
-        l.others.old_lease = (struct muster_old_lease){TTL, TTL};
-        now += WAIT;
-        assert_true(begins_to_promise(3001, attempts[i], 0));
-        l.active = false;
-        assert_int_equal(disk_takes().epoch, 3000);
-    }
+    restart_with((struct muster_voter_state){.epoch = 3000, .attempt = ATTEMPT});
+    now += WAIT;
+    assert_true(begins_to_promise(3001, ATTEMPT, 0));
+    l.active = false;
+    assert_int_equal(disk_takes().epoch, 3000);
 }
 
 /* ---- echoes ---- */
@@ -184,8 +171,6 @@ TEST(a_voter_waits_for_the_longest_lease_that_its_state_tells_of)
         restart_with(cases[i].state);
         assert_int_equal(muster_lease_longest(&l), cases[i].longest);
         assert_int_equal(muster_lease_wait_end(&l), START + cases[i].longest / 100 * 101);
-        l.shares_settings = false;
-        assert_int_equal(muster_lease_wait_end(&l), START + TTL);
     }
 }
 
@@ -212,72 +197,9 @@ TEST_AFTER(under_voters, no_wait_lasts_after_the_tombstone_of_the_promised_pair)
     assert_false(muster_lease_waits_until(&l, now + SECONDS(1)));
 }
 
-/* ---- lengths beside version 0.1.0 ---- */
-
-TEST_AFTER(under_voters, an_attempt_without_a_length_lasts_as_long_as_the_old_lease_ttl_can_be)
+TEST_AFTER(under_voters, a_stored_attempt_without_a_length_lasts_two_leases_and_at_least_15s)
 {
-    static const struct {
-        struct muster_old_lease old;
-        muster_dur length;
-    } cases[] = {
-        {{0, 0}, 2 * TTL},
-        {{SECONDS(18), 0}, 2 * TTL}, /* measured, but not on the disk yet */
-        {{SECONDS(18), SECONDS(19)}, SECONDS(19)},
-        {{SECONDS(8), SECONDS(9)}, TTL},
-    };
-    for (size_t i = 0; i < COUNT(cases); i++) {
-        l.others.old_lease = cases[i].old;
-        assert_int_equal(muster_lease_length_of(&l, OLD_ATTEMPT), cases[i].length);
-    }
-}
-
-TEST(a_leader_whose_lease_ttl_may_be_the_old_one_asks_for_the_least_that_this_can_be)
-{
-    /* The shortest usable lease is margin + renew_every + 2 poll_every + request_timeout: 8 s. */
-    static const struct {
-        muster_dur lease_ttl;
-        struct muster_old_lease old;
-        muster_dur length;
-    } cases[] = {
-        {TTL, {MS(15700), MS(16100)}, MS(15500)}, /* in steps of lease_ttl / 32 */
-        {TTL, {MS(15700), TTL}, MS(15500)},
-        {TTL, {MS(15700), TTL - 1}, TTL},
-        {TTL, {MS(17000), MS(18000)}, TTL},
-        {TTL, {MS(8000), MS(18000)}, MS(8000)},
-        {TTL, {MS(7999), MS(18000)}, TTL},
-        {MS(15000), {MS(14900), MS(15100)}, MS(14530)}, /* and of 10 ms */
-        {MS(15005), {MS(15005), MS(15100)}, MS(15005)},
-    };
-    for (size_t i = 0; i < COUNT(cases); i++) {
-        under_store(state);
-        config.lease_ttl = cases[i].lease_ttl;
-        l.others.old_lease = cases[i].old;
-        lead();
-        assert_int_equal(muster_lease_until(&l), now + cases[i].length - MARGIN);
-    }
-}
-
-TEST_AFTER(under_store, version_0_1_0_always_leads_for_its_own_lease_ttl)
-{
-    l.shares_settings = false;
-    l.others.old_lease = (struct muster_old_lease){MS(15700), MS(16100)};
-    lead();
-    assert_int_equal(muster_lease_until(&l), now + USABLE);
-}
-
-TEST(version_0_1_0_may_read_a_state_only_if_it_surely_waits_long_enough)
-{
-    const struct muster_old_lease old = {SECONDS(12), SECONDS(20)};
-    for (muster_dur length = old.least; length <= old.least + MS(10); length += MS(10)) {
-        under_voters(state);
-        l.others.old_lease = old;
-        assert_true(begins_to_promise(4, muster_attempt_with_length(1, length), 0));
-        assert_int_equal(muster_lease_old_may_read(&l), length == old.least);
-
-        start_blank(&three_voters, MUSTER_AUTHORITY_VOTERS);
-        l.others.old_lease = old;
-        l.others.longest = length;
-        muster_lease_form(&l, 4);
-        assert_int_equal(muster_lease_old_may_read(&l), length == old.least);
-    }
+    assert_int_equal(muster_lease_length_of(&l, BARE_ATTEMPT), 2 * TTL);
+    config.lease_ttl = SECONDS(7);
+    assert_int_equal(muster_lease_length_of(&l, BARE_ATTEMPT), SECONDS(15));
 }

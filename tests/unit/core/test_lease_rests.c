@@ -12,7 +12,10 @@ static bool joint_present[ALL];
 
 static void joint_see(void)
 {
+    static const bool all[ALL] = {true, true, true, true};
     struct muster_lease_view v = {.voter = joint_voter, .present = joint_present};
+    v.has_settings = all;
+    l.others.recent = UINT32_MAX;
     v.leader_text = span();
     v.has_leader = muster_leader_record_parse(&v.leader, span()) == 0;
     out.count = out.used = 0;
@@ -178,14 +181,14 @@ TEST_AFTER(joint, leaving_voter_votes_until_the_electorate_is_settled)
     stored[0] = 0;
     joint_see();
     assert_true(l.candidate.campaign_at == MUSTER_NEVER);
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     joint_see();
     assert_int_equal(l.voter.next.epoch, 5);
     write_slot(MUSTER_STATUS_OK);
     joint_promise(3, 0);
     joint_voter[3].settled = 2;
     now += config.lease_ttl;
-    snprintf(stored, sizeof stored, "H 6 bb 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 6 800005dc000000bb 0 n2 %032x 0 0", 9);
     joint_see();
     assert_false(l.voter.writes);
 }
@@ -322,13 +325,13 @@ TEST_AFTER(trusting, after_a_stall_a_new_acknowledgement_is_needed)
 
 TEST_AFTER(trusting, record_of_another_is_neither_promised_nor_taken)
 {
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     now += config.lease_ttl;
     see();
     assert_false(promises());
     assert_int_equal(l.candidate.campaign_at, MUSTER_NEVER);
     assert_int_equal(l.known, 5);
-    stored[0] = 0; /* its TTL has ended */
+    now += config.lease_ttl; /* it has not changed for a lease */
     acquire(true);
     assert_int_equal(l.pair.epoch, 6);
     assert_int_equal(l.state, MUSTER_LEASE_LEADING);
@@ -359,7 +362,7 @@ TEST_AFTER(set_up, member_that_is_in_neither_electorate_does_not_promise)
     muster_lease_restore(&l, &first);
     l.active = true;
     now += config.lease_ttl;
-    snprintf(stored, sizeof stored, "H 5 aa 0 n2 %032x 0 0", 9);
+    snprintf(stored, sizeof stored, "H 5 800005dc000000aa 0 n2 %032x 0 0", 9);
     joint_see();
     assert_false(l.electorate.settled);
     assert_false(l.voter.writes);

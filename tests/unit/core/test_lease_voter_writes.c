@@ -35,7 +35,6 @@ TEST(a_new_witness_waits_out_earlier_leases_and_then_stores_no_length)
     for (int is_witness = 0; is_witness <= 1; is_witness++) {
         start_blank(&three_voters, MUSTER_AUTHORITY_VOTERS);
         config.witness = is_witness;
-        l.since_0_6 = l.since_0_7 = true;
         put_others_record(4, ATTEMPT, 1);
         member[N2].promise = member[N3].promise = (struct muster_pair){4, ATTEMPT};
         poll_at(now);
@@ -140,7 +139,7 @@ TEST(a_state_for_version_0_1_0_has_no_length)
     uint8_t record[MUSTER_VOTER_STATE_SIZE];
     struct muster_voter_state s = {.length = SECONDS(30)};
     muster_voter_state_encode(&s, record);
-    const struct muster_durable_view file = {.record = {{record, MUSTER_VOTER_STATE_OLD_SIZE}}};
+    const struct muster_durable_view file = {.record = {{record, MUSTER_VOTER_STATE_SHORT}}};
     assert_int_equal(muster_voter_state_read(&s, &file), 0);
     assert_int_equal(s.length, 0);
 }

@@ -59,7 +59,7 @@ static void polled(void)
     static const bool shares[MUSTER_VOTERS_MAX] = {true, true, true};
     const struct muster_lease_view v = {.voter = record,
                                         .present = present,
-                                        .shares_settings = shares};
+                                        .has_settings = shares};
     muster_replication_polled(&h, now, &lease, &v, &out);
 }
 
@@ -176,7 +176,6 @@ TEST_IN(leader, leader_whose_majority_knows_no_more_reads_no_key)
 
 TEST_IN(leader, electorate_is_settled_by_the_poll_that_shows_no_newer_ledger)
 {
-    lease.shares_settings = true;
     lease.electorate.settled = false;
     polled();
     assert_notes({MUSTER_NOTE_ELECTORATE_SETTLED, {1, lease.electorate.digest}});

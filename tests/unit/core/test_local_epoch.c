@@ -176,25 +176,19 @@ TEST_IN(alone, version_of_the_ledger_is_noted_when_the_disk_has_it)
     assert_int_equal(standing().ledger_stored, 1);
 }
 
-TEST_IN(alone, age_of_the_ledger_outlives_a_restart_but_no_boot_and_not_in_version_0_1_0)
+TEST_IN(alone, age_of_the_ledger_outlives_a_restart_but_no_boot)
 {
     static const struct {
-        uint64_t flags;
-        bool release_0_1;
         const char *next_boot;
         muster_dur age;
-    } cases[] = {{MUSTER_START_SETTINGS, false, "boot", S(60)},
-                 {MUSTER_START_SETTINGS, false, "another", 0},
-                 {MUSTER_START_SETTINGS, true, "boot", 0},
-                 {0, false, "boot", 0}};
+    } cases[] = {{"boot", S(60)}, {"another", 0}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         alone(state);
-        config.release_0_1 = cases[i].release_0_1;
-        start_in_boot(cases[i].flags, "boot");
+        start_in_boot(0, "boot");
         (void)kind->store_ledger(coordinator, now, muster_text_bytes("a"));
         advance();
         now += S(60);
-        start_in_boot(cases[i].flags, cases[i].next_boot);
+        start_in_boot(0, cases[i].next_boot);
         assert_int_equal(now - kind->ledger(coordinator)->read_at, cases[i].age);
     }
 }

@@ -30,7 +30,6 @@ TEST(settings_come_back_as_written)
             .unreached = 5,
             .memory = {.disk = 7,
                        .leases = 60 * MUSTER_SECOND,
-                       .old_lease = {14 * MUSTER_SECOND, 16 * MUSTER_SECOND},
                        .voter = {1, MUSTER_DISK_UNKNOWN, 0}},
         };
     char room[MUSTER_SETTINGS_MAX];
@@ -48,7 +47,6 @@ TEST(largest_record_fits)
                                       .voters = MUSTER_VOTERS_MAX,
                                       .names = all};
     s.lease_ttl = s.longest = s.memory.leases = MUSTER_INTEGER_MAX;
-    s.memory.old_lease.least = s.memory.old_lease.most = MUSTER_INTEGER_MAX;
     s.is_blank = true;
     s.asks = s.answers = (struct muster_question){MUSTER_INTEGER_MAX, MUSTER_INTEGER_MAX};
     s.unreached = UINT64_MAX;
@@ -116,24 +114,6 @@ TEST(a_voters_first_disk_is_remembered)
     assert_false(muster_cluster_memory_merge(&m, &other));
 }
 
-TEST(bounds_of_an_old_lease_get_narrower_until_something_contradicts)
-{
-    struct muster_old_lease old = {0, 0};
-    assert_true(muster_old_lease_told(&old, (struct muster_old_lease){12, 18}));
-    assert_false(muster_old_lease_told(&old, (struct muster_old_lease){13, 14}));
-    assert_true(muster_old_lease_measured(&old, (struct muster_old_lease){10, 16}));
-    assert_false(muster_old_lease_measured(&old, (struct muster_old_lease){0, 0}));
-    assert_int_equal(old.least, 12);
-    assert_int_equal(old.most, 16);
-    assert_true(muster_old_lease_measured(&old, (struct muster_old_lease){8, 9}));
-    assert_int_equal(old.least, 8);
-    assert_int_equal(old.most, 16);
-    assert_true(muster_old_lease_measured(&old, (struct muster_old_lease){20, 21}));
-    assert_int_equal(old.least, 8);
-    assert_int_equal(old.most, 21);
-    assert_false(muster_old_lease_measured(&old, (struct muster_old_lease){8, 21}));
-}
-
 TEST(attempt_says_at_least_the_length_of_its_lease)
 {
     const muster_dur lengths[] = {1, MUSTER_MILLISECOND, 15 * MUSTER_SECOND, 15 * MUSTER_SECOND + 1,
@@ -142,7 +122,7 @@ TEST(attempt_says_at_least_the_length_of_its_lease)
         muster_dur said = muster_attempt_length(muster_attempt_with_length(UINT64_MAX, lengths[i]));
         assert_true(said >= lengths[i] && said - lengths[i] < MUSTER_ATTEMPT_UNIT);
     }
-    assert_int_equal(muster_attempt_length(UINT64_C(0xffffffffffff)), 0); /* of version 0.1.0 */
+    assert_int_equal(muster_attempt_length(UINT64_C(0xffffffffffff)), 0);
 }
 
 TEST(witnesses_are_remembered_by_name)

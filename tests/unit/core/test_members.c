@@ -237,22 +237,18 @@ TEST_AFTER(set_up, record_does_not_depend_on_earlier_ones)
     }
 }
 
-TEST_AFTER(set_up, two_records_far_apart_revive_a_member_only_in_version_0_2_0)
+TEST_AFTER(set_up, two_records_far_apart_revive_no_member)
 {
-    for (int is_new = 0; is_new < 2; is_new++) {
-        (void)set_up(state);
-        m.since_0_3 = is_new;
-        see(S(1), 2, 1, 1);
-        read_until(S(17));
-        see(S(18), 2, 1, 2);
-        read_until(S(34));
-        see(S(35), 2, 1, 3);
-        judge(S(35));
-        assert_int_equal(memory[2].liveness == MUSTER_MEMBER_LIVE, !is_new);
-        see(S(40), 2, 1, 4);
-        judge(S(40));
-        assert_int_equal(memory[2].liveness, MUSTER_MEMBER_LIVE);
-    }
+    see(S(1), 2, 1, 1);
+    read_until(S(17));
+    see(S(18), 2, 1, 2);
+    read_until(S(34));
+    see(S(35), 2, 1, 3);
+    judge(S(35));
+    assert_int_not_equal(memory[2].liveness, MUSTER_MEMBER_LIVE);
+    see(S(40), 2, 1, 4);
+    judge(S(40));
+    assert_int_equal(memory[2].liveness, MUSTER_MEMBER_LIVE);
 }
 
 TEST_AFTER(set_up, health_counts_for_two_rare_polls_and_a_heartbeat)
@@ -260,8 +256,6 @@ TEST_AFTER(set_up, health_counts_for_two_rare_polls_and_a_heartbeat)
     config.poll_every = S(20);
     judge(S(10));
     see(S(30), 2, 1, 1);
-    assert_false(muster_members_health_counts(&m, S(30), 2));
-    m.since_0_3 = true;
     assert_true(muster_members_health_counts(&m, S(55), 2));
     assert_false(muster_members_health_counts(&m, S(55) + 1, 2));
 }

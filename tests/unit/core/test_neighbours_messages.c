@@ -11,7 +11,7 @@
 #define FOREIGN      " voter=x1:0000000000000001"
 /* Incarnations below and above that of n1. */
 #define LOWER  "M 00000000000000010000000000000001"
-#define HIGHER "M 0000000000000fff0000000000000001"
+#define HIGHER "M 9999999900000fff0000000000000001"
 
 static int joined(void **state)
 {
@@ -88,14 +88,6 @@ TEST_IN(joined, settings_of_a_new_leader_are_read_only_if_it_is_a_stranger)
     assert_null(asked_name());
     neighbours_on_new_leader(c, "x1");
     assert_asks_for("x1");
-}
-
-TEST_IN(joined, member_that_behaves_like_the_old_version_asks_about_no_stranger)
-{
-    config.release_0_1 = true;
-    start();
-    neighbours_on_new_leader(c, "x1");
-    assert_null(asked_name());
 }
 
 TEST_IN(joined, joining_member_refuses_unless_the_stranger_joins_too_and_is_higher)

@@ -243,7 +243,8 @@ TEST_IN(blank_among_three, voter_with_a_vote_remembers_itself_and_what_the_other
     member[N2].settings.memory.voter[N3] = 73;
     exchange();
     newcomer_has_vote(c);
-    const struct muster_cluster_memory expected = {own_disk(), .voter = {own_disk(), 72, 73}};
+    const struct muster_cluster_memory expected = {own_disk(), .voter = {own_disk(), 72, 73},
+                                                   .under_voters = 1};
     assert_memory_equal(&c->settings.memory.known, &expected, sizeof expected);
     assert_false(is_forming());
 }

@@ -173,7 +173,7 @@ TEST_IN(leading, missing_record_in_a_reading_is_lost)
 TEST_IN(leading, record_of_another_ends_leadership)
 {
     node_mark(n);
-    node_foreign_leader(n, 5, 0xbeef, 0);
+    node_foreign_leader(n, 5, NODE_ATTEMPT, 0);
     node_wait(n, S(2));
     steps_down_with(MUSTER_LOST_RECORD_GONE);
     assert_true(node_says(n, "known=5"));
@@ -324,7 +324,7 @@ TEST_IN(leading, step_down_cancels_running_cluster_actions)
 {
     const struct node_entry *a = start_cluster_action();
     uint64_t intent = a->effect.tag;
-    node_foreign_leader(n, 5, 0xbeef, 0);
+    node_foreign_leader(n, 5, NODE_ATTEMPT, 0);
     node_wait(n, S(2));
     const struct node_entry *cancel = node_effect(n, MUSTER_OUT_CANCEL);
     assert_non_null(cancel);
@@ -364,8 +364,9 @@ TEST_IN(leading, heartbeat_publishes_health_and_state)
     assert_string_equal(
         node_request(n, "SET {muster:muster}:health:")->text,
         "SET {muster:muster}:health:n1 circuit=CLOSED mode=SAFE score=600000 PX 60000");
-    assert_string_equal(node_request(n, "PUBLISH {muster:muster}:state S")->text,
-                        "PUBLISH {muster:muster}:state S n1 circuit=CLOSED mode=SAFE score=600000");
+    assert_string_equal(
+        node_request(n, "PUBLISH {muster:muster}:state S")->text,
+        "PUBLISH {muster:muster}:state S n1 circuit=CLOSED mode=SAFE score=600000 on_subject=");
 }
 
 TEST_IN(fresh, disabled_recovery_acts_on_nothing)

@@ -94,7 +94,6 @@ TEST_IN(with_seals, sealed_targets_are_not_sealed_again_after_a_stall)
 
 TEST_IN(with_seals, a_seal_goes_on_through_repeated_stalls)
 {
-    n->flags |= MUSTER_START_0_5;
     start_played();
     become(as_leader());
     const uint64_t tag = sent_seal().tag;
@@ -115,7 +114,6 @@ TEST_IN(with_seals, a_seal_goes_on_through_repeated_stalls)
 
 TEST_IN(with_seals, a_seal_is_cancelled_when_a_stall_ends_the_leadership)
 {
-    n->flags |= MUSTER_START_0_5;
     start_played();
     become(as_leader());
     become(as_stalled_leader());

@@ -299,7 +299,7 @@ TEST_IN(bridge, higher_epoch_of_a_target_ends_both)
 TEST_IN(bridge, bridge_that_refuses_for_a_twin_renews_nothing)
 {
     lead();
-    node_push(n, "A n1 00000000000000770000000000001234 00000000000000010000000000000001 A");
+    node_push(n, "A n1 00000000776f72300000000000001234 00000000000000010000000000000001 A");
     assert_non_null(node_note(n, MUSTER_NOTE_DUPLICATE_ID));
     node_wait(n, S(2));
     node_mark(n);

@@ -296,7 +296,7 @@ TEST_IN(with_on_change, follower_is_told_of_a_leader_but_not_of_a_candidate)
     n->peer[1].votes = n->peer[2].votes = false;
     node_start(n, true);
     node_wait(n, S(13));
-    node_foreign_leader(n, 1, 0xbeef, 0);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 0);
     node_wait(n, S(4));
     assert_int_equal(node_notes(n, MUSTER_NOTE_ROLE_CHANGED), 1);
     n->peer[1].votes = true;
@@ -312,7 +312,7 @@ TEST_IN(with_on_change, oldest_changes_give_way_while_a_call_hangs)
     n->config.authority = MUSTER_AUTHORITY_STORE;
     node_start(n, true);
     for (uint64_t epoch = 1; epoch <= MUSTER_ROLE_CHANGES_MAX + 2; epoch++) {
-        node_foreign_leader(n, epoch, 0xbeef, 0);
+        node_foreign_leader(n, epoch, NODE_ATTEMPT, 0);
         node_wait(n, S(2));
     }
     assert_told(MUSTER_PROGRAM_TELL_FOLLOWER, 0);

@@ -141,7 +141,7 @@ TEST_IN(first_of_four, leader_of_both_electorates_settles_the_change)
     put_state(n->electorate, 2, 0);
     n->peer[1].up = false; /* n1 and n3 of the old, n1 and n4 of the new */
     node_start(n, false);
-    node_wait(n, S(18));
+    node_wait(n, S(33)); /* the stored promise states no length */
     assert_true(node_says(n, "lease=leading"));
     assert_int_equal(node_notes(n, MUSTER_NOTE_ELECTORATE_SETTLED), 1);
     assert_int_equal(own_state().settled, 2);
@@ -162,7 +162,7 @@ TEST_IN(first_of_four, only_voters_of_the_new_electorate_decide)
     put_state(n->electorate, 2, 2);
     n->peer[2].mode = MUSTER_MODE_SAFE; /* it has left */
     node_start(n, false);
-    node_wait(n, S(30));
+    node_wait(n, S(45));
     const struct node_entry *e = node_note(n, MUSTER_NOTE_CONSENSUS);
     assert_non_null(e);
     assert_int_equal(e->effect.arg[2], MUSTER_OUTCOME_DECIDED);

@@ -33,7 +33,6 @@ TEST_IN(set_up, founder_whose_first_write_fails_tries_again)
 
 TEST_IN(set_up, founder_remembers_itself_as_a_voter)
 {
-    n->flags = MUSTER_START_SETTINGS;
     node_start(n, true);
     node_wait(n, S(5));
     assert_non_null(node_note(n, MUSTER_NOTE_BOOTSTRAPPED));
@@ -43,7 +42,6 @@ TEST_IN(set_up, founder_remembers_itself_as_a_voter)
 
 TEST_IN(set_up, newcomer_is_admitted_above_the_known_epoch_once_its_state_is_durable)
 {
-    n->flags = MUSTER_START_SETTINGS;
     n->settings_of = settings_of;
     n->peer[1].known = 7;
     n->answer[MUSTER_ASK_VOTER_WRITE] = NODE_REFUSE;
@@ -77,12 +75,12 @@ TEST_IN(set_up, leader_by_the_store_writes_no_state_before_all_its_files_are_rea
     n->config.hold_history = true;
     n->answer[MUSTER_ASK_LEDGER_READ] = NODE_LOSE;
     node_start(n, true);
-    node_wait(n, S(20));
-    assert_true(node_says(n, "lease=leading epoch=1"));
+    node_wait(n, S(40)); /* without its files, it waits out a lease that it may have seen */
+    assert_true(node_says(n, "lease=leading epoch=2"));
     assert_int_equal(n->disk_size, 0);
     n->answer[MUSTER_ASK_LEDGER_READ] = NODE_NORMAL;
     node_wait(n, S(5));
-    assert_int_equal(own_state().known, 1);
+    assert_int_equal(own_state().known, 2);
 }
 
 /* The store knows an epoch, so this voter may have lost its disk. */
@@ -92,7 +90,6 @@ TEST(only_voter_with_a_blank_disk_has_no_vote_whichever_reply_comes_first)
     for (size_t i = 0; i < 2; i++) {
         n = node_open(&(struct node_options){.members = 1, .voters = 1});
         n->config.authority = MUSTER_AUTHORITY_VOTERS;
-        n->flags = MUSTER_START_SETTINGS;
         strcpy(n->epoch, "5");
         n->answer[MUSTER_ASK_SETTINGS_GET] = first_settings[i];
         node_start(n, true);

@@ -15,6 +15,7 @@ static void lose_the_store(void)
     n->answer[MUSTER_ASK_RECORD] = n->answer[MUSTER_ASK_HEALTH] = NODE_LOSE;
     n->answer[MUSTER_ASK_STATE] = n->answer[MUSTER_ASK_DECISION] = NODE_LOSE;
     n->answer[MUSTER_ASK_WAKE] = n->answer[MUSTER_ASK_SUBSCRIBE] = NODE_LOSE;
+    n->answer[MUSTER_ASK_SETTINGS_GET] = n->answer[MUSTER_ASK_SETTINGS_SET] = NODE_LOSE;
 }
 
 static bool starts(const char *action)

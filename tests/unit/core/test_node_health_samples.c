@@ -14,6 +14,7 @@ static const struct muster_effect *last_request(void)
 
 TEST_IN(with_played_parts, health_is_asked_for_at_the_start_and_with_each_heartbeat)
 {
+    played.orchestrator.local_ledger = NULL; /* else the first sample waits for it */
     node_start(n, false);
     assert_int_equal(last_request()->request.endpoint, MUSTER_ENDPOINT_HEALTH);
     assert_int_equal(last_request()->request.timeout, n->config.request_timeout);
@@ -49,6 +50,7 @@ TEST_IN(with_played_parts, only_one_request_is_under_way)
 
 TEST_IN(with_played_parts, a_reply_counts_only_with_the_tag_of_the_open_request)
 {
+    played.orchestrator.local_ledger = NULL; /* else the first sample waits for it */
     node_start(n, false);
     struct muster_input former = {.kind = MUSTER_IN_REPLY, .tag = last_request()->tag};
     struct muster_input untagged = {.kind = MUSTER_IN_REPLY};

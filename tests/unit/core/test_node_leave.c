@@ -113,7 +113,7 @@ TEST_IN(leading, refused_member_stops_though_the_disk_refuses_its_history)
     node_command(n, MUSTER_VERB_TRIGGER, "circuit_restart");
     uint64_t intent = node_effect(n, MUSTER_OUT_ACTION)->effect.tag;
     node_end_action(n, intent, 1, MUSTER_RESULT_SUCCESS, 0);
-    node_push(n, "A n1 00000000000000770000000000001234 00000000000000000000000000000001 A");
+    node_push(n, "A n1 00000000776f72300000000000001234 00000000000000000000000000000001 A");
     assert_true(node_says(n, "life=refused"));
     shut_down();
     node_wait(n, n->config.renew_deadline + S(1));
@@ -122,7 +122,7 @@ TEST_IN(leading, refused_member_stops_though_the_disk_refuses_its_history)
 
 TEST_IN(leading, refused_member_stops_at_once)
 {
-    node_push(n, "A n1 00000000000000770000000000001234 00000000000000000000000000000001 A");
+    node_push(n, "A n1 00000000776f72300000000000001234 00000000000000000000000000000001 A");
     assert_true(node_says(n, "life=refused"));
     shut_down();
     assert_non_null(node_note(n, MUSTER_NOTE_STOPPED));
@@ -151,7 +151,7 @@ TEST_IN(leading, nothing_comes_from_a_stopped_member)
     assert_non_null(node_note(n, MUSTER_NOTE_STOPPED));
     node_mark(n);
     n->peer[2].known = 7;
-    node_foreign_leader(n, 7, 0xbeef, 0);
+    node_foreign_leader(n, 7, NODE_ATTEMPT, 0);
     node_release(n, MUSTER_ASK_POLL, NODE_NORMAL);
     node_command(n, MUSTER_VERB_TRIGGER, "circuit_restart");
     node_push(n, "W n2");
@@ -163,7 +163,7 @@ TEST_IN(leading, nothing_comes_from_a_stopped_member)
 TEST_IN(fresh, leaving_follower_writes_no_tombstone)
 {
     node_wait(n, S(13));
-    node_foreign_leader(n, 1, 0xbeef, 0);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 0);
     node_wait(n, S(4));
     node_mark(n);
     shut_down();

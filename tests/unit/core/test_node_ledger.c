@@ -307,7 +307,7 @@ TEST_IN(leading_with_ledger, ledger_knows_an_epoch)
     }
     node_start(n, true);
     node_wait(n, S(20));
-    assert_non_null(node_note(n, MUSTER_NOTE_BOOTSTRAP_REFUSED));
+    assert_true(node_says(n, "known=1 fit=no"));
 }
 
 /* ---- the store as the authority ---- */

@@ -9,7 +9,6 @@
 static int with_local_ledger(void **state)
 {
     set_up(state);
-    n->flags = MUSTER_START_SETTINGS;
     n->boot = "first";
     node_start(n, true);
     node_wait(n, S(1));
@@ -119,14 +118,4 @@ TEST_AFTER(after_a_purge, failing_disk_stops_nothing)
     n->local_ledger_read = NODE_LOSE;
     restart_after(S(1));
     assert_int_equal(left(), 0);
-}
-
-TEST_AFTER(set_up, version_0_1_0_has_no_such_file)
-{
-    node_start(n, true);
-    node_wait(n, S(1));
-    trigger();
-    assert_non_null(node_effect(n, MUSTER_OUT_ACTION));
-    node_wait(n, S(1));
-    assert_int_equal(n->local_ledger_size, 0);
 }

@@ -7,7 +7,6 @@
 static int with_local_ledger(void **state)
 {
     with_played_parts(state);
-    n->flags = MUSTER_START_SETTINGS;
     return 0;
 }
 
@@ -64,13 +63,6 @@ TEST_IN(with_local_ledger, a_text_that_the_orchestrator_accepts_is_not_noted_as_
     node_wait(n, S(1));
     assert_int_equal(calls("recall"), 1);
     assert_null(node_note(n, MUSTER_NOTE_LOCAL_COOLDOWNS_LOST));
-}
-
-TEST_IN(with_local_ledger, a_member_that_behaves_like_version_0_1_0_reads_no_file)
-{
-    n->config.release_0_1 = true;
-    node_start(n, false);
-    assert_null(node_effect(n, MUSTER_OUT_DISK));
 }
 
 TEST_IN(with_local_ledger, no_file_is_read_for_an_orchestrator_without_a_local_ledger)

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Members that exchange settings: another cluster on the same Redis, another database, and a leader
- * of version 0.1.0. */
+/* Members that exchange settings: another cluster on the same Redis, and another database. */
 #include <string.h>
 
 #include "tests/lib/node_fixture.h"
@@ -11,7 +10,6 @@
 static int exchanging(void **state)
 {
     set_up(state);
-    n->flags = MUSTER_START_SETTINGS;
     node_start(n, true);
     node_wait(n, S(1));
     return 0;
@@ -95,39 +93,6 @@ TEST_IN(joined, member_that_is_only_in_another_database_is_reported_once)
     assert_string_equal(e->text, "database is 0 here and 3 at n2: they do not see each other");
 }
 
-/* n2 leads with a record of version 0.1.0, renews once in 3 s, and Redis tells this TTL. */
-static void follow_old_leader(int64_t ttl)
-{
-    answer_with(MUSTER_ASK_TTL, MUSTER_FLAT_INTEGER, NULL, ttl);
-    for (uint64_t i = 0; i < 5; i++) {
-        node_foreign_leader(n, 1, 0xbeef, i);
-        node_wait(n, S(3));
-    }
-    assert_true(node_requests(n, "PTTL {muster:muster}:leader") > 0);
-}
-
-static bool publishes_old_lease(void)
-{
-    return strstr(node_request(n, "SET {muster:muster}:settings:n1")->text, " old_least=") != NULL;
-}
-
-TEST_IN(joined, lease_of_an_old_leader_is_measured_by_the_ttl_of_its_record)
-{
-    follow_old_leader(-1); /* the record has none */
-    assert_false(publishes_old_lease());
-    follow_old_leader(15000);
-    assert_true(publishes_old_lease());
-}
-
-TEST_IN(joined, lease_that_may_equal_the_old_leaders_is_asked_for_at_its_least)
-{
-    follow_old_leader(14500); /* and up to a poll more, so the own 15 s lie within */
-    n->leader[0] = 0;
-    node_wait(n, S(40));
-    uint64_t attempt = node_note(n, MUSTER_NOTE_CAMPAIGN)->effect.arg[1];
-    assert_in_range(muster_attempt_length(attempt), 1, 14500 * MUSTER_MILLISECOND);
-}
-
 static const char *n3_trusts_the_store(const struct scripted_node *node, uint32_t voter)
 {
     static const char *const settings[] = {
@@ -138,7 +103,6 @@ static const char *n3_trusts_the_store(const struct scripted_node *node, uint32_
 
 TEST_IN(set_up, silent_voter_with_another_authority_counts_for_a_vote_ttl_from_the_start)
 {
-    n->flags = MUSTER_START_SETTINGS;
     n->settings_of = n3_trusts_the_store;
     n->peer[2].up = false;
     node_start(n, true);

@@ -101,8 +101,6 @@ TEST(leader_takes_orders_after_a_stall_unless_its_lease_is_over)
     for (size_t i = 0; i < 2 * sizeof orders / sizeof *orders; i++) {
         const bool is_short = i % 2 == 0;
         leading_four(NULL);
-        struct muster_redis_coordinator *c = n->node->coordinator;
-        c->lease.since_0_8 = true;
         n->now += is_short ? S(2) : n->config.lease_ttl;
         node_command(n, orders[i / 2][0], "n2");
         assert_non_null(node_note(n, MUSTER_NOTE_STALLED));

@@ -104,6 +104,7 @@ TEST_IN(set_up, coordinator_from_outside_is_plugged_in)
     in.tag = 8; /* nobody's */
     node_input(n, &in);
     assert_true(node_says(n, "follower inputs=2 "));
+    node_wait(n, S(1)); /* until the local ledger is read */
     node_command(n, MUSTER_VERB_TRIGGER, "safe_mode");
     assert_int_equal(node_note(n, MUSTER_NOTE_ACTION_SKIPPED)->effect.arg[0],
                      MUSTER_RESULT_SKIPPED_NO_QUORUM);

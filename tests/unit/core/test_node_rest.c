@@ -144,7 +144,7 @@ TEST_IN(following, cooldown_that_counts_once_a_follower_leads_keeps_it_awake)
 
 TEST_IN(resting, local_ledger_that_waits_for_its_next_try_keeps_the_orchestrator_awake)
 {
-    n->node->local_ledger.boot = 1;
+    n->node->local_ledger.file.step = MUSTER_DURABLE_TO_READ;
     n->node->local_ledger.file.from = n->now + 1;
     stir();
     node_timer(n);
@@ -161,7 +161,6 @@ static bool goes_on_after(const char *message)
 
 TEST_IN(resting, state_of_a_live_member_and_news_of_work_end_no_rest)
 {
-    coordinator()->lease.shares_settings = true;
     assert_true(goes_on_after("S n2 circuit=CLOSED mode=PRIMARY score=1000000"));
     assert_true(goes_on_after("I 2 -"));
     assert_false(goes_on_after("S stranger circuit=CLOSED mode=PRIMARY score=1000000"));

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A member compares `runs_on` with the others, and probes those of an older version. */
-#include <stdio.h>
+/* A member compares `runs_on` with the others. */
 #include <string.h>
 
 #include "core/node/node_state.h"
@@ -9,21 +8,16 @@
 #define DIFFERS MUSTER_NOTE_SETTING_DIFFERS
 #define AGREES  MUSTER_NOTE_SETTING_AGREES
 #define PUBLISH "PUBLISH {muster:muster}:state "
-#define PROBE   PUBLISH "G ask 0 n2 safe_mode "
-#define OLDER   "S n2 score=1"
-#define READY   "G ready 0 n2 safe_mode 7 4294967295 1 9 9 0 0 0 0: 0: 0:"
-#define REFUSED "G ended 0 n2 safe_mode 7 4294967295 0 9 9 0 1 %u 0: 0: 0:"
 
 static struct muster_redis_coordinator *c;
 
 /* n leads three voters and the member n4. */
-static void lead_with(enum muster_runs_on runs_on, bool since_0_9)
+static void lead_with(enum muster_runs_on runs_on)
 {
     n = node_open(&(struct node_options){.members = 4, .voters = 3, .peers_vote = true});
     n->config.recovery.action[MUSTER_ACTION_SAFE_MODE].runs_on = runs_on;
     node_start(n, true);
     c = n->node->coordinator;
-    c->since_0_9 = since_0_9;
     node_wait(n, S(20));
     assert_true(node_says(n, "lease=leading epoch=1"));
     node_mark(n);
@@ -31,13 +25,13 @@ static void lead_with(enum muster_runs_on runs_on, bool since_0_9)
 
 static int on_leader(void **state)
 {
-    lead_with(MUSTER_RUNS_ON_DEFAULT, true);
+    lead_with(MUSTER_RUNS_ON_DEFAULT);
     return 0;
 }
 
 static int on_subject(void **state)
 {
-    lead_with(MUSTER_RUNS_ON_SUBJECT, true);
+    lead_with(MUSTER_RUNS_ON_SUBJECT);
     return 0;
 }
 
@@ -47,13 +41,6 @@ static void hear(const char *message, uint32_t times)
         node_push(n, message);
         node_wait(n, 10 * NODE_ROUND_TRIP);
     }
-}
-
-static void hear_refusal(enum muster_delegation_refusal refusal)
-{
-    char message[100];
-    snprintf(message, sizeof message, REFUSED, (unsigned)refusal);
-    hear(message, 1);
 }
 
 static void assert_one_warning(const char *text)
@@ -79,7 +66,6 @@ TEST_IN(on_subject, a_difference_and_its_end_are_logged_once)
     assert_one_warning("runs_on of safe_mode is subject here and not at n2");
     hear("S n2 on_subject=safe_mode", 2);
     assert_int_equal(node_notes(n, AGREES), 1);
-    assert_int_equal(node_requests(n, PROBE), 0);
 }
 
 TEST_IN(on_subject, strangers_other_databases_and_disabled_actions_do_not_count)
@@ -94,7 +80,7 @@ TEST_IN(on_subject, strangers_other_databases_and_disabled_actions_do_not_count)
 
 TEST_IN(on_subject, a_voter_that_is_or_may_be_a_witness_does_not_differ)
 {
-    c->settings.memory.known.witnesses = 1 << 1;
+    c->settings.of[1].uses |= MUSTER_USES_WITNESS;
     c->lease.others.unread = 1 << 2;
     node_push(n, "S n2 on_subject=");
     node_push(n, "S n3 on_subject=");
@@ -116,90 +102,11 @@ TEST_IN(on_leader, the_leader_skips_only_what_the_subject_expects_on_its_own_mac
     assert_int_equal(node_notes(n, AGREES), 1);
 }
 
-TEST_IN(on_subject, an_older_member_that_keeps_ignoring_probes_differs)
-{
-    hear(OLDER, 3);
-    assert_int_equal(node_requests(n, PROBE), 3);
-    assert_int_equal(node_notes(n, DIFFERS), 0);
-    hear(OLDER, 2);
-    assert_one_warning("subject here and not at n2");
-    hear(READY, 1);
-    hear(OLDER, 1);
-    assert_int_equal(node_notes(n, AGREES), 1);
-}
-
-TEST_IN(on_subject, probes_that_do_not_reach_redis_do_not_count)
-{
-    n->answer[MUSTER_TAG_RUNS_ON] = NODE_REFUSE;
-    hear(OLDER, 9);
-    assert_int_equal(node_requests(n, PROBE), 9);
-    assert_int_equal(node_notes(n, DIFFERS), 0);
-}
-
-TEST_IN(on_subject, a_joining_member_is_not_probed)
-{
-    n->peer[1].state = MUSTER_MEMBER_JOINING;
-    node_wait(n, n->config.heartbeat_every);
-    hear(OLDER, 9);
-    assert_int_equal(node_requests(n, PROBE), 0);
-}
-
-TEST_IN(on_subject, only_a_refusal_by_the_config_shows_a_difference)
-{
-    for (int i = 0; i < 9; i++) {
-        hear(OLDER, 1);
-        hear_refusal(MUSTER_DELEGATION_LATER_EPOCH);
-    }
-    assert_int_equal(node_notes(n, DIFFERS), 0);
-    hear_refusal(MUSTER_DELEGATION_NOT_CONFIGURED);
-    hear(OLDER, 1);
-    assert_one_warning("subject here and not at n2");
-}
-
-TEST_IN(on_leader, an_older_member_that_is_ready_differs_and_gets_no_grant)
-{
-    hear(OLDER, 9);
-    assert_int_equal(node_notes(n, DIFFERS), 0);
-    hear(READY, 1);
-    hear(OLDER, 1);
-    assert_one_warning("leader here and subject at n2");
-    assert_int_equal(node_requests(n, PUBLISH "G run"), 0);
-}
-
-TEST_IN(on_leader, a_strangers_answer_and_a_push_without_a_text_say_nothing)
+TEST_IN(on_leader, a_push_without_a_text_says_nothing)
 {
     uint8_t room[16];
     struct muster_flat_writer w = muster_flat_writer_in(room, sizeof room);
     muster_flat_array(&w, 0);
     node_input(n, &(struct muster_input){.kind = MUSTER_IN_PUSH, .data = muster_flat_written(&w)});
-    hear("G ready 0 x1 safe_mode 7 4294967295 1 9 9 0 0 0 0: 0: 0:", 1);
-    hear(OLDER, 1);
     assert_int_equal(node_notes(n, DIFFERS), 0);
-}
-
-TEST_IN(on_subject, nobody_is_probed_if_no_action_can_start)
-{
-    n->node->cfg.recovery.enabled = false;
-    hear(OLDER, 9);
-    assert_int_equal(node_requests(n, PUBLISH "G ask"), 0);
-    assert_int_equal(node_notes(n, DIFFERS), 0);
-}
-
-TEST_IN(on_leader, probes_take_turns)
-{
-    node_push(n, OLDER);
-    node_push(n, "S n3 score=1");
-    assert_int_equal(node_requests(n, PUBLISH "G ask"), 1);
-    node_wait(n, NODE_ROUND_TRIP);
-    assert_int_equal(node_requests(n, PUBLISH "G ask 0 n3"), 1);
-}
-
-TEST(a_recording_of_an_earlier_version_has_none_of_it)
-{
-    lead_with(MUSTER_RUNS_ON_SUBJECT, false);
-    hear(OLDER, 9);
-    node_wait(n, n->config.heartbeat_every);
-    assert_int_equal(node_requests(n, PROBE) + node_notes(n, DIFFERS), 0);
-    assert_null(strstr(node_request(n, PUBLISH "S n1")->text, "on_subject"));
-    node_close(n);
 }

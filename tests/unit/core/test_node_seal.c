@@ -171,17 +171,15 @@ TEST_IN(sealing, next_leadership_seals_anew_with_its_epoch)
     assert_int_equal(node_note(n, MUSTER_NOTE_SEALED)->effect.arg[0], 2);
 }
 
-TEST_IN(sealing, stall_while_sealing_begins_it_again)
+TEST_IN(sealing, stall_while_sealing_neither_cancels_nor_repeats_the_seal)
 {
     elect();
     node_stall(n, S(6));
     node_timer(n);
-    assert_non_null(node_effect(n, MUSTER_OUT_CANCEL));
-    n->seals = NODE_NORMAL;
+    assert_null(node_effect(n, MUSTER_OUT_CANCEL));
     node_wait(n, S(2));
-    assert_int_equal(node_notes(n, MUSTER_NOTE_SEALED), 1);
-    assert_int_equal(node_seals(n), 2);
-    assert_true(starts());
+    assert_int_equal(node_seals(n), 1);
+    assert_false(starts());
 }
 
 TEST_IN(sealing, stall_afterwards_does_not)

@@ -19,14 +19,14 @@ static const char *settings_of(const struct scripted_node *node, uint32_t voter)
 static int among_equals(void **state)
 {
     set_up(state);
-    n->flags = MUSTER_START_SETTINGS;
     n->settings_of = settings_of;
     for (uint32_t i = 1; i < 3; i++)
         other[i] = (struct muster_member_settings){.incarnation = {100 + i, 1},
                                                    .lease_ttl = n->config.lease_ttl,
                                                    .longest = n->config.lease_ttl,
                                                    .hold_history = n->config.hold_history,
-                                                   .memory = {.disk = 70 + i}};
+                                                   .memory = {.disk = 70 + i},
+                                                   .uses = MUSTER_USES_STATED};
     return 0;
 }
 
@@ -84,7 +84,6 @@ TEST_IN(among_equals, newcomer_says_for_whom_it_waits)
 
 TEST_IN(among_equals, leader_names_hold_history_when_too_few_voters_have_it_on)
 {
-    n->flags |= MUSTER_START_0_3;
     n->config.hold_history = true;
     other[1].hold_history = other[2].hold_history = false;
     n->peer[1].votes = n->peer[2].votes = true;

@@ -63,17 +63,18 @@ TEST_IN(set_up, promise_on_disk_is_kept_over_a_restart)
 TEST_IN(set_up, voter_waits_a_full_lease_after_its_start)
 {
     struct muster_voter_state s = valid_slot();
+    s.attempt = NODE_ATTEMPT - 1;
     put_state(&s);
-    node_foreign_leader(n, 7, 0xbeef, 0);
+    node_foreign_leader(n, 7, NODE_ATTEMPT, 0);
     node_start(n, false);
     node_wait(n, n->config.lease_ttl - 1);
     assert_null(node_note(n, MUSTER_NOTE_PROMISED));
-    node_foreign_leader(n, 7, 0xbeef, 4); /* it lives: its counter moves */
+    node_foreign_leader(n, 7, NODE_ATTEMPT, 4); /* it lives: its counter moves */
     node_wait(n, S(1));
     const struct node_entry *p = node_note(n, MUSTER_NOTE_PROMISED);
     assert_non_null(p);
     assert_int_equal(p->effect.arg[0], 7);
-    assert_int_equal(p->effect.arg[1], 0xbeef);
+    assert_int_equal(p->effect.arg[1], NODE_ATTEMPT);
 }
 
 TEST_IN(set_up, echo_needs_no_wait_after_a_restart)
@@ -95,7 +96,7 @@ TEST_IN(set_up, lower_epoch_is_never_promised)
     put_state(&s);
     node_start(n, false);
     for (uint64_t renewal = 0; renewal < 10; renewal++) {
-        node_foreign_leader(n, 5, 0xbeef, renewal);
+        node_foreign_leader(n, 5, NODE_ATTEMPT, renewal);
         node_wait(n, S(4));
     }
     assert_null(node_note(n, MUSTER_NOTE_PROMISED));
@@ -105,10 +106,10 @@ TEST_IN(set_up, lower_epoch_is_never_promised)
 
 static void unfit(void)
 {
-    node_foreign_leader(n, 7, 0xbeef, 0);
+    node_foreign_leader(n, 7, NODE_ATTEMPT, 0);
     node_start(n, false);
     node_wait(n, S(40));
-    assert_non_null(node_note(n, MUSTER_NOTE_VOTER_UNFIT));
+    assert_non_null(node_note(n, n->disk_size ? MUSTER_NOTE_VOTER_UNFIT : MUSTER_NOTE_NEWCOMER_WAITS));
     assert_null(node_note(n, MUSTER_NOTE_PROMISED));
     assert_true(node_says(n, "fit=no"));
     struct muster_member_record r;
@@ -198,20 +199,17 @@ TEST_IN(set_up, state_that_becomes_durable_late_is_taken_over_under_redis)
 {
     start_unsure_under_the_store();
     node_wait(n, S(4));
-    assert_true(node_says(n, "promise=0 known=0 fit=yes"));
+    assert_true(node_says(n, "promise=0 known=6 fit=yes"));
     n->answer[MUSTER_ASK_VOTER_SYNC] = NODE_NORMAL;
     node_wait(n, n->config.renew_every);
     assert_true(node_says(n, "promise=6"));
     assert_null(node_note(n, MUSTER_NOTE_VOTER_UNFIT));
 }
 
-TEST_IN(set_up, leader_that_finds_a_higher_epoch_on_its_disk_takes_one_above)
+TEST_IN(set_up, epoch_on_a_disk_that_does_not_sync_counts_at_once)
 {
     start_unsure_under_the_store();
-    node_wait(n, S(20));
-    assert_true(node_says(n, "lease=leading epoch=1"));
-    n->answer[MUSTER_ASK_VOTER_SYNC] = NODE_NORMAL;
-    node_wait(n, S(20));
+    node_wait(n, S(40));
     assert_true(node_says(n, "lease=leading epoch=7"));
 }
 
@@ -235,10 +233,7 @@ TEST_IN(set_up, bootstrap_is_refused_when_an_epoch_is_known)
     n->peer[2].known = 3; /* only a voter knows it: the store has lost everything */
     node_start(n, true);
     node_wait(n, S(20));
-    const struct node_entry *e = node_note(n, MUSTER_NOTE_BOOTSTRAP_REFUSED);
-    assert_non_null(e);
-    assert_int_equal(e->effect.arg[0], 3);
-    assert_int_equal(node_notes(n, MUSTER_NOTE_BOOTSTRAP_REFUSED), 1);
+    assert_non_null(node_note(n, MUSTER_NOTE_NEWCOMER_WAITS));
     assert_null(node_note(n, MUSTER_NOTE_BOOTSTRAPPED));
     assert_true(node_says(n, "fit=no"));
 }
@@ -248,7 +243,7 @@ TEST_IN(set_up, bootstrap_is_refused_when_the_store_knows_an_epoch)
     snprintf(n->epoch, sizeof n->epoch, "12");
     node_start(n, true);
     node_wait(n, S(2));
-    assert_int_equal(node_note(n, MUSTER_NOTE_BOOTSTRAP_REFUSED)->effect.arg[0], 12);
+    assert_true(node_says(n, "known=12 fit=no"));
 }
 
 TEST_IN(set_up, bootstrap_over_damaged_state_is_refused)
@@ -288,7 +283,7 @@ TEST_IN(set_up, member_that_is_no_voter_needs_no_state)
 {
     node_close(n);
     n = node_open(&(struct node_options){.index = 3, .members = 4, .voters = 3});
-    node_foreign_leader(n, 7, 0xbeef, 0);
+    node_foreign_leader(n, 7, NODE_ATTEMPT, 0);
     node_start(n, true);
     node_wait(n, S(40));
     assert_null(node_note(n, MUSTER_NOTE_VOTER_UNFIT));
@@ -350,7 +345,7 @@ TEST_IN(set_up, store_as_the_authority_needs_no_durable_state)
 static void bootstrap_beside_an_absurd_counter(void)
 {
     snprintf(n->epoch, sizeof n->epoch, "18446744073709551615");
-    node_foreign_leader(n, 5, 0xbeef, 0);
+    node_foreign_leader(n, 5, NODE_ATTEMPT, 0);
     node_start(n, true);
     node_wait(n, S(2));
 }
@@ -381,7 +376,9 @@ TEST_IN(set_up, state_that_is_read_with_an_error_is_not_believed)
     n->answer[MUSTER_ASK_VOTER_READ] = NODE_HANG;
     node_start(n, true);
     struct muster_input in = {.kind = MUSTER_IN_DISK, .status = MUSTER_STATUS_IOERROR};
-    in.tag = node_effect(n, MUSTER_OUT_DISK)->effect.tag;
+    for (uint32_t i = 0; i < n->logged; i++)
+        if ((uint8_t)n->log[i].effect.tag == MUSTER_ASK_VOTER_READ)
+            in.tag = n->log[i].effect.tag;
     in.data = (struct muster_bytes){bytes, sizeof bytes};
     node_mark(n);
     node_input(n, &in);

@@ -9,21 +9,21 @@
 
 static void put_decision(uint64_t epoch, uint64_t attempt, uint64_t sequence, uint64_t mode)
 {
-    snprintf(n->decision, sizeof n->decision, "D %u %x %u 3 %u 3", (unsigned)epoch,
-             (unsigned)attempt, (unsigned)sequence, (unsigned)mode);
+    snprintf(n->decision, sizeof n->decision, "D %u %llx %u 3 %u 3", (unsigned)epoch,
+             (unsigned long long)attempt, (unsigned)sequence, (unsigned)mode);
 }
 
 TEST_IN(following, decision_of_the_current_leader_is_applied_once)
 {
-    node_foreign_leader(n, 1, 0xbeef, 1); /* it renews */
-    put_decision(1, 0xbeef, 1, MUSTER_MODE_SAFE);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 1); /* it renews */
+    put_decision(1, NODE_ATTEMPT, 1, MUSTER_MODE_SAFE);
     node_wait(n, S(6));
     assert_int_equal(node_notes(n, MUSTER_NOTE_CONSENSUS_APPLIED), 1);
     assert_true(node_says(n, "mode=SAFE"));
-    put_decision(1, 0xbeef, 2, MUSTER_MODE_HEURISTIC);
+    put_decision(1, NODE_ATTEMPT, 2, MUSTER_MODE_HEURISTIC);
     node_wait(n, S(2));
     assert_true(node_says(n, "mode=HEURISTIC"));
-    put_decision(1, 0xbeef, 1, MUSTER_MODE_SAFE);
+    put_decision(1, NODE_ATTEMPT, 1, MUSTER_MODE_SAFE);
     node_wait(n, S(2));
     assert_true(node_says(n, "mode=HEURISTIC"));
 }
@@ -31,41 +31,41 @@ TEST_IN(following, decision_of_the_current_leader_is_applied_once)
 /* A store that has lost its counter gives an epoch out again. */
 TEST_IN(following, decision_of_another_with_the_same_epoch_is_not_applied)
 {
-    node_foreign_leader(n, 1, 0xbeef, 1);
-    put_decision(1, 0xcafe, 1, MUSTER_MODE_SAFE);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 1);
+    put_decision(1, NODE_ATTEMPT + 1, 1, MUSTER_MODE_SAFE);
     node_wait(n, S(6));
     assert_null(node_note(n, MUSTER_NOTE_CONSENSUS_APPLIED));
 }
 
 TEST_IN(following, decision_of_an_old_epoch_is_not_applied)
 {
-    node_foreign_leader(n, 4, 0xcafe, 0);
-    put_decision(1, 0xbeef, 9, MUSTER_MODE_SAFE);
+    node_foreign_leader(n, 4, NODE_ATTEMPT + 1, 0);
+    put_decision(1, NODE_ATTEMPT, 9, MUSTER_MODE_SAFE);
     node_wait(n, S(4));
     assert_null(node_note(n, MUSTER_NOTE_CONSENSUS_APPLIED));
-    put_decision(4, 0xcafe, 1, MUSTER_MODE_SAFE);
+    put_decision(4, NODE_ATTEMPT + 1, 1, MUSTER_MODE_SAFE);
     node_wait(n, S(2));
     assert_null(node_note(n, MUSTER_NOTE_CONSENSUS_APPLIED)); /* nobody has renewed that record */
-    node_foreign_leader(n, 4, 0xcafe, 1);
+    node_foreign_leader(n, 4, NODE_ATTEMPT + 1, 1);
     node_wait(n, S(2));
     assert_non_null(node_note(n, MUSTER_NOTE_CONSENSUS_APPLIED));
-    node_foreign_leader(n, 1, 0xbeef, 9); /* an older dump of the store */
-    put_decision(1, 0xbeef, 10, MUSTER_MODE_HEURISTIC);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 9); /* an older dump of the store */
+    put_decision(1, NODE_ATTEMPT, 10, MUSTER_MODE_HEURISTIC);
     node_wait(n, S(2));
     assert_int_equal(node_notes(n, MUSTER_NOTE_CONSENSUS_APPLIED), 1);
 }
 
 TEST_IN(following, decision_without_a_leader_is_not_applied)
 {
-    put_decision(1, 0xbeef, 1, MUSTER_MODE_SAFE);
-    snprintf(n->leader, sizeof n->leader, "R 1 beef 0 n2 %032x", 1);
+    put_decision(1, NODE_ATTEMPT, 1, MUSTER_MODE_SAFE);
+    snprintf(n->leader, sizeof n->leader, "R 1 800005dc0000beef 0 n2 %032x", 1);
     node_wait(n, S(1));
     assert_null(node_note(n, MUSTER_NOTE_CONSENSUS_APPLIED));
 }
 
 TEST_IN(following, decision_with_an_unknown_mode_is_not_applied)
 {
-    put_decision(1, 0xbeef, 1, 99);
+    put_decision(1, NODE_ATTEMPT, 1, 99);
     node_wait(n, S(2));
     snprintf(n->decision, sizeof n->decision, "D 1 x");
     node_wait(n, S(2));
@@ -141,6 +141,7 @@ TEST_IN(leading, store_lost_and_back)
     n->answer[MUSTER_ASK_RECORD] = n->answer[MUSTER_ASK_HEALTH] = NODE_LOSE;
     n->answer[MUSTER_ASK_STATE] = n->answer[MUSTER_ASK_WAKE] = NODE_LOSE;
     n->answer[MUSTER_ASK_DECISION] = NODE_LOSE;
+    n->answer[MUSTER_ASK_SETTINGS_GET] = n->answer[MUSTER_ASK_SETTINGS_SET] = NODE_LOSE;
     node_mark(n);
     node_wait(n, n->config.renew_deadline + S(2));
     assert_int_equal(node_notes(n, MUSTER_NOTE_STORE_LOST), 1);
@@ -323,7 +324,7 @@ TEST_IN(following, reading_that_is_cut_off_or_absurd_changes_nothing)
         assert_null(node_note(n, MUSTER_NOTE_CAMPAIGN));
     }
     n->answer[MUSTER_ASK_POLL] = NODE_NORMAL;
-    node_foreign_leader(n, 1, 0xbeef, 7);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 7);
     node_wait(n, S(2));
     assert_int_equal(own_record().echo, 7);
 }

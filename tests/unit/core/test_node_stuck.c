@@ -48,7 +48,6 @@ static const char *settings_of(const struct scripted_node *node, uint32_t voter)
 static void exchange_settings(void)
 {
     memset(other, 0, sizeof other);
-    n->flags = MUSTER_START_SETTINGS;
     n->settings_of = settings_of;
     other[1].answers = true;
 }
@@ -92,7 +91,8 @@ TEST_IN(with_dead_disk, leader_hands_over_when_its_disk_has_refused_for_a_renew_
 {
     node_wait(n, n->config.renew_deadline - S(1));
     assert_false(publishes("asks="));
-    node_wait(n, S(8));
+    for (int i = 0; i < 80 && n->leader[0] != 'R'; i++)
+        node_wait(n, S(1) / 10);
     assert_int_equal(stuck()->effect.arg[1], true);
     assert_int_equal(stuck()->effect.arg[2], 1);
     assert_string_equal(stuck()->text, "its disk does not take the ledger, so it hands over to n2");
@@ -183,7 +183,7 @@ static int asked(void **state)
     exchange_settings();
     node_start(n, true);
     node_wait(n, S(13));
-    node_foreign_leader(n, 1, 0xbeef, 0);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 0);
     node_wait(n, S(8));
     return 0;
 }

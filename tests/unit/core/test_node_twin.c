@@ -61,7 +61,7 @@ TEST_IN(set_up, twin_that_answers_makes_the_newcomer_refuse)
     node_start(n, true);
     node_wait(n, S(1));
     assert_string_equal(node_request(n, "PUBLISH")->text,
-                        "PUBLISH {muster:muster}:state Q n1 00000000000000770000000000001234");
+                        "PUBLISH {muster:muster}:state Q n1 00000000776f72300000000000001234");
     assert_null(node_note(n, MUSTER_NOTE_DUPLICATE_ID));
     answer('A', UINT64_MAX, 1);
     const struct node_entry *e = node_note(n, MUSTER_NOTE_DUPLICATE_ID);
@@ -72,7 +72,7 @@ TEST_IN(set_up, twin_that_answers_makes_the_newcomer_refuse)
     assert_true(muster_node_deadline(n->node) == MUSTER_NEVER);
     node_mark(n);
     node_push(n, "W n2");
-    node_push(n, "Q n1 00000000000000770000000000009999");
+    node_push(n, "Q n1 00000000776f72300000000000009999");
     node_timer(n);
     assert_int_equal(n->logged, 0);
 }
@@ -85,11 +85,11 @@ TEST_IN(set_up, databases_of_one_redis_have_no_twins_in_common)
     node_wait(n, S(1));
     assert_string_equal(
         node_request(n, "PUBLISH")->text,
-        "PUBLISH {muster:muster}:state Q n1 00000000000000770000000000001234 database=2");
+        "PUBLISH {muster:muster}:state Q n1 00000000776f72300000000000001234 database=2");
     answer('A', UINT64_MAX, 1); /* of database 0 */
     assert_null(node_note(n, MUSTER_NOTE_DUPLICATE_ID));
     node_mark(n);
-    node_push(n, "Q n1 00000000000000770000000000009999 database=1");
+    node_push(n, "Q n1 00000000776f72300000000000009999 database=1");
     assert_int_equal(n->logged, 0);
 }
 
@@ -100,12 +100,12 @@ TEST_IN(set_up, answer_to_another_or_cut_short_is_none)
     node_wait(n, S(1));
     node_mark(n);
     answer_to(NODE_LOW + 1, 'A', 1, 1); /* of a question that a former life has asked */
-    node_push(n, "A n2 00000000000000770000000000001234 00000000000000010000000000000001 A");
-    node_push(n, "A n1 00000000000000770000000000001234 0000000000000001000000000000000 A");
-    node_push(n, "A n1 00000000000000770000000000001234 000000000000000100000000000000x1 A");
-    node_push(n, "A n1 00000000000000770000000000001234");
+    node_push(n, "A n2 00000000776f72300000000000001234 00000000000000010000000000000001 A");
+    node_push(n, "A n1 00000000776f72300000000000001234 0000000000000001000000000000000 A");
+    node_push(n, "A n1 00000000776f72300000000000001234 000000000000000100000000000000x1 A");
+    node_push(n, "A n1 00000000776f72300000000000001234");
     node_push(n, "A n1");
-    node_push(n, "Q n1 00000000000000770000000000001234"); /* its own */
+    node_push(n, "Q n1 00000000776f72300000000000001234"); /* its own */
     node_push(n, "S n1 circuit=CLOSED");
     node_wait(n, MUSTER_MILLISECOND);
     assert_null(node_note(n, MUSTER_NOTE_DUPLICATE_ID));
@@ -175,7 +175,7 @@ TEST_IN(set_up, leader_does_not_withdraw_for_the_dead)
     for (uint64_t i = 1; i <= 20; i++) {
         put_own('A', 1, 1, 50 + i);
         node_wait(n, S(3));
-        node_push(n, "Q n1 00000000000000770000000000001234");
+        node_push(n, "Q n1 00000000776f72300000000000001234");
     }
     assert_null(node_note(n, MUSTER_NOTE_DUPLICATE_ID));
     assert_null(node_note(n, MUSTER_NOTE_LEADER_LOST));
@@ -188,13 +188,13 @@ TEST_IN(set_up, member_answers_whoever_asks_by_its_name)
     node_push(n, "Q n1 00000000000000000000000000000005");
     assert_string_equal(node_request(n, "PUBLISH {muster:muster}:state A")->text,
                         "PUBLISH {muster:muster}:state A n1 00000000000000000000000000000005 "
-                        "00000000000000770000000000001234 J");
+                        "00000000776f72300000000000001234 J");
     node_wait(n, S(14));
     assert_non_null(node_note(n, MUSTER_NOTE_JOINED));
     node_push(n, "Q n1 00000000000000000000000000000006");
     assert_string_equal(node_request(n, "PUBLISH {muster:muster}:state A")->text,
                         "PUBLISH {muster:muster}:state A n1 00000000000000000000000000000006 "
-                        "00000000000000770000000000001234 A");
+                        "00000000776f72300000000000001234 A");
     node_mark(n);
     node_push(n, "Q n2 00000000000000000000000000000006");
     assert_int_equal(node_requests(n, "PUBLISH {muster:muster}:state A"), 0);

@@ -23,26 +23,26 @@ static void nobody_leads(void)
 
 TEST_IN(following, voter_waits_a_full_lease_after_its_last_new_echo)
 {
-    node_foreign_leader(n, 1, 0xbeef, 5);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 5);
     node_wait(n, S(2));
     assert_int_equal(own_record().echo, 5);
     node_mark(n);
     muster_time latest = n->now;
-    node_foreign_leader(n, 2, 0xcafe, 0);
+    node_foreign_leader(n, 2, NODE_ATTEMPT + 1, 0);
     node_run(n, latest + n->config.lease_ttl - S(2));
     assert_null(node_note(n, MUSTER_NOTE_PROMISED));
-    node_foreign_leader(n, 2, 0xcafe, 3); /* it lives: its counter moves */
+    node_foreign_leader(n, 2, NODE_ATTEMPT + 1, 3); /* it lives: its counter moves */
     node_run(n, latest + n->config.lease_ttl + S(1));
     assert_int_equal(node_note(n, MUSTER_NOTE_PROMISED)->effect.arg[0], 2);
 }
 
 TEST_IN(following, attempt_that_stands_still_for_longer_than_confirm_timeout_is_not_promised)
 {
-    node_foreign_leader(n, 1, 0xbeef, 5);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 5);
     node_wait(n, S(2));
     node_mark(n);
     muster_time latest = n->now;
-    node_foreign_leader(n, 2, 0xcafe, 0);
+    node_foreign_leader(n, 2, NODE_ATTEMPT + 1, 0);
     /* soon after, it would be dead, and this member campaign itself */
     node_run(n, latest + n->config.lease_ttl + 50 * MUSTER_MILLISECOND);
     assert_null(node_note(n, MUSTER_NOTE_PROMISED));
@@ -53,21 +53,21 @@ TEST_IN(following, echo_of_another_pair_does_not_count)
     node_foreign_leader(n, 1, 0xbeee, 5); /* same epoch, another attempt */
     node_wait(n, S(5));
     assert_int_equal(own_record().echo, 0);
-    assert_int_equal(own_record().promise.attempt, 0xbeef);
+    assert_int_equal(own_record().promise.attempt, NODE_ATTEMPT);
 }
 
 TEST_IN(following, counter_that_goes_back_is_no_new_echo)
 {
-    node_foreign_leader(n, 1, 0xbeef, 5);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 5);
     node_wait(n, S(2));
-    node_foreign_leader(n, 1, 0xbeef, 4);
+    node_foreign_leader(n, 1, NODE_ATTEMPT, 4);
     node_wait(n, S(2));
     assert_int_equal(own_record().echo, 5);
 }
 
 TEST_IN(following, tombstone_of_the_promised_pair_ends_the_wait)
 {
-    snprintf(n->leader, sizeof n->leader, "R 1 beef 0 n2 %032x", 1);
+    snprintf(n->leader, sizeof n->leader, "R 1 800005dc0000beef 0 n2 %032x", 1);
     node_mark(n);
     node_wait(n, S(4));
     assert_non_null(node_note(n, MUSTER_NOTE_CAMPAIGN));
@@ -76,7 +76,7 @@ TEST_IN(following, tombstone_of_the_promised_pair_ends_the_wait)
 
 TEST_IN(following, record_that_replaced_the_tombstone_ends_the_wait)
 {
-    snprintf(n->leader, sizeof n->leader, "H 2 cafe 0 n3 %032x 1 beef", 1);
+    snprintf(n->leader, sizeof n->leader, "H 2 800005dc0000cafe 0 n3 %032x 1 800005dc0000beef", 1);
     node_mark(n);
     node_wait(n, S(2));
     const struct node_entry *p = node_note(n, MUSTER_NOTE_PROMISED);
@@ -106,7 +106,7 @@ TEST_IN(following, record_that_is_renewed_is_not_replaced)
 {
     node_mark(n);
     for (uint64_t renewal = 1; renewal < 12; renewal++) {
-        node_foreign_leader(n, 1, 0xbeef, renewal);
+        node_foreign_leader(n, 1, NODE_ATTEMPT, renewal);
         node_wait(n, S(3));
     }
     assert_null(node_note(n, MUSTER_NOTE_CAMPAIGN));

@@ -83,12 +83,12 @@ TEST_IN(after_epoch_3, nothing_is_formed_within_a_lease_of_the_start)
 
 TEST_IN(after_epoch_3, formed_voter_waits_a_full_lease_before_it_promises)
 {
-    node_foreign_leader(n, 3, 0xbeef, 0);
+    node_foreign_leader(n, 3, NODE_ATTEMPT, 0);
     start_unfit();
     ask("floor=3");
     for (uint64_t i = 1; !node_note(n, MUSTER_NOTE_VOTER_INITIALISED); i++) {
         assert_true(i < 60);
-        node_foreign_leader(n, 3, 0xbeef, i); /* promised by the others, not by this one */
+        node_foreign_leader(n, 3, NODE_ATTEMPT, i); /* promised by the others, not by this one */
         node_wait(n, S(1));
     }
     muster_time formed = node_note(n, MUSTER_NOTE_VOTER_INITIALISED)->at;
@@ -112,7 +112,7 @@ TEST_IN(after_epoch_3, floor_itself_is_never_promised)
     node_wait(n, S(31));
     assert_true(node_says(n, "fit=yes"));
     for (uint64_t i = 0; i < 30; i++) {
-        node_foreign_leader(n, 7, 0xbeef, i);
+        node_foreign_leader(n, 7, NODE_ATTEMPT, i);
         node_wait(n, S(1));
     }
     assert_null(node_note(n, MUSTER_NOTE_PROMISED));
@@ -370,7 +370,7 @@ TEST_IN(after_epoch_3, twin_ends_what_is_pending)
 {
     start_unfit();
     ask("floor=7");
-    node_push(n, "A n1 00000000000000770000000000001234 00000000000000010000000000000001 A");
+    node_push(n, "A n1 00000000776f72300000000000001234 00000000000000010000000000000001 A");
     assert_true(node_says(n, "life=refused"));
     refused(MUSTER_INIT_NOT_NOW);
     node_mark(n);

@@ -131,17 +131,6 @@ TEST(a_command_is_refused_if_no_decision_will_see_it)
     assert_refused("no policy", false);
 }
 
-TEST(a_replay_of_0_7_queues_no_command)
-{
-    begin();
-    leader.as_0_7 = follower.as_0_7 = follower.may_resume = true;
-    command(MUSTER_VERB_TELL, "go", &leader);
-    command(MUSTER_VERB_TELL, "skip n1", &leader);
-    assert_refused("skip n1: another command", false);
-    advance(S, &follower);
-    assert_refused("go: this member is not the acting leader", false);
-}
-
 TEST(the_next_command_is_decided_once_the_last_is_stored)
 {
     begin();
@@ -315,18 +304,4 @@ TEST(a_cancelled_grant_is_the_last_run_and_costs_no_cooldown)
             inherit_own_ledger();
         }
     }
-}
-
-TEST(a_replay_of_0_6_omits_a_cancelled_grant_and_reads_one_as_a_run)
-{
-    begin();
-    leader.as_0_6 = true;
-    cancel_a_grant(PAUSE);
-    decision(2 * LATER, NULL);
-    assert_int_equal(last.result, MUSTER_RESULT_SUCCESS);
-    begin();
-    cancel_a_grant(PAUSE);
-    leader.as_0_6 = true;
-    inherit_own_ledger();
-    assert_int_equal(cooled_for(), 0);
 }

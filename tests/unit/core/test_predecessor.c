@@ -6,14 +6,10 @@
 #include "core/node/node_state.h"
 #include "tests/lib/node_fixture.h"
 
-#define SINCE_0_7                                                                                  \
-    (MUSTER_START_SETTINGS | MUSTER_START_0_3 | MUSTER_START_0_5 | MUSTER_START_0_6 |              \
-     MUSTER_START_0_7)
 #define HOLDER "1" /* the incarnation in the record of node_foreign_leader */
 
-static void restart(uint64_t flags, const char *predecessor)
+static void restart(const char *predecessor)
 {
-    n->flags = flags;
     n->config.hold_history = true;
     node_foreign_leader(n, 4, 0xa, 7);
     node_start(n, false);
@@ -40,7 +36,7 @@ static bool releases(void)
 
 TEST_IN(set_up, the_release_waits_for_the_channel_and_for_an_answer)
 {
-    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    restart(HOLDER);
     assert_false(releases());
     (void)hear_question();
     node_wait(n, n->config.request_timeout / 4 - 1);
@@ -51,7 +47,7 @@ TEST_IN(set_up, the_release_waits_for_the_channel_and_for_an_answer)
 TEST_IN(set_up, a_duplicate_node_that_answers_prevents_it)
 {
     char answer[200];
-    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    restart(HOLDER);
     snprintf(answer, sizeof answer, "A%.36s %016x%016x A", hear_question(), 101, 1);
     node_push(n, answer);
     assert_false(releases());
@@ -60,7 +56,7 @@ TEST_IN(set_up, a_duplicate_node_that_answers_prevents_it)
 
 TEST_IN(set_up, a_renewal_prevents_it)
 {
-    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    restart(HOLDER);
     (void)hear_question();
     node_foreign_leader(n, 4, 0xa, 8);
     assert_false(releases());
@@ -69,7 +65,7 @@ TEST_IN(set_up, a_renewal_prevents_it)
 TEST_IN(set_up, a_newer_ledger_that_cannot_be_read_prevents_it)
 {
     n->peer[1].ledger = (struct muster_ledger_version){4, 1};
-    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    restart(HOLDER);
     (void)hear_question();
     assert_false(releases());
 }
@@ -85,7 +81,7 @@ TEST(the_ledger_must_be_intact_and_list_no_open_action)
                  {"ended 0 open 0", true, false}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         set_up(NULL);
-        restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+        restart(HOLDER);
         struct muster_redis_coordinator *c = n->node->coordinator;
         struct muster_ledger *known = &c->replication.known;
         *known = (struct muster_ledger){.version = {4, 1},
@@ -100,24 +96,19 @@ TEST(the_ledger_must_be_intact_and_list_no_open_action)
 
 TEST_IN(set_up, a_release_is_not_repeated_while_it_is_under_way)
 {
-    restart(SINCE_0_7 | MUSTER_START_0_8, HOLDER);
+    restart(HOLDER);
     n->answer[MUSTER_ASK_SCRIPT] = NODE_HANG;
     (void)hear_question();
     assert_false(releases());
     assert_int_equal(node_requests(n, "EVALSHA"), 1);
 }
 
-TEST(another_incarnation_or_an_older_release_leaves_the_record_alone)
+TEST(another_incarnation_leaves_the_record_alone)
 {
-    static const struct {
-        uint64_t flags;
-        const char *predecessor;
-    } cases[] = {{SINCE_0_7 | MUSTER_START_0_8, "2"},
-                 {SINCE_0_7 | MUSTER_START_0_8, "1x"},
-                 {SINCE_0_7, HOLDER}};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    static const char *const predecessors[] = {"2", "1x"};
+    for (size_t i = 0; i < sizeof predecessors / sizeof *predecessors; i++) {
         set_up(NULL);
-        restart(cases[i].flags, cases[i].predecessor);
+        restart(predecessors[i]);
         assert_null(node_request(n, "PUBLISH {muster:muster}:state Q "));
         assert_false(releases());
         tear_down(NULL);

@@ -13,19 +13,16 @@ static int three_voters(void **state)
 
 /* ---- the voter state ---- */
 
-TEST_IN(three_voters, voter_whose_first_write_was_cut_short_is_new_except_in_version_0_1_0)
+TEST_IN(three_voters, voter_whose_first_write_was_cut_short_is_new)
 {
     static const struct {
         size_t torn_at; /* the first state goes to the second place */
-        uint64_t flags;
         bool is_new;
-    } cases[] = {{MUSTER_VOTER_STATE_PLACE, MUSTER_START_SETTINGS, true},
-                 {MUSTER_VOTER_STATE_PLACE, 0, false},
-                 {0, MUSTER_START_SETTINGS, false}};
+    } cases[] = {{MUSTER_VOTER_STATE_PLACE, true}, {0, false}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         three_voters(state);
         damage(&voter_file, cases[i].torn_at);
-        start(cases[i].flags | MUSTER_START_BOOTSTRAP);
+        start(MUSTER_START_BOOTSTRAP);
         assert_int_equal(standing().forming, cases[i].is_new);
         if (cases[i].is_new)
             assert_no_notes();
@@ -36,7 +33,7 @@ TEST_IN(three_voters, voter_whose_first_write_was_cut_short_is_new_except_in_ver
 
 TEST_IN(three_voters, empty_disk_waits_for_the_others_without_a_complaint)
 {
-    start(MUSTER_START_SETTINGS);
+    start(0);
     assert_no_notes();
     assert_true(standing().forming);
 }
@@ -100,15 +97,15 @@ static void assert_remembers(const char *words)
 TEST_IN(three_voters, upgraded_voter_remembers_its_disk_and_that_the_others_may_have_voted)
 {
     put_state(former_state());
-    start(MUSTER_START_SETTINGS);
-    assert_remembers("disk=00000000000000d2 voter=n1:00000000000000d2 voter=n2:ffffffffffffffff "
-                     "voter=n3:ffffffffffffffff");
+    start(0);
+    assert_remembers("disk=00000000000000d2 under_voters=1 voter=n1:00000000000000d2 "
+                     "voter=n2:ffffffffffffffff voter=n3:ffffffffffffffff");
 }
 
 TEST_IN(three_voters, memory_that_cannot_be_read_is_read_again_after_a_renew_every)
 {
     memory_file.status = MUSTER_STATUS_IOERROR;
-    start(MUSTER_START_SETTINGS);
+    start(0);
     assert_int_equal(kind->deadline(coordinator), now + config.renew_every);
 }
 
@@ -128,7 +125,7 @@ static void acknowledge(enum muster_request_kind request)
 TEST_IN(three_voters, settings_are_published_again_when_the_memory_is_durable_and_not_before)
 {
     ledger_file.hangs = true;
-    start(MUSTER_START_SETTINGS);
+    start(0);
     memory_file.status = MUSTER_STATUS_NOSPACE;
     release(&ledger_file);
     assert_int_equal(memory_file.writes, 1);

@@ -6,12 +6,6 @@
 #define DIFFERS MUSTER_NOTE_SETTING_DIFFERS
 #define AGREES  MUSTER_NOTE_SETTING_AGREES
 
-static void old_lease_is(muster_dur least, muster_dur most)
-{
-    c->settings.memory.known.old_lease = (struct muster_old_lease){least, most};
-    write_memory();
-}
-
 TEST_IN(three_voters, equal_settings_are_not_mentioned)
 {
     exchange();
@@ -40,7 +34,6 @@ TEST_IN(three_voters, other_hold_history_is_reported_once)
 
 TEST_IN(three_voters, other_voters_of_the_same_generation_are_reported_once)
 {
-    c->lease.since_0_6 = true;
     member[N3].record.electorate++;
     member[N3].record.generation = c->lease.electorate.generation + 1;
     exchange();
@@ -93,30 +86,4 @@ TEST_IN(three_voters, settings_of_an_absent_voter_are_not_compared)
     member[N2].settings.hold_history = false;
     exchange();
     assert_int_equal(notes(DIFFERS), 0);
-}
-
-TEST_IN(three_voters, old_voter_with_a_shorter_lease_is_reported_once_until_its_upgrade)
-{
-    old_lease_is(S(9), S(15) - 1);
-    member[N3].has_settings = false;
-    exchange();
-    exchange();
-    assert_int_equal(out.count, 1);
-    assert_int_equal(note(DIFFERS, 0)->arg[0], N3);
-    assert_string_equal(text_of(note(DIFFERS, 0)),
-                        "lease_ttl is 15s here, but n3 runs version 0.1.0 with a shorter one, so "
-                        "its vote does not count here: upgrade all members first, then raise "
-                        "lease_ttl");
-    member[N3].has_settings = true;
-    exchange();
-    assert_int_equal(notes(AGREES), 1);
-}
-
-TEST_IN(three_voters, old_voter_is_not_reported_if_its_lease_may_be_as_long)
-{
-    member[N3].has_settings = false;
-    exchange(); /* not measured yet */
-    old_lease_is(S(9), S(15));
-    exchange();
-    assert_int_equal(out.count, 0);
 }

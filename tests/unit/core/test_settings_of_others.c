@@ -65,7 +65,7 @@ TEST_IN(three_voters, voter_stays_current_while_it_restarts)
 TEST_IN(three_voters, voter_that_goes_back_to_the_old_version_is_not_current)
 {
     exchange();
-    downgrade(N2);
+    restart_without_settings(N2);
     exchange();
     assert_false(settings_is_current(c, N2));
 }
@@ -167,7 +167,7 @@ TEST_IN(three_voters, silent_voter_with_another_authority_counts_while_its_lease
     const muster_time heard = now;
     member[N2].is_silent = true;
     for (muster_dur late = 0; late <= 1; late++) {
-        settings_polled(c, heard + S(50) + late, false, &out);
+        settings_polled(c, heard + S(50) + late, &out);
         assert_int_equal(c->lease.others.authority_differs, late == 0);
     }
 }
@@ -177,7 +177,7 @@ TEST_IN(three_voters, authority_of_a_former_life_does_not_count_for_an_old_voter
     member[N2].settings.trusts_store = true;
     exchange();
     assert_true(c->lease.others.authority_differs);
-    downgrade(N2);
+    restart_without_settings(N2);
     exchange();
     assert_false(c->lease.others.authority_differs);
 }
@@ -266,19 +266,18 @@ TEST_IN(three_voters, blank_voter_does_not_remember_itself)
     assert_int_equal(remembered()->voter[N1], 0);
 }
 
-TEST_IN(three_voters, only_an_old_voter_costs_the_wait_for_an_old_lease)
+TEST_IN(three_voters, only_settings_that_stay_missing_cost_the_wait_for_the_default_lease)
 {
-    c->lease.since_0_3 = true;
-    config.old_lease_ttl = S(300);
+    config.lease_ttl = S(5);
+    start();
     exchange();
     begin_restart(N2);
     exchange();
     exchange();
     assert_int_equal(c->lease.others.longest, 2 * config.lease_ttl);
     start();
-    c->lease.since_0_3 = true;
     member[N2].has_settings = false;
     for (int i = 0; i < 3; i++)
         exchange();
-    assert_int_equal(c->lease.others.longest, S(300));
+    assert_int_equal(c->lease.others.longest, S(15));
 }

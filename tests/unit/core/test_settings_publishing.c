@@ -114,14 +114,10 @@ TEST_IN(three_voters, upgraded_disk_keeps_its_id_and_assumes_that_every_voter_ha
 
 TEST_IN(three_voters, restart_keeps_what_the_disk_remembers)
 {
-    const struct muster_cluster_memory before = {.disk = 71,
-                                                 .old_lease = {S(11), S(12)},
-                                                 .voter = {71, 72, 0}};
+    const struct muster_cluster_memory before = {71, .voter = {71, 72, 0}, .under_voters = 1};
     c->settings.memory.known = before;
     load_disk(44, false);
     assert_memory_equal(&c->settings.memory.known, &before, sizeof before);
-    assert_int_equal(c->lease.others.old_lease.least, S(11));
-    assert_int_equal(c->lease.others.old_lease.most, S(12));
 }
 
 /* ---- a store that forgets ---- */

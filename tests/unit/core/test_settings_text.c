@@ -41,12 +41,11 @@ TEST(words_stand_in_the_documented_order)
     s.answers = (struct muster_question){2, 9};
     s.unreached = 5;
     s.memory.leases = 60000 * MS;
-    s.memory.old_lease = (struct muster_old_lease){14000 * MS + 1, 16000 * MS + 1};
     s.memory.voter[1] = 0xe;
     assert_string_equal(written(&s),
                         "M " LIFE TIMES " authority=voters hold_history=off blank=yes asks=3.0"
                         " answers=2.9 unreached=0000000000000005" DISK " leases=60000"
-                        " old_least=14000 old_most=16001 voter=n2:000000000000000e");
+                        " voter=n2:000000000000000e");
 }
 
 TEST(optional_words_and_disks_of_observers_are_left_out)
@@ -55,13 +54,6 @@ TEST(optional_words_and_disks_of_observers_are_left_out)
     s.hold_history = true;
     s.memory.voter[3] = 9;
     assert_string_equal(written(&s), "M " LIFE TIMES " authority=voters hold_history=on" DISK);
-}
-
-TEST(old_lease_with_only_an_upper_bound_is_written)
-{
-    struct muster_member_settings s = plain;
-    s.memory.old_lease.most = 20 * MS;
-    assert_non_null(strstr(written(&s), " old_least=0 old_most=20"));
 }
 
 /* ---- reading ---- */
@@ -113,30 +105,6 @@ TEST(settings_that_differ_in_one_word_are_not_equal)
 }
 
 /* ---- learning ---- */
-
-TEST(measurement_narrows_bounds_that_it_overlaps_or_touches)
-{
-    static const struct {
-        struct muster_old_lease old, seen, then;
-    } cases[] = {
-        {{0, 0}, {0, 5}, {0, 5}},       {{0, 5}, {3, 9}, {3, 5}},
-        {{10, 20}, {12, 25}, {12, 20}}, {{10, 20}, {12, 18}, {12, 18}},
-        {{10, 20}, {20, 25}, {20, 20}}, {{10, 20}, {5, 10}, {10, 10}},
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct muster_old_lease old = cases[i].old;
-        assert_true(muster_old_lease_measured(&old, cases[i].seen));
-        assert_int_equal(old.least, cases[i].then.least);
-        assert_int_equal(old.most, cases[i].then.most);
-    }
-}
-
-TEST(own_upper_bound_is_kept_when_another_member_tells_its_bounds)
-{
-    struct muster_old_lease old = {0, 5};
-    assert_false(muster_old_lease_told(&old, (struct muster_old_lease){3, 4}));
-    assert_int_equal(old.most, 5);
-}
 
 TEST(merge_ends_with_the_last_possible_voter)
 {

@@ -327,16 +327,6 @@ TEST_IN(leading, leader_that_shuts_down_asks_nothing)
     assert_question(question(), 0, 0);
 }
 
-TEST_IN(leading, leader_that_behaves_like_the_old_version_asks_nothing)
-{
-    config.release_0_1 = true;
-    start();
-    c->life = MUSTER_LIFE_ACTIVE;
-    lead();
-    get_stuck_by_disk();
-    assert_question(question(), 0, 0);
-}
-
 TEST_IN(leading, leader_asks_nothing_while_its_lease_is_not_renewed)
 {
     disk_refuses_ledger(true);

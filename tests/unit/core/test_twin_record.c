@@ -198,7 +198,7 @@ static int withdrawn(void **state)
 TEST_IN(withdrawn, withdrawn_member_neither_publishes_nor_campaigns_nor_promises)
 {
     advance_from(S(35), S(60));
-    node_foreign_leader(n, 90, 0xbeef, 0);
+    node_foreign_leader(n, 90, NODE_ATTEMPT, 0);
     advance_at(S(65));
     assert_null(node_request(n, SET_RECORD));
     assert_false(standing().unsaid); /* else a shutdown would wait for that record */

@@ -257,7 +257,7 @@ TEST_IN(open_bench, forgotten_run_that_may_have_happened_is_unknown)
     put("f1", text_with_intent("R 1 5 100 n1 11 0", MUSTER_WORK_INTENTS | 8, "n2 n f1 x"));
     push("I 1 -");
     assert_int_equal(b->actions, actions);
-    assert_true(begins(shown("f0"), "D 1 5 100 n1 10 6;"));
+    assert_true(begins(shown("f0"), "D 1 5 100 n1 138 6;"));
     assert_true(begins(shown("f1"), "D 1 5 100 n1 11 0;"));
     /* grants of another submitter have nothing to do with it */
     put("g", text_with_intent("R 1 5 100 n1 2 0", MUSTER_WORK_INTENTS | 5000, "n3 n g x"));

@@ -62,19 +62,10 @@ TEST_IN(timed_bench, item_of_a_member_without_a_vote_is_confirmed_and_that_of_a_
 
 TEST_IN(timed_bench, end_of_a_forgotten_run_has_the_highest_grant)
 {
-    restart_with(MUSTER_START_SETTINGS);
+    restart_with(0);
     run_too_many();
     give("R 1 5 100 n1 2 0");
     assert_true(begins(shown("f"), "D 1 5 100 n1 138 6;"));
-}
-
-TEST_IN(timed_bench, version_0_1_0_leaves_the_grant_of_a_forgotten_run)
-{
-    b->config.release_0_1 = true;
-    restart_with(MUSTER_START_SETTINGS);
-    run_too_many();
-    give("R 1 5 100 n1 2 0");
-    assert_true(begins(shown("f"), "D 1 5 100 n1 2 6;"));
 }
 
 /* ---- the leader ---- */
@@ -117,7 +108,7 @@ TEST_IN(timed_bench, absurd_grant_on_the_board_does_not_use_up_the_versions_of_t
 
 TEST_IN(timed_bench, grant_waits_until_the_confirming_incarnation_is_seen_alive)
 {
-    restart_with(MUSTER_START_SETTINGS | MUSTER_START_0_3);
+    restart_with(0);
     offer(A);
     for (int doubt = 0; doubt < 4; doubt++) {
         b->member[1].live = doubt != 0;
@@ -130,7 +121,7 @@ TEST_IN(timed_bench, grant_waits_until_the_confirming_incarnation_is_seen_alive)
 
 TEST_IN(timed_bench, former_incarnation_of_the_submitter_gets_no_grant_and_a_new_member_does)
 {
-    restart_with(MUSTER_START_SETTINGS | MUSTER_START_0_3);
+    restart_with(0);
     offer(A);
     show("A 1 5 999 n1 1 0");
     assert_true(begins(shown("a"), "A 1"));

@@ -37,13 +37,13 @@ TEST_IN(timed_bench, highest_forgotten_grant_divides_unknown_items_from_new_ones
     assert_true(muster_work_saved(b->work));
     put_grant(1, 20);
     push("I 1 -");
-    assert_shown("f1", "D 1 5 100 n1 20 6;");
+    assert_shown("f1", "D 1 5 100 n1 227 6;");
     run_item(500, 21);
     /* A member that shuts down must not hand back an item that may have run. */
     muster_work_drain(b->work, b->now);
     put_grant(1, 20);
     tick();
-    assert_shown("f1", "D 1 5 100 n1 20 6;");
+    assert_shown("f1", "D 1 5 100 n1 227 6;");
 }
 
 TEST_IN(timed_bench, result_that_waits_while_many_other_runs_end_is_saved_in_the_end)

@@ -411,7 +411,7 @@ TEST_IN(open_bench, lost_board_of_large_items_is_put_back_a_few_at_a_time)
     memset(params, 'p', sizeof params - 1);
     params[sizeof params - 1] = 0;
     b->place.names = names;
-    start(LIFE(0));
+    start(UINT64_MAX);
     settle();
     snprintf(head, sizeof head, "A 1 9007199254740991 ffffffffffffffff %s 0 0", names[0]);
     for (uint32_t i = 0; i < b->config.work_items; i++) {

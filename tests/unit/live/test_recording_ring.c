@@ -286,31 +286,3 @@ TEST_IN(member, fifo_gets_one_segment_that_replays)
     assert_true(records > 5000);
     assert_int_equal(f.said_count, 0);
 }
-
-TEST(recording_of_version_0_1_0_is_kept_beside_the_ring)
-{
-    static const char line[] = "{\"muster\":1,\"version\":\"0.1.0\",\"scenario\":\"x\"}\n";
-    static uint8_t more[4096];
-    char folder[] = "/tmp/recording_ring.XXXXXX", path[64], kept[80];
-    struct stat st;
-    assert_non_null(mkdtemp(folder));
-    snprintf(path, sizeof path, "%s/n1.jsonl", folder);
-    snprintf(kept, sizeof kept, "%s.0.1.0", path);
-    FILE *old = fopen(path, "w");
-    assert_non_null(old);
-    fputs(line, old);
-    assert_int_equal(ftruncate(fileno(old), 2 * (off_t)MAX_SIZE), 0);
-    fclose(old);
-    struct muster_segments *s = __real_muster_segments_open(path, MAX_SIZE);
-    assert_non_null(s);
-    muster_segments_begin(s, true);
-    assert_int_equal(muster_segments_write(s, (struct muster_bytes){more, sizeof more}), 0);
-    muster_segments_close(s, 10 * MUSTER_SECOND);
-    assert_int_equal(stat(kept, &st), 0);
-    assert_int_equal(st.st_size, 2 * MAX_SIZE);
-    assert_int_equal(stat(path, &st), 0);
-    assert_int_equal(st.st_size, sizeof more);
-    unlink(path);
-    unlink(kept);
-    rmdir(folder);
-}

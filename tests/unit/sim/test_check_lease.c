@@ -318,13 +318,6 @@ TEST(a_voter_whose_clock_may_run_fast_waits_for_longer)
     SEE(S(34), 0, NOTE(PROMISED), 2, 0xb);
     fires("n1 promises epoch 2 16.000 s after its last promise, echo or start; a lease of "
           "16.500 s may rest on what it promised before");
-    open_world(&muster_check_voter_waits);
-    world.config.max_clock_drift_ppm = 100000;
-    world.config.release_0_1 = true; /* which does not know that */
-    start(S(1), 0);
-    SEE(S(16), 0, NOTE(PROMISED), 1, muster_attempt_with_length(1, S(30)));
-    SEE(S(31), 0, NOTE(PROMISED), 2, 0xb);
-    holds();
 }
 
 /* A voter says which counter it has read of the pair that it promised. */
