@@ -1,4 +1,4 @@
-# Without their settings, the founders take each other for version 0.1.0, whose lease may last 15 s.
+# Without their settings, the founders must assume that each other's lease lasts 15 s.
 version: 2
 name: founded-while-settings-are-evicted
 description: R7, a new voter does not wait for a lease that was only guessed

@@ -1,4 +1,4 @@
-# Redis loses the settings of n2, which restarts soon after it returns. For a moment it looks like version 0.1.0, whose
+# Redis loses the settings of n2, which restarts soon after it returns. For a moment it has none, so its
 # lease may last 15 s. n1 has lost its disk and must honor that guess, but the new voters n2 and n3 need not.
 version: 2
 name: founder-with-late-settings

@@ -1,5 +1,5 @@
 # A member is restarted at once. Until it has joined, the store has its new settings beside the record of its
-# former life. That does not make it a member of version 0.1.0, which would get its items without confirming.
+# former life. That does not make it a member without settings, which would get its items without confirming.
 version: 2
 name: assigned-to-a-former-life
 description: Work, an item that nobody ran does not end as unknown

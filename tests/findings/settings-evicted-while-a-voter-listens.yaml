@@ -1,15 +1,15 @@
-# Redis keeps evicting the settings while a voter without a state listens to the others. It takes
-# them for members of version 0.1.0, and waits for twice its own lease_ttl, not for the longer lease that it has backed.
+# Redis keeps evicting the settings while a voter without a state listens to the others. It
+# waits for the default lease_ttl, not for the longer lease that it has backed.
 # Found by muster fuzz.
 version: 1
 name: settings-evicted-while-a-voter-listens
 defends: R7, a new state waits for the longest lease that the others have promised
 seeds: 1..10
-duration: 40s
+duration: 60s
 cluster:
   nodes: 3
-  config: {lease_ttl: 3s, old_lease_ttl: 3s, heartbeat_every: 600ms}  # the default of 15s would hide the bug
-  configs: {longer: {lease_ttl: 20s, poll_every: 1500ms}}
+  config: {lease_ttl: 3s, heartbeat_every: 600ms}
+  configs: {longer: {lease_ttl: 30s, poll_every: 1500ms}}
 assumptions: {durable_voters: true}
 timeline:
   - {at: 8s, crash: n1}

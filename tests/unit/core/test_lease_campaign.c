@@ -265,8 +265,10 @@ TEST_AFTER(leading_by_store, the_poll_that_finds_the_record_gone_begins_the_next
 
 static void store_forgets_the_epoch(void)
 {
-    l.known = 4;
-    store_epoch = 0;
+    put_others_tombstone(4, "");
+    poll_at(now);
+    put_others_tombstone(3, ""); /* an older dump */
+    store_epoch = 3;
 }
 
 TEST_AFTER(under_store, the_wait_for_a_forgotten_lease_ends_when_the_store_has_the_epoch_again)

@@ -98,6 +98,7 @@ TEST_IN(with_dead_disk, leader_hands_over_when_its_disk_has_refused_for_a_renew_
     assert_string_equal(stuck()->text, "its disk does not take the ledger, so it hands over to n2");
     assert_int_equal(node_note(n, MUSTER_NOTE_LEADER_LOST)->effect.arg[2], MUSTER_LOST_STUCK);
     assert_string_equal(strrchr(n->leader, ' '), " n2");
+    node_foreign_leader(n, 2, NODE_ATTEMPT, 0);
     node_wait(n, S(10));
     assert_false(publishes("asks="));
 }
