@@ -307,14 +307,9 @@ static void words_of(const struct muster_effect *e, struct node_pending *p, char
     }
 }
 
-static bool is_seal(const struct muster_effect *e)
-{
-    return e->kind == MUSTER_OUT_ACTION && e->action.attempt == 0;
-}
-
 static bool is_awaited(const struct muster_effect *e)
 {
-    return e->kind == MUSTER_OUT_REQUEST || e->kind == MUSTER_OUT_DISK || is_seal(e);
+    return e->kind == MUSTER_OUT_REQUEST || e->kind == MUSTER_OUT_DISK || node_is_seal(e);
 }
 
 static void write_local_ledger(struct scripted_node *n, const struct muster_effect *e)
@@ -337,8 +332,8 @@ static void await(struct scripted_node *n, const struct muster_effect *e, char *
     bool ledger = e->kind == MUSTER_OUT_DISK && e->disk.file == MUSTER_LEDGER_FILE;
     bool history = e->kind == MUSTER_OUT_DISK && e->disk.file != MUSTER_VOTER_STATE_FILE && !ledger;
     uint64_t kind = e->tag & 0xff;
-    assert(history || is_seal(e) || (kind > 0 && kind < NODE_KINDS));
-    p->answer = is_seal(e) ? n->seals : history ? NODE_NORMAL : n->answer[kind];
+    assert(history || node_is_seal(e) || (kind > 0 && kind < NODE_KINDS));
+    p->answer = node_is_seal(e) ? n->seals : history ? NODE_NORMAL : n->answer[kind];
     if (history && e->disk.operation == MUSTER_DISK_SYNC)
         p->answer = n->history_sync;
     if (kind == MUSTER_TAG_LOCAL_LEDGER && e->kind == MUSTER_OUT_DISK)
@@ -346,7 +341,7 @@ static void await(struct scripted_node *n, const struct muster_effect *e, char *
     if (e->kind == MUSTER_OUT_DISK && e->disk.operation == MUSTER_DISK_WRITE &&
         e->disk.file == MUSTER_LOCAL_LEDGER_FILE)
         write_local_ledger(n, e);
-    if (is_seal(e) ||
+    if (node_is_seal(e) ||
         (e->kind == MUSTER_OUT_REQUEST && e->request.endpoint == MUSTER_ENDPOINT_STORE))
         words_of(e, p, text);
     p->due = n->now + NODE_ROUND_TRIP;
@@ -354,7 +349,7 @@ static void await(struct scripted_node *n, const struct muster_effect *e, char *
     if (lost && e->kind == MUSTER_OUT_REQUEST)
         p->due = n->now + n->config.request_timeout;
     if (p->answer == NODE_HANG ||
-        (!history && !is_seal(e) && kind == MUSTER_ASK_SUBSCRIBE && !p->answer))
+        (!history && !node_is_seal(e) && kind == MUSTER_ASK_SUBSCRIBE && !p->answer))
         p->due = MUSTER_NEVER;
     if (e->kind == MUSTER_OUT_DISK && e->disk.operation == MUSTER_DISK_WRITE && !history) {
         uint8_t *disk = ledger ? n->ledger : n->disk;
@@ -544,71 +539,4 @@ void node_run(struct scripted_node *n, muster_time until)
             node_timer(n);
     }
     n->now = muster_time_max(n->now, until);
-}
-
-/* ---- looking back ---- */
-
-void node_mark(struct scripted_node *n)
-{
-    n->logged = 0;
-}
-
-const struct node_entry *node_note(const struct scripted_node *n, enum muster_note note)
-{
-    for (uint32_t i = n->logged; i-- > 0;)
-        if (n->log[i].effect.kind == MUSTER_OUT_NOTE && n->log[i].effect.note == note)
-            return &n->log[i];
-    return NULL;
-}
-
-const struct node_entry *node_effect(const struct scripted_node *n, enum muster_effect_kind kind)
-{
-    for (uint32_t i = n->logged; i-- > 0;)
-        if (n->log[i].effect.kind == kind && !is_seal(&n->log[i].effect))
-            return &n->log[i];
-    return NULL;
-}
-
-uint32_t node_seals(const struct scripted_node *n)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < n->logged; i++)
-        count += is_seal(&n->log[i].effect);
-    return count;
-}
-
-static bool is_request(const struct node_entry *e, const char *begin)
-{
-    return e->effect.kind == MUSTER_OUT_REQUEST && strncmp(e->text, begin, strlen(begin)) == 0;
-}
-
-const struct node_entry *node_request(const struct scripted_node *n, const char *begin)
-{
-    for (uint32_t i = n->logged; i-- > 0;)
-        if (is_request(&n->log[i], begin))
-            return &n->log[i];
-    return NULL;
-}
-
-uint32_t node_requests(const struct scripted_node *n, const char *begin)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < n->logged; i++)
-        count += is_request(&n->log[i], begin);
-    return count;
-}
-
-uint32_t node_notes(const struct scripted_node *n, enum muster_note note)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < n->logged; i++)
-        count += n->log[i].effect.kind == MUSTER_OUT_NOTE && n->log[i].effect.note == note;
-    return count;
-}
-
-bool node_says(const struct scripted_node *n, const char *text)
-{
-    char room[1024];
-    (void)muster_node_describe(n->node, room, sizeof room);
-    return strstr(room, text) != NULL;
 }

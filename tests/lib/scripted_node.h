@@ -159,6 +159,11 @@ void node_end_action(struct scripted_node *n, uint64_t tag, uint64_t attempt, ui
 /* Answer a request that hangs. */
 void node_release(struct scripted_node *n, uint64_t kind, enum node_answer answer);
 
+static inline bool node_is_seal(const struct muster_effect *e)
+{
+    return e->kind == MUSTER_OUT_ACTION && e->action.attempt == 0;
+}
+
 /* Forget the log. */
 void node_mark(struct scripted_node *n);
 /* The newest entry of a note, of an effect kind, of a request with that first word; or null. */

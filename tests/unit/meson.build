@@ -20,7 +20,8 @@ unit_programs = {
   'core': {
     'directory': 'core',
     'dependencies': config_dep,
-    'sources': ['../lib/next_config.c', '../lib/scripted_node.c'],
+    'sources': ['../lib/next_config.c', '../lib/scripted_node.c',
+      '../lib/scripted_node_log.c'],
     'tests': [
       'anomaly_answers',
       'anomaly_blocked_steps',

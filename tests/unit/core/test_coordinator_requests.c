@@ -87,7 +87,8 @@ TEST_IN(unstarted, heartbeat_writes_record_and_health_with_their_lifetimes_and_t
     node_wait(n, n->config.heartbeat_every);
     assert_request_ends(SET_RECORD "n1 V ", " PX 31000");
     assert_request("SET " KEY("health:n1 "), "circuit=CLOSED mode=PRIMARY score=1000000 PX 62000");
-    assert_request(MESSAGE "S ", "n1 circuit=CLOSED mode=PRIMARY score=1000000 on_subject= database=4");
+    assert_request(MESSAGE "S ",
+                   "n1 circuit=CLOSED mode=PRIMARY score=1000000 on_subject= database=4");
 }
 
 TEST_IN(unstarted, record_has_no_number_of_failed_components_before_the_first_sample)

@@ -109,7 +109,8 @@ static void unfit(void)
     node_foreign_leader(n, 7, NODE_ATTEMPT, 0);
     node_start(n, false);
     node_wait(n, S(40));
-    assert_non_null(node_note(n, n->disk_size ? MUSTER_NOTE_VOTER_UNFIT : MUSTER_NOTE_NEWCOMER_WAITS));
+    assert_non_null(
+        node_note(n, n->disk_size ? MUSTER_NOTE_VOTER_UNFIT : MUSTER_NOTE_NEWCOMER_WAITS));
     assert_null(node_note(n, MUSTER_NOTE_PROMISED));
     assert_true(node_says(n, "fit=no"));
     struct muster_member_record r;

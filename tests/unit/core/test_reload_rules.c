@@ -82,7 +82,8 @@ TEST(heartbeats_change_by_less_than_three_times_unless_the_member_is_alone)
 
 TEST(a_lease_that_does_not_carry_its_length_keeps_its_times)
 {
-    assert_string_equal(judge("coordinator: {wire: bridge}", "{coordinator: {wire: bridge}, lease_ttl: 20s}"),
+    assert_string_equal(judge("coordinator: {wire: bridge}",
+                              "{coordinator: {wire: bridge}, lease_ttl: 20s}"),
                         "'lease_ttl'" RESTART);
 }
 

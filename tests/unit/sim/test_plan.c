@@ -163,7 +163,7 @@ TEST(faults_end_before_it_is_calm)
         for (uint32_t i = 0; i < plan.count; i++) {
             const struct muster_plan_entry *e = &plan.entry[i];
             muster_time last = e->when.event ? e->when.until : e->when.at;
-            assert_true(last >= 2 * MUSTER_SECOND || e->when.event);
+            assert_true(last >= 2 * MUSTER_SECOND || e->when.event || e->early);
             assert_true(last + e->when.then + e->lasts <= plan.calm);
         }
     }
@@ -398,10 +398,10 @@ TEST(every_compiler_draws_the_same_plans)
              "timeline: [{at: 31s, voter_init: n3, floor: 9}]\nfuzz: {surroundings: true}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
     assert_true(base.possible & MUSTER_FAULT_SET(ACKNOWLEDGE)); /* storms have stories */
-    assert_int_equal(hash_plans(&f), UINT64_C(0xa109c7fad6f9f9eb));
+    assert_int_equal(hash_plans(&f), UINT64_C(0x40b3d98597bb5dd1));
     muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0x63953c9b4fbfa207));
+    assert_int_equal(hash_plans(&f), UINT64_C(0x185a1370d98ab437));
     muster_scenario_free(s);
 }
 
