@@ -23,7 +23,7 @@ struct muster_mark {
     uint32_t column;
 };
 
-/* A file as it was read; lives as long as the sources it belongs to. */
+/* A file as it was read, byte for byte; lives as long as the sources it belongs to. */
 struct muster_source {
     char *path;
     char *text; /* ends in a 0 that is not counted */

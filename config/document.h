@@ -2,8 +2,8 @@
 /* A YAML (or JSON, which is YAML) document as a tree whose every node knows where it stands.
  *
  * Built from libyaml's events under limits of our own, so that hostile files end in an error at
- * once: 16 MiB, depth 32, 100,000 nodes, aliases expanded to at most 10,000 further nodes, scalars
- * of at most 64 KiB (2 MiB with line breaks).
+ * once: 16 MiB, depth 32, 100,000 nodes, aliases expanded to at most 10,000 further nodes.
+ * The source is UTF-8. A text with other bytes is written as `!!binary` and base64.
  * Duplicate keys, tabs, anchors that point nowhere, several documents in a file,
  * and keys that are not scalars are errors with a position.
  */

@@ -3,6 +3,7 @@
 #include "live/recorder.h"
 
 #include "config/node/core_config.h"
+#include "config/yaml/document_write.h"
 #include "core/lease/electorate.h"
 #include "live/segments.h"
 #include "trace/write.h"
@@ -47,9 +48,8 @@ static void write_electorate(struct muster_text *t, const struct muster_place *p
     for (uint32_t i = 0; changes && i < place->voters; i++) {
         if (!muster_electorate_has(place, MUSTER_ELECTORATE_BEFORE, i))
             continue;
-        muster_text_add(t, more ? ", '" : "'");
-        muster_text_add(t, place->names[i]);
-        muster_text_add(t, "'");
+        muster_text_add(t, more ? ", " : "");
+        muster_document_write_string(t, place->names[i]);
         more = true;
     }
     muster_text_add(t, changes ? "]}" : "}");
@@ -62,9 +62,8 @@ static void write_scenario(struct muster_text *t, const struct muster_config *co
     muster_text_add(t, "version: 2\nname: recording\nduration: 1s\n"
                        "cluster:\n  process: muster\n  nodes: [");
     for (uint32_t i = 0; i < place->count; i++) {
-        muster_text_add(t, i > 0 ? ", '" : "'");
-        muster_text_add(t, place->names[i]);
-        muster_text_add(t, "'");
+        muster_text_add(t, i > 0 ? ", " : "");
+        muster_document_write_string(t, place->names[i]);
     }
     muster_text_add(t, "]\n  voters: ");
     muster_text_add_u64(t, muster_electorate_size(place, MUSTER_ELECTORATE_NOW));

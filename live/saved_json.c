@@ -6,75 +6,38 @@
 #include "config/yaml/saved_text.h"
 #include "live/memory_or_exit.h"
 
-#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
-#define FLAGS       JSON_ALLOW_NUL
-#define NUMERALS    "0123456789+-.eE"
-#define DEPTH_MAX   1000 /* jansson refuses more than 2048 */
-#define ESCAPE_SIZE (sizeof "\\u0000" - 1)
+#define FLAGS JSON_ALLOW_NUL
 
-/* The length of a number at `at` that jansson cannot hold; 0: there is none. */
-static size_t non_finite_length(const char *at)
+/* The length of the word of Python for a number that JSON lacks; 0: there is none at `at`. */
+static size_t non_finite_length(const char *at, size_t size)
 {
     static const char *const words[] = {"NaN", "Infinity", "-Infinity"};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        if (strncmp(at, words[i], strlen(words[i])) == 0)
+        if (size >= strlen(words[i]) && memcmp(at, words[i], strlen(words[i])) == 0)
             return strlen(words[i]);
-    char *end;
-    const size_t length = strspn(at, NUMERALS);
-    return length > 0 && isinf(strtod(at, &end)) && end == at + length ? length : 0;
+    return 0;
 }
 
-/* The UTF-16 code unit of a \u escape at `at`, or -1. */
-static long escaped_unit(const char *at)
+/* Copy JSON with these words in quotes. Returns the size of the copy: at most twice as much. */
+static size_t quote_non_finite(struct muster_bytes json, char *out)
 {
-    char digits[5] = {0};
-    if (strncmp(at, "\\u", 2) != 0 || strnlen(at, ESCAPE_SIZE) < ESCAPE_SIZE)
-        return -1;
-    memcpy(digits, at + 2, 4);
-    return strspn(digits, "0123456789abcdefABCDEF") == 4 ? strtol(digits, NULL, 16) : -1;
-}
-
-/* Replace lone surrogates, and NUL in a key, in the string at `start`. Returns its length. */
-static size_t repair_string(char *start)
-{
-    char *end = start + 1;
-    while (*end && *end != '"')
-        end += end[0] == '\\' && end[1] ? 2 : 1;
-    end += *end == '"';
-    const bool is_key = end[strspn(end, " \t\r\n")] == ':';
-    for (char *at = start; at < end; at += *at == '\\' ? 2 : 1) {
-        const long unit = escaped_unit(at);
-        if ((unit & 0xfc00) == 0xd800 && (escaped_unit(at + ESCAPE_SIZE) & 0xfc00) == 0xdc00)
-            at += ESCAPE_SIZE;
-        else if ((unit & 0xf800) == 0xd800 || (unit == 0 && is_key))
-            memcpy(at + 2, (const char[]){'f', 'f', 'f', 'd'}, 4);
-    }
-    return (size_t)(end - start);
-}
-
-/* Copy null-terminated JSON as jansson can read it (see the header). Returns the size of the copy:
- * at most twice as much. */
-static size_t rewrite(char *text, size_t size, char *out)
-{
-    size_t used = 0, length;
-    long depth = 0;
-    for (char *at = text; at < text + size; at += length) {
-        const size_t quoted = non_finite_length(at);
-        length = quoted ? quoted : *at == '"' ? repair_string(at) : strspn(at, NUMERALS);
-        length += length == 0;
-        depth -= *at == ']' || *at == '}';
-        if (depth < DEPTH_MAX) {
-            if (quoted)
-                out[used++] = '"';
-            memcpy(out + used, at, length);
-            used += length;
-            if (quoted)
-                out[used++] = '"';
+    const char *text = (const char *)json.at;
+    bool is_in_string = false;
+    size_t used = 0;
+    for (size_t i = 0; i < json.size;) {
+        const size_t word = is_in_string ? 0 : non_finite_length(text + i, json.size - i);
+        if (word > 0) {
+            used += (size_t)snprintf(out + used, word + 3, "\"%.*s\"", (int)word, text + i);
+            i += word;
+            continue;
         }
-        depth += *at == '[' || *at == '{';
+        is_in_string ^= text[i] == '"';
+        if (text[i] == '\\' && i + 1 < json.size)
+            out[used++] = text[i++];
+        out[used++] = text[i++];
     }
     return used;
 }
@@ -88,18 +51,11 @@ static json_t *parse(struct muster_bytes json, json_error_t *ret_reason)
                       ret_reason);
 }
 
-static json_t *parse_leniently(char *text, size_t size, json_error_t *ret_reason)
+static bool follows_comma(const char *text, size_t at)
 {
-    json_error_t second;
-    muster_saved_text_blank_json_extras(text, size);
-    const struct muster_bytes json = {(const uint8_t *)text, size};
-    json_t *root = parse(json, ret_reason);
-    if (root)
-        return root;
-    char *copy = live_alloc(2 * size + 1);
-    root = parse((struct muster_bytes){(const uint8_t *)copy, rewrite(text, size, copy)}, &second);
-    free(copy);
-    return root;
+    while (at > 0 && strchr(" \t\r\n", text[at - 1]))
+        at--;
+    return at > 0 && text[at - 1] == ',';
 }
 
 /* jansson's own words for an error quote the file, or name no cause. */
@@ -116,6 +72,12 @@ static void explain(const char *text, size_t size, json_error_t *reason)
     for (size_t i = 0; i < sizeof python / sizeof *python; i++)
         if (strstr(reason->text, python[i]))
             cause = "JSON has true, false, null and double quotes; in Python use json.dump";
+    if (text[last] == '/')
+        cause = "JSON has no comments; delete this one";
+    if (follows_comma(text, last) && (text[last] == '}' || text[last] == ']'))
+        cause = "JSON has no comma before a closing bracket; delete it";
+    if (strstr(reason->text, "invalid Unicode"))
+        cause = "this escape is no character; \\ud800 to \\udfff come in pairs";
     if (json_error_code(reason) == json_error_invalid_utf8)
         cause = "this is not UTF-8, but perhaps Latin-1; save it as UTF-8";
     char *near = strstr(reason->text, " near ");
@@ -128,9 +90,14 @@ static void explain(const char *text, size_t size, json_error_t *reason)
 json_t *muster_saved_json_parse(struct muster_bytes json, char *why, size_t size)
 {
     json_error_t reason;
-    size_t length;
-    char *text = muster_saved_text_copy(json, &length);
-    json_t *root = parse_leniently(text, length, &reason);
+    if (muster_saved_text_is_wide(json)) {
+        (void)snprintf(why, size, MUSTER_SAVED_TEXT_WIDE);
+        return NULL;
+    }
+    char *text = live_alloc(2 * json.size + 1);
+    const size_t length = quote_non_finite(muster_saved_text_body(json), text);
+    text[length] = 0;
+    json_t *root = parse((struct muster_bytes){(const uint8_t *)text, length}, &reason);
     if (!root) {
         explain(text, length, &reason);
         (void)snprintf(why, size, "no valid JSON in line %d, column %d: %s", reason.line,

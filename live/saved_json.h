@@ -1,13 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* JSON as programs save it, which is not always as the standard has it.
- *
- * Read besides: a byte-order mark, UTF-16, comments and a comma before a closing bracket
- * (config/yaml/saved_text.h); NaN, Infinity and -Infinity, which Python writes, as
- * texts. All else that is no JSON is refused.
- *
- * All valid JSON is read. A number too large for a double becomes a string; a lone surrogate, or
- * NUL in a key, becomes U+FFFD; the last of equal keys counts; and if nesting is too deep for
- * jansson, the containers at level 1000 are read as empty. */
+/* JSON in UTF-8, as jansson reads it, with two additions for ordinary tools: a byte-order mark is
+ * skipped, and Python's NaN, Infinity and -Infinity become strings. Of equal keys, the last
+ * counts. */
 #ifndef MUSTER_LIVE_SAVED_JSON_H
 #define MUSTER_LIVE_SAVED_JSON_H
 

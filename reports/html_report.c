@@ -2,6 +2,7 @@
 /* Writes a report: see html_report.h. Each part is gzipped, and in base64, which needs no escapes.
  */
 #include "reports/html_report.h"
+#include "config/yaml/base64.h"
 #include "config/yaml/memory.h"
 #include "reports/html_frame.h"
 #include "reports/shown_path.h"
@@ -66,20 +67,12 @@ FILE *muster_html_begin(struct muster_html *h)
 
 static size_t write_base64(struct muster_html *h, const unsigned char *data, size_t size)
 {
-    static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    char text[PIECE / 3 * 4] = {0};
-    size_t n = 0;
-    for (size_t i = 0; i < size; i += 3) {
-        size_t left = size - i;
-        unsigned bits = (unsigned)data[i] << 16 | (left > 1 ? (unsigned)data[i + 1] << 8 : 0U) |
-                        (left > 2 ? data[i + 2] : 0U);
-        text[n++] = digits[bits >> 18];
-        text[n++] = digits[bits >> 12 & 63];
-        text[n++] = left > 1 ? digits[bits >> 6 & 63] : '=';
-        text[n++] = left > 2 ? digits[bits & 63] : '=';
-    }
-    write_all(h, text, n);
-    return n;
+    struct muster_memory m = {0};
+    const char *text = muster_base64_encode((struct muster_bytes){data, size}, &m);
+    const size_t length = strlen(text);
+    write_all(h, text, length);
+    muster_memory_free(&m);
+    return length;
 }
 
 /* Write a text, packed. Returns the size that it has in the file. */

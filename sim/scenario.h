@@ -221,7 +221,7 @@ struct muster_order {
 struct muster_event_filter;
 struct muster_entry {
     struct muster_mark mark;
-    const char *text; /* the entry in one line, for records */
+    const char *text, *whole_text; /* one line: cut short, as hashed; in a timeline, as YAML */
     /* When the entry fires: at `at`, or on an event after `at`. */
     muster_time at;    /* virtual time; with `when` or `whenever`: earlier events are ignored */
     muster_dur spread; /* it fires at a time from `at` to so much later, which the seed draws */

@@ -225,6 +225,7 @@ size_t muster_line_bound(const struct muster_record *r, const char *name, const 
 {
     size_t texts = r->data.size + (name ? strlen(name) : 0) + (note ? strlen(note) : 0);
     texts += r->stack ? strlen(r->stack) + sizeof "stack" : 0;
+    texts += r->whole_entry ? strlen(r->whole_entry) + sizeof "whole_entry" : 0;
     texts += r->call ? strlen(r->call) + sizeof "call" : 0;
     texts += r->action ? strlen(r->action->name) + strlen(r->action->subject) + sizeof "action" : 0;
     return FIXED_ROOM + MUSTER_LINE_ESCAPED * texts;
@@ -275,6 +276,8 @@ char *muster_line_record(char *at, const struct muster_record *r, const char *na
         at = put_string(muster_line_put(at, ",\"stack\":"), r->stack);
     if (r->call)
         at = put_string(muster_line_put(at, ",\"call\":"), r->call);
+    if (r->whole_entry)
+        at = put_string(muster_line_put(at, ",\"whole_entry\":"), r->whole_entry);
     if (r->action && muster_event_is_action_step(r->kind)) { /* notes have them as numbers */
         at = put_string(muster_line_put(at, ",\"action\":"), r->action->name);
         at = put_string(muster_line_put(at, ",\"subject\":"), r->action->subject);

@@ -321,6 +321,9 @@ struct muster_record {
     /* net.sent: the name of the call that it begins, such as "SET", in fewer than MUSTER_CALL_SIZE
      * printable bytes; else null. Likewise valid and not hashed. */
     const char *call;
+    /* fired: the entry as one line of YAML if `data` differs from that, because it is cut short or
+     * lacks escapes; else null. Likewise valid and not hashed. */
+    const char *whole_entry;
 };
 
 /* How the data of a kind is written and read. */

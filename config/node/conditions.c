@@ -3,6 +3,7 @@
  * seen in the file. */
 #include "config/node/action_fields.h"
 #include "config/node/enhanced_parts.h"
+#include "config/yaml/source_text.h"
 #include "config/yaml/utf8.h"
 
 #include <stdio.h>
@@ -19,16 +20,8 @@ static const char *source_at(struct muster_mark mark, size_t *ret_left)
 {
     if (!mark.source || mark.line == 0)
         return NULL;
-    const char *at = mark.source->text, *end = at + mark.source->size;
-    for (uint32_t line = 1; line < mark.line; line++) {
-        const char *newline = memchr(at, '\n', (size_t)(end - at));
-        if (!newline)
-            return NULL;
-        at = newline + 1;
-    }
-    for (uint32_t i = 1; i < mark.column && at < end; i++)
-        at += muster_utf8_length(at, (size_t)(end - at));
-    *ret_left = (size_t)(end - at);
+    const char *at = muster_mark_character(mark);
+    *ret_left = strlen(at);
     return at;
 }
 

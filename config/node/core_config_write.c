@@ -5,6 +5,7 @@
 #include "config/node/duty_config.h"
 #include "config/node/enhanced_parts.h"
 #include "config/node/policy_config.h"
+#include "config/yaml/document_write.h"
 #include "core/base/config_fields.h"
 #include "core/recovery/action_names.h"
 
@@ -53,9 +54,8 @@ void muster_core_config_write_after(const struct muster_config *c,
                                     const struct muster_recovery_config *before,
                                     struct muster_text *t)
 {
-    muster_text_add(t, "{cluster: '");
-    muster_text_add(t, c->cluster);
-    muster_text_add(t, "'");
+    muster_text_add(t, "{cluster: ");
+    muster_document_write_string(t, c->cluster);
     muster_fields_write(muster_config_fields, c, t);
     muster_duty_config_write(c, t);
     muster_policy_config_write(c, t);

@@ -5,6 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/odd_characters.h"
 #include "config/yaml/secrets.h"
+#include "config/yaml/source_text.h"
 #include "config/yaml/utf8.h"
 
 #include <assert.h>
@@ -32,23 +33,6 @@ static void make_plain(char *text)
     text[to] = 0;
 }
 
-/* The line of a mark, without its end. */
-static struct muster_bytes line_of(struct muster_mark mark)
-{
-    const char *at = mark.source->text, *end = at + mark.source->size;
-    for (uint32_t line = 1; line < mark.line; line++) {
-        const char *newline = memchr(at, '\n', (size_t)(end - at));
-        if (!newline)
-            return (struct muster_bytes){(const uint8_t *)end, 0};
-        at = newline + 1;
-    }
-    const char *newline = memchr(at, '\n', (size_t)(end - at));
-    size_t size = (size_t)((newline ? newline : end) - at);
-    if (size > 0 && at[size - 1] == '\r')
-        size--;
-    return (struct muster_bytes){(const uint8_t *)at, size};
-}
-
 /* The byte of a line at which its character number `column` begins. */
 static size_t byte_of_column(struct muster_bytes line, uint32_t column)
 {
@@ -68,7 +52,7 @@ static bool continues_secret(struct muster_mark mark, struct muster_bytes line)
 {
     if (mark.line-- <= 1)
         return false;
-    const struct muster_bytes before = line_of(mark);
+    const struct muster_bytes before = muster_mark_line(mark);
     const char *text = (const char *)before.at, *end = text + before.size;
     /* A line without a key is the value, even if it is not indented as one. */
     const bool has_key = line.size > 0 && memchr(line.at, ':', line.size);
@@ -97,7 +81,7 @@ bool muster_mark_is_in_secret(struct muster_mark mark)
 {
     if (!mark.source || mark.line == 0)
         return false;
-    const struct muster_bytes line = line_of(mark);
+    const struct muster_bytes line = muster_mark_line(mark);
     const size_t at = byte_of_column(line, mark.column);
     const struct muster_secret secret = secret_from(mark, line, at);
     return secret.begin && secret.begin <= (const char *)line.at + at;
@@ -249,7 +233,7 @@ void muster_complain_of(struct muster_diagnostics *d, enum muster_severity sever
 
 static void print_line(struct muster_mark mark, FILE *out)
 {
-    struct muster_bytes line = line_of(mark);
+    struct muster_bytes line = muster_mark_line(mark);
     const char *text = (const char *)line.at;
     size_t caret = byte_of_column(line, mark.column), begin = 0, end = line.size;
     if (line.size > LINE_SHOWN) {
@@ -284,7 +268,7 @@ static void print_line(struct muster_mark mark, FILE *out)
 static void print_odd_character(const struct muster_diagnostic *one, FILE *out)
 {
     const struct muster_odd_character odd =
-        muster_odd_character_in((const char *)line_of(one->mark).at);
+        muster_odd_character_in((const char *)muster_mark_line(one->mark).at);
     if (odd.size > 0 && !strstr(one->text, odd.advice))
         muster_inert_printf(out, "%s:%u:%u: note: here is %s\n", one->mark.source->path,
                             (unsigned)one->mark.line, (unsigned)odd.column, odd.advice);

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* From libyaml's events to a tree, under limits of our own, so that hostile files end at once. */
 #include "config/document.h"
+#include "config/yaml/base64.h"
 #include "config/yaml/document_inside.h"
 #include "config/yaml/memory.h"
 #include "config/yaml/odd_characters.h"
+#include "config/yaml/source_text.h"
 #include "config/yaml/yaml_text.h"
 
 #include <assert.h>
@@ -16,15 +18,15 @@
 #define ALIAS_NODES_MAX 10000
 #define MERGED_KEYS_MAX 1000
 #define ANCHORS_MAX     1000
-#define SCALAR_SIZE_MAX ((size_t)64 * 1024)
-#define LINES_SIZE_MAX  ((size_t)2 << 20) /* of a scalar with line breaks, such as a script */
+#define ALIAS_TEXT_UNIT ((size_t)64 * 1024)
+#define BINARY_TAG      "tag:yaml.org,2002:binary"
 
 /* A collection that is still open. */
 struct frame {
     struct muster_doc *node, *last;
     const char *key; /* waits for its value */
     struct muster_mark key_mark;
-    bool is_flow;                    /* a mapping in {…} */
+    bool is_flow;                    /* it is in {…} or […] */
     bool key_merges;                 /* the key is `<<` */
     const struct muster_doc *merged; /* the value of `<<`; null: there is none */
 };
@@ -39,7 +41,8 @@ struct builder {
     const struct muster_source *source;
     struct muster_text_cursor cursor; /* in the text that libyaml reads */
     const struct muster_doc *env;
-    bool raw; /* leave ${…} alone */
+    bool raw;     /* leave ${…} alone */
+    bool is_json; /* it begins as JSON does: with a brace, and then a key in quotes or a comment */
     struct muster_diagnostics *d;
     struct muster_memory memory;
     bool whole;         /* all of it was built */
@@ -125,7 +128,7 @@ static int copy_node(struct builder *b, const struct muster_doc *from, uint32_t 
                      struct muster_mark mark, struct muster_doc **ret_copy)
 {
     const size_t size = (from->key ? strlen(from->key) : 0) + (from->text ? strlen(from->text) : 0);
-    b->alias_nodes += (uint32_t)(size / SCALAR_SIZE_MAX); /* a long text counts as several */
+    b->alias_nodes += (uint32_t)(size / ALIAS_TEXT_UNIT); /* a long text counts as several */
     if (++b->alias_nodes > ALIAS_NODES_MAX)
         return refuse(b, mark, "aliases expand to more than 10000 values");
     if (depth == DEPTH_MAX && from->kind != MUSTER_NODE_SCALAR)
@@ -200,6 +203,11 @@ static int merge_keys(struct builder *b, struct frame *f)
 
 /* ---- scalars and keys ---- */
 
+static bool has_tag(const yaml_event_t *e, const char *tag)
+{
+    return e->data.scalar.tag && strcmp((const char *)e->data.scalar.tag, tag) == 0;
+}
+
 /* YAML takes a non-breaking space for a letter. Around a value without quotes it is meant as a
  * blank. */
 static void trim_odd_blanks(const char **text, size_t *size)
@@ -244,6 +252,14 @@ static void check_plain_value(struct builder *b, const yaml_event_t *e, struct m
         warn_of_lone_key(b, &b->frame[b->depth - 1], e);
 }
 
+/* Within {…} and […], YAML takes a comment of JavaScript for a text, or for a part of one. JSON
+ * has no text without quotes. */
+static bool has_json_comment(const struct builder *b, const char *text)
+{
+    return b->is_json && ((strstr(text, "//") && !strstr(text, "://")) ||
+                          (strstr(text, "/*") && strstr(text, "*/")));
+}
+
 static int on_key(struct builder *b, const yaml_event_t *e, struct muster_mark mark,
                   const char *text)
 {
@@ -253,6 +269,8 @@ static int on_key(struct builder *b, const yaml_event_t *e, struct muster_mark m
         muster_odd_character_at((const char *)e->data.scalar.value);
     if (is_plain && odd.size > 0 && odd.kind == MUSTER_ODD_BLANK && !f->is_flow)
         return muster_refuse(b->d, mark, "this line is indented with %s", odd.advice);
+    if (is_plain && f->is_flow && has_json_comment(b, text))
+        return refuse(b, mark, MUSTER_YAML_COMMENT_ADVICE);
     f->key = text;
     f->key_mark = mark;
     f->key_merges = is_plain && strcmp(text, "<<") == 0;
@@ -266,13 +284,16 @@ static int take_text(struct builder *b, const yaml_event_t *e, struct muster_mar
 {
     const char *text = (const char *)e->data.scalar.value;
     size_t size = e->data.scalar.length;
-    if (size > SCALAR_SIZE_MAX && !memchr(text, '\n', size))
-        return refuse(b, mark, "a text of more than 64 KiB");
-    if (size > LINES_SIZE_MAX)
-        return refuse(b, mark, "a text of more than 2 MiB");
+    if (has_tag(e, BINARY_TAG)) {
+        const struct muster_bytes bytes = muster_base64_decode(text, &b->memory);
+        if (!bytes.at)
+            return refuse(b, mark, "'!!binary' needs base64");
+        text = (const char *)bytes.at;
+        size = bytes.size;
+    }
     if (memchr(text, 0, size))
         return refuse(b, mark, "a text with a NUL byte in it");
-    if (e->data.scalar.style == YAML_PLAIN_SCALAR_STYLE)
+    if (e->data.scalar.style == YAML_PLAIN_SCALAR_STYLE && !has_tag(e, BINARY_TAG))
         trim_odd_blanks(&text, &size);
     *ret_text = muster_memory_copy(&b->memory, text, size);
     return 0;
@@ -291,13 +312,17 @@ static int on_scalar(struct builder *b, const yaml_event_t *e, struct muster_mar
         return MUSTER_E_INVALID;
     node->text = text;
     node->quoted = e->data.scalar.style != YAML_PLAIN_SCALAR_STYLE || e->data.scalar.tag;
+    if (!node->quoted && f && f->is_flow && has_json_comment(b, text))
+        return refuse(b, mark, MUSTER_YAML_COMMENT_ADVICE);
     if (!node->quoted)
         check_plain_value(b, e, mark, text);
-    if (!b->raw && strstr(text, "${")) {
+    node->quoted &= *text || !has_tag(e, YAML_NULL_TAG);
+    if (!b->raw && strstr(text, "${") && !has_tag(e, BINARY_TAG)) {
         uint32_t errors = b->d->errors;
         node->text = muster_substitute(&b->memory, text, b->env, mark, &b->substituted, b->d);
         node->unresolved = b->d->errors > errors;
-        node->quoted = false; /* ${X} needs quotes in {…}; what it stands for is what counts */
+        /* ${X} needs quotes in {…}, so only a tag says that its value is a string. */
+        node->quoted = e->data.scalar.tag != NULL;
         if (!node->text)
             return MUSTER_E_INVALID;
     }
@@ -335,7 +360,7 @@ static int on_end(struct builder *b)
 
 /* ---- events ---- */
 
-/* Tags: only the one that says "text" has a meaning here. */
+/* A scalar may also be `!!binary`, or an empty `!!null`. Other tags have no meaning here. */
 static int check_tag(struct builder *b, const yaml_char_t *tag, struct muster_mark mark)
 {
     if (!tag || strcmp((const char *)tag, "!") == 0 || strcmp((const char *)tag, YAML_STR_TAG) == 0)
@@ -352,11 +377,14 @@ static int on_event(struct builder *b, const yaml_event_t *e)
     case YAML_ALIAS_EVENT:
         return on_alias(b, (const char *)e->data.alias.anchor, mark);
     case YAML_SCALAR_EVENT:
+        if (has_tag(e, BINARY_TAG) || (has_tag(e, YAML_NULL_TAG) && e->data.scalar.length == 0))
+            return on_scalar(b, e, mark);
         return check_tag(b, e->data.scalar.tag, mark) ? MUSTER_E_INVALID : on_scalar(b, e, mark);
     case YAML_SEQUENCE_START_EVENT:
         return check_tag(b, e->data.sequence_start.tag, mark)
                    ? MUSTER_E_INVALID
-                   : on_start(b, MUSTER_NODE_SEQUENCE, e->data.sequence_start.anchor, false, mark);
+                   : on_start(b, MUSTER_NODE_SEQUENCE, e->data.sequence_start.anchor,
+                              e->data.sequence_start.style == YAML_FLOW_SEQUENCE_STYLE, mark);
     case YAML_MAPPING_START_EVENT:
         return check_tag(b, e->data.mapping_start.tag, mark)
                    ? MUSTER_E_INVALID
@@ -370,27 +398,14 @@ static int on_event(struct builder *b, const yaml_event_t *e)
     }
 }
 
-/* The position of a byte. */
-static struct muster_mark mark_of_byte(const struct builder *b, size_t offset)
-{
-    struct muster_mark mark = {b->source, 1, 1};
-    for (size_t i = 0; i < offset && i < b->source->size; i++) {
-        mark.column++;
-        if (b->source->text[i] == '\n') {
-            mark.line++;
-            mark.column = 1;
-        }
-    }
-    return mark;
-}
-
 static int build(struct builder *b)
 {
     yaml_parser_t parser;
     if (!yaml_parser_initialize(&parser))
         muster_memory_short();
     yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
-    yaml_parser_set_input_string(&parser, (const unsigned char *)b->cursor.text, b->source->size);
+    yaml_parser_set_input_string(&parser, (const unsigned char *)b->cursor.text,
+                                 strlen(b->cursor.text));
     int result = 0;
     for (bool more = true; more && result == 0;) {
         yaml_event_t event;
@@ -407,20 +422,28 @@ static int build(struct builder *b)
     return result;
 }
 
+static bool begins_like_json(const char *text)
+{
+    text += strspn(text, " \t\r\n");
+    if (*text != '{')
+        return false;
+    text += 1 + strspn(text + 1, " \t\r\n");
+    return *text == '"' || (*text == '/' && (text[1] == '/' || text[1] == '*'));
+}
+
 static int parse(struct muster_document *doc, const struct muster_source *source, bool raw,
                  const struct muster_doc *env, struct muster_diagnostics *d)
 {
     *doc = (struct muster_document){0};
+    if (!muster_source_expect_text(source, d))
+        return MUSTER_E_INVALID;
     struct muster_memory own = {0};
     struct builder *b = muster_memory_take(&own, sizeof *b);
     *b = (struct builder){.source = source, .env = env, .raw = raw, .d = d};
     b->cursor.text = muster_yaml_text(source, &own);
+    b->is_json = begins_like_json(b->cursor.text);
     uint32_t errors = d->errors;
-    const char *nul = memchr(source->text, 0, source->size);
-    if (nul)
-        refuse(b, mark_of_byte(b, (size_t)(nul - source->text)),
-               "a NUL byte; this is no text file");
-    else if ((b->whole = build(b) == 0) && !b->root)
+    if ((b->whole = build(b) == 0) && !b->root)
         refuse(b, (struct muster_mark){source, 0, 0}, "the file is empty");
     else
         doc->root = b->whole ? b->root : NULL;

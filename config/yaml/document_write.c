@@ -2,6 +2,7 @@
 /* From a tree to YAML: see document_write.h. */
 #include "config/yaml/document_write.h"
 
+#include "config/yaml/base64.h"
 #include "config/yaml/odd_characters.h"
 #include "config/yaml/utf8.h"
 
@@ -15,6 +16,8 @@
 struct out {
     const struct muster_document_style *style;
     struct muster_memory *m;
+    struct muster_text *sink; /* takes the text in place of `at`; only for the flow style */
+    bool is_summary;
     char *at;
     size_t used, room;
     size_t line; /* where the current line begins */
@@ -24,6 +27,10 @@ struct out {
 
 static void put_bytes(struct out *o, const char *text, size_t size)
 {
+    if (o->sink) {
+        muster_text_add_bytes(o->sink, (struct muster_bytes){(const uint8_t *)text, size});
+        return;
+    }
     if (o->room - o->used <= size) {
         size_t room = 2 * (o->room + size);
         char *larger = muster_memory_take(o->m, room);
@@ -72,9 +79,20 @@ static bool is_printable(uint32_t c)
            (c & 0xfffe) != 0xfffe;
 }
 
+static bool is_word_character(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_' || c == '.' || c == '-' ||
+           c == '%';
+}
+
 static bool is_bare(const char *text, bool flow)
 {
-    size_t size = strlen(text);
+    size_t size = 0;
+    while (is_word_character(text[size]))
+        size++;
+    if (size > 0 && !text[size] && !strchr("-.%", text[0]))
+        return true; /* the usual case, and the fuzzer writes many */
+    size += strlen(text + size);
     if (size == 0 || text[0] == ' ' || text[size - 1] == ' ' || text[size - 1] == ':')
         return false;
     if (strchr("?:,[]{}#&*!|>'\"%@`", text[0]) || (text[0] == '-' && (size == 1 || text[1] == ' ')))
@@ -83,6 +101,8 @@ static bool is_bare(const char *text, bool flow)
         return false;
     if (strstr(text, ": ") || strstr(text, " #") || (flow && strpbrk(text, ",[]{}:")))
         return false;
+    if (flow && (strstr(text, "//") || strstr(text, "/*"))) /* the reader may see a comment */
+        return false;
     for (size_t i = 0; i < size;) {
         uint32_t c = 0, length = muster_utf8_decode(text + i, &c);
         if (length == 0 || !is_printable(c) || muster_odd_character_at(text + i).size > 0)
@@ -90,6 +110,14 @@ static bool is_bare(const char *text, bool flow)
         i += length;
     }
     return true;
+}
+
+static bool is_utf8(const char *text)
+{
+    uint32_t c, length = 1;
+    while (*text && (length = muster_utf8_decode(text, &c)) > 0)
+        text += length;
+    return length > 0;
 }
 
 static bool is_all_printable(const char *text)
@@ -120,8 +148,11 @@ static const char *escaped(struct out *o, const char *text)
 static void put_single_quoted(struct out *o, const char *text)
 {
     put(o, "'");
-    for (; *text; text++)
-        put_bytes(o, *text == '\'' ? "''" : text, *text == '\'' ? 2 : 1);
+    for (const char *quote; (quote = strchr(text, '\'')); text = quote + 1) {
+        put_bytes(o, text, (size_t)(quote - text));
+        put(o, "''");
+    }
+    put(o, text);
     put(o, "'");
 }
 
@@ -136,26 +167,30 @@ static void put_double_quoted(struct out *o, const char *text)
             put_bytes(o, text, 1);
         } else if (*text == '\n') {
             put(o, "\\n");
-        } else if (length == 0 || is_printable(c)) {
-            put_bytes(o, text, length > 0 ? length : 1);
+        } else if (is_printable(c)) {
+            put_bytes(o, text, length);
         } else {
             snprintf(code, sizeof code, c > 0xffff ? "\\U%08x" : "\\u%04x", (unsigned)c);
             put(o, code);
         }
-        text += length > 0 ? length : 1;
+        text += length;
     }
     put(o, "\"");
 }
 
-static void put_text(struct out *o, const char *text, bool quoted, bool flow)
+/* shown: the text, or what `escaped` makes of it. Variables in keys are never replaced. */
+static void put_text(struct out *o, const char *text, const char *shown, bool quoted, bool flow)
 {
-    const char *shown = escaped(o, text);
-    if (!quoted && is_bare(shown, flow))
+    if (!quoted && is_bare(shown, flow)) {
         put(o, shown);
-    else if (is_all_printable(shown))
+    } else if (is_all_printable(shown)) {
         put_single_quoted(o, shown);
-    else
+    } else if (is_utf8(shown)) {
         put_double_quoted(o, shown);
+    } else {
+        put(o, "!!binary ");
+        put(o, muster_base64_encode(muster_text_bytes(text), o->m));
+    }
 }
 
 /* Whether a text of several lines can stand as they are behind a '|'. */
@@ -198,27 +233,37 @@ static void put_lines(struct out *o, const char *text, uint32_t by)
     }
 }
 
-static void put_scalar(struct out *o, const struct muster_doc *node, bool flow)
+/* An empty item of a list may be an argument of a program, so it must not come back as "~". */
+static void put_scalar(struct out *o, const struct muster_doc *node, bool flow, bool is_item)
 {
-    if (!*node->text && !node->quoted)
-        put(o, "~");
+    const char *text = node->text;
+    const bool quoted = o->is_summary ? !*text || strpbrk(text, " \"'#&*") : node->quoted;
+    if (!*text && !quoted)
+        put(o, is_item ? "!!null ''" : "~");
     else
-        put_text(o, node->text, node->quoted, flow);
+        put_text(o, text, escaped(o, text), quoted, flow);
+}
+
+/* An escape takes up to six characters for a byte. */
+static bool is_long_key(const char *key)
+{
+    const size_t size = strlen(key);
+    return size > KEY_MAX || (size > KEY_MAX / 6 && !is_bare(key, true));
 }
 
 static void put_flow_key(struct out *o, const char *key)
 {
-    bool is_long = strlen(key) > KEY_MAX;
+    bool is_long = is_long_key(key);
     put(o, is_long ? "? " : "");
-    put_text(o, key, false, true);
+    put_text(o, key, key, false, true);
     put(o, is_long ? " :" : ":");
 }
 
 static void put_block_key(struct out *o, const char *key, uint32_t by)
 {
-    bool is_long = strlen(key) > KEY_MAX;
+    bool is_long = is_long_key(key);
     put(o, is_long ? "? " : "");
-    put_text(o, key, false, false);
+    put_text(o, key, key, false, false);
     if (is_long) {
         end_line(o);
         indent(o, by);
@@ -228,11 +273,11 @@ static void put_block_key(struct out *o, const char *key, uint32_t by)
 
 /* ---- flow and block ---- */
 
-static void put_flow(struct out *o, const struct muster_doc *node)
+static void put_flow(struct out *o, const struct muster_doc *node, bool is_item)
 {
     bool mapping = node->kind == MUSTER_NODE_MAPPING;
     if (node->kind == MUSTER_NODE_SCALAR) {
-        put_scalar(o, node, true);
+        put_scalar(o, node, true, is_item);
         return;
     }
     put(o, mapping ? "{" : "[");
@@ -241,7 +286,7 @@ static void put_flow(struct out *o, const struct muster_doc *node)
             put_flow_key(o, child->key);
             put(o, " ");
         }
-        put_flow(o, child);
+        put_flow(o, child, !mapping);
         if (child->next)
             put(o, ", ");
     }
@@ -256,11 +301,23 @@ static bool put_if_it_fits(struct out *o, const struct muster_doc *node, uint32_
     if ((depth == 1 && list && node->first->kind == MUSTER_NODE_MAPPING) || has_block(node))
         return false;
     put(o, " ");
-    put_flow(o, node);
+    put_flow(o, node, false);
     if (!node->first || columns(o->at + o->line, o->used - o->line) <= COLUMNS)
         return true;
     o->used = before;
     return false;
+}
+
+/* A comment has no escapes, so '?' stands for what would end it or make the file invalid. */
+static void put_comment_text(struct out *o, const char *text, size_t size)
+{
+    for (const char *end = text + size; text < end;) {
+        uint32_t c = 0;
+        const uint32_t length = muster_utf8_decode(text, &c);
+        const bool is_kept = length > 0 && (c == '\t' || is_printable(c));
+        put_bytes(o, is_kept ? text : "?", is_kept ? length : 1);
+        text += length > 0 ? length : 1;
+    }
 }
 
 static void put_comment_lines(struct out *o, const char *text, uint32_t by)
@@ -269,7 +326,7 @@ static void put_comment_lines(struct out *o, const char *text, uint32_t by)
         size_t size = strcspn(text, "\n");
         indent(o, by);
         put(o, size > 0 ? "# " : "#");
-        put_bytes(o, text, size);
+        put_comment_text(o, text, size);
         end_line(o);
         text += size + (text[size] == '\n');
     }
@@ -286,7 +343,7 @@ static void put_comment(struct out *o, const struct muster_doc *node, size_t sta
     if (one_line && !strchr(text, '\n') &&
         columns(o->at + o->line, o->used - o->line) + 3 + columns(text, strlen(text)) <= COLUMNS) {
         put(o, "  # ");
-        put(o, text);
+        put_comment_text(o, text, strlen(text));
         return;
     }
     size_t size = o->used - start;
@@ -309,7 +366,7 @@ static void put_value(struct out *o, const struct muster_doc *node, uint32_t by,
         if (is_block(node->text))
             put_lines(o, node->text, by + 2);
         else
-            put_scalar(o, node, false);
+            put_scalar(o, node, false, !node->key);
     } else if (!put_if_it_fits(o, node, depth)) {
         end_line(o);
         put_block(o, node, by + 2, depth, false);
@@ -356,8 +413,56 @@ const char *muster_document_write(const struct muster_doc *root,
     if (root->first)
         put_block(&o, root, 0, 0, false);
     else
-        put_flow(&o, root);
+        put_flow(&o, root, false);
     end_line(&o);
     *ret_size = o.used;
     return o.at;
+}
+
+static void write_line(struct muster_text *t, const char *key, const struct muster_doc *node,
+                       bool is_summary)
+{
+    const struct muster_document_style style = {.raw = is_summary};
+    struct muster_memory m = {0};
+    struct out o = {.style = &style, .m = &m, .sink = t, .is_summary = is_summary};
+    if (key) {
+        put_flow_key(&o, key);
+        put(&o, " ");
+    }
+    put_flow(&o, node, false);
+    muster_memory_free(&m);
+}
+
+void muster_document_write_line(struct muster_text *t, const char *key,
+                                const struct muster_doc *node)
+{
+    write_line(t, key, node, false);
+}
+
+void muster_document_write_string(struct muster_text *t, const char *text)
+{
+    write_line(t, NULL, &(struct muster_doc){.text = text, .quoted = true}, false);
+}
+
+static const char *make_line(const struct muster_doc *node, bool is_summary,
+                             struct muster_memory *m)
+{
+    char room[256];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    write_line(&t, NULL, node, is_summary);
+    if (!muster_text_is_cut(&t))
+        return muster_memory_copy(m, room, t.length);
+    t = muster_text_in(muster_memory_take(m, t.length + 1), t.length + 1);
+    write_line(&t, NULL, node, is_summary);
+    return t.at;
+}
+
+const char *muster_document_string(const char *text, struct muster_memory *m)
+{
+    return make_line(&(struct muster_doc){.text = text, .quoted = true}, false, m);
+}
+
+const char *muster_document_summary(const struct muster_doc *node, struct muster_memory *m)
+{
+    return make_line(node, true, m);
 }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # YAML and JSON documents with line and column, and complaints about them.
 config_sources += files(
+  'base64.c',
   'diagnostics.c',
   'document.c',
   'document_edit.c',
@@ -20,6 +21,7 @@ config_sources += files(
   'yaml_text.c',
   'secrets.c',
   'source.c',
+  'source_text.c',
   'substitute.c',
   'suggest.c',
   'tree.c',

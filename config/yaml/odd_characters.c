@@ -45,7 +45,7 @@ struct muster_odd_character muster_odd_character_at(const char *text)
 struct muster_odd_character muster_odd_character_in(const char *line)
 {
     uint32_t column = 0;
-    for (const char *at = line; *at && *at != '\n'; at++) {
+    for (const char *at = line; *at && *at != '\n' && *at != '\r'; at++) {
         if (*at == '#' && (at == line || at[-1] == ' '))
             break;
         column += ((uint8_t)*at & 0xc0) != 0x80;

@@ -2,7 +2,6 @@
 /* Source files: read once, whole, and only if they are regular files of a sane size. */
 #include "config/diagnostics.h"
 #include "config/yaml/memory.h"
-#include "config/yaml/saved_text.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -40,19 +39,8 @@ static void source_free(struct muster_source *source)
     free(source);
 }
 
-static void convert_to_utf8(struct muster_source *source)
-{
-    const struct muster_bytes saved = {(const uint8_t *)source->text, source->size};
-    if (muster_saved_text_is_plain(saved))
-        return;
-    char *text = muster_saved_text_copy(saved, &source->size);
-    free(source->text);
-    source->text = text;
-}
-
 static void append(struct muster_sources *s, struct muster_source *source)
 {
-    convert_to_utf8(source);
     if (s->last)
         s->last->next = source;
     else

@@ -2,6 +2,7 @@
 /* Says what a syntax error means: see yaml_text.h. libyaml tells which token it did not expect,
  * often a line after the cause. */
 #include "config/yaml/odd_characters.h"
+#include "config/yaml/source_text.h"
 #include "config/yaml/utf8.h"
 #include "config/yaml/yaml_text.h"
 
@@ -37,15 +38,13 @@ static bool comes_before(const struct spot *s, const char *text)
 static void explain_bytes(const yaml_parser_t *p, const struct muster_source *source,
                           struct muster_diagnostics *d)
 {
-    struct muster_mark mark = {source, 1, 1};
+    const char *text = muster_source_text(source);
     uint32_t character = 0, size = 0;
-    const char *at = source->text;
-    for (; *at && (size = muster_utf8_decode(at, &character)) > 0; at += size) {
-        if ((size_t)(at - source->text) >= p->problem_offset)
-            break;
-        mark.line += *at == '\n';
-        mark.column = *at == '\n' ? 1 : mark.column + 1;
-    }
+    size_t at = 0;
+    while (text[at] && (size = muster_utf8_decode(text + at, &character)) > 0 &&
+           at < p->problem_offset)
+        at += size;
+    const struct muster_mark mark = muster_mark_of_offset(source, at);
     if (size == 0)
         muster_refuse(d, mark, "this is not UTF-8, but perhaps Latin-1; save the file as UTF-8");
     else
@@ -60,8 +59,9 @@ static const char *explain_line(const struct spot *s)
         return "a fence of Markdown; delete this line";
     if (begins_with(first, "<<<<<<<") || begins_with(first, "======="))
         return "a conflict of a merge that is not resolved";
-    if (begins_with(first, "//") || begins_with(first, "/*") || comes_before(s, " // "))
-        return "a comment begins with '#' in YAML; '//' is read only in a file named *.json";
+    if (begins_with(first, "//") || begins_with(first, "/*") || comes_before(s, " // ") ||
+        comes_before(s, " /* ") || begins_with(s->at, "//") || begins_with(s->at, "/*"))
+        return MUSTER_YAML_COMMENT_ADVICE;
     return NULL;
 }
 
@@ -116,7 +116,10 @@ void muster_yaml_explain(const yaml_parser_t *parser, const struct muster_source
     const char *cause = NULL;
     if (refuse_odd_blank(&before, d) || refuse_odd_blank(&here, d))
         return;
-    if ((cause = explain_line(&before)))
+    const struct spot first = find_spot(source, text, (yaml_mark_t){0});
+    if (begins_with(first.at, "//") || begins_with(first.at, "/*"))
+        muster_refuse(d, first.mark, MUSTER_YAML_COMMENT_ADVICE);
+    else if ((cause = explain_line(&before)))
         muster_refuse(d, before.mark, "%s", cause);
     else if ((cause = explain_line(&here)) || (cause = explain_spot(problem, &here)))
         muster_refuse(d, here.mark, "%s", cause);

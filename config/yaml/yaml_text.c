@@ -2,34 +2,28 @@
 /* Prepares a source for libyaml: see yaml_text.h. */
 #include "config/yaml/yaml_text.h"
 
-#include "config/yaml/saved_text.h"
+#include "config/yaml/source_text.h"
 #include "config/yaml/utf8.h"
 #include "core/base/text.h"
 
-#include <strings.h>
+#include <string.h>
 
 #define ESCAPE ((size_t)6) /* bytes of \uXXXX */
 /* The parser refuses far less, and the scanner gets slower with every level. */
 #define FLOW_DEPTH_MAX 2048
-
-/* libyaml also ends a line at NEL, LS and PS. */
-static bool is_line_end(uint32_t c)
-{
-    return c == '\n' || c == 0x85 || c == 0x2028 || c == 0x2029;
-}
 
 const char *muster_text_cursor_seek(struct muster_text_cursor *c, const yaml_mark_t *mark)
 {
     if (mark->line < c->line || (mark->line == c->line && mark->column < c->column))
         *c = (struct muster_text_cursor){.text = c->text};
     while (c->text[c->at] && (c->line < mark->line || c->column < mark->column)) {
-        uint32_t character = 0;
-        const uint32_t size = muster_utf8_decode(c->text + c->at, &character);
-        if (is_line_end(character) && c->line == mark->line)
+        const char *at = c->text + c->at;
+        const size_t line_end = muster_line_end_size(at);
+        if (line_end > 0 && c->line == mark->line)
             break;
-        c->at += size > 0 ? size : 1;
-        c->line += is_line_end(character);
-        c->column = is_line_end(character) ? 0 : c->column + 1;
+        c->at += line_end > 0 ? line_end : muster_utf8_length(at, strnlen(at, 4));
+        c->line += line_end > 0;
+        c->column = line_end > 0 ? 0 : c->column + 1;
     }
     return c->text + c->at;
 }
@@ -97,25 +91,12 @@ static void join_pairs_in_quotes(char *text, size_t size, struct muster_memory *
     yaml_parser_delete(&scanner);
 }
 
-/* A file of that name may also be YAML, in which // is text; JSON has its keys in quotes. */
-static bool is_json(const struct muster_source *source)
-{
-    const char *ending = strrchr(source->path, '.');
-    const char *first = source->text + strspn(source->text, " \t\n{");
-    return ending && (strcasecmp(ending, ".json") == 0 || strcasecmp(ending, ".jsonc") == 0) &&
-           (*first == '/' ||
-            (*first == '"' && memchr(source->text, '{', (size_t)(first - source->text))));
-}
-
 const char *muster_yaml_text(const struct muster_source *source, struct muster_memory *m)
 {
-    const bool has_pairs = strstr(source->text, "\\ud") || strstr(source->text, "\\uD");
-    if (!has_pairs && !is_json(source))
-        return source->text;
-    char *text = muster_memory_copy(m, source->text, source->size);
-    if (is_json(source))
-        muster_saved_text_blank_json_extras(text, source->size);
-    if (has_pairs)
-        join_pairs_in_quotes(text, source->size, m);
-    return text;
+    const char *text = muster_source_text(source);
+    if (!strstr(text, "\\ud") && !strstr(text, "\\uD"))
+        return text;
+    char *joined = muster_memory_copy(m, text, strlen(text));
+    join_pairs_in_quotes(joined, strlen(text), m);
+    return joined;
 }

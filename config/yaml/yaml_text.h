@@ -8,6 +8,9 @@
 
 #include <yaml.h>
 
+#define MUSTER_YAML_COMMENT_ADVICE                                                                 \
+    "a comment begins with '#' in YAML, and JSON has none; change or delete it"
+
 /* Finds the byte of a position that libyaml names. Set `text`, which ends in a 0, and zero the
  * rest. Going forwards costs only the distance. */
 struct muster_text_cursor {
@@ -16,9 +19,8 @@ struct muster_text_cursor {
 };
 const char *muster_text_cursor_seek(struct muster_text_cursor *c, const yaml_mark_t *mark);
 
-/* The text of a source, of the same size and with the same lines and columns, in which libyaml
- * finds what JSON allows and it lacks: "\ud83d\ude00" as one escape, and in a file named *.json or
- * *.jsonc no comments. It is the source's own text, or lives in *m. */
+/* muster_source_text, with each surrogate pair of JSON, such as "\ud83d\ude00", as one escape,
+ * because libyaml refuses pairs. Lines and columns stay. It is the source's, or lives in *m. */
 const char *muster_yaml_text(const struct muster_source *source, struct muster_memory *m);
 
 /* Say why libyaml gave up on that text, in terms of what people do, and how to mend it. */

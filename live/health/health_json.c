@@ -551,12 +551,15 @@ int muster_health_text(struct muster_bytes json, struct muster_text *out,
 
 bool muster_health_begins_like_object(struct muster_bytes body)
 {
-    size_t length;
-    char *text = muster_saved_text_copy(body, &length);
-    muster_saved_text_blank_json_extras(text, length);
-    const bool begins = text[strspn(text, " \t\n")] == '{';
-    free(text);
-    return begins;
+    const struct muster_bytes text = muster_saved_text_body(body);
+    const bool is_wide = muster_saved_text_is_wide(body);
+    size_t i = 0;
+    while (i < text.size && (is_wide || text.at[i]) && strchr(" \t\r\n\xfe\xff", text.at[i]))
+        i++;
+    if (i < text.size && text.at[i] == '/') /* after a comment */
+        return memmem(text.at, text.size, "\"status\"", strlen("\"status\"")) ||
+               memmem(text.at, text.size, "\"numbers\"", strlen("\"numbers\""));
+    return i < text.size && text.at[i] == '{';
 }
 
 const char *muster_health_body_status(struct muster_bytes body, char *why, size_t size)

@@ -32,7 +32,8 @@ int muster_health_text(struct muster_bytes json, struct muster_text *out,
  * "FAILED" or "UNKNOWN". `why` names a status that is not understood. Returns null, with the reason
  * in `why`, if the body begins like a JSON object but cannot be read. size: at least 1. */
 const char *muster_health_body_status(struct muster_bytes body, char *why, size_t size);
-/* Whether the bytes begin like a JSON object. */
+/* Whether the bytes are meant as a JSON object, even in UTF-16 or after a comment. Such a body
+ * cannot be read, and ignoring it would hide a bad status. */
 bool muster_health_begins_like_object(struct muster_bytes body);
 
 #endif

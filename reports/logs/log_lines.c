@@ -90,7 +90,7 @@ void muster_log_stream(FILE *out, const struct muster_world *w, const struct mus
     muster_log_print_time(out, r->time);
     if (is_fault)
         muster_inert_printf(out, "-- %s%s", r->kind == MUSTER_EVENT_ENDED ? "ended: " : "",
-                            s->timeline[r->fired.entry].text);
+                            s->timeline[r->fired.entry].whole_text);
     else
         print_output(out, muster_world_name(w, r->process), '|', r->data);
     fputc('\n', out);

@@ -5,8 +5,6 @@
 #include "sim/verb.h"
 
 #include <string.h>
-
-#define ENTRY_BYTES_MAX 255 /* in a record */
 #include <strings.h>
 
 /* ---- reading an entry ---- */
@@ -53,33 +51,10 @@ static bool is_common_key(const char *key)
     return false;
 }
 
-/* A record has only the start of a long entry. Returns that up to its last whole item, closed. */
-static const char *close_entry(struct teller *t, struct muster_bytes text)
-{
-    const char *closers = "", *closed = "";
-    bool is_quoted = false;
-    for (size_t i = 0; i < text.size && i < ENTRY_BYTES_MAX; i++) {
-        const uint8_t c = text.at[i];
-        is_quoted ^= c == '\'';
-        if (is_quoted)
-            continue;
-        if (c == '[' || c == '{')
-            closers = tell(t, "%c%s", c == '[' ? ']' : '}', closers);
-        else if ((c == ']' || c == '}') && *closers)
-            closers++;
-        if (c == ',' || c == '[')
-            closed = tell(t, "%.*s%s%s", (int)i + 1, (const char *)text.at,
-                          *closers == ']' ? " '...'" : "", closers);
-    }
-    return closed;
-}
-
 void read_entry(struct teller *t, struct fault *f, struct muster_bytes text)
 {
     f->verb = "";
     f->entry = read_mapping(t, text);
-    if (!f->entry)
-        f->entry = read_mapping(t, muster_text_bytes(close_entry(t, text)));
     for (size_t i = 0; f->entry && muster_verbs[i]; i++) { /* in the loader's order */
         f->value = muster_doc_get(f->entry, muster_verbs[i]->field.key);
         if (f->value) {
@@ -440,6 +415,11 @@ static const struct {
 const char *fault_words(struct teller *t, const struct fault *f)
 {
     const char *name[MUSTER_MEMBERS_MAX];
+    if (!f->entry) { /* a trace without `whole_entry` has only the start of a long one */
+        const struct muster_bytes text = muster_trace_at(t->trace, f->record)->data;
+        if (text.size > 0)
+            return tell(t, "%.*s…", (int)text.size, (const char *)text.at);
+    }
     if (!f->value)
         return "something is done to the cluster";
     uint32_t n = struck(t, f, name);

@@ -89,7 +89,7 @@ static void on_fired(struct scan *f, const struct muster_record *r)
                         .index = r->fired.entry,
                         .from = r->time,
                         .to = r->time};
-    read_entry(f->t, x, r->data);
+    read_entry(f->t, x, r->whole_entry ? muster_text_bytes(r->whole_entry) : r->data);
     /* An optional entry that finds no target causes no record, and never ends. */
     const struct muster_record *next = muster_trace_at(f->t->trace, r->number);
     x->is_active = muster_doc_get(x->entry, "for") &&

@@ -74,7 +74,7 @@ static void replace_cluster(struct muster_plan *p, const struct muster_doc *clus
     struct muster_text t = muster_text_in(head, sizeof head);
     muster_text_add_bytes(&t, (struct muster_bytes){(const uint8_t *)p->head,
                                                     (size_t)(line - p->head)});
-    plan_put_pair(&t, "cluster", cluster);
+    muster_document_write_line(&t, "cluster", cluster);
     muster_text_add(&t, line + strcspn(line, "\n"));
     if (!muster_text_is_cut(&t))
         memcpy(p->head, head, t.length + 1);
@@ -103,10 +103,11 @@ void plan_put_drawn(struct muster_text *t, const struct muster_scenario *s,
         muster_change_route(muster_doc_get(s->root, "cluster"), s->fuzz.config, &m,
                             muster_memory_take(&m, sizeof(struct muster_diagnostics)));
     if (muster_doc_get(cluster, "config"))
-        plan_put_pair(t, "config", muster_doc_get(cluster, "config"));
+        muster_document_write_line(t, "config", muster_doc_get(cluster, "config"));
     if (varied.groups) {
         muster_text_add(t, "\n");
-        plan_put_pair(t, "groups", part_like(varied.groups, muster_doc_get(cluster, "groups"), &m));
+        muster_document_write_line(t, "groups",
+                                   part_like(varied.groups, muster_doc_get(cluster, "groups"), &m));
     }
     muster_memory_free(&m);
 }
@@ -128,7 +129,7 @@ void plan_put_cluster(struct muster_text *t, const struct muster_doc *cluster, c
     for (const struct muster_doc *child = cluster->first; child; child = child->next) {
         if (strcmp(child->key, "config") == 0)
             continue;
-        plan_put_pair(t, child->key, child);
+        muster_document_write_line(t, child->key, child);
         muster_text_add(t, ", ");
     }
     /* Text that was cut short stays, so that the input is reported as invalid. */

@@ -67,7 +67,8 @@ static bool read_part(const struct muster_doc *root, const struct muster_doc *no
     struct muster_memory memory = {0};
     const struct muster_doc_edit undated = {muster_date_of(root), NULL};
     struct muster_text t = muster_text_in(part, MUSTER_PLAN_PART_MAX);
-    plan_put_pair(&t, node->key, undated.at ? muster_doc_copy(node, &undated, 1, &memory) : node);
+    muster_document_write_line(&t, node->key,
+                               undated.at ? muster_doc_copy(node, &undated, 1, &memory) : node);
     muster_memory_free(&memory);
     return !muster_text_is_cut(&t);
 }
@@ -89,7 +90,7 @@ static bool read_head(struct muster_plan *p, const struct muster_scenario *s, bo
         }
         if (p->scenario)
             continue;
-        plan_put_pair(&t, node->key, node);
+        muster_document_write_line(&t, node->key, node);
         muster_text_add(&t, "\n");
     }
     if (p->scenario && p->scenario->fuzz.choice_count > 0)
@@ -187,7 +188,7 @@ static bool read_changes(struct muster_plan *p, const struct muster_scenario *s)
 bool muster_plan_read(struct muster_plan *p, const struct muster_plan_frame *f,
                       const struct muster_scenario *s)
 {
-    size_t length = strlen(f->name);
+    size_t length = strnlen(f->name, PLAN_NAME_KEPT);
     memset(p, 0, sizeof *p);
     p->name = f->name;
     if (strncmp(s->name, f->name, length) != 0 || s->name[length] != '-' ||

@@ -6,6 +6,7 @@
 #ifndef MUSTER_SIM_FUZZ_PLAN_INSIDE_H
 #define MUSTER_SIM_FUZZ_PLAN_INSIDE_H
 
+#include "config/yaml/document_write.h"
 #include "sim/fuzz/plan.h"
 #include "sim/scenario/fault_traits.h"
 #include "sim/hosts.h"
@@ -241,8 +242,8 @@ void plan_put_cluster(struct muster_text *t, const struct muster_doc *cluster, c
 
 /* ---- write_plan.c ---- */
 
-/* Append "key: value" as YAML, in one line. */
-void plan_put_pair(struct muster_text *t, const char *key, const struct muster_doc *value);
+#define PLAN_NAME_KEPT 127 /* bytes of a scenario's name that begin the names of its plans */
+
 /* Whether plans take over this top-level section of a scenario. */
 bool plan_keeps_section(const struct muster_scenario *s, const struct muster_doc *section);
 /* The length of a plan as YAML. */

@@ -2,6 +2,7 @@
 /* See http_request.h. */
 #include "sim/history/http_request.h"
 
+#include "config/yaml/base64.h"
 #include "config/yaml/fields.h"
 #include "config/yaml/memory_format.h"
 
@@ -62,18 +63,8 @@ const char *muster_percent_decode(const char *text, struct muster_memory *m)
 
 const char *muster_basic_credentials(const char *login, struct muster_memory *m)
 {
-    static const char digits[] = LETTERS "abcdefghijklmnopqrstuvwxyz0123456789+/";
     const char *text = muster_tool_format(m, "%s%s", login, strchr(login, ':') ? "" : ":");
-    const size_t size = strlen(text);
-    char *encoded = muster_memory_take(m, (size + 2) / 3 * 4 + 1), *to = encoded;
-    for (size_t at = 0; at < size; at += 3) {
-        uint32_t bits = 0;
-        for (size_t i = 0; i < 3; i++)
-            bits = bits << 8 | (at + i < size ? (uint8_t)text[at + i] : 0U);
-        for (size_t i = 0; i < 4; i++)
-            *to++ = (char)(at + i <= size ? digits[bits >> (18 - 6 * i) & 63] : '=');
-    }
-    return encoded;
+    return muster_base64_encode(muster_text_bytes(text), m);
 }
 
 const char *muster_url_parse(struct muster_url *ret, const char *text, struct muster_memory *m)

@@ -21,10 +21,12 @@ char *muster_tool_read(FILE *in, struct muster_memory *m)
         return NULL;
     uint8_t *buffer = muster_memory_need(TEXT_MAX + 1);
     size_t size = fread(buffer, 1, TEXT_MAX + 1, in);
-    const int error = size > TEXT_MAX ? EFBIG : ferror(in) ? errno : 0;
-    char *plain = muster_saved_text_copy((struct muster_bytes){buffer, size}, &size);
-    char *text = error ? NULL : muster_memory_copy(m, plain, size);
-    free(plain);
+    int error = size > TEXT_MAX ? EFBIG : ferror(in) ? errno : 0;
+    if (!error && muster_saved_text_is_wide((struct muster_bytes){buffer, size}))
+        error = EILSEQ;
+    char *text = error ? NULL : muster_memory_copy(m, (const char *)buffer, size);
+    if (text)
+        (void)muster_saved_text_tidy(text, size);
     free(buffer);
     (void)fclose(in);
     errno = error;

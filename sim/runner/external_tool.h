@@ -14,8 +14,8 @@ struct muster_tool_result {
 
 /* Run a null-terminated command without a shell or input, and wait. The strings live in *m. */
 struct muster_tool_result muster_tool_run(const char *const *words, struct muster_memory *m);
-/* The rest of a stream as UTF-8 with "\n" line ends; closes it. Null if `in` is, on errors and
- * beyond 16 MiB. */
+/* The rest of a stream, without a byte-order mark and with "\n" line ends; closes it. Null, with
+ * errno, if `in` is null, on errors, beyond 16 MiB (EFBIG), and for UTF-16 or UTF-32 (EILSEQ). */
 char *muster_tool_read(FILE *in, struct muster_memory *m);
 
 #endif

@@ -5,6 +5,8 @@
 
 #include "config/node/daemon_fields.h"
 #include "config/node/member_names.h"
+#include "config/yaml/document_edit.h"
+#include "config/yaml/document_write.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
 #include "sim/scenario/load_finally.h"
@@ -20,13 +22,15 @@
 #include "sim/verb.h"
 #include "sim/world/initial_config.h"
 #include "sim/world/redaction.h"
+#include "sim/world/scenario_hash.h"
 
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
-#define TEXT_MAX 511
-#define TAGS_MAX 32
+#define TEXT_MAX  511
+#define NAME_SIZE 160 /* bytes; the names of traces and findings add to it */
+#define TAGS_MAX  32
 
 static const struct muster_field cluster_fields[] = {
     FIELD("process", TEXT, "`muster`, one of your own, a script such as `lock.lua`, or `command`",
@@ -76,7 +80,7 @@ static const char *const failures[] = {"always", "sometimes", NULL};
 const struct muster_field muster_scenario_fields[] = {
     FIELD("version", NUMBER, "the file format; an older one is converted at load",
           .required = true, .least = 1, .most = MUSTER_SCENARIO_VERSION, .example = "2"),
-    FIELD("name", TEXT, "name used for reports and trace files", .pattern = "[A-Za-z0-9_.-]{1,127}",
+    FIELD("name", TEXT, "name used for reports and trace files", .pattern = "[^/]{1,160}",
           .otherwise = "the file's name"),
     FIELD("description", TEXT, "the scenario's purpose, in one sentence"),
     FIELD("tags", TEXT, "words for `--filter`", .form = MUSTER_FIELD_LIST, .most = TAGS_MAX),
@@ -178,6 +182,9 @@ static const char *stem(struct loader *l, const char *path)
     const char *name = strcmp(path, "-") == 0 ? "stdin" : muster_path_name(path);
     const char *dot = strrchr(name, '.');
     size_t size = dot && dot > name ? (size_t)(dot - name) : strlen(name);
+    if (size > NAME_SIZE)
+        for (size = NAME_SIZE; size > 1 && (name[size] & 0xc0) == 0x80;)
+            size--;
     return muster_memory_copy(&l->memory, name, size);
 }
 
@@ -190,14 +197,11 @@ static void load_name(struct loader *l, const struct muster_doc *root, const cha
     l->s->defends = "";
     if (defends && muster_doc_text(defends, text, sizeof text, l->d) == 0)
         l->s->defends = muster_memory_copy(&l->memory, defends->text, strlen(defends->text));
-    if (!name || muster_doc_text(name, text, 128, l->d) != 0)
+    if (!name || muster_doc_text(name, text, NAME_SIZE + 1, l->d) != 0)
         return;
     l->s->name = name->text;
-    if (name->text[strspn(name->text,
-                          "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                          "_.-")])
-        COMPLAIN(l, name->mark, "'%.60s' is invalid; use letters, digits, '_', '-' and '.'",
-                 name->text);
+    if (strchr(name->text, '/'))
+        COMPLAIN(l, name->mark, "'%.60s' becomes part of file names; remove the '/'", name->text);
 }
 
 static void load_tags(struct loader *l, const struct muster_doc *root)
@@ -381,11 +385,27 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     l->s->binding_count = l->bindings;
 }
 
-/* Many messages quote these texts, which the loader has rendered into its own memory. */
-static void mask_entries(const struct muster_scenario *s)
+static void mask_copy(const struct muster_redaction *r, const struct muster_doc *copy)
 {
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        muster_redact_text(s->redaction, (char *)(uintptr_t)s->timeline[i].text);
+    if (copy->key)
+        muster_redact_text(r, (char *)(uintptr_t)copy->key);
+    if (copy->text)
+        muster_redact_text(r, (char *)(uintptr_t)copy->text);
+    for (const struct muster_doc *one = copy->first; one; one = one->next)
+        mask_copy(r, one);
+}
+
+/* Many messages quote these texts, which the loader has rendered into its own memory. */
+static void mask_entries(const struct muster_scenario *s, struct muster_memory *m)
+{
+    for (uint32_t i = 0; s->redaction && i < s->entry_count; i++) {
+        struct muster_entry *e = (struct muster_entry *)(uintptr_t)&s->timeline[i];
+        /* Escapes would hide a secret, so it is masked before the entry is written. */
+        const struct muster_doc *copy = muster_doc_copy(muster_entry_item(s, e), NULL, 0, m);
+        mask_copy(s->redaction, copy);
+        e->whole_text = muster_document_summary(copy, m);
+        muster_redact_text(s->redaction, (char *)(uintptr_t)e->text);
+    }
     for (uint32_t i = 0; i < s->final_count; i++)
         muster_redact_text(s->redaction, (char *)(uintptr_t)s->finals[i].text);
     for (uint32_t i = 0; i < s->step_count; i++)
@@ -439,7 +459,7 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
         muster_host_of(s)->validate(s, d);
     protect_sources(s, sources, d);
     if (root && d->errors == errors) {
-        mask_entries(s);
+        mask_entries(s, &l->memory);
         s->sources = *sources;
         *sources = (struct muster_sources){0};
         s->memory = l->memory.newest;

@@ -5,6 +5,7 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/near_file.h"
 #include "config/yaml/path_beside.h"
+#include "config/yaml/source_text.h"
 #include "sim/scenario/load_workload.h"
 #include "sim/scenario/script_modules.h"
 
@@ -38,11 +39,7 @@ const char *near_script(struct loader *l, const struct muster_doc *process)
 /* The text of a block behind '|' begins in the next line, every other in its own. */
 static bool is_block(const struct muster_doc *node)
 {
-    const char *at = node->mark.source ? node->mark.source->text : "";
-    for (uint32_t line = 1; *at && line < node->mark.line; at++)
-        line += *at == '\n';
-    return node->mark.column > 0 && strnlen(at, node->mark.column) == node->mark.column &&
-           at[node->mark.column - 1] == '|';
+    return node->mark.source && node->mark.column > 0 && *muster_mark_character(node->mark) == '|';
 }
 
 /* Where the script stands; false after a complaint. */
@@ -58,14 +55,14 @@ static bool find_text(struct loader *l, const struct muster_doc *cluster,
         if (inside)
             COMPLAIN(l, inside->key_mark, "'%.60s' is the script; 'script' needs 'process: lua'",
                      process->text);
-        text->file = muster_source_open(l->sources, path, l->d, process->mark);
+        text->file = muster_source_open_text(l->sources, path, l->d, process->mark);
         const char *near = text->file ? NULL : near_script(l, process);
         if (near)
             muster_complain(l->d, MUSTER_SEVERITY_NOTE, process->mark, "did you mean '%.60s'?",
                             near);
         text->line = 1;
-        text->text = text->file ? text->file->text : NULL;
-        text->size = text->file ? text->file->size : 0;
+        text->text = text->file ? muster_source_text(text->file) : NULL;
+        text->size = text->file ? strlen(text->text) : 0;
         return text->file && !inside;
     }
     if (!inside) {
@@ -155,14 +152,15 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
     if (!is_script_file(process->text))
         return host->pin_paths ? host->pin_paths(root, m) : root;
     const char *path = muster_path_beside(m, process->mark.source->path, process->text);
-    const struct muster_source *file = muster_source_open(sources, path, d, process->mark);
+    const struct muster_source *file = muster_source_open_text(sources, path, d, process->mark);
     if (!file)
         return root;
     const struct muster_doc_edit name = {process,
                                          muster_doc_scalar(script_process_name(process->text),
                                                            false, m)};
     struct muster_doc *with = (struct muster_doc *)(uintptr_t)muster_doc_copy(cluster, &name, 1, m);
-    muster_doc_append(with, "script", muster_doc_scalar(file->text, true, m), m);
+    const char *text = muster_source_text(file);
+    muster_doc_append(with, "script", muster_doc_scalar(text, true, m), m);
     const struct muster_doc_edit whole = {cluster, with};
-    return inline_modules(muster_doc_copy(root, &whole, 1, m), file->text, path, sources, m);
+    return inline_modules(muster_doc_copy(root, &whole, 1, m), text, path, sources, m);
 }

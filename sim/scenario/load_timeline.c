@@ -2,6 +2,7 @@
 /* The timeline: when an entry fires, how long it lasts, what it binds, and which verb reads the
  * rest (sim/verb.h). */
 #include "sim/scenario/fault_keys.h"
+#include "config/yaml/document_write.h"
 #include "sim/scenario/load_filter.h"
 #include "sim/scenario/scenario_inside.h"
 #include "sim/verb.h"
@@ -409,6 +410,7 @@ static uint32_t load_entry(struct loader *l, const struct muster_doc *node, stru
         return 0;
     e->mark = node->mark;
     e->text = render(l, node);
+    e->whole_text = muster_document_summary(node, &l->memory);
     e->binding = MUSTER_ANY;
     e->optional = l->s->lenient;
     muster_fields_load(muster_entry_fields, node, e, l->d);
@@ -447,6 +449,6 @@ void load_timeline(struct loader *l, const struct muster_doc *root)
         l->s->entry_count += load_entry(l, one, &entries[l->s->entry_count]);
     /* Records of the faults of `luck` have the index behind the last entry. Properties look their
      * entry up, and find a fault that strikes a member. */
-    entries[l->s->entry_count] =
-        (struct muster_entry){.text = "luck", .verb = MUSTER_DO_CRASH, .binding = MUSTER_ANY};
+    entries[l->s->entry_count] = (struct muster_entry){
+        .text = "luck", .whole_text = "luck", .verb = MUSTER_DO_CRASH, .binding = MUSTER_ANY};
 }

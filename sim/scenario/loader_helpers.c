@@ -77,7 +77,10 @@ void check_end(struct loader *l, const struct muster_doc *node, muster_time at)
         COMPLAIN(l, node->mark, "'%.40s' is after the end; the scenario lasts %s", node->text, end);
 }
 
-/* ---- one line of flow YAML ---- */
+/* ---- the hashed text of an entry ---- */
+
+/* Run hashes and the times that seeds draw depend on these bytes, so they must never change. They
+ * only look like YAML; muster_document_summary writes a line that can be read back. */
 
 struct line {
     char at[RENDERED_MAX];

@@ -64,15 +64,6 @@ static const char *skip_quoted(const char *at)
     return at + (*at != 0);
 }
 
-static const char *quote(const char *text, struct muster_memory *m)
-{
-    size_t size;
-    struct muster_doc *pair = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    muster_doc_append(pair, KEY, muster_doc_scalar(text, true, m), m);
-    const char *line = muster_document_write(pair, &(struct muster_document_style){0}, m, &size);
-    return muster_memory_copy(m, line + strlen(KEY ": "), size - strlen(KEY ": \n"));
-}
-
 struct edit {
     const char *file, *text;
     const char *done, *rest; /* the result so far, and the end of `text` that follows it */
@@ -93,7 +84,8 @@ static void relocate_config(struct edit *e, const struct muster_doc *config)
         return; /* muster has not written it */
     const char *before = muster_memory_copy(m, e->rest, (size_t)(at - e->rest));
     e->done = muster_text_joined(e->done, before, m);
-    e->done = muster_text_joined(e->done, quote(muster_path_from(e->file, node->text, m), m), m);
+    const char *path = muster_path_from(e->file, node->text, m);
+    e->done = muster_text_joined(e->done, muster_document_string(path, m), m);
     e->rest = skip_quoted(at);
 }
 

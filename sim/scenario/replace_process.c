@@ -5,25 +5,17 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
+#include "config/yaml/source_text.h"
 #include "sim/scenario/script_modules.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* Where a mark points in its file. */
-static size_t offset_of(struct muster_mark mark)
-{
-    const char *text = mark.source->text, *at = text;
-    for (uint32_t line = 1; *at && line < mark.line; at++)
-        line += *at == '\n';
-    return (size_t)(at - text) + mark.column - 1;
-}
-
 /* Bytes of a name as it is written, with its quotes. */
 static size_t written_length(const char *at)
 {
     if (*at != '\'' && *at != '"')
-        return strcspn(at, " ,}#\n");
+        return strcspn(at, " ,}#\r\n");
     const char *end = strchr(at + 1, *at);
     return end ? (size_t)(end - at) + 1 : strlen(at);
 }
@@ -33,7 +25,8 @@ static void write_name(struct muster_sources *to, const struct muster_doc *proce
                        const char *name, struct muster_memory *m)
 {
     const struct muster_source *from = process->mark.source;
-    const size_t at = offset_of(process->mark), old = written_length(from->text + at);
+    const size_t at = (size_t)(muster_mark_character(process->mark) - from->text);
+    const size_t old = written_length(from->text + at);
     const size_t size = from->size - old + strlen(name) + 2;
     char *text = muster_memory_take(m, size + 1);
     snprintf(text, size + 1, "%.*s'%s'%s", (int)at, from->text, name, from->text + at + old);
@@ -79,7 +72,7 @@ bool muster_scenario_replace_process(const char *path, const char *script,
     const struct muster_doc *root = read_files(l, path, &read);
     const struct muster_doc *process =
         root ? muster_field_value(muster_field_value(root, "cluster"), "process") : NULL;
-    const struct muster_source *text = muster_source_open(&scripts, script, d, nowhere);
+    const struct muster_source *text = muster_source_open_text(&scripts, script, d, nowhere);
     const char *name = muster_path_name(script);
     if (root && (!process || process->kind != MUSTER_NODE_SCALAR))
         muster_complain_of(d, MUSTER_SEVERITY_ERROR, path, 0,

@@ -3,6 +3,7 @@
 #include "sim/scenario/script_modules.h"
 
 #include "config/yaml/path_beside.h"
+#include "config/yaml/source_text.h"
 
 #include <string.h>
 
@@ -44,7 +45,8 @@ static void add_file(struct finder *f, const char *name)
     const struct muster_source *file =
         muster_source_open(f->sources, path, &ignored, (struct muster_mark){0});
     if (file)
-        add(f, name, file->text, file->size);
+        add(f, name, muster_source_text(file),
+            (size_t)(file->text + file->size - muster_source_text(file)));
 }
 
 static void scan(struct finder *f, const char *at)

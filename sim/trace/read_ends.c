@@ -2,6 +2,7 @@
 /* Reads the first and the last line of a trace. Anything unexpected is an error. */
 #include "core/banned.h"
 
+#include "config/yaml/saved_text.h"
 #include "sim/trace/old_failures.h"
 #include "sim/trace/reader.h"
 
@@ -176,6 +177,10 @@ static bool is_later_part(struct muster_reader *r, struct muster_text_line first
 
 static void read_first_line(struct muster_reader *r, struct muster_text_line line)
 {
+    if (muster_saved_text_is_wide((struct muster_bytes){(const uint8_t *)line.at, line.size})) {
+        muster_reader_fail(r, MUSTER_SAVED_TEXT_WIDE);
+        return;
+    }
     muster_reader_parse(r, line, read_header, NULL);
     if (r->trace->format != 0 || !is_later_part(r, line))
         return;

@@ -205,8 +205,11 @@ static void read_field(struct muster_reader *r, struct muster_record_line *line,
         read_data(r, value, key, muster_event_type(record->kind)->form, line);
     } else if (strcmp(key, "text") == 0) {
         read_data(r, value, key, MUSTER_DATA_TEXT, line);
-    } else if (strcmp(key, "stack") == 0 || strcmp(key, "call") == 0) {
-        const char **text = strcmp(key, "call") == 0 ? &record->call : &record->stack;
+    } else if (strcmp(key, "stack") == 0 || strcmp(key, "call") == 0 ||
+               strcmp(key, "whole_entry") == 0) {
+        const char **text = strcmp(key, "call") == 0    ? &record->call
+                            : strcmp(key, "stack") == 0 ? &record->stack
+                                                        : &record->whole_entry;
         size_t size = 0;
         if (decode(r, value, MUSTER_DATA_TEXT, &size))
             *text = muster_reader_text(r, line, size);

@@ -287,8 +287,8 @@ static void adopt_page(struct muster_reader *r, struct muster_reader_page *page,
     page->used_at = 0;
 }
 
-static struct muster_trace *load_utf8(const char *path, const char *text, size_t size,
-                                      struct muster_diagnostics *d)
+static struct muster_trace *load_plain(const char *path, const char *text, size_t size,
+                                       struct muster_diagnostics *d)
 {
     struct muster_trace *t = open_bytes(path, (struct muster_trace_bytes){-1, text, size}, d);
     struct muster_reader_page *page;
@@ -309,11 +309,10 @@ static struct muster_trace *load_utf8(const char *path, const char *text, size_t
 struct muster_trace *muster_trace_parse(const char *path, const char *text, size_t size,
                                         struct muster_diagnostics *d)
 {
-    const struct muster_bytes saved = {(const uint8_t *)text, size};
-    if (muster_saved_text_is_plain(saved))
-        return load_utf8(path, text, size, d);
-    char *copy = muster_saved_text_copy(saved, &size);
-    struct muster_trace *t = load_utf8(path, copy, size, d);
+    if (muster_saved_text_is_plain((struct muster_bytes){(const uint8_t *)text, size}))
+        return load_plain(path, text, size, d);
+    char *copy = memcpy(muster_memory_need(size), text, size);
+    struct muster_trace *t = load_plain(path, copy, muster_saved_text_tidy(copy, size), d);
     free(copy);
     return t;
 }

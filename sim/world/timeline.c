@@ -143,6 +143,18 @@ static void release(struct muster_world *w, uint32_t entry)
     w->active_faults++;
 }
 
+static uint64_t say_fired(struct muster_world *w, uint32_t entry)
+{
+    const struct muster_entry *e = &w->scenario->timeline[entry];
+    struct muster_record r = {.kind = MUSTER_EVENT_FIRED,
+                              .process = MUSTER_NOBODY,
+                              .cause = w->because,
+                              .arg = {entry},
+                              .data = muster_text_bytes(e->text)};
+    r.whole_entry = strcmp(e->text, e->whole_text) != 0 ? e->whole_text : NULL;
+    return world_emit(w, &r);
+}
+
 void timeline_fire(struct muster_world *w, const struct event *due)
 {
     const uint32_t entry = (uint32_t)due->tag, subject = (uint32_t)due->arg[0];
@@ -169,7 +181,7 @@ void timeline_fire(struct muster_world *w, const struct event *due)
     state->connection = due->arg[1];
     state->offset = due->arg[2];
     w->because = cause;
-    state->record = world_say(w, MUSTER_EVENT_FIRED, MUSTER_NOBODY, entry, 0, 0, 0, e->text);
+    state->record = say_fired(w, entry);
     /* Work is not a fault, and may continue to the end; nor is a name. */
     if (e->verb == MUSTER_DO_EXEC && state->rounds > 0)
         w->repeated_exec_at = w->now;

@@ -88,12 +88,11 @@ class CompactTraces(Case):
         self.assertIn("app:leader = ",
                       self.muster("replay", "t/lock-1.jsonl", "--at", str(last)).stdout)
 
-    def test_a_long_trace_is_read_from_a_pipe_and_in_other_encodings(self):
+    def test_a_long_trace_is_read_from_a_pipe_and_with_other_line_ends(self):
         text = self.read(COMPACT)
         expected = self.muster("replay", COMPACT).stdout.split()[2:]
         windows = text.replace("\n", "\r\n")
-        for saved in (text.encode(), windows.encode("utf-8-sig"), windows.encode("utf-16"),
-                      text.encode("utf-32-be")):
+        for saved in (text.encode(), windows.encode("utf-8-sig")):
             with open(self.path("saved.jsonl"), "wb") as out:
                 out.write(saved)
             done = self.muster("replay", "saved.jsonl")

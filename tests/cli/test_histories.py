@@ -256,11 +256,15 @@ class Check(Case):
         stale = log(("write", 1, "ok", 1), ("read", "nil", "ok", 1), ("read", "nil", "ok", 7))
         for text in stale.replace("2 :", "c2 :"), stale.replace("2 :ok", "2 ok"):
             self.check("register", text, code=1)
-        for data in stale.encode("utf-16"), stale.replace("\n", "\r").encode("utf-8-sig"):
+        for end in "\r\n", "\r":
             with open(self.path("h.log"), "wb") as file:
-                file.write(data)
+                file.write(stale.replace("\n", end).encode("utf-8-sig"))
             self.assertIn("> line 5 to 6",
                           self.run_("check", "--model", "register", "h.log", code=1).stdout)
+        with open(self.path("h.log"), "wb") as file:
+            file.write(stale.encode("utf-16"))
+        self.assertIn("save it as UTF-8",
+                      self.run_("check", "--model", "register", "h.log", code=74).stderr)
         self.assertIn("report 'fail'",
                       self.check("register", log(("cas", [1, 2], "ok", "false")), code=65))
 

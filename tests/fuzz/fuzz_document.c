@@ -2,6 +2,7 @@
 /* YAML of any bytes: a tree within the limits or complaints with a place, and scalars read by every
  * reader there is. */
 #include "config/document.h"
+#include "config/yaml/document_write.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>
@@ -62,6 +63,22 @@ static void check_tree(const struct muster_doc *node, uint32_t depth, bool good)
         assert(!node->text);
 }
 
+/* What the writer makes of a tree can be read, and is written the same way again. */
+static void write_again(const struct muster_doc *root)
+{
+    static struct muster_diagnostics d;
+    struct muster_memory m = {0};
+    struct muster_sources sources = {0};
+    struct muster_document again;
+    const char *line = muster_document_summary(root, &m);
+    memset(&d, 0, sizeof d);
+    muster_document_parse_raw(&again, muster_source_add(&sources, "", line, strlen(line)), &d);
+    assert(again.root && strcmp(muster_document_summary(again.root, &m), line) == 0);
+    muster_document_free(&again);
+    muster_sources_free(&sources);
+    muster_memory_free(&m);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static struct muster_diagnostics d;
@@ -76,6 +93,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     assert(good == (d.errors == 0) && (raw.root || !good));
     if (raw.root)
         check_tree(raw.root, 0, good);
+    if (good && raw.root->first)
+        write_again(raw.root);
     memset(&d, 0, sizeof d);
     good = muster_document_parse(&doc, source, muster_doc_get(raw.root, "env"), &d) == 0;
     assert(good == (d.errors == 0) && (doc.root || !good));

@@ -189,8 +189,12 @@ class Compose(ImageCase):
         self.convert({"a": {"command": ["é"]}})
         notes = self.output[:self.output.index("created ")]
         path = self.folder / "c.json"
-        path.write_text(path.read_text("utf-8-sig") + "\r\n", "utf-16")
+        path.write_text(path.read_text("utf-8-sig") + "\r\n", "utf-8-sig")
         self.assertEqual(self.muster(0, "new", "--compose", "c.json", "-"), notes + self.text)
+        for file in self.folder / ".env", path:
+            file.write_text("TOKEN=hunter2hunter2\n", "utf-16")
+            self.assertIn(f"{file.name}': this is UTF-16 or UTF-32; save it as UTF-8",
+                          self.muster(65, "new", "--compose", "c.json", "-"))
 
     def test_other_json_is_rejected_with_its_cause(self):
         for service, cause in [('{"deploy": {"replicas": "2"}}', "'replicas' of service 'a'"),

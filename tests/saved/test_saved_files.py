@@ -82,25 +82,18 @@ CoreSchema.add_constructor('tag:yaml.org,2002:int',
 
 ENCODINGS = {
     'a byte-order mark': lambda t: t.encode('utf-8-sig'),
-    'UTF-16 of Windows': lambda t: t.replace('\n', '\r\n').encode('utf-16'),
-    'UTF-16, big-endian, without a mark': lambda t: t.encode('utf-16-be'),
-    'UTF-32': lambda t: t.encode('utf-32'),
+    'a byte-order mark and CR LF': lambda t: t.replace('\n', '\r\n').encode('utf-8-sig'),
     'CR LF': lambda t: t.replace('\n', '\r\n').encode(),
     'CR': lambda t: t.replace('\n', '\r').encode(),
     'no last line end': lambda t: t.rstrip('\n').encode(),
     'blank lines around': lambda t: f'\n{t}\n  \n'.encode(),
 }
+WIDE = 'utf-16', 'utf-16-le', 'utf-16-be', 'utf-32', 'utf-32-be'
 
 
 def as_json(text):
     """With an escape for every character beyond ASCII, as Python writes it."""
     return json.dumps(yaml.load(text, CoreSchema), indent='\t') + '\n'
-
-
-def with_comments(text):
-    lines = as_json(text).splitlines()
-    lines[-2] += ','
-    return '// a "comment"\n' + ' // a: b\n'.join(lines) + ' /* and, {another} */\n'
 
 
 def respell(text):
@@ -141,6 +134,7 @@ class Files(unittest.TestCase):
 
     def save(self, content, name='sample.yaml'):
         content = content if isinstance(content, bytes) else content.encode()
+        (self.folder / name).parent.mkdir(exist_ok=True)
         (self.folder / name).write_bytes(content)
         return self.folder / name
 
@@ -171,7 +165,7 @@ class SameMeaning(Files):
         for name, encode in ENCODINGS.items():
             with self.subTest(name):
                 self.assertEqual(self.meaning(encode(SAMPLE)), original)
-                self.assertEqual(self.meaning(encode(with_comments(SAMPLE)), 'x.json'), original)
+                self.assertEqual(self.meaning(encode(as_json(SAMPLE)), 'x.json'), original)
                 self.assertEqual(self.muster('lint', '-', given=encode(SAMPLE))[0], 0)
 
     def test_spellings(self):
@@ -232,7 +226,7 @@ class SameMeaning(Files):
         return scenarios[::1 if EVERYTHING else 40] + sorted(self.folder.glob('examples/config/*'))
 
     def test_the_samples_of_the_tree(self):
-        forms = {**ENCODINGS, 'JSON': lambda t: with_comments(t).encode(),
+        forms = {**ENCODINGS, 'JSON': lambda t: as_json(t).encode(),
                  'other spellings': lambda t: respell(t).encode()}
         samples = {path: path.read_text() for path in self.samples()}
         original = self.muster('lint', *samples)
@@ -304,6 +298,20 @@ class DaemonConfig(Files):
         for name, encode in ENCODINGS.items():
             with self.subTest(name):
                 self.assertEqual(self.check(encode(text)), (0, []))
+        self.assertEqual(self.check(text.encode('utf-16')),
+                         (65, ['this is UTF-16 or UTF-32; save it as UTF-8']))
+
+    def test_check_says_why_a_health_file_cannot_be_read(self):
+        config = self.save(yaml.safe_dump(self.LOCAL))
+        for content, cause in (('{"status": "UP"}'.encode('utf-16'), 'save it as UTF-8'),
+                               ('// by hand\n{"status": "UP"}', 'JSON has no comments'),
+                               ('{"status": "UP",}', 'no comma before a closing bracket')):
+            with self.subTest(cause):
+                self.save(content, 'health.json')
+                done = subprocess.run([MUSTERD, '--config', config, '--check'], timeout=60,
+                                      capture_output=True, text=True, check=False)
+                self.assertNotEqual(done.returncode, 0)
+                self.assertIn(cause, done.stdout + done.stderr)
 
 
 class Parameters(Files):
@@ -383,6 +391,42 @@ class Refusals(Files):
     def test_latin_1(self):
         words = self.muster('lint', self.save(SAMPLE.encode('latin-1', errors='ignore')))[1]
         self.assertRegex(words, 'sample.yaml:3:13: error: .* save the file as UTF-8')
+
+    def test_utf_16_and_utf_32(self):
+        trace = self.trace(SAMPLE)[0]
+        model = self.save('{version: 2, duration: 1s, cluster: {process: m.lua}}', 'model.yaml')
+        for encoding in WIDE:
+            self.save('sleep(1)\n'.encode(encoding), 'm.lua')
+            for words in (('lint', self.save(SAMPLE.encode(encoding), 'wide/a.yml').parent),
+                          ('lint', model),
+                          ('replay', self.save(trace.encode(encoding), 'copy.jsonl'))):
+                with self.subTest(encoding=encoding, words=words):
+                    code, output = self.muster(*words)
+                    self.assertEqual(code, 65, output)
+                    self.assertIn('this is UTF-16 or UTF-32; save it as UTF-8', output)
+
+    def test_a_comment_in_json_never_becomes_text(self):
+        text = as_json(SAMPLE)
+        for old, new in (('{\n', '// first\n{\n'), ('{\n', '{ // first\n'),
+                         ('"keep": false', '"keep": false // why\n'),
+                         ('"keep": false', '/* why */ "keep": false'),
+                         ('"keep": false', '"keep": [1, // why\n2]'),
+                         ('"sample",', '"sample" /* why */,')):
+            with self.subTest(new):
+                code, words = self.muster('lint', self.save(text.replace(old, new, 1), 'x.json'))
+                self.assertEqual(code, 65, words)
+                self.assertIn('JSON has none', words)
+
+    def test_the_quoted_line_is_the_same_however_the_file_was_saved(self):
+        for text in ('{version: 2, duration: 1s, nodez: 3}\n', self.changed('nodes:', 'nodez:'),
+                     self.changed('name: sample', 'name: @home'),
+                     self.changed('name: sample', 'name: a\x1b')):
+            original = self.muster('lint', self.save(text))
+            self.assertRegex(original[1], r'(nodez|name).*\n +\^')
+            for name in 'a byte-order mark and CR LF', 'CR':
+                with self.subTest(name):
+                    self.assertEqual(self.muster('lint', self.save(ENCODINGS[name](text))),
+                                     original)
 
     def test_a_folder_passes_over_no_scenario(self):
         self.save(SAMPLE, 'A.YAML')

@@ -3,6 +3,7 @@
 #include "tools/muster/found_warnings.h"
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
+#include "config/yaml/source_text.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/runner/outside_state.h"
 #include "sim/world/merge_mistakes.h"
@@ -115,12 +116,11 @@ static const struct muster_source *find_script(const struct muster_scenario *s)
 }
 
 /* Copy a line of a text without the blanks before it. Returns its column, from 1. */
-static uint32_t copy_line(const char *text, uint32_t line, char *to, size_t size)
+static uint32_t copy_line(const struct muster_source *file, uint32_t line, char *to, size_t size)
 {
-    for (uint32_t i = 1; *text && i < line; text++)
-        i += *text == '\n';
-    size_t blanks = strspn(text, " \t"), length = strcspn(text + blanks, "\n");
-    snprintf(to, size, "%.*s", (int)length, text + blanks);
+    const struct muster_bytes text = muster_mark_line((struct muster_mark){file, line, 1});
+    const size_t blanks = strspn((const char *)text.at, " \t");
+    snprintf(to, size, "%.*s", (int)(text.size - blanks), (const char *)text.at + blanks);
     return (uint32_t)blanks + 1;
 }
 
@@ -145,7 +145,7 @@ static void add_mistakes(struct muster_suite_entry *e, const struct muster_repor
         struct muster_mark mark = {&shown, number, 0};
         snprintf(line, sizeof line, "process: %s", e->scenario->process->name);
         if (script && number > 0)
-            mark.column = copy_line(script->text, number, line, sizeof line);
+            mark.column = copy_line(script, number, line, sizeof line);
         if (made[i].mistake.kind >= MUSTER_MISTAKE_UNMATCHED &&
             made[i].mistake.kind != MUSTER_MISTAKE_OWN_COPY)
             mark = muster_doc_get(muster_doc_get(e->scenario->root, "cluster"), "process")->mark;

@@ -44,6 +44,15 @@ static bool misspells_include(const struct muster_doc *root)
     return has_section && has_typo;
 }
 
+/* A scenario in UTF-16 cannot be loaded, but skipping it would pass a test that never ran. */
+static bool is_wide_scenario(const struct muster_source *source)
+{
+    static const char key[] = "d\0u\0r\0a\0t\0i\0o\0n";
+    static const char wider[] = "d\0\0\0u\0\0\0r\0\0\0a\0\0\0t\0\0\0i\0\0\0o\0\0\0n";
+    return memmem(source->text, source->size, key, sizeof key - 1) ||
+           memmem(source->text, source->size, wider, sizeof wider - 1);
+}
+
 static bool is_scenario(const char *path, bool configs, uint32_t depth);
 
 /* Other tools also have `version`, `duration` or `include`, but not along with this. */
@@ -92,6 +101,7 @@ static bool is_scenario(const char *path, bool configs, uint32_t depth)
         found &= duration || !muster_doc_get(doc.root, "services"); /* a Compose file */
     } else if (source) { /* a scenario with a syntax error must not be passed over */
         found |= strstr(source->text, "version") && strstr(source->text, "duration");
+        found |= depth == 0 && is_wide_scenario(source);
     }
     muster_document_free(&doc);
     muster_sources_free(&sources);

@@ -39,12 +39,8 @@ bool muster_input_is(const char *path)
 
 void muster_input_add(struct muster_sources *s, const char *path)
 {
-    size_t size;
-    if (!muster_input_is(path) || !read_up_to(SIZE_MAX_INPUT) || !feof(stdin))
-        return;
-    char *text = muster_saved_text_copy((struct muster_bytes){input.saved, input.size}, &size);
-    muster_source_add(s, path, text, size);
-    free(text);
+    if (muster_input_is(path) && read_up_to(SIZE_MAX_INPUT) && feof(stdin))
+        muster_source_add(s, path, (const char *)input.saved, input.size);
 }
 
 struct muster_bytes muster_input_beginning(void)
@@ -56,9 +52,6 @@ struct muster_bytes muster_input_beginning(void)
 bool muster_input_has_trace(void)
 {
     static const char begin[] = "{\"muster\":";
-    size_t size;
-    char *text = muster_saved_text_copy(muster_input_beginning(), &size);
-    const bool is_trace = strncmp(text, begin, sizeof begin - 1) == 0;
-    free(text);
-    return is_trace;
+    const struct muster_bytes text = muster_saved_text_body(muster_input_beginning());
+    return text.size >= sizeof begin - 1 && memcmp(text.at, begin, sizeof begin - 1) == 0;
 }

@@ -16,10 +16,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#define UNIT_MAX   ((size_t)4) /* bytes of a character in UTF-32 */
-#define PATH_SHOWN 160         /* bytes of a path for which a message has room */
-/* A piece of ASCII is split at a power of two, and aligned blocks are written faster. */
-#define PIECE_SIZE (MUSTER_INPUT_BEGINNING + 2 * UNIT_MAX)
+#define PATH_SHOWN 160 /* bytes of a path for which a message has room */
+#define PIECE_SIZE MUSTER_INPUT_BEGINNING
 
 static void complain_of_io(struct muster_diagnostics *d, const char *path, const char *what,
                            int error)
@@ -28,26 +26,7 @@ static void complain_of_io(struct muster_diagnostics *d, const char *path, const
     muster_complain_of(d, MUSTER_SEVERITY_ERROR, path, 0, "%s: %s", what, strerror(error));
 }
 
-/* ---- a copy in UTF-8 ---- */
-
-/* True if a text can be converted in two parts that meet here: no "\r\n" is split, and the second
- * part begins with ASCII, by which its encoding is known. */
-static bool can_split(const uint8_t *at)
-{
-    for (size_t i = 0; i < 2 * UNIT_MAX; i++)
-        if (at[i] >= 0x80)
-            return false;
-    return !memchr(at - UNIT_MAX, '\r', UNIT_MAX);
-}
-
-/* How much of a full piece is converted now. */
-static size_t find_split(const uint8_t *piece)
-{
-    for (size_t at = PIECE_SIZE - 2 * UNIT_MAX; at > 0; at -= UNIT_MAX)
-        if (can_split(piece + at))
-            return at;
-    return PIECE_SIZE;
-}
+/* ---- a copy without a byte-order mark and carriage returns ---- */
 
 /* Returns 0 or an errno. */
 static int write_all(int fd, const void *bytes, size_t size)
@@ -62,22 +41,10 @@ static int write_all(int fd, const void *bytes, size_t size)
     return 0;
 }
 
-/* Likewise. */
-static int write_as_utf8(int fd, struct muster_bytes saved)
-{
-    size_t size;
-    if (muster_saved_text_is_plain(saved))
-        return write_all(fd, saved.at, saved.size);
-    char *text = muster_saved_text_copy(saved, &size);
-    const int error = write_all(fd, text, size);
-    free(text);
-    return error;
-}
-
 /* Copy a text whose beginning has been read already. Returns the descriptor of the copy; -1 after
  * an error in *d. */
-static int copy_as_utf8(const char *path, struct muster_bytes beginning, FILE *rest,
-                        struct muster_diagnostics *d)
+static int copy_tidily(const char *path, struct muster_bytes beginning, FILE *rest,
+                       struct muster_diagnostics *d)
 {
     assert(beginning.size <= PIECE_SIZE);
     const int fd = muster_temporary_file_large_unnamed();
@@ -88,8 +55,8 @@ static int copy_as_utf8(const char *path, struct muster_bytes beginning, FILE *r
         memcpy(piece, beginning.at, size);
     while (!error && (size += fread(piece + size, 1, PIECE_SIZE - size, rest)) > 0 &&
            !ferror(rest)) {
-        const size_t part = size < PIECE_SIZE ? size : find_split(piece);
-        error = write_as_utf8(fd, (struct muster_bytes){piece, part});
+        const size_t part = size - (size == PIECE_SIZE && piece[size - 1] == '\r');
+        error = write_all(fd, piece, muster_saved_text_tidy((char *)piece, part));
         size -= part;
         memmove(piece, piece + part, size);
     }
@@ -108,7 +75,7 @@ static int copy_as_utf8(const char *path, struct muster_bytes beginning, FILE *r
 /* ---- files and standard input ---- */
 
 /* An error of the read shows again when the trace is read. */
-static bool is_utf8(int fd)
+static bool is_plain(int fd)
 {
     uint8_t *piece = muster_memory_need(PIECE_SIZE);
     const ssize_t size = pread(fd, piece, PIECE_SIZE, 0);
@@ -122,12 +89,12 @@ static bool is_utf8(int fd)
 static int open_file(const char *path, struct muster_diagnostics *d)
 {
     const int fd = muster_trace_file(path, d);
-    if (fd < 0 || is_utf8(fd))
+    if (fd < 0 || is_plain(fd))
         return fd;
     FILE *saved = fdopen(fd, "r");
     if (!saved)
         muster_memory_short();
-    const int copy = copy_as_utf8(path, (struct muster_bytes){NULL, 0}, saved, d);
+    const int copy = copy_tidily(path, (struct muster_bytes){NULL, 0}, saved, d);
     (void)fclose(saved);
     return copy;
 }
@@ -137,14 +104,14 @@ static int open_standard_input(const char *path, struct muster_diagnostics *d)
 {
     static int copy = -1;
     if (copy < 0)
-        copy = copy_as_utf8(path, muster_input_beginning(), stdin, d);
+        copy = copy_tidily(path, muster_input_beginning(), stdin, d);
     const int fd = copy < 0 ? -1 : fcntl(copy, F_DUPFD_CLOEXEC, 0);
     if (fd < 0 && copy >= 0)
         complain_of_io(d, path, "cannot be read", errno);
     return fd;
 }
 
-/* Whether a file in UTF-8 begins as a scenario does. */
+/* Whether a file begins as a scenario does. */
 static bool has_scenario(int fd)
 {
     static const char header[] = "{\"muster\":";

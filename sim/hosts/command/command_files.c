@@ -2,6 +2,7 @@
 /* Reads the templates of `files` into the scenario, so that traces and findings contain them. */
 #include "sim/hosts/command/command_process.h"
 
+#include "config/yaml/base64.h"
 #include "config/yaml/document_edit.h"
 #include "config/yaml/fields.h"
 #include "config/yaml/path_beside.h"
@@ -19,7 +20,8 @@ struct embedding {
 };
 
 const struct muster_field muster_service_template_fields[] = {
-    FIELD("text", TEXT, "the template itself", .required = true),
+    FIELD("text", TEXT, "the template itself"),
+    FIELD("base64", TEXT, "… or the bytes of a binary file, in which no variable is replaced"),
     FIELD("uid", NUMBER, "in an image: the file's owner", INTO(muster_service_permissions, uid),
           .most = UINT32_MAX - 1),
     FIELD("gid", NUMBER, "… its group", INTO(muster_service_permissions, gid),
@@ -57,25 +59,32 @@ static void embed_template(struct embedding *e, const struct muster_doc *name)
     const struct muster_source *source = open_template(e, name);
     if (!source)
         return;
-    if (strlen(source->text) != source->size)
-        muster_refuse(e->d, name->mark, "'%.60s' is not a text file", name->text);
+    const struct muster_bytes bytes = {(const uint8_t *)source->text, source->size};
+    const bool is_binary = strlen(source->text) != source->size;
     struct muster_doc *value = muster_doc_collection(MUSTER_NODE_MAPPING, e->memory);
-    struct muster_doc *text = muster_doc_scalar(source->text, true, e->memory);
+    struct muster_doc *text = muster_doc_scalar(
+        is_binary ? muster_base64_encode(bytes, e->memory) : source->text, true, e->memory);
     value->mark = text->mark = name->mark;
     value->key_mark = text->key_mark = name->key_mark;
-    muster_doc_append(value, "text", text, e->memory);
+    muster_doc_append(value, is_binary ? "base64" : "text", text, e->memory);
     assert(e->count < TEMPLATES_MAX);
     e->edit[e->count++] = (struct muster_doc_edit){name, value};
 }
 
-static void check_inline_template(const struct muster_doc *value, struct muster_diagnostics *d)
+static void check_inline_template(const struct muster_doc *value, struct embedding *e)
 {
     const struct muster_doc *text = muster_field_value(value, "text");
+    const struct muster_doc *base64 = muster_field_value(value, "base64");
     const char *what = "a file name, or {text: …}";
     struct muster_service_permissions checked;
-    (void)muster_service_mode_of(value, d);
-    if (muster_fields_read(muster_service_template_fields, value, what, &checked, d) && text)
-        (void)muster_doc_expect(text, MUSTER_NODE_SCALAR, "a string", d);
+    (void)muster_service_mode_of(value, e->d);
+    if (!muster_fields_read(muster_service_template_fields, value, what, &checked, e->d))
+        return;
+    if (!text == !base64)
+        muster_refuse(e->d, value->mark, "a file needs either 'text' or 'base64'");
+    else if (muster_doc_expect(text ? text : base64, MUSTER_NODE_SCALAR, "a string", e->d) == 0 &&
+             base64 && !muster_base64_decode(base64->text, e->memory).at)
+        muster_refuse(e->d, base64->mark, "this is not base64; name the file instead");
 }
 
 static void embed_config(struct embedding *e, const struct muster_doc *config)
@@ -90,7 +99,7 @@ static void embed_config(struct embedding *e, const struct muster_doc *config)
         if (muster_doc_is_null(one))
             continue; /* it removes the file of an included scenario */
         if (one->kind != MUSTER_NODE_SCALAR)
-            check_inline_template(one, e->d);
+            check_inline_template(one, e);
         else if (strchr(one->text, '\n'))
             muster_refuse(e->d, one->mark,
                           "expected the name of a template file; put inline text under 'text'");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* From the text of a script to what members run: its code, and the names that it declares. */
 #include "config/yaml/path_beside.h"
+#include "config/yaml/source_text.h"
 #include "sim/hosts/lua/rule_names.h"
 #include "sim/hosts/lua/script_properties.h"
 #include "sim/hosts/lua/script_top.h"
@@ -170,10 +171,7 @@ static int take_names(lua_State *l)
 /* Where the line begins behind its blanks. */
 static uint32_t first_column(struct muster_mark mark)
 {
-    const char *at = mark.source->text;
-    for (uint32_t line = 1; *at && line < mark.line; at++)
-        line += *at == '\n';
-    return (uint32_t)strspn(at, " ") + 1;
+    return (uint32_t)strspn((const char *)muster_mark_line(mark).at, " ") + 1;
 }
 
 /* "lock.lua:3: what is wrong" as a complaint about that line. */

@@ -2,7 +2,7 @@
 /* The evidence's memory, its texts, and questions to it: see evidence.h. */
 #include "sim/musterd/incident/evidence.h"
 
-#include "config/yaml/utf8.h"
+#include "config/yaml/document_write.h"
 #include "core/base/text.h"
 
 #include <stdarg.h>
@@ -83,27 +83,8 @@ const char *evidence_duration(struct evidence *e, muster_dur length)
 
 const char *evidence_quote(struct evidence *e, struct muster_bytes text)
 {
-    const size_t size = 10 * text.size + 3;
-    const char *rest = evidence_text(e, "%.*s", (int)text.size, (const char *)text.at);
-    struct muster_text t = muster_text_in(muster_memory_take(&e->memory, size), size);
-    muster_text_add(&t, "\"");
-    while (*rest) {
-        uint32_t character = 0;
-        const uint32_t length = muster_utf8_decode(rest, &character);
-        if (length == 0 || character < ' ' || character == 0x7f) {
-            muster_text_add(&t, "?");
-        } else if (character > 0x7f) {
-            muster_text_add(&t, "\\U");
-            muster_text_add_hex(&t, character, 8);
-        } else {
-            muster_text_add(&t, *rest == '"' || *rest == '\\' ? "\\" : "");
-            muster_text_add(&t, strncmp(rest, "${", 2) == 0 ? "$" : ""); /* not a variable */
-            muster_text_add_bytes(&t, (struct muster_bytes){(const uint8_t *)rest, 1});
-        }
-        rest += length > 0 ? length : 1;
-    }
-    muster_text_add(&t, "\"");
-    return t.at;
+    return muster_document_string(evidence_text(e, "%.*s", (int)text.size, (const char *)text.at),
+                                  &e->memory);
 }
 
 /* ---- questions ---- */

@@ -266,9 +266,9 @@ class Inputs(Incident):
                         (30, 0, r'switchover: n\d, on: leader'),
                         (40, 0, 'pause_recovery: true, on: leader'),
                         (45, 0, 'dry_run: true, on: n1'), (50, 0, 'step_down: leader'),
-                        (70, 0, r'trigger: "?safe_mode"?, on: leader'),
-                        (75, 0, 'anomaly: {type: "?power_fault"?, severity: 900000ppm}, on: n2'),
-                        (80, 0, 'work: {id: "?job"?, action: "?safe_mode"?}, on: n3'),
+                        (70, 0, r'trigger: .safe_mode., on: leader'),
+                        (75, 0, 'anomaly: {type: .power_fault., severity: 900000ppm}, on: n2'),
+                        (80, 0, 'work: {id: .job., action: .safe_mode.}, on: n3'),
                         head=ENHANCED)
 
     def test_an_order_that_was_refused_is_a_remark(self):

@@ -44,9 +44,11 @@ TEST(broken_files_are_told_where)
     expect_error(
         "[a]: 1\n",
         "t.yml:1:1: error: a key must be a plain word, not a list or a mapping\n[a]: 1\n^\n");
+    expect_error("a: !!float x\n",
+                 "t.yml:1:4: error: the tag 'tag:yaml.org,2002:float' has no meaning here\n"
+                 "a: !!float x\n   ^\n");
     expect_error("a: !!binary x\n",
-                 "t.yml:1:4: error: the tag 'tag:yaml.org,2002:binary' has no meaning here\n"
-                 "a: !!binary x\n   ^\n");
+                 "t.yml:1:4: error: '!!binary' needs base64\na: !!binary x\n   ^\n");
     expect_error("a: [1\n",
                  "t.yml:2:1: error: did not find expected ',' or ']' while parsing a flow "
                  "sequence, which begins in line 1\n\n^\n");

@@ -38,7 +38,6 @@ TEST(hostile_files_end_at_once)
         {"[a,", "nested deeper than 32 levels"},
         {"- a\n", "more than 100000 values in one file"},
         {"- &a b\n", "more than 1000 anchors in one file"},
-        {"x", "a text of more than 64 KiB"},
         {"\"", NULL},
         {"\t", NULL},
         {"\xff", NULL},

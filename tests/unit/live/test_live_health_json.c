@@ -281,7 +281,8 @@ TEST(text_that_is_no_json_object_is_refused)
     assert_refused("", "no valid JSON in line 1, column 0: '[' or '{' expected");
     assert_refused("[]", "no JSON object");
     assert_refused("5", "no valid JSON in line 1, column 1: '[' or '{' expected");
-    assert_refused("{\"accuracy\": NaN, :}", "no valid JSON in line 1, column 16: invalid token");
+    assert_refused("{\"accuracy\": NaN, :}",
+                   "no valid JSON in line 1, column 21: string or '}' expected");
     assert_refused("{\"accuracy\": NAN}", "no valid JSON in line 1, column 16: invalid token");
     assert_refused("{\"a\": 1, \"b\": \"\\\"NaN\"",
                    "no valid JSON in line 1, column 21: '}' expected");
@@ -295,17 +296,12 @@ TEST(text_that_is_no_json_object_is_refused)
                      MUSTER_E_INVALID);
 }
 
-TEST(any_valid_json_beside_the_status_is_read)
+TEST(what_python_writes_beside_the_status_is_read)
 {
-    static char deep[6001], digits[401], body[sizeof deep + 64];
-    memset(deep, '[', 3000);
-    memset(deep + 3000, ']', 3000);
-    memset(digits, '9', 400);
-    const char *const values[] = {"\"\\ud83d\"", "\"\\ude00\\ud83d\\ude00\\\\ud83d\\\"\"",
-                                  "[1e999, -1E+999, 1e-999, true]", "{\"a\\u0000\" : 1}",
-                                  "1, \"x\": 2", "1, \"status\": \"UP\"", deep, digits};
+    const char *const values[] = {"\"\\ud83d\\ude00\\\\ud83d\\\"\"", "[NaN, -Infinity, Infinity]",
+                                  "1, \"x\": 2", "1, \"status\": \"UP\"", "18446744073709551616"};
     for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
-        char reason[200];
+        char reason[200], body[200];
         (void)snprintf(body, sizeof body, "{\"x\": %s, \"status\": \"WARN\"}", values[i]);
         const char *word =
             muster_health_body_status(muster_text_bytes(body), reason, sizeof reason);
@@ -314,13 +310,34 @@ TEST(any_valid_json_beside_the_status_is_read)
     }
 }
 
-TEST(a_file_is_read_as_editors_and_shells_save_it)
+TEST(a_byte_order_mark_and_any_line_ends_are_read)
 {
-    static const char utf16[] = "\xff\xfe{\0\"\0a\0c\0c\0u\0r\0a\0c\0y\0\"\0:\0 \0001\0}\0\r\0\n";
-    assert_int_equal(translate((struct muster_bytes){(const uint8_t *)utf16, sizeof utf16}), 0);
-    assert_string_equal(room, "accuracy_ppm=1000000");
-    assert_becomes("// by hand\r\n{\"url\": \"a//b\\\"/*\", /* \" */ \"accuracy\": 0.5, // ,\r}",
+    assert_becomes("\xef\xbb\xbf{\"url\": \"a//b\\\"/*\",\r\n\"accuracy\": 0.5\r}\r\n",
                    "accuracy_ppm=500000", "");
+}
+
+TEST(a_body_that_is_meant_as_json_is_never_ignored)
+{
+#define BYTES(text) {(const uint8_t *)(text), sizeof(text) - 1}
+    static const struct {
+        struct muster_bytes body;
+        const char *cause;
+    } cases[] = {
+        {BYTES("\xff\xfe{\0}\0"), "save it as UTF-8"},
+        {BYTES("\0 \0{\0}"), "save it as UTF-8"},
+        {BYTES("{\0\0\0}\0\0\0"), "save it as UTF-8"},
+        {BYTES("// by hand\n{\"status\": \"DOWN\"}"), "JSON has no comments"},
+        {BYTES("{\"status\": \"DOWN\" /* by hand */}"), "JSON has no comments"},
+        {BYTES("{\"status\": \"DOWN\",\n}"), "no comma before a closing bracket"},
+        {BYTES("{\"status\": \"DOWN\", \"x\": \"\\ud83d\"}"), "come in pairs"},
+        {BYTES("{\"status\": \"DOWN\", \"x\": 1e999}"), "overflow"},
+    };
+#undef BYTES
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char reason[200];
+        assert_null(muster_health_body_status(cases[i].body, reason, sizeof reason));
+        assert_non_null(strstr(reason, cases[i].cause));
+    }
 }
 
 TEST(a_refusal_names_what_people_did)

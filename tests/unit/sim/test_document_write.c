@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Documents as YAML: what is written is read as the same tree, and every scenario that is written
  * anew is the same scenario. */
+#include "config/yaml/base64.h"
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
 #include "sim/world.h"
@@ -240,6 +241,108 @@ TEST(variables_stay_or_are_read_as_text)
     assert_written("a: '${X:5}'\n", "a: '${X:5}'\n");
     done(&p);
     done(&again);
+    muster_memory_free(&m);
+}
+
+/* ---- any tree ---- */
+
+static uint32_t draw(uint32_t below)
+{
+    static uint32_t seed = 1;
+    seed = seed * 1664525 + 1013904223;
+    return (uint32_t)((uint64_t)seed * below >> 32);
+}
+
+/* Pieces that mean something in YAML or to muster, and any other byte. */
+static const char *draw_text(struct muster_memory *m)
+{
+    static const char *const pieces[] = {
+        "a", "7", " ", " ", "\n", "\n", "\r", "\t", "'", "\"", "\\", "$", "${", "${X}", "}", "{",
+        "[", "]", ":", ": ", ",", "#", " #", "-", "- ", "?", "!", "&", "*", "|", ">", "%", "~",
+        "<<", "---", "...", "//", "/*", "\x1b", "\xc3\xa9", "\xc2\x85", "\xc2\xa0",
+        "\xe2\x80\xa8",
+        "\xef\xbb\xbf", "\xef\xbf\xbf", "\xf0\x9f\x98\x80", "\\ud83d\\ude00", "null"};
+    const uint32_t count = sizeof pieces / sizeof *pieces;
+    char room[8192];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    for (uint32_t n = draw(50) ? draw(5) : draw(500); n > 0; n--) {
+        const char byte[] = {(char)(1 + draw(255)), 0};
+        muster_text_add(&t, draw(40) ? pieces[draw(count)] : byte);
+    }
+    return muster_memory_copy(m, room, t.length);
+}
+
+static const struct muster_doc *draw_tree(uint32_t depth, struct muster_memory *m)
+{
+    if (depth > 0 && (depth > 2 || draw(3)))
+        return muster_doc_scalar(draw_text(m), draw(2), m);
+    const bool is_mapping = depth == 0 || draw(2);
+    struct muster_doc *node =
+        muster_doc_collection(is_mapping ? MUSTER_NODE_MAPPING : MUSTER_NODE_SEQUENCE, m);
+    for (uint32_t n = draw(4); n > 0; n--) {
+        const char *key = is_mapping ? draw_text(m) : NULL;
+        if (!key || !muster_doc_get(node, key))
+            muster_doc_append(node, key, draw_tree(depth + 1, m), m);
+    }
+    return node;
+}
+
+/* is_typed: null must stay null, and a string a string. */
+static void assert_same_texts(const struct muster_doc *a, const struct muster_doc *b, bool is_typed)
+{
+    assert_int_equal(a->kind, b->kind);
+    assert_int_equal(a->children, b->children);
+    if (a->key)
+        assert_string_equal(a->key, b->key);
+    if (is_typed)
+        assert_int_equal(muster_doc_is_null(a), muster_doc_is_null(b));
+    if (a->text && !(is_typed && a->key && muster_doc_is_null(a)))
+        assert_string_equal(a->text, b->text);
+    for (const struct muster_doc *x = a->first, *y = b->first; x; x = x->next, y = y->next)
+        assert_same_texts(x, y, is_typed);
+}
+
+static void assert_reads_as(const char *text, const struct muster_doc *root, bool is_summary)
+{
+    static struct parsed p;
+    parse(&p, text, strlen(text), is_summary);
+    if (p.d.errors > 0)
+        fail_msg("%s: %s", p.d.at[0].text, text);
+    assert_same_texts(root, p.doc.root, !is_summary);
+    done(&p);
+}
+
+TEST(any_tree_comes_back_from_every_style)
+{
+    static char line[1 << 20];
+    for (int i = 0; i < 3000; i++) {
+        struct muster_memory m = {0};
+        const struct muster_doc *root = draw_tree(0, &m);
+        const struct muster_document_style style = {.head = draw_text(&m)};
+        struct muster_text t = muster_text_in(line, sizeof line);
+        assert_reads_as(muster_document_write(root, &style, &m, &(size_t){0}), root, false);
+        muster_document_write_line(&t, NULL, root);
+        assert_null(strpbrk(line, "\r\n"));
+        assert_reads_as(line, root, false);
+        assert_reads_as(muster_document_summary(root, &m), root, true);
+        muster_memory_free(&m);
+    }
+}
+
+TEST(base64_follows_its_standard)
+{
+    static const char *const encoded[] = {"", "Zg==", "Zm8=", "Zm9v", "Zm9vYg==", "Zm9vYmE="};
+    struct muster_memory m = {0};
+    for (size_t size = 0; size < sizeof encoded / sizeof *encoded; size++) {
+        const struct muster_bytes bytes = {(const uint8_t *)"foobar", size};
+        assert_string_equal(muster_base64_encode(bytes, &m), encoded[size]);
+        assert_int_equal(muster_base64_decode(encoded[size], &m).size, size);
+        assert_memory_equal(muster_base64_decode(encoded[size], &m).at, "foobar", size);
+    }
+    assert_string_equal((const char *)muster_base64_decode(" Zm9v\r\nYg==\n", &m).at, "foob");
+    assert_null(muster_base64_decode("Zm9vY", &m).at);
+    assert_null(muster_base64_decode("Zg==Zg==", &m).at);
+    assert_null(muster_base64_decode("Zm9-", &m).at);
     muster_memory_free(&m);
 }
 

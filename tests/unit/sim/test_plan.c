@@ -255,12 +255,12 @@ TEST(texts_of_a_scenario_mean_the_same_in_its_plans)
     struct muster_scenario *s =
         load("version: 2\nname: texts\nduration: 60s\ntimeline:\n"
              "  - at: 20s\n    trigger: safe_mode\n    on:\n    reason: 10 failures, then stop\n"
-             "  - {at: 21s, trigger: cache_purge, reason: \"in $${HOME}\"}\n");
+             "  - {at: 21s, trigger: cache_purge, reason: 'in $${HOME}'}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
     muster_plan_draw(&plan, &f, 1);
     assert_round_trip(&f);
-    assert_non_null(strstr(text, "on: ~, reason: \"10 failures, then stop\"}"));
-    assert_non_null(strstr(text, "reason: \"in $${HOME}\"}"));
+    assert_non_null(strstr(text, "on: ~, reason: '10 failures, then stop'}"));
+    assert_non_null(strstr(text, "reason: 'in $${HOME}'}"));
     muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }

@@ -26,7 +26,8 @@ void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_f
         if (e->verb == MUSTER_DO_NAME || (i > 0 && is_same_item(e->mark, e[-1].mark)))
             continue;
         if (count < SHOWN_MAX)
-            muster_inert_printf(stdout, "    %-7s %s\n", count == 0 ? "faults:" : "", e->text);
+            muster_inert_printf(stdout, "    %-7s %s\n", count == 0 ? "faults:" : "",
+                                e->whole_text);
         count++;
     }
     if (count > SHOWN_MAX)

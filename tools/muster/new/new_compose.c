@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "config/yaml/saved_text.h"
 #include "tools/muster/new/compose.h"
 #include "tools/muster/new/new_program.h"
 #include "tools/muster/options.h"
@@ -127,27 +128,37 @@ static void read_included_files(struct compose *c)
     }
 }
 
+/* Report the errno of muster_tool_read. Returns the exit code. */
+static int refuse_unreadable(const char *path)
+{
+    const bool is_wide = errno == EILSEQ;
+    muster_options_say("cannot read '%s': %s", path,
+                       is_wide ? MUSTER_SAVED_TEXT_WIDE : strerror(errno));
+    return is_wide ? MUSTER_EXIT_INVALID : MUSTER_EXIT_IO;
+}
+
 /* A secret may have gone into a command line, where no name gives it away. */
-static void find_secrets(struct compose *c)
+static int find_secrets(struct compose *c)
 {
     const char *path = muster_path_beside(&c->memory, c->file, ".env");
     const char *text = muster_tool_read(fopen(path, "re"), &c->memory);
+    if (!text && errno == EILSEQ)
+        return refuse_unreadable(path);
     for (char **variable = environ; *variable; variable++) {
         char *value = TEXT(c, "%s", *variable);
         const char *name = strsep(&value, "=");
         compose_consider_outside(c, name, value ? value : "");
     }
     compose_consider_env_file(c, text ? text : "");
+    return 0;
 }
 
 static int read_project(struct compose *c)
 {
     const bool is_input = strcmp(c->file, "-") == 0;
     c->source = muster_tool_read(is_input ? stdin : fopen(c->file, "re"), &c->memory);
-    if (!c->source) {
-        muster_options_say("cannot read '%s': %s", c->file, strerror(errno));
-        return MUSTER_EXIT_IO;
-    }
+    if (!c->source)
+        return refuse_unreadable(c->file);
     const char *problem = parse(c, c->source);
     if (!problem)
         c->source = "";
@@ -163,12 +174,13 @@ int muster_new_compose(const char *file, const char *path, struct muster_new_cli
                        char **text)
 {
     struct compose c = {.file = file, .path = path, .client = client, .warnings = stderr};
-    const int code = read_project(&c);
+    int code = read_project(&c);
     if (code == 0) {
         read_included_files(&c);
-        find_secrets(&c);
-        *text = compose_convert(&c);
+        code = find_secrets(&c);
     }
+    if (code == 0)
+        *text = compose_convert(&c);
     json_decref(c.project);
     muster_memory_free(&c.memory);
     return code;
