@@ -2,6 +2,7 @@
 /* Reads and writes coverage, as JSON and as a table. */
 #include "reports/coverage_report.h"
 #include "config/yaml/inert_text.h"
+#include "reports/json_text.h"
 #include "reports/report.h"
 #include "sim/runner/atomic_file.h"
 
@@ -23,62 +24,48 @@ static bool has_any(const struct muster_coverage *c, uint32_t first, uint32_t co
     return false;
 }
 
-static void print_state(FILE *out, const struct muster_coverage *c, struct muster_cell cell,
-                        int depth, const char *before)
+static json_t *rules_json(const struct muster_coverage *c, struct muster_cell cell)
 {
-    char name[64];
-    muster_coverage_state_name(cell.state, name, sizeof name);
-    fprintf(out, "%s\n%*s\"%s\": [", before, depth, "", name);
-    const char *comma = "";
-    for (cell.rule = 0; cell.rule < MUSTER_COVERED_RULES; cell.rule++) {
-        if (!muster_coverage_has(c, muster_cell_index(cell)))
-            continue;
-        fprintf(out, "%s\"%s\"", comma, muster_coverage_rule_name(cell.rule));
-        comma = ", ";
-    }
-    fputs("]", out);
+    json_t *rules = json_array();
+    for (cell.rule = 0; cell.rule < MUSTER_COVERED_RULES; cell.rule++)
+        if (muster_coverage_has(c, muster_cell_index(cell)))
+            muster_json_put_text(rules, NULL, muster_coverage_rule_name(cell.rule));
+    return rules;
 }
 
-static void print_moment(FILE *out, const struct muster_coverage *c, struct muster_cell cell,
-                         int depth)
+static json_t *states_json(const struct muster_coverage *c, struct muster_cell cell)
 {
-    const char *comma = "";
+    json_t *states = json_object();
+    char name[64];
     for (cell.state = 0; cell.state < MUSTER_COVERED_STATES; cell.state++) {
         if (!has_any(c, muster_cell_index(cell), MUSTER_COVERED_RULES))
             continue;
-        print_state(out, c, cell, depth, comma);
-        comma = ",";
+        muster_coverage_state_name(cell.state, name, sizeof name);
+        muster_json_put(states, name, rules_json(c, cell));
     }
+    return states;
 }
 
-void muster_coverage_json(FILE *out, const struct muster_coverage *c, int depth)
+void muster_coverage_json(FILE *out, const struct muster_coverage *c)
 {
     const uint32_t moment = MUSTER_COVERED_STATES * MUSTER_COVERED_RULES;
-    const char *comma = "";
-    fprintf(out, "{\n%*s\"muster_coverage\": 1,\n%*s\"cells\": {", depth + 1, "", depth + 1, "");
+    json_t *root = json_object();
+    muster_json_put_integer(root, "muster_coverage", 1);
+    json_t *cells = muster_json_put(root, "cells", json_object());
     for (struct muster_cell cell = {0}; cell.fault < MUSTER_FAULT_COUNT; cell.fault++) {
         cell.moment = 0;
         if (!has_any(c, muster_cell_index(cell), moment * MUSTER_COVERED_MOMENTS))
             continue;
-        fprintf(out, "%s\n%*s\"%s\": {", comma, depth + 2, "", muster_fault_names[cell.fault]);
-        comma = "";
-        for (; cell.moment < MUSTER_COVERED_MOMENTS; cell.moment++) {
-            if (!has_any(c, muster_cell_index(cell), moment))
-                continue;
-            fprintf(out, "%s\n%*s\"%s\": {", comma, depth + 3, "",
-                    muster_coverage_moment_names[cell.moment]);
-            print_moment(out, c, cell, depth + 4);
-            fprintf(out, "}");
-            comma = ",";
-        }
-        fprintf(out, "}");
-        comma = ",";
+        json_t *moments = muster_json_put(cells, muster_fault_names[cell.fault], json_object());
+        for (; cell.moment < MUSTER_COVERED_MOMENTS; cell.moment++)
+            if (has_any(c, muster_cell_index(cell), moment))
+                muster_json_put(moments, muster_coverage_moment_names[cell.moment],
+                                states_json(c, cell));
     }
-    fprintf(out, "},\n%*s\"tried\": [", depth + 1, "");
+    json_t *tried = muster_json_put(root, "tried", json_array());
     for (muster_fault_set left = c->tried; left != 0; left &= left - 1)
-        fprintf(out, "%s\"%s\"", left == c->tried ? "" : ", ",
-                muster_fault_names[muster_fault_first(left)]);
-    fprintf(out, "]\n%*s}", depth, "");
+        muster_json_put_text(tried, NULL, muster_fault_names[muster_fault_first(left)]);
+    muster_json_print(out, root, JSON_INDENT(1), 0);
 }
 
 /* ---- reading ---- */
@@ -189,7 +176,7 @@ int muster_coverage_save(const char *path, struct muster_coverage *c)
         return error;
     FILE *out = muster_atomic_open(path);
     if (out) {
-        muster_coverage_json(out, c, 0);
+        muster_coverage_json(out, c);
         fputs("\n", out);
     }
     if (muster_atomic_commit(out, path, false))

@@ -12,8 +12,8 @@
 
 #include <stdio.h>
 
-/* Write one JSON object without a final newline. depth: blanks before every line but the first. */
-void muster_coverage_json(FILE *out, const struct muster_coverage *c, int depth);
+/* Write one JSON object without a final newline. */
+void muster_coverage_json(FILE *out, const struct muster_coverage *c);
 
 /* Add the cells in a file to *c. Unknown names are ignored. Returns 0, also if the file does not
  * exist; or, after a message on standard error, 65 or 74. */

@@ -1,64 +1,124 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Prints texts as JSON strings. */
+/* See json_text.h. */
 #include "reports/json_text.h"
+
+#include "config/yaml/memory.h"
 #include "config/yaml/utf8.h"
-#include "trace/plain_bytes.h"
+#include "reports/output_buffer.h"
 
-#define PIECE_MAX     4096 /* plain bytes that are copied at once */
-#define CHARACTER_MAX 12   /* bytes that one character may take: a surrogate pair */
+#include <stdlib.h>
+#include <string.h>
 
-static char *put_unit(char *at, uint32_t unit)
+static json_t *need(json_t *value)
 {
-    at = muster_line_put(at, "\\u");
-    for (int shift = 12; shift >= 0; shift -= 4)
-        *at++ = "0123456789ABCDEF"[unit >> shift & 15];
-    return at;
+    if (!value)
+        muster_memory_short();
+    return value;
 }
 
-static char *put_character(char *at, uint32_t c)
+/* jansson takes only UTF-8. The caller frees the copy. */
+static char *copy_as_utf8(const char *text)
 {
-    static const char letters[] = {['"'] = '"',  ['\\'] = '\\', ['\b'] = 'b', ['\f'] = 'f',
-                                   ['\n'] = 'n', ['\r'] = 'r',  ['\t'] = 't'};
-    if (c < sizeof letters && letters[c]) {
-        *at++ = '\\';
-        *at++ = letters[c];
-    } else if (c >= 0x10000) {
-        at = put_unit(at, 0xd800 + ((c - 0x10000) >> 10));
-        at = put_unit(at, 0xdc00 + ((c - 0x10000) & 0x3ff));
-    } else if (c < 0x20 || c >= 0x7f) {
-        at = put_unit(at, c);
-    } else {
-        *at++ = (char)c;
-    }
-    return at;
-}
-
-void muster_json_add_text(struct muster_output *o, const char *text)
-{
-    const char *const end = text + strlen(text);
-    muster_output_text(o, "\"");
-    while (text < end) {
-        const size_t size = end - text < PIECE_MAX ? (size_t)(end - text) : PIECE_MAX;
-        char *at = muster_output_room(o, PIECE_MAX + CHARACTER_MAX);
-        const size_t plain =
-            muster_plain_copy(at, (struct muster_bytes){(const uint8_t *)text, size});
-        at += plain;
-        text += plain;
-        if (text < end) {
-            uint32_t c = 0;
-            const uint32_t length = muster_utf8_decode(text, &c);
-            at = put_character(at, length > 0 ? c : (unsigned char)*text);
-            text += length > 0 ? length : 1;
+    char *copy = muster_memory_need(2 * strlen(text) + 1), *to = copy;
+    while (*text) {
+        uint32_t character;
+        const uint32_t length = muster_utf8_decode(text, &character);
+        const uint8_t byte = (uint8_t)*text;
+        if (length > 0) {
+            memcpy(to, text, length);
+        } else {
+            to[0] = (char)(0xc0 | byte >> 6);
+            to[1] = (char)(0x80 | (byte & 0x3f));
         }
-        muster_output_keep(o, at);
+        to += length > 0 ? length : 2;
+        text += length > 0 ? length : 1;
     }
-    muster_output_text(o, "\"");
+    *to = 0;
+    return copy;
+}
+
+json_t *muster_json_string(const char *text)
+{
+    char *valid = copy_as_utf8(text);
+    json_t *string = need(json_string_nocheck(valid));
+    free(valid);
+    return string;
+}
+
+json_t *muster_json_integer(uint64_t value)
+{
+    return need(json_integer(value <= INT64_MAX ? (json_int_t)value : INT64_MAX));
+}
+
+json_t *muster_json_strings(const char *const *texts)
+{
+    json_t *array = need(json_array());
+    for (; *texts; texts++)
+        muster_json_put_text(array, NULL, *texts);
+    return array;
+}
+
+json_t *muster_json_put(json_t *container, const char *key, json_t *value)
+{
+    char *valid = key ? copy_as_utf8(key) : NULL;
+    if (key ? json_object_set_new_nocheck(container, valid, value)
+            : json_array_append_new(container, value))
+        muster_memory_short();
+    free(valid);
+    return value;
+}
+
+void muster_json_put_text(json_t *container, const char *key, const char *text)
+{
+    muster_json_put(container, key, muster_json_string(text));
+}
+
+void muster_json_put_integer(json_t *container, const char *key, uint64_t value)
+{
+    muster_json_put(container, key, muster_json_integer(value));
+}
+
+void muster_json_put_if_any(json_t *container, const char *key, const char *text)
+{
+    if (text && text[0])
+        muster_json_put_text(container, key, text);
+}
+
+char *muster_json_dump(json_t *value, size_t flags)
+{
+    json_malloc_t take;
+    json_free_t give;
+    /* If memory is short, jansson may silently leave out a key. */
+    json_get_alloc_funcs(&take, &give);
+    json_set_alloc_funcs(muster_memory_need, free);
+    char *text = json_dumps(value, flags | JSON_ENSURE_ASCII | JSON_ENCODE_ANY);
+    json_set_alloc_funcs(take, give);
+    if (!text)
+        muster_memory_short();
+    json_decref(value);
+    return text;
+}
+
+void muster_json_print(FILE *out, json_t *value, size_t flags, int depth)
+{
+    char *text = muster_json_dump(value, flags);
+    for (char *rest = text; rest;) {
+        fputs(strsep(&rest, "\n"), out);
+        if (rest)
+            fprintf(out, "\n%*s", depth, "");
+    }
+    free(text);
 }
 
 void muster_json_text(FILE *out, const char *text)
 {
-    struct muster_output o;
-    muster_output_begin(&o, out);
-    muster_json_add_text(&o, text);
-    muster_output_flush(&o);
+    muster_json_print(out, muster_json_string(text), 0, 0);
+}
+
+void muster_json_add_text(struct muster_output *o, const char *text)
+{
+    char *string = muster_json_dump(muster_json_string(text), 0);
+    for (const char *at = string; *at; at++)
+        muster_output_text(o, (const char[]){*at, 0});
+    free(string);
 }

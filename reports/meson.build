@@ -20,4 +20,4 @@ reports_lib = static_library('muster-reports', html_frame_source, story_source,
   include_directories: root_inc, c_args: [library_args, tuned_args],
   dependencies: [runner_dep, xxhash_dep, jansson_dep, zlib_dep])
 reports_dep = declare_dependency(link_with: reports_lib, include_directories: root_inc,
-  dependencies: [runner_dep, xxhash_dep, zlib_dep])
+  dependencies: [runner_dep, xxhash_dep, jansson_dep, zlib_dep])

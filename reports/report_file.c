@@ -10,20 +10,16 @@
 #include "sim/runner/guards.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 struct muster_report_file {
-    char campaign[96]; /* its part of the index; else empty */
-    const char *search; /* likewise; else null */
+    json_t *index; /* the part "report", without its suite */
     struct muster_html *html;
     const char *path;
     const struct muster_registry *registry;
     muster_message_sink say;
-    FILE *heads; /* of the runs so far: their part of the index */
-    char *heads_text;
-    size_t heads_size, size;
+    size_t size;
     uint32_t count;
     struct muster_wordings *baseline; /* for the next run; may be null */
 };
@@ -39,9 +35,9 @@ struct muster_report_file *muster_report_file_create(const char *path,
     }
     struct muster_report_file *f = muster_memory_need(sizeof *f);
     *f = (struct muster_report_file){.html = html, .path = path, .registry = registry, .say = say};
-    f->heads = open_memstream(&f->heads_text, &f->heads_size);
-    if (!f->heads)
-        muster_memory_short();
+    f->index = json_object();
+    muster_json_put_text(f->index, "muster", MUSTER_VERSION);
+    muster_json_put(f->index, "runs", json_array());
     return f;
 }
 
@@ -97,11 +93,10 @@ uint32_t muster_report_file_add(struct muster_report_file *f, const struct muste
                                         .command = command,
                                         .recorded = muster_trace_is_recording(t),
                                         .property = find_property(f, t->property)};
-    fputs(f->count > 0 ? ",{" : "{", f->heads);
-    muster_run_json_head(f->heads, &run);
+    json_t *head =
+        muster_json_put(json_object_get(f->index, "runs"), NULL, muster_run_json_head(&run));
     if (suite)
-        fprintf(f->heads, ",\"of\":%u", (unsigned)scenario);
-    fputc('}', f->heads);
+        muster_json_put_integer(head, "of", scenario);
     muster_run_json_all(muster_html_begin(f->html), &run);
     snprintf(part, sizeof part, "run-%u", (unsigned)f->count);
     f->size += muster_html_end(f->html, part);
@@ -131,25 +126,24 @@ size_t muster_report_file_size(const struct muster_report_file *f)
 }
 
 void muster_report_file_set_campaign(struct muster_report_file *f, uint64_t runs,
-                                     muster_dur simulated, const char *search)
+                                     muster_dur simulated, json_t *search)
 {
-    snprintf(f->campaign, sizeof f->campaign,
-             ",\"campaign\":{\"runs\":%" PRIu64 ",\"simulated_ns\":%" PRIu64 "}", runs, simulated);
-    f->search = search;
+    json_t *campaign = muster_json_put(f->index, "campaign", json_object());
+    muster_json_put_integer(campaign, "runs", runs);
+    muster_json_put_integer(campaign, "simulated_ns", simulated);
+    muster_json_put(f->index, "search", json_incref(search));
 }
 
 int muster_report_file_close(struct muster_report_file *f, const struct muster_report_suite *suite,
-                             const char *causes)
+                             json_t *causes)
 {
-    if (fclose(f->heads) != 0)
-        muster_memory_short();
     FILE *out = muster_html_begin(f->html);
-    fprintf(out, "{\"muster\":\"%s\",\"runs\":[%s]", MUSTER_VERSION, f->heads_text);
-    fputs(f->campaign, out);
-    if (f->search)
-        fprintf(out, ",\"search\":%s", f->search);
+    if (suite)
+        muster_json_put(f->index, "causes", causes);
+    fputc('{', out);
+    muster_json_print(out, f->index, JSON_COMPACT | JSON_EMBED, 0);
     if (suite) {
-        fprintf(out, ",\"causes\":%s,\"suite\":", causes);
+        fputs(",\"suite\":", out);
         muster_report_json(out, suite);
     }
     fputs("}", out);
@@ -157,7 +151,6 @@ int muster_report_file_close(struct muster_report_file *f, const struct muster_r
     int error = muster_html_close(f->html);
     if (error)
         f->say("cannot write '%s': %s", f->path, strerror(-error));
-    free(f->heads_text);
     free(f);
     return error ? MUSTER_EXIT_IO : 0;
 }

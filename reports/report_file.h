@@ -3,6 +3,7 @@
 #ifndef MUSTER_TOOLS_REPORT_FILE_H
 #define MUSTER_TOOLS_REPORT_FILE_H
 
+#include "reports/json_text.h"
 #include "reports/logs/wording.h"
 #include "reports/report.h"
 #include "sim/trace/trace.h"
@@ -30,14 +31,14 @@ size_t muster_report_file_size(const struct muster_report_file *f);
 
 /* Say that the suite stands for a fuzzing campaign with these totals. The `defends` of each
  * scenario is then shown in place of its seeds.
- * search: a JSON object (Search in viewer/report_data.ts) that outlives the file. */
+ * search: a JSON object (Search in viewer/report_data.ts), which stays the caller's. */
 void muster_report_file_set_campaign(struct muster_report_file *f, uint64_t runs,
-                                     muster_dur simulated, const char *search);
+                                     muster_dur simulated, json_t *search);
 
 /* Write the index and close the file. suite: its results; null: there are only runs. causes: a JSON
- * array that groups its failures (reports/viewer/report_data.ts); ignored without a suite. Returns
- * 0, or an exit code after a message. */
+ * array that groups its failures (reports/viewer/report_data.ts), which it takes over; null
+ * without a suite. Returns 0, or an exit code after a message. */
 int muster_report_file_close(struct muster_report_file *f, const struct muster_report_suite *suite,
-                             const char *causes);
+                             json_t *causes);
 
 #endif

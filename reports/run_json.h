@@ -4,6 +4,7 @@
 #ifndef MUSTER_REPORTS_RUN_JSON_H
 #define MUSTER_REPORTS_RUN_JSON_H
 
+#include "reports/json_text.h"
 #include "reports/viewer_data/record_choice.h"
 
 #include <stdio.h>
@@ -19,8 +20,8 @@ struct muster_run_json {
     const struct muster_property *property; /* that failed; null: none, or it is unknown */
 };
 
-/* Write what is known before a run is opened: an object without its braces, as others add to it. */
-void muster_run_json_head(FILE *out, const struct muster_run_json *r);
+/* What is known before a run is opened, as a new object. */
+json_t *muster_run_json_head(const struct muster_run_json *r);
 /* Write everything but the trace. */
 void muster_run_json_all(FILE *out, const struct muster_run_json *r);
 /* Write the lines of the trace for the records that muster_run_json_all has written. */

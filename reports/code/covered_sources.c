@@ -115,7 +115,7 @@ static const char *below(const char *path, const char *directory)
     return is_inside ? path + size + 1 : path;
 }
 
-static void put_source(FILE *out, const char *path)
+static void put_source(json_t *file, const char *path)
 {
     FILE *in = is_file(path) ? fopen(path, "re") : NULL;
     if (!in)
@@ -123,52 +123,41 @@ static void put_source(FILE *out, const char *path)
     char *text = muster_memory_need(SOURCE_BYTES_MAX + 1);
     const size_t size = fread(text, 1, SOURCE_BYTES_MAX, in);
     text[size] = 0;
-    if (feof(in) && strlen(text) == size) {
-        fputs(",\"source\":", out);
-        muster_json_text(out, text);
-    }
+    if (feof(in) && strlen(text) == size)
+        muster_json_put_text(file, "source", text);
     free(text);
     (void)fclose(in);
 }
 
-static void put_file(FILE *out, const struct muster_covered_file *f)
+static json_t *file_json(const struct muster_covered_file *f)
 {
     char here[PATH_MAX];
-    size_t i = 0;
-    fputs("{\"path\":", out);
-    muster_json_text(out, below(below(f->path, getcwd(here, sizeof here)), getenv("HOME")));
-    fputs(",\"functions\":[", out);
-    for (; i < f->count && f->items[i].function; i++) {
-        fprintf(out, "%s[%" PRIu32 ",%d,", i ? "," : "", f->items[i].line, (int)f->items[i].reach);
-        muster_json_text(out, f->items[i].function);
-        fputc(']', out);
+    json_t *file = json_object();
+    muster_json_put_text(file, "path",
+                         below(below(f->path, getcwd(here, sizeof here)), getenv("HOME")));
+    json_t *functions = muster_json_put(file, "functions", json_array());
+    json_t *lines = muster_json_put(file, "lines", json_array());
+    for (size_t i = 0; i < f->count; i++) {
+        const char *function = f->items[i].function;
+        json_t *item = muster_json_put(function ? functions : lines, NULL, json_array());
+        muster_json_put_integer(item, NULL, f->items[i].line);
+        muster_json_put(item, NULL, json_integer((int)f->items[i].reach));
+        if (function)
+            muster_json_put_text(item, NULL, function);
     }
-    fputs("],\"lines\":[", out);
-    for (const char *comma = ""; i < f->count; i++, comma = ",")
-        fprintf(out, "%s[%" PRIu32 ",%d]", comma, f->items[i].line, (int)f->items[i].reach);
-    fputc(']', out);
     if (has_lines(f))
-        put_source(out, f->path);
-    fputc('}', out);
+        put_source(file, f->path);
+    return file;
 }
 
 void muster_covered_sources_show(const struct muster_line_coverage *c, struct muster_html *html)
 {
-    char *json = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&json, &size);
-    if (!out)
-        muster_memory_short();
-    fputc('[', out);
-    for (size_t i = 0; i < c->count; i++) {
-        fputs(i ? "," : "", out);
-        put_file(out, &c->files[i]);
-    }
-    fputc(']', out);
-    if (fclose(out) != 0)
-        muster_memory_short();
+    json_t *files = json_array();
+    for (size_t i = 0; i < c->count; i++)
+        muster_json_put(files, NULL, file_json(&c->files[i]));
+    char *json = muster_json_dump(files, JSON_COMPACT);
     /* Escape slashes, or the report would shorten the paths in source code. */
-    out = muster_html_begin(html);
+    FILE *out = muster_html_begin(html);
     for (char *rest = json; rest;) {
         fputs(strsep(&rest, "/"), out);
         fputs(rest ? "\\u002f" : "", out);

@@ -8,6 +8,7 @@
 #include "reports/export/export.h"
 #include "reports/export/flat_words.h"
 #include "reports/json_text.h"
+#include "reports/output_buffer.h"
 #include "reports/story/story.h"
 
 #include <stdlib.h>

@@ -3,7 +3,6 @@
 #include "tools/muster/check_list.h"
 
 #include "config/yaml/inert_text.h"
-#include "reports/json_text.h"
 #include "sim/runner/subprocess.h"
 #include "tools/muster/options.h"
 
@@ -143,19 +142,13 @@ void muster_checks_print(FILE *out, const struct muster_check_list *list, const 
     print_notes(out, list, name);
 }
 
-void muster_checks_write(FILE *out, const struct muster_check_list *list)
+void muster_checks_write(json_t *object, const struct muster_check_list *list)
 {
-    uint32_t counted = 0;
-    fputs("\"exercised\": {", out);
-    for (const struct muster_check *c = list->first; c; c = c->next) {
-        if (!c->is_counted)
-            continue;
-        fputs(counted++ > 0 ? ", " : "", out);
-        muster_json_text(out, c->name);
-        fprintf(out, ": %" PRIu64, c->runs);
-    }
-    fputs("}, ", out);
-    muster_checks_write_off(out, list);
+    json_t *exercised = muster_json_put(object, "exercised", json_object());
+    for (const struct muster_check *c = list->first; c; c = c->next)
+        if (c->is_counted)
+            muster_json_put_integer(exercised, c->name, c->runs);
+    muster_checks_write_off(object, list);
 }
 
 static const char *const *texts_of(const struct muster_check_list *list,
@@ -184,22 +177,11 @@ const char *const *muster_checks_notes(const struct muster_check_list *list,
     return texts_of(list, MUSTER_CHECK_NOTE, m);
 }
 
-static void write_texts(FILE *out, const char *key, const char *const *texts)
-{
-    fprintf(out, "\"%s\": [", key);
-    for (size_t i = 0; texts[i]; i++) {
-        fputs(i > 0 ? ", " : "", out);
-        muster_json_text(out, texts[i]);
-    }
-    fputc(']', out);
-}
-
-void muster_checks_write_off(FILE *out, const struct muster_check_list *list)
+void muster_checks_write_off(json_t *object, const struct muster_check_list *list)
 {
     struct muster_memory m = {0};
-    write_texts(out, "dropped", muster_checks_off(list, &m));
-    fputs(", ", out);
-    write_texts(out, "notes", muster_checks_notes(list, &m));
+    muster_json_put(object, "dropped", muster_json_strings(muster_checks_off(list, &m)));
+    muster_json_put(object, "notes", muster_json_strings(muster_checks_notes(list, &m)));
     muster_memory_free(&m);
 }
 

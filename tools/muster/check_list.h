@@ -5,6 +5,7 @@
 #ifndef MUSTER_TOOLS_CHECK_LIST_H
 #define MUSTER_TOOLS_CHECK_LIST_H
 
+#include "reports/json_text.h"
 #include "sim/world/check_tally.h"
 #include "tools/muster/warning_list.h"
 
@@ -89,9 +90,9 @@ const char *const *muster_checks_off(const struct muster_check_list *list, struc
 const char *const *muster_checks_notes(const struct muster_check_list *list,
                                        struct muster_memory *m);
 /* Write both as the keys "dropped" and "notes" of a JSON object. */
-void muster_checks_write_off(FILE *out, const struct muster_check_list *list);
+void muster_checks_write_off(json_t *object, const struct muster_check_list *list);
 /* Likewise, with the key "exercised". */
-void muster_checks_write(FILE *out, const struct muster_check_list *list);
+void muster_checks_write(json_t *object, const struct muster_check_list *list);
 void muster_checks_free(struct muster_check_list *list);
 
 #endif

@@ -139,42 +139,34 @@ int muster_explore_judge(struct muster_explore_results *x, struct muster_check_r
 
 /* ---- reports ---- */
 
-static void put_text(FILE *out, const char *before, const char *text)
-{
-    fputs(before, out);
-    muster_json_text(out, text);
-}
-
 static void write_json(FILE *out, const struct muster_explore_results *x,
                        const struct muster_scenario *s, int code)
 {
     const struct muster_crash_totals *t = &x->crashes;
-    fprintf(out, "{\"exit_code\": %d,\n \"findings\": [", code);
+    json_t *root = json_object();
+    muster_json_put(root, "exit_code", json_integer(code));
+    json_t *findings = muster_json_put(root, "findings", json_array());
     for (uint32_t i = 0; i < x->finding_count; i++) {
         const struct muster_report_failure *f = x->finding[i].failure;
-        put_text(out, i > 0 ? ",\n  {\"property\": " : "\n  {\"property\": ", f->property);
-        put_text(out, ", \"text\": ", f->text);
-        put_text(out, ", \"reproduce\": ", f->command);
-        fputc('}', out);
+        json_t *finding = muster_json_put(findings, NULL, json_object());
+        muster_json_put_text(finding, "property", f->property);
+        muster_json_put_text(finding, "text", f->text);
+        muster_json_put_text(finding, "reproduce", f->command);
     }
-    fputs("],\n \"warnings\": [", out);
-    for (uint32_t i = 0; i < x->warnings.count; i++) {
-        put_text(out, i > 0 ? ",\n  {\"text\": " : "\n  {\"text\": ", x->warnings.at[i].text);
-        put_text(out, ", \"file\": ", x->warnings.at[i].file);
-        fprintf(out, ", \"line\": %u}", x->warnings.at[i].line);
-    }
-    fputs("],\n ", out);
-    muster_checks_write_off(out, &x->checks);
+    muster_json_put(root, "warnings", muster_warnings_json(&x->warnings));
+    muster_checks_write_off(root, &x->checks);
     if (s && t->points > 0) {
-        fprintf(out, ",\n \"points\": %u, \"tried\": %u, \"failed\": %u, \"runs\": %u,\n"
-                     " \"exercised\": {", t->points, t->done, t->failed, t->runs.all);
-        for (uint32_t i = 0; i < s->property_count; i++) {
-            put_text(out, i > 0 ? ", " : "", s->properties[i].property->name);
-            fprintf(out, ": %u", t->runs.exercised[i]);
-        }
-        fputc('}', out);
+        muster_json_put_integer(root, "points", t->points);
+        muster_json_put_integer(root, "tried", t->done);
+        muster_json_put_integer(root, "failed", t->failed);
+        muster_json_put_integer(root, "runs", t->runs.all);
+        json_t *exercised = muster_json_put(root, "exercised", json_object());
+        for (uint32_t i = 0; i < s->property_count; i++)
+            muster_json_put_integer(exercised, s->properties[i].property->name,
+                                    t->runs.exercised[i]);
     }
-    fputs("}\n", out);
+    muster_json_print(out, root, JSON_INDENT(1), 0);
+    fputc('\n', out);
 }
 
 /* A test for each finding, or one for the whole search. */

@@ -4,13 +4,11 @@
 
 #include "reports/report_file.h"
 #include "sim/hosts.h"
-#include "sim/runner/external_tool.h"
 #include "tools/muster/paths.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/trace_file.h"
 
 #include <fcntl.h>
-#include <inttypes.h>
 #include <unistd.h>
 
 #define HTML_SIZE (24U << 20) /* no more traces are added to a report of this size */
@@ -52,10 +50,9 @@ static int write_html(const char *path, const struct muster_search_results *x)
 {
     struct muster_report_file *file =
         muster_report_file_create(path, x->registry, muster_options_say);
-    struct muster_memory m = {0};
-    const char *causes = "";
     if (!file)
         return MUSTER_EXIT_IO;
+    json_t *causes = json_array();
     if (x->search)
         muster_report_file_set_campaign(file, x->runs, x->simulated, x->search);
     for (uint32_t i = 0; i < x->suite.count && muster_report_file_size(file) < HTML_SIZE; i++) {
@@ -63,16 +60,14 @@ static int write_html(const char *path, const struct muster_search_results *x)
         struct muster_trace *t = r ? whole_trace(r->failure->trace, x->registry) : NULL;
         if (t && t->count > 0) {
             const uint32_t run = muster_report_file_add(file, t, r->failure->command, &x->suite, i);
-            causes = muster_tool_format(
-                &m, "%s%s{\"scenario\":%u,\"run\":%u,\"seeds\":[%" PRIu64 "]}", causes,
-                causes[0] ? "," : "", (unsigned)i, (unsigned)run, r->seed);
+            json_t *o = muster_json_put(causes, NULL, json_object());
+            muster_json_put_integer(o, "scenario", i);
+            muster_json_put_integer(o, "run", run);
+            muster_json_put_integer(muster_json_put(o, "seeds", json_array()), NULL, r->seed);
         }
         muster_trace_free(t);
     }
-    const int code =
-        muster_report_file_close(file, &x->suite, muster_tool_format(&m, "[%s]", causes));
-    muster_memory_free(&m);
-    return code;
+    return muster_report_file_close(file, &x->suite, causes);
 }
 
 static void annotate(FILE *out, struct muster_report_scenario s)

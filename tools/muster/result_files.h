@@ -4,6 +4,7 @@
 #ifndef MUSTER_TOOLS_RESULT_FILES_H
 #define MUSTER_TOOLS_RESULT_FILES_H
 
+#include "reports/json_text.h"
 #include "reports/report.h"
 #include "tools/muster/shared_options.h"
 
@@ -18,7 +19,7 @@ struct muster_search_results {
     /* Of a fuzzing campaign: see muster_report_file_set_campaign. Otherwise zero. */
     uint64_t runs;
     muster_dur simulated;
-    const char *search;
+    json_t *search;
 };
 
 /* Carry out --junit, --github and --html, which shows the traces that failures name. */

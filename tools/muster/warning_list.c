@@ -57,6 +57,18 @@ void muster_warnings_remove(struct muster_diagnostics *d, const struct muster_wa
     d->count = kept;
 }
 
+json_t *muster_warnings_json(const struct muster_warnings *list)
+{
+    json_t *array = json_array();
+    for (uint32_t i = 0; i < list->count; i++) {
+        json_t *warning = muster_json_put(array, NULL, json_object());
+        muster_json_put_text(warning, "text", list->at[i].text);
+        muster_json_put_text(warning, "file", list->at[i].file);
+        muster_json_put_integer(warning, "line", list->at[i].line);
+    }
+    return array;
+}
+
 void muster_warnings_free(struct muster_warnings *w)
 {
     for (uint32_t i = 0; i < w->count; i++) {

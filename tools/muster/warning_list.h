@@ -3,6 +3,7 @@
 #ifndef MUSTER_TOOLS_WARNING_LIST_H
 #define MUSTER_TOOLS_WARNING_LIST_H
 
+#include "reports/json_text.h"
 #include "reports/report.h"
 #include "sim/runner/run_scenario.h"
 
@@ -23,6 +24,8 @@ void muster_warnings_add(struct muster_warnings *w, const struct muster_diagnost
 /* Remove warnings from *d that are in `known`, such as those of a file that several scenarios
  * include. */
 void muster_warnings_remove(struct muster_diagnostics *d, const struct muster_warnings *known);
+/* The warnings as a new JSON array. */
+json_t *muster_warnings_json(const struct muster_warnings *list);
 void muster_warnings_free(struct muster_warnings *w);
 /* Let a run fail because of them; there must be some. */
 void muster_warnings_fail(const struct muster_warnings *w, struct muster_run_result *result);

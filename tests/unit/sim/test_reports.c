@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reports for programs: valid JSON and XML whatever bytes a text has. */
 #include "reports/json_text.h"
+#include "reports/output_buffer.h"
 #include "reports/printable.h"
 #include "reports/report.h"
 #include "tests/lib/unit_test.h"
@@ -51,7 +52,7 @@ static void assert_json_text(const char *text, const char *expected)
 
 TEST(texts_in_json_are_ascii)
 {
-    assert_json_text("a\"b\\c\b\f\n\r\t\x01\x7f/", "a\\\"b\\\\c\\b\\f\\n\\r\\t\\u0001\\u007F/");
+    assert_json_text("a\"b\\c\b\f\n\r\t\x01\x7f/", "a\\\"b\\\\c\\b\\f\\n\\r\\t\\u0001\x7f/");
     assert_json_text("\xc2\xa0\xc3\xa9\xe2\x82\xac", "\\u00A0\\u00E9\\u20AC");
     assert_json_text("\xf0\x9f\x98\x80\xf4\x8f\xbf\xbf", "\\uD83D\\uDE00\\uDBFF\\uDFFF");
     assert_json_text("", "");

@@ -254,9 +254,35 @@ TEST(scripts_in_any_room_answer_or_are_refused)
     assert_int_equal(WEXITSTATUS(status), UNTOUCHED);
 }
 
+static char json[2][8192], json_buffer[BUFSIZ];
+static FILE *json_stream;
+
+static enum ending write_json(void)
+{
+    struct muster_report_run runs[] = {{.seed = 1, .done = true}, {.seed = 2, .done = true}};
+    const struct muster_report_scenario one = {
+        .name = "<\xff>", .path = "p", .seed_first = 1, .seed_last = 2, .runs = runs};
+    rewind(json_stream);
+    muster_report_json(json_stream, &(struct muster_report_suite){.scenarios = &one, .count = 1});
+    const size_t size = (size_t)ftell(json_stream);
+    fflush(json_stream);
+    return size == strlen(json[1]) && strcmp(json[0], json[1]) == 0 ? WHOLE : BROKEN;
+}
+
+TEST(a_json_report_is_whole_or_ends_the_program)
+{
+    json_stream = fmemopen(json[0], sizeof json[0], "w");
+    assert_non_null(json_stream);
+    setvbuf(json_stream, json_buffer, _IOFBF, sizeof json_buffer);
+    (void)write_json();
+    memcpy(json[1], json[0], sizeof json[0]);
+    sweep_both(write_json, 20);
+    assert_int_equal(fclose(json_stream), 0);
+}
+
 /* ---- what needs no memory at all ---- */
 
-TEST(reports_take_no_memory)
+TEST(reports_other_than_json_take_no_memory)
 {
     static char room[65536], buffer[BUFSIZ];
     struct muster_report_failure failure = {.property = "p",
@@ -277,7 +303,6 @@ TEST(reports_take_no_memory)
     assert_non_null(out);
     setvbuf(out, buffer, _IOFBF, sizeof buffer);
     short_memory_arm(1, true);
-    muster_report_json(out, &suite);
     muster_report_junit(out, &suite);
     muster_report_line(out, &one, 10, true);
     muster_report_failures(out, &one, true);
@@ -285,7 +310,7 @@ TEST(reports_take_no_memory)
     muster_report_github(out, &one);
     assert_false(short_memory_disarm());
     assert_int_equal(fclose(out), 0);
-    assert_non_null(strstr(room, "]\n<?xml"));
+    assert_non_null(strstr(room, "<?xml"));
 }
 
 static int set_up(void **state)

@@ -4,7 +4,6 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "config/yaml/inert_text.h"
-#include "reports/json_text.h"
 #include "reports/story/clues.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/world/merge_mistakes.h"
@@ -230,24 +229,14 @@ void muster_fuzz_print_checks(const struct muster_fuzz_command *c)
             muster_checks_print(stdout, &c->checks[i], c->campaign.frames[i].scenario->name);
 }
 
-void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c)
+void muster_fuzz_write_checks(json_t *object, const struct muster_fuzz_command *c)
 {
-    fputs(",\n \"scenarios\": [", out);
+    json_t *scenarios = muster_json_put(object, "scenarios", json_array());
     for (uint32_t i = 0; i < count_scenarios(c); i++) {
-        fputs(i > 0 ? ",\n  " : "\n  ", out);
-        fputs("{\"name\": ", out);
-        muster_json_text(out, c->campaign.frames[i].scenario->name);
-        fprintf(out, ", \"runs\": %" PRIu64 ", ", muster_fuzz_all_checks(&c->campaign, i).runs);
-        muster_checks_write(out, &c->checks[i]);
-        fputc('}', out);
+        json_t *scenario = muster_json_put(scenarios, NULL, json_object());
+        muster_json_put_text(scenario, "name", c->campaign.frames[i].scenario->name);
+        muster_json_put_integer(scenario, "runs", muster_fuzz_all_checks(&c->campaign, i).runs);
+        muster_checks_write(scenario, &c->checks[i]);
     }
-    fputs("],\n \"warnings\": [", out);
-    for (uint32_t i = 0; i < c->warnings.count; i++) {
-        fputs(i > 0 ? ",\n  {\"text\": " : "\n  {\"text\": ", out);
-        muster_json_text(out, c->warnings.at[i].text);
-        fputs(", \"file\": ", out);
-        muster_json_text(out, c->warnings.at[i].file);
-        fprintf(out, ", \"line\": %" PRIu32 "}", c->warnings.at[i].line);
-    }
-    fputc(']', out);
+    muster_json_put(object, "warnings", muster_warnings_json(&c->warnings));
 }

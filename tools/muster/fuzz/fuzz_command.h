@@ -3,6 +3,7 @@
 #ifndef MUSTER_TOOLS_FUZZ_COMMAND_H
 #define MUSTER_TOOLS_FUZZ_COMMAND_H
 
+#include "reports/json_text.h"
 #include "sim/runner/fuzz.h"
 #include "tools/muster/result_files.h"
 #include "tools/muster/suite.h"
@@ -47,8 +48,8 @@ void muster_fuzz_put_shrunk_first(struct muster_paths *paths);
 void muster_fuzz_judge_shards(struct muster_fuzz_command *c);
 /* Print what they have done. A merge without runs of its own takes their totals. */
 void muster_fuzz_total_shards(struct muster_fuzz_command *c);
-/* The shards as a further member of an open JSON object, if there are any. */
-void muster_fuzz_write_shards(FILE *out, const struct muster_fuzz_command *c);
+/* The shards as a further member of a JSON object, if there are any. */
+void muster_fuzz_write_shards(json_t *object, const struct muster_fuzz_command *c);
 
 /* fuzz_reports.c: write the requested reports of a campaign that ended with `code`. Returns 0, or
  * an exit code after a message. */
@@ -73,28 +74,28 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete);
 /* Print the likely causes for the first scenario that cannot start. This repeats its run. */
 void muster_fuzz_print_start_clues(const struct muster_fuzz_command *c);
 void muster_fuzz_print_checks(const struct muster_fuzz_command *c);
-/* The same and the warnings, as further members of an open JSON object. */
-void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c);
+/* The same and the warnings, as further members of a JSON object. */
+void muster_fuzz_write_checks(json_t *object, const struct muster_fuzz_command *c);
 
 /* fuzz_summary.c: print the faults that had an effect, and the growth of coverage. */
 void muster_fuzz_print_search(const struct muster_fuzz *x);
-/* The same and the matrices as a JSON object, in *m. */
-const char *muster_fuzz_search_json(const struct muster_fuzz_command *c, struct muster_memory *m);
-/* Print where the simulations and the CPU time went; write that as a member of an open object. */
+/* The same and the matrices as a new JSON object. */
+json_t *muster_fuzz_search_json(const struct muster_fuzz_command *c);
+/* Print where the simulations and the CPU time went; write that as a member of a JSON object. */
 void muster_fuzz_print_costs(void);
-void muster_fuzz_write_costs(FILE *out);
+void muster_fuzz_write_costs(json_t *object);
 
 /* fuzz_summary.c: a line for each kind of excuse that inputs have had. */
 void muster_fuzz_print_excused(const struct muster_fuzz *x);
 /* fuzz_matrix.c: print a line for each fault matrix, and its cells if the command is verbose; write
- * them as a member of an open JSON object. */
+ * them as a member of a JSON object. */
 void muster_fuzz_print_matrices(const struct muster_fuzz_command *c);
-void muster_fuzz_write_matrices(FILE *out, const struct muster_fuzz_command *c);
+void muster_fuzz_write_matrices(json_t *object, const struct muster_fuzz_command *c);
 
 /* fuzz_patterns.c: print what each pattern has done; write that, and the same for each strategy, as
- * members of an open JSON object. */
+ * members of a JSON object. */
 void muster_fuzz_print_patterns(const struct muster_fuzz *x);
-void muster_fuzz_write_patterns(FILE *out, const struct muster_fuzz *x);
+void muster_fuzz_write_patterns(json_t *object, const struct muster_fuzz *x);
 
 /* finding_faults.c: print the timeline of a finding that has a file. */
 void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);

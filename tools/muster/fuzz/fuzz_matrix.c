@@ -3,7 +3,6 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "config/yaml/inert_text.h"
-#include "reports/json_text.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/run_costs.h"
 
@@ -187,83 +186,79 @@ void muster_fuzz_print_matrices(const struct muster_fuzz_command *c)
 
 /* ---- JSON ---- */
 
-static void put_text(FILE *out, const char *key, const char *text)
+static json_t *cell_json(const struct muster_fuzz *x, uint32_t frame,
+                         const struct muster_matrix_cell *cell)
 {
-    if (!text[0])
-        return;
-    fprintf(out, ", \"%s\": ", key);
-    muster_json_text(out, text);
-}
-
-static void put_cell(FILE *out, const struct muster_fuzz *x, uint32_t frame,
-                     const struct muster_matrix_cell *cell)
-{
-    fprintf(out, "{\"column\": \"%s\", \"state\": \"%s\"", muster_patterns[cell->pattern].name,
-            states[cell->state].name);
+    json_t *o = json_object();
+    muster_json_put_text(o, "column", muster_patterns[cell->pattern].name);
+    muster_json_put_text(o, "state", states[cell->state].name);
     if (cell->state >= MUSTER_CELL_PASSED && cell->input > 0)
-        fprintf(out, ", \"input\": %" PRIu64, cell->input);
+        muster_json_put_integer(o, "input", cell->input);
     if (cell->is_earlier)
-        fputs(", \"earlier\": true", out);
-    put_text(out, "reason", cell->state == MUSTER_CELL_NO_EFFECT   ? "no_effect"
-                            : cell->state == MUSTER_CELL_ELSEWHERE ? "other_shard"
-                                                                   : "");
-    put_text(out, "enable", cell->enable);
-    put_text(out, "finding", cell->state == MUSTER_CELL_FAILED ? find_path(x, frame, cell) : "");
-    fputc('}', out);
+        muster_json_put(o, "earlier", json_true());
+    if (cell->state == MUSTER_CELL_NO_EFFECT)
+        muster_json_put_text(o, "reason", "no_effect");
+    if (cell->state == MUSTER_CELL_ELSEWHERE)
+        muster_json_put_text(o, "reason", "other_shard");
+    muster_json_put_if_any(o, "enable", cell->enable);
+    if (cell->state == MUSTER_CELL_FAILED)
+        muster_json_put_if_any(o, "finding", find_path(x, frame, cell));
+    return o;
 }
 
-static void put_rows(FILE *out, const struct muster_fuzz *x, uint32_t frame,
-                     const struct muster_matrix *m)
+/* A row without cells is left out. */
+static json_t *rows_json(const struct muster_fuzz *x, uint32_t frame, const struct muster_matrix *m)
 {
-    for (uint32_t row = 0, rows = 0; row < m->row_count; row++) {
-        uint32_t cells = 0;
+    json_t *rows = json_array();
+    for (uint32_t row = 0; row < m->row_count; row++) {
+        json_t *cells = NULL;
         for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++) {
             if (c->row != row)
                 continue;
-            if (cells++ == 0) {
-                fprintf(out, "%s\n  {\"kind\": \"%s\"", rows++ > 0 ? "," : "",
-                        muster_row_kind_names[m->row[row].kind]);
-                put_text(out, "label", m->row[row].label);
+            if (!cells) {
+                json_t *o = muster_json_put(rows, NULL, json_object());
+                muster_json_put_text(o, "kind", muster_row_kind_names[m->row[row].kind]);
+                muster_json_put_if_any(o, "label", m->row[row].label);
+                cells = muster_json_put(o, "cells", json_array());
             }
-            fputs(cells == 1 ? ", \"cells\": [" : ", ", out);
-            put_cell(out, x, frame, c);
+            muster_json_put(cells, NULL, cell_json(x, frame, c));
         }
-        fputs(cells > 0 ? "]}" : "", out);
     }
+    return rows;
 }
 
-static void put_columns(FILE *out)
+static json_t *columns_json(void)
 {
-    for (uint32_t i = 0, count = 0; i < muster_pattern_count; i++) {
+    json_t *columns = json_array();
+    for (uint32_t i = 0; i < muster_pattern_count; i++) {
         const struct muster_pattern *p = &muster_patterns[i];
         if (p->column.rows == MUSTER_ROW_NONE)
             continue;
-        fprintf(out, "%s{\"name\": \"%s\", \"kind\": \"%s\"", count++ > 0 ? ", " : "", p->name,
-                muster_row_kind_names[p->column.rows]);
-        put_text(out, "summary", p->summary);
-        fputc('}', out);
+        json_t *o = muster_json_put(columns, NULL, json_object());
+        muster_json_put_text(o, "name", p->name);
+        muster_json_put_text(o, "kind", muster_row_kind_names[p->column.rows]);
+        muster_json_put_if_any(o, "summary", p->summary);
     }
+    return columns;
 }
 
-void muster_fuzz_write_matrices(FILE *out, const struct muster_fuzz_command *c)
+void muster_fuzz_write_matrices(json_t *object, const struct muster_fuzz_command *c)
 {
     const struct muster_fuzz *x = &c->campaign;
-    fputs("\"matrices\": [", out);
-    for (uint32_t frame = 0, count = 0; frame < x->frame_count; frame++) {
+    json_t *matrices = muster_json_put(object, "matrices", json_array());
+    for (uint32_t frame = 0; frame < x->frame_count; frame++) {
         const struct muster_matrix *m = find_matrix(c, frame);
         if (!m)
             continue;
         const struct progress p = progress_of(x, m);
-        fprintf(out,
-                "%s\n {\"done\": %" PRIu32 ", \"due\": %" PRIu32 ", \"total\": %" PRIu32
-                ", \"rows_left_out\": %" PRIu32 ", \"cpu_left_ns\": %" PRIu64,
-                count++ > 0 ? "," : "", p.done, p.due, p.total, m->left_out, p.cpu_left);
-        put_text(out, "scenario", x->frames[frame].name);
-        fputs(", \"columns\": [", out);
-        put_columns(out);
-        fputs("], \"rows\": [", out);
-        put_rows(out, x, frame, m);
-        fputs("]}", out);
+        json_t *o = muster_json_put(matrices, NULL, json_object());
+        muster_json_put_integer(o, "done", p.done);
+        muster_json_put_integer(o, "due", p.due);
+        muster_json_put_integer(o, "total", p.total);
+        muster_json_put_integer(o, "rows_left_out", m->left_out);
+        muster_json_put_integer(o, "cpu_left_ns", p.cpu_left);
+        muster_json_put_if_any(o, "scenario", x->frames[frame].name);
+        muster_json_put(o, "columns", columns_json());
+        muster_json_put(o, "rows", rows_json(x, frame, m));
     }
-    fputc(']', out);
 }

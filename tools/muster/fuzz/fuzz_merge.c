@@ -190,14 +190,16 @@ void muster_fuzz_total_shards(struct muster_fuzz_command *c)
         x->failed = muster_time_max(x->failed, total.failed);
 }
 
-void muster_fuzz_write_shards(FILE *out, const struct muster_fuzz_command *c)
+void muster_fuzz_write_shards(json_t *object, const struct muster_fuzz_command *c)
 {
+    json_t *shards = c->shard_count > 0 ? muster_json_put(object, "shards", json_array()) : NULL;
     for (size_t i = 0; i < c->shard_count; i++) {
         const struct muster_shard_state *s = &c->shards[i];
-        fprintf(out,
-                "%s\n  {\"shard\": %" PRIu64 ", \"of\": %" PRIu64 ", \"runs\": %" PRIu64
-                ", \"failed\": %" PRIu64 ", \"finished\": %s}%s",
-                i == 0 ? ",\n \"shards\": [" : ",", s->shard, s->shards, s->runs, s->failed,
-                s->finished ? "true" : "false", i + 1 == c->shard_count ? "]" : "");
+        json_t *shard = muster_json_put(shards, NULL, json_object());
+        muster_json_put_integer(shard, "shard", s->shard);
+        muster_json_put_integer(shard, "of", s->shards);
+        muster_json_put_integer(shard, "runs", s->runs);
+        muster_json_put_integer(shard, "failed", s->failed);
+        muster_json_put(shard, "finished", json_boolean(s->finished));
     }
 }

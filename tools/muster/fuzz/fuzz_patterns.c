@@ -23,7 +23,7 @@ void muster_fuzz_print_patterns(const struct muster_fuzz *x)
 }
 
 /* Of the pattern or the strategy with that name. Leaves the object open. */
-static void put_totals(FILE *out, const struct muster_fuzz *x, const char *name, bool is_strategy)
+static json_t *totals_json(const struct muster_fuzz *x, const char *name, bool is_strategy)
 {
     struct muster_pattern_totals sum = {0};
     unsigned findings = 0;
@@ -37,29 +37,29 @@ static void put_totals(FILE *out, const struct muster_fuzz *x, const char *name,
         sum.failed += x->patterns[i].failed;
         findings += count_findings(x, i);
     }
-    fprintf(out,
-            "\n  {\"name\": \"%s\", \"runs\": %" PRIu64 ", \"faults\": %" PRIu64
-            ", \"effective_faults\": %" PRIu64 ", \"new_coverage\": %" PRIu64
-            ", \"failed\": %" PRIu64 ", \"findings\": %u",
-            name, sum.runs, sum.faults, sum.effective_faults, sum.new_coverage, sum.failed,
-            findings);
+    json_t *totals = json_object();
+    muster_json_put_text(totals, "name", name);
+    muster_json_put_integer(totals, "runs", sum.runs);
+    muster_json_put_integer(totals, "faults", sum.faults);
+    muster_json_put_integer(totals, "effective_faults", sum.effective_faults);
+    muster_json_put_integer(totals, "new_coverage", sum.new_coverage);
+    muster_json_put_integer(totals, "failed", sum.failed);
+    muster_json_put_integer(totals, "findings", findings);
+    return totals;
 }
 
-void muster_fuzz_write_patterns(FILE *out, const struct muster_fuzz *x)
+void muster_fuzz_write_patterns(json_t *object, const struct muster_fuzz *x)
 {
-    fputs(",\n \"strategies\": [", out);
-    for (uint32_t i = 0; muster_strategy_names[i]; i++) {
-        put_totals(out, x, muster_strategy_names[i], true);
-        fputs(muster_strategy_names[i + 1] ? "}," : "}]", out);
-    }
-    fputs(",\n \"patterns\": [", out);
+    json_t *strategies = muster_json_put(object, "strategies", json_array());
+    for (uint32_t i = 0; muster_strategy_names[i]; i++)
+        muster_json_put(strategies, NULL, totals_json(x, muster_strategy_names[i], true));
+    json_t *patterns = muster_json_put(object, "patterns", json_array());
     for (uint32_t i = 0; i < muster_pattern_count; i++) {
-        put_totals(out, x, muster_patterns[i].name, false);
-        fprintf(out, ", \"strategy\": \"%s\"}%s", muster_patterns[i].strategy,
-                i + 1 < muster_pattern_count ? "," : "]");
+        json_t *totals = totals_json(x, muster_patterns[i].name, false);
+        muster_json_put_text(totals, "strategy", muster_patterns[i].strategy);
+        muster_json_put(patterns, NULL, totals);
     }
-    fputs(",\n \"first_inputs\": [", out);
+    json_t *first = muster_json_put(object, "first_inputs", json_array());
     for (uint32_t i = 0; i < MUSTER_FUZZ_FIRST_INPUTS && x->first_patterns[i]; i++)
-        fprintf(out, "%s\"%s\"", i > 0 ? ", " : "", muster_patterns[x->first_patterns[i]].name);
-    fputc(']', out);
+        muster_json_put_text(first, NULL, muster_patterns[x->first_patterns[i]].name);
 }

@@ -3,7 +3,6 @@
  * a suite: a scenario with one run for each finding, and for each fuzzed scenario without any. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
-#include "reports/json_text.h"
 #include "sim/runner/budget.h"
 #include "tools/muster/failure.h"
 
@@ -45,14 +44,6 @@ static struct muster_report_failure *failure_of(const struct muster_fuzz *x,
 
 /* ---- JSON ---- */
 
-static void put_text(FILE *out, const char *key, const char *text)
-{
-    if (!text || !text[0])
-        return;
-    fprintf(out, ", \"%s\": ", key);
-    muster_json_text(out, text);
-}
-
 /* The same for the same symptom in every campaign, so that a CI server can follow it. */
 static uint32_t id_of(const char *symptom, bool needs_wipe)
 {
@@ -71,69 +62,88 @@ static uint32_t id_of_known(const struct muster_known_finding *known)
                  adapts && (muster_finding_faults(known->scenario) & MUSTER_STORE_WIPES));
 }
 
-static void put_faults(FILE *out, muster_fault_set faults)
+static void put_faults(json_t *o, muster_fault_set faults)
 {
-    fputs(", \"faults\": [", out);
+    json_t *names = muster_json_put(o, "faults", json_array());
     for (muster_fault_set left = faults; left; left &= left - 1)
-        fprintf(out, "%s\"%s\"", left == faults ? "" : ", ",
-                muster_fault_names[muster_fault_first(left)]);
-    fputc(']', out);
+        muster_json_put_text(names, NULL, muster_fault_names[muster_fault_first(left)]);
 }
 
-static void put_variants(FILE *out, const struct muster_fuzz_finding *f)
+/* Append an object that begins with its count. */
+static json_t *put_counted(json_t *array, uint64_t count)
 {
-    fputs(", \"variants\": [", out);
-    for (uint32_t i = 0; i < f->variant_count; i++) {
-        fprintf(out, "%s{\"count\": %" PRIu64, i > 0 ? ", " : "", f->variants[i].count);
-        put_faults(out, f->variants[i].faults);
-        put_text(out, "path", f->variants[i].path);
-        fputc('}', out);
-    }
-    fputc(']', out);
+    json_t *o = muster_json_put(array, NULL, json_object());
+    muster_json_put_integer(o, "count", count);
+    return o;
 }
 
-static void put_finding(FILE *out, const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+static void put_variants(json_t *finding, const struct muster_fuzz_finding *f)
+{
+    json_t *variants = muster_json_put(finding, "variants", json_array());
+    for (uint32_t i = 0; i < f->variant_count; i++) {
+        json_t *o = put_counted(variants, f->variants[i].count);
+        put_faults(o, f->variants[i].faults);
+        muster_json_put_if_any(o, "path", f->variants[i].path);
+    }
+}
+
+static void put_finding(json_t *findings, const struct muster_fuzz *x,
+                        const struct muster_fuzz_finding *f)
 {
     struct muster_report_failure *failure = failure_of(x, f);
     const char *outcome = muster_cause_traits(f->cause).outcome;
     const char *path = f->path[0] ? f->path : f->aside;
-    fprintf(out, "{\"count\": %" PRIu64 ", \"seed\": %" PRIu64 ", \"shrunk\": %s", f->count,
-            f->seed, f->shrunk[0] ? "true" : "false");
-    put_text(out, "property", f->property);
-    put_text(out, "outcome", outcome ? outcome : muster_report_verdict(f->code));
-    put_text(out, "text", f->message);
-    put_text(out, "identity", f->identity);
-    put_text(out, "strategy", muster_patterns[f->pattern].strategy);
-    put_text(out, "pattern", muster_patterns[f->pattern].name);
-    put_text(out, "path", path);
-    put_text(out, "trace", failure->trace);
-    put_text(out, "reproduce", path[0] && !f->unrepeatable ? failure->command : NULL);
-    fprintf(out, ", \"id\": \"%08x\"", (unsigned)id_of_finding(f));
-    put_faults(out, f->faults);
-    put_variants(out, f);
+    char id[9];
+    snprintf(id, sizeof id, "%08x", (unsigned)id_of_finding(f));
+    json_t *o = put_counted(findings, f->count);
+    muster_json_put_integer(o, "seed", f->seed);
+    muster_json_put(o, "shrunk", json_boolean(f->shrunk[0]));
+    muster_json_put_if_any(o, "property", f->property);
+    muster_json_put_if_any(o, "outcome", outcome ? outcome : muster_report_verdict(f->code));
+    muster_json_put_if_any(o, "text", f->message);
+    muster_json_put_if_any(o, "identity", f->identity);
+    muster_json_put_if_any(o, "strategy", muster_patterns[f->pattern].strategy);
+    muster_json_put_if_any(o, "pattern", muster_patterns[f->pattern].name);
+    muster_json_put_if_any(o, "path", path);
+    muster_json_put_if_any(o, "trace", failure->trace);
+    muster_json_put_if_any(o, "reproduce", path[0] && !f->unrepeatable ? failure->command : NULL);
+    muster_json_put_text(o, "id", id);
+    put_faults(o, f->faults);
+    put_variants(o, f);
     if (f->needs_first_start)
-        fputs(", \"needs_first_start\": true", out);
-    if (f->rate.runs > 0)
-        fprintf(out, ", \"rate\": {\"failed\": %u, \"runs\": %u, \"seeds\": %u, \"percent\": %u}",
-                (unsigned)f->rate.failed, (unsigned)f->rate.runs, (unsigned)f->rate.seeds,
-                (unsigned)f->rate.percent);
-    fputc('}', out);
+        muster_json_put(o, "needs_first_start", json_true());
+    if (f->rate.runs > 0) {
+        json_t *rate = muster_json_put(o, "rate", json_object());
+        muster_json_put_integer(rate, "failed", f->rate.failed);
+        muster_json_put_integer(rate, "runs", f->rate.runs);
+        muster_json_put_integer(rate, "seeds", f->rate.seeds);
+        muster_json_put_integer(rate, "percent", f->rate.percent);
+    }
     muster_failure_free(failure);
 }
 
-static void put_excused(FILE *out, const struct muster_fuzz *x)
+static void put_known(json_t *root, const struct muster_fuzz *x)
 {
-    fputs(",\n \"excused\": [", out);
-    for (uint32_t i = 0, written = 0; i < MUSTER_EXCUSES; i++) {
+    json_t *known = muster_json_put(root, "known", json_array());
+    for (uint32_t i = 0; i < x->known_count; i++) {
+        json_t *o = put_counted(known, x->known[i].count);
+        muster_json_put_if_any(o, "property", x->known[i].key.property);
+        muster_json_put_if_any(o, "path", x->known[i].path);
+        muster_json_put(o, "still_fails", json_boolean(x->known[i].still_fails));
+    }
+}
+
+static void put_excused(json_t *root, const struct muster_fuzz *x)
+{
+    json_t *excused = muster_json_put(root, "excused", json_array());
+    for (uint32_t i = 0; i < MUSTER_EXCUSES; i++) {
         if (x->excused[i].count == 0)
             continue;
-        fprintf(out, "%s\n  {\"count\": %" PRIu64, written++ > 0 ? "," : "", x->excused[i].count);
-        put_text(out, "reason", muster_excuse_kinds[i].name);
-        put_text(out, "text", x->excused[i].text);
-        put_text(out, "path", x->excused[i].path);
-        fputc('}', out);
+        json_t *o = put_counted(excused, x->excused[i].count);
+        muster_json_put_if_any(o, "reason", muster_excuse_kinds[i].name);
+        muster_json_put_if_any(o, "text", x->excused[i].text);
+        muster_json_put_if_any(o, "path", x->excused[i].path);
     }
-    fputc(']', out);
 }
 
 static int write_json(const struct muster_fuzz_command *c, const char *path, int code)
@@ -142,41 +152,32 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     FILE *out = muster_output_open(path);
     if (!out)
         return MUSTER_EXIT_IO;
-    fprintf(out,
-            "{\"exit_code\": %d, \"runs\": %" PRIu64 ", \"failed\": %" PRIu64
-            ", \"invalid\": %" PRIu64 ", \"coverage_points\": %u, \"corpus\": %" PRIu64
-            ",\n \"simulated_ns\": %" PRIu64 ", \"wall_ns\": %" PRIu64 ", \"cpu_ns\": %" PRIu64
-            ",\n \"findings\": [",
-            code, x->runs, x->failed, x->invalid, (unsigned)x->cells, x->kept_count, x->simulated,
-            muster_runner_now() - x->started, muster_budget_own_cpu());
-    for (uint32_t i = 0, written = 0; i < x->finding_count; i++) {
-        if (!is_distinct(&x->findings[i]))
-            continue;
-        fputs(written++ > 0 ? ",\n  " : "\n  ", out);
-        put_finding(out, x, &x->findings[i]);
-    }
-    fputc(']', out);
-    muster_fuzz_write_patterns(out, x);
-    fputs(",\n \"known\": [", out);
-    for (uint32_t i = 0; i < x->known_count; i++) {
-        fprintf(out, "%s\n  {\"count\": %" PRIu64, i > 0 ? "," : "", x->known[i].count);
-        put_text(out, "property", x->known[i].key.property);
-        put_text(out, "path", x->known[i].path);
-        fprintf(out, ", \"still_fails\": %s", x->known[i].still_fails ? "true" : "false");
-        fputc('}', out);
-    }
-    fputc(']', out);
-    struct muster_memory m = {0};
-    fprintf(out, ",\n \"search\": %s", muster_fuzz_search_json(c, &m));
-    muster_memory_free(&m);
-    fprintf(out, ",\n \"stopped\": %" PRIu64, x->excused[MUSTER_EXCUSE_FLOOD].count);
-    put_excused(out, x);
-    fprintf(out, ",\n \"changed\": %" PRIu64, x->changed);
-    muster_fuzz_write_costs(out);
-    muster_fuzz_write_checks(out, c);
-    muster_fuzz_write_shards(out, c);
-    put_text(out, "problem", x->problem);
-    fputs("}\n", out);
+    json_t *root = json_object();
+    muster_json_put(root, "exit_code", json_integer(code));
+    muster_json_put_integer(root, "runs", x->runs);
+    muster_json_put_integer(root, "failed", x->failed);
+    muster_json_put_integer(root, "invalid", x->invalid);
+    muster_json_put_integer(root, "coverage_points", x->cells);
+    muster_json_put_integer(root, "corpus", x->kept_count);
+    muster_json_put_integer(root, "simulated_ns", x->simulated);
+    muster_json_put_integer(root, "wall_ns", muster_runner_now() - x->started);
+    muster_json_put_integer(root, "cpu_ns", muster_budget_own_cpu());
+    json_t *findings = muster_json_put(root, "findings", json_array());
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        if (is_distinct(&x->findings[i]))
+            put_finding(findings, x, &x->findings[i]);
+    muster_fuzz_write_patterns(root, x);
+    put_known(root, x);
+    muster_json_put(root, "search", muster_fuzz_search_json(c));
+    muster_json_put_integer(root, "stopped", x->excused[MUSTER_EXCUSE_FLOOD].count);
+    put_excused(root, x);
+    muster_json_put_integer(root, "changed", x->changed);
+    muster_fuzz_write_costs(root);
+    muster_fuzz_write_checks(root, c);
+    muster_fuzz_write_shards(root, c);
+    muster_json_put_if_any(root, "problem", x->problem);
+    muster_json_print(out, root, JSON_INDENT(1), 0);
+    fputc('\n', out);
     return muster_output_close(out, path);
 }
 
@@ -292,10 +293,11 @@ int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
         .registry = x->registry,
         .runs = x->runs,
         .simulated = x->simulated,
-        .search = muster_fuzz_search_json(c, &rows.memory)};
+        .search = muster_fuzz_search_json(c)};
     error = muster_report_graver(error, muster_results_report(&c->shared, &results));
     for (uint32_t i = 0; i < rows.count; i++)
         muster_failure_free(rows.at[i].runs ? rows.at[i].runs->failure : NULL);
     muster_memory_free(&rows.memory);
+    json_decref(results.search);
     return error;
 }

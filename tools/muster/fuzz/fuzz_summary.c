@@ -63,34 +63,36 @@ void muster_fuzz_print_search(const struct muster_fuzz *x)
            trend, g.runs, plural(g.runs), g.behaviors, x->tally.behaviors);
 }
 
-const char *muster_fuzz_search_json(const struct muster_fuzz_command *c, struct muster_memory *m)
+static void put_point(json_t *growth, uint64_t runs, uint64_t behaviors)
+{
+    json_t *point = muster_json_put(growth, NULL, json_array());
+    muster_json_put_integer(point, NULL, runs);
+    muster_json_put_integer(point, NULL, behaviors);
+}
+
+json_t *muster_fuzz_search_json(const struct muster_fuzz_command *c)
 {
     const struct muster_tally *t = &c->campaign.tally;
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&text, &size);
-    if (!out)
-        muster_memory_short();
     const struct muster_growth g = muster_tally_growth(t);
-    fprintf(out, "{\"idle_runs\": %" PRIu64 ", \"still_growing\": %s, \"leveled_off\": %s, ",
-            t->idle_runs, g.is_growing ? "true" : "false", g.is_level ? "true" : "false");
-    fputs("\"faults\": [", out);
-    for (uint32_t kind = 0, count = 0; kind < MUSTER_FAULT_COUNT; kind++)
-        if (t->generated[kind] > 0)
-            fprintf(out, "%s{\"kind\": \"%s\", \"added\": %" PRIu64 ", \"effective\": %" PRIu64 "}",
-                    count++ > 0 ? ", " : "", muster_fault_names[kind], t->generated[kind],
-                    t->effective[kind]);
-    fputs("], \"growth\": [", out);
+    json_t *search = json_object();
+    muster_json_put_integer(search, "idle_runs", t->idle_runs);
+    muster_json_put(search, "still_growing", json_boolean(g.is_growing));
+    muster_json_put(search, "leveled_off", json_boolean(g.is_level));
+    json_t *faults = muster_json_put(search, "faults", json_array());
+    for (uint32_t kind = 0; kind < MUSTER_FAULT_COUNT; kind++) {
+        if (t->generated[kind] == 0)
+            continue;
+        json_t *fault = muster_json_put(faults, NULL, json_object());
+        muster_json_put_text(fault, "kind", muster_fault_names[kind]);
+        muster_json_put_integer(fault, "added", t->generated[kind]);
+        muster_json_put_integer(fault, "effective", t->effective[kind]);
+    }
+    json_t *growth = muster_json_put(search, "growth", json_array());
     for (uint64_t i = 0; i << t->shift < t->runs; i++)
-        fprintf(out, "[%" PRIu64 ", %" PRIu64 "], ", i << t->shift, t->sample[i]);
-    fprintf(out, "[%" PRIu64 ", %" PRIu64 "]], ", t->runs, t->behaviors);
-    muster_fuzz_write_matrices(out, c);
-    fputc('}', out);
-    if (fclose(out) != 0)
-        muster_memory_short();
-    const char *copy = muster_text_joined(text, "", m);
-    free(text);
-    return copy;
+        put_point(growth, i << t->shift, t->sample[i]);
+    put_point(growth, t->runs, t->behaviors);
+    muster_fuzz_write_matrices(search, c);
+    return search;
 }
 
 /* ---- costs ---- */
@@ -125,13 +127,14 @@ void muster_fuzz_print_costs(void)
                    (double)rows[i].cpu / MUSTER_SECOND, 100.0 * (double)rows[i].cpu / (double)sum);
 }
 
-void muster_fuzz_write_costs(FILE *out)
+void muster_fuzz_write_costs(json_t *object)
 {
     struct muster_run_cost rows[ROWS];
     (void)list_costs(rows);
-    fputs(",\n \"costs\": {", out);
-    for (uint32_t i = 0; i < ROWS; i++)
-        fprintf(out, "%s\"%s\": {\"runs\": %" PRIu64 ", \"cpu_ns\": %" PRIu64 "}",
-                i > 0 ? ", " : "", name_of_row(i), rows[i].runs, rows[i].cpu);
-    fputc('}', out);
+    json_t *costs = muster_json_put(object, "costs", json_object());
+    for (uint32_t i = 0; i < ROWS; i++) {
+        json_t *cost = muster_json_put(costs, name_of_row(i), json_object());
+        muster_json_put_integer(cost, "runs", rows[i].runs);
+        muster_json_put_integer(cost, "cpu_ns", rows[i].cpu);
+    }
 }

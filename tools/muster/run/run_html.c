@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the report of a suite: see run_html.h. */
 #include "reports/report_file.h"
+#include "reports/json_text.h"
 #include "sim/shrink/symptom.h"
 #include "tools/muster/baseline_run.h"
 #include "tools/muster/failure.h"
@@ -24,8 +25,7 @@ struct html_suite {
     const struct muster_report_suite *report;
     const struct muster_suite *suite;
     const struct muster_failure_request *request; /* for each scenario */
-    FILE *causes;                                 /* JSON */
-    bool any;                                     /* there is one already */
+    json_t *causes;
 };
 
 static uint64_t seeds_of(const struct muster_report_scenario *s)
@@ -92,17 +92,13 @@ static void put_cause(struct html_suite *x, uint32_t scenario, const struct caus
     int64_t run = add_run(x, scenario, r->runs[cause->first].seed);
     if (run < 0)
         return;
-    fprintf(x->causes, "%s{\"scenario\":%u,\"run\":%" PRId64 ",\"seeds\":[", x->any ? "," : "",
-            (unsigned)scenario, run);
-    const char *comma = "";
-    for (uint64_t k = 0; k < seeds_of(r); k++) {
-        if (!r->runs[k].failure || of[k] != number)
-            continue;
-        fprintf(x->causes, "%s%" PRIu64, comma, r->runs[k].seed);
-        comma = ",";
-    }
-    fputs("]}", x->causes);
-    x->any = true;
+    json_t *o = muster_json_put(x->causes, NULL, json_object());
+    muster_json_put_integer(o, "scenario", scenario);
+    muster_json_put_integer(o, "run", (uint64_t)run);
+    json_t *seeds = muster_json_put(o, "seeds", json_array());
+    for (uint64_t k = 0; k < seeds_of(r); k++)
+        if (r->runs[k].failure && of[k] == number)
+            muster_json_put_integer(seeds, NULL, r->runs[k].seed);
 }
 
 static void add_failures(struct html_suite *x, uint32_t scenario)
@@ -138,8 +134,6 @@ int muster_run_html(const char *path, const struct muster_report_suite *report,
                     const struct muster_registry *registry)
 {
     struct html_suite x = {.report = report, .suite = suite, .request = request};
-    char *causes = NULL;
-    size_t size;
     /* Forking flushes the summary. If its reader has gone, that must not cut the report short. */
     void (*handler)(int) = signal(SIGPIPE, SIG_IGN);
     fflush(stdout);
@@ -147,19 +141,11 @@ int muster_run_html(const char *path, const struct muster_report_suite *report,
     x.file = muster_report_file_create(path, registry, muster_options_say);
     if (!x.file)
         return MUSTER_EXIT_IO;
-    x.causes = open_memstream(&causes, &size);
-    if (!x.causes)
-        muster_memory_short();
-    fputc('[', x.causes);
+    x.causes = json_array();
     for (uint32_t i = 0; i < report->count; i++)
         add_failures(&x, i);
     for (uint32_t i = 0; i < report->count; i++)
         if (muster_report_file_size(x.file) < PASSED_SIZE)
             add_passed(&x, i);
-    fputc(']', x.causes);
-    if (fclose(x.causes) != 0)
-        muster_memory_short();
-    int code = muster_report_file_close(x.file, report, causes);
-    free(causes);
-    return code;
+    return muster_report_file_close(x.file, report, x.causes);
 }
