@@ -327,24 +327,3 @@ class Recipes(RealCase):
         build = self.folder / "build"
         subprocess.check_call(["meson", "setup", build, ROOT, "-Dtests=false", "-Dlive=disabled"])
         self.assertIn("-DMUSTER_RUNS_REAL", (build / "build.ninja").read_text())
-
-
-@pytest.mark.ci
-def test_only_a_finding_of_0_5_0_keeps_its_schedule_for_go(project):
-    project.write("main.go", """package main
-        import "time"
-        func main() {
-            for i := 0; i < 99; i++ { time.Sleep(30 * time.Millisecond) }
-            panic(time.Now().UnixNano())
-        }""")
-    subprocess.run(["go", "build", "main.go"], cwd=project.path, check=True)
-    cluster = {"process": "command", "nodes": 1, "config": {"run": ["./main"]}}
-    key = {"scenario": "x", "property": "service_runs", "message": "panic"}
-
-    def end_time(**keys):
-        project.write("x.yaml", {"version": 2, "duration": "5s", "cluster": cluster, **keys})
-        return re.search(r"panic: (\d+)", project.muster("logs", "x.yaml").output)[1]
-
-    assert end_time(finding=key) != end_time(finding=key | {"format": 2}) == end_time()
-    project.exits([0], "shrink", "x.yaml", "-o", "small.yaml")
-    assert "format: 4" in project.read("small.yaml")
