@@ -182,7 +182,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         merged = self.contents("found")
         self.assertEqual(list(merged), list(found))  # both had the same
         for name, text in merged.items():
-            self.assertEqual(text.split("\ninclude: ")[0], found[name].split("\nversion: ")[0])
+            self.assertEqual(text.split("\nversion: ")[0], found[name].split("\nversion: ")[0])
 
     def test_what_is_merged_and_passes_elsewhere_is_told(self):
         """Who forgets the `--nodes` of a corpus would else hear of nothing."""

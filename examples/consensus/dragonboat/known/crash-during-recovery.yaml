@@ -11,7 +11,7 @@ timeline:
 lenient: true
 expect_failure: service_runs
 finding:
-  format: 2
+  format: 4
   scenario: dragonboat
   property: service_runs
   message: >-

@@ -14,7 +14,7 @@ timeline:
 lenient: true
 expect_failure: raft_snapshot_clears_log
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: raft_snapshot_clears_log
   message: n1 keeps entry 60, which conflicts with its snapshot

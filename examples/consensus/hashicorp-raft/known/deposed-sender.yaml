@@ -14,7 +14,7 @@ timeline:
 lenient: true
 expect_failure: {raft_sends_own_log: sometimes}
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: raft_sends_own_log
   message: n1 sends entry 20 of term 3 as the deposed leader of term 2

@@ -13,7 +13,7 @@ timeline:
 lenient: true
 expect_failure: {raft_log_matching: sometimes}
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: raft_log_matching
   message: n2 has other data in entry 24 of term 3 than was first stored there

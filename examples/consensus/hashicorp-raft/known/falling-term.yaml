@@ -10,7 +10,7 @@ timeline:
 lenient: true
 expect_failure: {raft_vote_kept: sometimes}
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: raft_vote_kept
   message: n3 stores term 6 after term 7

@@ -12,7 +12,7 @@ timeline:
 lenient: true
 expect_failure: {raft_handover: sometimes}
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: raft_handover
   message: n1 hands over to the new voter n3, which lacks entry 4

@@ -12,7 +12,7 @@ timeline:
 lenient: true
 expect_failure: raft_no_rollback
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: raft_no_rollback
   message: n3 restores a snapshot of 10 writes after it has applied 20

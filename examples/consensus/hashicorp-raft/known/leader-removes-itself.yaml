@@ -17,7 +17,7 @@ timeline:
 lenient: true
 expect_failure: recovery
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: recovery
   message: >-

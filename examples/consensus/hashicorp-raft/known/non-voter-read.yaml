@@ -11,7 +11,7 @@ workload: {vary: false}
 lenient: true
 expect_failure: {raft_read_quorum: sometimes}
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: raft_read_quorum
   message: n1 counts non-voters toward the quorum for a read

@@ -17,7 +17,7 @@ timeline:
 lenient: true
 expect_failure: {raft_config_from_log: sometimes}
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: raft_config_from_log
   message: n3 goes back to the voters of a snapshot, although it has a change up to entry 20

@@ -15,7 +15,7 @@ timeline:
 lenient: true
 expect_failure: no_snapshot_loop
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: no_snapshot_loop
   message: n1 has installed the same snapshot 100 times

@@ -8,7 +8,7 @@ timeline:
 lenient: true
 expect_failure: {service_runs: sometimes}
 finding:
-  format: 2
+  format: 4
   scenario: hashicorp-raft
   property: service_runs
   message: >-

@@ -10,7 +10,7 @@ timeline:
 lenient: true
 expect_failure: recovery
 finding:
-  format: 2
+  format: 4
   scenario: ratis
   property: recovery
   message: >-

@@ -13,7 +13,7 @@ timeline:
 lenient: true
 expect_failure: {linearizable: sometimes}
 finding:
-  format: 2
+  format: 4
   scenario: ratis
   property: linearizable
   message: >-

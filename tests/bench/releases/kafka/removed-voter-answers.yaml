@@ -13,7 +13,7 @@ timeline:
 lenient: true
 expect_failure: service_runs
 finding:
-  format: 2
+  format: 4
   scenario: scenario
   property: service_runs
   message: >-
