@@ -72,6 +72,8 @@ static void explain(const char *text, size_t size, json_error_t *reason)
     for (size_t i = 0; i < sizeof python / sizeof *python; i++)
         if (strstr(reason->text, python[i]))
             cause = "JSON has true, false, null and double quotes; in Python use json.dump";
+    if (text[last] == '`')
+        cause = "a fence of Markdown; delete this line";
     if (text[last] == '/')
         cause = "JSON has no comments; delete this one";
     if (follows_comma(text, last) && (text[last] == '}' || text[last] == ']'))

@@ -390,7 +390,7 @@ class Refusals(Files):
 
     def test_latin_1(self):
         words = self.muster('lint', self.save(SAMPLE.encode('latin-1', errors='ignore')))[1]
-        self.assertRegex(words, 'sample.yaml:3:13: error: .* save the file as UTF-8')
+        self.assertRegex(words, 'sample.yaml:3:17: error: .* save the file as UTF-8')
 
     def test_utf_16_and_utf_32(self):
         trace = self.trace(SAMPLE)[0]

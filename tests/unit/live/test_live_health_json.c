@@ -347,6 +347,8 @@ TEST(a_refusal_names_what_people_did)
         "no valid JSON in line 1, column 13: a non-breaking space (U+00A0); type a blank");
     assert_refused("{\"a\": \"caf\xe9\"}", "no valid JSON in line 1, column 10: this is not UTF-8, "
                                            "but perhaps Latin-1; save it as UTF-8");
+    assert_refused("```json\n{}",
+                   "no valid JSON in line 1, column 1: a fence of Markdown; delete this line");
     assert_refused("{'a': 1}", "no valid JSON in line 1, column 2: JSON has true, false, "
                                "null and double quotes; in Python use json.dump");
 }

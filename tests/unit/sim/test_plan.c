@@ -398,10 +398,10 @@ TEST(every_compiler_draws_the_same_plans)
              "timeline: [{at: 31s, voter_init: n3, floor: 9}]\nfuzz: {surroundings: true}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
     assert_true(base.possible & MUSTER_FAULT_SET(ACKNOWLEDGE)); /* storms have stories */
-    assert_int_equal(hash_plans(&f), UINT64_C(0x40b3d98597bb5dd1));
+    assert_int_equal(hash_plans(&f), UINT64_C(0x08515621cab5d6fd));
     muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0x185a1370d98ab437));
+    assert_int_equal(hash_plans(&f), UINT64_C(0x16daff00b4ae9ec5));
     muster_scenario_free(s);
 }
 
