@@ -17,6 +17,13 @@ const char *muster_source_text(const struct muster_source *source)
     return (const char *)muster_saved_text_body(bytes_of(source)).at;
 }
 
+const char *muster_source_tidy_text(const struct muster_source *source, struct muster_memory *m)
+{
+    char *text = muster_memory_copy(m, source->text, source->size);
+    (void)muster_saved_text_tidy(text, source->size);
+    return text;
+}
+
 bool muster_source_expect_text(const struct muster_source *source, struct muster_diagnostics *d)
 {
     if (muster_saved_text_is_wide(bytes_of(source)))

@@ -5,9 +5,13 @@
 #define MUSTER_CONFIG_YAML_SOURCE_TEXT_H
 
 #include "config/diagnostics.h"
+#include "config/yaml/memory.h"
 
 /* The text after any byte-order mark. It belongs to the source, and ends in a 0. */
 const char *muster_source_text(const struct muster_source *source);
+
+/* A copy of that text, in *m, in which "\n" stands for "\r\n" and "\r". */
+const char *muster_source_tidy_text(const struct muster_source *source, struct muster_memory *m);
 
 /* True if the source has no NUL byte. Otherwise, it adds an error that names the cause. */
 bool muster_source_expect_text(const struct muster_source *source, struct muster_diagnostics *d);

@@ -3,6 +3,7 @@
 #include "sim/runner/fuzz.h"
 
 #include "config/yaml/path_beside.h"
+#include "config/yaml/source_text.h"
 #include "sim/hosts.h"
 #include "sim/scenario/finding_key.h"
 
@@ -86,7 +87,7 @@ static struct muster_scenario *load_moved(const struct muster_fuzz *x,
 static const char *portable_text(const struct muster_fuzz *x, const struct muster_scenario *s,
                                  const struct muster_plan_frame *frame, struct muster_memory *m)
 {
-    const char *text = s->sources.first->text;
+    const char *text = muster_source_tidy_text(s->sources.first, m);
     struct muster_scenario *moved =
         frame && frame->real_programs ? load_moved(x, s, frame, m) : NULL;
     const struct muster_doc *root = muster_doc_get(s->root, "include")

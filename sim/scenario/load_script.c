@@ -61,7 +61,7 @@ static bool find_text(struct loader *l, const struct muster_doc *cluster,
             muster_complain(l->d, MUSTER_SEVERITY_NOTE, process->mark, "did you mean '%.60s'?",
                             near);
         text->line = 1;
-        text->text = text->file ? muster_source_text(text->file) : NULL;
+        text->text = text->file ? muster_source_tidy_text(text->file, &l->memory) : NULL;
         text->size = text->file ? strlen(text->text) : 0;
         return text->file && !inside;
     }
@@ -159,7 +159,7 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
                                          muster_doc_scalar(script_process_name(process->text),
                                                            false, m)};
     struct muster_doc *with = (struct muster_doc *)(uintptr_t)muster_doc_copy(cluster, &name, 1, m);
-    const char *text = muster_source_text(file);
+    const char *text = muster_source_tidy_text(file, m);
     muster_doc_append(with, "script", muster_doc_scalar(text, true, m), m);
     const struct muster_doc_edit whole = {cluster, with};
     return inline_modules(muster_doc_copy(root, &whole, 1, m), text, path, sources, m);

@@ -43,10 +43,10 @@ static void add_file(struct finder *f, const char *name)
     struct muster_diagnostics ignored = {0};
     const char *path = muster_path_beside(f->memory, f->path, path_of(name, f->memory));
     const struct muster_source *file =
-        muster_source_open(f->sources, path, &ignored, (struct muster_mark){0});
-    if (file)
-        add(f, name, muster_source_text(file),
-            (size_t)(file->text + file->size - muster_source_text(file)));
+        muster_source_open_text(f->sources, path, &ignored, (struct muster_mark){0});
+    const char *text = file ? muster_source_tidy_text(file, f->memory) : NULL;
+    if (text)
+        add(f, name, text, strlen(text));
 }
 
 static void scan(struct finder *f, const char *at)

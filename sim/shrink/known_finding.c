@@ -2,6 +2,7 @@
 /* See known_finding.h. */
 #include "sim/shrink/known_finding.h"
 
+#include "config/yaml/saved_text.h"
 #include "core/base/crc32c.h"
 #include "sim/luck.h"
 #include "sim/scenario/finding_key.h"
@@ -108,16 +109,11 @@ static const char *find_instant(const char *message)
     return last;
 }
 
-bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
-                             struct muster_failure_key *key)
+static bool read_heading(const struct muster_scenario *s, const char *text,
+                         struct muster_failure_key *key)
 {
     char property[sizeof key->property], message[1024];
     const char *name, *from, *to;
-    const struct muster_finding stored = muster_finding_of(s->root);
-    if (stored.property) {
-        make_stored_key(s, stored, key);
-        return true;
-    }
     if ((name = strstr(text, SHRUNK)) && (from = strstr(name, WHY))) {
         name += strlen(SHRUNK);
         from += strlen(WHY);
@@ -137,6 +133,22 @@ bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
         *++line = ' ';
     make_stored_key(s, (struct muster_finding){.property = property, .message = message}, key);
     return true;
+}
+
+bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
+                             struct muster_failure_key *key)
+{
+    const struct muster_finding stored = muster_finding_of(s->root);
+    if (stored.property) {
+        make_stored_key(s, stored, key);
+        return true;
+    }
+    struct muster_memory m = {0};
+    char *tidy = muster_memory_copy(&m, text, strlen(text));
+    (void)muster_saved_text_tidy(tidy, strlen(tidy));
+    const bool is_read = read_heading(s, tidy, key);
+    muster_memory_free(&m);
+    return is_read;
 }
 
 /* Findings of "x" are named "x-17", "x-17-shrunk" or "x-shrunk". */
