@@ -26,6 +26,7 @@ targets:
   safety: {runs: safe_mode, takes: 4s}
   breaker: {runs: circuit_restart, takes: 6s}
   cache: {runs: cache_purge, takes: 500ms}
+action_on_crash: continues
 timeline:
   - {at: 25s, work: {id: a, action: cache_purge, idempotent: true}, on: any, every: 400ms, count: 60, optional: true}
   - {at: 26s, trigger: circuit_restart, on: n1, reason: drill}

@@ -7,5 +7,6 @@ health:
   n2: [{at: 6s, failed_components: 3}]
   n3: [{at: 6s, failed_components: 3}]
 targets: {modes: {runs: safe_mode, takes: 12s, busy: always}}
+action_on_crash: continues
 timeline:
   - {at: 9s..9600ms, crash: leader, disk: cached}
