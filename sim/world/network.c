@@ -148,7 +148,9 @@ bool network_holds_on_way(struct muster_world *w, uint32_t from, uint32_t to, ui
     struct held_packets *h = &w->held[way(w, from, to)];
     const struct event *e = world_at(w, slot);
     const uint32_t connection = e->to == SUBSCRIPTION ? 0 : e->connection;
-    if (w->now < h->opens && connection <= h->connection) {
+    /* A new partition may have stopped a newer connection before the last one's packets arrived. */
+    const bool follows_stopped = h->packets.first != NO_SLOT && connection == h->connection;
+    if (w->now < h->opens && connection <= h->connection && !follows_stopped) {
         world_push(w, h->opens, MUSTER_CLASS_DELIVERY, slot);
         return true;
     }
