@@ -214,7 +214,11 @@ extern "C" {
     X(DELEGATION_ACCEPTED, delegation_accepted, (intent, epoch, attempt, action),                  \
       "this member runs the leader's action for itself (text: the reason)")                        \
     X(DELEGATION_ENDED, delegation_ended, (intent, result, attempt, epoch),                        \
-      "the leader has the result of a delegated attempt (text: why, if no command reported it)")
+      "the leader has the result of a delegated attempt (text: why, if no command reported it)")  \
+    X(CLUSTER_IDENTITY, cluster_identity, (HEX(identity)),                                         \
+      "this member knows the identity of its cluster, and takes part in no other")                 \
+    X(WRONG_CLUSTER, wrong_cluster, (HEX(own), HEX(other)),                                        \
+      "Redis belongs to a cluster with another identity, so this member takes no part (text: why)")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */
@@ -257,7 +261,8 @@ enum muster_note {
     X(STUCK, "could not act, and another member can")                                              \
     X(PROGRAM, "its program kept failing")                                                         \
     X(UNHEALTHY, "was unhealthy")                                                                  \
-    X(REELECTION, "takes a new epoch, which all voters can back")
+    X(REELECTION, "takes a new epoch, which all voters can back")                                  \
+    X(NO_PROGRAM, "lacks the singleton service that another voter has")
 
 enum muster_lost {
 #define X(name, text) MUSTER_LOST_##name,
@@ -285,7 +290,8 @@ enum muster_stop_reason {
     X(NOT_READY, "it has not promised this leadership, and could not follow at once")              \
     X(ENDED, "leadership ended before")                                                            \
     X(NO_WIRE, "the legacy wire has no place for it")                                              \
-    X(WITNESS, "it is a witness, and never leads")
+    X(WITNESS, "it is a witness, and never leads")                                                 \
+    X(NO_PROGRAM, "it lacks the singleton service that other voters have")
 
 enum muster_refusal {
 #define X(name, text) MUSTER_REFUSAL_##name,

@@ -39,10 +39,10 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_VOTER_UNFIT:
     case MUSTER_NOTE_ORDERS_LOST:
     case MUSTER_NOTE_FOREIGN_CLUSTER:
+    case MUSTER_NOTE_WRONG_CLUSTER:
     case MUSTER_NOTE_POLICY_FAULT:
         return MUSTER_LIVE_ERROR;
     case MUSTER_NOTE_DELEGATION_ENDED:
-    case MUSTER_NOTE_TWO_VOTERS:
         return r->data.size > 0 ? MUSTER_LIVE_WARNING : MUSTER_LIVE_INFO;
     case MUSTER_NOTE_POLICY_STATE:
         return r->policy_state.lost ? MUSTER_LIVE_WARNING : MUSTER_LIVE_INFO;

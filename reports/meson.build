@@ -4,6 +4,7 @@ story_source = files('story/causes.c', 'story/fault_words.c', 'story/follow.c',
   'story/clues.c', 'story/lasting_errors.c', 'story/lost_item.c', 'story/open_waits.c',
   'story/suspect_files.c', 'story/impossible_read.c', 'story/stopped_calls.c',
   'story/run_phases.c', 'story/sentences.c',
+  'story/outcome_words.c',
   'story/client_operations.c', 'story/partitions.c', 'story/spans.c', 'story/story_lines.c',
   'story/tell.c', 'story/activity_words.c', 'story/recovery_steps.c')
 reports_lib = static_library('muster-reports', html_frame_source, story_source,

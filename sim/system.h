@@ -58,6 +58,9 @@ struct muster_system {
     /* ---- Loading. Errors and warnings go to *d. ---- */
 
     bool config_includes; /* merge the files under the config's `include` before config_load */
+    /* Complete a loaded config with what depends on the cluster. where: of its YAML. */
+    void (*finish_config)(const struct muster_scenario *s, void *config, struct muster_mark where,
+                          struct muster_diagnostics *d);
     /* Check s->config against the node names. mapping: its YAML, or null. */
     void (*check_config)(const struct muster_scenario *s, const struct muster_doc *mapping,
                          struct muster_diagnostics *d);

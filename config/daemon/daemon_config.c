@@ -80,9 +80,6 @@ static void load_voters(struct loader *l, const struct muster_doc *root)
         muster_doc_integer(node, 1, most, &voters, l->d);
     p->voters = (uint32_t)voters;
     p->names = l->c->names;
-    if (voters == 2 && !muster_config_trusts_store(&l->c->core, p->voters))
-        muster_complain(l->d, MUSTER_SEVERITY_WARNING, node ? node->mark : root->mark,
-                        "two voters tolerate no loss: either of them down, and nobody leads");
     const struct muster_doc *electorate = muster_field_value(root, "electorate");
     if (electorate && p->count > 0)
         muster_electorate_load(electorate, l->c->names, p, l->d);
@@ -349,15 +346,17 @@ static void keep_keys(struct muster_live_config *c, const struct muster_doc *roo
 
 static void check_cluster(struct loader *l, const struct muster_doc *root)
 {
-    const struct muster_live_config *c = l->c;
+    struct muster_live_config *c = l->c;
     const uint32_t voters = muster_electorate_size(&c->place, MUSTER_ELECTORATE_NOW);
+    const uint32_t before = muster_electorate_size(&c->place, MUSTER_ELECTORATE_BEFORE);
     const struct muster_doc *members = muster_doc_get(root, "members");
     const struct muster_doc *witness = muster_doc_get(root, "witness");
     muster_node_config_fits(&c->core, c->names, c->place.count, root, l->d);
     muster_node_config_check_voters(&c->core, voters, root, l->d);
-    if (members && muster_config_risks_two_leaders(&c->core, voters))
-        muster_complain(l->d, MUSTER_SEVERITY_WARNING, members->key_mark,
-                        MUSTER_TWO_VOTERS_WARNING);
+    if (!muster_node_config_settle_authority(&c->core, voters > before ? voters : before))
+        muster_refuse(l->d, members ? members->key_mark : root->mark,
+                      "two voters must state 'authority', whose default was 'store' up to 0.9.0: "
+                      MUSTER_TWO_VOTERS_ADVICE);
     if (witness && c->core.witness && c->place.index >= c->place.voters)
         muster_refuse(l->d, witness->key_mark, "a witness must be one of the 'voters'");
     else if (witness && c->core.witness && c->core.duty.has_program)

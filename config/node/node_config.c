@@ -55,12 +55,16 @@ void muster_node_config_check_voters(const struct muster_config *c, uint32_t vot
                                      const struct muster_doc *mapping, struct muster_diagnostics *d)
 {
     const struct muster_doc *witness = muster_doc_get(mapping, "witness");
-    const struct muster_doc *restore = muster_doc_get(mapping, "restore_record");
     if (witness && c->witness && (voters == 1 || c->local))
         muster_refuse(d, witness->key_mark, "a witness needs another voter that can lead");
-    if (restore && c->restore_record && muster_config_trusts_store(c, voters))
-        muster_complain(d, MUSTER_SEVERITY_WARNING, restore->key_mark,
-                        "'restore_record' has no effect without 'authority: voters'");
+}
+
+bool muster_node_config_settle_authority(struct muster_config *c, uint32_t voters)
+{
+    if (c->authority != MUSTER_AUTHORITY_DEFAULT || c->local || c->wire == MUSTER_WIRE_ASTRA)
+        return true;
+    c->authority = voters == 2 ? MUSTER_AUTHORITY_STORE : MUSTER_AUTHORITY_VOTERS;
+    return voters != 2;
 }
 
 int muster_node_config_fits(const struct muster_config *core, const char *const *names,

@@ -41,5 +41,11 @@ int muster_node_config_fits(const struct muster_config *core, const char *const 
 void muster_node_config_check_voters(const struct muster_config *c, uint32_t voters,
                                      const struct muster_doc *mapping,
                                      struct muster_diagnostics *d);
+/* Give an unstated `authority` its value, so that stating it later changes nothing. False: there
+ * are two voters, which must state it. It is then `store`, as in the files of earlier releases. */
+bool muster_node_config_settle_authority(struct muster_config *c, uint32_t voters);
+#define MUSTER_TWO_VOTERS_ADVICE                                                                   \
+    "'voters' is safe but needs both; with 'store', both can lead if Redis splits or loses "       \
+    "writes. Better, add a third voter with 'witness: true'"
 
 #endif

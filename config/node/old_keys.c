@@ -14,6 +14,8 @@ const struct muster_old_key muster_old_config_keys[] = {
     {"policies", "recovery_policies", "is an older name; write 'recovery_policies'"},
     {"release", NULL, NO_OLD_MEMBERS, "this"},
     {"old_lease_ttl", NULL, NO_OLD_MEMBERS, "0ns"},
+    {"restore_record", NULL, "is ignored, because a leader always restores its record; remove it",
+     "true"},
     {0},
 };
 

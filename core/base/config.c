@@ -72,12 +72,6 @@ void muster_config_finish(struct muster_config *c)
         c->health_recovery_time = 10 * MUSTER_SECOND;
 }
 
-bool muster_config_trusts_store(const struct muster_config *c, uint32_t voters)
-{
-    return c->authority == MUSTER_AUTHORITY_STORE || c->wire == MUSTER_WIRE_ASTRA ||
-           (c->authority == MUSTER_AUTHORITY_DEFAULT && voters < 3);
-}
-
 /* With rho = d ppm, 2 rho / (1 + rho) = 2d / (10^6 + d). Divides first and multiplies quotient and
  * remainder separately, so that no product overflows. */
 muster_dur muster_config_margin_min(muster_dur lease_ttl, uint32_t drift_ppm, muster_dur stop_time)

@@ -150,8 +150,7 @@ static inline muster_time muster_durable_deadline(const struct muster_durable *d
     return due ? d->from : MUSTER_NEVER;
 }
 
-/* Write the next version, at most place - MUSTER_DURABLE_HEAD bytes. Returns the WRITE effect; the
- * caller may set its disk.before. */
+/* Write the next version, at most place - MUSTER_DURABLE_HEAD bytes. Returns the WRITE effect. */
 struct muster_effect *muster_durable_write(struct muster_durable *d, struct muster_bytes record,
                                            struct muster_effects *out);
 /* The same with a stamp, which takes MUSTER_DURABLE_STAMP bytes more. boot 0: without one. */

@@ -74,7 +74,9 @@ struct muster_standing {
     /* Ask the targets whether they answer, unless that was done for this question (`vote`). */
     struct muster_question question;
     bool joined;  /* the member takes part in the cluster: no twin was found (R9) */
-    bool refused; /* a twin is alive: this process never acts again */
+    bool refused; /* this process never acts again, because a twin is alive, or … */
+    bool is_stranger;    /* … another cluster uses this store */
+    bool must_not_write; /* it does not know yet whether one does */
     bool unfit;   /* this voter has no valid durable state: its disk is lost … */
     bool forming; /* … or, while this is set, new */
     bool unsaid;  /* the store does not have this member's newest record yet */

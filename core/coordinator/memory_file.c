@@ -20,8 +20,9 @@ static bool has_news(const struct muster_memory_file *m)
 {
     const size_t used = offsetof(struct muster_cluster_memory, voter) +
                         m->place->voters * sizeof m->known.voter[0];
+    const size_t rest = sizeof m->known - offsetof(struct muster_cluster_memory, under_voters);
     return memcmp(&m->known, &m->disk, used) != 0 ||
-           m->known.under_voters != m->disk.under_voters || m->known.witnesses != m->disk.witnesses;
+           memcmp(&m->known.under_voters, &m->disk.under_voters, rest) != 0;
 }
 
 muster_time muster_memory_file_deadline(const struct muster_memory_file *m)

@@ -2,6 +2,7 @@
 # A member's dealings with Redis: polls, commands, twins, votes; or none (local).
 core_sources += files(
   'bulk_traffic.c',
+  'cluster_identity.c',
   'coordinator_layouts.c',
   'decision.c',
   'health_failover.c',

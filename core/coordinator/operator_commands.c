@@ -27,6 +27,8 @@ bool operator_can_follow(const struct muster_redis_coordinator *c, muster_time n
         *ret_refusal = MUSTER_REFUSAL_LEADS_ALREADY;
     else if (muster_redis_is_witness(c, index))
         *ret_refusal = MUSTER_REFUSAL_WITNESS;
+    else if (muster_redis_lacks_program(c, index))
+        *ret_refusal = MUSTER_REFUSAL_NO_PROGRAM;
     else if (!muster_redis_hears(c, now, index) || r->state != MUSTER_MEMBER_ACTIVE)
         *ret_refusal = MUSTER_REFUSAL_NOT_LIVE;
     else if (r->electorate != c->lease.electorate.digest ||
@@ -63,18 +65,31 @@ void operator_reelect(struct muster_redis_coordinator *c, struct muster_effects 
     accept(c, true, c->place->names[c->place->index], out);
 }
 
-void operator_give_up(void *self, muster_time now, struct muster_effects *out)
+static void hand_to_next(struct muster_redis_coordinator *c, muster_time now,
+                         enum muster_lost reason, struct muster_effects *out)
 {
-    struct muster_redis_coordinator *c = self;
     enum muster_refusal refusal;
-    assert(c->lease.state == MUSTER_LEASE_LEADING); /* else the program was told to stop */
     for (uint32_t i = 1; i < c->place->voters && !c->yielding; i++) {
         const uint32_t next = (c->place->index + i) % c->place->voters;
         if (!operator_can_follow(c, now, next, &refusal))
             continue;
-        begin_handover(c, next, MUSTER_LOST_PROGRAM);
+        begin_handover(c, next, reason);
         accept(c, true, c->place->names[next], out);
     }
+}
+
+void operator_give_up(void *self, muster_time now, struct muster_effects *out)
+{
+    struct muster_redis_coordinator *c = self;
+    assert(c->lease.state == MUSTER_LEASE_LEADING); /* else the program was told to stop */
+    hand_to_next(c, now, MUSTER_LOST_PROGRAM, out);
+}
+
+void operator_make_way(struct muster_redis_coordinator *c, muster_time now,
+                       struct muster_effects *out)
+{
+    if (c->lease.others.have_program && !c->lease.draining && muster_lease_leads(&c->lease, now))
+        hand_to_next(c, now, MUSTER_LOST_NO_PROGRAM, out);
 }
 
 static void switch_over(struct muster_redis_coordinator *c, muster_time now,

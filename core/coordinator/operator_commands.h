@@ -27,6 +27,10 @@ void operator_yield(void *self, muster_time now, struct muster_effects *out);
  * gets its turn with a program that fails on the others. */
 void operator_give_up(void *self, muster_time now, struct muster_effects *out);
 
+/* A leader without the singleton service hands over to a voter that has it, once one can follow. */
+void operator_make_way(struct muster_redis_coordinator *c, muster_time now,
+                       struct muster_effects *out);
+
 /* True if the member can lead at once; false: *ret_refusal says why not. */
 bool operator_can_follow(const struct muster_redis_coordinator *c, muster_time now, uint32_t index,
                          enum muster_refusal *ret_refusal);

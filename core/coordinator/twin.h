@@ -30,7 +30,7 @@
 /* This process stalled, or has found the store again: a twin may have come meanwhile. */
 void twin_was_away(struct muster_redis_coordinator *c, muster_time now);
 
-/* Take no part any more until this process is stopped. The caller reports the reason. */
+/* Another cluster uses this Redis: take no more part. The caller reports the reason. */
 void twin_refuse(struct muster_redis_coordinator *c, muster_time now, struct muster_effects *out);
 
 /* A poll has shown the record under the own id: ask, refuse, or join if the watch is over. */

@@ -20,13 +20,6 @@ uint32_t muster_electorate_size(const struct muster_place *p, enum muster_electo
     return n;
 }
 
-bool muster_electorate_trusts_store(const struct muster_place *p, const struct muster_config *cfg)
-{
-    uint32_t now = muster_electorate_size(p, MUSTER_ELECTORATE_NOW);
-    uint32_t before = muster_electorate_size(p, MUSTER_ELECTORATE_BEFORE);
-    return muster_config_trusts_store(cfg, now > before ? now : before);
-}
-
 uint64_t muster_electorate_digest(const struct muster_place *p, enum muster_electorate which)
 {
     const char *name[MUSTER_VOTERS_MAX] = {0};

@@ -56,10 +56,6 @@ static inline bool muster_electorate_has(const struct muster_place *p, enum must
 }
 uint32_t muster_electorate_size(const struct muster_place *p, enum muster_electorate which);
 
-/* True if the store is the authority. By default that depends on the number of voters. While the
- * electorate changes, the larger one decides, so that all members agree. */
-bool muster_electorate_trusts_store(const struct muster_place *p, const struct muster_config *cfg);
-
 /* A digest of the voters' names, in any order, and from the second generation on of its number. */
 uint64_t muster_electorate_digest(const struct muster_place *p, enum muster_electorate which);
 

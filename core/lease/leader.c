@@ -65,7 +65,7 @@ static void update_own_record(struct muster_lease *l, const struct muster_lease_
 void lease_record_gone(struct muster_lease *l, muster_time now, struct muster_bytes found,
                        struct muster_effects *out)
 {
-    if (!l->cfg->restore_record || l->trusts_store || l->state != MUSTER_LEASE_LEADING ||
+    if (!muster_config_restores_record(l->cfg) || l->state != MUSTER_LEASE_LEADING ||
         found.size > 0 || !l->record.text[0]) {
         muster_lease_step_down(l, now, MUSTER_LOST_RECORD_GONE, l->cfg->stop_time, out);
         return;

@@ -15,7 +15,7 @@ void muster_lease_init(struct muster_lease *l, const struct muster_config *cfg,
     l->incarnation = incarnation;
     l->random.state = seed;
     l->voter.wait_from = now;
-    l->trusts_store = muster_electorate_trusts_store(place, cfg);
+    l->trusts_store = muster_config_trusts_store(cfg);
     l->candidate.campaign_at = l->leader.renew_at = l->candidate.confirm_by = l->record.release_at =
         l->lock.until = MUSTER_NEVER;
     l->electorate.generation = muster_electorate_generation(place);

@@ -200,7 +200,7 @@ bool muster_delegation_result(struct muster_delegation_leader *l, muster_time no
         end(d, now, MUSTER_RESULT_UNKNOWN, 0, 0);
     } else if (m->verb == MUSTER_DELEGATION_ASK) {
         why = "not started: the subject does not answer; it is down, cut off, still joining, "
-              "older than 0.8.0, or has no action with 'runs_on: subject'";
+              "or has no action with 'runs_on: subject'";
         end(d, now, MUSTER_RESULT_FAILED, 0, 0);
     }
     *ret_input = (struct muster_input){.kind = MUSTER_IN_ACTION,

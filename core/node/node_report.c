@@ -106,7 +106,7 @@ static bool owes_promise(const struct muster_node *n, const struct muster_node_r
                          uint32_t index)
 {
     if (!view_of(n) || r->epoch == 0 || strcmp(r->leader, n->place.names[index]) == 0 ||
-        muster_electorate_trusts_store(&n->place, &n->cfg))
+        muster_config_trusts_store(&n->cfg))
         return false;
     const struct muster_member *all = view_of(n)->members(n->coordinator)->at;
     const struct muster_pair promise = all[index].record.promise;
@@ -132,7 +132,7 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
 {
     r->index = n->place.index;
     r->member_count = n->place.count;
-    r->trusts_store = muster_electorate_trusts_store(&n->place, &n->cfg);
+    r->trusts_store = muster_config_trusts_store(&n->cfg);
     for (uint32_t i = 0; i < n->place.count; i++) {
         struct muster_member_report *m = &r->members[i];
         copy_name(m->name, sizeof m->name, n->place.names[i]);

@@ -46,6 +46,9 @@ void muster_status_handle(struct muster_status_exchange *x, const struct muster_
                           struct muster_effects *out);
 /* The member asks its source for the next sample. */
 void muster_status_asked(struct muster_status_exchange *x, muster_time now);
+/* True once, when the member may write a status that it had to hold back: take a sample now. */
+bool muster_status_release(struct muster_status_exchange *x,
+                           const struct muster_standing *standing);
 /* A member's numbers, as tokens of a health text. Valid until the next call into x. */
 const char *muster_status_numbers(const struct muster_status_exchange *x, uint32_t member);
 /* A health sample has come: publish it, and report members whose policy differs. Returns the status

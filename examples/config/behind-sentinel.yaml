@@ -3,7 +3,6 @@
 #   musterd --config examples/config/behind-sentinel.yaml --check
 node: n1
 members: [n1, n2, n3]
-restore_record: true
 bootstrap: all                    # found the cluster once all members are there
 state: /var/lib/muster/n1
 

@@ -2,7 +2,6 @@
 include: failover-settings.yaml
 node: ${NODE}
 members: [n1, n2, n3]
-restore_record: true
 bootstrap: true
 state: state-${NODE}
 recording: ${NODE}.jsonl

@@ -1,6 +1,5 @@
 node: ${HOSTNAME}
 members: [n1, n2, n3]
-restore_record: true
 bootstrap: all
 state: /var/lib/muster/state
 store: {host: redis.internal}

@@ -12,7 +12,6 @@ cluster:
         text: |
           node: $(MUSTER_NODE)
           members: [$(MUSTER_PEERS:%)]
-          restore_record: true
           bootstrap: all
           state: $(MUSTER_STATE)/state
           store: {host: redis}

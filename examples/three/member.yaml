@@ -1,7 +1,6 @@
 # One of three members on one machine. examples/three/demo sets the two variables.
 node: "${NODE}"
 members: [n1, n2, n3]
-restore_record: true
 bootstrap: all
 state: "${MUSTER_DEMO}/${NODE}"             # musterctl finds api.sock in it
 store: {path: "${MUSTER_DEMO}/redis.sock"}

@@ -13,6 +13,8 @@ void admin_snapshot_release(struct admin_snapshot *s)
 const char *admin_why_not_ready(const struct muster_node_report *r)
 {
     const struct muster_standing *s = &r->standing;
+    if (s->is_stranger)
+        return "this Redis belongs to another cluster; the log says more";
     if (s->refused)
         return "another daemon runs under this member's name; stop one of them";
     if (r->is_draining)

@@ -10,7 +10,6 @@ data:
   musterd.yaml: |
     node: ${POD_NAME}
     members: [muster-0, muster-1, muster-2]
-    restore_record: true
     bootstrap: all
     state: /var/lib/muster/state
     store: {host: redis}

@@ -176,6 +176,8 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(NEWCOMER_WAITS) = {MUSTER_NOTABLE, "{p} has no vote yet: {data}"},
     NOTE(VOTER_ADMITTED) = {MUSTER_NOTABLE, "{p} has a vote from now on"},
     NOTE(FOREIGN_CLUSTER) = {MUSTER_HEADLINE, "{p} finds another cluster of its name: {data}"},
+    NOTE(CLUSTER_IDENTITY) = {MUSTER_DETAIL, "{p} knows the identity of its cluster"},
+    NOTE(WRONG_CLUSTER) = {MUSTER_HEADLINE, "{p} refuses to take part in another cluster"},
     IN(PROGRAM) = {MUSTER_TRAFFIC, "{p} hears that a program has ended"},
     OUT(PROGRAM) = {MUSTER_TRAFFIC, "{p} gives an order for a program: {operation}"},
     WORLD(THREAD_STALLED) = {MUSTER_NOTABLE, "a thread of {p} stalls {data}"},
@@ -210,48 +212,6 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(ON_CHANGE_FAILED) = {MUSTER_NOTABLE, "on_change has failed on {p}"},
 };
 
-static const char *const results[MUSTER_RESULT_COUNT] = {
-    [MUSTER_RESULT_SUCCESS] = "success",
-    [MUSTER_RESULT_FAILED] = "failed",
-    [MUSTER_RESULT_TIMED_OUT] = "timed out",
-    [MUSTER_RESULT_UNVERIFIED] = "done, but the fault is still there",
-    [MUSTER_RESULT_FENCED] = "refused, because a newer leader is known",
-    [MUSTER_RESULT_CANCELLED] = "cancelled",
-    [MUSTER_RESULT_UNKNOWN] = "nobody knows whether it ran",
-    [MUSTER_RESULT_SKIPPED_COOLDOWN] = "it is still cooling down",
-    [MUSTER_RESULT_SKIPPED_DRY_RUN] = "this is a dry run",
-    [MUSTER_RESULT_SKIPPED_PHASE_RESTRICTION] = "the present phase forbids it",
-    [MUSTER_RESULT_SKIPPED_RATE_LIMIT] = "it ran too often lately",
-    [MUSTER_RESULT_SKIPPED_CONCURRENCY] = "another action is running",
-    [MUSTER_RESULT_SKIPPED_NOT_LEADER] = "only the leader may",
-    [MUSTER_RESULT_SKIPPED_NO_QUORUM] = "too few members have voted",
-    [MUSTER_RESULT_SKIPPED_STORE_LOST] = "the store is out of reach",
-    [MUSTER_RESULT_SKIPPED_PAUSED] = "recovery is paused",
-    [MUSTER_RESULT_SKIPPED_BLAST_RADIUS] = "too many members are unhealthy",
-    [MUSTER_RESULT_SKIPPED_DISABLED] = "the config forbids it",
-    [MUSTER_RESULT_CONDITION_NOT_MET] = "its condition is not met",
-    [MUSTER_RESULT_SKIPPED_CIRCUIT_OPEN] = "its circuit is open",
-};
-
-static const char *const reasons_lost[MUSTER_LOST_COUNT] = {
-    [MUSTER_LOST_EXPIRED] = "its lease ran out",
-    [MUSTER_LOST_DEADLINE] = "no majority has confirmed it in time",
-    [MUSTER_LOST_RECORD_GONE] = "the store does not name it any more",
-    [MUSTER_LOST_PROMISED_HIGHER] = "it has voted for a newer leader",
-    [MUSTER_LOST_FENCED] = "a target knows a newer leader",
-    [MUSTER_LOST_SHUTDOWN] = "it is stopping",
-    [MUSTER_LOST_DUPLICATE] = "a second process has its name",
-    [MUSTER_LOST_STEP_DOWN] = "an operator asked it to",
-    [MUSTER_LOST_SWITCHOVER] = "an operator named a successor",
-    [MUSTER_LOST_ORIGIN_LOCK] = "the legacy lock is gone",
-    [MUSTER_LOST_STALLED] = "it stalls too often to act",
-    [MUSTER_LOST_GAVE_UP] = "it gave up",
-    [MUSTER_LOST_STUCK] = "it cannot act, and another member can",
-    [MUSTER_LOST_PROGRAM] = "its program keeps failing",
-    [MUSTER_LOST_UNHEALTHY] = "it is unhealthy",
-    [MUSTER_LOST_REELECTION] = "it takes a new epoch, which all voters can back",
-};
-
 enum muster_weight muster_story_weight(uint16_t kind)
 {
     if (kind >= MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT) /* a note of the user's own process */
@@ -270,11 +230,6 @@ struct muster_kinds muster_story_kinds(enum muster_weight least)
         if (muster_story_weight(kind) >= least)
             muster_kinds_add(&kinds, kind);
     return kinds;
-}
-
-const char *result_words(uint64_t result)
-{
-    return result < MUSTER_RESULT_COUNT && results[result] ? results[result] : "?";
 }
 
 static void append(struct muster_text *t, const char *text, size_t size, size_t most)
@@ -428,9 +383,8 @@ static void append_integer(struct teller *t, struct muster_text *text,
         const char *word = muster_word_of(r, own, r->arg[i], &t->words);
         if (strcmp(own, "result") == 0)
             word = result_words(r->arg[i]);
-        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_LOST && strcmp(own, "reason") == 0 &&
-            r->arg[i] < MUSTER_LOST_COUNT)
-            word = reasons_lost[r->arg[i]];
+        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_LOST && strcmp(own, "reason") == 0)
+            word = lost_words(r->arg[i]);
         if (r->kind == MUSTER_EVENT_DISK_FAULT)
             word = r->disk_fault.on || r->disk_fault.what == MUSTER_DISK_FAULT_GOOD
                        ? disk_fault_words(r->disk_fault.what)

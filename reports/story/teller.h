@@ -117,6 +117,8 @@ const char *disk_fault_words(uint64_t fault);
 const struct muster_doc *read_mapping(struct teller *t, struct muster_bytes text);
 /* sentences.c: the result of an action in words. */
 const char *result_words(uint64_t result);
+/* Why a leadership has ended, for an enum muster_lost; null if there are no words for it. */
+const char *lost_words(uint64_t reason);
 /* Whether a `health` record shows nothing wrong. */
 bool is_good_health(const struct muster_record *r);
 /* client_operations.c: find them; describe one by its record, as in "read k1 → 3". */

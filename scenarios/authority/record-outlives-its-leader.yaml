@@ -5,7 +5,7 @@ description: R14, no decision is applied for a record that may be older than its
 tags: [authority, crash, partition]
 seeds: 1..20
 duration: 80s
-cluster: {nodes: 2, voters: 2}
+cluster: {nodes: 2, voters: 2, config: {authority: store}}
 timeline:
   - {at: 14s, name: follower, as: away}
   - {at: 14s, for: 25s, partition: [[away], [store]]}

@@ -6,7 +6,7 @@ name: store-epoch-below-anothers
 description: R2, an epoch is above all that any voter knows
 seeds: 1..20
 duration: 600s
-cluster: {process: muster, nodes: 2}
+cluster: {process: muster, nodes: 2, config: {authority: store}}
 targets: {t: {runs: default, heals: n1}}
 health: {n2: [{at: 40s, failed_components: 3}, {at: 90s, healthy: true}], n1: [{at: 160s, failed_components: 3}]}
 timeline:

@@ -6,7 +6,7 @@ description: R9, a new incarnation does not adopt the record of the old one
 tags: [authority, crash]
 seeds: 1..20
 duration: 90s
-cluster: {process: muster, nodes: 1}
+cluster: {process: muster, nodes: 1, config: {authority: store}}
 timeline:
   - {at: 30s, for: 1s, crash: n1}
 expect:

@@ -7,7 +7,7 @@ description: R1 and R4, where the store is the authority its reply makes a leade
 tags: [authority, start, crash]
 seeds: 1..20
 duration: 120s
-cluster: {process: muster, nodes: 2}
+cluster: {process: muster, nodes: 2, config: {authority: store}}
 timeline:
   - {at: 30s, stop: leader, as: first}
   - {at: 40s, restart: first}

@@ -6,7 +6,7 @@ description: a store that rolls back behind an unread lease gives its epoch out 
 tags: [authority, loss]
 seeds: 1..20
 duration: 90s
-cluster: {nodes: 2, voters: 2}
+cluster: {nodes: 2, voters: 2, config: {authority: store}}
 timeline:
   - {at: 20s, stop: all}
   - {at: 22s, store: dump}

@@ -5,7 +5,7 @@ description: R1, a failover under authority store takes one lease
 tags: [authority, crash]
 seeds: 1..20
 duration: 70s
-cluster: {nodes: 2, voters: 2}
+cluster: {nodes: 2, voters: 2, config: {authority: store}}
 timeline:
   - {at: 30s..33s, crash: leader}
 expect: [{leaderless: {longest: 18s}}]

@@ -6,7 +6,7 @@ description: R1, a vanished record is waited out by everybody but its owner
 tags: [authority, pause, loss]
 seeds: 1..20
 duration: 60s
-cluster: {nodes: 2, voters: 2}
+cluster: {nodes: 2, voters: 2, config: {authority: store}}
 assumptions: {consistent_store: false}  # an eviction does not break it, so everything is checked
 timeline:
   - {at: 25s..28s, pause: leader, as: owner, for: 5s}

@@ -4,6 +4,5 @@ description: R11, an empty string in place of the leader record causes no flood 
 tags: [availability]
 seeds: 1..10
 duration: 70s
-cluster: {config: {restore_record: true}}
 timeline: [{at: 30s, store: set, key: "{muster:muster}:leader", value: ""}]
 expect: [{counter: store_commands, at_most: 1500}, {event: leader_lost, count: 0}]

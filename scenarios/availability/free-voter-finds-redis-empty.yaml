@@ -4,7 +4,6 @@ description: R20, a voter that returns to an empty Redis gives the leader time t
 tags: [availability]
 seeds: 1..10
 duration: 90s
-cluster: {config: {restore_record: true}}
 store: {persistence: none}
 timeline:
   - {at: 20s, switchover: n1, optional: true}

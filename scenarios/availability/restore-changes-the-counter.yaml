@@ -5,7 +5,7 @@ tags: [availability]
 seeds: 1..10
 # n3 first starts just after an eviction, polls, and is cut off. It is the first to return after a second eviction.
 duration: 100s
-cluster: {config: {restore_record: true}, configs: {store: {authority: store}}}
+cluster: {configs: {store: {authority: store}}}
 timeline:
   - {at: 0s, crash: n3}
   - {at: 53s, every: 35s, count: 2, store: evict, key: leader}

@@ -4,7 +4,6 @@ description: R20, a leader that only reaches an empty Redis still steps down at 
 tags: [availability]
 seeds: 1..10
 duration: 100s
-cluster: {config: {restore_record: true}}
 store: {replicas: 1}
 timeline:
   - {at: 30s, store: flushall}

@@ -8,7 +8,7 @@ seeds: 1..20
 duration: 20s
 cluster:
   nodes: 2
-  config: {lease_ttl: 4s, heartbeat_every: 2s}
+  config: {authority: store, lease_ttl: 4s, heartbeat_every: 2s}
   configs: {voters: {authority: voters}}
 timeline:
   - {at: 10s, crash: follower, as: reader}

@@ -1,4 +1,4 @@
-# n1, the only voter, has decided on SAFE, loses its record and is elected once more. What it decides is
+# n1, the only voter, has decided on SAFE, steps down and is elected once more. What it decides is
 # what it had decided before, and it is a decision of the new epoch: n3, which starts only then, applies
 # it.
 version: 2
@@ -11,7 +11,7 @@ cluster: {process: muster, nodes: 3, voters: 1, config: {enabled: false}}
 health: {n1: [{at: 1s, failed_components: 2}]}
 timeline:
   - {at: 2s, crash: n3}
-  - {at: 30s, store: evict, key: leader}
+  - {at: 30s, step_down: leader}
   - {at: 60s, restart: n3}
 expect:
   - {at: 29s, mode: SAFE}

@@ -6,7 +6,7 @@ description: a vote that was left behind is not fresh to who stood still
 tags: [consensus, pause, crash]
 seeds: 1..20
 duration: 120s
-cluster: {nodes: 2}
+cluster: {nodes: 2, config: {authority: store}}
 timeline:
   - {at: 48s, pause: n1, for: 25s}
   - {at: 58s, crash: n2}

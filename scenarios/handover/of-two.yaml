@@ -7,7 +7,7 @@ description: R16, where the store is the authority a new leader reads every vote
 tags: [handover, cooldown, crash, authority]
 seeds: 1..20
 duration: 240s
-cluster: {process: muster, nodes: 2, config: {poll_interval: 5s, cooldowns: {safe_mode: 60s}}}
+cluster: {process: muster, nodes: 2, config: {authority: store, poll_interval: 5s, cooldowns: {safe_mode: 60s}}}
 network: {latency: 1ms..5ms}
 health:
   n1: [{at: 30s, failed_components: 2}]

@@ -10,6 +10,7 @@ duration: 5m
 cluster:
   nodes: 2
   config:
+    authority: store
     advanced: {max_safe_mode_entries_per_day: 1, verify_recovery_success: false}
     cooldowns: {enter_safe_mode: 10}
 targets: {safety: {runs: enter_safe_mode}}

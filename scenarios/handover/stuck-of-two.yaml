@@ -5,7 +5,7 @@ description: R12, where the store is the authority a leader that cannot act need
 tags: [handover, disk, authority]
 seeds: 1..20
 duration: 10m
-cluster: {nodes: 2, config: {poll_interval: 10s}}
+cluster: {nodes: 2, config: {authority: store, poll_interval: 10s}}
 network: {latency: 1ms..5ms}
 targets: {modes: {runs: safe_mode, takes: 500ms}}
 timeline:

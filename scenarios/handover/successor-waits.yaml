@@ -8,7 +8,7 @@ description: R16, a new leader does not act before it knows what its majority ho
 tags: [handover, cooldown, partition, store, crash]
 cluster: {config: {heartbeat_every: 9s, cooldowns: {safe_mode: 80s}}}
 timeline:
-  - {at: 29s, for: 21s, partition: [[any], [store]]}
+  - {at: 29s, for: 21s, partition: [[follower], [store]]}
   - {at: 37s, crash: leader, optional: true}
   - {at: 50s, store: flushall}
 expect:

@@ -4,7 +4,7 @@ name: where-the-store-rules
 description: R12, a planned switchover where the store is the authority
 seeds: 1..20
 duration: 100s
-cluster: {nodes: 2}
+cluster: {nodes: 2, config: {authority: store}}
 network: {latency: 1ms..5ms}
 timeline:
   - {at: 39s, for: 1ms, pause: leader, as: old}

@@ -5,7 +5,7 @@ description: R12, unknown health counts as unhealthy
 tags: [health, handover]
 seeds: 1..20
 duration: 120s
-cluster: {nodes: 2, config: {while_leading: [scheduler], health_failover: node}}
+cluster: {nodes: 2, config: {authority: store, while_leading: [scheduler], health_failover: node}}
 network: {latency: 1ms..5ms}
 timeline:
   - {at: 1s, program: all, stops_in: 100ms}

@@ -5,7 +5,7 @@ name: record-gone-and-back
 description: R14, two leaders' actions do not run beside each other
 seeds: 1..20
 duration: 100s
-cluster: {nodes: 3, config: {stop_time: 1s}}
+cluster: {nodes: 3, config: {authority: store, stop_time: 1s}}
 network: {latency: 2ms}
 timeline:
   - {at: 40s, store: dump}

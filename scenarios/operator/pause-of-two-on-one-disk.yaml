@@ -6,7 +6,7 @@ description: R16, where the store is the authority a pause on one disk of two is
 tags: [operator, pause, crash, disk, authority]
 seeds: 1..20
 duration: 150s
-cluster: {nodes: 2, config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}
+cluster: {nodes: 2, config: {authority: store, poll_interval: 5s, cooldowns: {safe_mode: 10s}}}
 health:
   n1: [{at: 25s, components: {radio: FAILED, power: FAILED}}]
   n2: [{at: 25s, components: {radio: FAILED, power: FAILED}}]

@@ -6,7 +6,7 @@ description: R16, where the store is the authority every voter holds a pause bef
 tags: [operator, pause, crash, store, authority]
 seeds: 1..20
 duration: 150s
-cluster: {nodes: 2, config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}
+cluster: {nodes: 2, config: {authority: store, poll_interval: 5s, cooldowns: {safe_mode: 10s}}}
 health: {n2: [{at: 25s, components: {radio: FAILED, power: FAILED}}]}
 targets: {modes: {runs: safe_mode, takes: 200ms}}
 timeline:

@@ -7,7 +7,7 @@ description: where the store is the authority a record is dead only after its ow
 tags: [settings, authority, pause, clock]
 seeds: 1..50
 duration: 200s
-cluster: {nodes: 2, config: {lease_ttl: 30s}, configs: {shorter: {lease_ttl: 15s}}}
+cluster: {nodes: 2, config: {authority: store, lease_ttl: 30s}, configs: {shorter: {lease_ttl: 15s}}}
 timeline:
   - {at: 30s, stop: n2}
   - {at: 31s, restart: n2, config: shorter}

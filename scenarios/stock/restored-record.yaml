@@ -9,13 +9,12 @@ cluster:
   nodes: ${NODES:3}
   config:
     authority: voters
-    restore_record: true
     lease_ttl: 4s
     heartbeat_every: 800ms
     vote_ttl: 4800ms
   configs:
-    store: {authority: store, restore_record: false}
+    store: {authority: store}
     witness: {witness: true}
-    resigning: {restore_record: false, lease_ttl: 5s}
+    longer: {lease_ttl: 5s}
 fuzz: {surroundings: true, often: [restart, store_evict, partition], length: 500ms..10s, count: 1..8}
 eventually: [leader_returns, members_listed]

@@ -6,6 +6,7 @@ description: R2 and R3, no epoch is given twice, however often the store forgets
 tags: [store, loss]
 duration: 180s
 timeline:
+  - {at: 30s, for: 20s, pause: leader}
   - {at: 30s, store: flushall}
   - {at: 35s, store: flushall}
   - {at: 40s, store: flushall}
@@ -21,6 +22,6 @@ timeline:
   - {at: 80s, store: flushall}
   - {at: 85s, store: flushall}
 expect:
-  - {by: 33100ms, event: leader_lost}
+  - {by: 107s, after: 30s, event: leader_elected}
   - {by: 107s, after: 85s, leader: any}
 eventually: [leader_returns, members_listed, leadership_stable]

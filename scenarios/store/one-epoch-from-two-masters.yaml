@@ -11,6 +11,7 @@ cluster: {nodes: 3}
 store: {replicas: 1, lag: 20ms}
 timeline:
   - {at: 30s, for: 18s, store: failover, stay: [n1]}
+  - {at: 31s, for: 11s, pause: leader}
   - {at: 31s, store: evict, key: leader}
 expect: [{by: 52s, after: 48s, leader: any}]
 always: [one_leader_per_epoch, promise_only_rises]

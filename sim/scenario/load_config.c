@@ -44,6 +44,8 @@ static void load_one(struct loader *l, const struct muster_doc *cluster,
         l->d->errors == errors)
         COMPLAIN(l, config ? config->mark : cluster->mark, "process '%s' refuses its config",
                  process->name);
+    if (muster_system_of(s)->finish_config)
+        muster_system_of(s)->finish_config(s, s->configs[index], cluster->key_mark, l->d);
     drop_repeats(l->d, messages);
 }
 

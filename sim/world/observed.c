@@ -141,6 +141,9 @@ void muster_observe(struct muster_observed *o, const struct muster_world *w,
     case NOTE(FOREIGN_CLUSTER):
         o->yields |= r->foreign_cluster.refuses != 0;
         break;
+    case NOTE(WRONG_CLUSTER):
+        o->yields = true;
+        break;
     case NOTE(PAUSE_ASKED):
         if (r->pause_asked.on) { /* a resume counts only when it is durable */
             o->pauses = true;

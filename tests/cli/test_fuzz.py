@@ -75,7 +75,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
                              {(True, True, False), (False, False, True)})
 
     def test_a_stock_config_that_needs_more_nodes_is_refused(self):
-        done = self.run_("fuzz", "--nodes", "2", "--stock", "lowered-lease", program="muster",
+        done = self.run_("fuzz", "--nodes", "2", "--stock", "absent-voter", program="muster",
                          code=65)
         self.assertIn("does not work with --nodes 2", done.stderr)
 

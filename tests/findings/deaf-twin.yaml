@@ -5,7 +5,7 @@ version: 2
 name: deaf-twin
 description: who is refused a subscription hears so, and asks again
 seeds: 1..5
-duration: 62s
+duration: 64s
 cluster: {nodes: 3}
 assumptions: {unique_ids: false}
 timeline:

@@ -7,7 +7,7 @@ seeds: 1..20
 duration: 20s
 cluster:
   nodes: 2
-  config: {lease_ttl: 4000ms, heartbeat_every: 800ms, work_items: 16, recovery_policies: {}}
+  config: {authority: store, lease_ttl: 4000ms, heartbeat_every: 800ms, work_items: 16, recovery_policies: {}}
   configs: {voters: {authority: voters}}
 timeline:
   - {at: 3s, stop: n1}

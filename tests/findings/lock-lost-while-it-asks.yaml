@@ -7,7 +7,7 @@ seeds: 1..20
 duration: 60s
 cluster:
   nodes: 2
-  config: {coordinator: {wire: astra}}
+  config: {authority: store, coordinator: {wire: astra}}
   configs: {bridge: {coordinator: {wire: bridge}}}
 network: {latency: 100ms..240ms}
 timeline:

@@ -7,7 +7,7 @@ seeds: 1..5
 duration: 40s
 cluster:
   nodes: 2
-  config: {coordinator: {wire: astra}}
+  config: {authority: store, coordinator: {wire: astra}}
   configs: {bridge: {coordinator: {wire: bridge}}}
 assumptions: {unique_ids: false}
 timeline:

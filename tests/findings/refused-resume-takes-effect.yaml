@@ -5,7 +5,7 @@ name: refused-resume-takes-effect
 description: the property block_is_real, an unacknowledged resume may end a pause at any time
 seeds: 7
 duration: 36s
-cluster: {nodes: 2}
+cluster: {nodes: 2, config: {authority: store}}
 network: {latency: 1ms}
 health: {n1: [{at: 4s, failed_components: 2}]}
 timeline:

@@ -5,7 +5,7 @@ name: resume-that-one-of-two-stores
 description: the property block_is_real, a pause may last
 seeds: 2
 duration: 35s
-cluster: {nodes: 2}
+cluster: {nodes: 2, config: {authority: store}}
 health: {n2: [{at: 4s, failed_components: 2}]}
 timeline:
   - {at: 20s, crash: n1}

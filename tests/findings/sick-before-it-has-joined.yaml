@@ -8,7 +8,7 @@ duration: 50s
 cluster:
   nodes: 2
   next: [n1]
-  config: {heartbeat_every: 800ms, poll_every: 1500ms, poll_interval: 1s, cooldowns: {safe_mode: 2}}
+  config: {authority: store, heartbeat_every: 800ms, poll_every: 1500ms, poll_interval: 1s, cooldowns: {safe_mode: 2}}
 health: {n2: [{at: 4s, failed_components: 2}]}
 timeline:
   - {at: 10s, stop: n1}

@@ -8,7 +8,7 @@ lenient: true
 duration: 40s
 cluster:
   nodes: 2
-  config: {lease_ttl: 4s, heartbeat_every: 800ms, vote_ttl: 5s, work_items: 16, work_timeout: 1s}
+  config: {authority: store, lease_ttl: 4s, heartbeat_every: 800ms, vote_ttl: 5s, work_items: 16, work_timeout: 1s}
   configs: {voters: {authority: voters}}
 timeline:
   - {at: 2s, for: 10s, store: crash}

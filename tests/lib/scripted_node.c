@@ -132,7 +132,7 @@ static void put_settings(const struct scripted_node *n, uint32_t i, struct muste
         .incarnation = {100 + i, 1 + n->peer[i].restarts},
         .lease_ttl = n->config.lease_ttl,
         .longest = n->config.lease_ttl,
-        .trusts_store = muster_electorate_trusts_store(&n->place, &n->config),
+        .trusts_store = muster_config_trusts_store(&n->config),
         .hold_history = n->config.hold_history,
         .uses = MUSTER_USES_STATED | (n->config.duty.has_program ? MUSTER_USES_WHILE_LEADING : 0U)};
     if (n->settings_of)
@@ -262,7 +262,9 @@ static void execute(struct scripted_node *n, struct node_pending *p, struct must
         muster_flat_text(w, MUSTER_FLAT_ERROR, "NOSCRIPT No matching script.");
     } else if (strncmp(argv[0], "EVAL", 4) == 0) {
         n->scripts_known = true;
-        if (strcmp(argv[2], "2") == 0)
+        if (p->argc == 9 && (!n->leader[0] || strcmp(n->leader, argv[5]) == 0)) /* RESTORE */
+            snprintf(n->leader, sizeof n->leader, "%.200s", argv[6]);
+        else if (p->argc > 9)
             acquire(n, argv);
         else if (strcmp(n->leader, argv[4]) == 0)
             snprintf(n->leader, sizeof n->leader, "%.200s", argv[5]);

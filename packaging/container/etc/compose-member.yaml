@@ -1,7 +1,6 @@
 # One file for all members of compose.yaml: each has its name in its environment.
 node: ${MUSTER_NAME}
 members: [n1, n2, n3]
-restore_record: true
 bootstrap: all
 state: /var/lib/muster/state
 store: {host: redis}

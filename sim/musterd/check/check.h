@@ -173,7 +173,7 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(blocked_steps_return) X(handover_helps) X(stuck_member_waits) X(majority_keeps_leader) \
     X(program_goes_round) X(errors_told_once) X(room_kept) X(work_taken) X(work_id_remembered) \
     X(waits_for_deadline) X(vote_kept) X(votes_heard) X(worse_storm_blocks) X(stranger_named) \
-    X(subscription_watched) X(past_votes_ignored) \
+    X(one_identity) X(subscription_watched) X(past_votes_ignored) \
     X(twin_leaves_lock) X(health_failover_kept) X(claim_once) X(policy_is_sound) \
     X(policy_state_kept) X(anomalies_forwarded) X(grants_have_outcomes) \
     X(policy_state_inherited) X(unknown_not_retried) X(situation_is_true) \

@@ -67,7 +67,7 @@ def cluster(folder, request):
 def test_service_stays_up(cluster):
     for name, daemon in cluster.daemons.items():
         role = 'witness: true\n' if name == cluster.witness else SERVICE
-        cluster.write(name, role + 'restore_record: true\n')
+        cluster.write(name, role)
         daemon.start()
     cluster.await_spare(cluster.minority)
     leader = cluster.leader()
@@ -105,22 +105,24 @@ def test_service_stays_up(cluster):
 
 
 @pytest.mark.parametrize('cluster', [2], indirect=True)
-@pytest.mark.parametrize('authority', ['', 'authority: store\n'])
-def test_two_voters_get_a_warning_unless_they_state_their_authority(cluster, authority):
+@pytest.mark.parametrize('authority', ['', 'authority: store\n', 'authority: voters\n'])
+def test_two_voters_start_only_if_they_state_their_authority(cluster, authority):
     cluster.write('n1', 'work_items: 1\n' + SHORT_TIMES + authority)
     daemon = cluster.daemons['n1']
     for done in (run(TOOLS['muster'], 'lint', daemon.config),
                  run(TOOLS['musterd'], '--config', daemon.config, '--check')):
-        assert done.returncode == 0 and ('witness: true' in done.stdout) == (not authority)
-    daemon.start()
-    line, = wait(lambda: [e for e in list(cluster.events) if e['event'] == 'two_voters'])
-    assert line['level'] == ('info' if authority else 'warning')
+        assert done.returncode == (0 if authority else 65)
+        assert ('witness: true' in done.stdout) == (not authority)
+    if authority:
+        daemon.start()
+        assert wait(lambda: cluster.count('two_voters'))
+    else:
+        assert run(TOOLS['musterd'], '--config', daemon.config).returncode == 65
 
 
 @pytest.mark.parametrize('cluster', [3], indirect=True)
 @pytest.mark.parametrize('keys, code, message', [
-    ('', 0, 'restore_record: set it to true'),
-    ('restore_record: true\nauthority: store', 0, "'restore_record' has no effect"),
+    ('restore_record: false', 0, "'restore_record' is ignored"),
     ('witness: true', 0, "does not run 'while_leading'"),
     ('witness: true\nvoters: 1', 65, 'needs another voter'),
     ('witness: true\nvoters: 2', 65, "one of the 'voters'"),
@@ -141,7 +143,7 @@ def test_adding_a_witness_as_advised_keeps_a_leader(cluster):
         return run(TOOLS['musterd'], '--config', cluster.daemons[name].config, '--check')
 
     for name in 'n1', 'n2':
-        cluster.write(name, host)
+        cluster.write(name, host + 'authority: store\n')
         config = Path(cluster.daemons[name].config)
         config.write_text(config.read_text().replace(', n3]', ']'))
         cluster.daemons[name].start()

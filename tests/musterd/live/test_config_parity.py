@@ -27,7 +27,7 @@ TWO_HOSTS = {**ENHANCED, 'witness': True, 'blast_radius': {'share': '34%'}}
 CHOICES = [
     [{}, {'witness': True}],
     [{}, {'lease_ttl': '6s'}, {'lease_ttl': '9s', 'heartbeat_every': '2s'}],
-    [{}, {'restore_record': True}, {'authority': 'store'}],
+    [{}, {'authority': 'voters'}, {'authority': 'store'}],
     [{}, ENHANCED, {**ENHANCED, 'blast_radius': {'share': '34%'}}, POLICY,
      {'cooldowns': {'safe_mode': '20s'}}],
     [{'poll_interval': '2s'}, {'poll_interval': '10s'}],

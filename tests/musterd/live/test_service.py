@@ -6,7 +6,6 @@ must verify, and be rated at most 3 by `systemd-analyze security`. The daemon ge
 test as its service manager, and must use no system call that the unit forbids.
 """
 import os
-import pathlib
 import re
 import shlex
 import shutil
@@ -212,14 +211,6 @@ def test_the_sandbox_allows_listing_addresses():
 def test_containers_return_after_a_graceful_stop_of_the_engine():
     services = yaml.safe_load(read(PACKAGING, 'container/compose.yaml'))['services']
     assert {service.get('restart') for service in services.values()} == {'unless-stopped'}
-
-
-def test_every_shipped_config_for_three_voters_restores_the_record():
-    root = pathlib.Path(PACKAGING).parent
-    blocks = [block for top in ('docs', 'examples', 'packaging') for kind in ('*.md', '*.yaml')
-              for path in (root / top).rglob(kind) for block in read(path).split('```')
-              if re.search(r'^ *members: \[(.*,.*,|\$)', block, re.M) and 'store:' in block]
-    assert blocks and not [block for block in blocks if 'restore_record: true' not in block]
 
 
 def reload_and_long_stop(folder):

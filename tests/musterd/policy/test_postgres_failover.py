@@ -111,7 +111,7 @@ class Databases(PolicyCluster):
         assert wait(lambda: self.sql('n1', 'SHOW transaction_read_only') == 'off', PATIENCE)
         self.sql('n1', 'CREATE TABLE orders (id int)')
         for name, daemon in self.daemons.items():
-            keys = ('witness: true\nbootstrap: true\nrestore_record: true\n'
+            keys = ('witness: true\nbootstrap: true\n'
                     'recording: witness.jsonl' if name == 'witness' else
                     'include: failoverd.yaml\n'
                     f'health: {{command: [sh, {self.path}/probe]}}\n'

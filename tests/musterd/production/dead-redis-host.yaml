@@ -11,7 +11,6 @@ cluster:
           include: base.yaml
           lease_ttl: 20s
           stop_timeout: 5s
-          restore_record: true
           store: {sentinel: {master: mymaster, addresses: [sentinel1, sentinel2, sentinel3]}}
   groups:
     witness: {env: {SERVERS: sentinel1 sentinel2 sentinel3}}

@@ -9,7 +9,6 @@ cluster:
         text: |
           include: base.yaml
           store: {url: "$(REDIS_URL)"}
-          restore_record: true
           witness: $(WITNESS)
 store: {persistence: none, replicas: 1}
 timeline:

@@ -178,15 +178,13 @@ TEST(every_complaint_can_be_had)
     assert_string_equal(text, "");
 }
 
-TEST(authority_is_the_voters_from_three_on_unless_said)
+TEST(authority_is_the_voters_unless_said)
 {
     struct muster_config c;
     muster_config_defaults(&c);
-    assert_true(muster_config_trusts_store(&c, 1));
-    assert_true(muster_config_trusts_store(&c, 2));
-    assert_false(muster_config_trusts_store(&c, 3));
+    assert_false(muster_config_trusts_store(&c));
     c.authority = MUSTER_AUTHORITY_VOTERS;
-    assert_false(muster_config_trusts_store(&c, 1));
+    assert_false(muster_config_trusts_store(&c));
     c.authority = MUSTER_AUTHORITY_STORE;
-    assert_true(muster_config_trusts_store(&c, 15));
+    assert_true(muster_config_trusts_store(&c));
 }

@@ -62,7 +62,7 @@ TEST_IN(elected, every_change_of_circuit_mode_or_outcome_is_the_next_decision)
 TEST_IN(elected, same_decision_in_a_new_epoch_is_news_and_has_the_sequence_1)
 {
     assert_next_decision(7, 1, MUSTER_OUTCOME_DECIDED, 3);
-    n->leader[0] = 0;
+    node_command(n, MUSTER_VERB_STEP_DOWN, "");
     assert_next_decision(8, 1, MUSTER_OUTCOME_DECIDED, 3);
 }
 

@@ -80,7 +80,7 @@ TEST_IN(unstarted, voter_founds_a_cluster_only_after_it_has_read_the_settings_of
     n->answer[MUSTER_ASK_SETTINGS_GET] = NODE_HANG;
     assert_false(founds());
     node_release(n, MUSTER_ASK_SETTINGS_GET, NODE_NORMAL);
-    node_wait(n, S(1));
+    node_wait(n, S(2));
     assert_non_null(node_note(n, MUSTER_NOTE_BOOTSTRAPPED));
 }
 
@@ -95,19 +95,14 @@ TEST_IN(unstarted, voter_founds_nothing_on_a_disk_that_it_reads_late_and_finds_d
     assert_int_equal(disk_effects(MUSTER_VOTER_STATE_FILE, MUSTER_DISK_WRITE), 0);
 }
 
-TEST(known_epoch_is_reported_once_to_a_founder_that_no_other_voter_can_admit)
+TEST(only_a_sole_voter_goes_on_from_a_known_epoch)
 {
-    static const struct {
-        bool may_found;
-        uint32_t voters, reports;
-    } cases[] = {{false, 3, 0}, {true, 3, 0}, {true, 1, 1}};
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        open_member(0, 3, cases[i].voters);
+    for (uint32_t voters = 1; voters <= 3; voters++) {
+        open_member(0, 3, voters);
         strcpy(n->epoch, "5");
-        node_start(n, cases[i].may_found);
+        node_start(n, true);
         node_wait(n, S(2));
-        assert_int_equal(node_notes(n, MUSTER_NOTE_BOOTSTRAP_REFUSED), cases[i].reports);
-        assert_null(node_note(n, MUSTER_NOTE_BOOTSTRAPPED));
+        assert_true(node_says(n, voters == 1 ? "promise=5 known=5 fit=yes" : "fit=no"));
         tear_down(state);
     }
 }

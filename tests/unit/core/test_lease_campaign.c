@@ -161,7 +161,7 @@ TEST_AFTER(under_voters, a_tombstone_from_before_the_own_leadership_lifts_no_wai
     assert_may_campaign_from(now + TTL);
     now += TTL;
     muster_lease_store_back(&l, now);
-    assert_may_campaign_from(now + POLL_EVERY);
+    assert_may_campaign_from(now + RENEW_EVERY);
 }
 
 TEST_AFTER(leading_by_voters, a_successor_that_stood_back_tries_a_refused_acquire_at_the_usual_pace)

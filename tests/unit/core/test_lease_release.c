@@ -5,17 +5,10 @@
 
 /* ---- after the last action ---- */
 
-static void poll_finds_nothing(void)
+static void poll_finds_anothers_record(void)
 {
-    lose_record();
+    put_others_record(l.pair.epoch, ATTEMPT, 0);
     poll_at(now);
-}
-
-static void renewal_finds_nothing(void)
-{
-    send_renewal();
-    lose_record();
-    answer_script();
 }
 
 static void renewal_finds_anothers_record(void)
@@ -27,8 +20,7 @@ static void renewal_finds_anothers_record(void)
 
 TEST_AFTER(under_voters, a_lost_record_that_comes_back_is_released_after_the_stop_time)
 {
-    void (*const losses[])(void) = {poll_finds_nothing, renewal_finds_nothing,
-                                    renewal_finds_anothers_record};
+    void (*const losses[])(void) = {poll_finds_anothers_record, renewal_finds_anothers_record};
     for (size_t i = 0; i < COUNT(losses); i++) {
         lead();
         losses[i]();
@@ -57,7 +49,7 @@ TEST_AFTER(under_store, a_leader_whose_acquire_ends_with_an_error_keeps_the_stop
 TEST_AFTER(under_voters, the_record_of_an_attempt_that_never_led_is_released_at_once)
 {
     acquire();
-    poll_finds_nothing();
+    poll_finds_anothers_record();
     put_own_record(l.pair, 0);
     poll_at(now);
     assert_int_equal(l.script.wanted, MUSTER_LEASE_RELEASE);

@@ -179,9 +179,10 @@ TEST_IN(blank_among_five, disk_is_lost_once_too_few_voters_are_left_to_remember_
     assert_false(is_forming());
 }
 
-TEST_IN(blank_among_three, single_voter_with_a_blank_disk_needs_an_operator)
+TEST_IN(blank_among_three, single_voter_with_a_blank_disk_and_bootstrap_false_needs_an_operator)
 {
     blank_among(1);
+    c->bootstrap = false;
     assert_false(is_admitted());
     assert_int_equal(notes(UNFIT), 1);
 }

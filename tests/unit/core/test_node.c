@@ -148,23 +148,23 @@ TEST_IN(leading, renewal_with_unknown_outcome_is_read_before_it_is_repeated)
     assert_true(node_says(n, "lease=leading epoch=1"));
 }
 
-TEST_IN(leading, missing_record_at_renewal_is_lost_and_never_recreated)
+TEST_IN(leading, missing_record_at_renewal_is_restored)
 {
     node_mark(n);
     n->leader[0] = 0;
     n->answer[MUSTER_ASK_POLL] = NODE_HANG;
     node_wait(n, S(4));
-    steps_down_with(MUSTER_LOST_RECORD_GONE);
-    assert_int_equal(n->leader[0], 0);
+    assert_int_equal(node_notes(n, MUSTER_NOTE_RECORD_RESTORED), 1);
+    assert_null(node_note(n, MUSTER_NOTE_LEADER_LOST));
 }
 
-TEST_IN(leading, missing_record_in_a_reading_is_lost)
+TEST_IN(leading, damaged_record_in_a_reading_is_lost)
 {
     node_mark(n);
-    n->leader[0] = 0;
+    strcpy(n->leader, "x");
     node_wait(n, S(2));
     steps_down_with(MUSTER_LOST_RECORD_GONE);
-    assert_int_equal(n->leader[0], 0);
+    assert_string_equal(n->leader, "x");
     /* Its own promise and echo forbid a new campaign for a full lease. */
     node_wait(n, S(8));
     assert_int_equal(node_notes(n, MUSTER_NOTE_CAMPAIGN), 0);

@@ -286,7 +286,7 @@ TEST(origins_wire_has_its_own_times)
     assert_int_equal(c->wire, MUSTER_WIRE_ASTRA);
     assert_true(c->lease_ttl == 30 * MUSTER_SECOND && c->renew_every == 15 * MUSTER_SECOND);
     assert_true(c->renew_deadline == c->lease_ttl - c->margin && c->jitter == c->poll_every);
-    assert_true(muster_config_trusts_store(c, 5));
+    assert_true(muster_config_trusts_store(c));
     config_load(&f, "coordinator: {wire: astra}\nlease_ttl: 30s\nrenew_every: 3s\nvote_ttl: 20s\n"
                     "authority: voters\n");
     SAYS(&f, "3:1: warning: 'renew_every' has no effect with 'wire: astra': it is 15s there",

@@ -83,22 +83,21 @@ TEST_IN(set_up, leader_by_the_store_writes_no_state_before_all_its_files_are_rea
     assert_int_equal(own_state().known, 2);
 }
 
-/* The store knows an epoch, so this voter may have lost its disk. */
-TEST(only_voter_with_a_blank_disk_has_no_vote_whichever_reply_comes_first)
+/* The store knows an epoch, so this voter has lost its disk. */
+TEST(only_voter_with_a_blank_disk_waits_out_a_lease_whichever_reply_comes_first)
 {
     static const enum node_answer first_settings[] = {NODE_NORMAL, NODE_REFUSE};
     for (size_t i = 0; i < 2; i++) {
         n = node_open(&(struct node_options){.members = 1, .voters = 1});
-        n->config.authority = MUSTER_AUTHORITY_VOTERS;
         strcpy(n->epoch, "5");
         n->answer[MUSTER_ASK_SETTINGS_GET] = first_settings[i];
-        node_start(n, true);
+        node_start(n, false);
         node_wait(n, S(1));
         n->answer[MUSTER_ASK_SETTINGS_GET] = NODE_NORMAL;
-        node_wait(n, S(40));
-        assert_int_equal(node_notes(n, MUSTER_NOTE_BOOTSTRAP_REFUSED), 1);
-        assert_non_null(strstr(node_note(n, MUSTER_NOTE_VOTER_UNFIT)->text, "the only voter"));
-        assert_true(node_says(n, "fit=no"));
+        node_run(n, NODE_START + n->config.lease_ttl);
+        assert_null(node_note(n, MUSTER_NOTE_CAMPAIGN));
+        node_wait(n, S(3));
+        assert_true(node_says(n, "lease=leading epoch=6"));
         node_close(n);
     }
 }

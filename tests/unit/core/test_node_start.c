@@ -316,7 +316,7 @@ TEST_IN(set_up, store_as_the_authority_is_announced_at_every_start)
         n = node_open(&(struct node_options){.members = 4, .voters = voters});
         n->config.authority = MUSTER_AUTHORITY_DEFAULT;
         node_start(n, true);
-        assert_int_equal(node_notes(n, MUSTER_NOTE_AUTHORITY_STORE), voters < 3);
+        assert_int_equal(node_notes(n, MUSTER_NOTE_AUTHORITY_STORE), 0);
     }
     n->config.authority = MUSTER_AUTHORITY_STORE;
     node_start(n, true);

@@ -288,6 +288,7 @@ TEST_IN(after_epoch_3, voter_alone_takes_the_floor_after_a_lease)
 {
     node_close(n);
     n = node_open(&(struct node_options){.members = 1});
+    n->config.bootstrap = MUSTER_BOOTSTRAP_NO;
     start_unfit();
     ask("floor=7");
     node_run(n, NODE_START + n->config.lease_ttl - 1);

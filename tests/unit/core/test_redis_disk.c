@@ -127,6 +127,7 @@ TEST_IN(three_voters, settings_are_published_again_when_the_memory_is_durable_an
     ledger_file.hangs = true;
     start(0);
     memory_file.status = MUSTER_STATUS_NOSPACE;
+    ((struct muster_redis_coordinator *)coordinator)->members.polled = now;
     release(&ledger_file);
     assert_int_equal(memory_file.writes, 1);
     acknowledge(MUSTER_ASK_SETTINGS_SET);

@@ -6,6 +6,7 @@
 /* The own settings after the next read of the keys, which shows whether they are out of date. */
 static const struct muster_member_settings *published(void)
 {
+    c->members.polled = now;
     read_keys();
     advance();
     return &member[N1].settings;
@@ -29,8 +30,10 @@ static void lose_own_record(void)
 
 /* ---- the own key ---- */
 
-TEST_IN(three_voters, voter_writes_its_settings_at_its_start)
+TEST_IN(three_voters, voter_writes_its_settings_after_its_first_poll)
 {
+    assert_false(advance().writes_key);
+    poll_store();
     assert_true(advance().writes_key);
     const struct muster_member_settings *own = &member[N1].settings;
     assert_true(muster_incarnation_equal(own->incarnation, member[N1].record.incarnation));
@@ -40,16 +43,17 @@ TEST_IN(three_voters, voter_writes_its_settings_at_its_start)
     assert_false(advance().writes_key);
 }
 
-TEST_IN(three_voters, member_that_is_no_voter_takes_no_part)
+TEST_IN(three_voters, member_that_is_no_voter_only_reads_the_keys_once)
 {
     place.index = N4;
     start();
     load_disk(0, true);
     assert_int_equal(c->settings.memory.known.disk, 0);
+    read_keys();
+    poll_store();
     const struct requests r = advance();
     assert_false(r.writes_key || r.reads_keys);
     assert_int_equal(settings_deadline(c), MUSTER_NEVER);
-    poll_store();
     assert_int_equal(c->lease.others.unread, 0);
     assert_false(settings_is_current(c, N2));
 }
@@ -124,8 +128,9 @@ TEST_IN(three_voters, restart_keeps_what_the_disk_remembers)
 
 TEST_IN(three_voters, settings_are_written_again_once_when_the_own_record_is_lost)
 {
-    advance();
     member[N1].is_up = false; /* not written yet */
+    poll_store();
+    advance();
     poll_store();
     assert_false(advance().writes_key);
     for (int round = 0; round < 2; round++) {

@@ -288,19 +288,20 @@ TEST(local_member_needs_neither_list_nor_store)
     drop();
 }
 
-TEST(two_voters_are_warned_of)
+TEST(two_voters_must_state_their_authority)
 {
-    load("node: n1\nmembers: [n1, n2]\nstate: s\nstore: {host: r}\nhealth: {file: h}\n"
-         "authority: voters\n");
+    load("node: n1\nmembers: [n1, n2]\nstate: s\nstore: {host: r}\nauthority: voters\n");
     assert_int_equal(f.error, 0);
-    assert_int_equal(f.d.warnings, 1);
-    assert_string_equal(f.d.at[0].text,
-                        "two voters tolerate no loss: either of them down, and nobody leads");
+    assert_int_equal(f.d.warnings, 0);
     drop();
-    load("node: n1\nmembers: [n1, n2]\nstate: s\nstore: {host: r}\nhealth: {file: h}\n");
-    assert_int_equal(f.d.warnings, 1); /* by default the store says who leads */
-    assert_non_null(strstr(f.d.at[0].text, "witness"));
-    assert_int_equal(f.c.core.authority, MUSTER_AUTHORITY_DEFAULT);
+    load("node: n1\nmembers: [n1, n2]\nstate: s\nstore: {host: r}\n");
+    assert_int_equal(f.d.errors, 1);
+    assert_non_null(strstr(f.d.at[0].text, "witness: true"));
+    assert_non_null(strstr(f.d.at[0].text, "loses writes"));
+    drop();
+    load("node: n1\nmembers: [n1, n2]\nvoters: 1\nstate: s\nstore: {host: r}\n");
+    assert_int_equal(f.error, 0);
+    assert_int_equal(f.c.core.authority, MUSTER_AUTHORITY_VOTERS);
     drop();
 }
 

@@ -4,6 +4,7 @@
 #include "core/base/text.h"
 #include "core/coordinator/votes.h"
 #include "core/flat.h"
+#include "core/records/work_mark.h"
 #include "tests/lib/check_world.h"
 #include "tests/lib/voter_state_file.h"
 
@@ -179,25 +180,25 @@ TEST(leader_leads_with_its_last_attempt)
 TEST(the_right_twin_refuses)
 {
     open_world(&muster_check_twin_refuses);
-    SEE(S(1), 0, MUSTER_IN_START, 7, 7);
-    SEE(S(1), 1, MUSTER_IN_START, 7, 8);
-    SEE(S(2), 2, NOTE(DUPLICATE_ID), 6, 6); /* of a life that is over */
+    SEE(S(1), 0, MUSTER_IN_START, MUSTER_WORK_MARK, 7);
+    SEE(S(1), 1, MUSTER_IN_START, MUSTER_WORK_MARK, 8);
+    SEE(S(2), 2, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 6); /* of a life that is over */
     says_nothing();
-    SEE(S(2), 1, NOTE(DUPLICATE_ID), 7, 7); /* neither has joined: the higher one */
+    SEE(S(2), 1, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 7); /* neither has joined: the higher one */
     SEE(S(3), 1, NOTE(JOINED), 0);
-    SEE(S(4), 0, NOTE(DUPLICATE_ID), 7, 8); /* the newcomer, though it is the lower */
+    SEE(S(4), 0, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 8); /* the newcomer, though the lower */
     SEE(S(5), 0, NOTE(JOINED), 0);
-    SEE(S(6), 1, NOTE(DUPLICATE_ID), 7, 7); /* both have: again the higher */
+    SEE(S(6), 1, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 7); /* both have: again the higher */
     holds();
-    SEE(S(7), 0, NOTE(DUPLICATE_ID), 7, 8);
-    fires("n1 refuses for n2, though its incarnation 0000000000000007… is below "
-          "0000000000000007… and both of them joined");
-    SEE(S(8), 0, MUSTER_IN_START, 6, 9);
+    SEE(S(7), 0, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 8);
+    fires("n1 refuses for n2, though its incarnation 00000000776f7230… is below "
+          "00000000776f7230… and both of them joined");
+    SEE(S(8), 0, MUSTER_IN_START, MUSTER_WORK_MARK, 9);
     world.violated = 0;
-    SEE(S(9), 1, NOTE(DUPLICATE_ID), 6, 9); /* it has given way before: it is a newcomer again */
+    SEE(S(9), 1, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 9); /* it has given way, so it is new */
     holds();
     SEE(S(9), 1, NOTE(JOINED), 0);
-    SEE(S(9), 1, NOTE(DUPLICATE_ID), 6, 9);
+    SEE(S(9), 1, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 9);
     fires("n2 has joined and refuses for n1, which has not");
 }
 

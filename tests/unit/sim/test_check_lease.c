@@ -2,6 +2,7 @@
 /* The properties that judge single rules of the lease, by records made by hand. */
 #include "core/coordinator/redis_state.h"
 #include "core/flat.h"
+#include "core/records/work_mark.h"
 #include "tests/lib/check_world.h"
 #include "tests/lib/voter_state_file.h"
 
@@ -10,7 +11,8 @@
 #define SCRIPT(n)      ((uint64_t)(n) << 8 | MUSTER_ASK_SCRIPT)
 #define POLL           (UINT64_C(1) << 8 | MUSTER_ASK_POLL)
 
-static const struct muster_incarnation lives[MEMBERS] = {{1, 1}, {2, 2}, {3, 3}};
+static const struct muster_incarnation lives[MEMBERS] = {
+    {MUSTER_WORK_MARK, 1}, {MUSTER_WORK_MARK, 2}, {MUSTER_WORK_MARK, 3}};
 
 /* ---- the store ---- */
 
@@ -161,6 +163,7 @@ static void flush(muster_time t)
 TEST(a_record_that_is_gone_is_not_renewed)
 {
     open_world(&muster_check_own_record);
+    world.config.authority = MUSTER_AUTHORITY_STORE;
     start(S(1), 0);
     SEE(S(2), 0, NOTE(ACQUIRED), 7, 0xa);
     flush(S(5));
@@ -174,6 +177,7 @@ TEST(a_record_that_is_gone_is_not_renewed)
     fires("n1 goes on with epoch 7 by a renewal that it sent 1.000 s after its record was "
           "flushed");
     open_world(&muster_check_own_record);
+    world.config.authority = MUSTER_AUTHORITY_STORE;
     SEE(S(2), 0, NOTE(ACQUIRED), 7, 0xa);
     SEE(S(3), MUSTER_NOBODY, MUSTER_EVENT_STORE, MUSTER_STORE_FAILOVER);
     flush(S(4)); /* of two stores */

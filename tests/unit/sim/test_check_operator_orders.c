@@ -3,6 +3,7 @@
  * fires beyond it. */
 #include "core/lease/voter_state.h"
 #include "core/records/records.h"
+#include "core/records/work_mark.h"
 #include "tests/lib/check_enhanced.h"
 
 /* n1 leads with epoch 3, is told of a dry run and goes; n2 leads with epoch 4, goes on with it and
@@ -201,11 +202,11 @@ TEST(twin_that_is_dead_is_no_reason_to_refuse)
                                     .clock = S(10 * life),
                                     .number = life,
                                     .kind = MUSTER_IN_START,
-                                    .arg = {7, life}});
-    SEE(S(50), 0, NOTE(DUPLICATE_ID), 7, 1); /* that went on for long */
+                                    .arg = {MUSTER_WORK_MARK, life}});
+    SEE(S(50), 0, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 1); /* that went on for long */
     holds();
     world.now = 0;
-    SEE(S(49), 0, NOTE(DUPLICATE_ID), 7, 1);
+    SEE(S(49), 0, NOTE(DUPLICATE_ID), MUSTER_WORK_MARK, 1);
     fires("n1 refuses 29.000 s after its start for a process that was gone before it; what "
           "that one has sent may go on arriving for 30.000 s");
 }

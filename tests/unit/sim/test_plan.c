@@ -401,7 +401,7 @@ TEST(every_compiler_draws_the_same_plans)
     assert_int_equal(hash_plans(&f), UINT64_C(0x08515621cab5d6fd));
     muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0x16daff00b4ae9ec5));
+    assert_int_equal(hash_plans(&f), UINT64_C(0xd05df2c477e70577));
     muster_scenario_free(s);
 }
 

@@ -185,7 +185,8 @@ static struct muster_member_record full_member(void)
     return (struct muster_member_record){
         .state = MUSTER_MEMBER_UNFIT,
         .incarnation = {UINT64_MAX, UINT64_MAX},
-        .sequence = UINT64_MAX,
+        .identity = MUSTER_IDENTITY_MAX,
+        .sequence = (UINT64_C(1) << MUSTER_SEQUENCE_BITS) - 1,
         .electorate = UINT64_MAX,
         .promise = {MUSTER_INTEGER_MAX, UINT64_MAX},
         .echo = UINT64_MAX,
@@ -204,7 +205,8 @@ static void same_members(const struct muster_member_record *a, const struct must
 {
     assert_int_equal(a->state, b->state);
     assert_true(muster_incarnation_equal(a->incarnation, b->incarnation));
-    assert_true(a->sequence == b->sequence && a->electorate == b->electorate);
+    assert_true(a->identity == b->identity && a->sequence == b->sequence);
+    assert_true(a->electorate == b->electorate);
     assert_true(muster_pair_equal(a->promise, b->promise));
     assert_true(a->echo == b->echo && a->known == b->known);
     assert_true(a->circuit == b->circuit && a->mode == b->mode);

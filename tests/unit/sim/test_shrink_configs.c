@@ -83,15 +83,3 @@ TEST(another_config_is_kept_where_it_takes_one)
     assert_fails_as(&f, "none_longer");
     done(&f);
 }
-
-/* Two voters trust the store by themselves. */
-TEST(where_one_config_asks_the_voters_one_still_does)
-{
-    struct fixture f;
-    shrink(&f, HEAD "cluster: {nodes: 3, configs: {trusting: {authority: store}}}\n"
-                    "timeline: [{at: 50s, pause: n2}]\n"
-                    "always: [none_paused]\n");
-    assert_has(&f, "nodes: 3");
-    assert_fails_as(&f, "none_paused");
-    done(&f);
-}

@@ -24,8 +24,7 @@ static bool can_follow(const struct muster_world *w, const struct muster_record 
     const muster_dur to_read = muster_check_with_drift(c, c->poll_every + 2 * ways);
     const bool has_promised = v->epoch == r->handover.epoch && v->promised + to_read <= r->time;
     return muster_check_is_steady(w, q, 2 * c->heartbeat_every + to_read) &&
-           muster_check_is_near(w, q, c) &&
-           (has_promised || muster_electorate_trusts_store(muster_world_place(w, q), c));
+           muster_check_is_near(w, q, c) && (has_promised || muster_config_trusts_store(c));
 }
 
 HANDLER(on_handover, const struct voter, v)

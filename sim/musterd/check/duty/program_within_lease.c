@@ -44,7 +44,8 @@ HANDLER(on_lost, struct run, run)
     const uint64_t reason = r->leader_lost.reason;
     const bool is_planned = reason == MUSTER_LOST_SHUTDOWN || reason == MUSTER_LOST_SWITCHOVER ||
                             reason == MUSTER_LOST_STUCK || reason == MUSTER_LOST_PROGRAM ||
-                            reason == MUSTER_LOST_UNHEALTHY || reason == MUSTER_LOST_REELECTION;
+                            reason == MUSTER_LOST_NO_PROGRAM || reason == MUSTER_LOST_UNHEALTHY ||
+                            reason == MUSTER_LOST_REELECTION;
     if (run->epoch != r->leader_lost.epoch)
         return;
     run->unwanted_since = clock_of(w, r);

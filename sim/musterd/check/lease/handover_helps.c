@@ -64,7 +64,7 @@ HANDLER(on_stuck, const struct process, p)
     const muster_time asked = asked_from(p, c);
     if (!r->stuck.hands_over)
         return;
-    if (!muster_electorate_trusts_store(muster_world_place(w, r->process), c))
+    if (!muster_config_trusts_store(c))
         judge_majority(w, r, asked);
     /* Any successor can do more than a leader whose disk is dead. */
     if (!muster_check_contains(r->data, "its disk") && x->links_changed < asked &&

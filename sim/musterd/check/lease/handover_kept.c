@@ -108,6 +108,7 @@ HANDLER(on_lost, struct process, p)
     if ((r->leader_lost.reason != MUSTER_LOST_SWITCHOVER &&
          r->leader_lost.reason != MUSTER_LOST_STUCK &&
          r->leader_lost.reason != MUSTER_LOST_UNHEALTHY &&
+         r->leader_lost.reason != MUSTER_LOST_NO_PROGRAM &&
          r->leader_lost.reason != MUSTER_LOST_REELECTION &&
          r->leader_lost.reason != MUSTER_LOST_PROGRAM) ||
         p->successor == MUSTER_NOBODY)

@@ -146,8 +146,7 @@ static bool is_long_eligible(const struct muster_world *w, const struct muster_r
             : has_lasted(r, p->may_have_failed_at, most(c, c->health_recovery_time) + length);
     return is_timely(w, q) && muster_check_is_steady(w, q, 2 * c->heartbeat_every + length) &&
            r->time >= p->impaired_at + length && (p->may_have_failed_at == 0 || has_recovered) &&
-           (p->promised == r->lease_extended.epoch ||
-            muster_electorate_trusts_store(muster_world_place(w, q), c));
+           (p->promised == r->lease_extended.epoch || muster_config_trusts_store(c));
 }
 
 HANDLER(on_extended, const struct process, p)

@@ -45,7 +45,7 @@ HANDLER(on_lost, struct process, p)
     JUDGE(w, r,
           reason == MUSTER_LOST_SHUTDOWN || reason == MUSTER_LOST_STEP_DOWN ||
               reason == MUSTER_LOST_SWITCHOVER || reason == MUSTER_LOST_PROGRAM ||
-              reason == MUSTER_LOST_UNHEALTHY ||
+              reason == MUSTER_LOST_NO_PROGRAM || reason == MUSTER_LOST_UNHEALTHY ||
               reason == MUSTER_LOST_REELECTION, /* voters_back_leader checks its cause */
           "lost epoch " U64 " (%s) " SECONDS " after the last fault", r->leader_lost.epoch,
           reason < MUSTER_LOST_COUNT ? reasons[reason] : "?",

@@ -45,8 +45,8 @@ HANDLER(on_lost, struct process, p)
 {
     static const uint32_t planned = 1U << MUSTER_LOST_SHUTDOWN | 1U << MUSTER_LOST_SWITCHOVER |
                                     1U << MUSTER_LOST_DUPLICATE | 1U << MUSTER_LOST_STUCK |
-                                    1U << MUSTER_LOST_PROGRAM | 1U << MUSTER_LOST_UNHEALTHY |
-                                    1U << MUSTER_LOST_REELECTION;
+                                    1U << MUSTER_LOST_PROGRAM | 1U << MUSTER_LOST_NO_PROGRAM |
+                                    1U << MUSTER_LOST_UNHEALTHY | 1U << MUSTER_LOST_REELECTION;
     p->stopping = planned >> r->leader_lost.reason & 1 ? 0 : r->leader_lost.attempt;
     p->ended_at = clock_of(w, r);
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)

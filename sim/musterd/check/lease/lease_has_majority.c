@@ -63,7 +63,7 @@ HANDLER(on_elected, void, own)
     struct state *s = muster_shared(w);
     const struct muster_place *place = muster_world_place(w, r->process);
     uint64_t generation = muster_electorate_generation(place);
-    if (muster_electorate_trusts_store(place, config_of(w, r)))
+    if (muster_config_trusts_store(config_of(w, r)))
         return; /* nobody promises there */
     muster_judged(w);
     if (has_majority(w, r, MUSTER_ELECTORATE_NOW) &&

@@ -24,7 +24,7 @@ static void on_write(void *own, struct muster_world *w, const struct muster_reco
         return;
     *v = (struct voter){state.disk_high, state.disk_low};
     if ((v->high == before.high && v->low == before.low) ||
-        muster_electorate_trusts_store(muster_world_place(w, r->process), config_of(w, r)))
+        muster_config_trusts_store(config_of(w, r)))
         return; /* the same state goes on; or there are no promises */
     JUDGE(w, r, state.known <= state.epoch,
           "forms a new durable state that is free to promise from epoch " U64

@@ -54,7 +54,7 @@ HANDLER(on_joined, struct voter, v)
     if (!v->believes)
         return;
     bind(v, v->found.epoch, v->found.attempt);
-    if (muster_electorate_trusts_store(muster_world_place(w, r->process), config_of(w, r)))
+    if (muster_config_trusts_store(config_of(w, r)))
         return; /* it tells nobody of its promise */
     if (v->found.epoch > v->durable)
         VIOLATED(w, r,

@@ -21,8 +21,7 @@ struct cluster {
 static bool trusts_store(const struct muster_world *w, uint32_t process)
 {
     return muster_to_one_config(w, process) &&
-           (process == MUSTER_NOBODY ||
-            muster_electorate_trusts_store(muster_world_place(w, process), muster_check_config(w)));
+           (process == MUSTER_NOBODY || muster_config_trusts_store(muster_check_config(w)));
 }
 
 /* Whether a voter has had no reason to stand back for this length of time. */
@@ -81,8 +80,8 @@ HANDLER(on_lost, void, own)
 {
     const uint64_t reason = r->leader_lost.reason;
     if (reason == MUSTER_LOST_STUCK || reason == MUSTER_LOST_SWITCHOVER ||
-        reason == MUSTER_LOST_PROGRAM || reason == MUSTER_LOST_UNHEALTHY ||
-        reason == MUSTER_LOST_REELECTION)
+        reason == MUSTER_LOST_PROGRAM || reason == MUSTER_LOST_NO_PROGRAM ||
+        reason == MUSTER_LOST_UNHEALTHY || reason == MUSTER_LOST_REELECTION)
         on_handover(own, w, r);
 }
 

@@ -39,7 +39,7 @@ static uint32_t limits_of(const struct muster_config *c, const struct muster_pla
         return 1 << WIRE_ASTRA; /* whose text has all the others */
     uint32_t voters = muster_electorate_size(place, MUSTER_ELECTORATE_NOW);
     return (uint32_t)(c->wire == MUSTER_WIRE_BRIDGE) << WIRE_BRIDGE |
-           (uint32_t)muster_electorate_trusts_store(place, c) << AUTHORITY_STORE |
+           (uint32_t)muster_config_trusts_store(c) << AUTHORITY_STORE |
            (uint32_t)(voters == 2) << TWO_VOTERS;
 }
 

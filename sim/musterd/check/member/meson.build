@@ -4,6 +4,7 @@ sim_sources += files(
   'errors_told_once.c',
   'limits_said.c',
   'members_listed.c',
+  'one_identity.c',
   'reconnects_paced.c',
   'room_kept.c',
   'store_reached.c',

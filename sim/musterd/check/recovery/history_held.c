@@ -104,7 +104,7 @@ ATTEMPT_HANDLER(on_handed_out, void, own)
     const struct muster_config *c = config_of(w, r);
     const struct muster_place *place = muster_world_place(w, r->process);
     uint32_t voters = muster_electorate_size(place, MUSTER_ELECTORATE_NOW), with = 0;
-    bool alone = c->local || muster_electorate_trusts_store(place, c);
+    bool alone = c->local || muster_config_trusts_store(c);
     if (r->out_action.epoch == 0 || r->out_action.attempt != 1 || !muster_check_is_action(r))
         return;
     for (uint32_t i = 0; i < place->voters; i++)

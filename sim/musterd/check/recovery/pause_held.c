@@ -33,8 +33,7 @@ static void check_electorate(struct muster_world *w, const struct muster_record 
     const struct muster_place *place = muster_world_place(w, r->process);
     const struct muster_pause order = {r->pause_durable.epoch, r->pause_durable.count};
     uint32_t voters = muster_electorate_size(place, which), with = 0;
-    uint32_t needed =
-        muster_electorate_trusts_store(place, config_of(w, r)) ? voters : voters / 2 + 1;
+    uint32_t needed = muster_config_trusts_store(config_of(w, r)) ? voters : voters / 2 + 1;
     for (uint32_t i = 0; i < place->voters; i++) {
         const struct voter *v = muster_state_of(w, i);
         with += muster_electorate_has(place, which, i) && !muster_pause_is_newer(order, v->durable);

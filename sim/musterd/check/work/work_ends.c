@@ -93,8 +93,8 @@ static muster_time assignable_since(const struct muster_world *w, const struct m
     }
     if (!muster_check_agrees(w))
         return MUSTER_NEVER;
-    bool alone = c->local || muster_config_trusts_store(muster_check_config_of(w, 0),
-                                                        voters); /* one voter may lead */
+    bool alone = c->local ||
+                 muster_config_trusts_store(muster_check_config_of(w, 0)); /* one voter may lead */
     return up >= (alone ? 1 : voters / 2 + 1) ? muster_time_max(fit, from) : MUSTER_NEVER;
 }
 

@@ -75,6 +75,7 @@ static const struct muster_on on[] = {
     {NOTE(DRAINING), on_draining},
     {NOTE(HEALTH), on_health},
     {NOTE(FOREIGN_CLUSTER), on_foreign},
+    {NOTE(WRONG_CLUSTER), on_foreign},
     {EVENT(RESTART), muster_forget},
     {EVENT(FIRED), muster_check_add_verbs},
     {0},

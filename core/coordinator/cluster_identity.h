@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The identity of a cluster, which keeps two clusters apart even if all their names are equal and
+ * they meet in one Redis (R24).
+ *
+ * Each voter stores one proposal, and never changes it. It takes the lowest proposal that it sees,
+ * or else derives one from the incarnation of the first voter that is present, so they mostly
+ * agree. The identity is the proposal that a majority has stored. If all have stored one and none
+ * has a majority, it is the lowest. Both depend only on values that never change, so all voters
+ * reach the same result. A member without an identity, such as one with a new disk, takes the one
+ * in the others' records. Until then it belongs to any cluster.
+ *
+ * A member that has an identity ignores records with another one (members.h), and backs no attempt
+ * of their writers. It writes nothing until it has read the store. It refuses to take part if more
+ * members there have another identity than its own, unless its own cluster has the leader. */
+#ifndef MUSTER_CORE_COORDINATOR_CLUSTER_IDENTITY_H
+#define MUSTER_CORE_COORDINATOR_CLUSTER_IDENTITY_H
+
+#include "core/coordinator/redis_state.h"
+
+/* True if the last poll has shown that a member of another cluster wrote this record. */
+bool identity_is_of_stranger(const struct muster_redis_coordinator *c,
+                             const struct muster_leader_record *r);
+/* The records of a poll were read. True: this member must refuse, and a note says why. */
+bool identity_is_wrong(const struct muster_redis_coordinator *c, const struct muster_lease_view *v,
+                       struct muster_effects *out);
+/* The poll has been applied: propose, decide or learn the identity. */
+void identity_polled(struct muster_redis_coordinator *c);
+/* Use the identity that the memory file has, and note it if it is new to this process. */
+void identity_use(struct muster_redis_coordinator *c, struct muster_effects *out);
+
+#endif
