@@ -221,7 +221,8 @@ struct muster_order {
 struct muster_event_filter;
 struct muster_entry {
     struct muster_mark mark;
-    const char *text, *whole_text; /* one line: cut short, as hashed; in a timeline, as YAML */
+    const char *text, *whole_text; /* one line without secrets: cut short; in a timeline, as YAML */
+    const char *unmasked_text;     /* null: the same as `text` */
     /* When the entry fires: at `at`, or on an event after `at`. */
     muster_time at;    /* virtual time; with `when` or `whenever`: earlier events are ignored */
     muster_dur spread; /* it fires at a time from `at` to so much later, which the seed draws */
@@ -531,6 +532,12 @@ struct muster_scenario {
     const struct muster_entry *steps; /* of `prepare`, as `exec` entries; null: no preparation */
     uint32_t step_count;              /* may be 0 */
 };
+
+/* The text on which runs and their hashes depend. It may have secrets. */
+static inline const char *muster_entry_unmasked(const struct muster_entry *e)
+{
+    return e->unmasked_text ? e->unmasked_text : e->text;
+}
 
 /* The index of a member's group, up to and including group_count. */
 static inline uint32_t muster_group_of(const struct muster_scenario *s, uint32_t member)

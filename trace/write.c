@@ -29,7 +29,8 @@ struct muster_trace_writer {
     int error; /* errno of the first failed write, after which nothing more is written */
     const char *const *notes;
     struct muster_words words;
-    struct muster_memory memory; /* of the names in words */
+    struct muster_memory memory; /* of the names in words, and of `state` */
+    void *state;
     char *buffer;
     size_t size, used;
     uint64_t written, limit; /* bytes in the file, and the most; 0: no limit */
@@ -262,6 +263,13 @@ static int write_to_stream(void *stream, struct muster_bytes bytes)
 struct muster_trace_output muster_trace_output_to(FILE *stream)
 {
     return (struct muster_trace_output){write_to_stream, stream};
+}
+
+void *muster_trace_writer_state(struct muster_trace_writer *t, size_t size)
+{
+    if (!t->state)
+        t->state = muster_memory_take(&t->memory, size);
+    return t->state;
 }
 
 uint64_t muster_trace_writer_size(const struct muster_trace_writer *t)

@@ -69,6 +69,9 @@ struct muster_trace_writer *muster_trace_writer_start(const struct muster_trace_
                                                       const struct muster_trace_header *h);
 /* An output into a stream, which the caller flushes and closes. */
 struct muster_trace_output muster_trace_output_to(FILE *stream);
+/* Zeroed memory for the code that feeds the writer, which frees it. Every call returns the same
+ * block, and must ask for the same size. */
+void *muster_trace_writer_state(struct muster_trace_writer *t, size_t size);
 /* The bytes so far. */
 uint64_t muster_trace_writer_size(const struct muster_trace_writer *t);
 /* Add one record. name: its process's, or null. An error is reported by the next flush or close. */

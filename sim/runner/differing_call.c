@@ -5,6 +5,7 @@
 #include "sim/hosts.h"
 #include "sim/runner/changed_files.h"
 #include "sim/world/run_order.h"
+#include "sim/world/redaction.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -29,7 +30,7 @@ static FILE *log_run(struct muster_arena *a, const struct muster_scenario *s, ui
     return log;
 }
 
-static void compare(FILE *const log[2], bool hides_data, char text[CALLS_ROOM])
+static void compare(FILE *const log[2], const struct muster_redaction *r, char text[CALLS_ROOM])
 {
     char *line[2] = {NULL, NULL};
     size_t room[2] = {0, 0};
@@ -42,9 +43,12 @@ static void compare(FILE *const log[2], bool hides_data, char text[CALLS_ROOM])
             call[i] = has_line ? line[i] : NULL;
         }
     } while (call[0] && call[1] && strcmp(call[0], call[1]) == 0);
-    for (int i = 0; hides_data && i < 2; i++)
-        if (call[i])
+    for (int i = 0; i < 2; i++) {
+        if (call[i] && muster_redaction_has_values(r)) /* the data may be any part of a secret */
             line[i][strcspn(line[i], "\"")] = 0;
+        if (call[i])
+            muster_redact_text(r, line[i]);
+    }
     if (call[0] || call[1])
         (void)snprintf(text, CALLS_ROOM,
                        "the first differing system call, in two more runs:\n  %.350s\n  %.350s\n",
@@ -80,7 +84,7 @@ void muster_find_differing_call(struct muster_arena *a, const struct muster_scen
     if (host->log_files)
         name_changed_files(log_run(a, s, seed, host->log_files), began, text);
     if (log[0] && log[1])
-        compare(log, s->redaction != NULL, text + strlen(text));
+        compare(log, s->redaction, text + strlen(text));
     for (int i = 0; i < 2; i++)
         if (log[i])
             (void)fclose(log[i]);

@@ -97,7 +97,7 @@ static void add_record(struct muster_text *t, const char *side, const struct mus
     size_t length = 0;
     if (r) {
         struct muster_memory m = {0};
-        const struct muster_record shown = muster_redact_record(s->redaction, r, &m);
+        const struct muster_record shown = muster_redact_record(s->redaction, NULL, r, &m);
         length = muster_trace_line(line, sizeof line, &shown, name, s->process->note_names);
         muster_memory_free(&m);
     }
@@ -139,8 +139,11 @@ static void write_difference(struct muster_run_log *log, const struct muster_sce
     struct muster_text t = muster_text_in(log->difference, sizeof log->difference);
     add_record(&t, "first:  ", s, first);
     add_record(&t, "second: ", s, second);
-    if (first && second && first->kind == second->kind && !s->redaction)
-        add_data(&t, first->data, second->data);
+    struct muster_memory m = {0};
+    if (first && second && first->kind == second->kind)
+        add_data(&t, muster_redact_record(s->redaction, NULL, first, &m).data,
+                 muster_redact_record(s->redaction, NULL, second, &m).data);
+    muster_memory_free(&m);
 }
 
 /* Compare all that the run hash covers. */

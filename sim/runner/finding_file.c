@@ -11,6 +11,7 @@
 #include "sim/runner/snapshots.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/origin.h"
+#include "sim/scenario/secret_values.h"
 #include "sim/shrink/search_inside.h"
 
 #include <assert.h>
@@ -77,6 +78,8 @@ struct muster_scenario *muster_finding_load(const struct muster_finding_file *f)
     struct muster_scenario *s =
         muster_scenario_load(name_of(f), &sources, f->registry, &(struct muster_diagnostics){0});
     muster_sources_free(&sources);
+    if (!s && strstr(f->stored, MUSTER_SECRET_PLACEHOLDER)) /* no origin has that secret */
+        s = muster_scenario_of_text(name_of(f), f->text, f->registry, NULL);
     return s;
 }
 

@@ -36,7 +36,7 @@ static const struct unused_key {
     {"targets.*.harms", UNTIMED_LUA | PROGRAMS, "on scripts and programs"},
     {"targets.*.recovers_in", UNTIMED_LUA | PROGRAMS, "on scripts and programs"},
     {"targets.*.sets", UNTIMED_LUA | PROGRAMS, "on scripts and programs"},
-    {"trace_payloads", MODELS, "on a model: its trace keeps all data, and masks no secret"},
+    {"trace_payloads", MODELS, "on a model: its trace keeps all data"},
     {"network.datagram", WRITTEN_CORE, ONLY_REDIS},
     {"timeline.*.command", CORE, "on musterd; use a verb such as 'trigger'"},
     {"store.lag", NO_REPLICAS, "without 'replicas'"},

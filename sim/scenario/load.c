@@ -66,7 +66,7 @@ static const struct muster_field cluster_fields[] = {
           .form = MUSTER_FIELD_LISTS_BY_NAME),
     FIELD("groups", ANY, "with `process: command`: further nodes, which run other programs",
           .form = MUSTER_FIELD_BY_NAME),
-    FIELD("secrets", TEXT, "with `process: command` and `trace_payloads: 0`: more strings to mask",
+    FIELD("secrets", TEXT, "with `process: command`: more strings to mask",
           .form = MUSTER_FIELD_LIST),
     {0},
 };
@@ -159,7 +159,7 @@ const struct muster_field muster_scenario_fields[] = {
           INTO(muster_scenario, events_max), .usual = 50000000, .least = 1,
           .most = UINT64_C(1000000000000)),
     FIELD("trace_payloads", NUMBER,
-          "bytes of each network message of a program that traces keep; 0 also masks secrets",
+          "bytes of each network message of a program that traces keep",
           INTO(muster_scenario, trace_payloads), .usual = 1 << 20, .most = 1 << 24),
     FIELD("lenient", BOOLEAN,
           "makes `optional` the timeline's default, and ignores unexercised properties",
@@ -361,7 +361,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_seeds(l, root);
     load_store(l, root); /* before whatever names a replica or a master */
     load_cluster(l, root);
-    l->s->redaction = secrets_load(l->s, root, &l->memory, l->d);
+    l->s->redaction = secrets_load(root, &l->memory, l->d);
     load_fuzz(l, root);
     load_stretch(l, root);
     load_targets(l, root);
@@ -400,11 +400,14 @@ static void mask_entries(const struct muster_scenario *s, struct muster_memory *
 {
     for (uint32_t i = 0; s->redaction && i < s->entry_count; i++) {
         struct muster_entry *e = (struct muster_entry *)(uintptr_t)&s->timeline[i];
-        /* Escapes would hide a secret, so it is masked before the entry is written. */
-        const struct muster_doc *copy = muster_doc_copy(muster_entry_item(s, e), NULL, 0, m);
-        mask_copy(s->redaction, copy);
-        e->whole_text = muster_document_summary(copy, m);
+        if (muster_redaction_has_values(s->redaction)) { /* mask before escapes are written */
+            const struct muster_doc *copy = muster_doc_copy(muster_entry_item(s, e), NULL, 0, m);
+            mask_copy(s->redaction, copy);
+            e->whole_text = muster_document_summary(copy, m);
+        }
+        e->unmasked_text = muster_memory_copy(m, e->text, strlen(e->text));
         muster_redact_text(s->redaction, (char *)(uintptr_t)e->text);
+        muster_redact_text(s->redaction, (char *)(uintptr_t)e->whole_text);
     }
     for (uint32_t i = 0; i < s->final_count; i++)
         muster_redact_text(s->redaction, (char *)(uintptr_t)s->finals[i].text);
@@ -414,19 +417,6 @@ static void mask_entries(const struct muster_scenario *s, struct muster_memory *
         muster_redact_text(s->redaction, (char *)(uintptr_t)s->expect[i].text);
     if (s->defends && s->defends[0])
         muster_redact_text(s->redaction, (char *)(uintptr_t)s->defends);
-}
-
-/* Keep secrets out of diagnostics and traces. Without a document, only the text can tell. */
-static void protect_sources(const struct muster_scenario *s, struct muster_sources *sources,
-                            struct muster_diagnostics *d)
-{
-    bool is_secret = s->redaction;
-    for (const struct muster_source *one = sources->first; one && !s->root; one = one->next)
-        is_secret |= strstr(one->text, "trace_payloads") != NULL;
-    for (struct muster_source *one = sources->first; one; one = one->next)
-        one->is_secret = is_secret;
-    for (uint32_t i = 0; i < d->count; i++)
-        muster_redact_text(s->redaction, d->at[i].text);
 }
 
 struct muster_scenario *muster_scenario_load(const char *path, struct muster_sources *sources,
@@ -457,7 +447,7 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     }
     if (root && d->errors == errors && muster_host_of(s)->validate)
         muster_host_of(s)->validate(s, d);
-    protect_sources(s, sources, d);
+    secrets_protect_sources(s, sources, d);
     if (root && d->errors == errors) {
         mask_entries(s, &l->memory);
         s->sources = *sources;

@@ -4,6 +4,7 @@
 
 #include "sim/world/call_stack.h"
 #include "sim/world/event_filter.h"
+#include "sim/world/redaction.h"
 
 /* Null if the key is absent, or after an error. */
 static const struct muster_doc *value_of(struct loader *l, const struct muster_doc *node,
@@ -84,7 +85,10 @@ const struct muster_event_filter *load_filter(struct loader *l, const struct mus
     *f = (struct muster_event_filter){.port = (uint16_t)number, .path = path ? path->text : NULL};
     f->place = place;
     f->stack = stack;
-    f->calls = calls ? calls->text : NULL;
+    char *name = calls ? muster_memory_copy(&l->memory, calls->text, strlen(calls->text)) : NULL;
+    if (name)
+        muster_redact_call(l->s->redaction, name); /* as in the records that it is to match */
+    f->calls = name;
     if (action) {
         check_action(l, action, NULL);
         f->action = action->text;

@@ -6,6 +6,7 @@ sim_sources += files(
   'change_config.c',
   'config_choices.c',
   'control.c',
+  'credentials.c',
   'document_parts.c',
   'entry_trigger.c',
   'exchange_cluster.c',

@@ -176,7 +176,7 @@ static const struct muster_doc *follow(struct loader *l, const struct muster_doc
 {
     struct muster_memory *m = &l->memory;
     const char *path = current_path(root, link, l->sources, m);
-    const bool is_needed = secrets_are_hidden(root);
+    const bool is_needed = secrets_are_missing(root);
     const struct origin o = read_origin(path, l->sources, m, &(struct muster_diagnostics){0});
     if (!o.root) {
         if (!l->sources->sealed)
@@ -324,9 +324,9 @@ const char *muster_stored_scenario(const char *text, const char *file,
     /* A model in one file has no config file that could be fixed. */
     const bool links = can_follow(doc.root) ||
                        (file && path && (files > 1 || theirs.last != last));
-    if (secrets_are_hidden(doc.root))
-        text = muster_text_joined(muster_text_heading(text, m),
-                                  muster_doc_yaml(secrets_hide(doc.root, o.root, m), m), m);
+    const struct muster_doc *hidden = secrets_hide(doc.root, doc.root, o.root, from, m);
+    if (hidden != doc.root)
+        text = muster_text_joined(muster_text_heading(text, m), muster_doc_yaml(hidden, m), m);
     if (path && links && !muster_doc_get(doc.root, "origin"))
         text = muster_text_joined(
             text, link_text(doc.root, &o, file ? muster_path_from(file, path, m) : path, m), m);

@@ -174,8 +174,8 @@ static void read_omitted(struct muster_sources *to, const struct muster_source *
     if (!file) {
         d->io = true;
         muster_complain_of(d, MUSTER_SEVERITY_ERROR, trace, 0,
-                           "cannot read '%.100s', which 'trace_payloads: 0' kept out of this "
-                           "trace; run this in the directory where the scenario was run",
+                           "cannot read '%.100s', which this trace leaves out because it has "
+                           "secrets; run this in the directory where the scenario was run",
                            name);
         return;
     }

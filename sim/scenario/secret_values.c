@@ -3,105 +3,164 @@
 #include "sim/scenario/secret_values.h"
 
 #include "config/yaml/fields.h"
-#include "config/yaml/secrets.h"
-#include "sim/history/http_request.h"
+#include "config/yaml/path_beside.h"
+#include "sim/scenario/credentials.h"
 #include "sim/scenario/document_parts.h"
-#include "sim/world/redaction.h"
 
-#include <stdio.h>
 #include <string.h>
 
-#define OPENING    "<<secret "
-#define CLOSING    ">>"
-#define SEPARATORS " \t\"'=:@,;&<>"
+#define OPENING MUSTER_SECRET_PLACEHOLDER
+#define CLOSING ">>"
+#define IN_FILE " in " /* between the path and a file of --with */
+#define LISTED  OPENING "cluster.secrets."
 
-struct secret {
-    struct secret *next;
-    const char *path, *placeholder;
-    const struct muster_doc *node;
-};
-
-bool secrets_are_hidden(const struct muster_doc *root)
-{
-    const struct muster_doc *limit = muster_field_value(root, "trace_payloads");
-    uint64_t zero;
-    return limit && muster_doc_runs_programs(root) &&
-           muster_doc_integer(limit, 0, 0, &zero, &(struct muster_diagnostics){0}) == 0;
-}
-
-/* ---- finding them ---- */
-
-/* The login in the URL of a request, or null. */
-static const char *login_of(const struct muster_doc *node, struct muster_memory *m)
-{
-    const char *login = NULL;
-    if (node->key && node->text && strcmp(node->key, "url") == 0)
-        (void)muster_url_split_login(node->text, &login, m);
-    return login;
-}
-
-/* Returns the new end of the list. */
-static struct secret **collect(const struct muster_doc *node, const char *path, bool is_secret,
-                               struct secret **end, struct muster_memory *m)
-{
-    static const char *const holders[] = {"env", "files", "secrets", NULL};
-    static const char *const by_name[] = {"groups",  "configs", "commands",
-                                          "modules", "events",  NULL};
-    uint32_t index = 0;
-    if (node && (is_secret || login_of(node, m)) && node->text && node->text[0] &&
-        !muster_doc_is_null(node)) {
-        const size_t size = strlen(path) + sizeof OPENING CLOSING;
-        char *placeholder = muster_memory_take(m, size);
-        (void)snprintf(placeholder, size, OPENING "%s" CLOSING, path);
-        *end = muster_memory_take(m, sizeof **end);
-        **end = (struct secret){NULL, path, placeholder, node};
-        return &(*end)->next;
-    }
-    for (const struct muster_doc *one = node ? node->first : NULL; one; one = one->next) {
-        const char *name = one->key ? one->key : muster_doc_of_number(index++, m)->text;
-        const bool holds =
-            muster_word_is_one_of(one->key, holders) && !muster_word_is_one_of(node->key, by_name);
-        end = collect(one, muster_doc_path(path, name, m), is_secret || holds, end, m);
-    }
-    return end;
-}
-
-/* Variables come first. */
-static const struct secret *secrets_of(const struct muster_doc *root, struct muster_memory *m)
-{
-    struct secret *first = NULL, **end = &first;
-    end = collect(muster_doc_get(root, "parameters"), "parameters", true, end, m);
-    end = collect(muster_doc_get(root, "env"), "env", true, end, m);
-    end = collect(muster_doc_get(root, "cluster"), "cluster", false, end, m);
-    end = collect(muster_doc_get(root, "prepare"), "prepare", false, end, m);
-    (void)collect(muster_doc_get(root, "workload"), "workload", false, end, m);
-    return first;
-}
+extern char **environ;
 
 static bool starts_with(const char *text, const char *prefix)
 {
     return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-static bool is_variable(const struct secret *x)
+static bool has_key(const struct muster_doc *node, const char *key)
 {
-    return starts_with(x->path, "env") || starts_with(x->path, "parameters");
+    return node->key && strcmp(node->key, key) == 0;
+}
+
+/* ---- finding them ---- */
+
+/* What a node is part of. */
+enum place { ANYWHERE, VARIABLES, BODY, FILES, TEMPLATE, CREDENTIAL, CODE };
+
+static bool is_credential_file(const char *path)
+{
+    const char *name = muster_path_name(path);
+    return strstr(path, "/secrets/") ||
+           (!strchr(name, '.') && strcmp(name, "passwd") != 0 && muster_names_credential(name));
+}
+
+/* previous: the item before it in a list, or null. */
+static enum place place_of(const struct muster_doc *node, const struct muster_doc *previous,
+                           enum place outer)
+{
+    static const char *const variables[] = {"env", "parameters", "headers", NULL};
+    static const char *const code[] = {"script", "modules", "origin", "finding", NULL};
+    if (outer == CREDENTIAL || outer == TEMPLATE)
+        return has_key(node, "mode") || has_key(node, "uid") || has_key(node, "gid") ? CODE : outer;
+    if (!node->key) { /* as in [--password, x] */
+        const char *option = previous && previous->text ? previous->text : "";
+        return option[0] == '-' && !strpbrk(option, "= ") && node->text && node->text[0] != '-' &&
+                       muster_names_credential_clearly(option)
+                   ? CREDENTIAL
+                   : outer;
+    }
+    if (outer == FILES)
+        return is_credential_file(node->key) ? CREDENTIAL : TEMPLATE;
+    if (outer == VARIABLES)
+        return muster_names_credential(node->key) ? CREDENTIAL : ANYWHERE;
+    if (outer == BODY)
+        return muster_names_credential_clearly(node->key) ? CREDENTIAL : BODY;
+    if (muster_word_is_one_of(node->key, variables))
+        return VARIABLES;
+    if (has_key(node, "files") && node->kind == MUSTER_NODE_MAPPING)
+        return FILES;
+    return muster_word_is_one_of(node->key, code) ? CODE : has_key(node, "body") ? BODY : ANYWHERE;
+}
+
+/* A placeholder is no secret: an error must be able to name it. */
+static bool has_text(const struct muster_doc *node)
+{
+    return node->text && !muster_doc_is_null(node) && !strstr(node->text, OPENING);
+}
+
+static void search(struct credential_search *x, const struct muster_doc *node, enum place place)
+{
+    if (has_text(node) && place == CREDENTIAL)
+        credentials_add_value(x, node->text);
+    if (has_text(node) && place != CODE)
+        credentials_add_from(x, node->text, place == TEMPLATE);
+    for (const struct muster_doc *one = node->first, *previous = NULL; one && place != CODE;
+         previous = one, one = one->next) {
+        const bool is_login = previous && previous->text && !one->key && has_text(one) &&
+                              muster_word_is_one_of(previous->text, (const char *[]){"-u", "--user",
+                                                                                     NULL});
+        if (is_login && strchr(one->text, ':')) /* as for curl */
+            credentials_add_value(x, strchr(one->text, ':') + 1);
+        search(x, one, place_of(one, previous, place));
+    }
+}
+
+/* Tests, programs in real time and a `check` get muster's own variables. */
+static bool inherits_variables(const struct muster_doc *node)
+{
+    bool inherits = has_key(node, "check") ||
+                    (node->text && has_key(node, "test") && strcmp(node->text, "false") != 0) ||
+                    (node->text && has_key(node, "time") && strcmp(node->text, "real") == 0);
+    for (const struct muster_doc *one = node->first; one && !inherits; one = one->next)
+        inherits = one->key && inherits_variables(one);
+    return inherits;
+}
+
+static void search_environment(struct credential_search *x)
+{
+    for (char *const *variable = environ; *variable; variable++) {
+        const char *equals = strchr(*variable, '=');
+        if (!equals)
+            continue;
+        if (muster_names_credential(
+                muster_memory_copy(x->memory, *variable, (size_t)(equals - *variable))))
+            credentials_add_value(x, equals + 1);
+        credentials_add_from(x, equals + 1, false);
+    }
+}
+
+static const struct muster_doc *list_of(const struct muster_doc *root)
+{
+    return muster_field_value(muster_doc_get(root, "cluster"), "secrets");
+}
+
+static void search_scenario(struct muster_redaction *found, const struct muster_doc *root,
+                            struct muster_memory *m)
+{
+    struct credential_search x = {root, found, m};
+    for (const struct muster_doc *one = muster_doc_child(list_of(root), 0); one; one = one->next)
+        if (has_text(one))
+            credentials_add_stated(&x, one->text);
+    search(&x, root, ANYWHERE);
+    if (inherits_variables(muster_doc_get(root, "cluster")))
+        search_environment(&x);
+}
+
+static bool is_in_list(const struct muster_doc *list, const char *text)
+{
+    const struct muster_doc *one = list->first;
+    while (one && (!one->text || strcmp(one->text, text) != 0))
+        one = one->next;
+    return one != NULL;
 }
 
 const struct muster_doc *secrets_list_variables(const struct muster_doc *root,
                                                 struct muster_memory *m)
 {
-    const struct muster_doc *cluster = muster_doc_get(root, "cluster");
-    const struct muster_doc *given = muster_field_value(cluster, "secrets");
-    if (!secrets_are_hidden(root) || (given && given->kind != MUSTER_NODE_SEQUENCE))
+    const struct muster_doc *cluster = muster_doc_get(root, "cluster"), *given = list_of(root);
+    const struct muster_doc *const holders[] = {muster_doc_get(root, "parameters"),
+                                                muster_doc_get(root, "env")};
+    if (!muster_doc_runs_programs(root) || (given && given->kind != MUSTER_NODE_SEQUENCE))
         return root;
     struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     for (const struct muster_doc *one = given ? given->first : NULL; one; one = one->next)
         muster_doc_append(list, NULL, one, m);
-    for (const struct secret *x = secrets_of(root, m); x && is_variable(x); x = x->next)
-        if (strlen(x->node->text) >= MUSTER_REDACTED_MIN)
-            muster_doc_append(list, NULL, x->node, m);
-    if (!list->first)
+    for (size_t i = 0; i < sizeof holders / sizeof *holders; i++) {
+        for (const struct muster_doc *one = muster_doc_child(holders[i], 0); one; one = one->next) {
+            if (!one->key || !has_text(one) || !muster_names_credential(one->key) ||
+                is_in_list(list, one->text))
+                continue;
+            struct credential_search x = {root, muster_redaction_new(m), m};
+            credentials_add_value(&x, one->text);
+            if (muster_redaction_finds(x.found, one->text, strlen(one->text)))
+                muster_doc_append(list, NULL, one, m);
+        }
+    }
+    if (list->children == (given ? given->children : 0))
         return root;
     struct muster_doc *with = muster_doc_without(cluster, (const char *[]){"secrets", NULL}, m);
     with->mark = cluster->mark;
@@ -109,142 +168,139 @@ const struct muster_doc *secrets_list_variables(const struct muster_doc *root,
     return muster_doc_copy(root, &(struct muster_doc_edit){cluster, with}, 1, m);
 }
 
-/* ---- what programs may print of them ---- */
-
-struct needles {
-    const struct muster_scenario *scenario;
-    struct muster_redaction *redaction;
-    struct muster_memory *memory;
-};
-
-/* Reports name nodes anyway, and many variables hold a host name. */
-static void add_needle(const struct needles *n, const char *text)
-{
-    for (uint32_t i = 0; i < n->scenario->members; i++)
-        if (n->scenario->names[i] && starts_with(n->scenario->names[i], text))
-            return;
-    muster_redaction_add(n->redaction, text, strlen(text), n->memory);
-}
-
-static bool names_credential(const char *word)
-{
-    static const char *const names[] = {"pass", "secret", "token", "key", "auth", "bearer"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-        if (strcasestr(word, names[i]))
-            return true;
-    return false;
-}
-
-/* Add a line, and those of its words that may be a credential: a program parses them out. */
-static void add_line(const struct needles *n, const char *line)
-{
-    const struct muster_secret login = muster_secret_find(line, strchr(line, 0));
-    bool is_named = false;
-    add_needle(n, line);
-    for (const char *at = line; *(at += strspn(at, SEPARATORS));) {
-        if (at > line && at[-1] == ':' && starts_with(at, "//") && strchr(at, '@'))
-            at += strlen("//"); /* a URL's user name may be a token */
-        const char *word = muster_memory_copy(n->memory, at, strcspn(at, SEPARATORS));
-        const bool is_mixed = strpbrk(word, "0123456789") && word[strspn(word, "0123456789./")];
-        if (is_named || is_mixed || (login.begin && at >= login.begin && at < login.end))
-            add_needle(n, word);
-        is_named |= names_credential(word) && line[0] != '#';
-        at += strlen(word);
-    }
-}
-
-/* Output comes in lines, and has the value of each $(VARIABLE). */
-static void add_value(const struct needles *n, const char *at)
-{
-    while (*(at += strspn(at, " \t\r\n"))) {
-        const char *end = at + strcspn(at, "\r\n");
-        const char *opening = memmem(at, (size_t)(end - at), "$(", 2);
-        const char *closing = opening ? memchr(opening, ')', (size_t)(end - opening)) : NULL;
-        size_t size = (size_t)((closing ? opening : end) - at);
-        while (size > 0 && strchr(" \t", at[size - 1]))
-            size--;
-        add_line(n, muster_memory_copy(n->memory, at, size));
-        at = closing ? closing + 1 : end;
-    }
-}
-
-/* A server may print a login as it was written, decoded, or as the header had it. */
-static void add_login(const struct needles *n, const char *login)
-{
-    const char *decoded = muster_percent_decode(login, n->memory);
-    const char *const forms[] = {login, decoded, muster_basic_credentials(decoded, n->memory)};
-    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
-        const char *colon = strchr(forms[i], ':');
-        add_needle(n, forms[i]);
-        if (colon && colon[1])
-            add_needle(n, colon + 1);
-        else if (colon) /* the user name is a token */
-            add_needle(n, muster_memory_copy(n->memory, forms[i], (size_t)(colon - forms[i])));
-    }
-}
-
-static void check_list(const struct muster_doc *root, struct muster_diagnostics *d)
-{
-    const struct muster_doc *list = muster_field_value(muster_doc_get(root, "cluster"), "secrets");
-    if (!list || muster_doc_expect(list, MUSTER_NODE_SEQUENCE, "a list of strings", d) != 0)
-        return;
-    if (!secrets_are_hidden(root))
-        muster_refuse(d, (struct muster_mark){list->mark.source, 0, 0},
-                      "'secrets' needs 'process: command' and 'trace_payloads: 0'");
-    for (const struct muster_doc *one = list->first; one; one = one->next)
-        if (!one->text || strlen(one->text) < MUSTER_REDACTED_MIN)
-            muster_refuse(d, one->mark, "a secret is a string of at least %d characters",
-                          MUSTER_REDACTED_MIN);
-}
-
-const struct muster_redaction *secrets_load(const struct muster_scenario *s,
-                                            const struct muster_doc *root, struct muster_memory *m,
+const struct muster_redaction *secrets_load(const struct muster_doc *root, struct muster_memory *m,
                                             struct muster_diagnostics *d)
 {
-    check_list(root, d);
-    if (!secrets_are_hidden(root))
-        return NULL;
-    const struct needles n = {s, muster_redaction_new(m), m};
-    for (const struct secret *x = secrets_of(root, m); x; x = x->next) {
-        const struct muster_source *from = x->node->mark.source;
-        const char *login = login_of(x->node, m);
-        if (login)
-            add_login(&n, login);
-        if (!starts_with(x->node->text, OPENING)) /* an error must be able to name it */
-            add_value(&n, x->node->text);
-        if (from && starts_with(from->path, MUSTER_SOURCE_WITH "env") && strchr(from->path, '='))
-            muster_note_once(d, (struct muster_mark){0},
-                             "reports show the command line; pass secrets with '--with FILE'");
+    const struct muster_doc *list = list_of(root);
+    if (list && muster_doc_expect(list, MUSTER_NODE_SEQUENCE, "a list of strings", d) == 0) {
+        if (!muster_doc_runs_programs(root))
+            muster_refuse(d, (struct muster_mark){list->mark.source, 0, 0},
+                          "'secrets' needs 'process: command'");
+        for (const struct muster_doc *one = list->first; one; one = one->next)
+            if (!one->text || strlen(one->text) < MUSTER_REDACTED_MIN)
+                muster_refuse(d, one->mark, "a secret is a string of at least %d characters",
+                              MUSTER_REDACTED_MIN);
     }
-    return n.redaction;
+    if (!muster_doc_runs_programs(root))
+        return NULL;
+    struct muster_redaction *found = muster_redaction_new(m);
+    search_scenario(found, root, m);
+    return found;
+}
+
+/* ---- the files that have them ---- */
+
+static bool has_secret(const struct muster_redaction *r, const struct muster_doc *node)
+{
+    return node->text && muster_redaction_finds(r, node->text, strlen(node->text));
+}
+
+/* YAML can spell a value so that no search of its text finds it, as by folding lines. */
+static bool spells_secret(const struct muster_redaction *r, const struct muster_doc *node,
+                          const struct muster_source *source)
+{
+    bool spells = node->mark.source == source && has_secret(r, node) && !has_key(node, "text") &&
+                  !strstr(source->text, "${");
+    for (const struct muster_doc *one = node->first; one && !spells; one = one->next)
+        spells = spells_secret(r, one, source);
+    return spells;
+}
+
+static const char *change_of(const struct muster_source *source)
+{
+    return starts_with(source->path, MUSTER_SOURCE_WITH) ? source->path + strlen(MUSTER_SOURCE_WITH)
+                                                         : NULL;
+}
+
+void secrets_protect_sources(const struct muster_scenario *s, struct muster_sources *sources,
+                             struct muster_diagnostics *d)
+{
+    bool runs_programs = s->redaction;
+    for (const struct muster_source *one = sources->first; one && !s->root; one = one->next)
+        runs_programs |= strstr(one->text, "command") != NULL; /* only the text can tell */
+    for (struct muster_source *one = sources->first; one && runs_programs; one = one->next) {
+        struct muster_memory m = {0};
+        struct credential_search own = {s->root, muster_redaction_new(&m), &m};
+        credentials_add_from(&own, one->text, true);
+        one->is_secret = muster_redaction_finds(own.found, one->text, one->size) ||
+                         muster_redaction_finds(s->redaction, one->text, one->size) ||
+                         (muster_redaction_has_values(s->redaction) &&
+                          spells_secret(s->redaction, s->root, one));
+        const char *change = one->is_secret && !sources->sealed ? change_of(one) : NULL;
+        if (change && muster_scenario_is_assignment(change)) {
+            *strchr(one->path, '=') = 0;
+            muster_refuse(d, (struct muster_mark){one, 0, 0},
+                          "this value is a secret, and reports show the command line; write the "
+                          "key to a file, and pass '--with FILE'");
+        }
+        for (uint32_t i = 0; one->is_secret && i < d->count; i++)
+            muster_redact_text(own.found, d->at[i].text);
+        muster_memory_free(&m);
+    }
+    for (uint32_t i = 0; i < d->count; i++)
+        muster_redact_text(s->redaction, d->at[i].text);
 }
 
 /* ---- placeholders ---- */
 
-enum rewrite { RESTORE, HIDE, HIDE_IN_COMMAND };
+struct scalar {
+    struct scalar *next;
+    const struct muster_doc *node;
+    const char *path, *placeholder;
+    bool is_in_list; /* so an edit can give its path to another value */
+};
 
-/* The text that a rewrite replaces for a secret; null: none. A value of a program's `env` may be an
- * ordinary word, which elsewhere than in a command must not change with it. */
-static const char *replaced(const struct secret *x, enum rewrite how)
+struct listing {
+    const struct muster_redaction *secrets; /* only scalars with one of them; null: all */
+    struct scalar **end;
+    struct muster_memory *memory;
+};
+
+static void list_scalars(struct listing *x, const struct muster_doc *node, const char *path,
+                         bool is_in_list)
 {
-    if (how == RESTORE)
-        return x->placeholder;
-    const bool applies =
-        how == HIDE_IN_COMMAND || is_variable(x) || starts_with(x->path, "cluster.secrets.");
-    return applies && strlen(x->node->text) >= MUSTER_REDACTED_MIN ? x->node->text : NULL;
+    struct muster_memory *m = x->memory;
+    uint32_t index = 0;
+    if (node->text && (!x->secrets || has_secret(x->secrets, node))) {
+        const char *placeholder =
+            muster_text_joined(muster_text_joined(OPENING, path, m), CLOSING, m);
+        *x->end = muster_memory_take(m, sizeof **x->end);
+        **x->end = (struct scalar){NULL, node, path, placeholder, is_in_list};
+        x->end = &(*x->end)->next;
+    }
+    for (const struct muster_doc *one = node->first; one; one = one->next) {
+        const char *name = one->key ? one->key : muster_doc_of_number(index++, m)->text;
+        list_scalars(x, one, muster_doc_path(path, name, m), is_in_list || !one->key);
+    }
 }
 
-static void put_rewritten(struct muster_text *t, const char *at, const struct secret *all,
-                          enum rewrite how)
+/* Variables come first. */
+static const struct scalar *scalars_of(const struct muster_doc *root,
+                                       const struct muster_redaction *secrets,
+                                       struct muster_memory *m)
+{
+    static const char *const variables[] = {"parameters", "env", NULL};
+    struct scalar *first = NULL;
+    struct listing x = {secrets, &first, m};
+    for (int round = 0; round < 2; round++)
+        for (const struct muster_doc *one = muster_doc_child(root, 0); one; one = one->next)
+            if (one->key && muster_word_is_one_of(one->key, variables) == (round == 0))
+                list_scalars(&x, one, one->key, false);
+    return first;
+}
+
+static void put_rewritten(struct muster_text *t, const char *at, const struct scalar *all,
+                          bool restores)
 {
     while (*at) {
         const char *with = NULL;
         size_t size = 1;
-        for (const struct secret *x = all; x; x = x->next) {
-            const char *old = how == RESTORE || x->node->text[0] == *at ? replaced(x, how) : NULL;
-            if (old && starts_with(at, old) && strlen(old) > size) {
+        for (const struct scalar *x = all; x && (!restores || *at == *OPENING); x = x->next) {
+            const char *old = restores ? x->placeholder : x->node->text;
+            if (*old == *at && starts_with(at, old) && strlen(old) > size &&
+                (restores || !x->is_in_list || starts_with(x->placeholder, LISTED))) {
                 size = strlen(old);
-                with = how == RESTORE ? x->node->text : x->placeholder;
+                with = restores ? x->node->text : x->placeholder;
             }
         }
         muster_text_add(t, with ? with : (const char[]){*at, 0});
@@ -252,71 +308,123 @@ static void put_rewritten(struct muster_text *t, const char *at, const struct se
     }
 }
 
-/* `copy` is part of a document that nothing else refers to. */
-static void set_text(const struct muster_doc *copy, const char *text)
+/* Replace placeholders by their values, or the reverse. */
+static const char *rewritten(const char *text, const struct scalar *all, bool restores,
+                             struct muster_memory *m)
 {
-    ((struct muster_doc *)(uintptr_t)copy)->text = text;
+    struct muster_text t = muster_text_in(NULL, 0);
+    put_rewritten(&t, text, all, restores);
+    t = muster_text_in(muster_memory_take(m, t.length + 1), t.length + 1);
+    put_rewritten(&t, text, all, restores);
+    assert(!muster_text_is_cut(&t));
+    return t.at;
 }
 
-static void rewrite(const struct muster_doc *copy, const struct secret *all, enum rewrite how,
-                    struct muster_memory *m)
+/* `copy` is part of a document that nothing else refers to. */
+static struct muster_doc *writable(const struct muster_doc *copy)
 {
-    static const char *const commands[] = {"run",      "args", "setup",  "check",   "command",
-                                           "commands", "url",  "script", "modules", NULL};
-    static const char *const own[] = {"process", "directory", NULL}; /* read before restoring */
-    if (how == HIDE && muster_word_is_one_of(copy->key, commands))
-        how = HIDE_IN_COMMAND;
-    for (const struct muster_doc *one = copy->first; one; one = one->next)
-        rewrite(one, all, how, m);
-    if (!copy->text || (how == RESTORE) != (strstr(copy->text, OPENING) != NULL) ||
-        (how != RESTORE && muster_word_is_one_of(copy->key, own)))
-        return;
-    struct muster_text t = muster_text_in(NULL, 0);
-    put_rewritten(&t, copy->text, all, how);
-    t = muster_text_in(muster_memory_take(m, t.length + 1), t.length + 1);
-    put_rewritten(&t, copy->text, all, how);
-    assert(!muster_text_is_cut(&t));
-    set_text(copy, t.at);
+    return (struct muster_doc *)(uintptr_t)copy;
 }
 
 /* Shrinking renames nodes and merges configs, so a value may have had another path. */
-static const char *placeholder_of(const struct secret *own, const struct secret *all)
+static const struct scalar *equal_of(const struct scalar *own, const struct scalar *all)
 {
-    const struct secret *found = NULL;
-    for (const struct secret *x = all; x; x = x->next)
+    const struct scalar *found = NULL;
+    for (const struct scalar *x = all; x; x = x->next)
         if (strcmp(x->node->text, own->node->text) == 0 && (!found || !strcmp(x->path, own->path)))
             found = x;
-    return (found ? found : own)->placeholder;
+    return found;
 }
 
-const struct muster_doc *secrets_hide(const struct muster_doc *root,
-                                      const struct muster_doc *origin, struct muster_memory *m)
+/* For a value that the origin lacks. Its path alone could name another value there. */
+static const char *own_placeholder(const struct scalar *own, const struct muster_scenario *from,
+                                   struct muster_memory *m)
 {
-    const struct secret *all = secrets_of(origin, m);
-    const struct muster_doc *copy = muster_doc_copy(root, NULL, 0, m);
-    for (const struct secret *x = secrets_of(copy, m); x; x = x->next)
-        set_text(x->node, placeholder_of(x, all));
-    rewrite(copy, origin ? all : secrets_of(root, m), HIDE, m);
-    return copy;
+    for (const struct muster_source *s = from ? from->sources.first : NULL; s; s = s->next) {
+        if (!s->is_secret || !change_of(s))
+            continue;
+        const char *path = muster_text_joined(OPENING, own->path, m);
+        const char *file = muster_text_joined(IN_FILE, change_of(s), m);
+        return muster_text_joined(muster_text_joined(path, file, m), CLOSING, m);
+    }
+    return own->placeholder;
+}
+
+const struct muster_doc *secrets_hide(const struct muster_doc *part, const struct muster_doc *root,
+                                      const struct muster_doc *origin,
+                                      const struct muster_scenario *from, struct muster_memory *m)
+{
+    static const char *const read_first[] = {"process", "directory", "include", "file", NULL};
+    if (!muster_doc_runs_programs(root))
+        return part;
+    struct muster_redaction *secrets = muster_redaction_new(m);
+    search_scenario(secrets, root, m);
+    if (muster_doc_runs_programs(origin))
+        search_scenario(secrets, origin, m);
+    if (!muster_redaction_has_values(secrets))
+        return part;
+    const struct muster_doc *copy = muster_doc_copy(part, NULL, 0, m);
+    const struct scalar *all = scalars_of(origin, secrets, m);
+    const struct scalar *first = scalars_of(copy, secrets, m);
+    for (const struct scalar *x = first; x; x = x->next) {
+        if (muster_word_is_one_of(x->node->key, read_first))
+            continue;
+        const struct scalar *equal = equal_of(x, all);
+        const char *text = rewritten(x->node->text, all, false, m);
+        if (muster_redaction_finds(secrets, text, strlen(text)) || (equal && !equal->is_in_list))
+            text = equal ? equal->placeholder : own_placeholder(x, from, m);
+        writable(x->node)->text = text;
+    }
+    return first ? copy : part;
+}
+
+static void restore(const struct muster_doc *copy, const struct scalar *all,
+                    struct muster_memory *m)
+{
+    for (const struct muster_doc *one = copy->first; one; one = one->next)
+        restore(one, all, m);
+    if (copy->text && strstr(copy->text, OPENING))
+        writable(copy)->text = rewritten(copy->text, all, true, m);
 }
 
 const struct muster_doc *secrets_restore(const struct muster_doc *root,
                                          const struct muster_doc *origin, struct muster_memory *m)
 {
-    const struct muster_doc *copy = muster_doc_copy(root, NULL, 0, m);
-    rewrite(copy, secrets_of(origin, m), RESTORE, m);
-    return copy;
+    if (!secrets_are_missing(root))
+        return root;
+    root = muster_doc_copy(root, NULL, 0, m);
+    restore(root, scalars_of(origin, NULL, m), m);
+    /* The origin may list fewer secrets now, and no run depends on the list. */
+    const struct muster_doc *list = list_of(root);
+    if (!list || list->kind != MUSTER_NODE_SEQUENCE || !secrets_are_missing(list))
+        return root;
+    struct muster_doc *kept = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    kept->mark = list->mark;
+    for (const struct muster_doc *one = list->first; one; one = one->next)
+        if (!secrets_are_missing(one))
+            muster_doc_append(kept, NULL, one, m);
+    return muster_doc_copy(root, &(struct muster_doc_edit){list, kept}, 1, m);
+}
+
+bool secrets_are_missing(const struct muster_doc *node)
+{
+    bool is_missing = node->text && strstr(node->text, OPENING);
+    for (const struct muster_doc *one = node->first; one && !is_missing; one = one->next)
+        is_missing = secrets_are_missing(one);
+    return is_missing;
 }
 
 void secrets_require(const struct muster_doc *node, struct muster_diagnostics *d)
 {
     const char *at = node->text ? strstr(node->text, OPENING) : NULL;
-    if (at && strstr(at, CLOSING)) {
+    const char *end = at ? strstr(at, CLOSING) : NULL;
+    if (end) {
         at += strlen(OPENING);
-        muster_refuse(d, node->mark,
-                      "the value of %.*s was left out as a secret; name a scenario that has it in "
-                      "'origin', or write it here",
-                      (int)(strstr(at, CLOSING) - at), at);
+        muster_refuse(d, node->mark, "the value of %.*s was left out as a secret; %s",
+                      (int)(end - at), at,
+                      memmem(at, (size_t)(end - at), IN_FILE, strlen(IN_FILE))
+                          ? "pass that file with `--with`"
+                          : "name a scenario that has it in `origin`, or write it here");
     }
     for (const struct muster_doc *one = node->first; one; one = one->next)
         secrets_require(one, d);

@@ -191,8 +191,8 @@ const char *muster_finding_store(const struct muster_finding_draft *draft, struc
     if (path && !draft->is_copy)
         brief = short_form(with_script_file(root, draft, m), base,
                            muster_path_from(draft->file, path, m), m);
-    if (brief && secrets_are_hidden(root))
-        brief = secrets_hide(brief, variables, m);
+    if (brief)
+        brief = secrets_hide(brief, root, variables, draft->origin, m);
     const char *text = brief ? rewrite(brief, draft->text, m) : NULL;
     if (text && resolves_to(text, draft->file, root, m))
         return text;

@@ -9,6 +9,7 @@
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/trace/stored_failure.h"
 #include "sim/world/must_reach.h"
+#include "sim/world/redaction.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -96,8 +97,16 @@ static void make_stored_key(const struct muster_scenario *s, struct muster_findi
                             struct muster_failure_key *key)
 {
     const enum muster_failure_cause cause = muster_stored_cause(s, f.property);
-    muster_failure_key_make(s, (struct muster_failure){cause, f.property, f.identity, f.message},
-                            key);
+    struct muster_memory m = {0};
+    const char *texts[] = {f.identity, f.message};
+    for (size_t i = 0; i < 2; i++) { /* a finding may be older than the masking of its secrets */
+        char *copy = texts[i] ? muster_memory_copy(&m, texts[i], strlen(texts[i])) : NULL;
+        if (copy)
+            muster_redact_failure(s->redaction, copy);
+        texts[i] = copy;
+    }
+    muster_failure_key_make(s, (struct muster_failure){cause, f.property, texts[0], texts[1]}, key);
+    muster_memory_free(&m);
 }
 
 /* The " (at 1.5 s)" that ends the message in the heading of a shrunk finding; null if missing. */

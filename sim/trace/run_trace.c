@@ -154,7 +154,8 @@ void muster_trace_record(void *writer, const struct muster_world *w, const struc
         return;
     }
     struct muster_memory m = {0};
-    const struct muster_record shown = muster_redact_record(redaction, r, &m);
+    struct muster_redacted_streams *streams = muster_trace_writer_state(writer, sizeof *streams);
+    const struct muster_record shown = muster_redact_record(redaction, streams, r, &m);
     muster_trace_record_whole(writer, w, &shown);
     muster_memory_free(&m);
 }

@@ -1,25 +1,49 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Masks secrets in what leaves a run. Properties, coverage and the run hash get the real records,
- * so no verdict depends on this. A null redaction masks nothing. */
+/* Masks secrets in what leaves a run: known values, also escaped or in base64, and whatever
+ * logins.h finds. Each byte becomes an asterisk. Properties, coverage and the run hash get the real
+ * records, so no verdict depends on this. A null redaction masks nothing. */
 #ifndef MUSTER_SIM_WORLD_REDACTION_H
 #define MUSTER_SIM_WORLD_REDACTION_H
 
 #include "config/yaml/memory.h"
 #include "trace/record.h"
 
-#define MUSTER_REDACTED_MIN 6 /* bytes; a shorter string would match by accident */
+#define MUSTER_REDACTED_MIN 4 /* bytes; a shorter string would match by accident */
 
-/* An empty set of secrets, which lives in *m. */
+/* A redaction without values, which lives in *m. */
 struct muster_redaction *muster_redaction_new(struct muster_memory *m);
-/* Add a string, unless it is too short. It is not copied. */
+/* Add a value, unless it is too short. It is copied to *m. */
 void muster_redaction_add(struct muster_redaction *r, const char *text, size_t size,
                           struct muster_memory *m);
+bool muster_redaction_has_values(const struct muster_redaction *r);
+/* Whether a text has the whole of one of the values, in any form. */
+bool muster_redaction_finds(const struct muster_redaction *r, const char *text, size_t size);
 
-/* Overwrite the secrets in a string with asterisks, also one that was truncated. */
+/* Mask a string in place, also a value that was truncated. */
 void muster_redact_text(const struct muster_redaction *r, char *text);
-/* A record without secrets, Redis arguments and Redis values. Its data is the original's, or lives
- * in *m. */
+/* The same for a text by which failures are grouped. The masks of values of one length end in
+ * different numbers of '#', so that such texts still differ. */
+void muster_redact_failure(const struct muster_redaction *r, char *text);
+/* The same with '#' for the name of a call, because an asterisk is a wildcard in `calls`. */
+void muster_redact_call(const struct muster_redaction *r, char *name);
+
+/* Remembers how the last packet of each TCP stream ended, and the last part of each long line,
+ * because a secret may go on in the next. Empty when zeroed; the fields are private. */
+struct muster_redacted_streams {
+    struct muster_redacted_stream {
+        uint64_t id, end;
+        struct muster_open_secret {
+            uint32_t needle, matched, login;
+        } open;
+        uint32_t tail_size;
+        char tail[96];
+    } at[1024];
+};
+
+/* A record without secrets. Its data is the original's, or lives in *m. streams: has seen the
+ * earlier records of the run; null for a record on its own. */
 struct muster_record muster_redact_record(const struct muster_redaction *r,
+                                          struct muster_redacted_streams *streams,
                                           const struct muster_record *record,
                                           struct muster_memory *m);
 

@@ -42,6 +42,6 @@ uint64_t muster_hash_entry(uint64_t hash, const struct muster_scenario *s, uint3
     const uint64_t fields[] = {index, e->binding, e->optional, e->verb, e->at, e->lasts, e->count,
                                e->new_address, e->verb == MUSTER_DO_CRASH ? e->crash.disk : 0};
     for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
-        hash = muster_hash_mix(hash, i == 0 ? e->text : NULL, fields[i]);
+        hash = muster_hash_mix(hash, i == 0 ? muster_entry_unmasked(e) : NULL, fields[i]);
     return muster_hash_document(hash, muster_entry_item(s, e));
 }

@@ -27,7 +27,7 @@ static muster_time first_time(const struct muster_world *w, const struct muster_
 {
     if (e->spread == 0)
         return e->at;
-    struct muster_random r = muster_random_named(w->seed, e->text, e->same);
+    struct muster_random r = muster_random_named(w->seed, muster_entry_unmasked(e), e->same);
     return muster_random_between(&r, e->at, e->at + e->spread);
 }
 
@@ -150,7 +150,7 @@ static uint64_t say_fired(struct muster_world *w, uint32_t entry)
                               .process = MUSTER_NOBODY,
                               .cause = w->because,
                               .arg = {entry},
-                              .data = muster_text_bytes(e->text)};
+                              .data = muster_text_bytes(muster_entry_unmasked(e))};
     r.whole_entry = strcmp(e->text, e->whole_text) != 0 ? e->whole_text : NULL;
     return world_emit(w, &r);
 }

@@ -166,7 +166,7 @@ void world_fail(struct muster_world *w, enum muster_failure_cause cause, const c
     v->failed_at = w->now;
     v->failed_record = w->numbers;
     const int size = snprintf(v->text, sizeof v->text, "%s", text);
-    muster_redact_text(w->scenario->redaction, v->text);
+    muster_redact_failure(w->scenario->redaction, v->text);
     if (size < (int)sizeof v->text - 1)
         return;
     size_t kept = sizeof v->text - sizeof "…"; /* mark the cut, between two characters */
@@ -181,7 +181,7 @@ void world_identify(struct muster_world *w, const struct muster_property *p, con
         return;
     w->identified = p;
     (void)snprintf(w->verdict.identity, sizeof w->verdict.identity, "%s", identity);
-    muster_redact_text(w->scenario->redaction, w->verdict.identity);
+    muster_redact_failure(w->scenario->redaction, w->verdict.identity);
 }
 
 /* ---- creation ---- */

@@ -15,7 +15,8 @@ MODEL = {'version': 2, 'duration': '5s', 'always': ['calm'], 'cluster': {
         if config.word == "yes" then loud() end sleep(9000)'''}}
 PROGRAM = {'version': 2, 'duration': '5s', 'cluster': {
     'process': 'command', 'nodes': 1, 'config': {
-        'time': 'real', 'run': ['sh', '-c', ': >$MUSTER_STATE/f; exec sleep 99']}}}
+        'time': 'real', 'root': 'shared',
+        'run': ['sh', '-c', ': >$MUSTER_STATE/f; exec sleep 99']}}}
 SEARCHES = [('fuzz', '--seed', '3'), ('explore', '--memory', '16')]
 
 

@@ -121,7 +121,6 @@ ROWS = [
     row('ci'),
     row('fuzz-every-night', CI),
     row('distributed-fuzzing'),
-    row('mask-secrets', NATIVE),
     row('c-libraries', SLOW, PLAIN, pytest.mark.needs('libraft'), setup=libraries),
     row('c-state-machines', CI, PLAIN, setup=libraries),
 ]

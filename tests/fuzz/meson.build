@@ -10,6 +10,7 @@ fuzz_targets = {
   'delegation': core_dep,
   'document': config_dep,
   'env_file': schema_dep,
+  'secrets': schema_dep,
   'exit_quote': sim_dep,
   'flat': sim_dep,
   'health': core_dep,

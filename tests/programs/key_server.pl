@@ -77,6 +77,7 @@ while (accept my $peer, $listener) {
     my ($method, $key) = $head =~ m{^(\w+) /(\S*)} or next;
     read $peer, my $body, $head =~ /^Content-Length: (\d+)/mi ? $1 : 0;
     print $head =~ s/\r\n/|/gr, "$body\n";
+    print "reversed login ", scalar reverse($1), "\n" if $head =~ /: Basic (\S+)/; # not masked
     my ($status, $text) = answer($method, $key, $body);
     my $length = length $text;
     print $peer "HTTP/1.1 $status X\r\nLocation: http://$o{leader}:3000/$key\r\n",

@@ -68,7 +68,7 @@ def test_only_a_tag_keeps_a_variable_in_a_body_a_string(project):
     project.write('s.yaml', f"""
         version: 2
         duration: 2s
-        env: {{PIN: '123456', ON: 'true', NODES: 1}}
+        env: {{ZIP: '123456', ON: 'true', NODES: 1}}
         cluster:
           process: command
           groups:
@@ -83,7 +83,7 @@ def test_only_a_tag_keeps_a_variable_in_a_body_a_string(project):
               every: 1s
               run:
                 url: http://app/
-                body: {{a: "${{PIN}}", b: !!str "${{PIN}}", c: [!!str "${{ON}}", !!str "${{NO:}}"]}}
+                body: {{a: "${{ZIP}}", b: !!str "${{ZIP}}", c: [!!str "${{ON}}", !!str "${{NO:}}"]}}
         """)
     assert '{"a":123456,"b":"123456","c":["true",""]}' in muster(project, 0, 'logs', 's.yaml')
 
@@ -104,7 +104,7 @@ def test_a_summary_has_all_of_an_entry(project):
 def test_a_secret_is_masked_in_all_of_an_entry(project):
     secret = "it's a\tsecret"
     project.write('s.yaml', {
-        'version': 2, 'duration': '2s', 'trace_payloads': 0,
+        'version': 2, 'duration': '2s',
         'cluster': {'process': 'command', 'secrets': [secret], 'groups': {'app': {'idle': True}}},
         'timeline': [{'at': '1s', 'exec': 'app', 'run': ['true', 'x' * 300, secret]}]})
     output = muster(project, 0, 'run', '-j1', 's.yaml', '-v', '--trace-dir', '.')

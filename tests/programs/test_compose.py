@@ -162,8 +162,7 @@ class Compose(ImageCase):
             "PEERS": "amqp://a,amqp://u:leak3@b", "JAAS": 'password=leak4 password="a leak5";'}}},
             secrets={"license": {"environment": "LICENSE"}})["a"]["env"]
         self.assertNotIn("leak", self.text)
-        self.assertEqual(env["DSN"], "root:${DSN_PASSWORD}@tcp(db:3306)/x")
-        self.assertEqual(env["JAAS"], 'password=${JAAS_PASSWORD} password="${JAAS_PASSWORD_2}";')
+        self.assertEqual(env, {name: f"${{{name}}}" for name in env})
 
     def test_the_syntax_of_env_files(self):
         (self.folder / ".env").write_text(
@@ -178,8 +177,8 @@ class Compose(ImageCase):
         self.assertIn("'d:/data' is not absolute", self.output)
 
     def test_a_password_that_is_also_a_name_stays(self):
-        env = {"DB_USER": "shop", "DB_PASSWORD": "shop", "DATA": "/var/shop"}
-        self.assertEqual(self.convert({"a": {"environment": env}})["a"]["env"], env)
+        env = {"DB_USER": "shop", "DB_PASSWORD": "shop"}
+        self.assertEqual(self.convert({"shop": {"environment": env}})["shop"]["env"], env)
 
     def test_the_compose_file_is_not_taken_for_a_scenario(self):
         self.convert({"a": {}}, source="version: '3'\nservices: {a: {image: a}}")

@@ -284,7 +284,7 @@ def test_a_restarted_crash_in_real_time(project: Project) -> None:
     project.write('s.yaml', {'version': 2, 'duration': '5s', 'recovery': True, 'cluster': {
         'process': 'command', 'nodes': 1, 'config': {
             'run': ['sh', '-c', 'cat report; sleep .3; kill -ABRT $$'], 'time': 'real',
-            'restart_after': '1s'}}})
+            'root': 'shared', 'restart_after': '1s'}}})
     assert 'identity: log.c:3: append' in project.fails('run', 's.yaml')
 
 

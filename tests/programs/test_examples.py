@@ -33,7 +33,7 @@ class Examples(RealCase):
 
     def test_python_in_real_time(self):
         self.assertIn("one_leader violated", self.muster(
-            1, "run", EXAMPLES / "python/redis-py.yaml", "--with", "time=real"))
+            1, "run", EXAMPLES / "python/redis-py.yaml", "--with", "time=real,root=shared"))
 
     def test_servers(self):
         self.assertIn("12 passed", self.muster(0, "run", ROOT / "examples/servers", "--strict"))

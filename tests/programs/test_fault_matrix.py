@@ -285,11 +285,11 @@ def test_what_follows_a_fault_becomes_a_row(project):
 
 def test_a_masked_name_selects_only_its_own_call(project):
     app = (r'for (;; nap(0.4)) { ask("db", "GET /stock HTTP/1.0\r\n\r"); '
-           r'ask("db", "GET $ENV{ROUTE} HTTP/1.0\r\n\r") // print "bug\n" }')
+           r'ask("db", "GET $ENV{SECRET} HTTP/1.0\r\n\r") // print "bug\n" }')
     write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
                            'app': {'run': app, 'after': ['db'], 'events': {'bug': 'bug'},
-                                   'env': {'ROUTE': '/inventory/list'}}},
-                 never=['bug'], fuzz={'faults': ['reset'], 'from': '1s'}, trace_payloads=0)
+                                   'env': {'SECRET': '/inventory/list'}}},
+                 never=['bug'], fuzz={'faults': ['reset'], 'from': '1s'})
     output, _, matrix = fuzz(project, 1, 16, '-v')
     states = {label.split()[-1]: cell['state'] for (label, column), cell in matrix['cells'].items()
               if column == 'reply_lost' and 'first' not in label}

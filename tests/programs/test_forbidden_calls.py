@@ -108,5 +108,6 @@ def test_death_by_the_filter_gets_no_verdict(project, sandbox, call):
 def test_nor_does_it_in_real_time(project, sandbox):
     forbid(project, sandbox, 'sync', 'kill', run=['sync'])
     project.write('s.yaml', {'version': 2, 'duration': '2s', 'cluster': {
-        'process': 'command', 'nodes': 1, 'config': {'run': ['sync'], 'time': 'real'}}})
+        'process': 'command', 'nodes': 1,
+        'config': {'run': ['sync'], 'time': 'real', 'root': 'shared'}}})
     assert 'seccomp filter' in project.exits([70], 'run', 's.yaml')

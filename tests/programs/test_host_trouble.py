@@ -77,7 +77,8 @@ class HostTrouble(RealCase):
         self.mount_tmpdir("size=1m,nr_inodes=60")
         for script, config in (("for i in $(seq 99); do : >/$i; done", {}),
                                ("", {"files": {"/large": "large"}}),
-                               ('cp large "$TMPDIR" || exit 1', {"time": "real"})):
+                               ('cp large "$TMPDIR" || exit 1',
+                                {"time": "real", "root": "shared"})):
             self.script(script, config)
             self.blames_the_host("$TMPDIR", COMMANDS[:1])
 

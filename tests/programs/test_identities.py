@@ -94,7 +94,7 @@ def test_without_a_place_the_message_counts(project):
 def test_no_part_of_a_secret_shows(project):
     secret = 'tok-7f3a9c51e2b48'
     identity_of(project, go_output([secret], value=f"'Authorizati...{secret[-13:]}'"),
-                trace_payloads=0, env={'TOKEN': secret})
+                env={'TOKEN': secret})
     said = project.fails('run', 'known', '--junit', 'known/r.xml')
     assert 'Authorizati...****' in said
     for text in said, *(path.read_text() for path in project.glob('known/*')):

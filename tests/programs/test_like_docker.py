@@ -70,7 +70,10 @@ class RecordedAnswers(ContainerCase):
         for service in project["services"].values():
             service["image"] = f"./{service.get('image', 'probe')}.tar"
         (self.folder / "c.json").write_text(json.dumps(project))
-        notes = self.muster(0, "new", "--compose", "c.json")
+        self.mock("docker", "cat c.json")
+        # With the Compose file's text, the values that are written there stay.
+        (self.folder / "compose.yaml").write_text("# as YAML\n" + json.dumps(project))
+        notes = self.muster(0, "new", "--compose", "compose.yaml")
         mounts = dict.fromkeys(["/source", "/conf/file", "/run/secrets/token"],
                                {"uid": 0, "gid": 0})  # root has made the recording
         ours = facts(self.up(cluster={"groups": {"probe": {"mounts": mounts}}}, strict=False))

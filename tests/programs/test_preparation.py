@@ -267,6 +267,6 @@ def test_a_step_that_cannot_run_is_refused(project, words):
 
 def test_the_login_of_a_step_is_masked(project):
     step = {'on': 'client', 'run': {'url': 'http://me:hunter2x@app:3000/absent'}}
-    write(project, prepare=[step], trace_payloads=0)
+    write(project, prepare=[step])
     output = failure(project, 'run', 's.yaml', '--trace-dir', 'traces')
     assert 'step 1' in output and 'hunter2x' not in output + project.read('traces/s-1.jsonl')

@@ -85,7 +85,7 @@ class Variables(KeysCase):
                'print "up"; sleep 1 while 1']
         ends_early = 'always("p", function(e) return e.data ~= "n1", "done" end)'
         for clock in ("virtual", "real"):
-            self.failure({"run": run, "stop_signal": "SIGINT", "time": clock},
+            self.failure({"run": run, "stop_signal": "SIGINT", "time": clock, "root": "shared"},
                          {"when": "printed", "stop": "n1"}, duration="60s",
                          cluster={"script": ends_early})
             self.assertEqual(self.printed(), ["up", "n1"])

@@ -87,7 +87,19 @@ def test_the_headers_of_a_body_go_with_it(project, status, sent):
 
 def test_a_location_can_have_a_login(project):
     file = scenario(project, command(), redirect('//a:b@app:3000/list'))
-    assert '|Authorization: Basic YTpi|' in requests(project, file)[1]
+    assert '|Authorization: Basic ****|' in requests(project, file)[1]
+
+
+@pytest.mark.parametrize('host, node, follows', [('app2:3000', 'app2', True),
+                                                 ('other:3000', 'other', False)])
+def test_credentials_follow_a_redirect_only_within_their_service(project, host, node, follows):
+    server = {'run': ['perl', 'scripted_server.pl'], 'ready': {'output': 'listening'}}
+    names = 'Authorization', 'cookie', 'X-Api-Key', 'Plain'
+    load = command(url='http://app1:3000/a/form', headers=dict.fromkeys(names, 'x'))
+    file = scenario(project, load, redirect(f'//{host}/list', 307),
+                    groups={'app': server | {'nodes': 2}, 'other': server})
+    line = re.search(rf'{node} +\| GET /list.*', project.passes('logs', file))[0]
+    assert [f'|{name}: ' in line for name in names] == [follows] * 3 + [True]
 
 
 @pytest.mark.parametrize('form, error', [

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""With `trace_payloads: 0`, no output has a secret, and findings and traces still work."""
+"""No output has a secret, and findings and traces still work."""
 
 import base64
 import json
@@ -15,7 +15,7 @@ from real_case import RealCase
 PROGRAM = r'''use Socket; $| = 1;
 socket $r, PF_INET, SOCK_STREAM, 0;
 connect $r, sockaddr_in($ENV{REDIS_PORT}, inet_aton($ENV{REDIS_HOST})) or die "no Redis\n";
-$s = uc "redis_leak";
+$s = $ENV{TOKEN};
 for ("AUTH $s", "SET $s $s PX 100", "GET $s", "NOSUCH $s") {
     syswrite $r, "$_\r\n"; sysread $r, $x, 999;
 }
@@ -29,7 +29,6 @@ SCENARIO = """version: 2
 description: logs in with ARG_LEAK
 duration: 5s
 include: secrets.inc.yaml
-trace_payloads: 0
 fuzz: {faults: [crash]}
 cluster:
   process: command
@@ -37,7 +36,7 @@ cluster:
   secrets: [ARG_LEAK]
   config:
     run: [perl, app.pl, "${PASSWORD}", ARG_LEAK]
-    env: {TOKEN: ENV_LEAK, URL: "db://u:URL_LEAK@db", SHORT: _LEAK}
+    env: {TOKEN: ENV_LEAK, URL: "db://u:URL_LEAK@db", SHORT: plain}
     files: {/etc/app: app.conf}
 timeline:
   - {at: 4900ms, exec: n1, run: ["true", "--password=${PASSWORD}"]}
@@ -86,20 +85,26 @@ class Secrets(RealCase):
         return json.loads((self.folder / "r.json").read_text())[0]["runs"][0]["hash"]
 
     @pytest.mark.ci
-    def test_outputs_of_a_run_have_secrets_only_with_payloads(self):
-        masked = self.record()
+    def test_outputs_of_a_run_have_no_secrets(self):
+        self.record()
         self.assertEqual(self.leaks(), set())
         self.assertIn("using ********", (self.folder / "console").read_text())
         self.assertIn("AUTH", (self.folder / "export.jsonl").read_text())
-        self.edit("crash.yaml", "trace_payloads: 0", "")
-        self.assertIn("'secrets' needs", self.muster(65, "run", "crash.yaml"))
-        self.edit("crash.yaml", "secrets: [ARG_LEAK]", "")
-        self.assertEqual(self.record(), masked)
-        self.assertLessEqual({(name, secret) for name in ("console", "r.html", "crash-1.jsonl")
-                              for secret in ("ENV", "FILE", "URL", "VAR", "REDIS")}, self.leaks())
+
+    def test_masking_changes_no_run_hash(self):
+        self.edit("crash.yaml", "at: 4900ms", "at: 100ms..900ms")
+        self.edit("crash.yaml", '"--password=${PASSWORD}"', "ARG_LEAK")
+        hashes = []
+        for is_masked in True, False:
+            output = self.muster(1, "run", "crash.yaml", "-v", "--json", "r.json")
+            self.assertEqual("ARG_LEAK" in output, not is_masked)
+            hashes += [json.loads((self.folder / "r.json").read_text())[0]["runs"][0]["hash"]]
+            (self.folder / "crash.yaml").write_text(
+                (self.folder / "crash.yaml").read_text().replace("secrets: [ARG_LEAK]", ""))
+        self.assertEqual(*hashes)
 
     def test_a_token_in_place_of_a_user_name_is_masked(self):
-        (self.folder / "u.yaml").write_text("""{version: 2, duration: 1s, trace_payloads: 0,
+        (self.folder / "u.yaml").write_text("""{version: 2, duration: 1s,
             cluster: {process: command, nodes: 1, config: {env: {U: "https://tok3f9a1c@db/x"},
               run: [sh, -c, 'echo using $(echo $U | cut -c9-17); sleep 9']}}}""")
         self.assertIn("using *********\n", self.muster(0, "logs", "u.yaml"))
@@ -116,7 +121,7 @@ class Secrets(RealCase):
         self.assertIn("'app.conf' has changed", self.muster(3, "replay", "crash-1.jsonl"))
         (self.folder / "app.conf").unlink()
         for command in "replay", "shrink":
-            self.assertIn("cannot read 'app.conf', which 'trace_payloads: 0' kept out",
+            self.assertIn("cannot read 'app.conf', which this trace leaves out",
                           self.muster(74, command, "crash-1.jsonl"))
         self.assertEqual(self.leaks(), set())
 
@@ -155,27 +160,26 @@ class Secrets(RealCase):
     def test_errors_quote_no_line(self):
         for old, new in ("SHORT:", "a=b:"), ("a=b:", "]"):
             self.edit("x.yaml", old, new)
-            self.assertIn("x.yaml:13:", self.muster(65, "run", "x.yaml", *REPORTS))
+            self.assertIn("x.yaml:12:", self.muster(65, "run", "x.yaml", *REPORTS))
         self.assertEqual(self.leaks(), set())
 
     @pytest.mark.ci
     def test_checks_see_the_real_output(self):
         for time in "virtual", "real":
-            self.write("echo got $A; sleep 9", {"time": time, "env": {"A": "ENV_LEAK"},
+            self.write("echo got $PW; sleep 9", {"time": time, "env": {"PW": "ENV_LEAK"},
                                                 "check": ["grep", "-qi", "got env_leak"]},
-                       duration="2s", trace_payloads=0)
+                       duration="2s")
             self.play(0)
             self.assertEqual(self.printed(), ["got ********"])
 
     def test_a_truncated_secret_is_masked(self):
-        self.write("echo $A; exit 1", {"env": {"A": "LONG_LEAK" * 300}}, version=2,
-                   trace_payloads=0)
+        self.write("echo $PW; exit 1", {"env": {"PW": "LONG_LEAK" * 300}}, version=2)
         self.assertIn("its last line: *****", self.play(1))
         self.assertEqual(self.leaks(), set())
 
     def test_a_nondeterministic_run_shows_no_data(self):
-        self.write("echo $A >>/out/app.conf; echo $A $(wc -l /out/app.conf); sleep 99",
-                   {"env": {"A": "ENV_LEAK"}, "mounts": {"/out": {"host": ".", "writable": True}}},
-                   version=2, trace_payloads=0)
+        self.write("echo $PW >>/out/app.conf; echo $PW $(wc -l /out/app.conf); sleep 99",
+                   {"env": {"PW": "ENV_LEAK"}, "mounts": {"/out": {"host": ".", "writable": True}}},
+                   version=2)
         self.assertIn("first differing system call", self.play(3))
         self.assertEqual(self.leaks(), set())

@@ -36,7 +36,7 @@ def check_rule(output, scenario, env):
     assert {name: env[name] for name in HARMLESS} == HARMLESS
     assert all('${' in env[name] for name in CREDENTIALS)
     assert all(f'{name} gets a placeholder' in output for name in scenario['env'])
-    assert 'include: scenario.yaml, trace_payloads: 0' in output and 'zq' not in output.lower()
+    assert 'include: scenario.yaml, env: {' in output and 'zq' not in output.lower()
 
 
 def new_daemon(project, monkeypatch, **keys):
@@ -53,12 +53,13 @@ class TestDaemon:
         export(monkeypatch, CREDENTIALS | HARMLESS | {'SPARE': 'Zq81jjjj'})
         words = [f'${{{name}}}' for name in CREDENTIALS | HARMLESS] + ['${SPARE:none}']
         output = new_daemon(project, monkeypatch,
-                            while_leading=['sh', '-c', 'echo "<$0>"; exec sleep 999', *words])
+                            while_leading=['sh', '-c', 'echo "<$0>" | tr a-z A-Z; exec sleep 999',
+                                           *words])
         scenario = load(project)
         check_rule(output, scenario, scenario['cluster']['groups']['daemon']['env'])
         assert set(scenario['env']) == set(CREDENTIALS) and 'warning' not in output
         project.write('mine.yaml', '{include: scenario.yaml, env: {DB_PASS: re$al$$(HOME)}}')
-        assert '<re$al$(HOME)>' in project.passes('logs', 'mine.yaml', '--until', '10s')
+        assert '<RE$AL$(HOME)>' in project.passes('logs', 'mine.yaml', '--until', '10s')
 
     def test_members_and_settings_from_the_shell_still_work(self, project, monkeypatch):
         export(monkeypatch, {'FIRST': 'north', 'SECOND': 'south', 'LEASE': '3s',
@@ -97,15 +98,16 @@ def new_compose(project, monkeypatch, written, normalized):
     return output, scenario, scenario['cluster']['groups']['app']
 
 
-@pytest.mark.parametrize('origin', ['shell', 'passed on', '.env', 'env_file', 'shell and JSON'])
+@pytest.mark.parametrize('origin', ['shell', 'passed on', '.env', 'env_file', 'shell and JSON',
+                                    'JSON'])
 def test_compose_has_the_same_rule(project, monkeypatch, origin):
     values = CREDENTIALS | HARMLESS
     written = {'passed on': {'environment': list(values)}, 'env_file': {'env_file': 'app.env'},
-               'shell and JSON': None}.get(
+               'shell and JSON': None, 'JSON': None}.get(
         origin, {'environment': {name: f'${{{name}:-unset}}' for name in values}})
     if origin == '.env':
         project.write('.env', ''.join(f"{name}='{value}'\n" for name, value in values.items()))
-    elif origin != 'env_file':
+    elif origin not in ('env_file', 'JSON'):
         export(monkeypatch, values)
     output, scenario, app = new_compose(project, monkeypatch, written, {'environment': values})
     check_rule(output, scenario, app['env'])
@@ -151,12 +153,12 @@ def test_an_extended_file_is_part_of_the_project_but_a_mounted_one_is_not(projec
     assert app['env'] == {'QUEUE': 'orders', 'OTHER': '${OTHER}'}
 
 
-def test_json_alone_keeps_settings_and_says_what_it_cannot_know(project, monkeypatch):
+def test_json_alone_replaces_settings_and_says_how_to_keep_them(project, monkeypatch):
     env = {'QUEUE': 'orders', 'DB_PASS': 'Zq81aaaa', 'ALERTS': CREDENTIALS['WEBHOOK_URL']}
     export(monkeypatch, {'FIRST': '4821', 'SECOND': 'Zq81x'})
     output, _, app = new_compose(project, monkeypatch, None,
                                  {'environment': env, 'command': ['-a4821', 'Zq81x']})
-    assert app['env']['QUEUE'] == 'orders' and 'pass the Compose file' in output
+    assert app['env']['QUEUE'] == '${QUEUE}' and 'pass the Compose file' in output
 
 
 @pytest.mark.parametrize('has_file', [True, False])

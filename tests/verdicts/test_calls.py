@@ -232,7 +232,8 @@ def test_wrong_uses(project, entry, error):
 
 def test_models_and_real_time_have_no_calls(project):
     counter(project, 'none', fault('lost', 'GET'),
-            cluster={'process': 'command', 'nodes': 1, 'config': {'run': ['true'], 'time': 'real'}})
+            cluster={'process': 'command', 'nodes': 1,
+                     'config': {'run': ['true'], 'time': 'real', 'root': 'shared'}})
     assert "'reply' needs 'process: command' in virtual" in project.exits([65], 'lint', 's.yaml')
     project.write('m.yaml', {'version': 2, 'duration': '9s', 'cluster': {'nodes': 3},
                              'timeline': [{'at': '1s', 'reset': 'n1', 'reply': 'lost'}]})

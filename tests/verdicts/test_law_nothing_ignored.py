@@ -144,7 +144,7 @@ def test_every_command_gives_the_message(project, kind):
     'network: {links: {n1-n2: {latency: 1s}}}'])
 def test_real_time(project, probe):
     """Its runs vary, so only a message can show."""
-    project.write('s.yaml', scenario('program', probe))
+    project.write('s.yaml', scenario('program', f'{probe} && c root: shared'))
     assert 'no effect' not in project.passes('lint', 's.yaml')
     assert re.search('no effect .*in real time',
                      project.muster('lint', 's.yaml', '--clock', 'real').output)

@@ -128,6 +128,6 @@ def test_pair(pair):
 
 def test_no_search_passes_a_scenario_in_real_time(project):
     project.write('s.yaml', {'version': 2, 'duration': '1s', 'cluster': {
-        'process': 'command', 'config': {'run': ['false'], 'time': 'real'}}})
+        'process': 'command', 'config': {'run': ['false'], 'time': 'real', 'root': 'shared'}}})
     for command in *searches('program'), ('shrink',):
         project.exits([64], *command, 's.yaml')

@@ -66,7 +66,7 @@ def test_a_checker_sees_whole_redis_strings(project, clock):
     script = ('exec 3<>/dev/tcp/$REDIS_HOST/$REDIS_PORT; '
               f'echo ECHO $(printf %020000d 0)end >&3; {IDLE}')
     check = ['sh', '-c', '[ $(grep -c 000en[d] $0) = 2 ]']
-    write(project, script, check=check, time=clock)
+    write(project, script, check=check, time=clock, root='shared')
     project.passes('run', 's.yaml')
     write(project, script, {'trace_payloads': 1000}, check=check)
     project.fails('run', 's.yaml')

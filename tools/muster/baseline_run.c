@@ -23,7 +23,8 @@ static void on_record(void *baseline, const struct muster_world *w, const struct
     struct muster_memory m = {0};
     if (r->kind != MUSTER_LOG_LINE)
         return;
-    const struct muster_bytes line = muster_redact_record(s->redaction, r, &m).data; /* as traced */
+    /* As in the trace. */
+    const struct muster_bytes line = muster_redact_record(s->redaction, NULL, r, &m).data;
     (void)muster_wordings_add(baseline, muster_line_wording(line, s->names, s->members));
     muster_memory_free(&m);
 }

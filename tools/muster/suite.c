@@ -206,6 +206,16 @@ static void print_new(const struct muster_suite *s, struct muster_diagnostics *d
         muster_diagnostics_print(d, stderr);
 }
 
+/* Say which value of --with a scenario has refused, but not the value of a secret. */
+static void name_change(const char *path, const char *change, const struct muster_sources *sources)
+{
+    size_t size = strlen(change);
+    for (const struct muster_source *s = sources->first; s; s = s->next)
+        if (s->is_secret && strstr(s->path, MUSTER_SOURCE_WITH) == s->path)
+            size = strcspn(change, "=");
+    muster_options_say("%s cannot be run with %.*s:", path, (int)size, change);
+}
+
 static void load_one(struct muster_suite *s, const struct muster_suite_item *item,
                      const struct muster_suite_request *request)
 {
@@ -244,7 +254,7 @@ static void load_one(struct muster_suite *s, const struct muster_suite_item *ite
         scenario = NULL;
     }
     if (!scenario && item->change)
-        muster_options_say("%s cannot be run with %s:", path, item->change);
+        name_change(path, item->change, &sources);
     muster_warnings_add(&warnings, d);
     print_new(s, d, request->hushed && scenario);
     if (!scenario) {

@@ -120,8 +120,8 @@ static const struct muster_field fields[] = {
     FIELD("directory", TEXT,
           "the working directory (with `image`: the base of host paths), relative to this file",
           .otherwise = "`.`"),
-    FIELD("root", TEXT, "the node's file system in virtual time: `private`, `shared` or a "
-                        "directory",
+    FIELD("root", TEXT, "the node's file system: `private`, `shared` or a directory; real time "
+                        "needs `shared`",
           .otherwise = "`private`"),
     FIELD("mounts", MAPPING, "volumes and host files, by their path on the node",
           .form = MUSTER_FIELD_BY_NAME, .fields = muster_service_mount_fields),
@@ -533,7 +533,8 @@ static void load_program(struct muster_service_config *c, const struct muster_do
         (void)load_pattern(c->events, e->key, d);
 }
 
-/* Real time has no other choice for these keys, but a scenario may state it. */
+/* Real time has no other choice for these keys, but a scenario may state it. It must state
+ * `root`, because the default keeps programs from the user's files. */
 static bool holds_in_real_time(const struct muster_service_config *c, const char *key)
 {
     return (strcmp(key, "root") == 0 && !c->root.lower) ||
@@ -553,6 +554,10 @@ static void check_timing(const struct muster_service_config *c, const struct mus
         if (muster_field_value(mapping, *key) && !holds_in_real_time(c, *key))
             muster_refuse(d, muster_field_value(mapping, *key)->key_mark,
                           "'%s' needs 'time: virtual'", *key);
+    if (!is_virtual && muster_field_value(mapping, "run") && !muster_field_value(mapping, "root"))
+        muster_refuse(d, muster_field_value(mapping, "run")->key_mark,
+                      "in real time, programs write this machine's files; to allow that, add "
+                      "'root: shared' here, or run with '--with root=shared'");
     if (!is_virtual && c->port)
         muster_refuse(d, muster_field_value(mapping, "port")->mark,
                       "in real time all nodes share this machine's ports; write 'port: auto'");

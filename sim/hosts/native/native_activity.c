@@ -88,9 +88,7 @@ void native_record_activity(struct native_run *run, const struct muster_supervis
     struct muster_supervisor_request request;
     if (e->kind == MUSTER_SV_SENT && e->net.request.name[0]) {
         request = e->net.request;
-        muster_redact_text(run->scenario->redaction, request.name);
-        for (size_t i = 0; request.name[i]; i++) /* in `calls`, the usual mask would be a glob */
-            request.name[i] = request.name[i] == e->net.request.name[i] ? request.name[i] : '#';
+        muster_redact_call(run->scenario->redaction, request.name);
         r.call = request.name;
     }
     if (muster_event_is_net(r.kind))

@@ -11,11 +11,13 @@
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/pattern.h"
+#include "sim/hosts/native/native_destination.h"
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/supervisor/clients.h"
 #include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
+#include "sim/scenario/credentials.h"
 #include "trace/clue_topics.h"
 
 #include <string.h>
@@ -50,6 +52,8 @@ struct native_request {
     struct muster_url url;
     struct muster_supervisor_addresses addresses;
     uint32_t tried, redirects;
+    struct native_destination first; /* before any redirect */
+    bool is_elsewhere;               /* a redirect has led to another service */
     muster_time due; /* of its next step; MUSTER_NEVER: it waits for the network */
     bool has_sent;
     char *output;
@@ -143,9 +147,12 @@ static const char *set_reply(struct native_request *r, const struct muster_doc *
     return NULL;
 }
 
-/* RFC 9110, section 15.4: the headers that describe a body are dropped with it. */
+/* RFC 9110, section 15.4: the headers that describe a body are dropped with it, and credentials
+ * stay with their service. */
 static bool is_dropped(const struct native_request *r, const char *name)
 {
+    if (r->is_elsewhere && muster_names_credential(name))
+        return true;
     return r->has_dropped_body && (strncasecmp(name, "Content-", strlen("Content-")) == 0 ||
                                    strcasecmp(name, "Transfer-Encoding") == 0);
 }
@@ -247,6 +254,11 @@ static bool has_method(const struct native_request *r, const char *method)
 static void connect_next(struct native_request *r)
 {
     struct native_node *n = r->http.node;
+    const struct native_destination to =
+        native_destination_of(n, r->addresses.host[r->tried], r->url.port);
+    if (r->redirects == 0)
+        r->first = to;
+    r->is_elsewhere = !native_is_one_service(n->run, r->first, to);
     native_http_close(&r->http);
     r->http = (struct native_http){.node = n, .on_change = on_change, .on_body = on_body};
     r->http.response.is_of_head = has_method(r, "HEAD");

@@ -321,6 +321,8 @@ void conduct(const struct muster_real_request *request, const char *folder,
     }
     (void)snprintf(c->whole_path, sizeof c->whole_path, "%s.whole.jsonl", folder);
     if (c->trace && c->scenario.redaction &&
+        muster_doc_get(muster_doc_get(muster_doc_get(c->scenario.root, "cluster"), "config"),
+                       "check") &&
         !(c->whole = muster_trace_create(c->whole_path, &c->scenario, run->seed))) {
         cannot_write_trace(&result->verdict, c->whole_path, errno);
         return;

@@ -447,7 +447,8 @@ TEST(no_entry_restarts_a_real_program_thousands_of_times)
     uint32_t loops = 0;
     struct muster_scenario *s =
         load("{version: 2, duration: 70s, fuzz: {faults: [crash, stop]}, always: [service_runs],\n"
-             " cluster: {process: command, nodes: 3, config: {time: real, run: [sleep, '99']}}}\n");
+             " cluster: {process: command, nodes: 3, "
+             "config: {time: real, root: shared, run: [sleep, '99']}}}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
     for (uint64_t seed = 0; seed < DRAWS; seed++) {
         muster_plan_draw(&plan, &f, seed);

@@ -134,8 +134,8 @@ static void write_secrets(struct compose *c)
     for (const struct compose_text_list *note = c->copied; note; note = note->next)
         report(c, "note", note->text);
     if (!c->source[0])
-        report(c, "note", "The JSON does not show which values came from an env_file or another "
-                          "shell. Check the scenario for credentials, or pass the Compose file.");
+        report(c, "note", "The JSON does not show where a value came from, so ordinary settings "
+                          "get placeholders, too. To keep them, pass the Compose file.");
 }
 
 static void write_dropped(struct compose *c)

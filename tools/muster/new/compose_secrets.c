@@ -3,6 +3,7 @@
  * found by value. Replacing every occurrence by one variable keeps clients and servers in step. */
 #include "tools/muster/new/compose.h"
 
+#include "sim/scenario/credentials.h"
 #include "tools/muster/new/outside_values.h"
 
 #include <ctype.h>
@@ -347,102 +348,14 @@ static bool is_accounted_for(struct compose *c, const char *text)
     }
 }
 
-/* ---- JSON alone does not say where a value came from, so names must tell ---- */
-
-static const char *last_word(const char *name)
-{
-    const char *at = strchr(name, 0);
-    while (at > name && isalnum((unsigned char)at[-1]))
-        at--;
-    return at;
-}
-
 static bool is_secret_name(struct compose *c, const char *name)
 {
-    static const char *const parts[] = {"PASSW", "PASSPHRASE", "SECRET", "CREDENTIAL", NULL};
-    const char *last = last_word(name);
     const char *key;
     json_t *secret;
     json_object_foreach (json_object_get(c->project, "secrets"), key, secret)
         if (strcmp(compose_string(secret, "environment"), name) == 0)
             return true;
-    if (strcmp(name, "PWD") == 0 ||
-        compose_is_one_of(c, last, " FILE PATH DIR URL METHOD ENCRYPTION LENGTH TTL NAME "))
-        return false;
-    for (const char *const *part = parts; *part; part++)
-        if (strcasestr(name, *part))
-            return true;
-    return compose_is_one_of(c, last, " PASS PW PWD PIN TOKEN KEY APIKEY COOKIE AUTH SALT ");
-}
-
-/* A password such as "postgres" is no secret, and replacing that word would break other things. */
-static bool is_public(struct compose *c, const char *value)
-{
-    const char *name, *key;
-    json_t *service, *other;
-    if (compose_is_one_of(c, value, " root admin user "))
-        return true;
-    json_object_foreach (json_object_get(c->project, "services"), name, service) {
-        if (compose_occurs(name, value) ||
-            (is_ordinary_word(value) && compose_occurs(compose_string(service, "image"), value)))
-            return true;
-        json_object_foreach (json_object_get(service, "environment"), key, other)
-            if (strcmp(compose_unescape(c, json_string_value(other)), value) == 0 &&
-                compose_is_one_of(c, last_word(key), " USER USERNAME PGUSER NAME DB DATABASE "))
-                return true;
-    }
-    return false;
-}
-
-/* Such as a webhook, whose path is its credential. */
-static bool is_foreign_url(struct compose *c, const char *value)
-{
-    const char *host = value + muster_new_scheme_size(value), *path = host + strcspn(host, "/?");
-    return host > value && path[0] && path[1] && memchr(host, '.', (size_t)(path - host)) &&
-           !memchr(host, '@', (size_t)(path - host)) &&
-           !is_known_address(c, TEXT(c, "%.*s", (int)(path - host), host));
-}
-
-static void add_password(struct compose *c, const char *name, const char *start, size_t size)
-{
-    const char *value = TEXT(c, "%.*s", (int)size, start);
-    if (!is_public(c, value))
-        withhold(c, part_of(name, "PASSWORD"), value);
-}
-
-/* "USER:PASSWORD", up to `end`, which may be null. */
-static void add_login(struct compose *c, const char *name, const char *start, const char *end)
-{
-    const char *colon = end ? memchr(start, ':', (size_t)(end - start)) : NULL;
-    if (colon)
-        add_password(c, name, colon + 1, (size_t)(end - colon - 1));
-}
-
-static void find_passwords(struct compose *c, const char *name, const char *value)
-{
-    for (const char *at = value; (at = strstr(at, "://"));) {
-        at += strlen("://");
-        size_t size = strcspn(at, "/ ,");
-        while (size > 0 && at[size - 1] != '@')
-            size--;
-        add_login(c, name, at, size > 0 ? at + size - 1 : NULL);
-    }
-    if (!strstr(value, "://")) /* as for Go's MySQL driver */
-        add_login(c, name, value, strstr(value, "@tcp("));
-    for (const char *at = value; (at = strcasestr(at, "password="));) {
-        at += strlen("password=");
-        const char *quote = *at == '"' || *at == '\'' ? TEXT(c, "%c", *at++) : NULL;
-        add_password(c, name, at, strcspn(at, quote ? quote : " ;&\n"));
-    }
-}
-
-static void guess_secrets(struct compose *c, const char *name, const char *value)
-{
-    const bool is_file = value[0] == '/' && strchr(value, '.'); /* such as TLS_KEY */
-    if ((is_secret_name(c, name) && !is_file && !is_public(c, value)) || is_foreign_url(c, value))
-        withhold(c, (struct origin){name, .rank = VARIABLE}, value);
-    else
-        find_passwords(c, name, value);
+    return muster_names_credential(name);
 }
 
 /* ---- reading values, and writing them ---- */
@@ -451,12 +364,10 @@ void compose_consider(struct compose *c, const char *name, const char *value)
 {
     if (compose_secret_in_name(c, name, value))
         return;
-    if (!c->source[0])
-        guess_secrets(c, name, value);
-    else if (!compose_occurs(c->source, name) || !is_accounted_for(c, value))
-        consider_value(c, (struct origin){name, .rank = VARIABLE}, value);
-    else
+    /* JSON alone does not say where a value came from, so any may be from outside. */
+    if (compose_occurs(c->source, name) && is_accounted_for(c, value))
         return;
+    consider_value(c, (struct origin){name, .rank = VARIABLE}, value);
     c->substituted = prepend(c, value, c->substituted);
 }
 

@@ -149,8 +149,7 @@ const char *muster_new_placeholder_advice(const char *path, struct muster_memory
 {
     return muster_tool_format(m,
                               "Edit placeholders under `env`. To keep a real credential out of "
-                              "this file and of traces, run one that has `{include: %s, "
-                              "trace_payloads: 0, env: {NAME: 'VALUE'}}`; see `muster docs "
-                              "secrets`.",
+                              "this file, run one that has `{include: %s, "
+                              "env: {NAME: 'VALUE'}}`; see `muster docs secrets`.",
                               strcmp(path, "-") == 0 ? "FILE" : muster_path_name(path));
 }

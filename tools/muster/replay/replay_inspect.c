@@ -254,9 +254,10 @@ static void follow_record(struct session *x, const struct muster_record *r)
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
+    static struct muster_redacted_streams streams;
     struct muster_memory m = {0};
     const struct muster_record traced =
-        muster_redact_record(muster_world_scenario(w)->redaction, r, &m);
+        muster_redact_record(muster_world_scenario(w)->redaction, &streams, r, &m);
     follow_record(cookie, &traced);
     muster_memory_free(&m);
 }

@@ -79,9 +79,10 @@ void muster_progress_record(void *progress, const struct muster_world *w,
     atomic_store_explicit(&p->own->reached, r->time, memory_order_relaxed);
     if (!streams)
         return;
+    static struct muster_redacted_streams seen;
     struct muster_memory m = {0};
     const struct muster_record shown =
-        muster_redact_record(muster_world_scenario(w)->redaction, r, &m);
+        muster_redact_record(muster_world_scenario(w)->redaction, &seen, r, &m);
     muster_log_stream(p->log, w, &shown);
     muster_memory_free(&m);
 }

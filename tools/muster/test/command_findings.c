@@ -8,7 +8,9 @@
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/finding_file.h"
+#include "sim/scenario/secret_values.h"
 #include "sim/shrink/failure_rate.h"
+#include "sim/world/redaction.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/scenario_file.h"
@@ -45,11 +47,14 @@ static const char *lasting_program(const char *program, struct muster_memory *m)
 
 /* ---- reporting ---- */
 
-static void print_words(FILE *out, const char *const *words)
+static void print_words(FILE *out, const char *const *words, const struct muster_redaction *secrets,
+                        struct muster_memory *m)
 {
     for (; *words; words++) {
+        char *word = muster_memory_copy(m, *words, strlen(*words));
+        muster_redact_text(secrets, word);
         (void)fputc(' ', out);
-        muster_options_print_quoted(out, *words);
+        muster_options_print_quoted(out, word);
     }
 }
 
@@ -66,9 +71,12 @@ static void print_seed_command(FILE *out, struct test_search *x, const struct te
     if (seed != TEST_PLAIN_SEED)
         fprintf(out, "%s%s", x->ignored ? " --keep-going" : "",
                 q->starts_afresh ? " --fresh-starts" : "");
-    print_words(out, (const char *[]){"--", lasting_program(q->command[0], &x->memory), NULL});
-    print_words(out, (const char *const *)q->command + 1);
-    print_words(out, c->arguments);
+    struct muster_memory *m = &x->memory;
+    const struct muster_redaction *secrets = secrets_load(
+        test_scenario(x, c, seed, m), m, muster_memory_take(m, sizeof(struct muster_diagnostics)));
+    print_words(out, (const char *[]){"--", lasting_program(q->command[0], m), NULL}, NULL, m);
+    print_words(out, (const char *const *)q->command + 1, secrets, m);
+    print_words(out, c->arguments, NULL, m);
 }
 
 /* Put a failure into *run. finding: its path, or null. Returns the command that reproduces it. */

@@ -9,7 +9,9 @@
 #include "sim/runner/nearby_stalls.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/snapshots.h"
+#include "sim/scenario/credentials.h"
 #include "sim/scenario/stored_finding.h"
+#include "sim/world/redaction.h"
 #include "tools/muster/search_progress.h"
 
 #include <fcntl.h>
@@ -22,6 +24,29 @@
 
 /* ---- scenarios ---- */
 
+extern char **environ;
+
+/* The shell may have put a credential into a word. A finding gets it from its variable again. */
+static const char *with_references(const char *word, struct muster_memory *m)
+{
+    for (char *const *variable = environ; *variable; variable++) {
+        const size_t size = strspn(*variable, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+        const char *value = (*variable)[size] == '=' ? *variable + size + 1 : "";
+        const char *at = value[0] ? strstr(word, value) : NULL;
+        if (!at || (at > word && at[-1] == '$'))
+            continue;
+        const char *name = muster_memory_copy(m, *variable, size);
+        struct credential_search x = {NULL, muster_redaction_new(m), m};
+        if (muster_names_credential(name))
+            credentials_add_value(&x, value);
+        credentials_add_from(&x, value, false);
+        if (muster_redaction_has_values(x.found))
+            word = muster_tool_format(m, "%.*s$(%s)%s", (int)(at - word), word, name,
+                                      at + strlen(value));
+    }
+    return word;
+}
+
 /* A scenario would replace $(NAME) by the value of that variable. */
 static const struct muster_doc *literal(const char *word, struct muster_memory *m)
 {
@@ -33,7 +58,7 @@ static const struct muster_doc *literal(const char *word, struct muster_memory *
                             (getenv(name) || strstr(name, "MUSTER_") == name);
         done = muster_tool_format(m, "%s%.*s%s", done, (int)(at - word), word, is_set ? "$$" : "$");
     }
-    return muster_doc_scalar(muster_text_joined(done, word, m), true, m);
+    return muster_doc_scalar(with_references(muster_text_joined(done, word, m), m), true, m);
 }
 
 static const struct muster_doc *config_of(const struct test_search *x, const struct test_case *c,
@@ -166,7 +191,14 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     job->stalls += r->kind == MUSTER_EVENT_THREAD_STALLED;
     if (job->audience.sink)
         job->audience.sink(job->audience.cookie, w, r);
-    print_record(&job->audience, r, muster_world_seed(w), job->news);
+    if (!job->audience.out && !job->audience.err)
+        return;
+    static struct muster_redacted_streams streams;
+    struct muster_memory m = {0};
+    const struct muster_record shown =
+        muster_redact_record(muster_world_scenario(w)->redaction, &streams, r, &m);
+    print_record(&job->audience, &shown, muster_world_seed(w), job->news);
+    muster_memory_free(&m);
 }
 
 static bool open_worker(void *cookie)

@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Which values are secrets, the forms in which they are masked, and what stays readable."""
+import base64
+import html
+import json
+import re
+import sys
+import urllib.parse
+
+import pytest
+
+VALUE = 'Zq81 p@ss/"w&\'é\U0001f511+7x'
+SLEEP = ['sleep', '99']
+
+
+def write(project, config, name='s.yaml', cluster=None, **keys):
+    return project.write(name, {'version': 2, 'duration': '2s', 'cluster': {
+        'process': 'command', 'nodes': 1, 'config': config, **(cluster or {})}} | keys)
+
+
+def printed(project, lines, config=None, **keys):
+    project.write('lines', ''.join(f'{line}\n' for line in lines))
+    write(project, {'run': ['sh', '-c', 'cat lines; sleep 99']} | (config or {}), **keys)
+    return re.findall(r'n1 \| (.*)', project.passes('logs', 's.yaml'))
+
+
+def test_every_spelling_of_a_value_is_masked(project):
+    forms = [VALUE, urllib.parse.quote(VALUE), urllib.parse.quote_plus(VALUE), html.escape(VALUE),
+             json.dumps(VALUE)[1:-1], json.dumps(VALUE, ensure_ascii=False)[1:-1],
+             json.dumps(VALUE)[1:-1].replace('/', '\\/'),
+             ''.join(f'%{byte:02x}' for byte in VALUE.encode())]
+    encoded = [base64.b64encode(f'{user}:{VALUE}'.encode()).decode() for user in ('a', 'ab', 'abc')]
+    lines = printed(project, [f'<{form}>' for form in forms] + encoded, {'env': {'DB_PASS': VALUE}})
+    assert lines[:-3] == [f"<{'*' * len(form.encode())}>" for form in forms]
+    assert all(re.fullmatch(r'.{,6}\*{28,}.{,3}', line) for line in lines[-3:])
+
+
+def test_logins_that_no_variable_has_are_masked(project):
+    masked = ['to amqp://u:{}@q/x', '> Authorization: Bearer {}', 'authorization: {} sent',
+              '{{"Authorization": "Basic {}", "a": 1}}', 'map[Authorization:[Token {}] A:[b]]',
+              '{{"url": "pg:\\/\\/u:{}@db"}}', "{{'Proxy-Authorization': 'Bearer {}'}}"]
+    cookies = ['Cookie: {}', '{{"cookie": "{}"}}', 'Set-Cookie: {}; Path=/']
+    plain = ['authorization: denied for bob', 'cookie: missing', 'token=123456', 'at 10:20:30',
+             'http://db:5432/a@b', '{"a": "http://db:80", "b": "me@example.org"}']
+    lines = [line.format('Zq81abcd') for line in masked] + [x.format('s=Zq81ab') for x in cookies]
+    assert printed(project, lines + plain) == [x.format('*' * 8) for x in masked + cookies] + plain
+
+
+def test_names_and_throwaway_values(project):
+    secret = {'PGPASSWORD': 'correcthorse', 'authToken': 'Zq81a', 'API_KEY_PROD': 'Zq81bbbb',
+              'SIGNING_KEY': 'Zq81cccc', 'INDIRECT': 'Zq81dddd'}
+    plain = {'POSTGRES_PASSWORD': 'postgres', 'DB_USER': 'webshop', 'DB_PASSWORD': 'webshop',
+             'LOCK_KEY': 'jobs:lock1', 'TOKEN_TTL': '3600000', 'TLS_KEY': '/etc/a1.pem',
+             'QUEUE': 'orders2024'}
+    env = secret | plain | {'TOKEN': '$(INDIRECT)'}
+    assert printed(project, [*secret.values(), *plain.values(), 'stated'], {'env': env},
+                   cluster={'secrets': ['stated']}) == [
+        *('*' * len(value) for value in secret.values()), *plain.values(), '******']
+
+
+def test_commands_and_templates_have_secrets(project):
+    files = {'/etc/a.conf': {'text': 'port = 123456\npassword = Zq81a\nrequirepass Zq81b\n'},
+             '/run/secrets/db': {'text': 'Zq81c\n'},
+             '/k.pem': {'text': '-----BEGIN PRIVATE KEY-----\nZq81d\n-----END PRIVATE KEY-----\n'}}
+    run = ['sh', '-c', 'cat lines; sleep 99', '--token', 'Zq81e', '--api-key=Zq81f',
+           '-u', 'u:Zq81g', 'u:Zq81h@tcp(db)/x']
+    assert printed(project, [f'Zq81{c}' for c in 'abcdefgh'] + ['123456'],
+                   {'run': run, 'files': files}) == ['*****'] * 8 + ['123456']
+
+
+@pytest.mark.parametrize('size', [1, 7, 150])
+def test_a_secret_in_several_packets_is_masked(project, size):
+    token = 'Zq81' + ''.join(f'{i}x' for i in range(150))
+    project.write('peer.pl', r'''use Socket; socket $s, PF_INET, SOCK_STREAM, 0;
+        if ($ENV{MUSTER_NODE} eq "n1") {
+            bind $s, sockaddr_in(80, INADDR_ANY); listen $s, 1; accept $c, $s; 1 while <$c> }
+        select undef, undef, undef, .1; connect $s, sockaddr_in(80, inet_aton("n1")) or die;
+        $other = reverse $ENV{TOKEN};
+        $all = "GET /kept\r\nCookie: a=$other\r\nHost: n1\r\n\r\n<$ENV{TOKEN}>";
+        for ($all =~ /.{1,$ARGV[0]}/gs) {
+            syswrite $s, $_; select undef, undef, undef, .005 }
+        sleep 99''')
+    write(project, {'run': ['perl', 'peer.pl', str(size)], 'env': {'TOKEN': token}},
+          cluster={'nodes': 2}, duration='9s')
+    project.passes('run', 's.yaml', '--seed', 1, '--trace-dir', 't')
+    project.passes('export', 't/s-1.jsonl', '-o', 'full.jsonl')
+    records = [json.loads(line) for line in project.read('full.jsonl').splitlines()]
+    sent = ''.join(r['data'] for r in records if 'net.sent' in r.values())
+    assert re.search(r'GET /kept\r\nCookie: ?\*+\r\nHost: n1\r\n\r\n<(Zq8|Zq|Z|)\*+>$', sent)
+
+
+def test_a_secret_across_the_parts_of_a_long_line_is_masked(project):
+    output = ''.join(printed(project, ['.' * (32768 - 6) + 'Zq81aaaabbbb'],
+                             {'env': {'TOKEN': 'Zq81aaaabbbb'}}))
+    assert 'Zq81' not in output and 'abbbb' not in output and output.endswith('******')
+
+
+def test_a_trace_omits_only_the_files_with_secrets(project):
+    write(project, {'run': SLEEP}, 'base.yaml', description='kept as it is')
+    project.write('old.yaml', 'include: base.yaml\nenv: {UNUSED_TOKEN: Zq81aaaa}\n')
+    project.write('s.yaml', 'include: old.yaml\nenv: {UNUSED_TOKEN: Zq81bbbb}\n')
+    project.passes('run', 's.yaml', '--seed', 1, '--trace-dir', 't')
+    trace, = project.glob('t/*.jsonl')
+    assert 'Zq81' not in trace.read_text() and 'kept as it is' in trace.read_text()
+    project.passes('replay', trace)
+    (project.path / 'old.yaml').unlink()
+    assert "cannot read 'old.yaml'" in project.exits([74], 'replay', trace)
+
+
+def test_failures_that_differ_only_in_a_secret_stay_apart(project):
+    messages = set()
+    for name in 'A_TOKEN', 'B_TOKEN':
+        write(project, {'run': ['sh', '-c', f'echo refused ${name}; exit 1'],
+                        'env': {'A_TOKEN': 'Zq81aaaa', 'B_TOKEN': 'Zq81bbbb'}})
+        messages.add(re.search(r'last line: refused (\S+)', project.fails('run', 's.yaml'))[1][:8])
+    assert messages == {'********', '*******#'}
+
+
+def test_a_secret_is_passed_in_a_file_and_not_on_the_command_line(project):
+    script = '[ -e /ran ] && echo $TOKEN && exit 1; >/ran; sync; sleep 99'
+    write(project, {'run': ['sh', '-c', script], 'env': {'TOKEN': 'placeholder'}},
+          fuzz={'faults': ['crash']})
+    texts = [project.exits([65], 'run', 's.yaml', '--with', 'env.TOKEN=Zq81aaaa', '--github',
+                           '--junit', 'out/r.xml', '--json', 'out/r.json', '--html', 'out/r.html')]
+    assert '--with FILE' in texts[0]
+    project.write('mine.yaml', 'env: {TOKEN: Zq81aaaa}')
+    texts += [project.fails('fuzz', 's.yaml', '--with', 'mine.yaml', '-j1', '--runs', 9,
+                            '--fail-fast', '--shrink-time', 0)]
+    finding, = project.glob('findings/*.yaml')
+    assert "in mine.yaml was left out" in project.exits([65], 'run', finding)
+    texts += [project.fails('run', finding, '--with', 'mine.yaml')]
+    assert '********' in texts[-1]
+    texts += [path.read_text() for path in project.glob('findings/*.*') + project.glob('out/*')]
+    assert not [text for text in texts if 'Zq81' in text]
+
+
+def test_the_variables_that_a_test_inherits_are_masked(project, monkeypatch):
+    monkeypatch.setenv('DEPLOY_TOKEN', 'Zq81aaaa')
+    monkeypatch.setenv('BROKER', 'amqp://u:Zq81bbbb@q')
+    output = project.exits([1], 'test', '--junit', 'r.xml', '--', 'sh', '-c',
+                           'echo got $0 ${BROKER#*u:}; exit 1', 'Zq81aaaa')
+    assert 'got ******** ********@q' in output and 'Zq81' not in output + project.read('r.xml')
+
+
+@pytest.mark.ci
+def test_the_finding_of_a_test_takes_a_credential_from_the_shell(project, monkeypatch):
+    monkeypatch.setenv('DEPLOY_TOKEN', 'Zq81aaaa')
+    project.write('racy.py', '''import sys, threading, time
+done = []
+def work():
+    done.append(1)
+threading.Thread(target=work).start()
+time.sleep(.001)
+sys.exit(0 if done else sys.argv[1])
+''')
+    output = project.exits([1], 'test', '--', sys.executable, 'racy.py', 'Zq81aaaa')
+    finding, = project.glob('findings/*.yaml')
+    assert '$(DEPLOY_TOKEN)' in finding.read_text()
+    output += project.fails('run', finding)
+    assert 'last line: ********' in output
+    assert 'Zq81' not in output + ''.join(map(project.read, project.glob('findings/*.*')))
