@@ -85,9 +85,13 @@ enum muster_cell_tier {
     MUSTER_TIERS,
 };
 
+/* One fault of a run can repair the damage of another, or break the call that would show it. So a
+ * cell that has passed together with others runs once more alone, when no cell is due. */
+enum muster_cell_repeat { MUSTER_REPEAT_NONE, MUSTER_REPEAT_DUE, MUSTER_REPEAT_RUNNING };
+
 struct muster_matrix_cell {
     uint16_t row;
-    uint8_t pattern, state, tier;
+    uint8_t pattern, state, tier, repeat;
     bool is_retry;    /* its fault has had no effect once */
     bool runs_alone;
     bool is_earlier;  /* an earlier campaign has done it */
@@ -128,7 +132,7 @@ uint32_t muster_matrix_learn(struct muster_matrix *m, const struct muster_plan_f
 
 /* ---- matrix.c ---- */
 
-/* The cell whose turn is next in t->frame's matrix; null if none is due. */
+/* The cell whose turn is next in t->frame's matrix; null if no cell or repeat is due. */
 struct muster_matrix_cell *muster_matrix_next(const struct muster_strategy_turn *t);
 /* Fill t->plan for that cell and those that can share its run. If that fails, the cell is no longer
  * due. The plan is repaired afterwards. */

@@ -11,9 +11,10 @@ enum { TAG, SCENARIO, BASELINE, SYMPTOM, STATE, PATTERN, KIND, LABEL, ENABLE, FI
 const char *const muster_row_kind_names[MUSTER_ROW_KINDS + 1] = {
     "", "deployment", "action", "nodes", "leader", "link", "call", "file", NULL};
 
-/* A cell that was running is due again. */
-static const char *const state_names[MUSTER_CELL_STATES + 1] = {
-    "elsewhere", "due", "due", "off", "no_effect", "passed", "failed", NULL};
+/* A cell that was running is due again. One that has passed may still have to repeat alone. */
+enum { TO_REPEAT = MUSTER_CELL_STATES, UNKNOWN_STATE };
+static const char *const state_names[UNKNOWN_STATE + 1] = {
+    "elsewhere", "due", "due", "off", "no_effect", "passed", "failed", "passed_together", NULL};
 
 const struct muster_matrix_cell *muster_matrix_find(const struct muster_matrix *m,
                                                     const char *label, uint32_t pattern)
@@ -28,8 +29,9 @@ void muster_matrix_write(FILE *out, const struct muster_matrix *m, uint32_t scen
 {
     for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++)
         fprintf(out, "cell\t%" PRIu32 "\t%" PRIu64 "\t%" PRIu32 "\t%s\t%s\t%s\t%s\t%s\n", scenario,
-                m->baseline, c->symptom, state_names[c->state], muster_patterns[c->pattern].name,
-                muster_row_kind_names[m->row[c->row].kind], m->row[c->row].label, c->enable);
+                m->baseline, c->symptom, state_names[c->repeat ? TO_REPEAT : c->state],
+                muster_patterns[c->pattern].name, muster_row_kind_names[m->row[c->row].kind],
+                m->row[c->row].label, c->enable);
 }
 
 /* The index of the first name that equals the field; that of the final null if none does. */
@@ -79,12 +81,14 @@ static void read_line(struct muster_matrix *m, const char *line, const char *end
         if (muster_text_parse_u64(field[i], &number[i]) != 0)
             return;
     struct muster_matrix_row row = {.kind = (uint8_t)find_name(muster_row_kind_names, field[KIND])};
-    struct muster_matrix_cell c = {.state = (uint8_t)find_name(state_names, field[STATE]),
+    const uint8_t state = (uint8_t)find_name(state_names, field[STATE]);
+    struct muster_matrix_cell c = {.state = state == TO_REPEAT ? MUSTER_CELL_PASSED : state,
+                                   .repeat = state == TO_REPEAT ? MUSTER_REPEAT_DUE : 0,
                                    .symptom = (uint32_t)number[SYMPTOM]};
     while (c.pattern < muster_pattern_count &&
            !muster_text_equal(field[PATTERN], muster_patterns[c.pattern].name))
         c.pattern++;
-    if (number[SCENARIO] != scenario || c.state == MUSTER_CELL_STATES ||
+    if (number[SCENARIO] != scenario || state == UNKNOWN_STATE ||
         c.pattern == muster_pattern_count || row.kind == MUSTER_ROW_NONE ||
         row.kind != muster_patterns[c.pattern].column.rows ||
         field[LABEL].size >= sizeof row.label || field[ENABLE].size >= sizeof c.enable)

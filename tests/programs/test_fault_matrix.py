@@ -65,7 +65,7 @@ def test_a_correct_program_passes_every_cell(project):
     assert f'fault matrix: {matrix["done"]} of {matrix["done"]} cells done (' in output
     assert {row['kind'] for row in matrix['rows']} == {'nodes', 'link', 'call'}
     inputs = {cell.get('input') for cell in matrix['cells'].values()}
-    assert len(inputs) < matrix['done']  # they have shared runs
+    assert len(inputs - {None}) == matrix['done']  # in the end, each has run alone
     assert {'fault_tour', 'second_fault'} <= set(report['first_inputs'][:15])
 
 
@@ -76,6 +76,23 @@ def test_cells_that_fail_together_run_alone(project):
     assert [cell['state'] for cell in cells] == ['passed', 'failed']
     shared = 1 + report['first_inputs'].index('half_reply')
     assert shared < cells[0]['input'] != cells[1]['input'] > shared
+
+
+@pytest.mark.parametrize('repeats_post, code', [(True, 1), (False, 0)])
+@pytest.mark.parametrize('budgets', [[20], [6, 20]])
+def test_a_fault_does_not_hide_another_of_its_run(project, repeats_post, code, budgets):
+    """The run that breaks the reply to the POST also breaks the GET that would show the damage."""
+    released = ROOT / 'tests/released/0.9.0'
+    shutil.copy(released / 'web.pl', project.path)
+    shutil.copy(released / 'calls.yaml', project.path / 's.yaml')
+    client = (released / 'retry.pl').read_text().replace(' for 1, 2;', ';')
+    fixed = client.replace(" or ask('POST', 'order')", '')
+    project.write('retry.pl', client if repeats_post else fixed)
+    for runs in budgets[:-1]:
+        fuzz(project, 0, runs, '--corpus', 'corpus')
+    _, _, matrix = fuzz(project, code, budgets[-1], '--corpus', 'corpus')
+    assert having(matrix, 'failed') == {('client → app:80 POST /items', 'reply_closed')
+                                        for _ in range(code)}
 
 
 def test_a_fault_without_effect_does_not_pass(project):
