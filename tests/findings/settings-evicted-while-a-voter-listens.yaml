@@ -1,7 +1,7 @@
 # Redis keeps evicting the settings while a voter without a state listens to the others. It
 # waits for the default lease_ttl, not for the longer lease that it has backed.
 # Found by muster fuzz.
-version: 1
+version: 2
 name: settings-evicted-while-a-voter-listens
 defends: R7, a new state waits for the longest lease that the others have promised
 seeds: 1..10

@@ -9,7 +9,8 @@
 
 /* The last poll's reply is kept as it came, and looked at only by a campaign. */
 struct process {
-    size_t size; /* 0: there was none, or it was too large */
+    size_t size;       /* 0: there was none, or it was too large */
+    uint64_t identity; /* of its cluster; 0: it knows none yet */
 };
 
 static size_t reply_room(const struct muster_world *w)
@@ -35,9 +36,11 @@ HANDLER(on_reply, struct process, p)
     memcpy(reply_of(w, r->process), r->data.at, p->size);
 }
 
-/* The highest epoch that another voter says it knows, and who says so. */
+HANDLER_DOES(on_identity, struct process, p, p->identity = r->cluster_identity.identity)
+
+/* The highest epoch that another voter of its cluster says it knows, and who says so. */
 static uint64_t find_highest(struct muster_bytes reply, const struct muster_place *place,
-                             uint32_t *ret_voter)
+                             uint64_t identity, uint32_t *ret_voter)
 {
     struct muster_flat_value v;
     struct muster_member_record record;
@@ -47,7 +50,8 @@ static uint64_t find_highest(struct muster_bytes reply, const struct muster_plac
         uint32_t member = i - BEFORE_MEMBERS;
         if (i < BEFORE_MEMBERS || member >= place->voters || member == place->index ||
             v.type != MUSTER_FLAT_BULK || muster_member_record_parse(&record, v.bytes) != 0 ||
-            record.known <= highest || record.known > MUSTER_INTEGER_MAX)
+            record.known <= highest || record.known > MUSTER_INTEGER_MAX ||
+            (identity != 0 && record.identity != 0 && record.identity != identity))
             continue;
         highest = record.known;
         *ret_voter = member;
@@ -59,7 +63,7 @@ HANDLER(on_campaign, const struct process, p)
 {
     uint32_t voter = 0;
     uint64_t highest = find_highest((struct muster_bytes){reply_of(w, r->process), p->size},
-                                    muster_world_place(w, r->process), &voter);
+                                    muster_world_place(w, r->process), p->identity, &voter);
     if (highest == 0)
         return;
     JUDGE(w, r, r->campaign.epoch >= highest,
@@ -70,6 +74,7 @@ HANDLER(on_campaign, const struct process, p)
 static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},
     {NOTE(CAMPAIGN), on_campaign},
+    {NOTE(CLUSTER_IDENTITY), on_identity},
     {EVENT(RESTART), muster_forget},
     {0},
 };
