@@ -228,8 +228,12 @@ const struct muster_doc *muster_migrate_configs(const struct muster_doc *root,
     for (uint32_t i = 0; i < most; i++) {
         const struct muster_doc *old =
             i == 0 ? muster_doc_get(cluster, "config") : muster_doc_child(others, i - 1);
-        edits[count] = (struct muster_doc_edit){
-            old, muster_old_keys_migrate(muster_old_config_keys, old, m, &unheard)};
+        const struct muster_doc *now =
+            muster_old_keys_migrate(muster_old_config_keys, old, m, &unheard);
+        /* Simulations ignore `redis`, and findings and corpora must not copy its password. */
+        const struct muster_doc_edit login = {muster_doc_get(now, "redis"), NULL};
+        edits[count] =
+            (struct muster_doc_edit){old, login.at ? muster_doc_copy(now, &login, 1, m) : now};
         count += edits[count].with != old;
     }
     return count > 0 ? muster_doc_copy(root, edits, count, m) : root;

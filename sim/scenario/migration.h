@@ -31,7 +31,8 @@ const struct muster_doc *muster_migrate_base(const struct muster_doc *base,
                                              struct muster_memory *m);
 
 /* Migrate musterd's configs in a scenario, after their includes have been merged, so that no file
- * written from it has old keys. It is silent, because loading a config has reported them. */
+ * written from it has old keys or a Redis login. It is silent, because loading a config has
+ * reported them. */
 const struct muster_doc *muster_migrate_configs(const struct muster_doc *root,
                                                 struct muster_memory *m);
 

@@ -29,7 +29,7 @@ static bool has_key(const struct muster_doc *node, const char *key)
 /* ---- finding them ---- */
 
 /* What a node is part of. */
-enum place { ANYWHERE, VARIABLES, BODY, FILES, TEMPLATE, CREDENTIAL, CODE };
+enum place { ANYWHERE, VARIABLES, FIELDS, FILES, TEMPLATE, CREDENTIAL, CODE };
 
 static bool is_credential_file(const char *path)
 {
@@ -57,13 +57,15 @@ static enum place place_of(const struct muster_doc *node, const struct muster_do
         return is_credential_file(node->key) ? CREDENTIAL : TEMPLATE;
     if (outer == VARIABLES)
         return muster_names_credential(node->key) ? CREDENTIAL : ANYWHERE;
-    if (outer == BODY)
-        return muster_names_credential_clearly(node->key) ? CREDENTIAL : BODY;
+    if (outer == FIELDS)
+        return muster_names_credential_clearly(node->key) ? CREDENTIAL : FIELDS;
     if (muster_word_is_one_of(node->key, variables))
         return VARIABLES;
     if (has_key(node, "files") && node->kind == MUSTER_NODE_MAPPING)
         return FILES;
-    return muster_word_is_one_of(node->key, code) ? CODE : has_key(node, "body") ? BODY : ANYWHERE;
+    if (has_key(node, "body") || has_key(node, "daemon") || has_key(node, "redis"))
+        return FIELDS;
+    return muster_word_is_one_of(node->key, code) ? CODE : ANYWHERE;
 }
 
 /* A placeholder is no secret: an error must be able to name it. */
@@ -212,10 +214,28 @@ static const char *change_of(const struct muster_source *source)
                                                          : NULL;
 }
 
+/* A model masks nothing, but a file that it shares with programs or a deployment may have secrets.
+ * Code has names such as `token`, so only the document tells for a file that may have a script. */
+static void protect_model(const struct muster_doc *root, struct muster_sources *sources)
+{
+    struct muster_memory m = {0};
+    struct credential_search x = {root, muster_redaction_new(&m), &m};
+    search(&x, root, ANYWHERE);
+    for (struct muster_source *one = sources->first; one; one = one->next) {
+        if (!strstr(one->path, ".lua") && !strstr(one->text, "script:") &&
+            !strstr(one->text, "script\""))
+            credentials_add_from(&x, one->text, true);
+        one->is_secret = muster_redaction_finds(x.found, one->text, one->size);
+    }
+    muster_memory_free(&m);
+}
+
 void secrets_protect_sources(const struct muster_scenario *s, struct muster_sources *sources,
                              struct muster_diagnostics *d)
 {
     bool runs_programs = s->redaction;
+    if (s->root && !runs_programs && d->errors == 0)
+        protect_model(s->root, sources);
     for (const struct muster_source *one = sources->first; one && !s->root; one = one->next)
         runs_programs |= strstr(one->text, "command") != NULL; /* only the text can tell */
     for (struct muster_source *one = sources->first; one && runs_programs; one = one->next) {

@@ -64,12 +64,17 @@ struct muster_trace_writer *muster_trace_create_as(const char *path,
                                     .sources = &s->sources,
                                     .settings = settings};
     struct muster_sources located = {0};
-    if (muster_host_of(s)->pin_paths) {
+    bool has_secret = false;
+    for (const struct muster_source *one = s->sources.first; one; one = one->next)
+        has_secret |= one->is_secret;
+    if (muster_host_of(s)->pin_paths || has_secret) {
         muster_locations_record(&located, &s->sources, path);
+        h.sources = &located;
+    }
+    if (muster_host_of(s)->pin_paths) {
         char machine[MUSTER_MACHINE_SIZE];
         muster_machine_describe(machine);
         muster_source_add(&located, MUSTER_MACHINE_SOURCE, machine, strlen(machine));
-        h.sources = &located;
     }
     h.settings_count = write_settings(s, &memory, settings);
     name_actions(s, &memory, &h.words);

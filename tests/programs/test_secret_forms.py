@@ -107,6 +107,17 @@ def test_a_trace_omits_only_the_files_with_secrets(project):
     assert "cannot read 'old.yaml'" in project.exits([74], 'replay', trace)
 
 
+def test_the_files_of_a_model_stay_out_as_well(project):
+    project.write('d.yaml', 'lease_ttl: 3s\nheartbeat_every: 1s\nredis: {password: Zq81aaaa}\n')
+    project.write('s.yaml', {'version': 2, 'duration': '9s', 'env': {'API_TOKEN': 'Zq81bbbb'},
+                             'cluster': {'nodes': 3, 'config': {'include': 'd.yaml'}}})
+    output = project.passes('run', 's.yaml', '--seed', 1, '--trace-dir', 'out')
+    output += project.passes('replay', 'out/s-1.jsonl')
+    output += project.passes('fuzz', 's.yaml', '--runs', 20, '--corpus', 'out')
+    assert 'Zq81' not in output + ''.join(map(project.read, project.glob('out/*.*')))
+    assert project.glob('out/*.yaml')
+
+
 def test_failures_that_differ_only_in_a_secret_stay_apart(project):
     messages = set()
     for name in 'A_TOKEN', 'B_TOKEN':
