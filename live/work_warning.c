@@ -17,9 +17,6 @@ const char *muster_work_warning(const struct muster_config *config,
         is_forbidden =
             r->recovery.actions[i].why_not.result == MUSTER_RESULT_SKIPPED_PHASE_RESTRICTION;
     }
-    if (r->recovery.dry_run)
-        return is_disabled ? "work items run despite dry run and 'enabled: false'"
-                           : "work items run despite dry run";
     if (is_disabled)
         return "work items run despite 'enabled: false'";
     if (r->standing.paused)

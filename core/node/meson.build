@@ -3,5 +3,6 @@
 core_sources += files('delegation_leader.c', 'delegation_message.c', 'delegation_subject.c',
   'node_delegation.c', 'runs_on.c')
 core_sources += files('disk_room.c', 'health_check.c', 'local_ledger.c', 'node.c', 'node_duty.c',
-  'node_init.c', 'node_report.c', 'node_state.c', 'policy_work.c', 'probe.c', 'reconfigure.c',
-  'seal.c', 'status_exchange.c', 'status_record.c', 'store_errors.c', 'vote_report.c')
+  'node_init.c', 'node_report.c', 'node_state.c', 'node_work.c', 'policy_work.c', 'probe.c',
+  'reconfigure.c', 'seal.c', 'status_exchange.c', 'status_record.c', 'store_errors.c',
+  'vote_report.c')

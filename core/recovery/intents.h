@@ -47,6 +47,7 @@
 #include "core/health/breaker.h"
 #include "core/health/retry.h"
 #include "core/port.h"
+#include "core/recovery/claimed_periods.h"
 #include "core/recovery/history.h"
 #include "core/recovery/orchestrator.h"
 #include "core/recovery/policy_state.h"
@@ -132,7 +133,7 @@ struct muster_policy_inbox {
 };
 
 /* Part of its orchestrator's block. Queries and tests read the fields; only intents write them, but
- * for `restrictions` and the policy, which the orchestrator sets. */
+ * for `restrictions` and the policy, which the orchestrator sets, and work's `periods`. */
 struct muster_intents {
     const struct muster_recovery_config *cfg;
     const struct muster_place *place;
@@ -171,6 +172,7 @@ struct muster_intents {
     struct muster_recent_runs recent; /* only kept for a policy, or for cooldowns per member */
     struct muster_policy_state policy_state;
     struct muster_policy_inbox inbox;
+    struct muster_claimed_periods periods;
 };
 
 /* One action at a time, retried at once, no limits, nothing verified, all history kept. */
@@ -317,8 +319,8 @@ void muster_intents_describe(const struct muster_intents *intents, struct muster
 #define MUSTER_LEDGER_TEXT_MAX                                                                     \
     ((MUSTER_ACTIONS_MAX + MUSTER_RUNS_MAX) * MUSTER_LEDGER_TEXT_ENTRY_MAX +                       \
      MUSTER_LIMITS_TEXT_MAX + 64)
-/* Append the ledger's text, at most MUSTER_LEDGER_TEXT_MAX bytes besides the policy's state and
- * the recent runs. False: nothing has changed since the last version. */
+/* Append the ledger's text, at most MUSTER_LEDGER_TEXT_MAX bytes besides the policy's state, the
+ * recent runs and the claimed periods. False: nothing has changed since the last version. */
 bool muster_intents_to_ledger(const struct muster_intents *intents, muster_time now,
                               struct muster_text *t);
 /* Write a new version of a ledger when a cooldown is over. Without it a reboot of all machines

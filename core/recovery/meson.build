@@ -4,6 +4,7 @@ core_sources += files(
   'attempts.c',
   'basic_recovery.c',
   'blast_radius.c',
+  'claimed_periods.c',
   'cooldown.c',
   'decisions.c',
   'history.c',

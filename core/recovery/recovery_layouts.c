@@ -77,6 +77,16 @@ static const struct muster_layout muster_policy_inbox_layout =
                   INDEX(struct muster_policy_inbox, queued, MUSTER_COMMANDS_WAITING_MAX - 1),
                   PART(struct muster_policy_inbox, queue, muster_queued_command_layout));
 
+static const struct muster_layout muster_claimed_period_layout =
+    MUSTER_LAYOUT(struct muster_claimed_period,
+                  KEPT(struct muster_claimed_period, job, period, holder, until, version, closes));
+
+static const struct muster_layout muster_claimed_periods_layout =
+    MUSTER_LAYOUT(struct muster_claimed_periods,
+                  KEPT(struct muster_claimed_periods, news, doubt_until),
+                  INDEX(struct muster_claimed_periods, count, MUSTER_PERIODS_MAX),
+                  PART(struct muster_claimed_periods, at, muster_claimed_period_layout));
+
 static const struct muster_layout muster_intents_layout =
     MUSTER_LAYOUT(struct muster_intents,
                   LEFT_OUT(struct muster_intents, cfg, place, options, is_empty),
@@ -96,6 +106,7 @@ static const struct muster_layout muster_intents_layout =
                   PART(struct muster_intents, recent, muster_recent_runs_layout),
                   PART(struct muster_intents, policy_state, muster_policy_state_layout),
                   PART(struct muster_intents, inbox, muster_policy_inbox_layout),
+                  PART(struct muster_intents, periods, muster_claimed_periods_layout),
                   PART(struct muster_intents, history, muster_history_layout));
 
 const struct muster_layout muster_basic_recovery_layout =

@@ -9,6 +9,7 @@ core_sources += files(
   'work_choose.c',
   'work_journal.c',
   'work_layouts.c',
+  'work_leader.c',
   'work_message.c',
   'work_record.c',
   'work_state.c',

@@ -22,7 +22,7 @@
  *   ASSIGNED   assignee     not idempotent; it could begin a run   confirmed
  *   ASSIGNED   submitter    its journal has this number            RUNNING
  *   RUNNING    assignee     its run has ended                      DONE       result
- *   RUNNING    assignee     the run did not begin, shutting down   DONE       cancelled
+ *   RUNNING    assignee     not begun: shutting down, or dry run   DONE       cancelled
  *   RUNNING    assignee     it has forgotten whether the item ran  DONE       unknown
  *   RUNNING    leader       the assignee is gone; idempotent       ASSIGNED   + 1
  *   RUNNING    leader       the assignee is gone; else             DONE       unknown
@@ -33,6 +33,8 @@
  *
  * A dead member seems live for some heartbeats, and an item that is granted to it ends as unknown.
  * So an item that is not idempotent is granted only when its assignee has confirmed it.
+ *
+ * A member in dry run accepts, grants and begins no item. Claims have further steps (work_claim.h).
  *
  * WORK_ENDED is the one terminal record of an item. Without a store (`coordinator: {type: local}`)
  * the journal is the board (work_alone.h).

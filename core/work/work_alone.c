@@ -17,7 +17,7 @@ void work_step_alone(struct muster_work *w, struct muster_work_turn *t)
             continue;
         struct muster_work_record next;
         if (work_run(w, t, &e->record, &starts, &next) ||
-            (t->leads && work_assign(w, t, &e->record, &next)))
+            (t->leads && !t->dry_run && work_assign(w, t, &e->record, &next)))
             work_compare(w, t, e, &next);
     }
     work_begin_runs(w, t, &starts);

@@ -38,12 +38,18 @@ static inline bool work_may_concern_assignee(struct muster_work *w,
  * end of its run. True: *ret_next must replace the record. */
 bool work_run(struct muster_work *w, struct muster_work_turn *t, const struct muster_work_record *r,
               struct work_starts *starts, struct muster_work_record *ret_next);
+/* Keep the result of a run, so that its grant is never run again. */
+void work_remember(struct muster_work *w, const struct muster_work_run *run,
+                   enum muster_result result);
 /* Begin the runs, after work_run has seen every record. */
 void work_begin_runs(struct muster_work *w, const struct muster_work_turn *t,
                      const struct work_starts *starts);
 /* The leader: assign the item to a member when that is needed. The result is as of work_run. */
 bool work_assign(struct muster_work *w, struct muster_work_turn *t,
                  const struct muster_work_record *r, struct muster_work_record *ret_next);
+/* Whether the submitter of a claim is live, so that the claim can be assigned. */
+bool work_has_caller(const struct muster_work *w, const struct muster_work_turn *t,
+                     const struct muster_work_record *r);
 /* Whether there is another member that may be given work. */
 bool work_has_taker(const struct muster_work *w, const struct muster_work_turn *t);
 /* The leader removes a record that does not run and whose submitter is gone. The submitter puts it

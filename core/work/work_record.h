@@ -38,7 +38,7 @@ struct muster_work_record {
     uint64_t intent; /* drawn by the submitter, one for all attempts */
     enum muster_result result; /* DONE: SUCCESS … UNKNOWN */
     bool idempotent;
-    char assignee[MUSTER_NODE_NAME_MAX + 1]; /* empty while OFFERED */
+    char assignee[MUSTER_NODE_NAME_MAX + 1]; /* OFFERED: empty, or it has handed it back */
     char submitter[MUSTER_NODE_NAME_MAX + 1];
     char id[MUSTER_NAME_MAX + 1];
     char action[MUSTER_NAME_MAX + 1];

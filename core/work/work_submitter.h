@@ -31,7 +31,8 @@
 
 #define MUSTER_WORK_WRITES_MAX 4 /* lines of one sync of the journal */
 
-/* Why a submission was refused: reason of WORK_REFUSED. */
+/* Why a submission was refused: reason of WORK_REFUSED. From NO_LEDGER on it is an accepted claim,
+ * which then ends as failed. The board carries these numbers, so only append. */
 #define MUSTER_WORK_REFUSALS(X)                                                                    \
     X(OFF, "no work here: work_items is 0")                                                        \
     X(MALFORMED, "needs id=ID action=NAME [idempotent=yes|no] [parameters]")                       \
@@ -39,7 +40,17 @@
     X(FULL, "as many items are open as work_items allows")                                         \
     X(NOT_READY, "the journal is not read yet")                                                    \
     X(DRAINING, "shutting down: submit it to the next leader")                                     \
-    X(DISK, "the disk did not take it")
+    X(DISK, "the disk did not take it")                                                            \
+    X(DRY_RUN, "this member is in dry run, and runs no work items")                                \
+    X(NO_LEDGER, "a claim needs the ledger: 'hold_history: true' on the voters, and neither "      \
+                 "'wire: astra' nor a custom orchestrator")                                        \
+    X(AUTHORITY, "under 'authority: store', Redis data loss could start the job twice; use "       \
+                 "'authority: voters', with a witness if there are two")                           \
+    X(LEDGER_FULL, "the ledger holds the current periods of 100 jobs, and has no room for more")   \
+    X(CLOSED, "later periods of this job have been claimed, and this one may have run; check the " \
+              "clocks of the hosts")                                                               \
+    X(FORGOTTEN, "the ledger was damaged or overfull during this period, so the job may have run") \
+    X(OLD_LEADER, "the leader runs an older release, which does not store periods; upgrade it")
 
 enum muster_work_refusal {
 #define X(id, text) MUSTER_WORK_REFUSED_##id,

@@ -135,17 +135,13 @@ static void set_log_level(struct muster_admin *a, struct admin_command *c)
                            muster_suggest_text(level, muster_log_levels, hint));
 }
 
-/* Refuse a claim that Redis could forget while a rival still waits for its answer. */
+/* Refuse a claim that this member can never take, so that its caller does not retry. */
 static bool check_claim(const struct muster_config *config, struct admin_command *c)
 {
-    const uint64_t seconds = c->request->count + c->request->wait / MUSTER_SECOND;
     if (config->local)
         admin_command_end(c, ADMIN_REFUSED, "a claim needs Redis, but the coordinator is local");
-    else if (config->work_items == 0 || config->work_remembered / MUSTER_SECOND <= seconds)
-        admin_command_end(c, ADMIN_REFUSED,
-                          "this claim needs 'work_items', and 'work_remembered' above %llus "
-                          "(the period plus the wait), on every member",
-                          (unsigned long long)seconds);
+    else if (config->work_items == 0)
+        admin_command_end(c, ADMIN_REFUSED, "a claim needs 'work_items' above 0 on this member");
     else
         return true;
     (void)json_object_set_new(c->request->answer, "misconfigured", json_true());

@@ -19,7 +19,6 @@ cluster:
     health_ttl: 9600ms
     work_items: 16
     work_timeout: 1s
-    work_remembered: 10m
 store: {persistence: everysec, replicas: 1}
 health:
   n1: [{at: 3s, system: FAILED, circuit_breaker: HALF_OPEN}]

@@ -5,6 +5,6 @@ seeds: 1..20
 duration: 50s
 cluster:
   nodes: 3
-  config: {lease_ttl: 4s, heartbeat_every: 800ms, vote_ttl: 3s, work_items: 8, work_timeout: 1s, work_remembered: 10m}
+  config: {lease_ttl: 4s, heartbeat_every: 800ms, vote_ttl: 3s, work_items: 8, work_timeout: 1s}
 network: {latency: 1ms..5ms}
 eventually: [work_ends]

@@ -54,7 +54,7 @@ static uint32_t read_work(struct loader *l, const struct muster_doc *node,
 /* The daemon's API refuses such a claim before the core sees it. */
 static bool is_refused_claim(const struct muster_config *c, const struct muster_entry *e)
 {
-    return musterd_submits_claim(e) && (c->local || c->work_remembered <= e->work.wait);
+    return musterd_submits_claim(e) && c->local;
 }
 
 static void warn_of_work(const struct muster_scenario *s, uint32_t entry,
@@ -64,8 +64,7 @@ static void warn_of_work(const struct muster_scenario *s, uint32_t entry,
         WARN(d, s->timeline[entry].mark,
              "the nodes take no work; give them config: {work_items: 64}");
     else if (own_config(s) && is_refused_claim(own_config(s), &s->timeline[entry]))
-        WARN(d, s->timeline[entry].mark,
-             "the nodes refuse this claim; it needs Redis, and 'work_remembered' above its 'wait'");
+        WARN(d, s->timeline[entry].mark, "the nodes refuse this claim; it needs Redis");
 }
 
 /* Ids are told apart by the round, and by the node where one entry is for several. Claims

@@ -95,8 +95,12 @@ static struct muster_member_view view_in(const void *views, muster_time now, uin
 static struct muster_work_turn begin(const struct bench *b)
 {
     out.count = out.used = 0;
-    return (struct muster_work_turn){b->now,  &b->standing, b->standing.leads,
-                                     view_in, b->member,    &out};
+    return (struct muster_work_turn){.now = b->now,
+                                     .standing = &b->standing,
+                                     .leads = b->standing.leads,
+                                     .member = view_in,
+                                     .coordinator = b->member,
+                                     .out = &out};
 }
 
 static void end(struct bench *b, struct muster_work_turn *t)

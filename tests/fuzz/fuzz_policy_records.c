@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A member's status record, and the policy's entries in a ledger: whatever is accepted can be
+/* A member's status record, and the tables in a ledger: whatever is accepted can be
  * written again, and then reads the same. Also named numbers and operators' commands. */
 #include "core/node/status_record.h"
+#include "core/recovery/claimed_periods.h"
 #include "core/recovery/policy_commands.h"
 #include "core/recovery/policy_numbers.h"
 #include "core/recovery/policy_state.h"
@@ -41,6 +42,19 @@ static void check_runs(struct muster_bytes ledger)
     muster_recent_write(&runs, all, NOW, sizeof room, &t);
     muster_recent_inherit(&again, all, NOW, muster_text_written(&t), 0);
     assert(again.count == runs.count && again.horizon == runs.horizon);
+}
+
+static void check_periods(struct muster_bytes ledger)
+{
+    static char text[4096];
+    struct muster_claimed_periods periods = {0}, again = {0};
+    struct muster_text t = muster_text_in(text, sizeof text);
+    muster_periods_inherit(&periods, NOW, ledger, 0, false);
+    (void)muster_periods_write(&periods, NOW, sizeof text, &t);
+    muster_periods_inherit(&again, NOW, muster_text_written(&t), 0, false);
+    assert(again.count == periods.count);
+    for (uint32_t i = 0; i < periods.count; i++)
+        assert(again.at[i].job == periods.at[i].job && again.at[i].until == periods.at[i].until);
 }
 
 struct fields {
@@ -94,6 +108,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct muster_bytes text = {data, size};
     check_status(text);
     check_runs(text);
+    check_periods(text);
     check_state(text);
     check_numbers(text);
     check_command(MUSTER_VERB_REQUEST, text);

@@ -11,6 +11,7 @@
 #include "core/flat.h"
 #include "core/notes.h"
 #include "core/records/records.h"
+#include "core/recovery/claimed_periods.h"
 #include "core/work/work.h"
 #include "tests/lib/unit_test.h"
 
@@ -42,6 +43,8 @@ struct bench {
     struct muster_member_view member[MEMBERS];
     struct muster_standing standing;
     struct muster_work *work;
+    enum muster_work_ledger ledger;
+    struct muster_claimed_periods periods;
     muster_time now;
     struct {
         char id[MUSTER_NAME_MAX + 1], text[MUSTER_WORK_RECORD_MAX];
@@ -236,8 +239,14 @@ static inline struct muster_member_view view_in(const void *views, muster_time n
 static inline struct muster_work_turn begin_turn(void)
 {
     out.count = out.used = 0;
-    return (struct muster_work_turn){b->now,  &b->standing, b->standing.leads,
-                                     view_in, b->member,    &out};
+    return (struct muster_work_turn){.now = b->now,
+                                     .standing = &b->standing,
+                                     .leads = b->standing.leads,
+                                     .member = view_in,
+                                     .coordinator = b->member,
+                                     .out = &out,
+                                     .ledger = b->ledger,
+                                     .periods = &b->periods};
 }
 
 static inline void end_turn(struct muster_work_turn *t)

@@ -18,7 +18,7 @@
 #define JOB_MAX     (MUSTER_NAME_MAX - 11) /* an ID also has two colons and up to 9 hex digits */
 #define JOB_LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
 #define DAY_S       86400L
-#define DAYS_MAX    100 /* `work_remembered` has at most 104 */
+#define DAYS_MAX    100 /* the ledger keeps a period for at most 194 */
 
 #define FIRST_TURN_S 15 /* how long one of several members gets to decide at first */
 #define LAST_TURN_S  5  /* a shorter wait is not divided */
@@ -81,9 +81,7 @@ static void ask_member(const struct ctl_survey *s, const struct claim *c, struct
 {
     char path[64], body[sizeof c->id + 64];
     (void)snprintf(path, sizeof path, "/claim?wait=%ld", wait_s);
-    /* The member checks that Redis remembers the ID for `seconds` plus this request's wait. */
-    (void)snprintf(body, sizeof body, "{\"id\": \"%s\", \"seconds\": %ld}", c->id,
-                   c->period_s + c->wait_s - wait_s);
+    (void)snprintf(body, sizeof body, "{\"id\": \"%s\", \"seconds\": %ld}", c->id, c->period_s);
     json_decref(x->answer);
     ctl_send(&(struct ctl_request){path, body, s->token.text, wait_s + CTL_TIMEOUT_S}, x, 1);
 }

@@ -24,11 +24,9 @@ def test_a_file_that_says_only_healthy_is_healthy(folder):
 
 def test_work_says_which_restriction_it_bypasses(folder):
     more = 'orchestrator: enhanced\nwork_items: 8\nrecovery_actions: {safe_mode: {enabled: false}}'
-    cases = ((False, 'circuit_restart', None), (False, 'safe_mode', "despite 'enabled: false'"),
-             (True, 'circuit_restart', 'despite dry run'))
+    cases = (('circuit_restart', None), ('safe_mode', "despite 'enabled: false'"))
     with alone(folder, more) as member:
-        for number, (dry_run, action, words) in enumerate(cases):
-            assert member.post('/dry-run', enabled=dry_run)[0] == 200
+        for number, (action, words) in enumerate(cases):
             status, answer = member.post('/work', id=f'item-{number}', action=action)
             assert status == 200 and wait(lambda: member.said('work_ended')[number:], PATIENCE)
             logged = member.said('work_unrestricted')
@@ -36,6 +34,21 @@ def test_work_says_which_restriction_it_bypasses(folder):
                 assert words in answer and words in logged[-1]['text']
             else:
                 assert 'despite' not in answer and not logged
+
+
+def test_dry_run_executes_no_work_item(folder):
+    def starts():
+        return len(member.said('work_started'))
+
+    with alone(folder, 'dry_run_mode: true\nwork_items: 8\n') as member:
+        for number in (1, 2):  # by the config, and then by an operator
+            status, answer = member.post('/work', id='refused', action='circuit_restart')
+            assert status == 409 and 'dry run' in answer
+            assert member.post('/dry-run', enabled=False)[0] == 200
+            assert member.post('/work', id=f'item-{number}', action='circuit_restart')[0] == 200
+            assert wait(lambda: len(member.said('work_ended')) == number, PATIENCE)
+            assert starts() == number
+            assert member.post('/dry-run', enabled=True)[0] == 200
 
 
 def test_gauges_of_a_voter_with_a_failing_or_lost_disk(folder):

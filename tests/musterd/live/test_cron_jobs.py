@@ -49,8 +49,7 @@ class Site:
 
     def config(self, name, **keys):
         path = self.folder / f'{name}.yaml'
-        path.write_text(json.dumps({'node': name, 'state': name, 'work_items': 8,
-                                    'work_remembered': '2401h', **keys}))
+        path.write_text(json.dumps({'node': name, 'state': name, 'work_items': 8, **keys}))
         return path
 
     def start(self, name, **keys):
@@ -105,8 +104,10 @@ def periods(site):
     check(not any(re.search('"work_started".*"(often|together|same-host):',
                             (site.folder / f'{n}.log').read_text()) for n in NAMES[1:]),
           'no claim depends on a bystander')
-    site.redis.ask('FLUSHALL')
-    site.runs_once(NAMES, 'j' * 20, 'after data loss, late calls run the job once more')
+    site.redis.kill()
+    site.redis.start()
+    check([end(site.once(n, 'j' * 20)) for n in NAMES] == [SILENT] * 3,
+          'late calls run nothing after Redis has lost its data')
 
 
 def abandoned(site):
@@ -182,10 +183,14 @@ def refusals(site):
         expect(site.ctl('.', 'once', 'j', '1d', 'echo', option), 64, "'--'", f'{option} of a job')
     for job, period in (('j' * 21, '1d'), ('a b', '1d'), ('j', '0s'), ('j', '5'), ('j', '1ms')):
         expect(site.once('.', job, period=period), 64, 'name' if job != 'j' else 'period', 'usage')
-    store = {'host': '127.0.0.1', 'port': site.redis.port}
-    site.start('brief', members=['brief'], store=store, work_remembered='24h')
+    store = {'host': '127.0.0.1', 'port': site.redis.port, 'password': 'secret'}
+    site.redis.start()
+    quick = {'store': store, 'lease_ttl': '4s', 'heartbeat_every': '1s', 'bootstrap': True}
+    site.start('brief', cluster='brief', members=['brief'], hold_history=False, **quick)
+    site.start('pair', cluster='pair', members=['pair', 'other'], authority='store', **quick)
     site.start('local', coordinator={'type': 'local'})
-    for name, words in (('brief', 'work_remembered'), ('local', 'needs Redis')):
+    for name, words in (('brief', 'hold_history'), ('pair', "'authority: store'"),
+                        ('local', 'needs Redis')):
         wait((site.folder / name / 'api.sock').exists, PATIENCE)
         expect(site.once(name, 'j', period='1d'), 78, words, 'a member that would forget the claim')
 

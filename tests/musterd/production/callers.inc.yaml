@@ -13,7 +13,6 @@ cluster:
           store: {url: "$(REDIS_URL)"}
           api: {listen: "0.0.0.0:8008", token_file: token}
           work_items: 8
-          work_remembered: 101d
   groups:
     cron:
       run: [sh, -c, '. /etc/call; . /etc/schedule; exec sleep infinity']

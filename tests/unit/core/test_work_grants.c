@@ -104,25 +104,25 @@ TEST_IN(timed_bench, own_item_does_not_run_before_the_board_shows_its_grant)
 
 /* ---- claims ---- */
 
-#define CLAIM "id=a action=muster.claim"
+#define CLAIM  "id=a action=muster.claim"
+#define STORED "A 1 5 100 n1 1 6"
 
-TEST_IN(timed_bench, claim_that_was_removed_before_its_run_is_not_put_back)
+TEST_IN(timed_bench, claim_that_was_removed_before_its_run_is_put_back)
 {
     offer(CLAIM);
     b->store = STORE_READONLY;
-    show("A 1 5 100 n1 1 0");
+    show(STORED);
     assert_int_equal(notes(NOTE(GRANTED)), 1);
     take_away("a");
     b->store = STORE_WELL;
     wait_for(2 * POLL_EVERY);
-    assert_int_equal(b->actions, 0);
-    assert_ended(MUSTER_RESULT_UNKNOWN);
+    assert_int_equal(b->actions, 1);
 }
 
 TEST_IN(timed_bench, claim_that_was_lost_after_its_run_began_is_put_back)
 {
     offer(CLAIM);
-    show("A 1 5 100 n1 1 0");
+    show(STORED);
     take_away("a");
     wait_for(2 * POLL_EVERY);
     assert_shown("a", "R 1 5 100 n1 ");
@@ -132,7 +132,7 @@ TEST_IN(timed_bench, claim_that_was_lost_after_its_run_began_is_put_back)
 TEST_IN(timed_bench, claim_that_was_lost_after_its_run_ended_keeps_its_result)
 {
     offer(CLAIM);
-    show("A 1 5 100 n1 1 0");
+    show(STORED);
     take_away("a");
     end_action(MUSTER_RESULT_SUCCESS);
     wait_for(2 * POLL_EVERY);

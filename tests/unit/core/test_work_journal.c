@@ -138,6 +138,6 @@ TEST_IN(timed_bench, offer_that_a_damaged_journal_has_lost_is_taken_back_as_an_o
     wait_for(POLL_EVERY);
     b->disk[muster_work_offset(0, 3)] = 0; /* the third version has the second offer */
     restart();
-    assert_shown("a", "O 2 0 0 - 0 0;");
+    assert_shown("a", "O 2 0 0 n2 0 0;");
     assert_int_equal(noted(NOTE(GRANTED))->arg[1], 1);
 }

@@ -178,7 +178,8 @@ static void expect_after(const char *text, uint64_t result, bool again)
     wait_for(b->config.poll_every);
     if (again) {
         assert_int_equal(notes(NOTE(ENDED)), 0);
-        assert_true(begins(shown("a"), "O 2 0 0 - 0 0;"));
+        assert_true(begins(shown("a"), result == MUSTER_RESULT_CANCELLED ? "O 2 0 0 n2 0 0;"
+                                                                         : "O 2 0 0 - 0 0;"));
     } else {
         assert_int_equal(noted(NOTE(ENDED))->arg[2], result);
         assert_int_equal(notes(NOTE(ALERT)), result == MUSTER_RESULT_UNKNOWN);

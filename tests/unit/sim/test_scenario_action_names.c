@@ -130,7 +130,7 @@ TEST(a_work_item_needs_an_id_and_an_action_that_is_known)
                 "                          ^\n");
 }
 
-TEST(a_claim_has_its_own_keys_and_needs_remembered_ids)
+TEST(a_claim_has_its_own_keys_and_needs_redis)
 {
     static const char *const cases[][2] = {
         {"muster.claim, idempotent: true", "error: a claim takes neither"},
@@ -142,7 +142,8 @@ TEST(a_claim_has_its_own_keys_and_needs_remembered_ids)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char text[128];
         snprintf(text, sizeof text, "timeline: [{at: 1s, work: {id: a, action: %s}}]", cases[i][0]);
-        char *said = complaints_of("muster, config: {work_items: 8, work_remembered: 60s}", text);
+        char *said =
+            complaints_of("muster, config: {work_items: 8, coordinator: {type: local}}", text);
         assert_non_null(strstr(said, cases[i][1]));
         free(said);
     }

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a process in dry run hands no action out. */
-#include "core/base/text.h"
+#include "core/work/work_submitter.h"
 #include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
+#include "sim/musterd/claims.h"
+#include "sim/world.h"
 
 /* By what it was told. */
 struct process {
@@ -106,7 +108,21 @@ ATTEMPT_HANDLER(on_handed_out, const struct process, p)
     }
 }
 
+HANDLER(on_work_started, const struct process, p)
+{
+    if ((p->on || p->by_config) && !musterd_is_claim_id(muster_world_scenario(w), r->data))
+        JUDGE(w, r, false, "started work item " X64 " in dry run", r->work_started.intent);
+}
+
+HANDLER(on_work_refused, void, own)
+{
+    if (r->work_refused.reason == MUSTER_WORK_REFUSED_DRY_RUN)
+        muster_judged(w);
+}
+
 static const struct muster_on on[] = {
+    {NOTE(WORK_STARTED), on_work_started},
+    {NOTE(WORK_REFUSED), on_work_refused},
     ON_ATTEMPT(on_handed_out),
     {NOTE(ACTION_SKIPPED), on_skipped},
     {INPUT(COMMAND), on_command},
@@ -120,8 +136,8 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_dry_run_runs_nothing = {
     .name = "dry_run_runs_nothing",
-    .rule = "a process in dry run dispatches no action, even on retry or after a restart; a new "
-            "leader dispatches no cluster action if its predecessor was in dry run",
+    .rule = "a process in dry run dispatches no action or work item, even on retry or after a "
+            "restart; a new leader dispatches no cluster action if its predecessor was in dry run",
     .explain =
         "Operators rely on dry run to try policies on a real cluster, so no state loss may end it "
         "(rule R16). Running actions finish but are not retried. Checked against the command that "

@@ -2,6 +2,8 @@
 /* Property: a process sends the store a bounded number of commands, whatever it answers. */
 #include "core/work/work.h"
 #include "sim/musterd/check/check.h"
+#include "sim/musterd/claims.h"
+#include "sim/world.h"
 
 #define POLLS           12 /* in a renew_every, while an attempt waits for its majority */
 #define POLLS_BY_MEMBER 2 /* more: a member says "look now" when it acquires, leads, promises … */
@@ -91,7 +93,15 @@ HANDLER(on_ended, void, own)
         on_ledger(own, w, r);
 }
 
+/* The period of a claim is reserved after its assignment, and may be released after its end. */
+HANDLER(on_work, void, own)
+{
+    if (musterd_is_claim_id(muster_world_scenario(w), r->data))
+        on_ledger(own, w, r);
+}
+
 static const struct muster_on on[] = {
+    {NOTE(WORK_ASSIGNED), on_work},     {NOTE(WORK_ENDED), on_work},
     {EFFECT(REQUEST), on_request},      {INPUT(COMMAND), on_command},
     {NOTE(ACTION_PREPARED), on_ledger}, {NOTE(ACTION_ENDED), on_ended},
     {NOTE(LEADER_ELECTED), on_elected}, {NOTE(STALLED), on_stalled},
@@ -109,11 +119,11 @@ const struct muster_property muster_check_store_spared = {
         "renew_every is 12 polls (or renew_every / poll_every + 1, if larger) plus 2 per member "
         "that can request a poll; times four, because a poll may resend a rejected record and "
         "ledger and fetch a missing ledger; plus 4 per heartbeat. That is 76 in 3 s for three "
-        "members with defaults; unthrottled retries send hundreds. Each cluster action start or "
-        "end, new policy state and new leader adds 4 for a ledger and 2 per member, an operator "
-        "command adds 16, and a restart, stall or connection reset 4, in that window and the next. "
-        "Work and status traffic is excluded. A violation means that a failed command is retried "
-        "immediately.",
+        "members with defaults; unthrottled retries send hundreds. Each start or end of a cluster "
+        "action or claim, new policy state and new leader adds 4 for a ledger and 2 per member, an "
+        "operator command adds 16, and a restart, stall or connection reset 4, in that window and "
+        "the next. Work and status traffic is excluded. A violation means that a failed command is "
+        "retried immediately.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

@@ -1,27 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: one caller of a claim's id is told to start, and no id is used up without a reason. */
 #include "core/lease/voter_state.h"
+#include "core/recovery/claimed_periods.h"
 #include "sim/musterd/check/check.h"
 #include "sim/musterd/claims.h"
 #include "sim/world.h"
 
-#define IDS_KEPT 1024 /* by Redis */
-
 /* The second key of the table. Times are true time. */
 enum intent_fact {
     ID,       /* its hash, which is the first key of the facts below */
-    ASSIGNED, /* plus a number: when that was assigned */
+    ASSIGNED, /* plus a number: when that was first assigned; plus 0: when it was reserved */
 };
 enum id_fact {
-    FIRST,    /* 1 + `displaced` at its first submission */
-    TOLD,     /* when a caller was last told to start */
+    FIRST,    /* 1 + `losses` at its first submission */
+    TOLD,     /* when the last claim whose caller was told to start was reserved */
     ORDINARY, /* an item that is no claim has it, too */
-    GRANTED,  /* plus a process: when its last grant was assigned; MUSTER_NEVER: it has a result */
+    GRANTED,  /* plus a process: when its claim was assigned; MUSTER_NEVER: it has a result */
 };
 
 struct cluster {
     struct muster_check_table facts;
-    uint64_t displaced; /* one for each item that has ended, IDS_KEPT for each loss of data */
+    uint64_t losses;    /* of data, by Redis */
     bool is_unreliable; /* Redis may be split, or its clock was changed */
     muster_time lost[MUSTER_PROCESSES_MAX];  /* when each process last went down, or was silent */
     muster_time heard[MUSTER_PROCESSES_MAX]; /* when Redis last acknowledged its heartbeat */
@@ -42,12 +41,16 @@ static uint64_t hash_of(struct muster_bytes id)
     return muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, id.at, id.size) << 1 | 1;
 }
 
-/* Whether only claims have this id, and Redis has kept all that it was told of them. */
+/* Whether only claims have this id. */
 static bool is_checked(const struct cluster *x, uint64_t id)
 {
-    const uint64_t first = muster_check_get(&x->facts, id, FIRST);
-    return first > 0 && x->displaced - (first - 1) < IDS_KEPT && !x->is_unreliable &&
-           !muster_check_get(&x->facts, id, ORDINARY);
+    return muster_check_get(&x->facts, id, FIRST) && !muster_check_get(&x->facts, id, ORDINARY);
+}
+
+/* Whether Redis has kept all that it was told of the claims with this id. */
+static bool is_complete(const struct cluster *x, uint64_t id)
+{
+    return muster_check_get(&x->facts, id, FIRST) == 1 + x->losses && !x->is_unreliable;
 }
 
 /* ---- faults ---- */
@@ -70,7 +73,7 @@ HANDLER(on_store, struct cluster, x)
     x->is_unreliable |= what == MUSTER_STORE_FAILOVER;
     if (muster_check_shows_past(w, r) || what == MUSTER_STORE_FLUSHALL ||
         what == MUSTER_STORE_CRASH || what == MUSTER_STORE_EVICT || what == MUSTER_STORE_SET)
-        x->displaced += IDS_KEPT;
+        x->losses++;
 }
 
 HANDLER_DOES(on_down, struct cluster, x, x->lost[r->process] = r->time)
@@ -99,23 +102,24 @@ HANDLER(on_command, struct cluster, x)
     const uint64_t id = hash_of(muster_text_bytes(item.id));
     const enum id_fact fact = work_is_claim(&item) ? FIRST : ORDINARY;
     if (!muster_check_get(&x->facts, id, fact))
-        muster_check_put(w, &x->facts, id, fact, 1 + x->displaced);
+        muster_check_put(w, &x->facts, id, fact, 1 + x->losses);
 }
 
 HANDLER_DOES(on_accepted, struct cluster, x,
              muster_check_put(w, &x->facts, r->work_accepted.intent, ID, hash_of(r->data)))
 
-HANDLER_DOES(on_assigned, struct cluster, x,
-             muster_check_put(w, &x->facts, r->work_assigned.intent,
-                              ASSIGNED + r->work_assigned.number, r->time))
-
-HANDLER(on_granted, struct cluster, x)
+/* The leader notes a number again when it reserves the period. */
+HANDLER(on_assigned, struct cluster, x)
 {
-    const uint64_t intent = r->work_granted.intent;
-    const muster_time assigned =
-        muster_check_get(&x->facts, intent, ASSIGNED + r->work_granted.number);
-    muster_check_put(w, &x->facts, muster_check_get(&x->facts, intent, ID), GRANTED + r->process,
-                     muster_time_max(assigned, 1));
+    const uint64_t intent = r->work_assigned.intent;
+    const uint64_t number = ASSIGNED + r->work_assigned.number;
+    const muster_time first = muster_check_get(&x->facts, intent, number);
+    if (first == 0) {
+        muster_check_put(w, &x->facts, intent, number, r->time);
+    } else if (!muster_check_get(&x->facts, intent, ASSIGNED)) {
+        muster_check_put(w, &x->facts, intent, ASSIGNED, r->time);
+        muster_check_put(w, &x->facts, hash_of(r->data), GRANTED + r->work_assigned.member, first);
+    }
 }
 
 HANDLER(on_told, struct cluster, x)
@@ -124,12 +128,13 @@ HANDLER(on_told, struct cluster, x)
     if (!is_checked(x, id))
         return;
     const muster_time before = muster_check_get(&x->facts, id, TOLD);
+    const muster_dur between = muster_time_since(r->time, before);
     JUDGE(w, r,
-          before == 0 || muster_check_with_drift(config_of(w, r), r->time - before) >=
-                             muster_check_ids_remembered(w),
-          "tells the caller of claim " X64 " to start, " SECONDS " after another one with its id",
-          r->target_started.intent, SECONDS_OF(r->time - before));
-    muster_check_put(w, &x->facts, id, TOLD, r->time);
+          before == 0 || muster_check_with_drift(config_of(w, r), between) >= MUSTER_PERIODS_MARGIN,
+          "tells the caller of claim " X64 " to start, " SECONDS " after another one got its id",
+          r->target_started.intent, SECONDS_OF(between));
+    const muster_time reserved = muster_check_get(&x->facts, r->target_started.intent, ASSIGNED);
+    muster_check_put(w, &x->facts, id, TOLD, reserved > 0 ? reserved : r->time);
 }
 
 /* The leader cannot tell whether a member that was lost with a grant has told its caller. */
@@ -143,14 +148,13 @@ static bool was_interrupted(const struct cluster *x, const struct muster_world *
     return false;
 }
 
-/* A claim that ends without an assignment has lost to another one. */
+/* A claim that ends without an assignment has lost to another one, unless it was refused. */
 HANDLER(on_ended, struct cluster, x)
 {
     const uint64_t id = hash_of(r->data), result = r->work_ended.result;
-    x->displaced += !r->work_ended.restated;
-    if (!is_checked(x, id) || r->work_ended.restated)
+    if (!is_checked(x, id) || !is_complete(x, id) || r->work_ended.restated)
         return;
-    if (r->work_ended.number == 0)
+    if (r->work_ended.number == 0 && result != MUSTER_RESULT_FAILED)
         JUDGE(w, r, muster_check_get(&x->facts, id, TOLD) || was_interrupted(x, w, id),
               "ends its claim of %.*s as %s, though no caller was told to start", (int)r->data.size,
               (const char *)r->data.at, muster_result_text(result));
@@ -167,7 +171,6 @@ static const struct muster_on on[] = {
     {INPUT(COMMAND), on_command},
     {NOTE(WORK_ACCEPTED), on_accepted},
     {NOTE(WORK_ASSIGNED), on_assigned},
-    {NOTE(WORK_GRANTED), on_granted},
     {EVENT(TARGET_STARTED), on_told},
     {NOTE(WORK_ENDED), on_ended},
     {0},
@@ -175,13 +178,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_claim_once = {
     .name = "claim_once",
-    .rule = "within work_remembered at most one caller of a claim's id is told to start, and a "
-            "claim loses only if one was, or if a member died or fell silent with its grant",
+    .rule = "at most one caller of a claim's id is told to start, whatever Redis loses, and a "
+            "claim loses only if one was, or if a member died or fell silent with its period",
     .explain =
-        "`musterctl once` submits a claim on every host, and starts the job where it succeeds. An "
-        "id is checked from its first claim until Redis may have lost data or 1024 items have "
-        "ended. Nothing is checked after a Redis failover or a change of its clock. A violation "
-        "means that a cron job runs twice in a period, or not at all though a caller waited.",
+        "`musterctl once` submits a claim on every host, and starts the job where it succeeds. The "
+        "ledger keeps an id for at least ten minutes, so a second start within that time is a "
+        "violation under any Redis fault. A period that is used up without a run is checked until "
+        "Redis may have lost data, has failed over, or its clock has changed. A violation means "
+        "that a cron job runs twice in a period, or not at all though a caller waited.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = has_claims,

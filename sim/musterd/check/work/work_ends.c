@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: every accepted work item gets its terminal record. */
+#include "core/anomalies/enhanced_config.h"
 #include "core/work/work_record.h"
 #include "sim/musterd/check/check.h"
 #include "sim/musterd/claims.h"
@@ -12,6 +13,8 @@ struct process {
     bool yields;    /* it leads, and a switchover waits for what it runs: it gives out none */
     uint64_t asked; /* record of the last word of an operator */
     muster_time fit_since, free_since; /* true time at which it ailed, or yielded, last */
+    bool was_ordered, dry_run;         /* in this life; else its config decides */
+    muster_time ordered;               /* true time */
 };
 
 /* ---- members ---- */
@@ -24,6 +27,23 @@ HANDLER(on_health, struct process, p)
 {
     p->fit_since = p->ails ? r->time : p->fit_since;
     p->ails = r->health.score < MUSTER_PPM / 2;
+}
+
+HANDLER(on_dry_run, struct process, p)
+{
+    p->was_ordered = true;
+    p->dry_run = r->dry_run.on;
+    p->ordered = r->time;
+}
+
+/* Since when a member grants and runs items; MUSTER_NEVER: it is in dry run, or may assume one. */
+static muster_time works_since(const struct muster_world *w, uint32_t i)
+{
+    const struct process *p = muster_state_of(w, i);
+    const struct muster_enhanced_config *c = muster_check_config_of(w, i)->enhanced;
+    if (c && (p->was_ordered ? p->dry_run : c->dry_run || p->unfit))
+        return MUSTER_NEVER;
+    return muster_time_max(muster_world_observed(w, i)->up_since, p->ordered);
 }
 
 HANDLER_DOES(on_command, struct process, p, p->asked = r->number)
@@ -88,7 +108,7 @@ static muster_time assignable_since(const struct muster_world *w, const struct m
             continue;
         up += i < voters && !p->unfit && !p->is_new;
         if (!o->drains && !p->ails && !o->refuses && muster_check_config_of(w, i)->work_items > 0)
-            fit = muster_time_min(fit, muster_time_max(o->up_since, p->fit_since));
+            fit = muster_time_min(fit, muster_time_max(works_since(w, i), p->fit_since));
         from = muster_time_max(from, p->yields ? MUSTER_NEVER : p->free_since);
     }
     if (!muster_check_agrees(w))
@@ -116,6 +136,7 @@ static void end(void *self, struct muster_world *w)
             muster_check_config_of(w, p)->work_items == 0)
             continue;
         muster_time from = muster_time_max(item->accepted, muster_world_observed(w, p)->up_since);
+        from = muster_time_max(from, item->is_claim ? 0 : works_since(w, p));
         from = muster_time_max(from, muster_time_max(calm, assignable[item->is_claim]));
         if (muster_time_since(now, from) <= time_to_end(muster_check_slowest_config(w)))
             continue;
@@ -138,6 +159,7 @@ static const struct muster_on on[] = {
     {NOTE(VOTER_ADMITTED), on_first_state},
     {NOTE(VOTER_INITIALISED), on_first_state},
     {NOTE(HEALTH), on_health},
+    {NOTE(DRY_RUN), on_dry_run},
     {NOTE(HANDOVER), on_handover},
     {NOTE(HANDOVER_REFUSED), on_handover_refused},
     {NOTE(LEADER_LOST), on_lost},
@@ -153,9 +175,9 @@ const struct muster_property muster_check_work_ends = {
         "duplicate node therefore tracks it until its outcome is known or unknowable, despite "
         "Redis data loss, a leader dying after assignment, a lost assignee or its own restart. "
         "The bound is a failover, a vote's lifetime to detect a dead assignee, and two full runs, "
-        "from when faults have ended, a healthy member stays up and a leader assigns work. A "
-        "violation means that an item was lost: it is never requeued, or never taken from a "
-        "departed member.",
+        "from when faults have ended, a healthy member stays up and a leader assigns work. An "
+        "item waits while its submitter is in dry run. A violation means that an item was lost: "
+        "it is never requeued, or never taken from a departed member.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_DRIFT,
     .shared = sizeof(struct muster_check_items),

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Work within a member: see node_work.h. */
+#include "core/node/node_work.h"
+
+#include "core/node/node_rest.h"
+
+/* Where the store is the authority, a version is stored on the leader's disk alone. That is enough
+ * only if no other member can lead. */
+static enum muster_work_ledger ledger_of(const struct muster_node *n, uint64_t epoch)
+{
+    if (!has_ledger(n) || !node_intents(n))
+        return MUSTER_WORK_LEDGER_NONE;
+    if (n->place.voters > 1 && muster_config_trusts_store(&n->cfg))
+        return MUSTER_WORK_LEDGER_UNSAFE;
+    return n->inherited == epoch ? MUSTER_WORK_LEDGER_READY : MUSTER_WORK_LEDGER_AWAITED;
+}
+
+/* A voter that has lost its disk assumes a dry run, as it does for actions. */
+static bool may_be_in_dry_run(const struct muster_node *n, const struct muster_standing *s)
+{
+    const struct muster_intents *intents = node_intents(n);
+    if (!intents)
+        return false;
+    const struct muster_restrictions *r = &intents->restrictions;
+    return r->dry_run || r->unread || (r->none_given && s->unfit && !s->forming);
+}
+
+static struct muster_work_turn work_turn_of(struct muster_node *n, struct muster_effects *out)
+{
+    const struct muster_standing *s = standing(n);
+    struct muster_work_turn t = {
+        .now = n->now,
+        .standing = s,
+        /* Assign no work before the targets know the epoch. */
+        .leads = s->leads && muster_seal_is_over(&n->seal, s->epoch),
+        .member = n->kind->member,
+        .coordinator = n->coordinator,
+        .out = out,
+        .dry_run = may_be_in_dry_run(n, s)};
+    if (t.leads)
+        t.ledger = ledger_of(n, s->epoch);
+    if (t.ledger == MUSTER_WORK_LEDGER_READY)
+        t.periods = &node_intents(n)->periods;
+    return t;
+}
+
+/* Until the orders are read, a dry run is only possible, and no reason to give. */
+static void submit(struct muster_node *n, struct muster_work_turn *t, struct muster_bytes text)
+{
+    if (t->dry_run && node_intents(n)->restrictions.unread)
+        t->dry_run = node_intents(n)->restrictions.dry_run;
+    muster_work_submit(n->work, t, text);
+}
+
+void node_work_take(struct muster_node *n, const struct muster_input *in,
+                    struct muster_effects *out)
+{
+    struct muster_work_turn t = work_turn_of(n, out);
+    if (in->kind == MUSTER_IN_COMMAND)
+        submit(n, &t, in->data);
+    else if (in->kind == MUSTER_IN_ACTION)
+        muster_work_ended(n->work, &t, in);
+    else if (in->kind == MUSTER_IN_DISK)
+        muster_work_disk(n->work, &t, in);
+    else
+        muster_work_reply(n->work, &t, in);
+    if (t.periods && t.periods->news) {
+        (void)wake(n);
+        node_intents(n)->news = true;
+    }
+}
+
+void node_work_advance(struct muster_node *n, struct muster_effects *out)
+{
+    struct muster_work_turn t = work_turn_of(n, out);
+    muster_work_advance(n->work, &t);
+}

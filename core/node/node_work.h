@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* One mechanism with node.h: gives work (work/work.h) what it needs of the other parts. Private to
+ * core/node. */
+#ifndef MUSTER_CORE_NODE_NODE_WORK_H
+#define MUSTER_CORE_NODE_NODE_WORK_H
+
+#include "core/node/node_state.h"
+
+/* Whether a REPLY or DISK with this tag is for work. */
+static inline bool node_work_owns(const struct muster_node *n, uint64_t tag)
+{
+    return n->work && muster_work_owns(n->work, tag);
+}
+
+/* Pass a COMMAND, ACTION, DISK or REPLY to n->work, which is not null. */
+void node_work_take(struct muster_node *n, const struct muster_input *in,
+                    struct muster_effects *out);
+/* Let n->work do what is due. */
+void node_work_advance(struct muster_node *n, struct muster_effects *out);
+
+#endif
