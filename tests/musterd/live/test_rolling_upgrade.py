@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Three daemons of the previous release are upgraded one by one, the leader last.
+"""One, two or three daemons of the previous release are upgraded one by one, the leader last.
 
 Votes, epochs, a cooldown and the history must survive, and the old recordings must replay, or name
-their release. This runs under both authorities. `tools/upgrade` builds the release and calls it.
+their release. No two singleton services may overlap, and all members must agree on one identity.
+`tools/upgrade` builds the release and calls this.
 """
 import contextlib
 import glob
 import os
+import pathlib
 import sqlite3
 import subprocess
 import time
@@ -14,10 +16,19 @@ import time
 import pytest
 
 from releases import LAST_RELEASE, assert_replays_or_names_release
-from rolling import TIMES, RollingCluster
+from rolling import RollingCluster
 from live_checks import TOOLS, check, judge, wait
 
 pytestmark = [pytest.mark.tooling, pytest.mark.realtime]
+
+# The kernel releases the lock only when the service has exited.
+SERVICE = """exec 9>> "$0.lock"
+if flock -n 9; then echo alone; else echo overlap; fi >> "$0.log"
+exec sleep "$1"
+"""
+# The number of voters, and the `authority` line before and after the upgrade.
+UPGRADES = ((1, None, None), (2, None, 'store'), (2, None, 'voters'), (3, None, None),
+            (3, 'store', 'store'))
 
 
 def history(cluster):
@@ -30,17 +41,63 @@ def history(cluster):
     return rows
 
 
-def upgrade(cluster, tools, authority):
-    what = f'authority: {authority}'
+def services(cluster):
+    log = pathlib.Path(cluster.folder, 'service.log')
+    return log.read_text().split() if log.exists() else []
+
+
+def append(daemon, text):
+    with open(daemon.config, 'a', encoding='utf-8') as file:
+        file.write(text)
+
+
+@contextlib.contextmanager
+def old_cluster(folder, tools, voters, authority):
+    """The daemons are configured, but not started."""
+    service = pathlib.Path(folder, 'service')
+    service.write_text(SERVICE)
+    with contextlib.closing(RollingCluster(folder, tools, 3)) as cluster:
+        for name in ('n1', 'n3')[:3 - voters]:  # n2 stays, because it needs the repair
+            del cluster.daemons[name]
+        for daemon in cluster.daemons.values():
+            daemon.musterd = tools['old']
+            daemon.set(members=f'[{", ".join(cluster.daemons)}]', cooldowns='{safe_mode: 1h}')
+            append(daemon, f'while_leading: [sh, {service}, "600"]\nstop_timeout: 300ms\n')
+            append(daemon, f'authority: {authority}\n' if authority else '')
+        yield cluster
+
+
+def check_services(cluster, what):
+    check(wait(lambda: len(services(cluster)) > 1, 40) and set(services(cluster)) == {'alone'},
+          f'{what}: no two services overlap: {services(cluster)}')
+
+    def intrude():
+        subprocess.run(['sh', os.path.join(cluster.folder, 'service'), '0'], check=True)
+        return services(cluster)[-1] == 'overlap'
+    check(wait(intrude), f'{what}: a second service would have been noticed')
+
+
+def check_identity(cluster, what):
+    wait(lambda: all(cluster.said('cluster_identity', n) for n in cluster.daemons), 40)
+    said = [(e['node'], e['identity']) for e in cluster.events if e['event'] == 'cluster_identity']
+    check(sorted(node for node, _ in said) == sorted(cluster.daemons)
+          and len({identity for _, identity in said}) == 1,
+          f'{what}: all members log one identity: {said}')
+    check(not any(cluster.said('wrong_cluster', n) for n in cluster.daemons),
+          f'{what}: nobody finds itself in the wrong cluster')
+
+
+def upgrade(cluster, tools, old_authority, authority):
+    what = f'{len(cluster.daemons)} voters, authority {old_authority} to {authority}'
     for daemon in cluster.daemons.values():
-        daemon.musterd = tools['old']
-        daemon.set(cooldowns='{safe_mode: 1h}')
         daemon.start()
     acted = wait(lambda: cluster.accepted() and any(r[1] == 'ended' for r in history(cluster)), 60)
     if not check(acted, f'{what}: the old daemons elect a leader, and it acts'):
         return
     before, effects, leader = history(cluster), cluster.accepted(), cluster.wait_for_leader()
     for name in sorted(cluster.daemons, key=lambda n: n == leader):
+        if authority != old_authority:
+            append(cluster.daemons[name], f'authority: {authority}\n')
         mark = time.monotonic()
         check(cluster.restart(name, tools['musterd']), f'{what}: {name} joins with this version')
     check(wait(lambda: any(cluster.said('leader_elected', n, mark) for n in cluster.daemons), 40),
@@ -53,6 +110,8 @@ def upgrade(cluster, tools, authority):
     check(epochs == sorted(set(epochs)), f'{what}: epochs keep rising: {epochs}')
     check(not any(cluster.said('voter_unfit', n) for n in cluster.daemons),
           f'{what}: nobody loses its vote')
+    check_identity(cluster, what)
+    check_services(cluster, what)
     for daemon in cluster.daemons.values():
         check(daemon.stop() == 0, f'{what}: {daemon.name} stops gracefully')
         *old, new = daemon.recordings
@@ -60,15 +119,45 @@ def upgrade(cluster, tools, authority):
             assert_replays_or_names_release(tools['muster'], recording, LAST_RELEASE)
         check(subprocess.call([tools['muster'], 'replay', new]) == 0,
               f'{what}: {os.path.basename(new)} replays')
+    untried = ('promise_only_rises',) if len(cluster.daemons) == 1 else ()  # it promises once
     judge(cluster, tools, what,
-          ('lease_has_majority', 'promise_only_rises') if authority == 'store' else ())
+          ('lease_has_majority', 'promise_only_rises') if authority == 'store' else untried)
 
 
-def test_rolling_upgrade(folder, options):
+@pytest.mark.parametrize('voters, old_authority, authority', UPGRADES)
+def test_rolling_upgrade(folder, options, voters, old_authority, authority):
     tools = {**TOOLS, 'old': options.old_musterd}
-    for authority in ('voters', 'store'):
-        own = os.path.join(folder, authority)
-        os.mkdir(own)
-        times = f'{TIMES}authority: {authority}\n'
-        with contextlib.closing(RollingCluster(own, tools, 3, times)) as cluster:
-            upgrade(cluster, tools, authority)
+    with old_cluster(folder, tools, voters, old_authority) as cluster:
+        upgrade(cluster, tools, old_authority, authority)
+
+
+def once(cluster, name, job):
+    done = subprocess.run([TOOLS['musterctl'], '--api', os.path.join(cluster.folder, name), 'once',
+                           job, '100d', '--wait', '6', '--', 'echo', 'ran'],
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    return done.returncode, done.stdout
+
+
+def test_cron_jobs_beside_the_release(folder, options):
+    ran, skipped = (0, 'ran\n'), (0, '')
+    tools = {**TOOLS, 'old': options.old_musterd}
+    with old_cluster(folder, tools, 3, None) as cluster:
+        for daemon in cluster.daemons.values():
+            append(daemon, 'work_items: 8\nwork_remembered: 101d\n')
+            daemon.start()
+        check(cluster.wait_for_leader(), 'the old daemons elect a leader')
+        check(cluster.restart('n1', tools['musterd']) and cluster.make_leader('n2'),
+              'an old member leads an upgraded one')
+        code, text = once(cluster, 'n1', 'first')
+        check(code == 75 and 'older release' in text, f'which starts no job: {code} {text}')
+        check(wait(lambda: once(cluster, 'n3', 'first') == ran), 'an old member does')
+        check(cluster.make_leader('n1'), 'the upgraded member leads')
+        check(once(cluster, 'n1', 'first') == skipped, 'Redis remembers the old period')
+        check(once(cluster, 'n2', 'second') == ran, 'an old member starts a job')
+        cluster.master.ask('FLUSHALL')
+        check([once(cluster, n, 'second') for n in cluster.daemons] == [skipped] * 3,
+              'which no member repeats after data loss')
+        mark = time.monotonic()
+        check(cluster.make_leader('n3')
+              and wait(lambda: cluster.said('ledger_inherited', 'n3', mark)),
+              'an old leader inherits the ledger with that period')
