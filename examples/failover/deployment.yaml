@@ -8,7 +8,7 @@ cluster:
       nodes: [n1, n2, n3]
       setup: [sh, postgres.sh, init, n1]
       run: [sh, postgres.sh, run]
-      env: {NODE: $(MUSTER_MACHINE)}
+      env: {NODE: $(MUSTER_MACHINE), PGPASSWORD: postgres}
       ready: {output: ready to accept}
       restart_after: 1s
       stop_signal: SIGINT
@@ -16,7 +16,7 @@ cluster:
       machine: db
       run: [./failoverd]
       daemon: {include: failoverd.yaml}
-      env: {NODE: $(MUSTER_MACHINE)}
+      env: {NODE: $(MUSTER_MACHINE), PGPASSWORD: postgres}
     client:
       idle: true
       env:
@@ -24,6 +24,7 @@ cluster:
         PGTARGETSESSIONATTRS: read-write
         PGCONNECT_TIMEOUT: 2
         PGUSER: postgres
+        PGPASSWORD: postgres
         PG: /usr/lib/postgresql  # Debian's psql on the PATH is a slow wrapper
         PATH: $(PG)/18/bin:$(PG)/17/bin:$(PG)/16/bin:$(PG)/15/bin:$(PG)/14/bin:$(PATH)
 workload:

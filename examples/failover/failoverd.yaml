@@ -1,4 +1,4 @@
-# On each machine: NODE=n1 ./failoverd --config failoverd.yaml. See README.md.
+# On each machine, with PGPASSWORD set: NODE=n1 ./failoverd --config failoverd.yaml. See README.md.
 include: failover-settings.yaml
 node: ${NODE}
 members: [n1, n2, n3]

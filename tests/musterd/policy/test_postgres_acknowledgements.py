@@ -64,7 +64,7 @@ class Servers:
         self.manager.start()
 
     def script(self, node, *words, action='', primary=''):
-        environment = {'PATH': f'{self.path}/bin:/usr/bin:/bin', 'NODE': node,
+        environment = {'PATH': f'{self.path}/bin:/usr/bin:/bin', 'NODE': node, 'PGPASSWORD': 'test',
                        'MUSTER_ACTION': action, 'MUSTER_PARAMS': primary}
         is_read = words[:1] in (('sql',), ('health',))
         process = subprocess.Popen(['sh', 'postgres.sh', *words], cwd=self.path, env=environment,

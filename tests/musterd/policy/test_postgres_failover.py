@@ -27,12 +27,14 @@ AS_USER = (['setpriv', f'--reuid={NOBODY.pw_uid}', f'--regid={NOBODY.pw_gid}', '
 # A held action has had its effect, but its leader has no result yet.
 ACTION = f"""#!/bin/sh
 cd "$(dirname "$0")"
+export PGPASSWORD=test
 {' '.join(AS_USER)} sh postgres.sh || exit
 echo "$MUSTER_ACTION $MUSTER_SUBJECT" >>actions
 while [ -e "hold-$MUSTER_ACTION" ]; do sleep 0.05; done
 """
 PROBE = """#!/bin/sh
 cd "$(dirname "$0")"
+export PGPASSWORD=test
 [ ! -e "sick-$NODE" ] && exec sh postgres.sh health
 """
 COMMON = """
@@ -64,7 +66,8 @@ class Databases(PolicyCluster):
 
     def script(self, node, *words, **options):
         return subprocess.Popen([*AS_USER, 'sh', 'postgres.sh', *words], cwd=self.path, text=True,
-                                env={**os.environ, 'NODE': node}, stderr=self.errors, **options)
+                                env={**os.environ, 'NODE': node, 'PGPASSWORD': 'test'},
+                                stderr=self.errors, **options)
 
     def sql(self, node, statement):
         return self.script(node, 'sql', statement, stdout=subprocess.PIPE).communicate()[0].strip()
