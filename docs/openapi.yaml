@@ -95,6 +95,7 @@ paths:
     get:
       operationId: metrics
       summary: Get metrics in the Prometheus text format
+      security: []
       responses:
         "200":
           description: See monitoring.md
@@ -338,7 +339,7 @@ components:
     token:
       type: http
       scheme: bearer
-      description: The contents of `token_file`. Required over TCP when that file is configured.
+      description: The contents of `token_file`. Required over TCP when that file is configured. Without the file, a port refuses every POST with 403.
   parameters:
     Wait:
       name: wait

@@ -2,6 +2,7 @@
 /* The command line of musterd: see daemon_main.h. */
 #include "live/daemon_main.h"
 
+#include "live/changed_defaults.h"
 #include "live/daemon.h"
 #include "live/inherited.h"
 #include "live/reload_report.h"
@@ -95,6 +96,8 @@ static int run(const struct arguments *a)
     if (code == 0)
         code = a->check ? muster_daemon_check(&config, stdout)
                         : muster_daemon_run(&config, STDOUT_FILENO);
+    if (a->check)
+        muster_changed_defaults_print(&config, stdout);
     muster_live_config_free(&config);
     muster_sources_free(&sources);
     free(d);

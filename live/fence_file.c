@@ -121,7 +121,7 @@ static int write_beside(const struct muster_fence *f, const char *path, struct m
     char room[MUSTER_FENCE_TEXT_MAX];
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_fence_encode(f, &t);
-    int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0644);
+    int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (fd < 0)
         return system_error(error, "write", path);
     int status = 0;

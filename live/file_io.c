@@ -3,6 +3,7 @@
 #include "live/file_io.h"
 
 #include <errno.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 int muster_live_file_read(int fd, uint64_t offset, uint8_t *room, size_t size, size_t *ret_size)
@@ -35,4 +36,11 @@ int muster_live_file_write(int fd, uint64_t offset, struct muster_bytes data)
         offset += (uint64_t)n;
     }
     return 0;
+}
+
+void muster_live_file_make_private(const char *path)
+{
+    struct stat s;
+    if (lstat(path, &s) == 0 && S_ISREG(s.st_mode) && (s.st_mode & (S_IRWXG | S_IRWXO)))
+        (void)chmod(path, s.st_mode & S_IRWXU);
 }

@@ -27,7 +27,9 @@
  *   PROGRAM  all descendants are stopped               it is stopped
  *   ACTION   the process group is stopped after 0.2 s  it runs on, up to its limits
  *   PROBE    all descendants are stopped               it runs on, up to its limits
- *   HOOK     nothing is stopped                        it runs on, up to its limits */
+ *   HOOK     nothing is stopped                        it runs on, up to its limits
+ *
+ * The limits of a program and of a cluster action lie within the lease. */
 enum muster_guard_kind {
     MUSTER_GUARD_PROGRAM,
     MUSTER_GUARD_ACTION,

@@ -73,7 +73,8 @@ static void emit_effect(struct muster_live_host *h, const struct muster_effect *
     bool note = e->kind == MUSTER_OUT_NOTE;
     struct muster_record r = {.cause = cause, .tag = e->tag, .data = e->data};
     r.kind = (uint16_t)(note ? MUSTER_EVENT_NOTE + e->note : MUSTER_EVENT_EFFECT + e->kind);
-    r.message = note || e->kind == MUSTER_OUT_CANCEL ? 0 : ++h->messages;
+    const bool sends = !note && e->kind != MUSTER_OUT_CANCEL && e->kind != MUSTER_OUT_EXTEND;
+    r.message = sends ? ++h->messages : 0;
     memcpy(r.arg, e->arg, sizeof r.arg);
     emit(h, &r);
     h->stopped |= note && e->note == MUSTER_NOTE_STOPPED;
@@ -180,6 +181,10 @@ static void carry_out(struct muster_live_host *h, const struct muster_effect *e)
     case MUSTER_OUT_CANCEL:
         if (h->executor)
             muster_live_executor_cancel(h->executor, e->tag);
+        break;
+    case MUSTER_OUT_EXTEND:
+        if (h->executor)
+            muster_live_executor_extend(h->executor, e);
         break;
     case MUSTER_OUT_PROGRAM:
         assert(h->duty);

@@ -8,9 +8,12 @@ void muster_lead_result_see(struct muster_lead_result *result, const struct must
 {
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_DRAINING) {
         result->draining = true;
+    } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_PROGRAM_STOPPING) {
+        result->shutdown_stops = r->program_stopping.reason == MUSTER_STOP_SHUTDOWN;
     } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_PROGRAM_ENDED) {
+        const bool is_lost = r->program_ended.how != MUSTER_END_EXITED && !result->shutdown_stops;
         result->has_code = r->program_ended.how != MUSTER_END_SKIPPED;
-        result->code = (int)r->program_ended.code;
+        result->code = is_lost ? MUSTER_LEAD_LEASE_LOST : (int)r->program_ended.code;
     } else if (r->kind < MUSTER_EVENT_EFFECT && !result->draining) {
         result->has_code = false; /* a further input: the member has gone on after that run */
     }

@@ -5,17 +5,20 @@
 
 #include "trace/record.h"
 
+#define MUSTER_LEAD_LEASE_LOST 75 /* EX_TEMPFAIL */
+
 /* Begins zeroed. */
 struct muster_lead_result {
     bool draining;
+    bool shutdown_stops; /* the run is stopped for a shutdown, with the lease intact */
     bool has_code; /* the shutdown is the end of a run, or has ended one, … */
     int code;      /* … which had this code */
 };
 
 void muster_lead_result_see(struct muster_lead_result *result, const struct muster_record *r);
 
-/* The program's code. If the member was stopped while none ran: 128 + that signal, for a script
- * must not take this for a success. */
+/* The program's code, or MUSTER_LEAD_LEASE_LOST if the end of the lease has stopped it. If the
+ * member was stopped while none ran: 128 + that signal, which a script cannot take for success. */
 int muster_lead_result_code(const struct muster_lead_result *result, int signal);
 
 #endif

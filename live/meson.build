@@ -26,6 +26,7 @@ live_sources = files(
   'actions/action_output.c',
   'actions/action_seal.c',
   'cgroup.c',
+  'changed_defaults.c',
   'clock.c',
   'config_check.c',
   'daemon.c',

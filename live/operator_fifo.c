@@ -118,8 +118,12 @@ static int open_fifo(const char *path)
     if (mkfifo(path, MODE) != 0 && errno != EEXIST)
         return -1;
     int fd = open(path, O_RDWR | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
-    if (fd < 0 || (fstat(fd, &s) == 0 && S_ISFIFO(s.st_mode)))
+    if (fd < 0)
+        return -1;
+    if (fstat(fd, &s) == 0 && S_ISFIFO(s.st_mode)) {
+        (void)fchmod(fd, MODE); /* whoever can write to an older one commands the daemon */
         return fd;
+    }
     (void)close(fd);
     errno = EEXIST;
     return -1;

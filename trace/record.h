@@ -58,7 +58,9 @@ extern "C" {
       "hands an action to the executor")                                                           \
     X(CANCEL, "out.cancel", out_cancel, (NONE), MUSTER_DATA_NONE, "cancels a running action")      \
     X(PROGRAM, "out.program", out_program, (operation, epoch, term_at, kill_at), MUSTER_DATA_TEXT, \
-      "runs a program of the user, or changes until when it may run")
+      "runs a program of the user, or changes until when it may run")                              \
+    X(EXTEND, "out.extend", out_extend, (epoch, until), MUSTER_DATA_NONE,                          \
+      "lets cluster actions run until the new end of the lease")
 
 /* The world's own events, likewise. Append rows, never reorder them: traces contain the numbers. */
 #define MUSTER_WORLD_TABLE(X, HEX, NONE)                                                           \

@@ -2,9 +2,11 @@
 /* Loads the config file of musterd. */
 #include "config/daemon/daemon_config.h"
 
+#include "config/daemon/action_places.h"
 #include "config/daemon/config_path.h"
 #include "config/daemon/duty_commands.h"
 #include "config/daemon/health_fields.h"
+#include "config/daemon/scenario_variable.h"
 #include "config/daemon/store_fields.h"
 #include "config/node/daemon_fields.h"
 #include "config/node/electorate_fields.h"
@@ -26,6 +28,7 @@ struct loader {
     struct muster_diagnostics *d;
     const char *folder;           /* the file's folder with its slash; empty: the current one */
     enum muster_severity missing; /* of a missing top-level key */
+    enum muster_severity unstated; /* of a choice that only a scenario may leave open */
 };
 
 /* ---- small readers ---- */
@@ -354,9 +357,9 @@ static void check_cluster(struct loader *l, const struct muster_doc *root)
     muster_node_config_fits(&c->core, c->names, c->place.count, root, l->d);
     muster_node_config_check_voters(&c->core, voters, root, l->d);
     if (!muster_node_config_settle_authority(&c->core, voters > before ? voters : before))
-        muster_refuse(l->d, members ? members->key_mark : root->mark,
-                      "two voters must state 'authority', whose default was 'store' up to 0.9.0: "
-                      MUSTER_TWO_VOTERS_ADVICE);
+        muster_complain(l->d, l->unstated, members ? members->key_mark : root->mark,
+                        "two voters must state 'authority', whose default was 'store' up to 0.9.0: "
+                        MUSTER_TWO_VOTERS_ADVICE);
     if (witness && c->core.witness && c->place.index >= c->place.voters)
         muster_refuse(l->d, witness->key_mark, "a witness must be one of the 'voters'");
     else if (witness && c->core.witness && c->core.duty.has_program)
@@ -380,6 +383,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     load_health(l, root);
     load_actions(l, root);
     fit_policy(l, root);
+    muster_action_places_settle(&c->core, c->place.count, root, l->unstated, l->d);
     load_log(l, root);
     load_api(l, root);
     c->core.database = c->store.database;
@@ -395,6 +399,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     protect_inputs(l, muster_field_value(root, "recording"), c->recording);
     protect_inputs(l, muster_field_value(root, "log"), c->log_file);
     keep_keys(c, root);
+    c->states_max_age = muster_field_value(muster_field_value(root, "health"), "max_age") != NULL;
     c->actions.node = c->place.index < c->place.count ? c->names[c->place.index] : "";
     load_duty(l, root);
 }
@@ -414,6 +419,7 @@ static int load_file(struct loader l, const char *path, bool local, char *const 
     c->path = muster_memory_copy(c->memory, path, strlen(path));
     c->forced_local = local;
     c->lead_program = program;
+    l.unstated = getenv(MUSTER_SCENARIO_VARIABLE) ? MUSTER_SEVERITY_WARNING : MUSTER_SEVERITY_ERROR;
     const char *slash = strrchr(path, '/');
     if (slash)
         l.folder = muster_memory_copy(&scratch, path, (size_t)(slash - path) + 1);

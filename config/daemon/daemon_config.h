@@ -15,6 +15,7 @@
  *          # or a path, several addresses, Sentinels: config/daemon/store_fields.h
  *   health: {file: /run/muster/health.json}   # or a url, tcp or command: docs/musterd/health.md
  *   actions: {safe_mode: [/usr/local/bin/valve, close], default: [/usr/local/bin/act]}
+ *   recovery_actions: {safe_mode: {runs_on: leader}}   # config/daemon/action_places.h
  *   while_leading: [/usr/local/bin/scheduler]   # and on_change: docs/musterd/singleton-services.md
  *   recording: {path: /var/lib/muster/n1.jsonl, max_size: 256MiB}   # the trace of this process, or
  *                                  # only its path; default none
@@ -56,6 +57,7 @@ struct muster_live_config {
     };
     struct muster_place place;
     bool bootstrap;
+    bool states_max_age; /* under `health` */
     struct muster_live_store_config store;
     struct muster_live_executor_config actions;
     struct muster_live_duty_config duty;

@@ -44,9 +44,10 @@ const struct muster_doc *muster_live_duty_for_lead(const struct muster_doc *root
     struct muster_doc *command = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     muster_doc_append(command, NULL, muster_doc_scalar(program[0], true, m), m);
     muster_doc_append(result, "while_leading", command, m);
-    if (!muster_field_value(root, "on_exit")) {
+    const struct muster_doc *on_exit = muster_field_value(root, "on_exit");
+    if (!on_exit || (on_exit->text && strcmp(on_exit->text, "stop") == 0)) {
         result = copy_without(result, "on_exit", m);
-        muster_doc_append(result, "on_exit", muster_doc_scalar("stop", false, m), m);
+        muster_doc_append(result, "on_exit", muster_doc_scalar("once", false, m), m);
     }
     return result;
 }

@@ -8,8 +8,8 @@
 #include "config/yaml/memory.h"
 
 /* The file as muster-lead reads it: `while_leading` is the command line's program, `on_exit` is
- * `stop` and the log has only warnings, unless the file says otherwise of these two. The result
- * lives in *m. */
+ * `once` unless it is `restart`, and the log has only warnings unless the file gives a level. The
+ * result lives in *m. */
 const struct muster_doc *muster_live_duty_for_lead(const struct muster_doc *root,
                                                    char *const *program, struct muster_memory *m);
 

@@ -63,6 +63,15 @@ static void load_tcp(struct muster_live_config *c, const struct muster_doc *node
     (void)snprintf(c->health_options.url, sizeof c->health_options.url, "http://%s%s", host, text);
 }
 
+static void load_max_age(struct muster_live_health_config *o, const struct muster_doc *node,
+                         struct muster_diagnostics *d)
+{
+    if (node && node->text && strcmp(node->text, "none") == 0)
+        o->max_age = 0;
+    else if (node)
+        (void)muster_doc_duration(node, 1, MUSTER_INTEGER_MAX, false, &o->max_age, d);
+}
+
 /* The value of the one source; null after an error. */
 static const struct muster_doc *choose_source(struct muster_live_health_config *o,
                                               const struct muster_doc *health,
@@ -102,6 +111,7 @@ void muster_health_fields_load(struct muster_live_config *c, const struct muster
                           "'%s' does not apply to '%s'; remove it", *key, source->key);
     if (is_file) {
         muster_live_path_load(source, folder, c->health, sizeof c->health, d);
+        load_max_age(o, muster_field_value(health, "max_age"), d);
     } else if (o->source == MUSTER_HEALTH_FROM_URL) {
         load_url(c, source, d);
     } else if (o->source == MUSTER_HEALTH_FROM_TCP) {

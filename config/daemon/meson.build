@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The config file of musterd, for the daemon and for `muster lint`.
 config_sources += files(
+  'action_places.c',
   'admin_config.c',
   'config_path.c',
   'daemon_config.c',

@@ -19,6 +19,7 @@ enum muster_live_level {
 #define MUSTER_STORE_TEXT_MAX   255
 #define MUSTER_STORE_FILE_MAX   1023 /* bytes of the path of a file */
 #define MUSTER_STORE_PLACES_MAX 8
+#define MUSTER_STORE_PASSWORD_MAX 8192 /* managed services issue tokens of several KiB */
 
 struct muster_store_place {
     char host[MUSTER_STORE_TEXT_MAX + 1]; /* name or address */
@@ -39,7 +40,7 @@ struct muster_live_sentinel_config {
     struct muster_store_place place[MUSTER_STORE_PLACES_MAX];
     uint32_t places;
     char user[MUSTER_STORE_TEXT_MAX + 1]; /* login of the Sentinels, as below */
-    char password[MUSTER_STORE_TEXT_MAX + 1];
+    char password[MUSTER_STORE_PASSWORD_MAX + 1];
     char password_file[MUSTER_STORE_FILE_MAX + 1];
     struct muster_store_tls_config tls;
 };
@@ -52,7 +53,7 @@ struct muster_live_store_config {
     char path[MUSTER_STORE_TEXT_MAX + 1]; /* empty: not used */
     struct muster_live_sentinel_config sentinel;
     char user[MUSTER_STORE_TEXT_MAX + 1];          /* empty: AUTH with the password alone */
-    char password[MUSTER_STORE_TEXT_MAX + 1];      /* empty: no AUTH */
+    char password[MUSTER_STORE_PASSWORD_MAX + 1];  /* empty: no AUTH */
     char password_file[MUSTER_STORE_FILE_MAX + 1]; /* has the password; empty: not used */
     struct muster_store_tls_config tls;
     uint32_t database; /* SELECT, when not 0 */

@@ -82,7 +82,7 @@ static void load_login(struct login to, const struct muster_doc *mapping, const 
     if (user)
         muster_doc_text(user, to.user, MUSTER_STORE_TEXT_MAX + 1, d);
     if (password)
-        muster_doc_text(password, to.password, MUSTER_STORE_TEXT_MAX + 1, d);
+        muster_doc_text(password, to.password, MUSTER_STORE_PASSWORD_MAX + 1, d);
     load_file(mapping, "password_file", folder, to.password_file, d);
     if (password && file)
         muster_refuse(d, file->key_mark, "there is a 'password' and a 'password_file'; keep one");

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define URL_MAX   4095
+#define URL_MAX   32767 /* room for a password that is percent-encoded throughout */
 #define PART_SIZE (MUSTER_STORE_TEXT_MAX + 1)
 #define HINT      "; special characters in a password must be percent-encoded"
 
@@ -56,7 +56,7 @@ static int hex_digit(char c)
     return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
 }
 
-static const char *decode(const char *from, char to[PART_SIZE])
+static const char *decode(const char *from, char *to, size_t room)
 {
     size_t size = 0;
     for (; *from; from++) {
@@ -69,8 +69,9 @@ static const char *decode(const char *from, char to[PART_SIZE])
         }
         if (byte == 0)
             return "contains %00, which is not supported";
-        if (size == MUSTER_STORE_TEXT_MAX)
-            return "has a part that is longer than 255 bytes";
+        if (size == room - 1)
+            return room == PART_SIZE ? "has a part that is longer than 255 bytes"
+                                     : "has a password that is longer than 8192 bytes";
         to[size++] = (char)byte;
     }
     to[size] = '\0';
@@ -79,14 +80,15 @@ static const char *decode(const char *from, char to[PART_SIZE])
 
 static const char *parse_login(struct muster_live_store_config *s, char *login)
 {
-    const char *password = split(strchr(login, ':')), *error = decode(login, s->user);
-    return error || !password ? error : decode(password, s->password);
+    const char *password = split(strchr(login, ':'));
+    const char *error = decode(login, s->user, sizeof s->user);
+    return error || !password ? error : decode(password, s->password, sizeof s->password);
 }
 
 static const char *parse_host(struct muster_live_store_config *s, const char *encoded)
 {
     char text[PART_SIZE];
-    const char *error = decode(encoded, text);
+    const char *error = decode(encoded, text, sizeof text);
     if (error)
         return error;
     char *colon = strrchr(text, ':');
@@ -114,7 +116,8 @@ static const char *parse_options(struct muster_live_store_config *s, char *query
             error = database ? "gives the database twice" : NULL;
             database = value;
         } else if (value && strcmp(query, "password") == 0) {
-            error = s->password[0] ? "gives the password twice" : decode(value, s->password);
+            error = s->password[0] ? "gives the password twice"
+                                   : decode(value, s->password, sizeof s->password);
         } else if (!value || strcmp(query, "protocol") != 0 || strcmp(value, "2") != 0) {
             error = "has a query parameter other than db, password and protocol=2" HINT;
         }
@@ -140,7 +143,7 @@ static const char *parse_after_scheme(struct muster_live_store_config *s, char *
         return "needs an absolute path, as in unix:///run/redis.sock";
     if (is_unix)
         *--path = '/';
-    error = is_unix ? decode(path, s->path) : parse_host(s, host);
+    error = is_unix ? decode(path, s->path, sizeof s->path) : parse_host(s, host);
     return error ? error : parse_options(s, query, is_unix ? NULL : path);
 }
 
@@ -148,7 +151,7 @@ const char *muster_store_url_parse(struct muster_live_store_config *s, const cha
 {
     char text[URL_MAX + 1];
     if (snprintf(text, sizeof text, "%s", url) > URL_MAX)
-        return "is longer than 4095 bytes";
+        return "is longer than 32767 bytes";
     if (strpbrk(text, "# \t\r\n"))
         return "contains a #, a space or a line break" HINT;
     char *slashes = split(strstr(text, "://"));

@@ -51,10 +51,15 @@ const struct muster_field muster_redis_fields[] = {
     {0},
 };
 
+static const char *const no_limit[] = {"none", NULL};
+
 const struct muster_field muster_health_source_fields[] = {
     FIELD("file", TEXT, "the health state, as JSON; alternatives are `url`, `tcp` and `command`"),
     FIELD("max_age", TIME, "a file that was not modified for this long yields no sample",
-          INTO(muster_live_health_config, max_age), .least = 1, .otherwise = "no limit"),
+          INTO(muster_live_health_config, max_age), .usual = 300 * MUSTER_SECOND, .least = 1,
+          .by_code = true),
+    FIELD("max_age", WORD, "no limit, for a file that is written only when it changes",
+          .words = no_limit),
     FIELD("url", TEXT,
           "probe: a GET of this HTTP or HTTPS URL returns 200 to 399, and no failure "
           "in a JSON body"),
@@ -86,7 +91,8 @@ static const struct muster_field api_fields[] = {
     FIELD("socket", TEXT, "path of the Unix socket", .otherwise =
           "`api.sock` in the state directory"),
     FIELD("listen", TEXT, "an address and a port as well: `127.0.0.1:8008`", .otherwise = "none"),
-    FIELD("token_file", TEXT, "file containing the port's token; required except on loopback"),
+    FIELD("token_file", TEXT,
+          "file containing the port's token; without one, the port is read-only and on loopback"),
     FIELD("request_timeout", TIME,
           "timeout for sending headers and body, and for reading the response",
           .least = 100 * MUSTER_MILLISECOND, .most = 3600 * MUSTER_SECOND, .otherwise = "10s"),

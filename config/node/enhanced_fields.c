@@ -178,7 +178,9 @@ const struct muster_field muster_breaker_fields[] = {
 
 const struct muster_field muster_enhanced_fields[] = {
     FIELD("orchestrator", WORD, "`recovery` is the basic one", .words = orchestrators,
-          .otherwise = "`enhanced` with `dry_run_mode`, `recovery_policies` or `phases`"),
+          .otherwise =
+              "`enhanced` with `dry_run_mode`, `recovery_policies`, `phases`, `advanced` or "
+              "`blast_radius`"),
     FIELD("dry_run_mode", BOOLEAN, "recovery actions are recorded, but not run",
           INTO(muster_enhanced_config, dry_run)),
     FIELD("recovery_policies", MAPPING,

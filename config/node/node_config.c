@@ -97,7 +97,8 @@ static bool is_enhanced(struct enhanced_load *e, const struct muster_doc *root)
     if (node && muster_doc_word(node, words, &word, e->d) == 0)
         return word == 1;
     return muster_field_value(root, "dry_run_mode") || muster_doc_get(root, "recovery_policies") ||
-           muster_doc_get(root, "phases");
+           muster_doc_get(root, "phases") || muster_field_value(root, "blast_radius") ||
+           muster_field_value(root, "advanced"); /* the basic one would drop their limits */
 }
 
 /* What the basic orchestrator does not read: a policy that nobody follows should be heard of. */

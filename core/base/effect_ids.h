@@ -35,4 +35,29 @@ static inline bool muster_work_is_intent(uint64_t intent)
     return intent >= MUSTER_WORK_INTENTS && intent <= MUSTER_INTEGER_MAX;
 }
 
+/* When the executor cancels an ACTION unless it is extended. MUSTER_NEVER: it needs no lease, as a
+ * local action, a seal or a work item. */
+static inline muster_time muster_action_lease_end(const struct muster_effect *e)
+{
+    const bool is_leased =
+        e->action.epoch != 0 && e->action.attempt != 0 && !muster_work_is_intent(e->tag);
+    return is_leased ? e->action.not_after : MUSTER_NEVER;
+}
+
+/* True if an EXTEND is for this action. */
+static inline bool muster_extension_covers(const struct muster_effect *e, uint64_t intent,
+                                           uint64_t epoch)
+{
+    return e->extend.epoch == epoch && (e->tag == 0 || e->tag == intent);
+}
+
+static inline void muster_put_extension(struct muster_effects *out, uint64_t intent, uint64_t epoch,
+                                        muster_time until)
+{
+    struct muster_effect *e = muster_effects_add(out, MUSTER_OUT_EXTEND);
+    e->tag = intent;
+    e->extend.epoch = epoch;
+    e->extend.until = until;
+}
+
 #endif

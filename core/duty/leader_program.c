@@ -106,10 +106,12 @@ enum muster_duty_wish leader_program_ended(struct muster_duty *d, const struct m
     muster_put_note(out, MUSTER_NOTE_PROGRAM_ENDED, p->epoch, in->program.how, in->program.code);
     if (muster_time_since(in->now, p->started_at) >= d->cfg->reset_after)
         p->failures = 0;
+    if (d->cfg->on_exit == MUSTER_ON_EXIT_ONCE && in->program.how != MUSTER_END_SKIPPED)
+        return MUSTER_DUTY_SHUT_DOWN;
     /* The guard ends a healthy program, too, when the member stands still. That is no failure. */
     if (in->program.how != MUSTER_END_EXITED)
         return MUSTER_DUTY_GO_ON;
-    if (d->cfg->stops_on_exit)
+    if (d->cfg->on_exit == MUSTER_ON_EXIT_STOP)
         return MUSTER_DUTY_SHUT_DOWN;
     return was_wanted ? count_failure(d, in->now, out) : MUSTER_DUTY_GO_ON;
 }

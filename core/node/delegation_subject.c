@@ -113,6 +113,14 @@ static void start(const struct muster_delegation_subject *s, struct muster_ticke
     muster_effects_data(out, e, room, w.used);
 }
 
+static void extend(struct muster_ticket *t, muster_time until, struct muster_effects *out)
+{
+    if (until <= t->until)
+        return;
+    t->until = until;
+    muster_put_extension(out, t->intent, t->epoch, until);
+}
+
 static void cancel(struct muster_ticket *t, struct muster_effects *out)
 {
     if (!t->is_cancelled)
@@ -137,7 +145,7 @@ void muster_tickets_asked(struct muster_delegation_subject *s, muster_time now,
     if (m->verb == MUSTER_DELEGATION_STOP && runs(t))
         cancel(t, out);
     else if (m->verb == MUSTER_DELEGATION_RUN && runs(t))
-        t->until = muster_time_max(t->until, m->time);
+        extend(t, m->time, out);
     else if (m->verb == MUSTER_DELEGATION_RUN && t->state == MUSTER_DELEGATION_READY &&
              !must_wait(s, t))
         start(s, t, m, out);

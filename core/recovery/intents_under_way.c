@@ -84,6 +84,7 @@ static struct muster_why_not ask(const struct muster_intents *intents, const str
         .restrictions = &intents->restrictions,
         .action = action,
         .subject = subject,
+        .is_for_another = subject != intents->place->index,
         .epoch = epoch,
         .cooldowns = &intents->cooldowns,
         .recent = &intents->recent,
@@ -113,7 +114,9 @@ const char *muster_intents_remedy(const struct muster_intents *intents, const st
         return "the end of the cooldown: a former leader prepared it and may have run it";
     if (result == MUSTER_RESULT_SKIPPED_DISABLED && intents->cfg->enabled &&
         intents->cfg->action[action].enabled)
-        return "the same `runs_on` here and at the subject";
+        return intents->cfg->action[action].runs_on == MUSTER_RUNS_ON_SELF
+                   ? "`runs_on: leader` or `runs_on: subject` for this action"
+                   : "the same `runs_on` here and at the subject";
     return muster_rules_remedy(t->authority, &intents->restrictions, result);
 }
 

@@ -111,12 +111,15 @@ static struct muster_why_not check_concurrency(const struct muster_rule_facts *f
     return stop_if(!f->has_room || f->is_under_way, MUSTER_RESULT_SKIPPED_CONCURRENCY, 0);
 }
 
-/* The subject expects the command on its own machine, where this config would not run it. */
+/* The subject expects the command on its own machine, where this config would not run it, or the
+ * config allows no run for another member. */
 static struct muster_why_not check_runs_on(const struct muster_rule_facts *f)
 {
     const uint32_t *on_subject = f->authority->on_subject;
-    return stop_if(on_subject && (on_subject[f->subject] >> f->action & 1) &&
-                       f->cfg->action[f->action].runs_on != MUSTER_RUNS_ON_SUBJECT,
+    const enum muster_runs_on runs_on = f->cfg->action[f->action].runs_on;
+    const bool differs = on_subject && (on_subject[f->subject] >> f->action & 1) &&
+                         runs_on != MUSTER_RUNS_ON_SUBJECT;
+    return stop_if(differs || (runs_on == MUSTER_RUNS_ON_SELF && f->is_for_another),
                    MUSTER_RESULT_SKIPPED_DISABLED, 0);
 }
 

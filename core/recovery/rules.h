@@ -50,6 +50,7 @@ struct muster_rule_facts {
     const struct muster_limits *limits;   /* null: there are none */
     const struct muster_blast *blast;     /* null: its size is not limited */
     bool has_room;                        /* one more action may run beside those under way */
+    bool is_for_another;                  /* the subject is not this member */
     bool is_under_way;                    /* the same action runs for the same subject */
     bool ledger_waits; /* an action was given up because the voters did not store the ledger that
                           tells of it, and they still do not */

@@ -16,4 +16,5 @@ store:
 
 health: {file: /run/muster/health.json}
 actions: {default: [/usr/local/bin/act]}
+recovery_actions: {safe_mode: {runs_on: subject}}   # on the failed member, not on the leader
 include: recovery.yaml            # which health calls for which action

@@ -3,7 +3,7 @@
 node: demo
 coordinator: {type: local}
 state: "${MUSTER_DEMO:/tmp/muster-demo}/state"
-health: {file: "${MUSTER_DEMO:/tmp/muster-demo}/health.json"}
+health: {file: "${MUSTER_DEMO:/tmp/muster-demo}/health.json", max_age: none}  # edited by hand
 actions:
   default: [./act]                # beside this file; what it is told stands in its environment
 

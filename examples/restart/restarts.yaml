@@ -7,7 +7,7 @@ health: {url: "http://127.0.0.1:8080/health"}
 poll_interval: 2s
 thresholds: {system_failed: true}
 recovery_actions:
-  safe_mode: {cooldown: 15s, cooldown_per: member}
+  safe_mode: {runs_on: leader, cooldown: 15s, cooldown_per: member}
 actions:
   safe_mode: [muster-fence, --state, /var/lib/muster/app.fence, --, sh, restart.sh]
   default: ['true']

@@ -3,6 +3,7 @@
 #include "live/actions/action.h"
 
 #include "config/yaml/memory.h"
+#include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "core/flat.h"
 #include "core/work/work_claim.h"
@@ -32,7 +33,7 @@ struct run {
     enum muster_result given_up; /* TIMED_OUT or CANCELLED; SUCCESS: it was neither */
     uint32_t handles;            /* still open */
     const char *program;
-    muster_time timeout_at;
+    muster_time timeout_at, lease_end;
     uv_timer_t timer; /* for the start */
     struct muster_live_job job;
 };
@@ -214,11 +215,37 @@ static struct muster_guard_limits stop_at(const struct run *run, muster_time at)
     return (struct muster_guard_limits){at, muster_time_add(at, grace), grace};
 }
 
+/* When the guard stops the command by itself. */
+static muster_time limit_of(const struct run *run)
+{
+    return muster_time_min(run->timeout_at, run->lease_end);
+}
+
+static enum muster_result result_at_limit(const struct run *run)
+{
+    return run->timeout_at <= run->lease_end ? MUSTER_RESULT_TIMED_OUT : MUSTER_RESULT_CANCELLED;
+}
+
+static void extend_command(struct run *run, muster_time until)
+{
+    const muster_time before = limit_of(run);
+    if (run->given_up != MUSTER_RESULT_SUCCESS || muster_live_clock() >= before)
+        return;
+    struct muster_guard_limits limits = stop_at(run, muster_time_min(run->timeout_at, until));
+    muster_guarded_limit(&run->job.command, &limits);
+    if (muster_live_clock() < before) {
+        run->lease_end = until;
+        return;
+    }
+    limits = stop_at(run, before); /* the guard may have sent TERM before it got the new limits */
+    muster_guarded_limit(&run->job.command, &limits);
+}
+
 static void cancel_command(struct run *run)
 {
     const struct muster_guard_limits limits = stop_at(run, muster_live_clock());
     assert(run->state == RUN_RUNNING);
-    if (run->given_up != MUSTER_RESULT_SUCCESS || limits.term_at >= run->timeout_at)
+    if (run->given_up != MUSTER_RESULT_SUCCESS || limits.term_at >= limit_of(run))
         return;
     run->given_up = MUSTER_RESULT_CANCELLED;
     muster_guarded_limit(&run->job.command, &limits);
@@ -256,8 +283,8 @@ static void end_run(void *owner)
     }
     if (end->how == MUSTER_END_EXITED) /* before any signal */
         run->given_up = MUSTER_RESULT_SUCCESS;
-    else if (run->given_up == MUSTER_RESULT_SUCCESS && muster_live_clock() >= run->timeout_at)
-        run->given_up = MUSTER_RESULT_TIMED_OUT;
+    else if (run->given_up == MUSTER_RESULT_SUCCESS && muster_live_clock() >= limit_of(run))
+        run->given_up = result_at_limit(run);
     if (end->start_error == UV_ECANCELED && run->given_up != MUSTER_RESULT_SUCCESS) {
         report_result(run, run->given_up);
         return;
@@ -336,7 +363,7 @@ static void start_command(struct run *run, char *const *argument)
         .guard = x->config.guard ? x->config.guard : x->guard,
         .argument = argument,
         .environment = make_environment(run),
-        .limits = stop_at(run, run->timeout_at),
+        .limits = stop_at(run, limit_of(run)),
     };
     const int error = muster_live_job_start(&run->job, x->loop, options);
     if (error != 0) {
@@ -413,6 +440,7 @@ void muster_live_executor_begin(struct muster_live_executor *x, const struct mus
     run->executor = x;
     run->state = RUN_WAITING;
     run->effect = *e;
+    run->lease_end = muster_action_lease_end(e);
     run->effect.data = (struct muster_bytes){NULL, 0};
     struct muster_flat_value array;
     struct muster_flat_reader r = muster_flat_reader_of(e->data);
@@ -428,6 +456,19 @@ void muster_live_executor_begin(struct muster_live_executor *x, const struct mus
     run->next = x->runs;
     x->runs = run;
     uv_timer_start(&run->timer, on_start, 0, 0);
+}
+
+void muster_live_executor_extend(struct muster_live_executor *x, const struct muster_effect *e)
+{
+    for (struct run *run = x->runs; run; run = run->next) {
+        if (!muster_extension_covers(e, run->effect.tag, run->effect.action.epoch) ||
+            e->extend.until <= run->lease_end)
+            continue;
+        if (run->state == RUN_RUNNING)
+            extend_command(run, e->extend.until);
+        else
+            run->lease_end = e->extend.until;
+    }
 }
 
 void muster_live_executor_cancel(struct muster_live_executor *x, uint64_t intent)

@@ -23,6 +23,7 @@
  *   `muster-fence --state FILE --seal EPOCH`; no other command can be sealed -> FAILED
  *   unknown action, too many commands at once, or a failed start -> FAILED, with a line in the log
  *   failed after its timeout -> TIMED_OUT; failed after a cancel -> CANCELLED
+ * The guard cancels a cluster action at the end of its lease, even if this process hangs or dies.
  * A timeout and a cancel stop every descendant: SIGTERM, then SIGKILL after half of stop_time. A
  * command that reports success, fenced or unknown all the same keeps that result: it tells more
  * than the fact that the command was cancelled.
@@ -59,6 +60,8 @@ void muster_live_executor_on_claim(struct muster_live_executor *x,
 /* Start an action. e: an ACTION effect, whose data is a flat array of action, subject, reason and,
  * optionally, parameters and metadata. */
 void muster_live_executor_begin(struct muster_live_executor *x, const struct muster_effect *e);
+/* Let cluster actions run longer. e: an EXTEND effect. It cannot revive one that is overdue. */
+void muster_live_executor_extend(struct muster_live_executor *x, const struct muster_effect *e);
 /* Cancel the run of an intent. Does nothing if no command runs for that intent. */
 void muster_live_executor_cancel(struct muster_live_executor *x, uint64_t intent);
 /* Cancel every command and report nothing more. The loop calls `closed` when

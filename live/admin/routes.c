@@ -50,13 +50,19 @@ static void check_access(struct admin_request *r, const struct admin_request_hea
 {
     if (!access->is_tcp)
         return;
-    if (access->token_file && !has_token(access, head->authorization))
+    /* A scraper must not hold a token that can run actions. */
+    if (access->token_file && r->route != ADMIN_METRICS && !has_token(access, head->authorization))
         admin_request_fail(r, 401, "unauthorized",
                            "send the token of the API's token_file as 'Authorization: Bearer …'");
     else if (!access->token_file && (head->origin || (head->host && !is_loopback(head->host))))
         admin_request_fail(r, 403, "forbidden",
                            "without a token_file the API takes no request with an Origin, nor for "
                            "a Host other than localhost or a loopback address");
+    else if (!access->token_file && r->route < ADMIN_ROUTE_COUNT &&
+             admin_route_is_command(r->route))
+        admin_request_fail(r, 403, "forbidden",
+                           "a port without a token_file is read-only; send commands to the API's "
+                           "socket, or add a token_file");
 }
 
 /* ---- path and method ---- */

@@ -85,7 +85,9 @@ static int open_file(struct muster_live_health *h)
     } else if (s.st_size > MUSTER_HEALTH_FILE_MAX) {
         (void)snprintf(h->why, sizeof h->why, "larger than %d bytes", MUSTER_HEALTH_FILE_MAX);
     } else if (is_stale(&s, h->max_age)) {
-        (void)snprintf(h->why, sizeof h->why, "not modified within 'max_age'");
+        (void)snprintf(h->why, sizeof h->why,
+                       "not modified within 'max_age'; have its writer renew it, or set 'max_age: "
+                       "none'");
     } else {
         return fd;
     }

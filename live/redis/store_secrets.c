@@ -27,16 +27,16 @@ static const char *read_line(int fd, char *line, size_t room)
     line[size] = '\0';
     if (size == 0)
         return "it is empty";
-    if (size > MUSTER_STORE_TEXT_MAX)
-        return "the password is longer than 255 bytes";
+    if (size > MUSTER_STORE_PASSWORD_MAX)
+        return "the password is longer than 8192 bytes";
     return strcspn(line, "\n") < (size_t)size ? "it must be one line of text" : NULL;
 }
 
 /* False: `password` is as it was. */
-static bool read_password(const char *path, char password[MUSTER_STORE_TEXT_MAX + 1],
+static bool read_password(const char *path, char password[MUSTER_STORE_PASSWORD_MAX + 1],
                           char why[TEXT_MAX])
 {
-    char line[MUSTER_STORE_TEXT_MAX + sizeof "\r\n" + 1]; /* a byte more shows a longer one */
+    char line[MUSTER_STORE_PASSWORD_MAX + sizeof "\r\n" + 1]; /* a byte more shows a longer one */
     const int fd = open(path, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
     const char *wrong = fd < 0 ? strerror(errno) : read_line(fd, line, sizeof line);
     if (wrong)
@@ -88,7 +88,7 @@ bool store_secrets_refresh(struct muster_live_store *s, char why[TEXT_MAX])
 static bool can_use(const char *password_file, const struct muster_store_tls_config *tls,
                     char why[TEXT_MAX])
 {
-    char password[MUSTER_STORE_TEXT_MAX + 1];
+    char password[MUSTER_STORE_PASSWORD_MAX + 1];
     const bool has_password = !password_file[0] || read_password(password_file, password, why);
     explicit_bzero(password, sizeof password);
     return has_password && (!tls->on || store_tls_check_files(tls, why));

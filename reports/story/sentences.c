@@ -44,6 +44,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     OUT(DISK) = {MUSTER_TRAFFIC, "{p} {operation} its disk"},
     OUT(ACTION) = {MUSTER_TRAFFIC, "{p} hands an action to the executor"},
     OUT(CANCEL) = {MUSTER_DETAIL, "{p} cancels a running action"},
+    OUT(EXTEND) = {MUSTER_TRAFFIC, "{p} lets its cluster actions run longer"},
 
     WORLD(STATE) = {MUSTER_DETAIL, "the recording of {p} begins"},
     WORLD(CRASH) = {MUSTER_HEADLINE, "{p} crashes"},

@@ -8,6 +8,7 @@
 #include "sim/world/digest_words.h"
 #include "sim/world/steering.h"
 #include "sim/world/store_durability.h"
+#include "sim/world/targets.h"
 
 /* ---- times and names ---- */
 
@@ -62,7 +63,8 @@ static void rename_event(const struct muster_world *w, const struct event *e, ui
         *other = name_run(x, e->other, e->generation);
     } else if (e->type == EV_TARGET || e->type == EV_TARGET_WAIT || e->type == EV_TARGET_END) {
         arg[2] = name_run(x, e->arg[2], e->generation);
-        arg[3] = from_now(w->now, e->action.not_after);
+        arg[3] = from_now(w->now, e->type == EV_TARGET_END ? e->action.ends_at
+                                                           : e->action.not_after);
     }
 }
 
@@ -204,7 +206,8 @@ static void digest_requests(struct muster_digest *d, const struct process *x, mu
     for (uint32_t left = x->run_mask; left != 0; left &= left - 1) {
         const struct run *r = &x->run[__builtin_ctz(left)];
         DIGEST_WORDS(d, r->state, r->target, r->intent, r->attempt, r->epoch,
-                     from_now(clock, r->not_after), from_now(clock, r->due), r->timeout);
+                     from_now(clock, r->not_after), from_now(clock, r->due), r->timeout,
+                     from_now(clock, r->until));
         if (r->caller_leaves > 0)
             DIGEST_WORDS(d, from_now(d->now, r->caller_leaves));
     }

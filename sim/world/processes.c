@@ -9,6 +9,7 @@
 #include "sim/world/network.h"
 #include "sim/world/outside.h"
 #include "sim/world/store_client.h"
+#include "sim/world/targets.h"
 #include "sim/world/world_inside.h"
 
 static bool is_alive(const struct process *x)
@@ -156,7 +157,7 @@ static void carry_out(struct muster_world *w, struct process *x, uint32_t p,
                       const struct muster_effect *e, uint64_t cause)
 {
     bool note = e->kind == MUSTER_OUT_NOTE;
-    bool sends = !note && e->kind != MUSTER_OUT_CANCEL;
+    bool sends = !note && e->kind != MUSTER_OUT_CANCEL && e->kind != MUSTER_OUT_EXTEND;
     struct muster_record r = {.process = (uint16_t)p,
                               .cause = cause,
                               .tag = e->tag,
@@ -185,6 +186,9 @@ static void carry_out(struct muster_world *w, struct process *x, uint32_t p,
         break;
     case MUSTER_OUT_CANCEL:
         action_cancel(w, p, e->tag, number);
+        break;
+    case MUSTER_OUT_EXTEND:
+        action_extend(x, e);
         break;
     case MUSTER_OUT_PROGRAM:
         programs_order(w, p, e, r.message, number);

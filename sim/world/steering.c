@@ -6,6 +6,7 @@
 #include "sim/world/limit_reached.h"
 #include "sim/world/network.h"
 #include "sim/world/store_client.h"
+#include "sim/world/targets.h"
 
 #define X(id, name) name,
 const char *const muster_step_names[MUSTER_STEP_KINDS] = {MUSTER_STEP_EVENTS(X)

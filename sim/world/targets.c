@@ -6,6 +6,7 @@
  * with the highest one it knows, and recognizes repeated ones by intent and attempt. An action that
  * has left the executor arrives even if the sender cancels it: only the target can stop it.
  * A crash of the sender can, too, if the action is a command on that machine (`on_crash`).
+ * The guard of a cluster action cancels it at the end of its lease, even if the process is paused.
  *
  * A target may be busy, as the lock of muster-fence makes it: while it runs an action of a leader,
  * other actions and seals wait. An action that is still waiting at its not_after ends as FENCED.
@@ -19,7 +20,7 @@
 #include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"
-#include "sim/world/world_inside.h"
+#include "sim/world/targets.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -152,6 +153,7 @@ void action_begin(struct muster_world *w, uint32_t p, const struct muster_effect
                         .epoch = e->action.epoch,
                         .message = message,
                         .not_after = e->action.not_after,
+                        .until = muster_action_lease_end(e),
                         .due = MUSTER_NEVER,
                         .timeout = e->action.timeout,
                         .end_slot = NO_SLOT};
@@ -390,6 +392,25 @@ static bool gives_up(struct muster_world *w, const struct event *e)
 
 /* ---- at the target ---- */
 
+/* When the guard stops an action that runs at its target, in true time; or MUSTER_NEVER. */
+static muster_time guard_time(const struct muster_world *w, const struct event *e)
+{
+    const struct process *x = &w->process[e->process];
+    const struct run *run = &x->run[e->arg[2]];
+    const bool is_guarded = e->incarnation == x->incarnation &&
+                            action_waits(x, (uint32_t)e->arg[2], e->generation) &&
+                            run->state == RUN_RUNNING && run->until != MUSTER_NEVER;
+    return is_guarded ? muster_clock_when(&x->lease, run->until) : MUSTER_NEVER;
+}
+
+/* A request that reaches its target after the guard's time is out of the guard's reach. */
+static void await_end(struct muster_world *w, uint32_t slot)
+{
+    const struct event *e = world_at(w, slot);
+    const muster_time guard = guard_time(w, e), end = e->action.ends_at;
+    world_push(w, guard > w->now && guard < end ? guard : end, MUSTER_CLASS_DELIVERY, slot);
+}
+
 /* The target accepts an effect and starts it. */
 static void accept_effect(struct muster_world *w, uint32_t slot, struct muster_record *r)
 {
@@ -410,7 +431,8 @@ static void accept_effect(struct muster_world *w, uint32_t slot, struct muster_r
         t->running++;
         t->running_epoch = e->arg[0];
     }
-    world_push(w, muster_time_add(w->now, takes), MUSTER_CLASS_DELIVERY, slot);
+    e->action.ends_at = muster_time_add(w->now, takes);
+    await_end(w, slot);
 }
 
 void action_arrive(struct muster_world *w, uint32_t slot)
@@ -462,6 +484,12 @@ void action_end(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
     struct target *t = &w->target[e->other];
+    if (w->now < e->action.ends_at) {
+        if (guard_time(w, e) <= w->now)
+            action_cancel(w, e->process, e->tag, e->cause);
+        await_end(w, slot);
+        return;
+    }
     layers_observe(w, t->layers, LAYERS_ALL, 0);
     release_lock(w, e);
     if (!e->late) { /* late: the action was killed */
@@ -513,6 +541,15 @@ void action_cancel(struct muster_world *w, uint32_t p, uint64_t intent, uint64_t
     uint32_t i = find_run(&w->process[p], intent);
     if (i != MUSTER_ANY && w->process[p].run[i].state != RUN_DONE)
         stop_run(w, p, i, MUSTER_RESULT_CANCELLED, cause);
+}
+
+void action_extend(struct process *x, const struct muster_effect *e)
+{
+    for (uint32_t left = x->run_mask; left != 0; left &= left - 1) {
+        struct run *run = &x->run[__builtin_ctz(left)];
+        if (muster_extension_covers(e, run->intent, run->epoch))
+            run->until = muster_time_max(run->until, e->extend.until);
+    }
 }
 
 muster_time action_due(const struct process *p)

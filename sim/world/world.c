@@ -15,6 +15,7 @@
 #include "sim/world/run_limits.h"
 #include "sim/world/steering.h"
 #include "sim/world/store_client.h"
+#include "sim/world/targets.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>

@@ -2,6 +2,7 @@
 """Daemons with the test policies on a real Redis."""
 import json
 import os
+import re
 import signal
 import subprocess
 from pathlib import Path
@@ -29,9 +30,19 @@ recording: {node}.jsonl
 stop_time: 50ms
 poll_interval: 200ms
 '''
+ACTIONS = {'drain': ['drain', 'restart', 'undrain'], 'failover': ['fence', 'promote', 'follow'],
+           'faulty': ['poke'], 'rolling': ['restart']}
 DRAIN = '''policy: {name: drain, grace: 0s}
 cooldowns: {drain: 200ms, restart: 500ms, undrain: 200ms}
 '''
+
+
+def with_places(keys):
+    """Unless the keys configure the actions, those of their policy run on the leader."""
+    policy = re.search(r'policy: \{name: (\w+)', keys)
+    actions = ACTIONS.get(policy and policy[1], ['safe_mode'])
+    places = json.dumps(dict.fromkeys(actions, {'runs_on': 'leader'}))
+    return keys if 'recovery_actions:' in keys else f'recovery_actions: {places}\n{keys}'
 
 
 class PolicyCluster(Cluster):
@@ -45,7 +56,7 @@ class PolicyCluster(Cluster):
 
     def start(self, keys, *names, program=DAEMON, times=SHORT_TIMES):
         for name in names or self.daemons:
-            text = CONFIG.format(node=name, port=self.master.port) + times + keys
+            text = CONFIG.format(node=name, port=self.master.port) + times + with_places(keys)
             Path(self.daemons[name].config).write_text(text)
             self.daemons[name].musterd = program
             self.daemons[name].start()

@@ -12,7 +12,7 @@ from build_directory import ROOT, built
 pytestmark = [pytest.mark.ci, pytest.mark.needs('musterd'),
               pytest.mark.uninstrumented('b_sanitize')]
 
-ON_SUBJECT = ('restarts.yaml', '{cooldown:', '{runs_on: subject, cooldown:')
+ON_SUBJECT = ('restarts.yaml', 'runs_on: leader', 'runs_on: subject')
 HANG = {'at': '22s', 'pause': 'standby', 'until_progress': True}
 KILL = 'kill -KILL "$(cat /var/lib/app/pid)" || true'
 URL = 'url: "http://127.0.0.1:8080/health"'

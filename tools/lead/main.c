@@ -22,11 +22,13 @@ static const char usage[] =
     "  --local        run as a cluster of one member, without Redis\n"
     "  --version      print the version\n\n"
     "PROGRAM gets standard input and output, and MUSTER_EPOCH. It is stopped, TERM then KILL,\n"
-    "before the lease can be another's, and started again when this member leads again. SIGTERM\n"
-    "and SIGINT stop it and release the lease. The log goes to standard error by default.\n\n"
+    "before the lease can be another's. It starts only once, unless the file has 'on_exit:\n"
+    "restart'. SIGTERM and SIGINT stop it and release the lease. The log goes to standard error\n"
+    "by default.\n\n"
     "exit: PROGRAM's own code, 128 + N if signal N ended it or the wait for it,\n"
     "      1 stopped at once, 64 usage, 65 invalid file, 70 internal error,\n"
-    "      74 something cannot be used, 126 or 127 PROGRAM cannot be started\n";
+    "      74 something cannot be used, 75 the lease was lost while PROGRAM ran,\n"
+    "      126 or 127 PROGRAM cannot be started\n";
 
 struct arguments {
     const char *config;

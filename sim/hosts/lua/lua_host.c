@@ -57,7 +57,8 @@ static bool emits(const struct muster_scenario *s, uint16_t kind)
     const int effect = kind - MUSTER_EVENT_EFFECT, note = kind - MUSTER_EVENT_NOTE;
     (void)s;
     if (note < 0)
-        return effect != MUSTER_OUT_CANCEL && effect != MUSTER_OUT_PROGRAM;
+        return effect != MUSTER_OUT_CANCEL && effect != MUSTER_OUT_PROGRAM &&
+               effect != MUSTER_OUT_EXTEND;
     return note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST ||
            note == MUSTER_NOTE_STOPPED || note == MUSTER_NOTE_COUNTED ||
            note == MUSTER_NOTE_OP_REPORTED;

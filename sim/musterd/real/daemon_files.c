@@ -89,6 +89,11 @@ void write_daemon_config(struct real_run *run, uint32_t p, bool may_found)
     /* An operator says `bootstrap: true` for the first start, and takes it out afterwards. */
     if (c.bootstrap == MUSTER_BOOTSTRAP_DEFAULT || c.bootstrap == MUSTER_BOOTSTRAP_MAJORITY)
         c.bootstrap = may_found ? MUSTER_BOOTSTRAP_MAJORITY : MUSTER_BOOTSTRAP_DEFAULT;
+    for (uint32_t i = 0; i < c.recovery.action_count; i++) {
+        struct muster_action_config *a = &c.recovery.action[i];
+        if (a->scope == MUSTER_SCOPE_CLUSTER && a->runs_on == MUSTER_RUNS_ON_DEFAULT)
+            a->runs_on = MUSTER_RUNS_ON_LEADER;
+    }
     muster_core_config_write(&c, &t);
     t.length--; /* the mapping goes on */
     muster_text_add(&t, run_text(run, ", node: '%s'", s->names[p]));
@@ -99,7 +104,7 @@ void write_daemon_config(struct real_run *run, uint32_t p, bool may_found)
                                      s->voters, run->member[p].store_port[0]));
     muster_text_add(&t, ", state: " DAEMON_STATE ", log: {level: error}");
     if (!c.witness || muster_config_fails_over(&c) || may_set_health(s, p))
-        muster_text_add(&t, ", health: {file: " HEALTH_FILE "}");
+        muster_text_add(&t, ", health: {file: " HEALTH_FILE ", max_age: none}");
     add_actions(run, &t, &c);
     muster_text_add(&t, "}\n");
     assert(!muster_text_is_cut(&t));

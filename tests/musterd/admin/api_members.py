@@ -28,6 +28,7 @@ state: {name}
 health: {{file: {name}.json}}
 actions: {{default: [/bin/true], cache_purge: [/bin/false], safe_mode: [./held]}}
 """
+PLACES = 'recovery_actions: {safe_mode: {runs_on: leader}}\n'
 LOCAL = 'coordinator: {type: local}\n'
 ON_A_PORT = "api: {listen: '127.0.0.1:0'}\n"
 ENHANCED = f"""include: [{ROOT}/examples/config/policies.yaml, {ROOT}/examples/config/phases.yaml]
@@ -77,7 +78,8 @@ class Member:
         self.set_health()
 
     def configure(self, more):
-        write(self.config, CONFIG.format(name=self.name) + more)
+        places = '' if 'recovery_actions:' in more else PLACES
+        write(self.config, CONFIG.format(name=self.name) + places + more)
 
     def set_health(self, failed=0, circuit='CLOSED', components=None):
         write(os.path.join(self.folder, self.name + '.json'), json.dumps({

@@ -38,7 +38,7 @@ GOOD = {'action': 'circuit_restart', 'type': 'comm_fault', 'id': 'w', 'name': 'N
 
 def send(member, data):
     """The status that comes back for these bytes; None if the connection is only closed."""
-    with member.connect(tcp=True) as connection, contextlib.suppress(ConnectionError):
+    with member.connect() as connection, contextlib.suppress(ConnectionError):
         connection.sendall(data)
         status = re.match(rb'HTTP/1\.\d (\d+)', connection.recv(4096))
         return int(status[1]) if status else None
@@ -131,10 +131,20 @@ def check_every_field(member):
 
 
 def check_browsers(member):
-    codes = [member.ask('POST', '/resume', headers=headers, tcp=True)[0] for headers in (
+    codes = [member.ask('GET', '/status', headers=headers, tcp=True)[0] for headers in (
         {'Origin': 'http://page.example'}, {'Host': 'page.example:8008'},
         {'Host': '127.0.0.1.page.example'}, {'Host': '[::1]:8008'}, {})]
     check(codes == [403, 403, 403, 200, 200], f'a port without a token is not for pages: {codes}')
+
+
+def check_read_only(member):
+    def codes(method):
+        return {member.ask(method.upper(), path, tcp=True)[0]
+                for path, item in SPEC['paths'].items() if method in item}
+    before = len(member.said('api_command'))
+    check(codes('post') == {403} and len(member.said('api_command')) == before,
+          'a port without a token takes no command')
+    check(codes('get') == {200}, 'it answers every query')
 
 
 def check_tokens(member, folder):
@@ -146,7 +156,8 @@ def check_tokens(member, folder):
     check({code(a) for a in wrong} == {401} and code(f'Bearer {TOKEN}') == 200, 'wrong tokens')
     is_open = [path for path, item in SPEC['paths'].items()
                if code(None, path, next(iter(item)).upper()) != 401]
-    check(is_open == ['/livez', '/readyz', '/leader'] and not member.said('api_command')
+    check(is_open == ['/livez', '/readyz', '/leader', '/metrics']
+          and not member.said('api_command')
           and member.code('/status') == 200, f'only the socket and {is_open} need none')
     write(folder + '/token', 'another-token-for-these-tests')
     check(wait(lambda: code(f'Bearer {TOKEN}') == 401)
@@ -213,6 +224,7 @@ def test_api_bad_requests(folder):
     with alone(folder + '/odd', ENHANCED + api + 'work_items: 8\n') as member:
         check_malformed(member)
         check_browsers(member)
+        check_read_only(member)
         check_every_field(member)
         check_random_bytes(member)
         with open(member.log, encoding='utf-8') as log:

@@ -20,7 +20,7 @@ partition_healed leader_failover_time_seconds_count decision_latency_seconds_cou
 NAME = r'\b(?:muster|astraguard|process)_\w+'
 MORE = """while_leading: [/bin/sleep, '1000']
 action_breaker: {failure_threshold: 2}
-recovery_actions: {cache_purge: {max_retries: 1}}
+recovery_actions: {cache_purge: {max_retries: 1}, safe_mode: {runs_on: leader}}
 """
 
 

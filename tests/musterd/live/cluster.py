@@ -21,7 +21,7 @@ members: [n1, n2, n3]
 bootstrap: true
 state: {folder}/{node}
 store: {store}
-health: {{file: {folder}/{node}.json}}
+health: {{file: {folder}/{node}.json, max_age: 100h}}
 actions:
   default: [{fence}, --state, {folder}/target.state, --, {target}, {folder}/target.log, '20']
 recording: {folder}/{node}.jsonl
@@ -30,7 +30,7 @@ stop_time: 50ms
 poll_interval: 300ms
 cooldowns: {{safe_mode: 700ms, circuit_restart: 2s}}
 thresholds: {{failed_components: 2, circuit_open_duration: 1s}}
-recovery_actions: {{safe_mode: {{timeout: 5s}}}}
+recovery_actions: {{safe_mode: {{timeout: 5s, runs_on: leader}}}}
 """
 SHORT_TIMES = """
 lease_ttl: 1500ms

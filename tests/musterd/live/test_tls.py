@@ -125,7 +125,7 @@ def wrong_files(folder, redis):
         expect(folder, f'{old} is {new or "left out"}', store(port, CLIENT.replace(old, new)), code,
                words)
     expect(folder, 'tls without a value', store(port, ''), 65, 'true or false')
-    for text, words in (('', 'it is empty'), ('a\nb\n', 'one line'), ('x' * 256, 'longer than')):
+    for text, words in (('', 'it is empty'), ('a\nb\n', 'one line'), ('x' * 8193, 'longer than')):
         write(folder, 'password', text)
         expect(folder, 'a password file', store(port, login='password_file: password'), 74, words)
     expect(folder, 'two passwords', store(port, login='password: a, password_file: b'), 65,

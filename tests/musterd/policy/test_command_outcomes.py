@@ -11,7 +11,7 @@ import pytest
 
 from build_directory import built
 from live_checks import TOOLS, wait
-from policy_cluster import CONFIG, DRAIN, PolicyCluster
+from policy_cluster import CONFIG, DRAIN, PolicyCluster, with_places
 
 ROLLING = 'policy: {name: rolling}\nlabels: {n1: {zone: a}, n2: {zone: b}, n3: {zone: a}}\n'
 LONG_TIMES = 'lease_ttl: 10s\nstop_time: 2s\nheartbeat_every: 1s\npoll_every: 300ms\n'
@@ -73,7 +73,8 @@ def start(cluster):
     delay of more than `stop_time`, it would decide nothing until a majority has answered."""
     for name, daemon in cluster.daemons.items():
         config = CONFIG.format(node=name, port=cluster.master.port)
-        Path(daemon.config).write_text(re.sub('stop_time: .*\n', LONG_TIMES, config) + ROLLING)
+        Path(daemon.config).write_text(re.sub('stop_time: .*\n', LONG_TIMES, config) +
+                                       with_places(ROLLING))
         daemon.start()
     leader = wait(cluster.leader, PATIENCE)
     assert cluster.control(leader, 'tell', 'abort')[0] == APPLIED

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from live_checks import TOOLS, wait
-from policy_cluster import CONFIG, DAEMON, DRAIN, PolicyCluster, replay
+from policy_cluster import CONFIG, DAEMON, DRAIN, PolicyCluster, replay, with_places
 
 pytestmark = [pytest.mark.ci, pytest.mark.realtime, pytest.mark.needs('musterd', 'musterctl')]
 
@@ -55,7 +55,8 @@ def test_state_survives_a_failover_a_restart_and_a_reload(cluster):
     assert wait(lambda: len(cluster.logged('reloaded')) == 3)
     still_repairs_n2()
     assert wait(lambda: 'n2: drained true' in cluster.status(cluster.leader() or 'n1'))
-    leader.set(policy='{name: budget}', cooldowns='{}')
+    leader.set(policy='{name: budget}', cooldowns='{}',
+               recovery_actions='{reboot: {runs_on: leader}, page: {runs_on: leader}}')
     leader.process.send_signal(signal.SIGHUP)
     assert wait(lambda: cluster.logged('reload_refused', 'policy.name'))
 
@@ -145,10 +146,13 @@ def test_replaced_part_runs_in_both_programs(cluster, name):
 @pytest.mark.parametrize('actions, keys, code, message', [
     ('{poke: [./act]}', 'policy: {name: faulty}', 0, 'poke'),
     ('{safe_mode: [./act]}', 'policy: {name: faulty}', 65, "'poke' needs a command"),
+    ('{poke: [./act]}', 'policy: {name: faulty}\nrecovery_actions: {poke: {}}', 65,
+     "'poke' can run for another member"),
     ('{default: [./act]}', '', 0, 'policy is not used')])
 def test_check_knows_which_actions_need_commands(cluster, actions, keys, code, message):
     daemon = cluster.daemons['n1']
-    Path(daemon.config).write_text(CONFIG.format(node='n1', port=cluster.master.port) + keys)
+    Path(daemon.config).write_text(CONFIG.format(node='n1', port=cluster.master.port) +
+                                   with_places(keys))
     daemon.set(actions=actions)
     done = subprocess.run([DAEMON, '--config', daemon.config, '--check'], env=cluster.environment,
                           text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
@@ -164,7 +168,7 @@ def test_check_knows_which_actions_need_commands(cluster, actions, keys, code, m
 def test_check_names_what_the_policy_will_miss(cluster, policy, numbers, warning):
     config = Path(cluster.daemons['n1'].config)
     config.write_text(CONFIG.format(node='n1', port=cluster.master.port) +
-                      f'policy: {{name: {policy}}}\n')
+                      with_places(f'policy: {{name: {policy}}}\n'))
     (config.parent / 'n1.json').write_text(json.dumps({'status': 'UP', 'numbers': numbers}))
     output = subprocess.check_output([DAEMON, '--config', config, '--check'], text=True,
                                      env=cluster.environment)

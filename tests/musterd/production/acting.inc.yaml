@@ -7,10 +7,10 @@ cluster:
       /etc/muster/acting.yaml:
         text: |
           store: {url: "$(REDIS_URL)"}
-          health: {file: health.json}
+          health: {file: health.json, max_age: none}
           poll_interval: 2s
           cooldowns: {safe_mode: ${cooldown_ms}ms}
-          recovery_actions: {safe_mode: {timeout: 1s}}
+          recovery_actions: {safe_mode: {timeout: 1s, runs_on: leader}}
           actions:
             default: [muster-fence, --state, /target/fence, --, sh, /etc/muster/act]
       /etc/muster/health.json:

@@ -227,7 +227,7 @@ TEST_IN(running, end_of_another_run_is_ignored)
 
 TEST_IN(with_program, member_that_is_to_stop_on_exit_shuts_down)
 {
-    n->config.duty.stops_on_exit = true;
+    n->config.duty.on_exit = MUSTER_ON_EXIT_STOP;
     lead();
     end_program(MUSTER_END_EXITED);
     node_wait(n, S(1));
@@ -237,7 +237,7 @@ TEST_IN(with_program, member_that_is_to_stop_on_exit_shuts_down)
 
 TEST_IN(with_program, exit_during_a_shutdown_does_not_begin_a_second_one)
 {
-    n->config.duty.stops_on_exit = true;
+    n->config.duty.on_exit = MUSTER_ON_EXIT_STOP;
     lead();
     node_command(n, MUSTER_VERB_SHUTDOWN, "");
     end_program(MUSTER_END_EXITED);

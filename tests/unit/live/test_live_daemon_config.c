@@ -66,7 +66,7 @@ TEST(whole_file_loads)
          "database: 3}\n"
          "health: {file: /run/h.json}\nrecording: n2.jsonl\nlog: {level: debug}\n"
          "actions: {safe_mode: [./valve, close, now], default: [act]}\n"
-         "lease_ttl: 20s\nrecovery_actions: {safe_mode: {timeout: 3s}}\n");
+         "lease_ttl: 20s\nrecovery_actions: {safe_mode: {timeout: 3s, runs_on: leader}}\n");
     assert_int_equal(f.error, 0);
     assert_int_equal(f.d.count, 0);
     assert_int_equal(f.c.place.index, 1);
@@ -91,7 +91,8 @@ TEST(whole_file_loads)
 
 TEST(relative_paths_count_from_the_files_folder)
 {
-    load(GOOD "recording: r.jsonl\nactions: {safe_mode: [bin/valve], default: [valve]}\n");
+    load(GOOD "recording: r.jsonl\nactions: {safe_mode: [bin/valve], default: [valve]}\n"
+              "recovery_actions: {safe_mode: {runs_on: leader}}\n");
     assert_int_equal(f.error, 0);
     assert_string_equal(f.c.state, "/tmp/state");
     assert_string_equal(f.c.recording, "/tmp/r.jsonl");
@@ -325,7 +326,7 @@ TEST(electorate_that_changes_is_loaded)
 
 TEST(action_without_a_program_is_refused)
 {
-    refuses(GOOD "actions: {safe_mode: [], cache_purge: purge}\n",
+    refuses(GOOD "actions: {circuit_restart: [], cache_purge: purge}\n",
             (const char *const[]){"an action needs a program",
                                   "expected a program and its arguments, such as [/bin/valve, "
                                   "close], not 'purge'",

@@ -10,6 +10,7 @@
     "health: {file: /run/h.json}\nlog: {level: debug}\n"
 #define MORE                                                                                       \
     "actions: {safe_mode: [/usr/local/bin/valve, close], default: [act]}\n"                        \
+    "recovery_actions: {safe_mode: {runs_on: leader}}\n"                                           \
     "lease_ttl: 15s\nrecovery_policies: {unknown_anomaly: {escalation_chain: "                     \
     "[{action: alert_ground}]}}\n"
 

@@ -8,7 +8,7 @@
 
 static const char *parsed(const char *url)
 {
-    static char text[1200];
+    static char text[MUSTER_STORE_PASSWORD_MAX + 1200];
     struct muster_live_store_config s = {0};
     const char *error = muster_store_url_parse(&s, url);
     (void)snprintf(text, sizeof text, "%s|%s|%s%s|%u|%u%s", s.user, s.password, s.place[0].host,
@@ -59,12 +59,14 @@ TEST(a_malformed_url_is_explained)
         {"unix://run/r.sock", "absolute path"},
         {"unix://", "absolute path"},
     };
-    char url[300];
+    char url[MUSTER_STORE_PASSWORD_MAX + 32];
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
         if (!strstr(parsed(cases[i][0]), cases[i][1]))
             fail_msg("%s: %s", cases[i][0], parsed(cases[i][0]));
     (void)snprintf(url, sizeof url, "redis://:%0255d@h", 1);
     assert_non_null(strstr(parsed(url), "01|h|"));
-    (void)snprintf(url, sizeof url, "redis://:%0256d@h", 1);
+    (void)snprintf(url, sizeof url, "redis://%0256d:p@h", 1);
     assert_non_null(strstr(parsed(url), "longer than 255"));
+    (void)snprintf(url, sizeof url, "redis://:%08193d@h", 1);
+    assert_non_null(strstr(parsed(url), "longer than 8192"));
 }

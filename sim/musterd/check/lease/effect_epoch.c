@@ -112,7 +112,18 @@ ATTEMPT_HANDLER(on_handed_out, void, own)
         judge_cluster(own, w, r);
 }
 
+/* An extension for one intent rests on a leader's grant, not on a lease of this member. */
+HANDLER(on_extended, void, own)
+{
+    const struct muster_observed *leader = muster_world_observed(w, r->process);
+    if (r->tag == 0 && config_of(w, r))
+        JUDGE(w, r, r->out_extend.until <= leader->until,
+              "lets its actions run until " SECONDS ", later than its lease's end at " SECONDS,
+              SECONDS_OF(r->out_extend.until), SECONDS_OF(leader->until));
+}
+
 static const struct muster_on on[] = {
+    {EFFECT(EXTEND), on_extended},
     ON_ATTEMPT(on_handed_out),
     {NOTE(LEASE_EXTENDED), on_lease},
     {NOTE(LEADER_ELECTED), on_lease},

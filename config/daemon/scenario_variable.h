@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The environment variable by which a daemon knows that a scenario runs it. */
+#ifndef MUSTER_CONFIG_DAEMON_SCENARIO_VARIABLE_H
+#define MUSTER_CONFIG_DAEMON_SCENARIO_VARIABLE_H
+
+/* A scenario sets this for its `daemon`. A missing `authority` or `runs_on` is then a warning,
+ * because stored scenarios and findings lack them. */
+#define MUSTER_SCENARIO_VARIABLE "MUSTER_IN_SCENARIO"
+
+#endif
