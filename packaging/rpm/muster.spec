@@ -85,6 +85,13 @@ getent passwd muster >/dev/null ||
 
 %post -n musterd
 %systemd_post musterd.service
+# After an upgrade, tell the operator now what would stop the next start.
+if [ "$1" -gt 1 ] && [ -e /etc/muster/musterd.yaml ] && [ -d /run/systemd/system ]; then
+    systemd-run --quiet --wait --pipe --collect --uid=muster \
+        --property=EnvironmentFile=-/etc/default/musterd \
+        timeout 60 %{_bindir}/musterd --config /etc/muster/musterd.yaml --check </dev/null ||
+        echo "musterd: fix /etc/muster/musterd.yaml as shown above before musterd restarts" >&2
+fi
 
 %preun -n musterd
 %systemd_preun musterd.service
