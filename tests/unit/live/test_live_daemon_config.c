@@ -289,18 +289,20 @@ TEST(local_member_needs_neither_list_nor_store)
     drop();
 }
 
+#define PAIR "node: n1\nmembers: [n1, n2]\nstate: s\nstore: {host: r}\nhealth: {file: h}\n"
+
 TEST(two_voters_must_state_their_authority)
 {
-    load("node: n1\nmembers: [n1, n2]\nstate: s\nstore: {host: r}\nauthority: voters\n");
+    load(PAIR "authority: voters\n");
     assert_int_equal(f.error, 0);
     assert_int_equal(f.d.warnings, 0);
     drop();
-    load("node: n1\nmembers: [n1, n2]\nstate: s\nstore: {host: r}\n");
+    load(PAIR);
     assert_int_equal(f.d.errors, 1);
     assert_non_null(strstr(f.d.at[0].text, "witness: true"));
     assert_non_null(strstr(f.d.at[0].text, "loses writes"));
     drop();
-    load("node: n1\nmembers: [n1, n2]\nvoters: 1\nstate: s\nstore: {host: r}\n");
+    load(PAIR "voters: 1\n");
     assert_int_equal(f.error, 0);
     assert_int_equal(f.c.core.authority, MUSTER_AUTHORITY_VOTERS);
     drop();
