@@ -3,7 +3,7 @@
 # Found by muster fuzz.
 version: 2
 name: settings-evicted-while-a-voter-listens
-defends: R7, a new state waits for the longest lease that the others have promised
+description: R7, a new state waits for the longest lease that the others have promised
 seeds: 1..10
 duration: 60s
 cluster:
