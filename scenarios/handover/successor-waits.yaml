@@ -6,10 +6,15 @@ include: handover.inc.yaml
 name: successor-waits
 description: R16, a new leader does not act before it knows what its majority holds
 tags: [handover, cooldown, partition, store, crash]
-cluster: {config: {heartbeat_every: 9s, cooldowns: {safe_mode: 80s}}}
+cluster:
+  config: {heartbeat_every: 9s, cooldowns: {safe_mode: 80s}}
+  configs: {witness: {witness: true}}
 timeline:
-  - {at: 29s, for: 21s, partition: [[follower], [store]]}
-  - {at: 37s, crash: leader, optional: true}
+  - {at: 0s, crash: n3}
+  - {at: 0s, restart: n3, config: witness}  # so that the heir is the only candidate
+  - {at: 26s, switchover: n1, optional: true}
+  - {at: 29s, for: 21s, partition: [[n2], [store]]}
+  - {at: 37s, crash: n1}
   - {at: 50s, store: flushall}
 expect:
   - {by: 75s, after: 50s, event: ledger_inherited}
