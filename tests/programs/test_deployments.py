@@ -16,6 +16,7 @@ SITE = {'node': '${NODE}', 'members': ['a', 'b', 'c'], 'lease_ttl': '3s', 'heart
         'store': {'url': 'rediss://muster:hunter2@redis.internal:6380/1'}}
 DRAIN = {'policy': {'name': 'drain', 'grace': '2s'}, 'poll_interval': '1s',
          'health': {'tcp': 'localhost:3000', 'interval': '500ms'},
+         'recovery_actions': {a: {'runs_on': 'leader'} for a in ('drain', 'restart', 'undrain')},
          'cooldowns': {'drain': '1s', 'restart': '5s', 'undrain': '1s'}}
 IDLE = {'while_leading': ['sleep', '999']}
 SERVER = ['--', 'perl', 'item_server.pl']
@@ -62,7 +63,8 @@ def test_the_config_is_included_and_its_secrets_stay_out(project, monkeypatch):
 @pytest.mark.parametrize('config, message', [
     ({'while_leading': ['/opt/missing']}, '/opt/missing'),
     ({}, "the daemon's config is wrong: "),
-    ({'health': {'command': ['true']}, 'actions': {'safe_mode': ['true']}}, 'circuit_restart: no'),
+    ({'health': {'command': ['true']}, 'actions': {'cache_purge': ['true']}},
+     'circuit_restart: no'),
     ({'while_leading': ['sleep', '${UNSET_HERE}999']}, 'needs a value for UNSET_HERE'),
     ({'health': {'url': 'http://status.internal/'}, 'actions': {'default': ['true']}},
      'looks up status.internal'),

@@ -65,6 +65,7 @@ class TestDaemon:
         export(monkeypatch, {'FIRST': 'north', 'SECOND': 'south', 'LEASE': '3s',
                              'LISTEN': '127.0.0.1:7400', 'TOKEN': 'Zq81'})
         output = new_daemon(project, monkeypatch, members=['${FIRST}', '${SECOND}'],
+                            authority='voters',
                             lease_ttl='${LEASE}', store={'host': 'x', 'password': '${TOKEN}'},
                             while_leading=['sh', '-c', 'exec sleep 999', '${LISTEN}'])
         scenario = load(project)

@@ -225,3 +225,16 @@ def test_redis_password_may_have_8_kib(home, redis, form):
     for wrong, reason in (token[:-1] + 'b', 'WRONGPASS'), (token + 'a', '8192'):
         code, output = check_with(wrong)
         assert code != 0 and reason in output and 'aaaaaaaa' not in output, output[:2000]
+
+
+@pytest.mark.ci
+@pytest.mark.needs('muster-native')
+@pytest.mark.parametrize('places', ['', ON_LEADER])
+def test_new_scenario_reports_a_missing_runs_on(home, places):
+    (home / 'member.yaml').write_text(TRIO + "health: {command: ['true']}\nbootstrap: all\n" +
+                                      DEFAULT + 'thresholds: {system_failed: true}\n' + places)
+    path = f"{Path(TOOLS['musterd']).parent}:{os.environ['PATH']}"
+    done = subprocess.run([TOOLS['muster'], 'new', '--daemon', 'member.yaml'], cwd=home, text=True,
+                          env={**os.environ, 'PATH': path}, capture_output=True, check=False)
+    assert ("needs 'runs_on'" if not places else 'created') in done.stdout + done.stderr
+    assert not places or 'warning' not in done.stderr

@@ -434,3 +434,13 @@ def test_fence_resumes_a_paused_replay(servers):
     assert servers.write() and servers.numbers('n2')['paused']
     servers.stop('n1')
     assert not servers.lost_rows()
+
+
+def test_a_login_needs_the_password(servers):
+    port = (servers.path / 'n1.port').read_text().strip()
+    for replication in 'false', 'true':
+        for password, code in ('test', 0), ('wrong', 2), ('', 2):
+            server = f'host=127.0.0.1 port={port} user=postgres replication={replication}'
+            login = subprocess.run(['psql', '-Xw', '-d', server, '-c', 'SHOW port'], check=False,
+                                   env={**os.environ, 'PGPASSWORD': password})
+            assert login.returncode == code

@@ -2,6 +2,7 @@
 /* See new_deployment.h. */
 #include "tools/muster/new/new_deployment.h"
 
+#include "config/daemon/scenario_variable.h"
 #include "config/yaml/inert_text.h"
 #include "sim/hosts/command/command_daemon.h"
 #include "sim/scenario/document_parts.h"
@@ -99,6 +100,10 @@ static void write_check(FILE *out, struct deployment *x, unsigned at)
     struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     const char *const words[] = {"--config", service_daemon_config_path(x->config_path, m),
                                  "--check", NULL};
+    /* It must refuse what it would refuse in production. */
+    const char *const as_deployed[] = {"env", "-u", MUSTER_SCENARIO_VARIABLE, NULL};
+    for (const char *const *word = as_deployed; *word; word++)
+        muster_doc_append(run, NULL, muster_doc_scalar(*word, true, m), m);
     for (const struct muster_doc *word = x->program->first; word; word = word->next)
         muster_doc_append(run, NULL, word, m);
     for (const char *const *word = words; *word; word++)
