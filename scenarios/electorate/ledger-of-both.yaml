@@ -1,5 +1,5 @@
 # n1 and n3 hold that safe mode was entered, n2 is away. n2 and n4 start with the next electorate, n1 dies, and n3 is restarted
-# with it, too. Whoever is elected then by both electorates has to ask both what they hold, or it enters safe mode again.
+# with it, too. Redis keeps losing the ledger. Whoever is elected then by both electorates has to ask both what they hold, or it enters safe mode again.
 version: 2
 name: ledger-of-both
 description: R16, who is elected by both electorates asks both what they hold of the ledger
@@ -21,6 +21,7 @@ timeline:
   - {at: 102s, stop: n3}
   - {at: 104s, restart: n3, electorate: next}
   - {at: 122900ms, store: flushall}
+  - {at: 123s, every: 20ms, count: 300, store: evict, key: ledger}
 expect:
   - {at: 100s, target: modes, accepted: 1}
   - {by: 150s, after: 127s, leader: any}

@@ -5,7 +5,7 @@ version: 2
 name: twins-that-miss-each-other
 description: R9, who hears another ask under its own name finds out who that is
 tags: [twin, partition]
-seeds: 201..250
+seeds: 51..100
 duration: 35s
 cluster:
   nodes: 3

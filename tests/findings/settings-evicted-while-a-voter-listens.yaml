@@ -14,10 +14,13 @@ assumptions: {durable_voters: true}
 timeline:
   - {at: 8s, crash: n1}
   - {at: 8s, restart: n1, config: longer}
-  - {at: 14s, switchover: n1, optional: true}
+  - {at: 14s, every: 1500ms, count: 3, switchover: n1, optional: true}
   - {at: 20s, crash: n2, disk: lost}
   - {at: 20s, for: 4s, partition: [[n2], [store]]}
   - {at: 20s, store: flushall}
   - {at: 20s, restart: n2}
   - {at: 21s, voter_init: n2, floor: 1000}
   - {at: 22s, every: 100ms, count: 32, store: evict, key: settings}
+expect:
+  - {by: 30s, event: voter_initialised, of: n2}
+  - {after: 21s, by: 50s, event: promised, of: n2, count: 0}
