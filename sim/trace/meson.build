@@ -4,6 +4,7 @@ sim_sources += files(
   'checkpoints.c',
   'compare_traces.c',
   'old_failures.c',
+  'old_recordings.c',
   'originals.c',
   'pages.c',
   'past.c',

@@ -4,6 +4,7 @@
 
 #include "config/yaml/saved_text.h"
 #include "sim/trace/old_failures.h"
+#include "sim/trace/old_recordings.h"
 #include "sim/trace/reader.h"
 
 #include <stdio.h>
@@ -151,6 +152,8 @@ static void read_header(struct muster_reader *r, json_t *json, void *unused)
         read_sources(r, &t->sources, json_object_get(json, "sources"), "sources");
     if (!r->failed && json_object_get(json, "settings"))
         read_sources(r, &t->settings, json_object_get(json, "settings"), "settings");
+    if (!r->failed)
+        muster_trace_migrate_recording(t);
 }
 
 static bool begins_with(struct muster_text_line line, const char *text)

@@ -314,12 +314,8 @@ static bool read_recording(struct muster_world *w, const char *path)
     if (!s)
         return false;
     w->scenario = w->scenario ? w->scenario : s;
-    for (size_t i = 0; i < t->count; i++) {
-        /* A sole voter of 0.9.0 trusted the store without a line in its config. */
-        if (t->records[i].kind == NOTE(AUTHORITY_STORE))
-            ((struct muster_config *)s->config)->authority = MUSTER_AUTHORITY_STORE;
+    for (size_t i = 0; i < t->count; i++)
         add(w, &t->records[i], s->config);
-    }
     return true;
 }
 

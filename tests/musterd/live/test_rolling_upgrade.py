@@ -117,6 +117,10 @@ def upgrade(cluster, tools, old_authority, authority):
         *old, new = daemon.recordings
         for recording in old:
             assert_replays_or_names_release(tools['muster'], recording, LAST_RELEASE)
+        if len(cluster.daemons) == 1:
+            scenario = subprocess.check_output(
+                [tools['muster'], 'new', '--recording', old[0], '-'], text=True)
+            check('authority: store' in scenario, f'{what}: the old recording keeps its authority')
         check(subprocess.call([tools['muster'], 'replay', new]) == 0,
               f'{what}: {os.path.basename(new)} replays')
     untried = ('promise_only_rises',) if len(cluster.daemons) == 1 else ()  # it promises once

@@ -109,6 +109,24 @@ def test_check_names_every_change_at_once(home):
         assert changed_defaults(output) == ['orchestrator:'] and 'no effect' not in output
 
 
+def test_old_recording_of_a_sole_voter_keeps_its_authority(home, redis):
+    config = sole_voter(redis) + 'work_items: 8\nauthority: store\nrecording: now.jsonl\n'
+    with running(home, config) as daemon:
+        assert daemon.wait_for('leader_elected', within=PATIENCE)
+        daemon.process.terminate()
+        daemon.process.wait(PATIENCE)
+    head, *records, _digest = (home / 'now.jsonl').read_text().splitlines(keepends=True)
+    assert ', authority: store' in head
+    for version, line, is_store in (('0.9.0', '', True), ('0.9.0', ', authority: store', True),
+                                    ('0.9.0', ', authority: voters', False), ('0.10.0', '', False)):
+        header = {**json.loads(head.replace(', authority: store', line)), 'version': version}
+        (home / 'old.jsonl').write_text(
+            json.dumps(header, separators=(',', ':')) + '\n' + ''.join(records))
+        scenario = subprocess.check_output(
+            [TOOLS['muster'], 'new', '--recording', 'old.jsonl', '-'], cwd=home, text=True)
+        assert ('authority: store' in scenario) == is_store, (version, line, scenario)
+
+
 @pytest.mark.parametrize('arguments, is_checked', [(['configure', '0.9.0'], True),
                                                    (['configure', ''], False)])
 def test_package_upgrade_runs_the_check_and_succeeds(home, arguments, is_checked):
