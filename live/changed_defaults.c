@@ -2,6 +2,8 @@
 /* The defaults that have changed since the previous release: see changed_defaults.h. */
 #include "live/changed_defaults.h"
 
+#include "core/node/node.h"
+
 #include <string.h>
 
 static bool states(const struct muster_live_config *c, const char *key)
@@ -10,6 +12,15 @@ static bool states(const struct muster_live_config *c, const char *key)
     while (k && strcmp(k->name, key) != 0)
         k = k->next;
     return k != NULL;
+}
+
+/* Only the shipped orchestrators put the periods of cron jobs into the ledger. */
+static bool keeps_periods(const struct muster_config *c)
+{
+    const struct muster_orchestrator_kind *own =
+        c->policy && c->policy->parts ? c->policy->parts->orchestrator : NULL;
+    return c->hold_history && (!own || own->init == muster_orchestrator_recovery.init ||
+                               own->init == muster_orchestrator_enhanced.init);
 }
 
 void muster_changed_defaults_print(const struct muster_live_config *c, FILE *out)
@@ -42,6 +53,9 @@ void muster_changed_defaults_print(const struct muster_live_config *c, FILE *out
          "lead",
          "on_exit: with this file, muster-lead starts its command once, and exits with 75 if "
          "the lease is lost; for a service, add 'on_exit: restart'"},
+        {c->core.work_items > 0 && !c->core.local && !keeps_periods(&c->core), "cron",
+         "hold_history: 'musterctl once' starts no job, and exits with 78; it needs "
+         "'hold_history: true' on the voters, and no custom orchestrator"},
     };
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
         if (changes[i].applies)

@@ -109,6 +109,15 @@ def test_check_names_every_change_at_once(home):
         assert changed_defaults(output) == ['orchestrator:'] and 'no effect' not in output
 
 
+@pytest.mark.parametrize('more, is_named', [('work_items: 8\nhold_history: false\n', True),
+                                            ('work_items: 8\nauthority: store\n', False),
+                                            ('hold_history: false\n', False)])
+def test_check_says_when_cron_jobs_stop(home, more, is_named):
+    code, output = checked(home, TRIO + "while_leading: ['true']\n" + more)
+    assert code != 65 and changed_defaults(output) == ['hold_history:'] * is_named, output
+    assert ("'musterctl once' starts no job" in output) == is_named
+
+
 def test_old_recording_of_a_sole_voter_keeps_its_authority(home, redis):
     config = sole_voter(redis) + 'work_items: 8\nauthority: store\nrecording: now.jsonl\n'
     with running(home, config) as daemon:
