@@ -4,14 +4,10 @@
 
 #include "core/node/node_rest.h"
 
-/* Where the store is the authority, a version is stored on the leader's disk alone. That is enough
- * only if no other member can lead. */
 static enum muster_work_ledger ledger_of(const struct muster_node *n, uint64_t epoch)
 {
     if (!has_ledger(n) || !node_intents(n))
         return MUSTER_WORK_LEDGER_NONE;
-    if (n->place.voters > 1 && muster_config_trusts_store(&n->cfg))
-        return MUSTER_WORK_LEDGER_UNSAFE;
     return n->inherited == epoch ? MUSTER_WORK_LEDGER_READY : MUSTER_WORK_LEDGER_AWAITED;
 }
 

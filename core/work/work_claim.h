@@ -23,6 +23,10 @@
  *   DONE, unused  either      it would be removed                    OFFERED + 1, "withdrawn"
  *   withdrawn     leader      a majority has stored any release      -
  *
+ * Where the store is the authority, the leader's disk and key take the place of the majority
+ * (coordinator/ledger_replication.h). A second leader, or a successor that could not learn the
+ * ledger, can then give a period away again.
+ *
  * Only the assignee ends a claim as unused with a number above 0. So a withdrawn record with a
  * number above 1 proves that its caller has left without being told to start.
  *

@@ -43,8 +43,6 @@ static bool can_store(const struct muster_work_turn *t)
 static bool is_denied(const struct muster_work_turn *t, const struct muster_work_record *r,
                       struct muster_work_record *ret_next)
 {
-    if (t->ledger == MUSTER_WORK_LEDGER_UNSAFE)
-        return refuse_claim(r, MUSTER_WORK_REFUSED_AUTHORITY, ret_next);
     if (!can_store(t))
         return refuse_claim(r, MUSTER_WORK_REFUSED_NO_LEDGER, ret_next);
     const struct muster_claimed_period claim = period_of(r, t->now);

@@ -44,13 +44,11 @@
     X(DRY_RUN, "this member is in dry run, and runs no work items")                                \
     X(NO_LEDGER, "a claim needs the ledger: 'hold_history: true' on the voters, and neither "      \
                  "'wire: astra' nor a custom orchestrator")                                        \
-    X(AUTHORITY, "under 'authority: store', Redis data loss could start the job twice; use "       \
-                 "'authority: voters', with a witness if there are two")                           \
+    X(OLD_LEADER, "the leader runs an older release, which does not store periods; upgrade it")    \
     X(LEDGER_FULL, "the ledger holds the current periods of 100 jobs, and has no room for more")   \
     X(CLOSED, "later periods of this job have been claimed, and this one may have run; check the " \
               "clocks of the hosts")                                                               \
-    X(FORGOTTEN, "the ledger was damaged or overfull during this period, so the job may have run") \
-    X(OLD_LEADER, "the leader runs an older release, which does not store periods; upgrade it")
+    X(FORGOTTEN, "the ledger was damaged or overfull during this period, so the job may have run")
 
 enum muster_work_refusal {
 #define X(id, text) MUSTER_WORK_REFUSED_##id,

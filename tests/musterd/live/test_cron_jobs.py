@@ -189,10 +189,13 @@ def refusals(site):
     site.start('brief', cluster='brief', members=['brief'], hold_history=False, **quick)
     site.start('pair', cluster='pair', members=['pair', 'other'], authority='store', **quick)
     site.start('local', coordinator={'type': 'local'})
-    for name, words in (('brief', 'hold_history'), ('pair', "'authority: store'"),
-                        ('local', 'needs Redis')):
+    for name, words in (('brief', 'hold_history'), ('local', 'needs Redis')):
         wait((site.folder / name / 'api.sock').exists, PATIENCE)
         expect(site.once(name, 'j', period='1d'), 78, words, 'a member that would forget the claim')
+    wait((site.folder / 'pair' / 'api.sock').exists, PATIENCE)
+    site.runs_once(['pair'], 'j', 'one of two voters under authority: store')
+    site.redis.ask('FLUSHALL')
+    check(end(site.once('pair', 'j')) == SILENT, 'which does not repeat the job after data loss')
 
 
 def test_cron_jobs(folder):

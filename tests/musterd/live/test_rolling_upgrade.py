@@ -165,3 +165,25 @@ def test_cron_jobs_beside_the_release(folder, options):
         check(cluster.make_leader('n3')
               and wait(lambda: cluster.said('ledger_inherited', 'n3', mark)),
               'an old leader inherits the ledger with that period')
+
+
+def test_cron_jobs_of_two_voters_that_state_store(folder, options):
+    ran, skipped = (0, 'ran\n'), (0, '')
+    tools = {**TOOLS, 'old': options.old_musterd}
+    with old_cluster(folder, tools, 2, None) as cluster:
+        for daemon in cluster.daemons.values():
+            append(daemon, 'work_items: 8\nwork_remembered: 101d\n')
+            daemon.start()
+        leader = cluster.wait_for_leader()
+        check(wait(lambda: once(cluster, leader, 'first') == ran), 'the release starts a job')
+        for name in sorted(cluster.daemons, key=lambda n: n == leader):
+            append(cluster.daemons[name], 'authority: store\n')
+            check(cluster.restart(name, tools['musterd']), f'{name} joins with this version')
+        check(cluster.make_leader('n2'), 'an upgraded member leads')
+        check(once(cluster, 'n3', 'first') == skipped, 'Redis remembers the old period')
+        check(once(cluster, 'n3', 'second') == ran, 'jobs still start')
+        check(cluster.daemons['n3'].stop() == 0 and once(cluster, 'n2', 'third') == ran,
+              'also while the other voter is down')
+        cluster.master.ask('FLUSHALL')
+        check([once(cluster, 'n2', job) for job in ('second', 'third')] == [skipped] * 2,
+              'and the leader repeats none after data loss')

@@ -9,11 +9,13 @@
 /* The second key of the table. Times are true time. */
 enum intent_fact {
     ID,       /* its hash, which is the first key of the facts below */
+    RESERVER, /* the leadership that reserved its period first */
     ASSIGNED, /* plus a number: when that was first assigned; plus 0: when it was reserved */
 };
 enum id_fact {
     FIRST,    /* 1 + `losses` at its first submission */
     TOLD,     /* when the last claim whose caller was told to start was reserved */
+    TOLD_BY,  /* the RESERVER of that claim */
     ORDINARY, /* an item that is no claim has it, too */
     GRANTED,  /* plus a process: when its claim was assigned; MUSTER_NEVER: it has a result */
 };
@@ -51,6 +53,18 @@ static bool is_checked(const struct cluster *x, uint64_t id)
 static bool is_complete(const struct cluster *x, uint64_t id)
 {
     return muster_check_get(&x->facts, id, FIRST) == 1 + x->losses && !x->is_unreliable;
+}
+
+/* Whether one leader may lack a period that another has stored. That takes several voters under
+ * `authority: store`, and a loss of data or two leaders. */
+static bool may_leaders_differ(const struct cluster *x, const struct muster_world *w, uint32_t p)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    bool trusts_store = false;
+    for (uint32_t i = 0; i < s->config_count; i++)
+        trusts_store |= muster_config_trusts_store(s->configs[i]);
+    return trusts_store && muster_world_place(w, p)->voters > 1 &&
+           (x->losses > 0 || x->is_unreliable || !(s->assumptions & MUSTER_ASSUME_DRIFT));
 }
 
 /* ---- faults ---- */
@@ -118,6 +132,8 @@ HANDLER(on_assigned, struct cluster, x)
         muster_check_put(w, &x->facts, intent, number, r->time);
     } else if (!muster_check_get(&x->facts, intent, ASSIGNED)) {
         muster_check_put(w, &x->facts, intent, ASSIGNED, r->time);
+        muster_check_put(w, &x->facts, intent, RESERVER,
+                         r->work_assigned.epoch * MUSTER_PROCESSES_MAX + r->process);
         muster_check_put(w, &x->facts, hash_of(r->data), GRANTED + r->work_assigned.member, first);
     }
 }
@@ -127,7 +143,10 @@ HANDLER(on_told, struct cluster, x)
     const uint64_t id = muster_check_get(&x->facts, r->target_started.intent, ID);
     if (!is_checked(x, id))
         return;
-    const muster_time before = muster_check_get(&x->facts, id, TOLD);
+    const uint64_t reserver = muster_check_get(&x->facts, r->target_started.intent, RESERVER);
+    const bool is_excused = reserver != muster_check_get(&x->facts, id, TOLD_BY) &&
+                            may_leaders_differ(x, w, r->process);
+    const muster_time before = is_excused ? 0 : muster_check_get(&x->facts, id, TOLD);
     const muster_dur between = muster_time_since(r->time, before);
     JUDGE(w, r,
           before == 0 || muster_check_with_drift(config_of(w, r), between) >= MUSTER_PERIODS_MARGIN,
@@ -135,6 +154,7 @@ HANDLER(on_told, struct cluster, x)
           r->target_started.intent, SECONDS_OF(between));
     const muster_time reserved = muster_check_get(&x->facts, r->target_started.intent, ASSIGNED);
     muster_check_put(w, &x->facts, id, TOLD, reserved > 0 ? reserved : r->time);
+    muster_check_put(w, &x->facts, id, TOLD_BY, reserver);
 }
 
 /* The leader cannot tell whether a member that was lost with a grant has told its caller. */
@@ -178,14 +198,16 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_claim_once = {
     .name = "claim_once",
-    .rule = "at most one caller of a claim's id is told to start, whatever Redis loses, and a "
-            "claim loses only if one was, or if a member died or fell silent with its period",
+    .rule = "at most one caller of a claim's id is told to start, and a claim loses only if one "
+            "was, or if a member died or fell silent with its period",
     .explain =
         "`musterctl once` submits a claim on every host, and starts the job where it succeeds. The "
         "ledger keeps an id for at least ten minutes, so a second start within that time is a "
         "violation under any Redis fault. A period that is used up without a run is checked until "
-        "Redis may have lost data, has failed over, or its clock has changed. A violation means "
-        "that a cron job runs twice in a period, or not at all though a caller waited.",
+        "Redis may have lost data, has failed over, or its clock has changed. After such a fault, "
+        "or with excessive drift, several voters with `authority: store` are only checked for a "
+        "second start within one leadership. A violation means that a cron job runs twice in a "
+        "period, or not at all though a caller waited.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = has_claims,
