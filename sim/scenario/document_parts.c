@@ -59,6 +59,12 @@ bool muster_doc_runs_programs(const struct muster_doc *root)
     return process && process->text && strcmp(process->text, "command") == 0;
 }
 
+bool muster_doc_runs_core(const struct muster_doc *root)
+{
+    const struct muster_doc *process = muster_doc_get(muster_doc_get(root, "cluster"), "process");
+    return !process || (process->text && strcmp(process->text, "muster") == 0);
+}
+
 const char *muster_text_joined(const char *a, const char *b, struct muster_memory *m)
 {
     const size_t size = strlen(a) + strlen(b) + 1;

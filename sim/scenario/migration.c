@@ -245,6 +245,8 @@ const char *muster_finding_older_release(const struct muster_doc *root)
                                                                      "0.7.0 or 0.8.0"};
     const struct muster_doc *finding = muster_field_value(root, "finding");
     const uint32_t format = muster_finding_of(root).format;
+    if (finding && format == 0 && muster_doc_runs_core(root))
+        return "0.9.0 or earlier";
     if (!finding || !muster_doc_runs_programs(root))
         return NULL;
     return by_format[format > 0 ? format : muster_field_value(finding, "file") ? 2 : 1];

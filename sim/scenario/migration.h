@@ -43,7 +43,7 @@ const struct muster_doc *muster_scenario_as_written(const char *path,
                                                     struct muster_memory *memory);
 
 /* The release that wrote a finding, such as "0.6.0", if it scheduled programs differently than this
- * one does. Otherwise null. */
+ * one does, or had other rules for musterd's core. Otherwise null. */
 const char *muster_finding_older_release(const struct muster_doc *root);
 
 #endif

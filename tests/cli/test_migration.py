@@ -119,6 +119,19 @@ def test_an_old_finding_that_passes_does_not_look_fixed(project, keys, release):
     assert 'older release' not in project.fails('run', 's.yaml')
 
 
+def test_an_old_finding_of_the_core_that_passes_does_not_look_fixed(project):
+    scenario = {'version': 2, 'duration': '60s', 'cluster': {'nodes': 3}}
+    project.write('s.yaml', scenario | {'expect': [{'event': 'leader_lost', 'count': 0, 'by': '60s'}],
+                                        'timeline': [{'at': '30s', 'step_down': 'leader'}]})
+    project.passes('shrink', 's.yaml', '--seed', 1, '-o', 'new.yaml')
+    finding = {'scenario': 's', 'property': 'one_valid_lease', 'message': 'm'}
+    assert 'format: 4' in project.read('new.yaml')
+    project.write('old.yaml', scenario | {'finding': finding})
+    assert 'an older release (0.9.0 or earlier)' in project.passes('run', 'old.yaml')
+    project.write('old.yaml', scenario | {'finding': finding | {'format': 4}})
+    assert 'older release' not in project.passes('run', 'old.yaml')
+
+
 @pytest.mark.parametrize('keys, warning', [
     ({'release': 'this', 'old_lease_ttl': '0ns'}, None),
     ({'release': '0.1.0'}, 'release'), ({'old_lease_ttl': '20s'}, 'old_lease_ttl')])
