@@ -4,6 +4,7 @@
 
 #include "config/yaml/fields.h"
 #include "sim/history/http_request.h"
+#include "sim/world/escapes.h"
 #include "sim/world/logins.h"
 
 #include <string.h>
@@ -275,10 +276,46 @@ static void add_private_keys(struct credential_search *x, const char *text)
     }
 }
 
+/* The text of an XML element whose name ends at `at`, or null. */
+static const char *element_text(const struct credential_search *x, const char *name, const char *at)
+{
+    static const char cdata[] = "<![CDATA[";
+    if (!is_one_of(*at, " >") || *(at += strcspn(at, "<>\n")) != '>')
+        return NULL;
+    const char *end = at + strcspn(at, "<"), *closing;
+    if (strncmp(end, cdata, strlen(cdata)) == 0 && (closing = strstr(end, "]]>")))
+        return copy(x, end + strlen(cdata), (size_t)(closing - end) - strlen(cdata));
+    if (strncmp(end, "</", 2) != 0 || !memmem(end, strcspn(end, ">"), name, strlen(name)))
+        return NULL;
+    char *value = muster_memory_take(x->memory, (size_t)(end - at)), *to = value;
+    for (at++; at < end;) {
+        struct muster_escape e = muster_escape_read(at, (size_t)(end - at));
+        if (*at != '&' || e.size == 0)
+            e = (struct muster_escape){1, 1, {*at}};
+        to = mempcpy(to, e.bytes, e.length);
+        at += e.size;
+    }
+    return value;
+}
+
+/* The lines of a YAML block whose `|` or `>` is at `at`, in a line that begins at `line`. */
+static const char *block_text(const struct credential_search *x, const char *line, const char *at)
+{
+    const size_t indent = strspn(line, " -");
+    const char *begin = at + strcspn(at, "\n"), *end = begin;
+    while (*end && (strspn(end + 1, " ") > indent || end[1 + strspn(end + 1, " \r")] == '\n'))
+        end += 1 + strcspn(end + 1, "\n");
+    return copy(x, begin, (size_t)(end - begin));
+}
+
 /* The value that follows a name, or null. A line's first name takes the rest of it. */
 static const char *value_after(const struct credential_search *x, const char *name, const char *at,
-                               bool is_file, bool begins_line)
+                               bool is_file, const char *line)
 {
+    const bool begins_line = is_file && line + strspn(line, BLANKS) + strlen(name) == at;
+    const char *element = element_text(x, name, at);
+    if (element)
+        return element;
     const bool takes_word = name[0] == '-' || is_listed(name, " requirepass masterauth ");
     const bool is_quoted_name = is_one_of(*at, "\"'");
     const char *separator = at + is_quoted_name + (is_file ? strspn(at + is_quoted_name, " ") : 0);
@@ -288,6 +325,8 @@ static const char *value_after(const struct credential_search *x, const char *na
         at += strspn(at, BLANKS);
     else
         return NULL;
+    if (is_file && *separator == ':' && is_one_of(*at, "|>"))
+        return block_text(x, line, at);
     if (is_one_of(*at, "\"'"))
         return copy(x, at + 1, strcspn(at + 1, *at == '"' ? "\"\n" : "'\n"));
     const char *value = copy(x, at, strcspn(at, begins_line ? "\r\n" : " \t\r\n,;&}\"'"));
@@ -303,18 +342,18 @@ static const char *value_after(const struct credential_search *x, const char *na
 
 static void add_settings(struct credential_search *x, const char *text, bool is_file)
 {
-    for (const char *at = text, *blank = text; *at;) {
+    for (const char *at = text, *line = text; *at;) {
         const size_t size = strspn(at, NAME);
         char name[WORDS_SIZE] = "";
-        if (size >= strlen("token") && size < sizeof name && is_one_of(at[size], "=: \"'"))
+        if (size >= strlen("token") && size < sizeof name && is_one_of(at[size], "=:> \"'"))
             memcpy(name, at, size);
         const char *value = name[0] && muster_names_credential_clearly(name)
-                                ? value_after(x, name, at + size, is_file, is_file && at == blank)
+                                ? value_after(x, name, at + size, is_file, line)
                                 : NULL;
         if (value)
             add_encoded(x, value);
-        if (*at == '\n' || (at == blank && is_one_of(*at, BLANKS)))
-            blank = at + 1;
+        if (*at == '\n')
+            line = at + 1;
         at += size > 0 ? size : 1;
     }
 }

@@ -4,7 +4,9 @@
 
 #include <string.h>
 
-#define TOKEN_MIN 6 /* bytes of a token without a scheme; "authorization: 403" has none */
+#define TOKEN_MIN 6   /* bytes of a token without a scheme; "authorization: 403" has none */
+#define LOGIN_MAX 256 /* bytes of a URL's login in which a slash may be unescaped */
+#define ESCAPE    '\033'
 
 static bool is_one_of(char c, const char *set)
 {
@@ -43,8 +45,11 @@ size_t muster_login_end(enum muster_login_kind kind, const char *text, size_t si
                                         [MUSTER_LOGIN_LINE] = "",
                                         [MUSTER_LOGIN_TOKEN] = " \"'\\|,;]})",
                                         [MUSTER_LOGIN_COOKIES] = "\"'\\]",
-                                        [MUSTER_LOGIN_SET_COOKIE] = ";'\\]"};
-    while (kind != MUSTER_LOGIN_NONE && from < size && (unsigned char)text[from] >= ' ') {
+                                        [MUSTER_LOGIN_SET_COOKIE] = ";'\\]",
+                                        [MUSTER_LOGIN_LIST] = "]"};
+    while (kind != MUSTER_LOGIN_NONE && from < size &&
+           ((unsigned char)text[from] >= ' ' ||
+            (kind == MUSTER_LOGIN_LIST && text[from] == ESCAPE))) {
         if (kind != MUSTER_LOGIN_PASSWORD && size - from > 1 && !memcmp(text + from, "\\/", 2))
             from++; /* some JSON writers escape the slashes of base64 */
         else if (is_one_of(text[from], stops[kind]))
@@ -54,9 +59,27 @@ size_t muster_login_end(enum muster_login_kind kind, const char *text, size_t si
     return from;
 }
 
+/* Whether an authority has a colon that no port follows, so that it is the start of a login. */
+static bool is_cut_login(const char *text, size_t begin, size_t end)
+{
+    const char *colon = memchr(text + begin, ':', end - begin);
+    if (!colon || text[begin] == '[')
+        return false;
+    const char *at = colon + 1;
+    while (at < text + end && is_one_of(*at, "0123456789"))
+        at++;
+    return at == colon + 1 ? at == text + end || !is_one_of(*at, "${")
+                           : at < text + end && !is_one_of(*at, ",;?#'");
+}
+
 static struct muster_login find_password(const char *text, size_t size, size_t authority)
 {
     size_t end = muster_login_end(MUSTER_LOGIN_PASSWORD, text, size, authority);
+    const bool is_cut = is_cut_login(text, authority, end);
+    while (is_cut && end < size && is_one_of(text[end], "/\\") && end - authority < LOGIN_MAX &&
+           !memchr(text + authority, '@', end - authority) &&
+           (text[end] == '/' || (end + 1 < size && text[end + 1] == '/')))
+        end = muster_login_end(MUSTER_LOGIN_PASSWORD, text, size, end + 1);
     while (end > authority && text[end - 1] != '@')
         end--;
     const char *colon = memchr(text + authority, ':', end - authority);
@@ -80,20 +103,52 @@ static bool has_one_of(const char *text, size_t begin, size_t end, const char *s
     return begin < end;
 }
 
-/* Anywhere but on the wire, the value must look like a credential: the text may be a sentence. */
-static struct muster_login find_header(const char *text, size_t size, size_t colon)
+/* Where a name ends that has bytes of a set and color codes between it and `end`. */
+static size_t skip_back(const char *text, size_t end, const char *set)
 {
-    size_t name = colon, begin = colon + 1;
-    while (name > 0 && is_one_of(text[name - 1], "\"'\\"))
-        name--;
+    while (end > 0) {
+        size_t at = end - 1;
+        while (text[end - 1] == 'm' && at > 0 && is_one_of(text[at - 1], "0123456789;["))
+            at--;
+        if (at > 0 && text[at] == '[' && text[at - 1] == ESCAPE)
+            end = at - 1;
+        else if (is_one_of(text[end - 1], set))
+            end--;
+        else
+            break;
+    }
+    return end;
+}
+
+/* Skip bytes of a set, color codes, and the prefix of Python's b'…'. */
+static size_t skip(const char *text, size_t size, size_t at, const char *set)
+{
+    for (; at < size; at++) {
+        if (text[at] == ESCAPE)
+            while (at + 1 < size && is_one_of(text[at], "\033[0123456789;"))
+                at++;
+        else if (!is_one_of(text[at], set) &&
+                 !(text[at] == 'b' && at + 1 < size && text[at + 1] == '\'' && strchr(set, '\'')))
+            break;
+    }
+    return at;
+}
+
+/* Anywhere but on the wire, the value must look like a credential: the text may be a sentence. */
+static struct muster_login find_header(const char *text, size_t size, size_t separator)
+{
+    const bool is_arrow = size - separator > 1 && memcmp(text + separator, "=>", 2) == 0;
+    const size_t name = skip_back(text, separator, is_arrow ? "\"'\\] " : "\"'\\");
     const bool is_cookie = ends_with(text, name, "cookie");
-    if (!is_cookie && !ends_with(text, name, "authorization"))
+    if ((!is_cookie && !ends_with(text, name, "authorization")) ||
+        (text[separator] == ',' && name == separator))
         return (struct muster_login){0};
-    const bool is_line = name == colon && begins_line(text, name);
-    while (begin < size && is_one_of(text[begin], is_line ? " \t" : " \t[\"'\\"))
-        begin++;
+    const bool is_line = text[name] == ':' && begins_line(text, name);
+    const size_t opening = skip(text, size, separator + 1 + is_arrow, " \t");
+    size_t begin = is_line ? opening : skip(text, size, opening, " \t[\"'\\");
     const size_t scheme = is_cookie ? 0 : muster_login_scheme(text + begin, size - begin);
-    const size_t word = muster_login_end(MUSTER_LOGIN_TOKEN, text, size, begin += scheme);
+    begin = skip(text, size, begin + scheme, "");
+    const size_t word = muster_login_end(MUSTER_LOGIN_TOKEN, text, size, begin);
     const char *equals = memchr(text + begin, '=', word - begin);
     const bool has_pair = equals && equals + 1 < text + size && !is_one_of(equals[1], "= ") &&
                           (equals + 1 < text + word || (equals[1] == '"' && word + 1 < size &&
@@ -108,19 +163,24 @@ static struct muster_login find_header(const char *text, size_t size, size_t col
     else if (scheme || (!is_cookie && word - begin >= TOKEN_MIN &&
                         has_one_of(text, begin, word, "0123456789")))
         kind = MUSTER_LOGIN_TOKEN;
-    return (struct muster_login){kind, begin, muster_login_end(kind, text, size, begin)};
+    if (!is_line && opening < size && text[opening] == '[' && (kind || is_cookie))
+        kind = MUSTER_LOGIN_LIST;
+    size_t end = muster_login_end(kind, text, size, begin);
+    if (kind == MUSTER_LOGIN_LIST && end < size)
+        end = begin + skip_back(text + begin, end - begin, " \"'\\");
+    return (struct muster_login){kind, begin, end};
 }
 
 struct muster_login muster_login_find(const char *text, size_t size, size_t from)
 {
-    for (const char *colon; from < size && (colon = memchr(text + from, ':', size - from));) {
-        const size_t at = (size_t)(colon - text);
-        struct muster_login found = {0};
-        from = at + 1;
-        if (size - from > 2 && colon[1] == '/' && colon[2] == '/')
-            found = find_password(text, size, from + 2);
-        else if (size - from > 4 && memcmp(colon + 1, "\\/\\/", 4) == 0)
-            found = find_password(text, size, from + 4);
+    for (size_t at = from; at < size; at++) {
+        if (text[at] != ':' && text[at] != '=' && text[at] != ',')
+            continue;
+        struct muster_login found;
+        if (size - at > 3 && memcmp(text + at, "://", 3) == 0)
+            found = find_password(text, size, at + 3);
+        else if (size - at > 5 && memcmp(text + at, ":\\/\\/", 5) == 0)
+            found = find_password(text, size, at + 5);
         else
             found = find_header(text, size, at);
         if (found.kind != MUSTER_LOGIN_NONE)

@@ -14,6 +14,7 @@ enum muster_login_kind {
     MUSTER_LOGIN_TOKEN,      /* one word of a quoted header */
     MUSTER_LOGIN_COOKIES,    /* of a quoted header */
     MUSTER_LOGIN_SET_COOKIE, /* without its attributes */
+    MUSTER_LOGIN_LIST,       /* all values of a header, in brackets */
 };
 
 struct muster_login {
@@ -21,7 +22,7 @@ struct muster_login {
     size_t begin, end; /* offsets in the text; the range may be empty */
 };
 
-/* The first credential whose colon is at `from` or later. The text may have any bytes. A scheme
+/* The first credential whose separator is at `from` or later. The text may have any bytes. A scheme
  * such as "Bearer" is no part of it. */
 struct muster_login muster_login_find(const char *text, size_t size, size_t from);
 /* Where a credential ends that goes on at `from`; at most `size`. */
