@@ -94,12 +94,13 @@ def test_a_location_can_have_a_login(project):
                                                  ('other:3000', 'other', False)])
 def test_credentials_follow_a_redirect_only_within_their_service(project, host, node, follows):
     server = {'run': ['perl', 'scripted_server.pl'], 'ready': {'output': 'listening'}}
-    names = 'Authorization', 'cookie', 'X-Api-Key', 'Plain'
-    load = command(url='http://app1:3000/a/form', headers=dict.fromkeys(names, 'x'))
+    names = 'Authorization', 'cookie', 'X-Api-Key', 'X-Custom', 'Plain'
+    headers = dict.fromkeys(names, 'x') | {'X-Api-Key': 'Zq81aaaa', 'X-Custom': 'is Zq81aaaa'}
+    load = command(url='http://app1:3000/a/form', headers=headers)
     file = scenario(project, load, redirect(f'//{host}/list', 307),
                     groups={'app': server | {'nodes': 2}, 'other': server})
     line = re.search(rf'{node} +\| GET /list.*', project.passes('logs', file))[0]
-    assert [f'|{name}: ' in line for name in names] == [follows] * 3 + [True]
+    assert [f'|{name}: ' in line for name in names] == [follows] * 4 + [True]
 
 
 @pytest.mark.parametrize('form, error', [

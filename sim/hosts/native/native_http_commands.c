@@ -149,9 +149,12 @@ static const char *set_reply(struct native_request *r, const struct muster_doc *
 
 /* RFC 9110, section 15.4: the headers that describe a body are dropped with it, and credentials
  * stay with their service. */
-static bool is_dropped(const struct native_request *r, const char *name)
+static bool is_dropped(const struct native_request *r, const struct muster_doc *header)
 {
-    if (r->is_elsewhere && muster_names_credential(name))
+    const char *name = header->key;
+    if (r->is_elsewhere && (muster_names_credential(name) ||
+                            muster_redaction_finds(r->http.node->run->scenario->redaction,
+                                                   header->text, strlen(header->text))))
         return true;
     return r->has_dropped_body && (strncasecmp(name, "Content-", strlen("Content-")) == 0 ||
                                    strcasecmp(name, "Transfer-Encoding") == 0);
@@ -161,7 +164,7 @@ static bool is_dropped(const struct native_request *r, const char *name)
 static const char *stated_value(const struct native_request *r, const char *name)
 {
     for (const struct muster_doc *one = r->headers->first; one; one = one->next)
-        if (strcasecmp(one->key, name) == 0 && !is_dropped(r, name))
+        if (strcasecmp(one->key, name) == 0 && !is_dropped(r, one))
             return one->text;
     return NULL;
 }
@@ -176,7 +179,7 @@ static const char *stated_headers(struct native_request *r)
 {
     const char *text = "";
     for (const struct muster_doc *one = r->headers->first; one; one = one->next)
-        if (!is_dropped(r, one->key))
+        if (!is_dropped(r, one))
             text = TEXT(r, "%s%s: %s\r\n", text, one->key, one->text);
     return text;
 }
