@@ -119,8 +119,8 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
     if (!l->is_as_written)
         root = muster_migrate_scenario(root, &l->memory, l->d);
     root = embed_files(l, muster_date_pin(root, sources, &l->memory));
-    secrets_require(root, l->d);
-    return secrets_list_variables(root, &l->memory);
+    return secrets_require(root, l->lost_origin, l->d) ? secrets_list_variables(root, &l->memory)
+                                                       : NULL;
 }
 
 /* ---- a file that needs no other ---- */

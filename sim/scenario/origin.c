@@ -176,14 +176,14 @@ static const struct muster_doc *follow(struct loader *l, const struct muster_doc
 {
     struct muster_memory *m = &l->memory;
     const char *path = current_path(root, link, l->sources, m);
-    const bool is_needed = secrets_are_missing(root);
     const struct origin o = read_origin(path, l->sources, m, &(struct muster_diagnostics){0});
     if (!o.root) {
-        if (!l->sources->sealed)
+        l->lost_origin = path;
+        if (!l->sources->sealed && !secrets_are_missing(root))
             muster_complain(l->d, MUSTER_SEVERITY_WARNING, link->key_mark,
-                            "cannot load '%.100s', so this finding lacks its %s; check that file "
-                            "with 'muster lint', or correct 'origin'",
-                            path, is_needed ? "secrets" : "later changes");
+                            "cannot load '%.100s', so this finding lacks its later changes; check "
+                            "that file with 'muster lint', or correct 'origin'",
+                            path);
         return root;
     }
     root = secrets_restore(root, o.root, m);

@@ -23,6 +23,7 @@ struct loader {
     struct muster_sources *sources;
     const struct muster_doc *env;           /* what ${…} stands for; may be null */
     bool is_as_written;                     /* version 1 is not migrated */
+    const char *lost_origin; /* the path of an `origin` that does not load; or null */
     const char *binding[BINDINGS_MAX + 1];  /* names given with `as`; ends with null */
     uint32_t bindings;
     const char *target_names[MUSTER_TARGETS_MAX + 1]; /* ends with null */

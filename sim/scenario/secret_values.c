@@ -434,11 +434,17 @@ bool secrets_are_missing(const struct muster_doc *node)
     return is_missing;
 }
 
-void secrets_require(const struct muster_doc *node, struct muster_diagnostics *d)
+bool secrets_require(const struct muster_doc *node, const char *lost_origin,
+                     struct muster_diagnostics *d)
 {
     const char *at = node->text ? strstr(node->text, OPENING) : NULL;
     const char *end = at ? strstr(at, CLOSING) : NULL;
-    if (end) {
+    if (end && lost_origin) {
+        muster_refuse(d, (struct muster_mark){node->mark.source, 0, 0},
+                      "cannot load '%.100s', which has the secrets that this file leaves out; "
+                      "restore it, check it with 'muster lint', or correct 'origin'",
+                      lost_origin);
+    } else if (end) {
         at += strlen(OPENING);
         muster_refuse(d, node->mark, "the value of %.*s was left out as a secret; %s",
                       (int)(end - at), at,
@@ -446,6 +452,8 @@ void secrets_require(const struct muster_doc *node, struct muster_diagnostics *d
                           ? "pass that file with `--with`"
                           : "name a scenario that has it in `origin`, or write it here");
     }
-    for (const struct muster_doc *one = node->first; one; one = one->next)
-        secrets_require(one, d);
+    bool is_whole = !end;
+    for (const struct muster_doc *one = node->first; one && is_whole; one = one->next)
+        is_whole = secrets_require(one, lost_origin, d);
+    return is_whole;
 }

@@ -35,7 +35,9 @@ const struct muster_doc *secrets_restore(const struct muster_doc *root,
                                          const struct muster_doc *origin, struct muster_memory *m);
 /* Whether a document has a placeholder. */
 bool secrets_are_missing(const struct muster_doc *node);
-/* Report each placeholder as an error. */
-void secrets_require(const struct muster_doc *node, struct muster_diagnostics *d);
+/* False, with one error, if a document has placeholders. lost_origin: the path of its origin if
+ * that does not load; otherwise null. */
+bool secrets_require(const struct muster_doc *node, const char *lost_origin,
+                     struct muster_diagnostics *d);
 
 #endif

@@ -144,8 +144,9 @@ class Secrets(RealCase):
         (self.folder / "x.yaml").unlink()
         self.assertIn("cannot find 'x.yaml'", self.muster(65, "run", "findings"))
         output = self.muster(65, "run", "corpus")
-        self.assertIn("x.yaml', so this finding lacks its secrets", output)
-        self.assertIn("cluster.config.env.TOKEN was left out", output)
+        self.assertEqual(output.count("x.yaml', which has the secrets"),
+                         len(list(self.folder.glob("corpus/*.yaml"))))
+        self.assertEqual(output.count("error:"), output.count("which has the secrets"))
         self.assertEqual(self.leaks(), set())
 
     def test_messages_about_entries_are_masked(self):
