@@ -135,6 +135,26 @@ static const char *checksum(const struct muster_source *s, struct muster_memory 
     return muster_doc_of_number(muster_crc32c(0, s->text, s->size), m)->text;
 }
 
+const char *muster_source_shown_name(const struct muster_source *s, struct muster_memory *m)
+{
+    const char *with = s->is_secret ? strstr(s->path, MUSTER_SOURCE_WITH) : NULL;
+    if (!with || !muster_scenario_is_assignment(with + strlen(MUSTER_SOURCE_WITH)))
+        return s->path;
+    return muster_text_joined(muster_memory_copy(m, s->path, strcspn(s->path, "=")), "=****", m);
+}
+
+void muster_source_record(struct muster_sources *to, const struct muster_source *s)
+{
+    struct muster_memory m = {0};
+    const char *name = muster_source_shown_name(s, &m);
+    const char *sum = s->is_secret && !after(muster_source_file(s), "--") ? checksum(s, &m) : NULL;
+    if (sum)
+        muster_source_add(to, muster_text_joined(OMITTED, name, &m), sum, strlen(sum));
+    else
+        muster_source_add(to, name, s->text, s->size);
+    muster_memory_free(&m);
+}
+
 void muster_locations_record(struct muster_sources *to, const struct muster_sources *from,
                              const char *trace)
 {
@@ -144,17 +164,14 @@ void muster_locations_record(struct muster_sources *to, const struct muster_sour
         const char *file = muster_source_file(s);
         if (after(s->path, LOCATION) || strcmp(s->path, MUSTER_MACHINE_SOURCE) == 0)
             continue; /* of the trace that the scenario came from */
-        const char *sum = s->is_secret && file[0] && !after(file, "--") ? checksum(s, &m) : NULL;
-        if (sum)
-            muster_source_add(to, muster_text_joined(OMITTED, s->path, &m), sum, strlen(sum));
-        else
-            muster_source_add(to, s->path, s->text, s->size);
+        muster_source_record(to, s);
         if (after(trace, "/proc/") || after(trace, "/dev/") || /* a temporary file */
             after(file, "--") || !realpath(muster_path_beside(&m, file, "."), directory))
             continue;
         const char *name = muster_text_joined("/", muster_path_name(file), &m);
         const char *path = muster_text_joined(muster_path_from(trace, directory, &m), name, &m);
-        muster_source_add(to, muster_text_joined(LOCATION, s->path, &m), path, strlen(path));
+        muster_source_add(to, muster_text_joined(LOCATION, muster_source_shown_name(s, &m), &m),
+                          path, strlen(path));
     }
     muster_memory_free(&m);
 }

@@ -15,6 +15,10 @@ const char *muster_path_from(const char *file, const char *target, struct muster
 /* The text of a generated scenario as it is to be stored in `file`. Any other text is unchanged. */
 const char *muster_relocate_scenario(const char *text, const char *file, struct muster_memory *m);
 
+/* The name under which a source may be shown: a secret `--with KEY=VALUE` lacks its value. */
+const char *muster_source_shown_name(const struct muster_source *s, struct muster_memory *m);
+/* Copy a source for a trace. A secret one becomes its name and checksum. */
+void muster_source_record(struct muster_sources *to, const struct muster_source *s);
 /* Copy sources for a trace at the path `trace`, and add where their files are, as seen from it.
  * The text of secret ones is left out. */
 void muster_locations_record(struct muster_sources *to, const struct muster_sources *from,

@@ -5,6 +5,7 @@ sim_sources += files(
   'compare_traces.c',
   'old_failures.c',
   'old_recordings.c',
+  'old_secrets.c',
   'originals.c',
   'pages.c',
   'past.c',

@@ -100,6 +100,9 @@ struct muster_trace_writer *muster_trace_rewrite(const struct muster_trace *t,
                                                  bool compact)
 {
     struct muster_trace_settings settings[1 + MUSTER_CONFIGS_MAX];
+    struct muster_sources sources = {0};
+    for (const struct muster_source *s = t->sources.first; s; s = s->next)
+        muster_source_record(&sources, s);
     struct muster_trace_header h = {.version = t->version,
                                     .scenario = t->scenario,
                                     .seed = t->seed,
@@ -109,7 +112,7 @@ struct muster_trace_writer *muster_trace_rewrite(const struct muster_trace *t,
                                     .voters = t->voters,
                                     .notes = t->notes,
                                     .compact = compact,
-                                    .sources = &t->sources,
+                                    .sources = &sources,
                                     .words = {.actions = t->actions,
                                               .action_count = t->action_count,
                                               .endpoints = t->endpoints,
@@ -119,7 +122,9 @@ struct muster_trace_writer *muster_trace_rewrite(const struct muster_trace *t,
          s && h.settings_count <= MUSTER_CONFIGS_MAX; s = s->next)
         settings[h.settings_count++] =
             (struct muster_trace_settings){s->path, {(const uint8_t *)s->text, s->size}};
-    return muster_trace_writer_start(output, &h);
+    struct muster_trace_writer *w = muster_trace_writer_start(output, &h);
+    muster_sources_free(&sources);
+    return w;
 }
 
 void muster_trace_append(struct muster_trace_writer *w, const struct muster_trace *t, size_t first,

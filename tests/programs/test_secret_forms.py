@@ -8,6 +8,7 @@ import sys
 import urllib.parse
 
 import pytest
+from test_secrets import unpacked
 
 VALUE = 'Zq81 p@ss/"w&\'é\U0001f511+7x'
 SLEEP = ['sleep', '99']
@@ -38,12 +39,38 @@ def test_every_spelling_of_a_value_is_masked(project):
 def test_logins_that_no_variable_has_are_masked(project):
     masked = ['to amqp://u:{}@q/x', '> Authorization: Bearer {}', 'authorization: {} sent',
               '{{"Authorization": "Basic {}", "a": 1}}', 'map[Authorization:[Token {}] A:[b]]',
-              '{{"url": "pg:\\/\\/u:{}@db"}}', "{{'Proxy-Authorization': 'Bearer {}'}}"]
+              '{{"url": "pg:\\/\\/u:{}@db"}}', "{{'Proxy-Authorization': 'Bearer {}'}}",
+              "('Authorization', 'Bearer {}')", "[(b'authorization', b'Basic {}'), (b'a', b'b')]",
+              'HTTP_AUTHORIZATION=Bearer {} A=b', '{{"Authorization" => "Bearer {}"}}']
     cookies = ['Cookie: {}', '{{"cookie": "{}"}}', 'Set-Cookie: {}; Path=/']
     plain = ['authorization: denied for bob', 'cookie: missing', 'token=123456', 'at 10:20:30',
-             'http://db:5432/a@b', '{"a": "http://db:80", "b": "me@example.org"}']
+             'http://db:5432/a@b', '{"a": "http://db:80", "b": "me@example.org"}',
+             'http://[::1]/a@b', 'http://db:$PORT/a@b', 'pg://a:1,b:2/x?u=a@b', 'cookie, a=b',
+             'ssh://git@host:org/a@v1', "['authorization', 'accept']", 'authorization=denied']
     lines = [line.format('Zq81abcd') for line in masked] + [x.format('s=Zq81ab') for x in cookies]
     assert printed(project, lines + plain) == [x.format('*' * 8) for x in masked + cookies] + plain
+
+
+def test_lists_colors_and_slashes_do_not_hide_a_login(project):
+    lines = printed(project, [
+        '{"set-cookie":["a=1; Path=/","b=Zq81"],"c":"kept"}', 'Set-Cookie:[a=1 b=Zq81] kept',
+        '\x1b[1mAuthorization\x1b[0m: Bearer Zq81 kept', 'pg://u:a/b/Zq81@db/kept@x',
+        "\x1b[32m'cookie'\x1b[39m: [ \x1b[32m'a=1'\x1b[39m, \x1b[32m'b=Zq81'\x1b[39m ] kept",
+        '\x1b[3mauthorization\x1b[0m\x1b[2m=\x1b[0mBearer \x1b[1;31mZq81\x1b[0m kept'])
+    assert lines[0] == '{"set-cookie":["' + '*' * 20 + '"],"c":"kept"}'
+    assert ['kept' in line and 'Zq81' not in line for line in lines] == [True] * 6
+
+
+def test_xml_and_yaml_templates_have_secrets(project):
+    files = {'/a.xml': {'text': '<password>Zq81a</password><port>kept1a</port>\n'
+                                '<a:Token b="c">\n Zq81&amp;b\n</a:Token>\n'
+                                '<secret><![CDATA[Zq81c]]></secret>\n'},
+             '/a.yml': {'text': 'a:\n- password: |\n    Zq81d\n\n    Zq81e\n  user: kept1b\n'
+                                'token: >-\r\n  Zq81f\r\n'}}
+    secret = ['Zq81a', 'Zq81&b', 'Zq81c', 'Zq81d', 'Zq81e', 'Zq81f', 'Zq/81g']
+    config = {'files': files, 'env': {'DB': 'postgres://u:Zq/81g@db/x'}}
+    assert printed(project, secret + ['kept1a', 'kept1b'], config) == [
+        *('*' * len(value) for value in secret), 'kept1a', 'kept1b']
 
 
 def test_names_and_throwaway_values(project):
@@ -105,6 +132,29 @@ def test_a_trace_omits_only_the_files_with_secrets(project):
     project.passes('replay', trace)
     (project.path / 'old.yaml').unlink()
     assert "cannot read 'old.yaml'" in project.exits([74], 'replay', trace)
+
+
+@pytest.mark.parametrize('change', [None, 'env.TOKEN=Zq81aaaa'])
+def test_a_trace_from_before_masking_is_masked_when_it_is_read(project, change):
+    config = {'run': ['sh', '-c', 'echo got $TOKEN; exit 1'], 'env': {'TOKEN': 'Zq81aaaa'}}
+    write(project, config)
+    project.fails('run', 's.yaml', '--seed', 1, '--trace-dir', 't')
+    first, rest = project.read('t/s-1.jsonl').split('\n', 1)
+    sources = {'s.yaml': project.read('s.yaml'), '--at s.yaml': 's.yaml'}
+    if change:
+        sources |= {f'--with {change}': 'env: {TOKEN: Zq81aaaa}', f'--at --with {change}': './'}
+    header = json.loads(first) | {'version': '0.9.0', 'sources': sources}
+    rest = rest.replace('*' * 8, 'Zq81aaaa')
+    project.write('old.jsonl', json.dumps(header) + '\n' + rest)
+    (project.path / 's.yaml').unlink()
+    texts = [project.passes('replay', 'old.jsonl'), project.passes('logs', 'old.jsonl')]
+    assert 'identical' in texts[0] and 'got ********' in texts[1]
+    assert texts[1].count('digest does not match') == 1
+    for command, file in ('report', 'r.html'), ('export', 'e.jsonl'):
+        texts += [project.passes(command, 'old.jsonl', '-o', file),
+                  unpacked(project.read(file).encode()).decode()]
+        assert 'got ********' in texts[-1]
+    assert not [text for text in texts if 'Zq81' in text]
 
 
 def test_the_files_of_a_model_stay_out_as_well(project):

@@ -5,6 +5,7 @@
 #include "reports/report.h"
 #include "reports/report_file.h"
 #include "reports/shown_path.h"
+#include "sim/scenario/relocate.h"
 #include "sim/scenario/time_option.h"
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/failure.h"
@@ -36,17 +37,19 @@ static const struct muster_option options[] = {
 static char *join_options(const struct muster_trace *t, const char *word)
 {
     const size_t length = strlen(word);
+    struct muster_memory m = {0};
     char *joined = NULL;
     for (const struct muster_source *s = t->sources.first; s; s = s->next) {
         char *longer = NULL;
         if (strncmp(s->path, word, length) != 0)
             continue;
-        if (asprintf(&longer, "%s%s%s", joined ? joined : "", joined ? "," : "", s->path + length) <
-            0)
+        if (asprintf(&longer, "%s%s%s", joined ? joined : "", joined ? "," : "",
+                     muster_source_shown_name(s, &m) + length) < 0)
             muster_memory_short();
         free(joined);
         joined = longer;
     }
+    muster_memory_free(&m);
     return joined;
 }
 

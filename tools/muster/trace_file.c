@@ -5,6 +5,7 @@
 #include "config/yaml/saved_text.h"
 #include "reports/report.h"
 #include "sim/runner/temporary_file.h"
+#include "sim/trace/old_secrets.h"
 #include "tools/muster/options.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
@@ -147,7 +148,7 @@ struct muster_trace *muster_trace_file_open(const char *path, struct muster_diag
     if (fd < 0)
         return NULL;
     if (!has_scenario(fd))
-        return muster_trace_open(path, fd, d);
+        return muster_trace_migrate_secrets(muster_trace_open(path, fd, d), d);
     close(fd);
     complain_of_scenario(d, path);
     return NULL;
