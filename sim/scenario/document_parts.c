@@ -4,6 +4,7 @@
 
 #include "config/yaml/document_write.h"
 #include "core/base/text.h"
+#include "sim/system.h"
 
 bool muster_word_is_one_of(const char *word, const char *const *words)
 {
@@ -59,10 +60,11 @@ bool muster_doc_runs_programs(const struct muster_doc *root)
     return process && process->text && strcmp(process->text, "command") == 0;
 }
 
-bool muster_doc_runs_core(const struct muster_doc *root)
+bool muster_doc_runs_default_system(const struct muster_doc *root)
 {
     const struct muster_doc *process = muster_doc_get(muster_doc_get(root, "cluster"), "process");
-    return !process || (process->text && strcmp(process->text, "muster") == 0);
+    return !process ||
+           (process->text && strcmp(process->text, muster_default_system->process->name) == 0);
 }
 
 const char *muster_text_joined(const char *a, const char *b, struct muster_memory *m)

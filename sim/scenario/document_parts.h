@@ -36,8 +36,8 @@ void muster_doc_append_text(struct muster_doc *collection, const char *key, cons
 
 /* Whether a scenario's document, which may be null, has `process: command`. */
 bool muster_doc_runs_programs(const struct muster_doc *root);
-/* Whether it runs musterd's core, as it does by default. */
-bool muster_doc_runs_core(const struct muster_doc *root);
+/* Whether it runs the process of muster_default_system. */
+bool muster_doc_runs_default_system(const struct muster_doc *root);
 
 const char *muster_text_joined(const char *a, const char *b, struct muster_memory *m);
 /* "PATH.KEY", or the key if the path is empty. */

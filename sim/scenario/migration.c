@@ -245,7 +245,7 @@ const char *muster_finding_older_release(const struct muster_doc *root)
                                                                      "0.7.0 or 0.8.0"};
     const struct muster_doc *finding = muster_field_value(root, "finding");
     const uint32_t format = muster_finding_of(root).format;
-    if (finding && format == 0 && muster_doc_runs_core(root))
+    if (finding && format == 0 && muster_doc_runs_default_system(root))
         return "0.9.0 or earlier";
     if (!finding || !muster_doc_runs_programs(root))
         return NULL;

@@ -121,8 +121,9 @@ def test_an_old_finding_that_passes_does_not_look_fixed(project, keys, release):
 
 def test_an_old_finding_of_the_core_that_passes_does_not_look_fixed(project):
     scenario = {'version': 2, 'duration': '60s', 'cluster': {'nodes': 3}}
-    project.write('s.yaml', scenario | {'expect': [{'event': 'leader_lost', 'count': 0, 'by': '60s'}],
-                                        'timeline': [{'at': '30s', 'step_down': 'leader'}]})
+    expect = [{'event': 'leader_lost', 'count': 0, 'by': '60s'}]
+    timeline = [{'at': '30s', 'step_down': 'leader'}]
+    project.write('s.yaml', scenario | {'expect': expect, 'timeline': timeline})
     project.passes('shrink', 's.yaml', '--seed', 1, '-o', 'new.yaml')
     finding = {'scenario': 's', 'property': 'one_valid_lease', 'message': 'm'}
     assert 'format: 4' in project.read('new.yaml')
