@@ -161,9 +161,8 @@ static void polled_as_leader(struct muster_replication *h, struct muster_lease *
 {
     uint64_t epoch = l->pair.epoch;
     if (h->knows_newest_in != epoch) {
-        /* The own key is the only other copy of a sole voter that has lost its disk. */
-        const bool is_blank = l->place->voters == 1 && h->known.version.epoch == 0;
-        h->all = (l->trusts_store || is_blank) && h->all_read_in != epoch;
+        const bool is_unread = muster_replication_key_is_unread(h, l->place);
+        h->all = (l->trusts_store || is_unread) && h->all_read_in != epoch;
         if (h->all)
             h->fetch = (UINT64_C(1) << l->place->voters) - 1;
         else if (muster_lease_knows_newest_ledger(l, v, h->known.version))

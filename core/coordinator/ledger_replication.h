@@ -53,12 +53,20 @@ struct muster_replication {
     bool all;       /* `fetch` names every voter */
 
     /* the leader */
-    /* The epoch in which the keys of all voters were read (where the store is the authority). */
+    /* The epoch in which the keys of all voters were read; 0: none. */
     uint64_t all_read_in;
     /* The epoch in which no voter has a newer version than `known`. */
     uint64_t knows_newest_in;
     struct muster_ledger_version stored; /* the newest stored version of this leader */
 };
+
+/* A sole voter's key is the only other copy of its ledger, and is the newer one if the disk was
+ * lost or restored. True until its first leadership has read the key: it must not write it yet. */
+static inline bool muster_replication_key_is_unread(const struct muster_replication *h,
+                                                    const struct muster_place *place)
+{
+    return place->voters == 1 && h->all_read_in == 0;
+}
 
 /* tag: the first low byte for its disk effects (muster_durable_setup). */
 void muster_replication_init(struct muster_replication *h, const struct muster_config *cfg,

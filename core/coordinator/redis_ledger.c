@@ -20,7 +20,8 @@ void redis_ledger_advance(struct muster_redis_coordinator *c, struct muster_effe
     struct muster_replication *h = &c->replication;
     if (!c->replicates_ledger || (c->life != MUSTER_LIFE_ACTIVE && c->life != MUSTER_LIFE_LEAVING))
         return;
-    if (h->publish && h->known.version.epoch > 0 && !send_busy(c, MUSTER_ASK_LEDGER_SET))
+    if (h->publish && h->known.version.epoch > 0 && !send_busy(c, MUSTER_ASK_LEDGER_SET) &&
+        !muster_replication_key_is_unread(h, c->place))
         send_ledger_set(c, out);
     if (h->fetch != 0 && !send_busy(c, MUSTER_ASK_LEDGER_GET))
         send_ledger_get(c, out);
