@@ -319,5 +319,10 @@ void muster_live_log_record(struct muster_live_log *log, const struct muster_rec
         at = put_text(at, "text", r->data.at, r->data.size);
     if (note && which == MUSTER_NOTE_STORE_ERROR && muster_reply_error_advice(r->data)[0])
         at = put_word(at, "advice", muster_reply_error_advice(r->data));
+    if (note && which == MUSTER_NOTE_FOREIGN_CLUSTER)
+        at = put_word(at, "advice",
+                      "the named member belongs to another cluster with this name in this Redis: "
+                      "correct 'store', or give each cluster its own 'cluster' name, and restart "
+                      "the members that refuse (muster docs deployment)");
     end_line(log, line, at, type->name, r->data);
 }

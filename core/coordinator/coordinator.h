@@ -79,6 +79,7 @@ struct muster_standing {
     bool must_not_write; /* it does not know yet whether one does */
     bool unfit;   /* this voter has no valid durable state: its disk is lost … */
     bool forming; /* … or, while this is set, new */
+    bool lacks_program; /* it never leads: another voter has a singleton service, and it has none */
     bool unsaid;  /* the store does not have this member's newest record yet */
     bool leaving; /* `leave` was called */
     bool left;    /* the shutdown is complete: no effect follows */

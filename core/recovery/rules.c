@@ -169,6 +169,8 @@ struct muster_why_not muster_rules_ask(const struct muster_rule_facts *f)
 static const char *remedy_for_pause(const struct muster_authority *authority,
                                     const struct muster_restrictions *restrictions)
 {
+    if (authority->is_stranger)
+        return "a restart with the right `store` and `state`: another cluster uses this Redis";
     if (authority->has_twin)
         return "a restart after the other process with this member's id has stopped";
     if (authority->draining)

@@ -14,7 +14,8 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
 {
     const struct muster_standing *s = &r->standing;
     if (s->is_stranger)
-        return "this Redis belongs to another cluster; the log says more";
+        return "this Redis belongs to another cluster; correct 'store' or 'state', and restart "
+               "this member";
     if (s->refused)
         return "another daemon runs under this member's name; stop one of them";
     if (r->is_draining)
@@ -56,6 +57,9 @@ const char *admin_why_not_leading(const struct muster_node_report *r)
         return "another member leads";
     if (!r->members[r->index].is_voter)
         return "this member is no voter";
+    if (r->standing.lacks_program)
+        return "this member lacks the singleton service that another voter has; start that "
+               "voter, or add 'while_leading' here";
     if (r->standing.refusal == MUSTER_RESULT_SKIPPED_NO_QUORUM)
         return "this member waits for the promises of a majority of the voters";
     if (admin_voters_live(r) <= r->voter_count / 2)

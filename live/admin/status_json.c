@@ -228,7 +228,8 @@ static json_t *status(const struct admin_snapshot *s)
     put(answer, "voters_live", json_integer(admin_voters_live(r)));
     put(answer, "voters_spare", json_integer(admin_voters_spare(r)));
     put(answer, "witness", json_boolean(self->is_witness));
-    put_text(answer, "store", !r->has_store ? "none" : r->is_stale ? "lost" : "up");
+    const char *store = r->standing.is_stranger ? "foreign" : r->is_stale ? "lost" : "up";
+    put_text(answer, "store", r->has_store ? store : "none");
     put(answer, "health", member_health(s, self));
     put(answer, "program", program(r));
     put(answer, "recovery", recovery(r));

@@ -141,7 +141,8 @@ void ctl_survey_run(struct ctl_survey *s, long timeout_s)
 
 bool ctl_has_lost_store(const struct ctl_exchange *status)
 {
-    return strcmp(ctl_text(status->answer, "store"), "lost") == 0;
+    const char *store = ctl_text(status->answer, "store");
+    return strcmp(store, "lost") == 0 || strcmp(store, "foreign") == 0;
 }
 
 void ctl_survey_choose_after(struct ctl_survey *s, const char *address)

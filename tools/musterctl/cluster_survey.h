@@ -30,7 +30,7 @@ enum ctl_exit ctl_survey_init(struct ctl_survey *s, const struct ctl_arguments *
 void ctl_survey_run(struct ctl_survey *s, long timeout_s);
 /* Choose the next eligible member after the one with this address instead, wrapping around. */
 void ctl_survey_choose_after(struct ctl_survey *s, const char *address);
-/* Whether a member reports that Redis is lost. ctl_survey_choose_after prefers the others. */
+/* Whether a member reports Redis as lost or foreign. ctl_survey_choose_after prefers the others. */
 bool ctl_has_lost_store(const struct ctl_exchange *status);
 /* CTL_OK if a member was chosen, and all belong to one cluster. Else print why not. */
 enum ctl_exit ctl_survey_check(const struct ctl_survey *s);
