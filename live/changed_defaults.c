@@ -2,6 +2,7 @@
 /* The defaults that have changed since the previous release: see changed_defaults.h. */
 #include "live/changed_defaults.h"
 
+#include "core/anomalies/enhanced_config.h"
 #include "core/node/node.h"
 
 #include <string.h>
@@ -29,6 +30,7 @@ void muster_changed_defaults_print(const struct muster_live_config *c, FILE *out
     const bool has_file = c->health[0] && c->health_options.source == MUSTER_HEALTH_FROM_FILE;
     /* Only the command line shows whether muster-lead reads a file. */
     const bool suits_lead = c->keys && !c->core.witness && !c->core.duty.has_program;
+    const bool is_sole_voter = !c->core.local && c->place.voters == 1 && c->place.index == 0;
     const struct {
         bool applies;
         const char *what, *text;
@@ -56,6 +58,12 @@ void muster_changed_defaults_print(const struct muster_live_config *c, FILE *out
         {c->core.work_items > 0 && !c->core.local && !keeps_periods(&c->core), "cron",
          "hold_history: 'musterctl once' starts no job, and exits with 78; it needs "
          "'hold_history: true' on the voters, and no custom orchestrator"},
+        {is_sole_voter && !muster_config_trusts_store(&c->core) && !states(c, "authority"), "lease",
+         "authority: a sole voter needs a working disk, and waits for lease_ttl after a restart; "
+         "add 'authority: voters' to accept that, or 'authority: store' to let Redis alone decide"},
+        {c->core.work_items > 0 && c->core.enhanced && c->core.enhanced->dry_run, "work",
+         "dry_run_mode: work items are refused during a dry run, except for 'musterctl once'; to "
+         "run them, end the dry run"},
     };
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
         if (changes[i].applies)

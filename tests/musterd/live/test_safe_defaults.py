@@ -14,6 +14,7 @@ import pytest
 from cluster import Redis
 from live_checks import TOOLS, wait
 from one_daemon import FAST, OPEN, Daemon
+from rolling import RollingCluster
 
 pytestmark = pytest.mark.realtime
 
@@ -118,6 +119,19 @@ def test_check_says_when_cron_jobs_stop(home, more, is_named):
     assert ("'musterctl once' starts no job" in output) == is_named
 
 
+@pytest.mark.parametrize('members, more, named', [
+    ('[n1]', '', ['authority:']), ('[n1, n2]', 'voters: 1', ['authority:']),
+    ('[n2, n1]', 'voters: 1', []), ('[n1]', 'authority: voters', []),
+    ('[n1]', 'authority: store', []),
+    ('[n1, n2, n3]', 'work_items: 2\ndry_run_mode: true', ['dry_run_mode:']),
+    ('[n1, n2, n3]', 'work_items: 2\ndry_run_mode: false', []),
+    ('[n1, n2, n3]', 'dry_run_mode: true', [])])
+def test_check_names_a_sole_voter_and_work_in_a_dry_run(home, members, more, named):
+    config = TRIO.replace('[n1, n2, n3]', members) + "while_leading: ['true']\n" + more
+    code, output = checked(home, config)
+    assert code != 65 and changed_defaults(output) == named, output
+
+
 def test_old_recording_of_a_sole_voter_keeps_its_authority(home, redis):
     config = sole_voter(redis) + 'work_items: 8\nauthority: store\nrecording: now.jsonl\n'
     with running(home, config) as daemon:
@@ -157,6 +171,23 @@ def test_reload_accepts_the_stated_defaults(home, redis):
         assert daemon.reload(stated)['event'] == 'reloaded'
         time.sleep(0.5)
         assert not daemon.said('leader_lost')
+
+
+@pytest.mark.ci
+def test_why_not_names_the_missing_service(folder):
+    def why_not():
+        time.sleep(0.2)
+        return subprocess.run([TOOLS['musterctl'], '--api', f'{folder}/n2', 'why-not'], text=True,
+                              capture_output=True, timeout=PATIENCE, check=False).stdout
+    with contextlib.closing(RollingCluster(folder, TOOLS, 2)) as cluster:
+        cluster.daemons['n1'].set(renew_deadline='1275ms')
+        with open(cluster.daemons['n1'].config, 'a', encoding='utf-8') as config:
+            config.write("\nwhile_leading: [sleep, '60']\n")
+        for name in cluster.daemons:
+            cluster.restart(name)
+        assert wait(lambda: cluster.leader() == 'n1', PATIENCE)
+        cluster.daemons['n1'].kill()
+        assert wait(lambda: 'does not lead: this member lacks the singleton' in why_not(), PATIENCE)
 
 
 def test_stale_health_file_starts_no_action(home):
@@ -220,6 +251,7 @@ def test_state_and_recordings_are_private(home):
         files = [*home.glob('state/*'), *home.glob('record*')]
         return {path: stat.S_IMODE(path.stat().st_mode) for path in files}
     (home / 'state').mkdir()
+    (home / 'state/program.lock').touch(0o600)
     config = ALONE + HEALTH + DEFAULT + FAST + 'recording: record\n'
     umask = os.umask(0)
     try:
