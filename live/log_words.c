@@ -55,6 +55,7 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_RECORD_RESTORED:
     case MUSTER_NOTE_UNHEALTHY:
     case MUSTER_NOTE_STORE_LOST:
+    case MUSTER_NOTE_DELEGATION_DECLINED:
     case MUSTER_NOTE_WORK_REFUSED:
     case MUSTER_NOTE_WORK_ALERT:
     case MUSTER_NOTE_SETTING_DIFFERS:

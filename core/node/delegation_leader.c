@@ -180,6 +180,7 @@ static const char *refusal_text(uint64_t refusal)
             "not started: the subject's config disables the action, or lacks 'runs_on: subject'",
         [MUSTER_DELEGATION_SHUTS_DOWN] = "not started: the subject is shutting down",
         [MUSTER_DELEGATION_WITHDRAWN] = "not started: the leadership ended, or recovery is paused",
+        [MUSTER_DELEGATION_DRY_RUN] = "not started: the subject is in dry run",
     };
     return refusal < sizeof texts / sizeof *texts ? texts[refusal]
                                                   : "not started: the subject has refused";

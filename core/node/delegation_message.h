@@ -46,6 +46,7 @@ enum muster_delegation_refusal {
     MUSTER_DELEGATION_NOT_CONFIGURED,
     MUSTER_DELEGATION_SHUTS_DOWN,
     MUSTER_DELEGATION_WITHDRAWN,
+    MUSTER_DELEGATION_DRY_RUN,
 };
 
 struct muster_delegation_message {

@@ -64,7 +64,8 @@ static bool is_configured(const struct muster_delegation_subject *s, const struc
 
 /* End a ticket that must not start. */
 static void check(const struct muster_delegation_subject *s, struct muster_ticket *t,
-                  muster_time now, const struct muster_delegation_message *m, bool draining)
+                  muster_time now, const struct muster_delegation_message *m, bool draining,
+                  struct muster_effects *out)
 {
     if (t->epoch < s->highest) {
         refuse(t, MUSTER_RESULT_FENCED, MUSTER_DELEGATION_LATER_EPOCH);
@@ -77,6 +78,10 @@ static void check(const struct muster_delegation_subject *s, struct muster_ticke
         refuse(t, MUSTER_RESULT_FAILED, MUSTER_DELEGATION_NOT_CONFIGURED);
     } else if (draining) {
         refuse(t, MUSTER_RESULT_FAILED, MUSTER_DELEGATION_SHUTS_DOWN);
+    } else if (s->dry_run) { /* not FAILED, which the leader would retry and escalate */
+        refuse(t, MUSTER_RESULT_CANCELLED, MUSTER_DELEGATION_DRY_RUN);
+        muster_put_note_text(out, MUSTER_NOTE_DELEGATION_DECLINED, "this member is in dry run",
+                             t->intent, t->epoch, t->attempt, action_of(s, t));
     }
 }
 
@@ -141,7 +146,7 @@ void muster_tickets_asked(struct muster_delegation_subject *s, muster_time now,
     t->asked_at = now;
     t->owes_answer = true;
     if (t->state == MUSTER_DELEGATION_READY)
-        check(s, t, now, m, draining);
+        check(s, t, now, m, draining, out);
     if (m->verb == MUSTER_DELEGATION_STOP && runs(t))
         cancel(t, out);
     else if (m->verb == MUSTER_DELEGATION_RUN && runs(t))

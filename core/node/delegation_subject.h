@@ -28,6 +28,7 @@ struct muster_delegation_subject {
     const struct muster_place *place;
     uint64_t next_number; /* starts at random */
     uint64_t highest;     /* epoch that this member has seen */
+    bool dry_run;         /* this member is in dry run; set before each message */
     struct muster_ticket at[MUSTER_TICKETS_MAX];
 };
 

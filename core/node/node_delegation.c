@@ -7,6 +7,7 @@
 #include "core/node/delegation_leader.h"
 #include "core/node/delegation_subject.h"
 #include "core/node/node_rest.h"
+#include "core/node/node_work.h"
 #include "core/records/store_key.h"
 
 #define IN_FLIGHT_MAX 4 /* leaves room for the requests that the lease needs */
@@ -62,6 +63,9 @@ static void take_message(struct muster_node *n, struct muster_bytes push,
         const struct muster_leadership known = node_leadership(n, &s);
         muster_delegation_answered(&d->leader, n->now, &m, &known);
     } else if (s.joined && !s.refused && strcmp(m.subject, n->place.names[n->place.index]) == 0) {
+        if (node_intents(n) && node_intents(n)->restrictions.unread)
+            return; /* a dry run may be on the disk; the leader repeats its message */
+        d->subject.dry_run = node_may_be_in_dry_run(n, &s);
         muster_tickets_asked(&d->subject, n->now, &m, n->draining, out);
     }
 }
@@ -202,7 +206,7 @@ static const struct muster_layout muster_ticket_layout =
 
 static const struct muster_layout muster_delegation_subject_layout =
     MUSTER_LAYOUT(struct muster_delegation_subject,
-                  LEFT_OUT(struct muster_delegation_subject, cfg, place),
+                  LEFT_OUT(struct muster_delegation_subject, cfg, place, dry_run),
                   KEPT(struct muster_delegation_subject, next_number, highest),
                   PART(struct muster_delegation_subject, at, muster_ticket_layout));
 

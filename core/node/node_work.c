@@ -11,8 +11,7 @@ static enum muster_work_ledger ledger_of(const struct muster_node *n, uint64_t e
     return n->inherited == epoch ? MUSTER_WORK_LEDGER_READY : MUSTER_WORK_LEDGER_AWAITED;
 }
 
-/* A voter that has lost its disk assumes a dry run, as it does for actions. */
-static bool may_be_in_dry_run(const struct muster_node *n, const struct muster_standing *s)
+bool node_may_be_in_dry_run(const struct muster_node *n, const struct muster_standing *s)
 {
     const struct muster_intents *intents = node_intents(n);
     if (!intents)
@@ -32,7 +31,7 @@ static struct muster_work_turn work_turn_of(struct muster_node *n, struct muster
         .member = n->kind->member,
         .coordinator = n->coordinator,
         .out = out,
-        .dry_run = may_be_in_dry_run(n, s)};
+        .dry_run = node_may_be_in_dry_run(n, s)};
     if (t.leads)
         t.ledger = ledger_of(n, s->epoch);
     if (t.ledger == MUSTER_WORK_LEDGER_READY)

@@ -12,6 +12,8 @@ static inline bool node_work_owns(const struct muster_node *n, uint64_t tag)
     return n->work && muster_work_owns(n->work, tag);
 }
 
+/* True in a dry run, before the orders are read, and for a voter that has lost its disk. */
+bool node_may_be_in_dry_run(const struct muster_node *n, const struct muster_standing *s);
 /* Pass a COMMAND, ACTION, DISK or REPLY to n->work, which is not null. */
 void node_work_take(struct muster_node *n, const struct muster_input *in,
                     struct muster_effects *out);

@@ -116,6 +116,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(ACTION_ENDED) = {MUSTER_HEADLINE, "{action} of {p} has ended: {result}"},
     NOTE(ACTION_DELEGATED) = {MUSTER_DETAIL, "{p} asks the subject to run an action: {data}"},
     NOTE(DELEGATION_ACCEPTED) = {MUSTER_NOTABLE, "{p} runs {action} for the leader"},
+    NOTE(DELEGATION_DECLINED) = {MUSTER_HEADLINE, "{p} is in dry run, and declines {action}"},
     NOTE(DELEGATION_ENDED) = {MUSTER_NOTABLE, "{p} ends a delegated attempt: {result} {data}"},
     NOTE(ACTION_SKIPPED) = {MUSTER_HEADLINE, "{p} does not run {action}: {result}"},
     NOTE(HISTORY_DURABLE) = {MUSTER_TRAFFIC, "{p} has written its history"},

@@ -108,6 +108,13 @@ ATTEMPT_HANDLER(on_handed_out, const struct process, p)
     }
 }
 
+HANDLER(on_accepted, const struct process, p)
+{
+    if (p->on || p->by_config)
+        JUDGE(w, r, false, "ran the leader's intent " U64 " in dry run",
+              r->delegation_accepted.intent);
+}
+
 HANDLER(on_work_started, const struct process, p)
 {
     if ((p->on || p->by_config) && !musterd_is_claim_id(muster_world_scenario(w), r->data))
@@ -121,6 +128,8 @@ HANDLER(on_work_refused, void, own)
 }
 
 static const struct muster_on on[] = {
+    {NOTE(DELEGATION_ACCEPTED), on_accepted},
+    {NOTE(DELEGATION_DECLINED), on_skipped},
     {NOTE(WORK_STARTED), on_work_started},
     {NOTE(WORK_REFUSED), on_work_refused},
     ON_ATTEMPT(on_handed_out),
