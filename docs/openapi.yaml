@@ -408,7 +408,7 @@ components:
       type: [object, "null"]
       required: [class, score, failed_components]
       properties:
-        class: {enum: [healthy, degraded, failed]}
+        class: {enum: [healthy, degraded, failed, unknown]}
         score: {$ref: "#/components/schemas/Share"}
         failed_components: {type: [integer, "null"]}
     Status:

@@ -41,7 +41,7 @@ static const struct muster_layout muster_anomaly_layout = MUSTER_LAYOUT(
     KEPT(struct muster_anomaly, policy, type, name, metadata, first_seen, last_seen, answered,
          strength, chain, step, phase, beyond, failures, blocked, comes_again, due),
     KEPT(struct muster_anomaly, intent, answer, answer_phase, answer_decision, answer_due),
-    KEPT(struct muster_anomaly, report_id, occurrence_id),
+    KEPT(struct muster_anomaly, report_id, occurrence_id, is_over),
     INDEX(struct muster_anomaly, origin, MUSTER_MEMBERS_MAX),
     PART(struct muster_anomaly, facts, muster_condition_facts_layout),
     PART(struct muster_anomaly, block, muster_why_not_layout),

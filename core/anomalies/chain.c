@@ -14,7 +14,8 @@ _Static_assert(MUSTER_POLICY_STEPS_MAX <= 64, "a blocked step is a bit of the an
 bool chain_is_active(const struct muster_enhanced_recovery *e, const struct muster_anomaly *x,
                      muster_time now)
 {
-    return chain_is_taken(x) && now < muster_time_add(x->last_seen, e->cfg->active_for);
+    return chain_is_taken(x) && !x->is_over &&
+           now < muster_time_add(x->last_seen, e->cfg->active_for);
 }
 
 const struct muster_chain_policy *chain_policy(const struct muster_enhanced_recovery *e,

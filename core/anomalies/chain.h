@@ -13,6 +13,9 @@
 void chain_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
                   struct muster_bytes text);
 
+/* An own anomaly was withdrawn, with the text of MUSTER_VERB_ANOMALY_OVER. */
+void chain_withdraw(struct muster_enhanced_recovery *e, struct muster_bytes text);
+
 /* Answer what is new about the anomalies of the other members. */
 void chain_forward(struct muster_enhanced_recovery *e, struct muster_turn *t,
                    const struct muster_sight *sight);

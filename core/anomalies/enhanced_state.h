@@ -48,7 +48,8 @@
  * rule stops it, as long as the phase stays.
  * Meanwhile only an equally strong or stronger decision replaces it. Answers come before steps.
  *
- * An anomaly is active until active_for after its last report, with or without a policy; the
+ * An anomaly is active until active_for after its last report, or until its source withdraws it
+ * (MUSTER_VERB_ANOMALY_OVER), with or without a policy; the
  * conditions `<type>_fault`, simultaneous_faults and duration refer to that. When all places are
  * taken, one anomaly is dropped: the one reported longest ago, of those at rest if there are any.
  * The rest of its chain is then condition_not_met.
@@ -94,6 +95,7 @@ struct muster_anomaly {
     char metadata[MUSTER_METADATA_MAX + 1]; /* JSON of the last report; empty: it had none */
     struct muster_condition_facts facts;    /* see chain_facts */
     muster_time first_seen, last_seen;
+    bool is_over;      /* it was withdrawn since its last report */
     uint64_t answered; /* `changes` when it was answered last … */
     uint32_t strength; /* … and how much it called for then (report.c) */
     enum muster_chain chain;

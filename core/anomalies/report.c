@@ -27,6 +27,7 @@ uint32_t chain_find_policy(const struct muster_enhanced_config *cfg, struct must
 static void reset(struct muster_anomaly *x, muster_time now)
 {
     x->first_seen = now;
+    x->is_over = false;
     x->failures = x->beyond = 0;
     x->answer = MUSTER_NAME_NONE;
     muster_condition_facts_init(&x->facts);
@@ -265,7 +266,23 @@ void chain_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
     answer_report(e, t, x, r, comes);
 }
 
+void chain_withdraw(struct muster_enhanced_recovery *e, struct muster_bytes text)
+{
+    const struct muster_bytes type = muster_anomaly_parse(text).type;
+    for (struct muster_anomaly *x = e->anomaly; x < e->anomaly + MUSTER_ANOMALIES_MAX; x++)
+        x->is_over |= x->origin == 0 && muster_text_equal(type, x->name);
+}
+
 /* ---- anomalies of other members ---- */
+
+/* A member whose source is stale has unknown health, and its record no longer lists the anomaly. */
+static bool is_withdrawn(const struct muster_anomaly *x, const struct muster_member_status *m)
+{
+    for (uint32_t k = 0; k < m->anomaly_count; k++)
+        if (strcmp(x->name, m->anomaly[k].type) == 0)
+            return false;
+    return m->status == MUSTER_IS_UNKNOWN && m->published_ago != MUSTER_NEVER;
+}
 
 /* The place that it has, else a free one, else null. */
 static struct muster_anomaly *forwarded_place(struct muster_enhanced_recovery *e, muster_time now,
@@ -316,6 +333,8 @@ void chain_forward(struct muster_enhanced_recovery *e, struct muster_turn *t,
                    const struct muster_sight *sight)
 {
     bool is_crowded = false;
+    for (struct muster_anomaly *x = e->anomaly; x < e->anomaly + MUSTER_ANOMALIES_MAX; x++)
+        x->is_over |= x->origin > 0 && is_withdrawn(x, &sight->status[x->origin - 1]);
     for (uint32_t i = 0; i < sight->count; i++) {
         const struct muster_member_status *m = &sight->status[i];
         for (uint32_t k = 0; k < m->anomaly_count && i != e->base.place->index; k++) {

@@ -31,7 +31,8 @@ enum muster_member_health {
     MUSTER_IS_SILENT,   /* its daemon is down or cut off */
 };
 
-/* An anomaly is active until `anomaly_active_seconds` after its last report. */
+/* An anomaly is active until `anomaly_active_seconds` after its last report, unless it is
+ * withdrawn. */
 struct muster_active_anomaly {
     char type[MUSTER_NAME_MAX + 1];
     char metadata[MUSTER_METADATA_MAX + 1]; /* a JSON object, or empty */

@@ -75,7 +75,10 @@ static json_t *member_health(const struct admin_snapshot *s, const struct muster
     if (!s->has_health || !m->is_fresh || m->is_unchecked)
         return json_null();
     json_t *health = json_object();
-    put_text(health, "class", classes[muster_health_classify(m->score_ppm)]);
+    const bool is_unknown =
+        m->failed_components == MUSTER_COUNT_UNKNOWN && m->score_ppm == MUSTER_PPM / 2;
+    put_text(health, "class",
+             is_unknown ? "unknown" : classes[muster_health_classify(m->score_ppm)]);
     put(health, "score", admin_json_share(m->score_ppm));
     put(health, "failed_components", admin_json_count(m->failed_components, true));
     return health;

@@ -25,13 +25,21 @@ void muster_live_anomalies_compare(struct muster_live_told *told,
                                    muster_dur again, bool ret_comes[MUSTER_LIVE_ANOMALIES_MAX])
 {
     struct muster_live_told before = *told;
-    told->last = *found;
+    told->last = told->active = *found;
     for (uint32_t i = 0; i < found->count; i++) {
         uint32_t k = find_type(&before.last, found->at[i].type);
         ret_comes[i] = k == before.last.count ||
                        has_risen(found->at[i].recurrence, before.last.at[k].recurrence) ||
                        muster_time_since(now, before.at[k]) >= again;
         told->at[i] = ret_comes[i] ? now : before.at[k];
+        told->until[i] = muster_time_add(now, again);
+    }
+    for (uint32_t k = 0; k < before.active.count; k++) {
+        if (told->active.count == MUSTER_LIVE_ANOMALIES_MAX || now >= before.until[k] ||
+            find_type(found, before.active.at[k].type) < found->count)
+            continue;
+        told->until[told->active.count] = before.until[k];
+        told->active.at[told->active.count++] = before.active.at[k];
     }
 }
 

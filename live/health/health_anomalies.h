@@ -11,7 +11,8 @@
  *     counts again;
  *   - as standing, otherwise. The anomaly stays active, the process sees whether an action has
  *     helped, and counts no recurrence.
- * A reading that fails says nothing about any anomaly.
+ * A reading that fails says nothing about any anomaly. But once the file is stale, the anomalies
+ * that it has listed are withdrawn (MUSTER_VERB_ANOMALY_OVER).
  */
 #ifndef MUSTER_LIVE_HEALTH_ANOMALIES_H
 #define MUSTER_LIVE_HEALTH_ANOMALIES_H
@@ -40,6 +41,9 @@ struct muster_live_anomalies {
 struct muster_live_told {
     struct muster_live_anomalies last;
     muster_time at[MUSTER_LIVE_ANOMALIES_MAX];
+    /* Those that may still be active, from any reading, and until when. The newest come first. */
+    struct muster_live_anomalies active;
+    muster_time until[MUSTER_LIVE_ANOMALIES_MAX];
 };
 
 /* Decide for each anomaly in *found whether it is new (ret_comes) or standing, and remember that in

@@ -43,6 +43,7 @@ struct muster_live_health {
     muster_dur active_for; /* 0: the process does not handle anomalies … */
     bool told_so;          /* … and a warning about that was logged */
     struct muster_live_told told;
+    uint64_t told_at; /* when the anomalies were last read, by uv_hrtime */
     char next_path[MUSTER_HEALTH_PATH_MAX + 1]; /* becomes `path` when a reading begins */
     struct muster_live_health_config options;
     struct muster_health_probe *probe; /* null: the source is the file */
@@ -52,6 +53,7 @@ struct muster_live_health {
     char path[MUSTER_HEALTH_PATH_MAX + 1];
     muster_dur max_age;
     const struct muster_policy *policy;
+    const char *stale; /* why the file is stale; null: it is not, or that is unknown */
     char why[WHY_MAX]; /* what is wrong; empty: nothing is */
     uint32_t status;   /* enum muster_status */
     uint8_t reply[MUSTER_FLAT_HEAD + MUSTER_LIVE_HEALTH_TEXT_ROOM]; /* valid if status is OK */
@@ -61,15 +63,21 @@ struct muster_live_health {
 
 /* ---- on a thread of libuv ---- */
 
-/* A time in the future counts too, or a clock that was set back would hide a dead writer. */
-static bool is_stale(const struct stat *s, muster_dur max_age)
+/* Why the file is stale; null if it is not. A time in the future counts too, or a clock that was
+ * set back would hide a dead writer. */
+static const char *why_stale(const struct stat *s, muster_dur max_age)
 {
     struct timespec now;
     if (max_age == 0 || clock_gettime(CLOCK_REALTIME, &now) != 0)
-        return false;
+        return NULL;
     const double age = difftime(now.tv_sec, s->st_mtim.tv_sec) * (double)MUSTER_SECOND +
                        (double)(now.tv_nsec - s->st_mtim.tv_nsec);
-    return age > (double)max_age || -age > (double)max_age;
+    if (age > (double)max_age)
+        return "not modified within 'max_age'; have its writer renew it, or set 'max_age: none'";
+    if (-age > (double)max_age)
+        return "modified more than 'max_age' in the future; correct the clock of its writer or of "
+               "this machine, and write it again";
+    return NULL;
 }
 
 /* Open the file and check its type and size. Returns the descriptor, or -1 with the reason in why.
@@ -84,10 +92,8 @@ static int open_file(struct muster_live_health *h)
         (void)snprintf(h->why, sizeof h->why, "not a regular file");
     } else if (s.st_size > MUSTER_HEALTH_FILE_MAX) {
         (void)snprintf(h->why, sizeof h->why, "larger than %d bytes", MUSTER_HEALTH_FILE_MAX);
-    } else if (is_stale(&s, h->max_age)) {
-        (void)snprintf(h->why, sizeof h->why,
-                       "not modified within 'max_age'; have its writer renew it, or set 'max_age: "
-                       "none'");
+    } else if ((h->stale = why_stale(&s, h->max_age))) {
+        (void)snprintf(h->why, sizeof h->why, "%s", h->stale);
     } else {
         return fd;
     }
@@ -134,6 +140,7 @@ static void read_health(uv_work_t *work)
     struct muster_live_health *h = work->data;
     uint8_t *room = malloc(MUSTER_HEALTH_FILE_MAX + 1); /* only the used part takes memory */
     h->why[0] = 0;
+    h->stale = NULL;
     h->status = MUSTER_STATUS_REFUSED;
     int fd = room ? open_file(h) : -1;
     if (!room)
@@ -212,7 +219,8 @@ static void report_anomalies(struct muster_live_health *h)
     h->told_so = h->told_so || h->found.count > 0;
     if (h->active_for == 0)
         return;
-    muster_live_anomalies_compare(&h->told, &h->found, uv_hrtime(), h->active_for, comes);
+    h->told_at = uv_hrtime();
+    muster_live_anomalies_compare(&h->told, &h->found, h->told_at, h->active_for, comes);
     for (uint32_t i = 0; i < h->found.count && !h->closed; i++) {
         char room[MUSTER_LIVE_ANOMALY_TEXT_MAX];
         struct muster_text text = muster_text_in(room, sizeof room);
@@ -221,6 +229,22 @@ static void report_anomalies(struct muster_live_health *h)
         in.command.verb = MUSTER_VERB_ANOMALY;
         h->sink.input(h->sink.host, &in);
     }
+}
+
+/* A reading has failed. Withdraw the file's anomalies if it is stale, or if none has succeeded for
+ * max_age, as when the file was deleted. */
+static void withdraw_anomalies(struct muster_live_health *h, bool is_stale)
+{
+    if (!is_stale && (h->max_age == 0 || uv_hrtime() - h->told_at <= h->max_age))
+        return;
+    for (uint32_t i = 0; i < h->told.active.count && !h->closed; i++) {
+        char text[sizeof "type=" + MUSTER_NAME_MAX];
+        (void)snprintf(text, sizeof text, "type=%s", h->told.active.at[i].type);
+        struct muster_input in = {.kind = MUSTER_IN_COMMAND, .data = muster_text_bytes(text)};
+        in.command.verb = MUSTER_VERB_ANOMALY_OVER;
+        h->sink.input(h->sink.host, &in);
+    }
+    h->told.last.count = h->told.active.count = 0;
 }
 
 static void free_when_closed(struct muster_live_health *h)
@@ -267,6 +291,7 @@ static void on_timeout(uv_timer_t *timer)
             h->wanted = false;
         if (!h->probe)
             log_state(h, "not read in time");
+        withdraw_anomalies(h, false);
         if (!h->closed)
             answer_request(h, i, MUSTER_STATUS_UNKNOWN);
     }
@@ -320,6 +345,8 @@ static void on_read(uv_work_t *work, int status)
         log_state(h, h->why);
     if (!h->closed && h->wanted && h->status == MUSTER_STATUS_OK)
         report_anomalies(h);
+    else if (h->status != MUSTER_STATUS_OK)
+        withdraw_anomalies(h, h->stale != NULL);
     if (!h->closed && h->wanted) {
         h->wanted = false;
         answer_request(

@@ -12,7 +12,7 @@
 
 struct facts {
     uint32_t severity, confidence, recurrence; /* MUSTER_ANY: not said */
-    bool stands;
+    bool stands, over;
 };
 
 static const struct muster_field report_fields[] = {
@@ -23,6 +23,7 @@ static const struct muster_field report_fields[] = {
     FIELD("recurrence", NUMBER, "number of recent occurrences, if above the node's own count",
           INTO(facts, recurrence), .most = MUSTER_ANY - 1, .otherwise = "unknown"),
     FIELD("stands", BOOLEAN, "already reported and still active", INTO(facts, stands)),
+    FIELD("over", BOOLEAN, "withdraws it, as when the health file goes stale", INTO(facts, over)),
     FIELD("metadata", ANY, "passed to the responding action", .form = MUSTER_FIELD_BY_NAME,
           .example = "{bus: 2}"),
     {0},
@@ -55,7 +56,7 @@ static const char *take_metadata(struct loader *l, const struct muster_doc *node
 static uint32_t read_anomaly(struct loader *l, const struct muster_doc *node,
                              const struct muster_doc *value, struct muster_entry *e)
 {
-    struct facts f = {MUSTER_ANY, MUSTER_ANY, MUSTER_ANY, false};
+    struct facts f = {MUSTER_ANY, MUSTER_ANY, MUSTER_ANY, false, false};
     char facts[FACTS_MAX + 1] = "", text[FACTS_MAX + sizeof " type=" + 1];
     take_subjects(l, node, "on", MUSTER_SELECT_LEADER, &e->who);
     if (e->count > ANOMALIES_MAX)
@@ -63,7 +64,7 @@ static uint32_t read_anomaly(struct loader *l, const struct muster_doc *node,
     if (!muster_fields_read(report_fields, value,
                             "a mapping such as {type: power_fault, severity: 0.92}", &f, l->d))
         return 1;
-    e->order.verb = MUSTER_VERB_ANOMALY;
+    e->order.verb = f.over ? MUSTER_VERB_ANOMALY_OVER : MUSTER_VERB_ANOMALY;
     e->order.type = take_line(l, muster_field_value(value, "type"), "");
     if (strpbrk(e->order.type, " \t"))
         COMPLAIN(l, muster_field_value(value, "type")->mark, "'%.40s' is no type of anomaly",

@@ -102,7 +102,8 @@ uint32_t tell_order(struct muster_world *w, uint32_t p, const struct muster_entr
 {
     char text[300];
     /* The text of several anomalies ends with the type, which the round follows. */
-    bool numbered = e->count > 1 && e->order.verb == MUSTER_VERB_ANOMALY;
+    bool numbered = e->count > 1 && (e->order.verb == MUSTER_VERB_ANOMALY ||
+                                     e->order.verb == MUSTER_VERB_ANOMALY_OVER);
     if (numbered)
         snprintf(text, sizeof text, "%s.%u", e->order.text,
                  w->entry[e - w->scenario->timeline].rounds);

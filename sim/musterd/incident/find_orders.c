@@ -88,6 +88,9 @@ static const char *write_verb(struct evidence *e, uint64_t verb, const char *tex
         return write_policy_command(e, verb, first, rest);
     if (verb == MUSTER_VERB_ANOMALY)
         return write_anomaly(e, text);
+    if (verb == MUSTER_VERB_ANOMALY_OVER)
+        return evidence_text(e, "anomaly: {type: %s, over: true}",
+                             evidence_quote(e, value_of(text, "type")));
     return verb == MUSTER_VERB_WORK ? write_work(e, text) : NULL;
 }
 

@@ -17,7 +17,8 @@ DEMO = pathlib.Path(ROOT, 'packaging/container/etc/member-health.json').read_tex
 def test_a_file_that_says_only_healthy_is_healthy(folder):
     with alone(folder, 'heartbeat_every: 100ms\npoll_every: 100ms\n') as member:
         for healthy in (DEMO, '{"system": "ok"}', '{"status": "UP"}'):
-            for text, shown in (('{"system": "DEGRADED"}', 'degraded'), (healthy, 'healthy')):
+            for text, shown in (('{"system": "DEGRADED"}', 'degraded'), ('{', 'unknown'),
+                                (healthy, 'healthy')):
                 write(f'{folder}/n1.json', text)
                 assert wait(lambda: member.get('/status')['health']['class'] == shown, PATIENCE)
 

@@ -181,6 +181,8 @@ def test_file(folder):
     check('status{component_name="disk space=9%"} 0' in m.metrics(), 'a component keeps its name')
     m.reload(ALONE + f'health: {{file: {path}, max_age: 1h}}')
     check(m.scores(UNKNOWN) and m.said('health_unknown', 'max_age'), 'an old file is unknown')
+    os.utime(path, (0, time.time() + 7200))
+    check(wait(lambda: m.said('health_unknown', 'in the future'), PATIENCE), 'so is a future one')
     path.write_text('{"status": "DOWN"}')
     check(m.scores(DOWN), 'status DOWN has failed')
     check(m.reload(ALONE + 'health: {command: ["true"]}')['event'] == 'reload_refused',

@@ -3,6 +3,8 @@
 #include "live/health/health_file.h"
 #include "tests/lib/scratch.h"
 
+#include <utime.h>
+
 #define S(n)  ((n)*MUSTER_SECOND)
 #define AGAIN S(300)
 
@@ -193,9 +195,10 @@ static void take_input(void *host, const struct muster_input *in)
 {
     size_t used = strlen(log_text);
     if (in->kind == MUSTER_IN_COMMAND) {
-        assert_int_equal(in->command.verb, MUSTER_VERB_ANOMALY);
-        (void)snprintf(log_text + used, sizeof log_text - used, "%.*s; ", (int)in->data.size,
-                       (const char *)in->data.at);
+        const bool is_over = in->command.verb == MUSTER_VERB_ANOMALY_OVER;
+        assert_true(is_over || in->command.verb == MUSTER_VERB_ANOMALY);
+        (void)snprintf(log_text + used, sizeof log_text - used, "%s%.*s; ", is_over ? "over " : "",
+                       (int)in->data.size, (const char *)in->data.at);
     } else {
         assert_int_equal(in->kind, MUSTER_IN_REPLY);
         (void)snprintf(log_text + used, sizeof log_text - used, "reply %d; ", (int)in->status);
@@ -241,6 +244,18 @@ TEST_AFTER(clean, the_process_hears_of_them_before_its_health)
     ask(health, fault, "said health_known; type=a stands=yes; reply 0; ");
     ask(health, "{}", "reply 0; ");
     ask(health, fault, "type=a; reply 0; ");
+    /* A stale file withdraws its anomalies once, with those of earlier readings. */
+    muster_live_health_configure(health, &(struct muster_live_health_config){.max_age = S(60)});
+    ask(health, "{\"anomalies\": [{\"anomaly_type\": \"b\"}]}", "type=b; reply 0; ");
+    ask(health, "{", "said health_unknown; reply 1; ");
+    assert_int_equal(utime(scratch_path("health"), &(struct utimbuf){1, 1}), 0);
+    ask(health, NULL, "said health_unknown; over type=b; over type=a; reply 1; ");
+    ask(health, NULL, "reply 1; ");
+    ask(health, fault, "said health_known; type=a; reply 0; ");
+    /* So does one that has been gone for max_age. */
+    muster_live_health_configure(health, &(struct muster_live_health_config){.max_age = 1});
+    assert_int_equal(remove(scratch_path("health")), 0);
+    ask(health, NULL, "said health_unknown; over type=a; reply 1; ");
     muster_live_health_close(health, take_closed, &closed);
     assert_int_equal(uv_run(&loop, UV_RUN_DEFAULT), 0);
     assert_true(closed);

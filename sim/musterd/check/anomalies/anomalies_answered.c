@@ -121,6 +121,11 @@ HANDLER(on_command, struct process, p)
 {
     const struct muster_enhanced_config *e = config_of(w, r)->enhanced;
     judge_due(w, r->process);
+    if (r->in_command.verb == MUSTER_VERB_ANOMALY_OVER) {
+        struct anomaly *over = place_of(p, muster_check_read_report(r->data).type);
+        judge_calls(w, r->process, over);
+        over->step.open = over->answer.open = over->called = false;
+    }
     if (r->in_command.verb != MUSTER_VERB_ANOMALY)
         return;
     const struct muster_check_report report = muster_check_read_report(r->data);

@@ -40,6 +40,11 @@ static struct anomaly *find_anomaly(struct process *p, struct muster_bytes type)
 
 HANDLER(on_command, struct process, p)
 {
+    if (r->in_command.verb == MUSTER_VERB_ANOMALY_OVER) {
+        struct anomaly *over = find_anomaly(p, muster_check_read_report(r->data).type);
+        if (over)
+            over->is_owed = false;
+    }
     if (r->in_command.verb != MUSTER_VERB_ANOMALY)
         return;
     const struct muster_check_report report = muster_check_read_report(r->data);

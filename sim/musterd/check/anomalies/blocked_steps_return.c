@@ -87,10 +87,10 @@ HANDLER_DOES(on_fired, void, none, end(NULL, w))
 
 /* ---- reports ---- */
 
-/* A report begins the chain anew. */
+/* A report begins the chain anew, and a withdrawal ends it. */
 HANDLER(on_command, struct process, p)
 {
-    if (r->in_command.verb != MUSTER_VERB_ANOMALY)
+    if (r->in_command.verb != MUSTER_VERB_ANOMALY && r->in_command.verb != MUSTER_VERB_ANOMALY_OVER)
         return;
     const struct muster_bytes type = muster_check_read_report(r->data).type;
     uint32_t i = 0;

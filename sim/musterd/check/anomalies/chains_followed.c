@@ -117,6 +117,12 @@ static bool is_answered(const struct chain *x, const struct muster_check_report 
 HANDLER(on_command, struct process, p)
 {
     const struct muster_enhanced_config *e = config_of(w, r)->enhanced;
+    if (r->in_command.verb == MUSTER_VERB_ANOMALY_OVER) {
+        struct chain *over = place_of(p, muster_check_read_report(r->data).type);
+        judge_step(w, r->process, over);
+        over->progress = over->progress == DUE ? RESTS : over->progress;
+        over->lost = true;
+    }
     if (r->in_command.verb != MUSTER_VERB_ANOMALY)
         return;
     const struct muster_check_report report = muster_check_read_report(r->data);

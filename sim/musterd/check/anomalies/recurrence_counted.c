@@ -36,6 +36,11 @@ static struct anomaly *place_of(struct process *p, struct muster_bytes type)
 
 HANDLER(on_command, struct process, p)
 {
+    if (r->in_command.verb == MUSTER_VERB_ANOMALY_OVER) {
+        struct anomaly *over = place_of(p, muster_check_read_report(r->data).type);
+        if (over)
+            over->told = 0;
+    }
     if (r->in_command.verb != MUSTER_VERB_ANOMALY)
         return;
     const struct muster_check_report report = muster_check_read_report(r->data);
