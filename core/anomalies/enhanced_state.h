@@ -49,10 +49,10 @@
  * Meanwhile only an equally strong or stronger decision replaces it. Answers come before steps.
  *
  * An anomaly is active until active_for after its last report, or until its source withdraws it
- * (MUSTER_VERB_ANOMALY_OVER), with or without a policy; the
- * conditions `<type>_fault`, simultaneous_faults and duration refer to that. When all places are
- * taken, one anomaly is dropped: the one reported longest ago, of those at rest if there are any.
- * The rest of its chain is then condition_not_met.
+ * (MUSTER_VERB_ANOMALY_OVER), with or without a policy; the conditions `<type>_fault`,
+ * simultaneous_faults and duration refer to that. When all places are taken, one anomaly is
+ * dropped: the one reported longest ago, of those at rest if there are any. The rest of its chain
+ * is then condition_not_met.
  *
  * A source that reports an anomaly again and again while it persists says so ("stands=yes"). Such a
  * report keeps the anomaly active. It is answered anew only if the phase, the forbidden actions or
