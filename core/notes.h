@@ -218,7 +218,7 @@ extern "C" {
     X(CLUSTER_IDENTITY, cluster_identity, (HEX(identity)),                                         \
       "this member knows the identity of its cluster, and takes part in no other")                 \
     X(WRONG_CLUSTER, wrong_cluster, (HEX(own), HEX(other)),                                        \
-      "Redis belongs to a cluster with another identity, so this member takes no part "              \
+      "Redis belongs to a cluster with another identity, so this member takes no part "            \
       "(text: why)")                                                                               \
     X(DELEGATION_DECLINED, delegation_declined, (intent, epoch, attempt, action),                  \
       "this member does not run the leader's action for itself, because it is in dry run")
