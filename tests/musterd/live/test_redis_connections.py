@@ -24,6 +24,7 @@ cleanup = contextlib.ExitStack()
 
 def expect(folder: str, what: str, store: str, code: int, pattern: str, extra: str = '') -> str:
     got, said = check_config(MUSTERD, folder, store, extra)
+    said = re.sub(r'(?m)^new .*\n', '', said)  # these lines are about changed defaults
     if not check(got == code and re.search(pattern, said, re.S), f'--check, {what}: exit {got}'):
         print(said)
     return str(said)

@@ -7,7 +7,7 @@ cluster:
       /etc/muster/acting.yaml:
         text: |
           store: {url: "$(REDIS_URL)"}
-          health: {file: health.json, max_age: none}
+          health: {file: health.json, max_age: 24h}
           poll_interval: 2s
           cooldowns: {safe_mode: ${cooldown_ms}ms}
           recovery_actions: {safe_mode: {timeout: 1s, runs_on: leader}}
