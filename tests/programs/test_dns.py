@@ -89,8 +89,9 @@ class Names(NetworkCase):
                 ({}, {**MOVE, "to": "db"}, "moves to one node"),
                 ({}, {"dns": "move"}, "needs 'alias' and 'to'"),
                 ({}, {"dns": "slow"}, "needs 'latency'"),
-                ({"time": "real"}, {"dns": "fail"}, "in virtual time"),
-                ({"time": "real"}, {"crash": "n1", "address": "new"}, "in virtual time")):
+                ({"time": "real", "root": "shared"}, {"dns": "fail"}, "in virtual time"),
+                ({"time": "real", "root": "shared"}, {"crash": "n1", "address": "new"},
+                 "in virtual time")):
             self.write("idle", config, cluster={} if "time" in config else DB,
                        timeline=[{"at": "1s", **entry}])
             self.assertIn(message, self.play(65))
