@@ -58,6 +58,7 @@ struct muster_policy_member {
     /* That of `health`. While Redis answers in time, it follows a change within four samples. It is
      * SILENT within eight beats of the daemon's end, and until two samples after its restart at
      * most; then UNKNOWN for two more. A leader that has just started or lost Redis sees UNKNOWN.
+     * A restart counts from when the daemon has read its disk, for it publishes nothing earlier.
      * A member that runs no policy is known only by its number of failed components. */
     enum muster_member_health status;
     muster_dur status_for;              /* how long the leader's daemon has seen that status */

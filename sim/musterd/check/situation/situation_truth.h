@@ -13,7 +13,9 @@
 
 /* The samples that a process has taken, and its exchange of them with Redis. */
 struct true_health {
-    muster_time asked[3];     /* for a sample, a write and a read; MUSTER_NEVER: not under way */
+    /* For a sample, a write, a read, and the state on disk; MUSTER_NEVER: not under way. */
+    muster_time asked[4];
+    uint64_t disk_requests;   /* that are under way for that state */
     muster_time first, last;  /* sample of this life; `first` is MUSTER_NEVER without one */
     muster_time former_first, former_last; /* the same of the life before */
     muster_time troubled;     /* when such a request was last late or has failed */
@@ -109,6 +111,9 @@ void situation_check_clock(const struct situation_check *x);
 
 /* ---- situation_health.c: status, samples, their ages, and anomalies ---- */
 void situation_take_start(struct true_health *h);
+/* A request to the disk, or its result. */
+void situation_take_disk(struct muster_world *w, struct true_health *h,
+                         const struct muster_record *r);
 /* r: a request for a sample or of the status exchange, or its reply. */
 void situation_take_request(struct true_health *h, const struct muster_record *r);
 void situation_take_reply(struct muster_world *w, struct true_health *h,
