@@ -136,6 +136,8 @@ static bool is_throwaway(const struct credential_search *x, const char *value)
     if (strncmp(words, " placeholder", strlen(" placeholder")) == 0 || has_only(value, "0*") ||
         strcmp(value, "10000000") == 0) /* `muster new` writes these */
         return true;
+    if (strncmp(value, "1234567890", strlen(value)) == 0)
+        return true;
     if (value[0] == '/' && strchr(value, '.') && has_only(value, NAME "/")) /* as in TLS_KEY */
         return true;
     if (!has_only(value, LOWER UPPER "_-"))

@@ -78,7 +78,7 @@ def test_names_and_throwaway_values(project):
               'SIGNING_KEY': 'Zq81cccc', 'INDIRECT': 'Zq81dddd'}
     plain = {'POSTGRES_PASSWORD': 'postgres', 'DB_USER': 'webshop', 'DB_PASSWORD': 'webshop',
              'LOCK_KEY': 'jobs:lock1', 'TOKEN_TTL': '3600000', 'TLS_KEY': '/etc/a1.pem',
-             'QUEUE': 'orders2024'}
+             'QUEUE': 'orders2024', 'PIN': '123456'}
     env = secret | plain | {'TOKEN': '$(INDIRECT)'}
     assert printed(project, [*secret.values(), *plain.values(), 'stated'], {'env': env},
                    cluster={'secrets': ['stated']}) == [
