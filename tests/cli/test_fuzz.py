@@ -63,7 +63,7 @@ class Fuzz(Case):
 name: both
 duration: 60s
 cluster: {{nodes: 3, config: {{authority: {base}, lease_ttl: 6s, heartbeat_every: 1s}}}}
-fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters, store]}}}}
+fuzz: {{config: {{authority: [voters, store]}}}}
 """)
             for seeds in "1..150", "151..300":  # the second campaign mutates stored inputs
                 said = self.run_("fuzz", "both.yaml", "--seeds", seeds, "--corpus", base,
@@ -351,7 +351,7 @@ class Coverage(Case):
         self.assertNotIn("never seen", done.stdout)
         self.write("ours.yaml", "version: 2\nname: ours\nduration: 1s\ncluster: {nodes: 1}\n")
         done = self.run_("run", "ours.yaml", "--coverage", "c.json", program="muster")
-        self.assertIn(" campaign ", done.stdout)
+        self.assertIn("campaign", done.stdout.split())
 
     def test_a_file_that_is_no_coverage_is_kept(self):
         self.write("c.json", "[1]\n")

@@ -61,10 +61,10 @@ class RareLines(FaultsCase):
                    {"at": "0s", "stall": "n1", "place": ["app.c:13", "main+0"], "by": "1s"})
         self.assertEqual(self.seconds("thread.stalled"), [0, 1])
 
-    def test_a_long_list_is_described_by_its_start(self):
+    def test_a_long_list_is_described_in_full(self):
         self.write(self.compiled(RECOVERY),
                    {"at": "0s", "stall": "n1", "place": ["app.c:13"] * 30, "by": "1s"})
-        self.assertRegex(self.muster(0, "logs", "x.yaml"), r"of n1 \(place: (app.c:13 )+\.\.\.\)")
+        self.assertRegex(self.muster(0, "logs", "x.yaml"), r"of n1 \(place:( app.c:13){30}, by")
 
     def test_bad_lists_are_rejected(self):
         for places in [], ["a.c:1", "a.c"], [["a.c:1"]], "a.c:1\nb.c:2":

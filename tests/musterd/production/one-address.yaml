@@ -13,4 +13,4 @@ store: {persistence: none, replicas: 1}
 timeline:
   - {at: 10s, crash: leader, for: 2s, optional: true}
   - {at: 20s, store: restart}
-expect: [{event: serving, count: 3}]
+expect: [{event: serving, count: 2}]  # the second leader restores its record, and goes on
