@@ -108,7 +108,7 @@ class Processes(Incident):
         self.assertRegex(self.text, r'leaderless: \{longest: \S+\.\.\S+\}')
 
     def test_slow_process(self):
-        self.round_trip('{at: 30s, for: 30s, slow: follower, by: 600ms}',
+        self.round_trip('{at: 30s, for: 30s, slow: follower, by: 700ms}',
                         (30, 30, r'slow: n\d, by: \d+ms'), within=8)
 
     def test_late_member(self):
