@@ -206,8 +206,7 @@ class Continuing(Exploring):
         # The files identify the scenario as it was then.
         self.write("members.yaml", MEMBERS.replace("version: 2", "version: 1"))
         whole = states(self.explore(*words).stdout)[1]
-        for release, rounds in (("0.2.0", [0, 1]), ("0.3.0", [1]), ("0.4.0", [1]), ("0.5.0", [1]),
-                                ("0.6.0", [1]), ("0.7.0", [1]), ("0.8.0", [1]), ("0.9.0", [1])):
+        for release in (f"0.{minor}.0" for minor in range(2, 10)):
             # Written with these options and `--states 200`.
             packed = Path(__file__).parent / f"progress/members-{release}.gz"
             saved = gzip.decompress(packed.read_bytes())
@@ -216,7 +215,7 @@ class Continuing(Exploring):
             Path(self.path("p")).write_bytes(saved)
             done = self.explore(*words, "--progress", "p")
             self.assertIn("'p' is from an earlier release", done.stderr)
-            self.assertEqual(list(states(done.stdout)), rounds)
+            self.assertEqual(list(states(done.stdout)), [0, 1])
             self.assertIn(states(done.stdout)[1], range(whole, whole + 100))
         done = self.run_("explore", *words, *SMALL, "--progress", "p", program="muster", code=65)
         self.assertIn("another search and build", done.stderr)

@@ -2,8 +2,7 @@
 /* Estimates, and the file of `--progress`: see explore_progress.h.
  *
  * The file has a head, the trails, the entries of the table, and a checksum of all that. It holds
- * structs as they are in memory. A release that changes them, or the moves of a search, must treat
- * earlier files as get_rounds treats those of 0.2.0. */
+ * structs as they are in memory. Of an earlier release's file, only the round counts. */
 #include "tools/muster/explore_progress.h"
 
 #include "core/base/crc32c.h"
@@ -232,13 +231,14 @@ static bool get_rest(struct checked_file *f, struct head *head, size_t offset,
     return get(f, &sum, sizeof sum) && sum == expected;
 }
 
-/* Read the rest as a file of 0.2.0. Its trails and states are those of a different model, and it
- * does not record which properties were exercised, so the search repeats its last complete round.
- * False, with the file position unchanged, if it is not such a file. */
-static bool get_rounds(struct checked_file f, struct head head, struct muster_exploration *x)
+/* Read the rest as a file of an earlier release, whose head goes on at that offset. Its trails and
+ * states are those of a different model, so the search repeats its last complete round. False, with
+ * the file position unchanged, if it is not such a file. */
+static bool get_rounds(struct checked_file f, struct head head, size_t offset,
+                       struct muster_exploration *x)
 {
     struct muster_exploration old = {0};
-    const bool is_whole = head.release == 0 && get_rest(&f, &head, HEAD_TAIL, &old);
+    const bool is_whole = get_rest(&f, &head, offset, &old);
     muster_exploration_free(&old);
     if (!is_whole) {
         (void)fseek(f.file, HEAD_COMMON, SEEK_SET);
@@ -265,7 +265,10 @@ int muster_exploration_load(struct muster_exploration *x,
     if (!get(&f, &head, HEAD_COMMON) || memcmp(head.magic, MAGIC, sizeof head.magic) != 0) {
         muster_options_say("'%s' was not written by 'muster explore'; name another file", path);
     } else if (is_same_search(&head.identity, identity, head.release < this_release(), path)) {
-        loaded = get_rounds(f, head, x) || get_rest(&f, &head, HEAD_COMMON, x);
+        loaded = head.release >= this_release()
+                     ? get_rest(&f, &head, HEAD_COMMON, x)
+                     : (head.release == 0 && get_rounds(f, head, HEAD_TAIL, x)) ||
+                           get_rounds(f, head, HEAD_COMMON, x);
         if (!loaded)
             muster_options_say("'%s' is damaged; remove it to start over", path);
         else if (head.release < this_release())
