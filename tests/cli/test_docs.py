@@ -42,7 +42,7 @@ class Guarantees(unittest.TestCase):
 
     def test_every_lease_rule_has_a_scenario_and_a_known_bug(self):
         rules = re.findall(r"\*\*(R\d+)\*\*", read("docs/internals/lease-protocol.md"))
-        self.assertEqual(rules, [f"R{n}" for n in range(1, 24)])
+        self.assertEqual(rules, [f"R{n}" for n in range(1, 25)])
         patches = glob.glob(os.path.join(ROOT, "tests", "known-bugs", "*.patch"))
         for key, paths in (("(?:defends|description)", self.scenarios.values()),
                            ("# rule", patches)):

@@ -138,7 +138,7 @@ class Files(KeysCase):
     def test_mistakes(self):
         self.assertIn("cannot read", self.error({"files": {"a": "missing"}}))
         self.assertIn("under 'text'", self.error({"files": {"a": "one\ntwo"}}))
-        self.assertIn("'text' is missing", self.error({"files": {"a": {}}}))
+        self.assertIn("needs either 'text'", self.error({"files": {"a": {}}}))
         self.assertIn("cannot write", self.failure({"files": {"x.yaml/a": {"text": ""}}}))
         self.assertIn("root: private",
                       self.failure({"files": {"a": {"text": ""}}, "root": "shared"}))
