@@ -55,9 +55,10 @@ static size_t put_character(char **at, const char *text, size_t size)
 
 static char *put_text(char *at, const char *key, const void *text, size_t size)
 {
+    const size_t most = size < TEXT_MAX ? size : TEXT_MAX;
     size_t done = 0;
     at = muster_line_put(put_key(at, key), "\"");
-    while (done < size && done < TEXT_MAX)
+    while (done < most)
         done += put_character(&at, (const char *)text + done, size - done);
     return muster_line_put(at, done < size ? " [truncated]\"" : "\"");
 }

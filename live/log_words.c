@@ -112,7 +112,7 @@ const char *muster_log_name_of(const struct muster_record *r, const char *argume
     static const char *const storms[] = {"none", "on", "over", "acknowledged"};
     static const char *const endpoints[] = {"store", "health"};
     static const char *const operations[] = {NULL, "read", "write", "append", "sync", "trim"};
-#define X(id, text) text,
+#define X(id, text) (text),
     static const char *const work_refusals[] = {MUSTER_WORK_REFUSALS(X)};
 #undef X
     const uint16_t note = note_of(r);

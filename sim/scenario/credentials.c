@@ -115,7 +115,7 @@ static bool is_name(const struct muster_doc *node, const char *word)
     const char *key = node->key ? split_name(node->key, words) : "";
     const bool has_names = is_listed(key, " groups nodes aliases ");
     const struct muster_doc *name = strcmp(key, "run") == 0 ? node->first : node;
-    if (name && name->text && has_word(name->text, word) &&
+    if (node->key && name && name->text && has_word(name->text, word) &&
         is_listed(key, " run image user username pguser db database pgdatabase name "))
         return !muster_names_credential(node->key) && !strchr(name->text, '@');
     for (const struct muster_doc *one = node->first; one; one = one->next) {

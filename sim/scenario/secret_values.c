@@ -8,13 +8,12 @@
 #include "sim/scenario/document_parts.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #define OPENING MUSTER_SECRET_PLACEHOLDER
 #define CLOSING ">>"
 #define IN_FILE " in " /* between the path and a file of --with */
 #define LISTED  OPENING "cluster.secrets."
-
-extern char **environ;
 
 static bool starts_with(const char *text, const char *prefix)
 {
@@ -201,6 +200,8 @@ static bool has_secret(const struct muster_redaction *r, const struct muster_doc
 static bool spells_secret(const struct muster_redaction *r, const struct muster_doc *node,
                           const struct muster_source *source)
 {
+    if (!node)
+        return false;
     bool spells = node->mark.source == source && has_secret(r, node) && !has_key(node, "text") &&
                   !strstr(source->text, "${");
     for (const struct muster_doc *one = node->first; one && !spells; one = one->next)

@@ -27,7 +27,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         memcpy(shown + at, muster_redact_record(x.found, streams, &r, &m).data.at, r.data.size);
     }
     for (size_t i = 0; i < whole; i++)
-        assert(shown[i] == '*' || (shown[i] == text[i] && i < size + MUSTER_REDACTED_MIN - 1));
+        assert(shown[i] == '*' || (i < size + MUSTER_REDACTED_MIN - 1 && shown[i] == text[i]));
     muster_redact_failure(x.found, text);
     assert(!strstr(text, SECRET));
     muster_memory_free(&m);

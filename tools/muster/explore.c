@@ -188,6 +188,7 @@ static int prepare_search(struct explorer *x)
         x->search.totals.faults = o->faults;
     if (!o->progress)
         return 0;
+    assert(x->model);
     const struct muster_doc *written =
         muster_scenario_as_written(x->model->path, &x->model->sources, &x->memory);
     muster_search_identify(&x->identity, o, written ? explored_text(x, written) : x->text);

@@ -17,14 +17,13 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define SCENARIO_PATH "muster-test"
 #define ROUNDS        256 /* seeds of each case that the workers get at a time */
 #define WHOLE_EVERY   4   /* rounds; the whole command costs as much as all its tests */
 
 /* ---- scenarios ---- */
-
-extern char **environ;
 
 /* The shell may have put a credential into a word. A finding gets it from its variable again. */
 static const char *with_references(const char *word, struct muster_memory *m)
