@@ -32,8 +32,9 @@ static inline uint32_t gather(uint64_t word)
 
 uint8_t *muster_put_decimal(uint8_t *at, uint64_t value)
 {
-    uint8_t *end = at + 1;
-    for (uint64_t power = 1, tenth = value / 10; power <= tenth; power *= 10)
+    const uint64_t high = UINT64_C(10000000000000000); /* most sequence numbers are above it */
+    uint8_t *end = at + (value >= high ? 17 : 1);
+    for (uint64_t power = value >= high ? high : 1, tenth = value / 10; power <= tenth; power *= 10)
         end++;
     for (uint8_t *digit = end; digit > at; value /= 10)
         *--digit = (uint8_t)('0' + value % 10);

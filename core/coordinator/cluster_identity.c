@@ -46,7 +46,7 @@ static uint32_t find_owner(const struct muster_redis_coordinator *c,
 {
     const bool joins = c->life == MUSTER_LIFE_WATCHING;
     uint32_t ours = 0, others = 0, first = c->place->count;
-    if (c->members.identity == NONE || !(joins || c->members.has_stranger))
+    if (c->members.identity == NONE)
         return first;
     for (uint32_t i = 0; i < c->place->count; i++) {
         const uint64_t identity = identity_in_store(c, i);
