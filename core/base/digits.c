@@ -32,12 +32,20 @@ static inline uint32_t gather(uint64_t word)
 
 uint8_t *muster_put_decimal(uint8_t *at, uint64_t value)
 {
+#define TEN(d) d "0" d "1" d "2" d "3" d "4" d "5" d "6" d "7" d "8" d "9"
+    static const char pairs[] =
+        TEN("0") TEN("1") TEN("2") TEN("3") TEN("4") TEN("5") TEN("6") TEN("7") TEN("8") TEN("9");
+#undef TEN
     const uint64_t high = UINT64_C(10000000000000000); /* most sequence numbers are above it */
     uint8_t *end = at + (value >= high ? 17 : 1);
     for (uint64_t power = value >= high ? high : 1, tenth = value / 10; power <= tenth; power *= 10)
         end++;
-    for (uint8_t *digit = end; digit > at; value /= 10)
-        *--digit = (uint8_t)('0' + value % 10);
+    uint8_t *digit = end;
+    for (; value >= 100; value /= 100)
+        memcpy(digit -= 2, &pairs[value % 100 * 2], 2);
+    if (value >= 10)
+        *at++ = (uint8_t)pairs[value * 2];
+    *at = (uint8_t)pairs[value * 2 + 1];
     return end;
 }
 
