@@ -84,6 +84,24 @@ void muster_json_put_if_any(json_t *container, const char *key, const char *text
         muster_json_put_text(container, key, text);
 }
 
+/* jansson escapes every control character but DEL. Takes the text, and returns a new one. */
+static char *escape_delete(char *text)
+{
+    size_t size = 1;
+    for (const char *c = text; *c; c++)
+        size += *c == '\x7f' ? strlen("\\u007f") : 1;
+    char *escaped = muster_memory_need(size), *at = escaped;
+    for (const char *c = text; *c; c++) {
+        if (*c == '\x7f')
+            at = stpcpy(at, "\\u007f");
+        else
+            *at++ = *c;
+    }
+    *at = 0;
+    free(text);
+    return escaped;
+}
+
 char *muster_json_dump(json_t *value, size_t flags)
 {
     json_malloc_t take;
@@ -96,7 +114,7 @@ char *muster_json_dump(json_t *value, size_t flags)
     if (!text)
         muster_memory_short();
     json_decref(value);
-    return text;
+    return escape_delete(text);
 }
 
 void muster_json_print(FILE *out, json_t *value, size_t flags, int depth)
