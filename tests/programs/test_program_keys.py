@@ -100,7 +100,8 @@ class Files(KeysCase):
                       "files": {"/etc/new/app.conf": "app.in",
                                 "id": {"text": "$(MUSTER_INDEX)\n"}}}, nodes=2)
         self.assertCountEqual(self.printed(),
-                              ["name n1", "name n2", "1", "2", "${host} $uri", "${host} $uri"])
+                              ["M-oM-;M-?name n1^M", "M-oM-;M-?name n2^M", "1", "2",
+                               "${host} $uri^M", "${host} $uri^M"])
         self.assertFalse((self.folder / "id").exists())
         template.unlink()
         self.assertIn("identical", self.muster(0, "replay", "traces/x-1.jsonl"))
