@@ -37,7 +37,7 @@ struct muster_claimed_period {
 
 /* Empty when zeroed. */
 struct muster_claimed_periods {
-    bool news;               /* the ledger must be written anew */
+    bool news;               /* the ledger must be written again */
     muster_time doubt_until; /* entries were forgotten, and the longest would be needed till then */
     uint32_t count;
     struct muster_claimed_period at[MUSTER_PERIODS_MAX];

@@ -152,7 +152,7 @@ struct muster_intents {
     } observer;
 
     uint64_t next_intent;
-    bool news;      /* the ledger must be written anew */
+    bool news;      /* the ledger must be written again */
     bool withdrawn; /* the newest ledger may tell of a prepared action that was given up since */
     /* An action was given up because its ledger was not stored in time: nothing of the cluster is
      * prepared in this epoch until this version is stored. 0: no such action. */

@@ -87,7 +87,7 @@ HANDLER_DOES(on_fired, void, none, end(NULL, w))
 
 /* ---- reports ---- */
 
-/* A report begins the chain anew, and a withdrawal ends it. */
+/* A report restarts the chain, and a withdrawal ends it. */
 HANDLER(on_command, struct process, p)
 {
     if (r->in_command.verb != MUSTER_VERB_ANOMALY && r->in_command.verb != MUSTER_VERB_ANOMALY_OVER)
