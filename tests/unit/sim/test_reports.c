@@ -52,7 +52,7 @@ static void assert_json_text(const char *text, const char *expected)
 
 TEST(texts_in_json_are_ascii)
 {
-    assert_json_text("a\"b\\c\b\f\n\r\t\x01\x7f/", "a\\\"b\\\\c\\b\\f\\n\\r\\t\\u0001\x7f/");
+    assert_json_text("a\"b\\c\b\f\n\r\t\x01\x7f/", "a\\\"b\\\\c\\b\\f\\n\\r\\t\\u0001\\u007f/");
     assert_json_text("\xc2\xa0\xc3\xa9\xe2\x82\xac", "\\u00A0\\u00E9\\u20AC");
     assert_json_text("\xf0\x9f\x98\x80\xf4\x8f\xbf\xbf", "\\uD83D\\uDE00\\uDBFF\\uDFFF");
     assert_json_text("", "");
