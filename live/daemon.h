@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The daemon: one member on a real machine, with its log, history and recording. */
+/* The daemon: an instance (live/instance.h) in a process of its own, with signals and a service
+ * manager. */
 #ifndef MUSTER_LIVE_DAEMON_H
 #define MUSTER_LIVE_DAEMON_H
 
@@ -8,6 +9,10 @@
 /* Exit codes besides 0, as in sysexits.h. */
 #define MUSTER_DAEMON_INTERNAL 70
 #define MUSTER_DAEMON_IO       74
+
+/* Take over what belongs to the whole process: ignore SIGPIPE and SIGXFSZ, and set jansson's
+ * allocator. The two functions below do this first. */
+void muster_daemon_own_process(void);
 
 /* Run until the member has stopped. SIGTERM and SIGINT make it drain and release the lease; a
  * second signal ends it at once. SIGHUP reloads the config (live/reload.h), SIGUSR1 opens the log

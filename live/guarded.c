@@ -8,7 +8,9 @@
 #include "live/program_path.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
+#include <spawn.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -41,8 +43,8 @@ static bool kill_orphans(const struct muster_guarded *g)
 {
     struct muster_cgroup cgroup;
     struct muster_descendant *list = NULL;
-    const pid_t session = g->kind == MUSTER_GUARD_PROGRAM ? g->process.pid : g->report.pid;
-    muster_cgroup_locate(&cgroup, g->process.pid);
+    const pid_t session = g->kind == MUSTER_GUARD_PROGRAM ? g->pid : g->report.pid;
+    muster_cgroup_locate(&cgroup, g->pid);
     bool has_killed = muster_cgroup_kill(&cgroup);
     const size_t count = session > 1 ? muster_descendants_list(-1, session, &list) : 0;
     for (size_t i = 0; i < count; i++)
@@ -91,6 +93,22 @@ static bool read_reports(struct muster_guarded *g)
     }
 }
 
+/* The guard closes its socket by exiting, so no SIGCHLD is needed. A program that embeds the member
+ * may have reaped it already. */
+static void reap_guard(uv_timer_t *timer)
+{
+    struct muster_guarded *g = timer->data;
+    int status = 0;
+    if (waitpid(g->pid, &status, WNOHANG) == 0) {
+        g->reap_ms += g->reap_ms < KILL_AGAIN_MS;
+        uv_timer_start(timer, reap_guard, g->reap_ms, 0);
+        return;
+    }
+    g->end.guard_code =
+        WIFSIGNALED(status) ? MUSTER_CODE_SIGNAL + WTERMSIG(status) : WEXITSTATUS(status);
+    on_guard_gone(timer);
+}
+
 static void on_readable(uv_poll_t *poll, int status, int events)
 {
     struct muster_guarded *g = poll->data;
@@ -98,18 +116,7 @@ static void on_readable(uv_poll_t *poll, int status, int events)
     if (read_reports(g) && status == 0)
         return;
     uv_poll_stop(poll);
-    g->has_hung_up = true;
-    if (g->has_exited)
-        on_guard_gone(&g->timer);
-}
-
-static void on_guard_exit(uv_process_t *process, int64_t exit_code, int signal)
-{
-    struct muster_guarded *g = process->data;
-    g->end.guard_code = signal != 0 ? MUSTER_CODE_SIGNAL + signal : (int)exit_code;
-    g->has_exited = true;
-    if (g->has_hung_up) /* else its inner process may still be stopping the command */
-        on_guard_gone(&g->timer);
+    reap_guard(&g->timer);
 }
 
 /* ---- starting ---- */
@@ -130,27 +137,50 @@ static const char **guard_arguments(const struct muster_guarded_options *o)
     return argument;
 }
 
+/* Make `fd` the child's descriptor `to`, or /dev/null if it is -1. One that is itself among those
+ * numbers could be overwritten, so it goes through a copy, which the caller closes. Returns 0 or an
+ * errno. */
+static int pass_descriptor(posix_spawn_file_actions_t *files, int fd, int to, int *ret_copy)
+{
+    if (fd < 0)
+        return posix_spawn_file_actions_addopen(files, to, "/dev/null", to ? O_RDWR : O_RDONLY, 0);
+    if (fd > MUSTER_GUARD_RESULT_FD)
+        return posix_spawn_file_actions_adddup2(files, fd, to);
+    *ret_copy = fcntl(fd, F_DUPFD_CLOEXEC, MUSTER_GUARD_RESULT_FD + 1);
+    return *ret_copy < 0 ? errno : posix_spawn_file_actions_adddup2(files, *ret_copy, to);
+}
+
 /* The guard gets a session of its own: a signal to the member's group, such as that of Ctrl-Z, must
- * not reach it. */
-static int spawn(struct muster_guarded *g, uv_loop_t *loop, const struct muster_guarded_options *o,
-                 int socket)
+ * not reach it. uv_spawn would install a handler for SIGCHLD. */
+static int spawn(struct muster_guarded *g, const struct muster_guarded_options *o, int socket)
 {
     const int fds[] = {o->stdio[0], o->stdio[1], o->stdio[2], socket, o->result_fd};
-    uv_stdio_container_t stdio[MUSTER_GUARD_RESULT_FD + 1];
-    for (int i = 0; i <= MUSTER_GUARD_RESULT_FD; i++)
-        stdio[i] = (uv_stdio_container_t){fds[i] < 0 ? UV_IGNORE : UV_INHERIT_FD, {.fd = fds[i]}};
-    const uv_process_options_t options = {
-        .exit_cb = on_guard_exit,
-        .file = o->guard,
-        .args = (char **)guard_arguments(o), /* libuv only reads them */
-        .env = o->environment,
-        .flags = UV_PROCESS_DETACHED,
-        .stdio_count = MUSTER_GUARD_RESULT_FD + (o->kind == MUSTER_GUARD_ACTION),
-        .stdio = stdio,
-    };
-    const int error = uv_spawn(loop, &g->process, &options);
-    free(options.args);
-    return error;
+    const int count = MUSTER_GUARD_RESULT_FD + (o->kind == MUSTER_GUARD_ACTION);
+    int copies[] = {-1, -1, -1, -1, -1}, error = 0;
+    posix_spawn_file_actions_t files;
+    posix_spawnattr_t attributes;
+    sigset_t all, none;
+    memset(&all, 0xff, sizeof all); /* sigfillset omits those of glibc, which would be ignored */
+    sigemptyset(&none);
+    posix_spawn_file_actions_init(&files);
+    posix_spawnattr_init(&attributes);
+    posix_spawnattr_setsigdefault(&attributes, &all);
+    posix_spawnattr_setsigmask(&attributes, &none);
+    posix_spawnattr_setflags(&attributes,
+                             POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK);
+    for (int i = 0; i < count && error == 0; i++)
+        error = pass_descriptor(&files, fds[i], i, &copies[i]);
+    const char **argument = guard_arguments(o);
+    if (error == 0)
+        error = posix_spawnp(&g->pid, o->guard, &files, &attributes, (char *const *)argument,
+                             o->environment ? o->environment : environ);
+    free(argument);
+    for (int i = 0; i < count; i++)
+        if (copies[i] >= 0)
+            close(copies[i]);
+    posix_spawnattr_destroy(&attributes);
+    posix_spawn_file_actions_destroy(&files);
+    return uv_translate_sys_error(error);
 }
 
 int muster_guarded_start(struct muster_guarded *g, uv_loop_t *loop,
@@ -168,11 +198,11 @@ int muster_guarded_start(struct muster_guarded *g, uv_loop_t *loop,
     uv_timer_init(loop, &g->timer);
     g->kind = options->kind;
     g->socket = end[0];
-    g->has_handles = true; /* libuv uses the process handle even if uv_spawn fails */
+    g->has_handles = true;
     muster_guarded_limit(g, &options->limits);
-    error = spawn(g, loop, options, end[1]);
+    error = spawn(g, options, end[1]);
     close(end[1]);
-    g->process.data = g->poll.data = g->timer.data = g;
+    g->poll.data = g->timer.data = g;
     if (error == 0)
         uv_poll_start(&g->poll, UV_READABLE, on_readable);
     return error;
@@ -196,9 +226,8 @@ uint32_t muster_guarded_close(struct muster_guarded *g, void (*closed)(void *own
         return 0;
     g->has_handles = false;
     g->closed = closed;
-    uv_close((uv_handle_t *)&g->process, on_closed);
     uv_close((uv_handle_t *)&g->poll, on_closed);
     uv_close((uv_handle_t *)&g->timer, on_closed);
     close(g->socket);
-    return 3;
+    return 2;
 }

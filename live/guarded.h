@@ -39,11 +39,12 @@ struct muster_guarded {
 
     enum muster_guard_kind kind;
     struct muster_guard_report report; /* the last one */
-    uv_process_t process;
+    pid_t pid;        /* of the guard */
+    uint32_t reap_ms; /* until the next look at whether it has exited */
     uv_poll_t poll;
     uv_timer_t timer;
     int socket;
-    bool has_handles, has_exited, has_hung_up;
+    bool has_handles;
     void (*closed)(void *owner);
 };
 

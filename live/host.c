@@ -4,6 +4,7 @@
 
 #include "core/flat.h"
 #include "live/health/health_file.h"
+#include "live/memory_or_exit.h"
 #include "live/reason_limit.h"
 #include "live/tap.h"
 
@@ -15,8 +16,6 @@
 #include <sys/random.h>
 #include <sys/timerfd.h>
 #include <unistd.h>
-
-#define SELF_DIES 70
 
 struct muster_live_host {
     struct muster_live_host_options o;
@@ -33,6 +32,7 @@ struct muster_live_host {
     bool started, inside, stopped, closing;
     muster_time last_now;
     uint64_t records, messages;
+    uint64_t drawn[3]; /* random: the incarnation and the seed */
 
     int timer_fd; /* on CLOCK_BOOTTIME, like the deadlines (R6) */
     uv_poll_t timer;
@@ -48,13 +48,6 @@ struct muster_live_host {
 };
 
 static void deliver(struct muster_live_host *h, struct muster_input *in);
-
-/* End the program: without a clock, random numbers or memory a member cannot keep its promises. */
-static void die(const char *what)
-{
-    fprintf(stderr, "musterd: %s: %s\n", what, strerror(errno));
-    exit(SELF_DIES);
-}
 
 /* ---- records ---- */
 
@@ -215,8 +208,9 @@ static void set_timer(struct muster_live_host *h)
         t.it_value.tv_sec = (time_t)(at / MUSTER_SECOND);
         t.it_value.tv_nsec = (long)(at % MUSTER_SECOND);
     }
-    if (timerfd_settime(h->timer_fd, TFD_TIMER_ABSTIME, &t, NULL) != 0)
-        die("timerfd_settime");
+    const int error = timerfd_settime(h->timer_fd, TFD_TIMER_ABSTIME, &t, NULL);
+    assert(error == 0); /* fails only for invalid arguments */
+    (void)error;
     h->armed = next;
 }
 
@@ -257,6 +251,8 @@ static void deliver(struct muster_live_host *h, struct muster_input *in)
     struct muster_effects *out = h->out;
     out->count = out->used = 0;
     h->o.process->handle(h->self, in, out);
+    if (h->o.stepped)
+        h->o.stepped(h->o.cookie);
     muster_live_tap_step(h->tap, in, out);
     for (uint32_t i = 0; i < out->count; i++)
         emit_effect(h, &out->at[i], cause);
@@ -270,9 +266,7 @@ static void deliver(struct muster_live_host *h, struct muster_input *in)
 
 void muster_live_host_start(struct muster_live_host *h)
 {
-    uint64_t drawn[3];
-    if (getrandom(drawn, sizeof drawn, 0) != (ssize_t)sizeof drawn)
-        die("getrandom");
+    const uint64_t *drawn = h->drawn;
     char boot[MUSTER_LIVE_BOOT_ROOM];
     muster_live_boot(boot);
     if (!boot[0]) /* unknown: times of the last life count for nothing */
@@ -309,6 +303,11 @@ void muster_live_host_command(struct muster_live_host *h, uint64_t verb, const c
     deliver(h, &in);
 }
 
+void muster_live_host_answer_health(struct muster_live_host *h, const char *json)
+{
+    muster_live_health_answer(h->health, json);
+}
+
 void muster_live_host_wake(struct muster_live_host *h)
 {
     struct muster_input in = {.kind = MUSTER_IN_TIMER};
@@ -321,9 +320,7 @@ void muster_live_host_wake(struct muster_live_host *h)
 static void *create_process(const struct muster_live_host *h, const void *config)
 {
     const size_t size = (h->o.process->size(config, &h->o.place) + 15) / 16 * 16;
-    void *self = aligned_alloc(16, size);
-    if (!self)
-        die("process");
+    void *self = live_need(aligned_alloc(16, size));
     memset(self, 0, size);
     h->o.process->init(self, config, &h->o.place);
     return self;
@@ -335,9 +332,7 @@ static bool hand_state_on(struct muster_live_host *h, void *self)
     char wrong[64];
     struct muster_text t = muster_text_in(NULL, 0);
     muster_live_host_state(h, &t); /* only to measure it */
-    char *room = malloc(t.length + 1);
-    if (!room)
-        die("state");
+    char *room = live_alloc(t.length + 1);
     t = muster_text_in(room, t.length + 1);
     muster_live_host_state(h, &t);
     const bool is_read = t.length > 0 && !h->o.process->read_state(self, muster_text_written(&t),
@@ -388,13 +383,20 @@ const void *muster_live_host_self(const struct muster_live_host *h)
 
 /* ---- life ---- */
 
+/* Get what the system may refuse. False: see errno. */
+static bool prepare(struct muster_live_host *h)
+{
+    if (getrandom(h->drawn, sizeof h->drawn, 0) != (ssize_t)sizeof h->drawn)
+        return false;
+    h->timer_fd = timerfd_create(CLOCK_BOOTTIME, TFD_CLOEXEC | TFD_NONBLOCK);
+    return h->timer_fd >= 0;
+}
+
 static void create_handles(struct muster_live_host *h)
 {
-    h->timer_fd = timerfd_create(CLOCK_BOOTTIME, TFD_CLOEXEC | TFD_NONBLOCK);
-    if (h->timer_fd < 0)
-        die("timerfd_create");
-    if (uv_poll_init(h->loop, &h->timer, h->timer_fd) != 0 || uv_idle_init(h->loop, &h->later) != 0)
-        die("uv_poll_init");
+    if (uv_poll_init(h->loop, &h->timer, h->timer_fd) != 0)
+        muster_memory_short(); /* the kernel's, since the descriptor is valid */
+    (void)uv_idle_init(h->loop, &h->later);
     h->timer.data = h->later.data = h;
     uv_poll_start(&h->timer, UV_READABLE, on_timer);
     h->armed = MUSTER_NEVER;
@@ -408,11 +410,14 @@ static void create_ports(struct muster_live_host *h)
     if (h->o.health) {
         h->health = muster_live_health_new(h->loop, h->o.health, &sink);
         muster_live_health_configure(h->health, h->o.health_options);
+        muster_live_health_on_ask(h->health, h->o.ask_health, h->o.cookie);
     }
     if (h->health && h->o.anomalies > 0)
         muster_live_health_tell(h->health, h->o.anomalies);
-    if (h->o.actions)
+    if (h->o.actions) {
         h->executor = muster_live_executor_new(h->loop, h->o.actions, &sink);
+        muster_live_executor_on_task(h->executor, h->o.tell_task, h->o.cookie);
+    }
     if (h->o.duty)
         h->duty = muster_live_duty_new(h->loop, h->o.duty, &sink);
 }
@@ -421,9 +426,12 @@ struct muster_live_host *muster_live_host_new(uv_loop_t *loop,
                                               const struct muster_live_host_options *options,
                                               char *text, size_t size)
 {
-    struct muster_live_host *h = calloc(1, sizeof *h);
-    if (!h)
-        die("host");
+    struct muster_live_host *h = live_alloc(sizeof *h);
+    if (!prepare(h)) {
+        (void)snprintf(text, size, "cannot get a timer and random numbers: %s", strerror(errno));
+        free(h);
+        return NULL;
+    }
     h->o = *options;
     h->loop = loop;
     if (options->state) {
@@ -433,14 +441,13 @@ struct muster_live_host *muster_live_host_new(uv_loop_t *loop,
             room[i] = options->process->disk_room(options->config, i);
         h->disk = muster_live_disk_open(loop, options->state, room, &sink, text, size);
         if (!h->disk) {
+            close(h->timer_fd);
             free(h);
             return NULL;
         }
     }
     h->self = create_process(h, options->config);
-    h->out = calloc(1, sizeof *h->out);
-    if (!h->out)
-        die("process");
+    h->out = live_alloc(sizeof *h->out);
     h->tap = muster_live_tap_open();
     create_handles(h);
     create_ports(h);

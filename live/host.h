@@ -41,12 +41,18 @@ struct muster_live_host_options {
     void (*say)(void *cookie, enum muster_live_level level, const char *event, const char *text);
     /* Called when the process has noted STOPPED, its last output. */
     void (*stopped)(void *cookie);
+    /* Called when the process has handled an input, before its effects' records; may be null. */
+    void (*stepped)(void *cookie);
+    /* For an application's health and actions: see muster_live_health_on_ask and
+     * muster_live_executor_on_task. */
+    void (*ask_health)(void *cookie);
+    void (*tell_task)(void *cookie, struct muster_task *task, bool cancels);
     void *cookie;
     const char *fixed_health; /* without `health`: a constant sample, under 64 bytes; or null */
 };
 
 /* Create the process and its ports; nothing runs yet. Null, with an explanation in `text`, if the
- * disk's folder cannot be used. The loop must outlive the host. */
+ * disk's folder cannot be used, or there is no descriptor. The loop must outlive the host. */
 struct muster_live_host *muster_live_host_new(uv_loop_t *loop,
                                               const struct muster_live_host_options *options,
                                               char *text, size_t size);
@@ -57,6 +63,9 @@ void muster_live_host_on_claim(struct muster_live_host *h,
                                bool (*grant)(void *cookie, uint64_t intent), void *cookie);
 /* Give the process an operator's command. verb: enum muster_verb. */
 void muster_live_host_command(struct muster_live_host *h, uint64_t verb, const char *text);
+
+/* Answer `ask_health`. */
+void muster_live_host_answer_health(struct muster_live_host *h, const char *json);
 
 /* Give the process a TIMER input now, whatever its deadline is. */
 void muster_live_host_wake(struct muster_live_host *h);

@@ -81,8 +81,8 @@ static char *begin_line(const struct muster_live_log *log, char *at, enum muster
     return put_word(at, "event", event);
 }
 
-/* A descriptor on which a write never blocks. For a pipe or terminal this is a new one, open until
- * the process ends; else, or if that fails, fd itself. */
+/* A descriptor on which a write never blocks. For a pipe or terminal this is a new one; else, or if
+ * that fails, fd itself. */
 static int without_blocking(int fd)
 {
     char path[32];
@@ -125,7 +125,16 @@ void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_
                                               .member_count = place->count,
                                               .actions = log->actions}};
     log->fd = log->standard = without_blocking(fd);
+    log->owns_standard = log->standard != fd;
     log->is_journal = muster_live_is_journal(fd);
+}
+
+void muster_live_log_close(struct muster_live_log *log)
+{
+    muster_live_log_use_file(log, -1);
+    if (log->owns_standard)
+        close(log->standard);
+    log->fd = log->standard = -1;
 }
 
 void muster_live_log_name_things(struct muster_live_log *log, const struct muster_config *config)

@@ -21,6 +21,7 @@
 struct muster_live_log {
     int fd;                       /* the log file, else `standard` */
     int standard;                 /* for the log without a file */
+    bool owns_standard;           /* the log has opened it, as a copy that never blocks */
     bool is_journal;              /* `standard` goes to the systemd journal */
     bool cut;                     /* only the beginning of the last line could be written */
     enum muster_live_level level; /* events below this level are not written */
@@ -41,6 +42,8 @@ bool muster_live_is_journal(int fd);
  * place outlives the log. */
 void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_level level,
                           const struct muster_place *place);
+/* Close the descriptors that the log has opened. Later lines are lost. */
+void muster_live_log_close(struct muster_live_log *log);
 /* Take the names of actions and phases from this config, which stays valid until the next call. */
 void muster_live_log_name_things(struct muster_live_log *log, const struct muster_config *config);
 

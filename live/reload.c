@@ -14,8 +14,6 @@
 #include "live/program_path.h"
 #include "live/redis/login_probe.h"
 
-#include <errno.h>
-#include <limits.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -34,8 +32,6 @@ struct muster_live_reload {
     char login_error[512];            /* of the new settings */
 
     struct muster_reload_result result; /* of the last one */
-    muster_time began;                  /* likewise */
-    char report_path[PATH_MAX];         /* reload_report.h; may be empty */
 };
 
 static const struct muster_mark nowhere;
@@ -115,9 +111,10 @@ static void check_daemon_keys(const struct muster_live_config *next,
         if (!may_change && has_changed(next, last, f->key))
             muster_reload_refuse(d, f->key);
     }
+    const enum muster_health_source to = next->health_options.source,
+                                    from = last->health_options.source;
     if (!next->health[0] != !last->health[0] ||
-        (next->health_options.source == MUSTER_HEALTH_FROM_FILE) !=
-            (last->health_options.source == MUSTER_HEALTH_FROM_FILE))
+        (to != from && !(muster_health_is_probed(to) && muster_health_is_probed(from))))
         muster_reload_refuse(d, "health");
     if (!muster_live_store_is_same_server(&next->store, &last->store))
         muster_refuse(d, nowhere,
@@ -134,7 +131,9 @@ static void check_programs(const struct muster_live_config *next,
         const struct muster_live_command *old =
             muster_live_command_for(&last->actions, command->name);
         const char *program = command->argument[0];
-        if ((!old || strcmp(old->argument[0], program) != 0) && !muster_live_is_program(program))
+        const bool is_old =
+            program && old && old->argument[0] && strcmp(old->argument[0], program) == 0;
+        if (program && !is_old && !muster_live_is_program(program))
             muster_refuse(d, nowhere, "action '%s': '%.150s' is no program that can be started",
                           command->name, program);
     }
@@ -274,7 +273,7 @@ static void add_errors(struct muster_text *t, const struct muster_diagnostics *d
     }
 }
 
-static void log_warnings(struct muster_live_log *log, const struct muster_diagnostics *d)
+void muster_live_log_warnings(struct muster_live_log *log, const struct muster_diagnostics *d)
 {
     char room[MUSTER_RELOAD_TEXT_MAX];
     for (uint32_t i = 0; i < d->count; i++) {
@@ -310,16 +309,6 @@ static void discard_attempt(struct muster_live_reload *r)
     r->diagnostics = NULL;
 }
 
-static void report_result(const struct muster_live_reload *r)
-{
-    char text[MUSTER_RELOAD_TEXT_MAX];
-    if (!r->report_path[0] || muster_reload_report_write(r->report_path, r->began, &r->result))
-        return;
-    (void)snprintf(text, sizeof text, "cannot write the result of reloads to '%.1000s': %s",
-                   r->report_path, strerror(errno));
-    muster_live_log_say(r->parts.log, MUSTER_LIVE_WARNING, "config_warning", text);
-}
-
 static void finish(struct muster_live_reload *r)
 {
     struct muster_diagnostics *d = r->diagnostics;
@@ -329,7 +318,7 @@ static void finish(struct muster_live_reload *r)
     r->result.is_taken = d->errors == 0 && take(r, r->next, log_fd, &text);
     if (r->result.is_taken) {
         r->next = NULL;
-        log_warnings(r->parts.log, d);
+        muster_live_log_warnings(r->parts.log, d);
         muster_live_log_say(r->parts.log, MUSTER_LIVE_INFO, "reloaded", r->result.text);
         if (d->warnings > 0)
             muster_text_add(&text, "; see config_warning in the log");
@@ -339,8 +328,8 @@ static void finish(struct muster_live_reload *r)
         if (log_fd >= 0)
             close(log_fd);
     }
-    muster_live_notify_reloaded(r->parts.notify, r->result.is_taken);
-    report_result(r);
+    if (r->parts.hooks.ended)
+        r->parts.hooks.ended(r->parts.hooks.cookie, &r->result);
     discard_attempt(r);
 }
 
@@ -399,14 +388,12 @@ static void on_login_tried(void *cookie, enum muster_login_result result, const 
 
 void muster_live_reload_start(struct muster_live_reload *r)
 {
-    const struct muster_live_config *first = r->parts.config;
     discard_attempt(r);
-    r->began = muster_live_clock();
     r->next = live_alloc(sizeof *r->next);
     r->diagnostics = live_alloc(sizeof *r->diagnostics);
-    muster_live_notify_reloading(r->parts.notify);
-    if (muster_live_config_load_lead(r->next, first->path, first->forced_local, first->lead_program,
-                                     &r->sources, r->diagnostics) == 0)
+    if (r->parts.hooks.began)
+        r->parts.hooks.began(r->parts.hooks.cookie);
+    if (muster_live_config_load_again(r->next, r->parts.config, &r->sources, r->diagnostics) == 0)
         check(r, r->next, r->diagnostics);
     if (r->diagnostics->errors == 0 && !r->next->core.local &&
         (has_new_login(r) || reads_login_files(&r->next->store)))
@@ -430,10 +417,6 @@ struct muster_live_reload *muster_live_reload_new(uv_loop_t *loop,
     r->running = parts->config->core;
     uv_check_init(loop, &r->lease_watch);
     r->lease_watch.data = r;
-    const char *path = getenv(MUSTER_RELOAD_VARIABLE);
-    (void)snprintf(r->report_path, sizeof r->report_path, "%s", path ? path : "");
-    unsetenv(MUSTER_RELOAD_VARIABLE); /* a command may start a daemon of its own */
-    report_result(r);
     return r;
 }
 

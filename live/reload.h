@@ -17,11 +17,17 @@
 #include "config/daemon/daemon_config.h"
 #include "live/host.h"
 #include "live/log.h"
-#include "live/notify.h"
 #include "live/recorder.h"
 #include "live/reload_report.h"
 
 struct muster_live_reload;
+
+/* Called when a reload begins and when it ends. Each may be null. */
+struct muster_reload_hooks {
+    void (*began)(void *cookie);
+    void (*ended)(void *cookie, const struct muster_reload_result *result);
+    void *cookie;
+};
 
 /* The parts of a daemon that a reload changes. All must outlive the reload. */
 struct muster_live_reload_parts {
@@ -29,7 +35,7 @@ struct muster_live_reload_parts {
     struct muster_live_host *host;
     struct muster_live_recorder *recorder; /* may be null */
     struct muster_live_log *log;
-    struct muster_live_notify *notify; /* may be null */
+    struct muster_reload_hooks hooks;
 };
 
 /* Never null. */
@@ -44,6 +50,9 @@ const struct muster_reload_result *muster_live_reload_result(const struct muster
 
 /* The newest config that was taken. It is valid until the next reload. */
 const struct muster_live_config *muster_live_reload_config(const struct muster_live_reload *r);
+
+/* Log the warnings about a config that was loaded, as config_warning. */
+void muster_live_log_warnings(struct muster_live_log *log, const struct muster_diagnostics *d);
 
 /* Stop, and free it from the loop. Close the host and the recorder, too, before the loop goes on:
  * they point into the newest config. r may be null. */

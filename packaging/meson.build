@@ -52,7 +52,7 @@ if live_dep.found()
     daemon_needs += dep.name()
   endforeach
   import('pkgconfig').generate(name: 'musterd', subdirs: 'muster',
-    description: 'The daemon musterd, for programs with their own recovery policy',
+    description: 'The daemon musterd, for programs that embed a member or add a recovery policy',
     libraries: ['-L${libdir}', '-lmusterd', '-lm', '-pthread'], requires: daemon_needs,
     install_dir: get_option('libdir') / 'pkgconfig')
 endif

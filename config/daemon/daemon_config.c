@@ -29,6 +29,7 @@ struct loader {
     const char *folder;           /* the file's folder with its slash; empty: the current one */
     enum muster_severity missing; /* of a missing top-level key */
     enum muster_severity unstated; /* of a choice that only a scenario may leave open */
+    const struct muster_live_application *application; /* may be null */
 };
 
 /* ---- small readers ---- */
@@ -111,9 +112,15 @@ static void load_store(struct loader *l, const struct muster_doc *root)
 static void load_health(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *health = muster_field_part(muster_daemon_fields, root, "health", l->d);
+    if (!health && l->application && l->application->has_health) {
+        (void)snprintf(l->c->health, sizeof l->c->health, "the health callback");
+        l->c->health_options.source = MUSTER_HEALTH_FROM_APPLICATION;
+        l->c->health_options.policy = l->c->core.policy;
+        return;
+    }
     if (!health && !muster_config_fails_over(&l->c->core) &&
         (muster_field_value(root, "while_leading") || muster_doc_get(root, "on_change") ||
-         l->c->core.work_items > 0 || l->c->core.witness))
+         l->c->core.work_items > 0 || l->c->core.witness || l->application))
         return;
     if (!health) {
         muster_complain(
@@ -189,11 +196,28 @@ static void load_actions(struct loader *l, const struct muster_doc *root)
     }
 }
 
+static void add_application_actions(struct loader *l, const struct muster_doc *root)
+{
+    struct muster_live_executor_config *x = &l->c->actions;
+    for (const char *const *name = l->application->actions; *name; name++) {
+        if (muster_live_names_action(x, *name))
+            continue;
+        if (!is_known_action(&l->c->core, *name))
+            muster_refuse(l->d, root->mark,
+                          "this program has the unknown action '%.60s'; name it under "
+                          "'recovery_actions'", *name);
+        else if (x->count == MUSTER_LIVE_ACTIONS_MAX)
+            muster_refuse(l->d, root->mark, "more than %d actions", MUSTER_LIVE_ACTIONS_MAX);
+        else
+            memcpy(x->command[x->count++].name, *name, strlen(*name) + 1);
+    }
+}
+
 /* A policy's actions need commands. The built-in ones, which it replaces, do not. */
 static void fit_policy(struct loader *l, const struct muster_doc *root)
 {
     struct muster_config *c = &l->c->core;
-    const struct muster_doc *actions = muster_doc_get(root, "actions");
+    const struct muster_live_executor_config *actions = &l->c->actions;
     const struct muster_doc *key = muster_field_value(root, "policy");
     if (c->witness)
         return;
@@ -201,14 +225,14 @@ static void fit_policy(struct loader *l, const struct muster_doc *root)
         muster_complain(l->d, MUSTER_SEVERITY_WARNING, root->mark,
                         "this program's policy is not used; add 'policy: {name: %s}'",
                         muster_registered_policies()[0]->name);
-    if (!key || !c->policy || !c->policy->decide || muster_doc_get(actions, "default"))
+    if (!key || !c->policy || !c->policy->decide || muster_live_names_action(actions, "default"))
         return;
     for (uint32_t i = 0; i < c->recovery.action_count; i++) {
         struct muster_action_config *a = &c->recovery.action[i];
         const char *const *own = c->policy->actions;
         while (*own && strcmp(*own, a->name) != 0)
             own++;
-        if (!a->enabled || muster_doc_get(actions, a->name))
+        if (!a->enabled || muster_live_names_action(actions, a->name))
             continue;
         if (*own)
             muster_refuse(l->d, key->key_mark, "its action '%s' needs a command under 'actions'",
@@ -233,8 +257,10 @@ static void load_duty(struct loader *l, const struct muster_doc *root)
     if (c->core.duty.has_on_change)
         c->duty.on_change =
             muster_live_duty_command(muster_field_value(root, "on_change"), l->folder, c->memory);
-    if ((c->duty.program || c->duty.on_change || !muster_field_value(root, "health")) &&
-        c->actions.count == 0)
+    const bool may_lack_targets = l->application ? !l->application->seals
+                                                 : c->duty.program || c->duty.on_change ||
+                                                       !muster_field_value(root, "health");
+    if (may_lack_targets && !muster_live_has_commands(&c->actions))
         c->core.seal_targets = false; /* there are no targets, and each seal would log an error */
 }
 
@@ -382,8 +408,10 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     load_store(l, root);
     load_health(l, root);
     load_actions(l, root);
+    if (l->application)
+        add_application_actions(l, root);
     fit_policy(l, root);
-    muster_action_places_settle(&c->core, c->place.count, root, l->unstated, l->d);
+    muster_action_places_settle(&c->core, &c->actions, c->place.count, root, l->unstated, l->d);
     load_log(l, root);
     load_api(l, root);
     c->core.database = c->store.database;
@@ -419,6 +447,7 @@ static int load_file(struct loader l, const char *path, bool local, char *const 
     c->path = muster_memory_copy(c->memory, path, strlen(path));
     c->forced_local = local;
     c->lead_program = program;
+    c->application = l.application;
     l.unstated = getenv(MUSTER_SCENARIO_VARIABLE) ? MUSTER_SEVERITY_WARNING : MUSTER_SEVERITY_ERROR;
     const char *slash = strrchr(path, '/');
     if (slash)
@@ -448,6 +477,22 @@ int muster_live_config_load_lead(struct muster_live_config *c, const char *path,
 {
     return load_file((struct loader){c, d, "", MUSTER_SEVERITY_ERROR}, path, local, program,
                      sources);
+}
+
+int muster_live_config_load_embedded(struct muster_live_config *c, const char *path,
+                                     const struct muster_live_application *application,
+                                     struct muster_sources *sources, struct muster_diagnostics *d)
+{
+    const struct loader l = {c, d, "", MUSTER_SEVERITY_ERROR, .application = application};
+    return load_file(l, path, false, NULL, sources);
+}
+
+int muster_live_config_load_again(struct muster_live_config *c,
+                                  const struct muster_live_config *first,
+                                  struct muster_sources *sources, struct muster_diagnostics *d)
+{
+    const struct loader l = {c, d, "", MUSTER_SEVERITY_ERROR, .application = first->application};
+    return load_file(l, first->path, first->forced_local, first->lead_program, sources);
 }
 
 int muster_live_config_lint(struct muster_live_config *c, const char *path,

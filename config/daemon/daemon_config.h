@@ -49,6 +49,12 @@ struct muster_live_key {
     uint64_t digest; /* never 0 */
 };
 
+/* The callbacks of a program that embeds the member. Keys of the file replace them. */
+struct muster_live_application {
+    const char *const *actions; /* ends with null */
+    bool has_health, seals;
+};
+
 /* Do not move or copy it once it is loaded: it contains pointers to itself. */
 struct muster_live_config {
     union {
@@ -73,6 +79,7 @@ struct muster_live_config {
     const char *path;          /* of the file, and … */
     bool forced_local;         /* … the argument `local` that it was loaded with */
     char *const *lead_program; /* of the command line of muster-lead; else null */
+    const struct muster_live_application *application; /* null: the program is a daemon */
     const struct muster_live_key *keys;
     struct muster_memory *memory; /* owns the strings above */
 };
@@ -87,6 +94,14 @@ int muster_live_config_load(struct muster_live_config *c, const char *path, bool
 int muster_live_config_load_lead(struct muster_live_config *c, const char *path, bool local,
                                  char *const *program, struct muster_sources *sources,
                                  struct muster_diagnostics *d);
+/* The same for a program that embeds the member. *application outlives *c. */
+int muster_live_config_load_embedded(struct muster_live_config *c, const char *path,
+                                     const struct muster_live_application *application,
+                                     struct muster_sources *sources, struct muster_diagnostics *d);
+/* The same for a reload: read the file of `first`, in the way that it was loaded. */
+int muster_live_config_load_again(struct muster_live_config *c,
+                                  const struct muster_live_config *first,
+                                  struct muster_sources *sources, struct muster_diagnostics *d);
 /* The same for `muster lint`. A missing top-level key is only a warning, because the file may be
  * meant for `include`, `--local` or muster-lead. */
 int muster_live_config_lint(struct muster_live_config *c, const char *path,

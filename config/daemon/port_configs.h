@@ -7,6 +7,8 @@
 #include "config/node/health_options.h"
 #include "core/types.h"
 
+#include <string.h>
+
 enum muster_live_level {
     MUSTER_LIVE_DEBUG,
     MUSTER_LIVE_INFO,
@@ -66,7 +68,8 @@ struct muster_live_store_config {
 
 struct muster_live_command {
     char name[32]; /* the action's; "default": for every other action */
-    char *argument[MUSTER_LIVE_ARGUMENTS_MAX + 1]; /* ends with null; owned by the caller */
+    /* Ends with null; owned by the caller. Empty: the application carries out this action. */
+    char *argument[MUSTER_LIVE_ARGUMENTS_MAX + 1];
 };
 
 struct muster_live_executor_config {
@@ -76,6 +79,25 @@ struct muster_live_executor_config {
     muster_dur stop_time;
     const char *guard; /* the path of muster-guard; null: beside the running executable */
 };
+
+/* Whether any action is a command. */
+static inline bool muster_live_has_commands(const struct muster_live_executor_config *config)
+{
+    for (uint32_t i = 0; i < config->count; i++)
+        if (config->command[i].argument[0])
+            return true;
+    return false;
+}
+
+/* Whether an action has an entry of its own. */
+static inline bool muster_live_names_action(const struct muster_live_executor_config *config,
+                                            const char *action)
+{
+    for (uint32_t i = 0; i < config->count; i++)
+        if (strcmp(config->command[i].name, action) == 0)
+            return true;
+    return false;
+}
 
 /* The caller owns all strings. */
 struct muster_live_duty_config {

@@ -12,7 +12,13 @@ enum muster_health_source {
     MUSTER_HEALTH_FROM_URL,
     MUSTER_HEALTH_FROM_TCP,
     MUSTER_HEALTH_FROM_COMMAND,
+    MUSTER_HEALTH_FROM_APPLICATION, /* a callback of the program that embeds the member */
 };
+
+static inline bool muster_health_is_probed(enum muster_health_source source)
+{
+    return source != MUSTER_HEALTH_FROM_FILE && source != MUSTER_HEALTH_FROM_APPLICATION;
+}
 
 struct muster_policy;
 

@@ -10,6 +10,7 @@
 #include "live/actions/action_environment.h"
 #include "live/actions/action_job.h"
 #include "live/actions/action_seal.h"
+#include "live/actions/action_task.h"
 
 #include <assert.h>
 #include <limits.h>
@@ -18,9 +19,11 @@
 #define SAY_MAX 4096
 
 enum run_state {
-    RUN_WAITING, /* the loop will start its command */
-    RUN_RUNNING, /* its command runs */
-    RUN_CLOSING, /* reported; its handles are closing */
+    RUN_WAITING,   /* the loop will start its command */
+    RUN_RUNNING,   /* its command runs */
+    RUN_TASK,      /* the application carries it out */
+    RUN_ABANDONED, /* reported, although the application has not finished it */
+    RUN_CLOSING,   /* reported; its handles are closing */
 };
 
 struct run {
@@ -36,6 +39,7 @@ struct run {
     muster_time timeout_at, lease_end;
     uv_timer_t timer; /* for the start */
     struct muster_live_job job;
+    struct muster_live_task task;
 };
 
 struct muster_live_executor {
@@ -45,7 +49,8 @@ struct muster_live_executor {
     struct muster_live_sink sink;
     char guard[PATH_MAX];
     struct run *runs;
-    uint32_t running; /* number of running commands */
+    uint32_t running; /* number of running commands and unfinished tasks */
+    struct muster_task_sink tasks;
     bool (*grant)(void *cookie, uint64_t intent);
     void *grant_cookie;
     bool closing;
@@ -59,8 +64,6 @@ struct muster_live_executor *muster_live_executor_new(
     const struct muster_live_sink *sink)
 {
     assert(config->count <= MUSTER_LIVE_ACTIONS_MAX);
-    for (uint32_t i = 0; i < config->count; i++)
-        assert(config->command[i].argument[0]);
     struct muster_memory memory = {0};
     struct muster_live_executor *x = muster_memory_take(&memory, sizeof *x);
     x->memory = memory;
@@ -115,21 +118,26 @@ static void close_run(struct run *run)
 {
     assert(run->state != RUN_CLOSING);
     run->state = RUN_CLOSING;
-    run->handles = 1 + muster_live_job_close(&run->job, handle_closed);
+    run->handles = 1 + muster_live_job_close(&run->job, handle_closed) +
+                   muster_live_task_close(&run->task, handle_closed);
     uv_close((uv_handle_t *)&run->timer, on_timer_closed);
 }
 
-/* Report the result. Close the run first: the process may start the next attempt during the call.
- */
-static void report_result(struct run *run, enum muster_result result)
+static void send_result(const struct run *run, enum muster_result result, uint64_t epoch)
 {
     struct muster_live_executor *x = run->executor;
     struct muster_input in = {.kind = MUSTER_IN_ACTION, .tag = run->effect.tag};
     in.action.result = result;
     in.action.attempt = run->effect.action.attempt;
-    in.action.epoch = run->job.report.epoch;
-    close_run(run);
+    in.action.epoch = epoch;
     x->sink.input(x->sink.host, &in);
+}
+
+/* Close the run first: the process may start the next attempt during the call. */
+static void report_result(struct run *run, enum muster_result result)
+{
+    close_run(run);
+    send_result(run, result, run->job.report.epoch);
 }
 
 /* ---- messages for the log ---- */
@@ -301,7 +309,63 @@ static void end_run(void *owner)
     report_result(run, result);
 }
 
+/* ---- a task of the application ---- */
+
+static void on_task_abandoned(void *owner)
+{
+    struct run *run = owner;
+    say(run, MUSTER_LIVE_ERROR, "action_abandoned",
+        "the application has not finished it 1 s after its cancellation, so its result is unknown");
+    run->state = RUN_ABANDONED;
+    send_result(run, MUSTER_RESULT_UNKNOWN, 0);
+}
+
+static void on_task_finished(void *owner, enum muster_result result, uint64_t epoch)
+{
+    struct run *run = owner;
+    const bool is_late = run->state == RUN_ABANDONED;
+    run->executor->running--;
+    if (is_late || result != MUSTER_RESULT_SUCCESS)
+        say(run, MUSTER_LIVE_WARNING, is_late ? "action_finished_late" : "action_not_done",
+            muster_result_text(result));
+    close_run(run);
+    if (!is_late)
+        send_result(run, result, epoch);
+}
+
+/* A task cannot be killed, so only this keeps two attempts apart. */
+static bool has_abandoned_twin(const struct run *run)
+{
+    for (const struct run *other = run->executor->runs; other; other = other->next)
+        if (other->state == RUN_ABANDONED && strcmp(other->action, run->action) == 0 &&
+            strcmp(other->subject, run->subject) == 0 &&
+            !other->effect.action.attempt == !run->effect.action.attempt)
+            return true;
+    return false;
+}
+
+static void start_task(struct run *run)
+{
+    const struct muster_effect *e = &run->effect;
+    const struct muster_task fields = {run->action,   run->subject,    run->reason, run->params,
+                                       run->metadata, e->action.epoch, e->tag, e->action.attempt};
+    run->task = (struct muster_live_task){run, on_task_finished, on_task_abandoned,
+                                          run->executor->tasks};
+    run->state = RUN_TASK;
+    run->executor->running++;
+    muster_live_task_start(&run->task, run->executor->loop, &fields,
+                           muster_time_add(muster_live_clock(), e->action.timeout), run->lease_end);
+}
+
 /* ---- starting ---- */
+
+void muster_live_executor_on_task(struct muster_live_executor *x,
+                                  void (*tell)(void *cookie, struct muster_task *task,
+                                               bool cancels),
+                                  void *cookie)
+{
+    x->tasks = (struct muster_task_sink){tell, cookie};
+}
 
 void muster_live_executor_on_claim(struct muster_live_executor *x,
                                    bool (*grant)(void *cookie, uint64_t intent), void *cookie)
@@ -404,7 +468,15 @@ static void on_start(uv_timer_t *timer)
         report_result(run, MUSTER_RESULT_FENCED);
         return;
     }
+    if (has_abandoned_twin(run)) {
+        cannot_start(run, "the application has not finished an earlier attempt", "");
+        return;
+    }
     char *const *argument = command->argument;
+    if (!argument[0]) {
+        start_task(run);
+        return;
+    }
     if (run->effect.action.attempt == 0) /* a seal: never run the command itself */
         argument = muster_live_seal_arguments(&run->memory, argument, run->effect.action.epoch);
     if (argument)
@@ -425,7 +497,7 @@ static char *next_text(struct run *run, struct muster_flat_reader *r)
 static struct run *find_run(const struct muster_live_executor *x, uint64_t intent)
 {
     struct run *run = x->runs;
-    while (run && (run->state == RUN_CLOSING || run->effect.tag != intent))
+    while (run && (run->state >= RUN_ABANDONED || run->effect.tag != intent))
         run = run->next;
     return run;
 }
@@ -466,6 +538,8 @@ void muster_live_executor_extend(struct muster_live_executor *x, const struct mu
             continue;
         if (run->state == RUN_RUNNING)
             extend_command(run, e->extend.until);
+        else if (run->state == RUN_TASK)
+            muster_live_task_extend(&run->task, e->extend.until);
         else
             run->lease_end = e->extend.until;
     }
@@ -478,6 +552,8 @@ void muster_live_executor_cancel(struct muster_live_executor *x, uint64_t intent
         return;
     if (run->state == RUN_WAITING)
         run->given_up = MUSTER_RESULT_CANCELLED; /* on_start reports it, from the loop */
+    else if (run->state == RUN_TASK)
+        muster_live_task_cancel(&run->task);
     else
         cancel_command(run);
 }
@@ -490,10 +566,11 @@ void muster_live_executor_close(struct muster_live_executor *x, void (*closed)(v
     x->closed = closed;
     x->cookie = cookie;
     for (struct run *run = x->runs; run; run = run->next) {
-        if (run->state == RUN_WAITING)
-            close_run(run);
-        else if (run->state == RUN_RUNNING)
+        x->running -= run->state == RUN_TASK || run->state == RUN_ABANDONED;
+        if (run->state == RUN_RUNNING)
             cancel_command(run); /* end_run closes it */
+        else if (run->state != RUN_CLOSING)
+            close_run(run);
     }
     close_when_empty(x);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The executor on a real machine runs each action as a command, under a guard (live/guarded.h).
+/* The executor on a real machine runs each action as a command, under a guard (live/guarded.h),
+ * or hands it to the application as a task (live/actions/action_task.h).
  *
  * Every ACTION effect ends in exactly one ACTION input. The executor reads the lease clock once
  * more before it starts a command. It drops a cluster action that is late and reports FENCED with
@@ -45,6 +46,7 @@ const struct muster_live_command *muster_live_command_for(
     const struct muster_live_executor_config *config, const char *action);
 
 struct muster_live_executor;
+struct muster_task;
 
 /* Copies *config but not its strings, which must outlive the executor. Never null. */
 struct muster_live_executor *muster_live_executor_new(
@@ -57,6 +59,11 @@ void muster_live_executor_configure(struct muster_live_executor *x,
  * a caller to start its job. While `grant` is null, claims fail. */
 void muster_live_executor_on_claim(struct muster_live_executor *x,
                                    bool (*grant)(void *cookie, uint64_t intent), void *cookie);
+/* Set where tasks go, as in struct muster_task_sink. It is needed if a command is empty. */
+void muster_live_executor_on_task(struct muster_live_executor *x,
+                                  void (*tell)(void *cookie, struct muster_task *task,
+                                               bool cancels),
+                                  void *cookie);
 /* Start an action. e: an ACTION effect, whose data is a flat array of action, subject, reason and,
  * optionally, parameters and metadata. */
 void muster_live_executor_begin(struct muster_live_executor *x, const struct muster_effect *e);

@@ -23,7 +23,7 @@
 #define OPERATOR_MAX 32
 #define COMMANDS_MAX (OPERATOR_MAX + MUSTER_WORK_ITEMS_MAX)
 #define QUERIES_MAX  16 /* of the history that are read in one go */
-#define TEXT_MAX     1400
+#define TEXT_MAX     MUSTER_ADMIN_WHY_MAX
 
 struct muster_admin {
     struct muster_admin_parts parts;
@@ -54,6 +54,26 @@ static void update(struct muster_admin *a)
     a->now.log_level = muster_live_log_level(a->parts.log);
 }
 
+const struct admin_snapshot *muster_admin_snapshot(struct muster_admin *a)
+{
+    update(a);
+    return &a->now;
+}
+
+void muster_admin_submit(struct muster_admin *a, struct admin_request *r)
+{
+    admin_list_append(&a->new_commands, r);
+    (void)uv_async_send(&a->wake);
+}
+
+static void give_back(struct muster_admin *a, struct admin_request *r)
+{
+    if (r->answered)
+        r->answered(r);
+    else
+        admin_server_answer(a->server, r);
+}
+
 /* ---- questions ---- */
 
 /* All questions that have waited together share one snapshot. */
@@ -69,7 +89,7 @@ static void answer_questions(struct muster_admin *a, struct admin_request *quest
     while ((r = admin_list_take(&questions))) {
         (void)atomic_fetch_add(&snapshot->references, 1);
         r->snapshot = snapshot;
-        admin_server_answer(a->server, r);
+        give_back(a, r);
     }
     admin_snapshot_release(snapshot);
 }
@@ -91,7 +111,7 @@ static void on_query_done(uv_work_t *work, int status)
     struct muster_admin *a = work->data;
     (void)status;
     while (a->being_read)
-        admin_server_answer(a->server, admin_list_take(&a->being_read));
+        give_back(a, admin_list_take(&a->being_read));
     if (a->is_closing)
         stop_server(a);
     else
@@ -192,7 +212,7 @@ static void run_command(struct muster_admin *a, struct admin_request *r)
     if (c == end) {
         admin_request_fail(r, 429, "busy", "%d commands wait for their outcome; try again later",
                            limit);
-        admin_server_answer(a->server, r);
+        give_back(a, r);
         return;
     }
     log_command(a, r);
@@ -213,7 +233,7 @@ static void run_command(struct muster_admin *a, struct admin_request *r)
 
 static void end_command(struct muster_admin *a, struct admin_command *c)
 {
-    admin_server_answer(a->server, c->request);
+    give_back(a, c->request);
     c->request = NULL;
 }
 
@@ -312,7 +332,7 @@ static void refuse_waiting_requests(struct muster_admin *a)
     a->new_commands = NULL;
     while ((r = admin_list_take(&a->queries))) {
         admin_request_fail_stopping(r);
-        admin_server_answer(a->server, r);
+        give_back(a, r);
     }
 }
 
@@ -402,20 +422,14 @@ static bool start_server(struct muster_admin *a, char why[TEXT_MAX])
     return true;
 }
 
-bool muster_admin_open(uv_loop_t *loop, const struct muster_admin_parts *parts,
-                       struct muster_admin **ret_admin)
+struct muster_admin *muster_admin_open(uv_loop_t *loop, const struct muster_admin_parts *parts,
+                                       char why[MUSTER_ADMIN_WHY_MAX])
 {
-    char why[TEXT_MAX];
-    *ret_admin = NULL;
-    if (!parts->config->api.is_enabled)
-        return true;
     struct muster_admin *a = new_admin(loop, parts);
-    if (!start_server(a, why)) {
-        muster_live_log_say(parts->log, MUSTER_LIVE_ERROR, "api_unusable", why);
+    if (parts->config->api.is_enabled && !start_server(a, why)) {
         muster_admin_close(a);
-        return false;
+        return NULL;
     }
     muster_live_host_on_claim(parts->host, grant_claim, a);
-    *ret_admin = a;
-    return true;
+    return a;
 }

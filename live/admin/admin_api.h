@@ -17,6 +17,10 @@
 #include "live/log.h"
 #include "live/reload.h"
 
+#define MUSTER_ADMIN_WHY_MAX 1400
+
+struct admin_request;
+struct admin_snapshot;
 struct muster_admin;
 
 /* The parts of a daemon that the API shows and commands. They stay open until it is closed. */
@@ -27,11 +31,16 @@ struct muster_admin_parts {
     struct muster_live_log *log;
 };
 
-/* Listen. Start the member before the loop runs. False, after an error in the log, if an address or
- * the token file that the config names cannot be used. *ret_admin is null then, and also if the API
- * is off. A default socket that cannot be made is only a warning. */
-bool muster_admin_open(uv_loop_t *loop, const struct muster_admin_parts *parts,
-                       struct muster_admin **ret_admin);
+/* Listen, unless the API is off. Start the member before the loop runs. Null, with a sentence in
+ * `why`, if an address or the token file that the config names cannot be used. A default socket
+ * that cannot be made is only a warning. */
+struct muster_admin *muster_admin_open(uv_loop_t *loop, const struct muster_admin_parts *parts,
+                                       char why[MUSTER_ADMIN_WHY_MAX]);
+
+/* For an application that embeds the member: what it knows now, valid until the loop goes on … */
+const struct admin_snapshot *muster_admin_snapshot(struct muster_admin *a);
+/* … and a command that admin_command_read has accepted. It comes back through its `answered`. */
+void muster_admin_submit(struct muster_admin *a, struct admin_request *r);
 
 /* Take a record of the member, for the metrics and for commands that wait. a may be null. */
 void muster_admin_record(struct muster_admin *a, const struct muster_record *r);

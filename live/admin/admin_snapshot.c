@@ -94,6 +94,12 @@ uint32_t admin_voters_spare(const struct muster_node_report *r)
     return backers - needed < candidates ? backers - needed : candidates - 1;
 }
 
+const char *admin_outcome_text(uint32_t outcome)
+{
+    static const char *const outcomes[] = {"none", "decided", "no_quorum", "split_brain"};
+    return outcomes[outcome];
+}
+
 const char *admin_liveness_text(enum muster_liveness liveness)
 {
     static const char *const words[] = {"unknown", "live", "suspect", "gone"};

@@ -33,6 +33,8 @@ uint32_t admin_voters_live(const struct muster_node_report *r);
  * that does not back the leader counts as failed. */
 uint32_t admin_voters_spare(const struct muster_node_report *r);
 
+/* Of the votes: "none", "decided", "no_quorum" or "split_brain". */
+const char *admin_outcome_text(uint32_t outcome);
 /* "live", "suspect", "gone" or "unknown". */
 const char *admin_liveness_text(enum muster_liveness liveness);
 

@@ -195,7 +195,8 @@ char *admin_metrics_text(const struct admin_snapshot *s, const struct admin_http
     write_unfinished_work(&e, s);
     write_work(&e, &s->counters);
     write_events(&e, &s->counters);
-    write_server(&e, http);
+    if (http)
+        write_server(&e, http);
     write_process(&e, s);
     admin_write_legacy_metrics(&e, s);
     if (fclose(e.out) != 0)

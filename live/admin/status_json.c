@@ -267,10 +267,9 @@ static json_t *applied(const struct admin_snapshot *s)
 
 static json_t *consensus(const struct admin_snapshot *s)
 {
-    static const char *const outcomes[] = {"none", "decided", "no_quorum", "split_brain"};
     const struct muster_node_report *r = &s->report;
     json_t *answer = new_answer(r), *votes = json_array();
-    put_text(answer, "outcome", outcomes[r->votes.outcome]);
+    put_text(answer, "outcome", admin_outcome_text(r->votes.outcome));
     (void)put_choice(answer, r->votes.circuit, r->votes.mode);
     put(answer, "voting", json_integer(r->votes.voting));
     put(answer, "needed", json_integer(r->votes.needed));

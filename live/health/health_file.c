@@ -11,7 +11,6 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -47,6 +46,8 @@ struct muster_live_health {
     char next_path[MUSTER_HEALTH_PATH_MAX + 1]; /* becomes `path` when a reading begins */
     struct muster_live_health_config options;
     struct muster_health_probe *probe; /* null: the source is the file */
+    void (*ask)(void *cookie);         /* the application, if that is the source */
+    void *ask_cookie;
     bool told_failure;                 /* the log says that the probe fails */
 
     /* Used by libuv's thread while it reads. */
@@ -332,6 +333,10 @@ static void read_next(struct muster_live_health *h)
     h->reading = h->wanted = true;
     h->policy = h->options.policy;
     h->max_age = h->options.max_age;
+    if (h->options.source == MUSTER_HEALTH_FROM_APPLICATION) {
+        h->ask(h->ask_cookie);
+        return;
+    }
     int error = uv_queue_work(h->loop, &h->work, read_health, on_read);
     assert(error == 0); /* fails only without a function to call */
     (void)error;
@@ -346,7 +351,7 @@ static void on_read(uv_work_t *work, int status)
     if (!h->closed && h->wanted && h->status == MUSTER_STATUS_OK)
         report_anomalies(h);
     else if (h->status != MUSTER_STATUS_OK)
-        withdraw_anomalies(h, h->stale != NULL);
+        withdraw_anomalies(h, h->stale || h->options.source == MUSTER_HEALTH_FROM_APPLICATION);
     if (!h->closed && h->wanted) {
         h->wanted = false;
         answer_request(
@@ -383,11 +388,28 @@ void muster_live_health_configure(struct muster_live_health *h,
         h->options = *options;
     if (h->probe) {
         muster_health_probe_configure(h->probe, &h->options);
-    } else if (h->options.source != MUSTER_HEALTH_FROM_FILE) {
+    } else if (muster_health_is_probed(h->options.source)) {
         h->probe = muster_health_probe_new(h->loop, on_probed, h);
         muster_health_probe_configure(h->probe, &h->options);
         muster_health_probe_run(h->probe, !h->options.follows_program);
     }
+}
+
+void muster_live_health_on_ask(struct muster_live_health *h, void (*ask)(void *cookie),
+                               void *cookie)
+{
+    h->ask = ask;
+    h->ask_cookie = cookie;
+}
+
+void muster_live_health_answer(struct muster_live_health *h, const char *json)
+{
+    assert(h->reading && h->options.source == MUSTER_HEALTH_FROM_APPLICATION);
+    const bool is_usable = json && strlen(json) <= MUSTER_HEALTH_FILE_MAX;
+    (void)snprintf(h->why, sizeof h->why, "%s",
+                   is_usable ? "" : json ? "the text is too long" : "it has returned null");
+    h->status = is_usable ? translate(h, muster_text_bytes(json)) : MUSTER_STATUS_REFUSED;
+    on_read(&h->work, 0);
 }
 
 void muster_live_health_program(struct muster_live_health *h, bool runs)
@@ -414,8 +436,6 @@ struct muster_live_health *muster_live_health_new(uv_loop_t *loop, const char *p
     h->loop = loop;
     (void)uv_timer_init(loop, &h->timer);
     h->timer.data = h;
-    /* When memory is short, jansson silently loses parts of texts. So end the program instead. */
-    json_set_alloc_funcs(muster_memory_need, free);
     return h;
 }
 
@@ -455,6 +475,8 @@ void muster_live_health_close(struct muster_live_health *h, void (*closed)(void 
     h->cookie = cookie;
     if (h->probe)
         muster_health_probe_close(h->probe, on_probe_closed);
+    else if (h->options.source == MUSTER_HEALTH_FROM_APPLICATION)
+        h->reading = false;
     else if (h->reading)
         (void)uv_cancel((uv_req_t *)&h->work);
     uv_close((uv_handle_t *)&h->timer, on_timer_closed);

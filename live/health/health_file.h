@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The health source on a real machine: a JSON file, read anew at every request, or the
- * latest sample of a probe (live/health/health_probe.h).
+/* The health source on a real machine: a JSON file, read anew at every request, the same JSON from
+ * an application, or the latest sample of a probe (live/health/health_probe.h).
  *
  * The file has the health state described in docs/musterd/health.md; it is turned into the text
  * of core/health/health.h. A request ends in a REPLY input:
@@ -38,6 +38,11 @@ void muster_live_health_set_path(struct muster_live_health *h, const char *path)
  * options; null: no change. After the first request a file stays a file, and a probe a probe. */
 void muster_live_health_configure(struct muster_live_health *h,
                                   const struct muster_live_health_config *options);
+/* If the source is the application, each request calls `ask`. Give the JSON, or null, later from
+ * the loop, unless the port has been closed. */
+void muster_live_health_on_ask(struct muster_live_health *h, void (*ask)(void *cookie),
+                               void *cookie);
+void muster_live_health_answer(struct muster_live_health *h, const char *json);
 /* The program of `while_leading` starts, or stops running: a probe may follow it. */
 void muster_live_health_program(struct muster_live_health *h, bool runs);
 /* Report anomalies to the process from now on. active_for: how long the process considers an

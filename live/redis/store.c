@@ -10,7 +10,6 @@
 #include "live/redis/store_session.h"
 
 #include <assert.h>
-#include <signal.h>
 #include <string.h>
 
 static void on_idle(uv_idle_t *idle)
@@ -88,9 +87,6 @@ struct muster_live_store *muster_live_store_new(uv_loop_t *loop,
         0; /* without a random seed members may reconnect at the same moment, which is harmless */
     (void)uv_random(NULL, NULL, &seed, sizeof seed, 0, NULL);
     muster_reconnect_init(&s->reconnect, seed);
-    struct sigaction handling; /* libuv may write to a socket that Redis has closed */
-    if (sigaction(SIGPIPE, NULL, &handling) == 0 && handling.sa_handler == SIG_DFL)
-        signal(SIGPIPE, SIG_IGN);
     return s;
 }
 

@@ -56,8 +56,8 @@
 struct muster_live_store;
 
 /* Create a store that is not connected yet. The loop and the sink's host must outlive it. Never
- * null: ends the program when memory is short. Ignores SIGPIPE from now on, unless the program
- * handles it. */
+ * null: ends the program when memory is short. The caller ignores or blocks SIGPIPE, because libuv
+ * may write to a socket that Redis has closed. */
 struct muster_live_store *muster_live_store_new(uv_loop_t *loop,
                                                 const struct muster_live_store_config *config,
                                                 const struct muster_live_sink *sink);

@@ -62,8 +62,8 @@ Requires:       musterd%{?_isa} = %{version}-%{release}
 Provides:       musterd-static = %{version}-%{release}
 
 %description -n musterd-devel
-A program that links this library is musterd with its own recovery policy,
-orchestrator or coordinator.
+A program that links this library embeds a member of the cluster, or is
+musterd with its own recovery policy, orchestrator or coordinator.
 
 %prep
 %autosetup

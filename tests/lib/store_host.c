@@ -6,6 +6,7 @@
 #include "live/redis/store_common.h"
 
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -102,6 +103,7 @@ void host_open(struct host *h, const struct muster_live_store_config *config)
     struct muster_live_sink sink = {h, on_input, on_say};
     assert_null(h->store);
     h->closed = false;
+    (void)signal(SIGPIPE, SIG_IGN);
     h->store = muster_live_store_new(&h->loop, config, &sink);
     assert_non_null(h->store);
 }

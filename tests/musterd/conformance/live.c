@@ -12,6 +12,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <sys/mount.h>
 #include <unistd.h>
@@ -71,6 +72,7 @@ static bool open_host(struct bench *b)
     b->options.say = say;
     b->options.cookie = b;
     b->done = false;
+    (void)signal(SIGPIPE, SIG_IGN);
     b->host = muster_live_host_new(&b->loop, &b->options, text, sizeof text);
     if (b->host)
         muster_live_host_start(b->host);

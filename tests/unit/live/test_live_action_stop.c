@@ -286,7 +286,7 @@ TEST_IN(set_up, begin_without_descriptors_left_fails_and_leaks_nothing)
         while (count > 0)
             close(taken[--count]);
         assert_int_equal(f.ends, spare + 2);
-        bool enough = spare >= 8; /* two pipes, the guard's socket, and libuv's pipe for the exec */
+        bool enough = spare >= 6; /* two pipes and the guard's socket */
         expect_end(spare + 1, spare + 1, enough ? MUSTER_RESULT_SUCCESS : MUSTER_RESULT_FAILED, 0);
         nothing_ends_for(5);
         assert_int_equal(count_files(), before);

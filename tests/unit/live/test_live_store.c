@@ -293,9 +293,8 @@ TEST_IN(set_up, a_lost_connection_leaves_everything_on_it_unknown)
     assert_int_equal(host_remarks(&f.host, "store_refused "), 0);
 }
 
-TEST_IN(set_up, writing_to_a_reset_connection_does_not_end_the_program)
+TEST_IN(set_up, writing_to_a_reset_connection_ends_its_requests)
 {
-    signal(SIGPIPE, SIG_DFL);
     open_store();
     ask(1, "PING");
     host_wait(&f.host, 1);
