@@ -48,6 +48,7 @@ sim_sources += files(
   'hosts/command/pattern_compile.c',
   'hosts/command/pattern_match.c',
   'hosts/command/command_process.c',
+  'hosts/command/command_late_jobs.c',
   'hosts/command/command_overlap.c',
   'hosts/command/command_stale_holder.c',
   'hosts/command/command_variables.c',

@@ -11,6 +11,7 @@ static const struct muster_stored_failure built_in[] = {
     {"one_leader_per_epoch", VIOLATION(LEADERS)},
     {"one_leader_at_target", VIOLATION(LEADERS)},
     {"no_job_twice", VIOLATION(JOB)},
+    {"jobs_within_lease", VIOLATION(OTHER), "A job was done without the lease"},
     {"no_lost_items", VIOLATION(LOST_ITEMS), "Acknowledged items were lost"},
     {"no_duplicate_items", VIOLATION(HISTORY), "An item was duplicated"},
     {"no_unexpected_items", VIOLATION(HISTORY), "An item appeared that was never added"},

@@ -61,6 +61,10 @@ static const struct muster_field leads_fields[] = {
 static const struct muster_field acts_fields[] = {
     FIELD("output", TEXT, "pattern of the line that reports a job; the first group is its name",
           .required = true, .example = "'job (\\S+) done'"),
+    FIELD("after_lease", NUMBER,
+          "only a leader does jobs, but this many may finish after its leadership has ended: "
+          "usually 1 for each thread that does them",
+          .most = 1000000, .otherwise = "any node may do jobs", .example = "1"),
     {0},
 };
 
@@ -216,6 +220,8 @@ static const struct muster_field group_fields[] = {
           "its nodes run musterd, or the daemon in `run`, with this config: `include` and any "
           "keys that replace the file's",
           .form = MUSTER_FIELD_BY_NAME, .example = "{include: musterd.yaml}"),
+    FIELD("embedded", BOOLEAN,
+          "with `daemon`: `run` is an application that embeds a member, and gets no `--config`"),
     FIELD("configs", MAPPING, "named overrides of the group's keys, for `restart`",
           .form = MUSTER_FIELD_BY_NAME, .fields = fields),
     {0},

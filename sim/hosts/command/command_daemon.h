@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The key `daemon` of a group, whose nodes then run musterd or a custom daemon as it is deployed.
- * Each gets a small config file beside the user's, which includes that one and replaces what only
- * the real site has: the member's name, Redis, the state directory and the log file. */
+/* The key `daemon` of a group, whose nodes then run musterd, a custom daemon or, with `embedded`,
+ * an application with a member inside, as it is deployed. Each gets a small config file beside the
+ * user's, which includes that one and replaces what only the real site has: the member's name,
+ * Redis, the state directory and the log file. */
 #ifndef MUSTER_SIM_HOSTS_COMMAND_COMMAND_DAEMON_H
 #define MUSTER_SIM_HOSTS_COMMAND_COMMAND_DAEMON_H
 

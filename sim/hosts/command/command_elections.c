@@ -2,6 +2,7 @@
 /* Which nodes compete for leadership: those whose `leads` name the same `election`. */
 #include "sim/hosts/command/command_process.h"
 
+#include "sim/hosts/command/command_late_jobs.h"
 #include "sim/world.h"
 
 extern const struct muster_property muster_check_one_leader_per_epoch;
@@ -53,6 +54,7 @@ void service_elections_load(struct muster_scenario *s, struct muster_memory *mem
     }
     if (has_terms)
         muster_service_add_properties(s->config, per_term, memory);
+    service_late_jobs_load(s, memory, d);
 }
 
 bool service_implies_one_leader(const struct muster_scenario *s)

@@ -2,6 +2,7 @@
 /* The table of `process: command`, and the properties of such members. */
 #include "sim/hosts/command/command_process.h"
 
+#include "sim/hosts/command/command_late_jobs.h"
 #include "sim/world.h"
 #include "sim/world/limit_reached.h"
 #include "trace/inline_xxhash.h"
@@ -221,7 +222,8 @@ const struct muster_property muster_service_check = {
 const struct muster_property *const muster_service_properties[] = {
     &muster_service_runs, &no_job_twice, &muster_service_check, &muster_service_no_stale_holder,
     &assertions_hold, &muster_service_commands_succeed, &muster_service_no_fatal_signal,
-    &muster_services_recover, &muster_service_brief_overlap, NULL};
+    &muster_services_recover, &muster_service_brief_overlap, &muster_service_jobs_within_lease,
+    NULL};
 
 /* ---- the host, as far as loading needs it; conductor.c runs the programs ---- */
 

@@ -28,6 +28,7 @@ struct deployment {
     struct deployed_config config;
     const char *config_path;
     struct muster_doc *program; /* of the daemon, without its config */
+    bool is_embedded;           /* that is the application, and there is no other service */
 };
 
 /* Returns false after an error. */
@@ -66,15 +67,20 @@ static void write_group_keys(FILE *out, struct deployment *x, const struct muste
                              muster_doc_with(NULL, "env", x->config.env, &x->draft.memory));
 }
 
+static struct muster_doc *list_of(char *const *command, struct muster_memory *m)
+{
+    struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    for (char *const *word = command; *word; word++)
+        muster_doc_append(list, NULL, muster_doc_scalar(*word, true, m), m);
+    return list;
+}
+
 static void write_service(FILE *out, struct deployment *x)
 {
     struct program_draft *d = &x->draft;
-    struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, &d->memory);
-    for (char *const *word = d->command; *word; word++)
-        muster_doc_append(run, NULL, muster_doc_scalar(*word, true, &d->memory), &d->memory);
     fputs("    app:\n", out);
     muster_new_write_key(out, INDENT, "nodes", x->config.members);
-    write_group_keys(out, x, run);
+    write_group_keys(out, x, list_of(d->command, &d->memory));
     if (d->listener.port)
         fprintf(out, INDENT "ready: {port: %u%s}\n", d->listener.port,
                 d->listener.is_loopback ? ", loopback: true" : "");
@@ -91,6 +97,10 @@ static void write_daemon(FILE *out, struct deployment *x)
         muster_new_write_key(out, INDENT, "nodes", x->config.members);
     muster_new_write_key(out, INDENT, "daemon", x->config.overrides);
     write_group_keys(out, x, x->program);
+    if (x->is_embedded)
+        fputs(INDENT "embedded: true\n" INDENT
+                     "# acts: {output: 'did job (\\S+)', after_lease: 1}  # a leader's jobs\n",
+              out);
 }
 
 /* The daemon knows best which of its programs and files are missing. */
@@ -150,7 +160,7 @@ static char *deployment_text(struct deployment *x, enum deployment_part part)
         write_daemon(out, x);
         write_tests(out, x, from, part == WHOLE ? until : from + CALM_SECONDS);
     }
-    if (part == WITH_CHECK)
+    if (part == WITH_CHECK && !x->is_embedded) /* whose start is as strict as in production */
         write_check(out, x, from + CALM_SECONDS);
     if (x->config.placeholders->first) {
         fputs("# Placeholders for values of the shell. Traces and findings contain what you write "
@@ -218,21 +228,29 @@ static void report(struct deployment *x, const struct trial *t)
         draft_warn(d, TEXT(d, "the deployment does not work yet: %s", t->failure));
     else if (!t->has_leader)
         draft_warn(d, "no daemon became the leader; `muster logs FILE` shows their output");
+    if (x->is_embedded)
+        muster_inert_printf(stderr, "%s: note: to check that only the leader works, fill in "
+                                    "`acts`\n", d->path);
     if (!d->client.write)
         muster_inert_printf(stderr, "%s: note: to check what clients see, add --write and --read\n",
                             d->path);
 }
 
 char *muster_new_deployment(const char *path, const char *daemon, char *const *service,
-                            struct muster_new_client client, const struct muster_registry *registry)
+                            bool is_embedded, struct muster_new_client client,
+                            const struct muster_registry *registry)
 {
-    struct deployment x = {{.path = path, .command = service, .client = client, .comments = ""}};
+    struct deployment x = {
+        {.path = path, .command = is_embedded ? NULL : service, .client = client, .comments = ""},
+        .is_embedded = is_embedded};
     struct trial t;
     char *text = NULL;
     if (split_daemon(&x, daemon) &&
         deployed_config_read(&x.config, x.config_path, &x.draft.memory)) {
         report_placeholders(&x);
-        if (service) {
+        if (is_embedded) {
+            x.program = list_of(service, &x.draft.memory);
+        } else if (service) {
             try_part(&x, SERVICE_ALONE, registry, &t);
             draft_choose_listener(&x.draft, &t);
         }

@@ -7,10 +7,10 @@
 
 /* The text to store at `path`, which the caller frees; null after an error. daemon: the path of
  * musterd's config, or a command line with "--config PATH". service: a null-terminated command that
- * runs beside each daemon, or null. This simulates the deployment, and prints what is missing on
- * standard error. */
+ * runs beside each daemon, or null; with is_embedded, it has the member inside. This simulates the
+ * deployment, and prints what is missing on standard error. */
 char *muster_new_deployment(const char *path, const char *daemon, char *const *service,
-                            struct muster_new_client client,
+                            bool is_embedded, struct muster_new_client client,
                             const struct muster_registry *registry);
 
 #endif
