@@ -40,6 +40,7 @@ if real_dep.found()
 endif
 
 if live_dep.found()
+  subdir('musterd/embed')
   subdir('musterd/live')
   if curl_dep.found()
     if has_supervisor and get_option('b_sanitize') == 'none'

@@ -91,6 +91,7 @@ ROWS = [
     row('write-a-policy', CI, DAEMON, PLAIN, setup=libraries, programs=['make']),
     row('ship-a-policy', CI, DAEMON, PLAIN, pytest.mark.realtime, setup=libraries,
         programs=['make']),
+    row('embed-a-member', SLOW, NATIVE, DAEMON, PLAIN, setup=libraries),
     row('tutorial', CI, NATIVE),
     row('run-your-service', SLOW, NATIVE, programs=['curl']),
     row('check-your-rules', CI, NATIVE, programs=['curl']),
