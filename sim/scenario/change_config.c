@@ -6,6 +6,7 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/include.h"
+#include "config/yaml/secrets.h"
 #include "sim/scenario/group_changes.h"
 
 #include <stdio.h>
@@ -98,8 +99,10 @@ bool muster_scenario_change_config(const char *change, struct muster_sources *so
     for (const char *at = change; *at;) {
         size_t size = assignment_length(at);
         if (key_length(at) == 0) {
-            muster_complain_of(d, MUSTER_SEVERITY_ERROR, change, 0,
-                               "'%.*s' is no KEY=VALUE, such as lease_ttl=10s", (int)size, at);
+            const bool may_be_secret = muster_secret_find(change, at).begin;
+            muster_complain_of(d, MUSTER_SEVERITY_ERROR, may_be_secret ? "--with" : change, 0,
+                               "'%.*s' is no KEY=VALUE, such as lease_ttl=10s", (int)size,
+                               may_be_secret ? MUSTER_SECRET_MASK : at);
             return false;
         }
         add_assignment(sources, at, size);

@@ -282,12 +282,14 @@ static void add_private_keys(struct credential_search *x, const char *text)
 static const char *element_text(const struct credential_search *x, const char *name, const char *at)
 {
     static const char cdata[] = "<![CDATA[";
-    if (!is_one_of(*at, " >") || *(at += strcspn(at, "<>\n")) != '>')
+    const bool is_attribute = is_one_of(*at, "\"'"); /* as in <entry key="password">x</entry> */
+    if (!is_one_of(at[is_attribute], " >") || *(at += strcspn(at, "<>\n")) != '>')
         return NULL;
     const char *end = at + strcspn(at, "<"), *closing;
     if (strncmp(end, cdata, strlen(cdata)) == 0 && (closing = strstr(end, "]]>")))
         return copy(x, end + strlen(cdata), (size_t)(closing - end) - strlen(cdata));
-    if (strncmp(end, "</", 2) != 0 || !memmem(end, strcspn(end, ">"), name, strlen(name)))
+    if (strncmp(end, "</", 2) != 0 ||
+        (!is_attribute && !memmem(end, strcspn(end, ">"), name, strlen(name))))
         return NULL;
     char *value = muster_memory_take(x->memory, (size_t)(end - at)), *to = value;
     for (at++; at < end;) {
@@ -315,6 +317,10 @@ static const char *value_after(const struct credential_search *x, const char *na
                                bool is_file, const char *line)
 {
     const bool begins_line = is_file && line + strspn(line, BLANKS) + strlen(name) == at;
+    const char *pair = at + strspn(at, " \t\r\n,\"'"); /* as in name="password" value="x" */
+    if (pair > at && strncmp(pair, "value", strlen("value")) == 0 &&
+        is_one_of(pair[strlen("value")], "=:\"'"))
+        return value_after(x, name, pair + strlen("value"), true, line);
     const char *element = element_text(x, name, at);
     if (element)
         return element;
@@ -347,7 +353,7 @@ static void add_settings(struct credential_search *x, const char *text, bool is_
     for (const char *at = text, *line = text; *at;) {
         const size_t size = strspn(at, NAME);
         char name[WORDS_SIZE] = "";
-        if (size >= strlen("token") && size < sizeof name && is_one_of(at[size], "=:> \"'"))
+        if (size >= strlen("token") && size < sizeof name && is_one_of(at[size], "=:> \"'\r\n"))
             memcpy(name, at, size);
         const char *value = name[0] && muster_names_credential_clearly(name)
                                 ? value_after(x, name, at + size, is_file, line)

@@ -2,6 +2,7 @@
 /* See secret_values.h. */
 #include "sim/scenario/secret_values.h"
 
+#include "config/yaml/secrets.h"
 #include "config/yaml/fields.h"
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/credentials.h"
@@ -231,6 +232,22 @@ static void protect_model(const struct muster_doc *root, struct muster_sources *
     muster_memory_free(&m);
 }
 
+/* The source of `--with KEY=VALUE` has the value in its name. After an error, nothing tells for
+ * certain whether that is a secret. */
+static void protect_assignment(struct muster_source *one, struct muster_diagnostics *d)
+{
+    const char *change = change_of(one);
+    if (!change || !muster_scenario_is_assignment(change))
+        return;
+    if (one->is_secret ||
+        (d->errors > 0 && muster_secret_find(change, change + strlen(change)).begin))
+        *strchr(one->path, '=') = 0;
+    if (one->is_secret)
+        muster_refuse(d, (struct muster_mark){one, 0, 0},
+                      "this value is a secret, and reports show the command line; write the key to "
+                      "a file, and pass '--with FILE'");
+}
+
 void secrets_protect_sources(const struct muster_scenario *s, struct muster_sources *sources,
                              struct muster_diagnostics *d)
 {
@@ -247,19 +264,14 @@ void secrets_protect_sources(const struct muster_scenario *s, struct muster_sour
                          muster_redaction_finds(s->redaction, one->text, one->size) ||
                          (muster_redaction_has_values(s->redaction) &&
                           spells_secret(s->redaction, s->root, one));
-        const char *change = one->is_secret && !sources->sealed ? change_of(one) : NULL;
-        if (change && muster_scenario_is_assignment(change)) {
-            *strchr(one->path, '=') = 0;
-            muster_refuse(d, (struct muster_mark){one, 0, 0},
-                          "this value is a secret, and reports show the command line; write the "
-                          "key to a file, and pass '--with FILE'");
-        }
         for (uint32_t i = 0; one->is_secret && i < d->count; i++)
             muster_redact_text(own.found, d->at[i].text);
         muster_memory_free(&m);
     }
     for (uint32_t i = 0; i < d->count; i++)
         muster_redact_text(s->redaction, d->at[i].text);
+    for (struct muster_source *one = sources->first; one && !sources->sealed; one = one->next)
+        protect_assignment(one, d);
 }
 
 /* ---- placeholders ---- */

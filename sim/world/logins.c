@@ -59,8 +59,21 @@ size_t muster_login_end(enum muster_login_kind kind, const char *text, size_t si
     return from;
 }
 
+/* Whether an `@` follows before a query begins. Only a path on the web has one of its own. */
+static bool hides_at_sign(const char *text, size_t size, size_t authority, size_t path)
+{
+    size_t scheme = authority;
+    while (text[--scheme] != ':')
+        continue;
+    if (ends_with(text, scheme, "http") || ends_with(text, scheme, "https"))
+        return false;
+    while (path < size && path - authority < LOGIN_MAX && !strchr("@?# \"", text[path]))
+        path++;
+    return path < size && text[path] == '@';
+}
+
 /* Whether an authority has a colon that no port follows, so that it is the start of a login. */
-static bool is_cut_login(const char *text, size_t begin, size_t end)
+static bool is_cut_login(const char *text, size_t size, size_t begin, size_t end)
 {
     const char *colon = memchr(text + begin, ':', end - begin);
     if (!colon || text[begin] == '[')
@@ -68,14 +81,16 @@ static bool is_cut_login(const char *text, size_t begin, size_t end)
     const char *at = colon + 1;
     while (at < text + end && is_one_of(*at, "0123456789"))
         at++;
+    if (at > colon + 1 && at == text + end)
+        return hides_at_sign(text, size, begin, end);
     return at == colon + 1 ? at == text + end || !is_one_of(*at, "${")
-                           : at < text + end && !is_one_of(*at, ",;?#'");
+                           : !is_one_of(*at, ",;?#'");
 }
 
 static struct muster_login find_password(const char *text, size_t size, size_t authority)
 {
     size_t end = muster_login_end(MUSTER_LOGIN_PASSWORD, text, size, authority);
-    const bool is_cut = is_cut_login(text, authority, end);
+    const bool is_cut = is_cut_login(text, size, authority, end);
     while (is_cut && end < size && is_one_of(text[end], "/\\") && end - authority < LOGIN_MAX &&
            !memchr(text + authority, '@', end - authority) &&
            (text[end] == '/' || (end + 1 < size && text[end + 1] == '/')))

@@ -321,6 +321,16 @@ static struct muster_redacted_stream *stream_of(struct muster_redacted_streams *
     return s;
 }
 
+/* The values of a header that is printed over several lines are indented. */
+static void continue_list(struct masking *x)
+{
+    size_t indent = 0;
+    while (indent < x->data.size && (x->data.at[indent] == ' ' || x->data.at[indent] == '\t'))
+        indent++;
+    if (indent > 0)
+        mask_rest(x, (struct muster_open_secret){.login = MUSTER_LOGIN_LIST}, indent);
+}
+
 /* The bytes between the values must stay. */
 static void mask_redis(struct masking *x)
 {
@@ -353,7 +363,12 @@ struct muster_record muster_redact_record(const struct muster_redaction *r,
             x.at_end = PART_MIN;
         if (s)
             follow_stream(&x, s);
+        const bool is_line = streams && record->kind >= MUSTER_EVENT_NOTE;
+        if (is_line && streams->lists == record->process + 1u)
+            continue_list(&x);
         mask(&x, view_of(&x, x.data), x.data.size);
+        if (is_line)
+            streams->lists = x.open.login == MUSTER_LOGIN_LIST ? record->process + 1u : 0;
         if (s)
             s->open = x.open;
     }

@@ -38,6 +38,7 @@ struct muster_redacted_streams {
         uint32_t tail_size;
         char tail[96];
     } at[1024];
+    uint32_t lists; /* 1 + the node whose last line has left a header's list open; 0: none */
 };
 
 /* A record without secrets. Its data is the original's, or lives in *m. streams: has seen the

@@ -73,6 +73,33 @@ def test_xml_and_yaml_templates_have_secrets(project):
         *('*' * len(value) for value in secret), 'kept1a', 'kept1b']
 
 
+def test_a_list_of_cookies_may_take_several_lines(project):
+    lines = printed(project, ["  'set-cookie': [", "    'a=Zq81; Path=/',", "    'b=Zq81'", '  ],',
+                              "  a: 'kept'", 'cookie: [', 'kept', ' kept',
+                              'pg://u:8080/Zq81@db/kept'])
+    assert len(lines) == 9 and 'Zq81' not in ''.join(lines) and ''.join(lines).count('kept') == 4
+
+
+def test_a_setting_may_be_a_pair_of_name_and_value(project):
+    text = """<property name="password" value="Zq81a"/><property name="port" value="kept1a"/>
+        <entry key="db.password">Zq81b</entry> {"name": "API_TOKEN", "value": "Zq81c"}
+        - name: DB_PASSWORD
+          value: Zq81d
+        """
+    assert printed(project, [f'Zq81{c}' for c in 'abcd'] + ['kept1a'],
+                   {'files': {'/a': {'text': text}}}) == ['*****'] * 4 + ['kept1a']
+
+
+@pytest.mark.parametrize('change', ['env.TOKEN=[Zq81aaaa', 'tokn=Zq81aaaa', 'env.TOKEN=a1,Zq81',
+                                    'env.TOKEN=Zq81aaaa,x', 'redis.password=Zq81aaaa'])
+def test_an_invalid_change_does_not_show_its_secret(project, change):
+    write(project, {'run': SLEEP})
+    project.write('core.yaml', {'version': 2, 'duration': '2s'})
+    for file in 's.yaml', 'core.yaml':
+        output = project.exits([65], 'run', file, '--with', change, '--json', 'r', '--junit', 'x')
+        assert 'Zq81' not in output + project.read('r') + project.read('x')
+
+
 def test_names_and_throwaway_values(project):
     secret = {'PGPASSWORD': 'correcthorse', 'authToken': 'Zq81a', 'API_KEY_PROD': 'Zq81bbbb',
               'SIGNING_KEY': 'Zq81cccc', 'INDIRECT': 'Zq81dddd'}
