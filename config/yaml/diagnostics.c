@@ -288,7 +288,8 @@ static void print_one(const struct muster_diagnostics *d, const struct muster_di
     const int size = one->abridged_at > 0 ? one->abridged_at : (int)sizeof one->text;
     muster_inert_printf(out, "%s%s: %.*s\n", placed ? " " : "", names[one->severity], size,
                         one->text);
-    const bool is_quoted = one->mark.source && one->mark.line > 0 && !one->mark.source->is_secret;
+    const bool is_quoted = one->mark.source && one->mark.line > 0 && !one->mark.source->is_secret &&
+                           (one->severity != MUSTER_SEVERITY_NOTE || d->errors > 0);
     if (is_quoted)
         print_line(one->mark, out);
     if (one->abridged_at > 0)

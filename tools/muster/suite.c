@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Loads scenarios and prints their errors. */
 #include "config/yaml/path_beside.h"
+#include "config/yaml/secrets.h"
 #include "reports/report.h"
 #include "sim/hosts.h"
 #include "sim/runner/watchdog.h"
@@ -197,19 +198,12 @@ static void add_scenario(struct muster_suite *s, const struct muster_suite_item 
                                     .trace_name = name ? make_trace_name(s, name) : NULL};
 }
 
-/* Print what has not been said of another scenario yet. */
-static void print_new(const struct muster_suite *s, struct muster_diagnostics *d, bool hushed)
-{
-    for (uint32_t i = 0; i < s->count; i++)
-        muster_warnings_remove(d, &s->at[i].warnings);
-    if (!hushed)
-        muster_diagnostics_print(d, stderr);
-}
-
 /* Say which value of --with a scenario has refused, but not the value of a secret. */
 static void name_change(const char *path, const char *change, const struct muster_sources *sources)
 {
     size_t size = strlen(change);
+    if (muster_secret_find(change, change + size).begin)
+        size = strcspn(change, "=");
     for (const struct muster_source *s = sources->first; s; s = s->next)
         if (s->is_secret && strstr(s->path, MUSTER_SOURCE_WITH) == s->path)
             size = strcspn(change, "=");
@@ -256,7 +250,9 @@ static void load_one(struct muster_suite *s, const struct muster_suite_item *ite
     if (!scenario && item->change)
         name_change(path, item->change, &sources);
     muster_warnings_add(&warnings, d);
-    print_new(s, d, request->hushed && scenario);
+    muster_warnings_drop_repeats(d, &s->said);
+    if (!request->hushed || !scenario)
+        muster_diagnostics_print(d, stderr);
     if (!scenario) {
         s->at[s->count++] = (struct muster_suite_entry){.path = path,
                                                         .problem = first_problem(d),
@@ -300,6 +296,7 @@ static void free_entries(struct muster_suite *s)
         free(s->at[i].trace_name);
         muster_warnings_free(&s->at[i].warnings);
     }
+    muster_warnings_free(&s->said);
     free(s->at);
     s->at = NULL;
     s->count = 0;

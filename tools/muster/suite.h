@@ -38,7 +38,8 @@ struct muster_suite {
     struct muster_paths paths;
     struct muster_suite_entry *at;
     uint32_t count;
-    int code; /* the most serious exit code for paths and files */
+    int code;                    /* the most serious exit code for paths and files */
+    struct muster_warnings said; /* the warnings and notes so far */
 };
 
 #define MUSTER_SUITE_TAGS_MAX 32
@@ -71,8 +72,8 @@ struct muster_scenario *muster_suite_load_one(const struct muster_suite_item *it
                                               struct muster_sources *sources,
                                               const struct muster_suite_request *request,
                                               struct muster_diagnostics *d);
-/* Load the files in s->paths, in place of what was loaded before. Errors and warnings are printed
- * on standard error, each once: a file may be included by several scenarios. */
+/* Load the files in s->paths, in place of what was loaded before. Diagnostics go to standard
+ * error, each warning and note once: a file may be included by several scenarios. */
 void muster_suite_load(struct muster_suite *s, const struct muster_suite_request *request);
 /* Warn of each tag and name in the request that selected nothing. False if there is one. */
 bool muster_suite_check_filters(const struct muster_suite *s,

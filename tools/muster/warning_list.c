@@ -45,15 +45,25 @@ bool muster_warnings_know(const struct muster_warnings *w, struct muster_mark ma
     return false;
 }
 
-void muster_warnings_remove(struct muster_diagnostics *d, const struct muster_warnings *known)
+void muster_warnings_drop_repeats(struct muster_diagnostics *d, struct muster_warnings *said)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < d->count; i++) {
-        bool warning = d->at[i].severity == MUSTER_SEVERITY_WARNING;
-        if (!warning || !muster_warnings_know(known, d->at[i].mark, d->at[i].text))
-            d->at[kept++] = d->at[i];
+        const struct muster_diagnostic *one = &d->at[i];
+        const bool is_warning = one->severity == MUSTER_SEVERITY_WARNING;
+        char *path = one->mark.source ? realpath(one->mark.source->path, NULL) : NULL;
+        const struct muster_source file = {.path = path};
+        struct muster_mark mark = one->mark;
+        mark.source = path ? &file : mark.source; /* scenarios may reach it by different paths */
+        const bool is_repeat = muster_warnings_know(said, mark, one->text) &&
+                               (is_warning || (d->errors == 0 && mark.source));
+        if (!is_repeat) {
+            muster_warnings_put(said, mark, one->text, NULL);
+            d->at[kept++] = *one;
+        }
+        d->warnings -= is_repeat && is_warning;
+        free(path);
     }
-    d->warnings -= d->count - kept;
     d->count = kept;
 }
 

@@ -21,9 +21,9 @@ bool muster_warnings_know(const struct muster_warnings *w, struct muster_mark ma
                           const char *text);
 /* Add the warnings among some diagnostics. When memory is short, some are left out. */
 void muster_warnings_add(struct muster_warnings *w, const struct muster_diagnostics *d);
-/* Remove warnings from *d that are in `known`, such as those of a file that several scenarios
- * include. */
-void muster_warnings_remove(struct muster_diagnostics *d, const struct muster_warnings *known);
+/* Remove the warnings and notes from *d that are in *said, such as those of a file that several
+ * scenarios include, and add the others to *said. Notes beside an error stay. */
+void muster_warnings_drop_repeats(struct muster_diagnostics *d, struct muster_warnings *said);
 /* The warnings as a new JSON array. */
 json_t *muster_warnings_json(const struct muster_warnings *list);
 void muster_warnings_free(struct muster_warnings *w);
