@@ -77,12 +77,7 @@ struct muster_story *muster_story_tell(const struct muster_trace *trace)
     if (!s || !t)
         muster_memory_short();
     *t = (struct teller){.story = s, .trace = trace, .memory = &s->memory};
-    t->words = (struct muster_words){.members = (const char *const *)trace->names,
-                                     .member_count = trace->name_count,
-                                     .actions = (const char *const *)trace->actions,
-                                     .action_count = trace->action_count,
-                                     .endpoints = (const char *const *)trace->endpoints,
-                                     .endpoint_count = trace->endpoint_count};
+    t->words = muster_trace_words(trace);
     s->trace = trace;
     s->teller = t;
     s->why = s->title = "";

@@ -55,14 +55,6 @@ static const char *differing_field(const struct muster_trace *ta, const struct m
     return same_data(a->data, b->data) ? NULL : "data";
 }
 
-/* r: null if the trace has ended. */
-static void write_record(char *line, size_t size, const struct muster_trace *t,
-                         const struct muster_record *r)
-{
-    if (r)
-        muster_trace_line(line, size, r, name_of(t, r), (const char *const *)t->notes);
-}
-
 static void describe_ends(const struct muster_trace *a, const struct muster_trace *b,
                           struct muster_divergence *d)
 {
@@ -98,8 +90,10 @@ void muster_trace_diff(const struct muster_trace *a, const struct muster_trace *
     }
     d->found = true;
     d->number = i + 1;
-    write_record(d->expected, sizeof d->expected, a, in_a);
-    write_record(d->actual, sizeof d->actual, b, in_b);
+    if (in_a)
+        muster_trace_show(d->expected, sizeof d->expected, a, in_a, in_b);
+    if (in_b)
+        muster_trace_show(d->actual, sizeof d->actual, b, in_b, in_a);
     if (field)
         snprintf(d->text, sizeof d->text, "record %zu differs in '%s'", i + 1, field);
     else

@@ -16,6 +16,7 @@ sim_sources += files(
   'replay_trace.c',
   'run_trace.c',
   'scan_record.c',
+  'shown_line.c',
   'stored_failure.c',
   'trace_lines.c',
   'trace_scenario.c',

@@ -103,14 +103,16 @@ static void report_difference(struct muster_player *x, const struct muster_recor
     d->found = true;
     d->number = where->number;
     if (expected)
-        muster_trace_line(d->expected, sizeof d->expected, expected, name,
-                          x->scenario->process->note_names);
+        muster_trace_show(d->expected, sizeof d->expected, x->trace, expected, actual);
     if (actual)
-        muster_trace_line(d->actual, sizeof d->actual, actual, name,
-                          x->scenario->process->note_names);
+        muster_trace_show(d->actual, sizeof d->actual, x->trace, actual, expected);
     snprintf(d->text, sizeof d->text, "record %llu at %llu ns, %s: %s",
              (unsigned long long)where->number, (unsigned long long)where->time,
              name ? name : "world", what);
+    const uint64_t cause = expected ? expected->cause : 0;
+    if (cause > 0 && cause < d->number) /* last, because it may drop the page of `where` */
+        muster_trace_show(d->cause, sizeof d->cause, x->trace, muster_trace_at(x->trace, cause - 1),
+                          NULL);
 }
 
 static bool is_compared(const struct muster_player *x, const struct muster_record *r)
@@ -233,6 +235,7 @@ static void begin_call(struct muster_player *x, struct muster_divergence *diverg
     divergence->found = false;
     divergence->number = 0;
     divergence->expected[0] = divergence->actual[0] = divergence->text[0] = 0;
+    divergence->cause[0] = 0;
     x->divergence = divergence;
 }
 

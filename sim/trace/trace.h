@@ -199,7 +199,16 @@ struct muster_divergence {
     char expected[1024]; /* the line in the first trace … */
     char actual[1024];   /* … and the line instead of it; empty: none */
     char text[256];
+    char cause[1024]; /* of a replay: the input that has led to it; empty: none */
 };
+
+/* The names that the numbers in the trace's records stand for. They live as long as the trace. */
+struct muster_words muster_trace_words(const struct muster_trace *t);
+/* Write a record as a line for people, cut to `size`: with names for numbers, and text in place of
+ * hexadecimal. other: a record that it is compared with, or null; long data begins near their
+ * first difference. */
+void muster_trace_show(char *line, size_t size, const struct muster_trace *t,
+                       const struct muster_record *r, const struct muster_record *other);
 
 /* Replay a trace: start its processes anew, give them the recorded inputs, and compare their
  * effects and the run hash with the recorded ones. Only records with from <= t <= until are

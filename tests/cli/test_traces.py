@@ -60,7 +60,8 @@ class Traces(Case):
                       done.stderr)
         self.assertRegex(done.stdout,
                          r"DIVERGED   t/calm-1\.jsonl\n  record 6 at 1000000000 ns, n1: has "
-                                      r'another effect\n  trace:  \{.*"arg1":7\}\n'
+                                      r'another effect\n  input:  \{.*\}\n'
+                                      r'  trace:  \{.*"arg1":7\}\n'
                                       r'  replay: \{.*"arg1":2\}\n')
 
     def test_a_changed_input_is_noticed(self):

@@ -92,6 +92,8 @@ static void print_divergence(const struct muster_trace *t, const struct muster_d
     muster_inert_printf(stdout, "DIVERGED   %s\n  %s\n", t->path, d->text);
     if (!d->expected[0] && !d->actual[0])
         return;
+    if (d->cause[0])
+        muster_inert_printf(stdout, "  input:  %s\n", d->cause);
     muster_inert_printf(stdout, "  trace:  %s\n", d->expected[0] ? d->expected : "(nothing)");
     muster_inert_printf(stdout, "  replay: %s\n", d->actual[0] ? d->actual : "(nothing)");
 }
