@@ -360,6 +360,7 @@ enum muster_expect_kind {
     MUSTER_EXPECT_COUNTER, /* a counter (enum muster_number) rose by `min`..`max` */
     MUSTER_EXPECT_TIME,    /* a time (enum muster_number) is at most `limit` */
     MUSTER_EXPECT_LEADERS, /* the members that are elected, in order */
+    MUSTER_EXPECT_CLUSTER, /* the latest decision that a member has applied */
 };
 enum muster_expect_when {
     MUSTER_EXPECT_BY,    /* true at some time from `from` to `at` */
@@ -386,6 +387,8 @@ struct muster_expectation {
     const struct muster_selector *leaders;
     uint32_t leader_count;
     const struct muster_event_filter *filter; /* of `event`; null: none */
+    const struct muster_window *window;       /* sim/expected_window.h; null: `from` to `at` */
+    uint32_t breaker;                         /* cluster: enum muster_circuit; 0, as `value`: any */
 };
 
 enum muster_persistence { MUSTER_PERSIST_NONE, MUSTER_PERSIST_EVERYSEC, MUSTER_PERSIST_ALWAYS };
@@ -548,8 +551,7 @@ static inline uint32_t muster_group_of(const struct muster_scenario *s, uint32_t
     return g;
 }
 
-/* The keys of a scenario file. */
-extern const struct muster_field muster_scenario_fields[];
+extern const struct muster_field muster_scenario_fields[]; /* the keys of a scenario file */
 
 /* Load a scenario file with its includes. registry: the known processes and properties, including
  * the built-in ones. sources: may contain files in memory; they move into the scenario. Null on

@@ -14,7 +14,8 @@
     X(EVENT_COUNT, "event_count")   /* the one too many, if any; subject: the event */             \
     X(ACTION_COUNT, "action_count") /* likewise; subject: the action */                            \
     X(JOB_REPEATED, "job_repeated") /* both times */                                               \
-    X(STALE_LEADER, "stale_leader") /* its election, its successor's, and its resumption */
+    X(STALE_LEADER, "stale_leader") /* its election, its successor's, and its resumption */               \
+    X(WRONG_DECISION, "wrong_decision") /* a mode, or the cluster's breaker */
 
 enum muster_reason {
 #define X(id, name) MUSTER_REASON_##id,

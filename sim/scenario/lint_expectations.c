@@ -2,6 +2,7 @@
 /* Warns about expectations that cannot fail, or that mean less than they seem to. */
 #include "sim/scenario/scenario_inside.h"
 
+#include "sim/expected_window.h"
 #include "sim/world/event_names.h"
 
 #define WARN(...) muster_complain(d, MUSTER_SEVERITY_WARNING, x->mark, __VA_ARGS__)
@@ -22,6 +23,8 @@ static uint16_t needed_event(const struct muster_expectation *x)
         return x->event;
     if (x->kind == MUSTER_EXPECT_MODE)
         return NOTE(FALLBACK);
+    if (x->kind == MUSTER_EXPECT_CLUSTER)
+        return NOTE(CONSENSUS_APPLIED);
     if (x->kind == MUSTER_EXPECT_LEADER || x->kind == MUSTER_EXPECT_LEADERS)
         return NOTE(LEADER_ELECTED);
     if (x->kind != MUSTER_EXPECT_COUNTER || x->value >= MUSTER_NUMBER_OWN)
@@ -53,7 +56,7 @@ static void lint_count(const struct muster_scenario *s, const struct muster_expe
         WARN("action '%s' is not in the config: it has no results", x->word);
     else if (x->kind == MUSTER_EXPECT_EVENT && x->has_who && has_no_node(x->event))
         WARN("this event belongs to no node, so `of` never matches");
-    else if (x->timing == MUSTER_EXPECT_AT && at_least_once)
+    else if (x->timing == MUSTER_EXPECT_AT && at_least_once && !x->window)
         WARN("`at` counts everything since 0s; write `by`, and `after` to narrow the window");
     else if (selects(x, MUSTER_SELECT_ALL) && x->min > 0)
         WARN("`of: all` counts all nodes together; omit it, or write one expectation per node");
@@ -63,7 +66,9 @@ static void lint_count(const struct muster_scenario *s, const struct muster_expe
 
 static void lint_time(const struct muster_expectation *x, struct muster_diagnostics *d)
 {
-    const muster_dur longest = x->at - (x->value == MUSTER_NUMBER_RECOVERY_LONGEST ? 0 : x->from);
+    const muster_dur window = x->window ? muster_time_min(x->window->at - x->window->from, x->at)
+                                        : x->at - x->from;
+    const muster_dur longest = x->value == MUSTER_NUMBER_RECOVERY_LONGEST ? x->at : window;
     if (x->least == 0 && x->limit >= longest)
         WARN("this limit cannot be exceeded, because the run or window is no longer than it");
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Expectations: what is expected, of whom, when. */
+#include "sim/expected_window.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/scenario/load_filter.h"
 
@@ -13,6 +14,7 @@
 #define KEYS_MAX         24
 
 static const char *const modes[] = {"PRIMARY", "HEURISTIC", "SAFE", NULL};
+static const char *const breakers[] = {"CLOSED", "HALF_OPEN", "OPEN", NULL};
 #define X(id, text) text,
 static const char *const results[] = {MUSTER_RESULTS(X) NULL};
 #undef X
@@ -23,10 +25,24 @@ static const struct muster_field not_fields[] = {
 };
 
 #define COUNT_MOST .most = (MUSTER_ANY - 1)
+static const struct muster_field after_fields[] = {
+    FIELD("event", TEXT, "the event that starts the window", .required = true, .example = "crash"),
+    FIELD("of", WHO, "one selector that the event's node must match", .otherwise = "any node"),
+    FIELD("nth", NUMBER, "which of the matching events it is", .least = 1, COUNT_MOST,
+          .otherwise = "the first, with a warning if there are more"),
+    FIELD("action", TEXT, "with an event of an action: its name"),
+    FIELD("subject", WHO, "with an event of an action: the node that it is for"),
+    {0},
+};
+
 const struct muster_field muster_expect_fields[] = {
     FIELD("by", TIME, "must hold at some point up to this time; limits cover the whole window",
           .otherwise = "the end"),
     FIELD("after", TIME, "with `by`: start of the window"),
+    FIELD("after", TEXT, "an event that must happen; `by`, `at` and `during` count from it",
+          .example = "crash"),
+    FIELD("after", MAPPING, "the same, for a particular event", .fields = after_fields,
+          .example = "{event: crash, of: old}"),
     FIELD("at", TIME, "must hold at this time"),
     FIELD("during", TIME, "must hold throughout this window", .form = MUSTER_FIELD_LIST,
           .least = 2, .most = 2, .example = "[10s, 20s]"),
@@ -36,7 +52,8 @@ const struct muster_field muster_expect_fields[] = {
           .form = MUSTER_FIELD_LIST, .example = "[n1, n3, n1]"),
     FIELD("event", TEXT, "count this event"),
     FIELD("mode", WORD, "the fallback mode", .words = modes),
-    FIELD("result", WORD, "count musterd's recovery actions with this result", .words = results),
+    FIELD("result", WORD, "count musterd's recovery actions and work items with this result",
+          .words = results),
     FIELD("target", TEXT, "count the effects that this target accepts"),
     FIELD("state", SCALAR, "values that the process reports", .form = MUSTER_FIELD_BY_NAME,
           .example = "{lease: leading}"),
@@ -47,7 +64,9 @@ const struct muster_field muster_expect_fields[] = {
           .fields = muster_leaderless_fields, .example = "{longest: 21s}"),
     FIELD("recovery", MAPPING, "limits on recovery time", .fields = muster_recovery_fields,
           .example = "{longest: 40s}"),
-    FIELD("of", WHO, "one selector, with `event`, `result`, `counter`, `mode` or `state`",
+    FIELD("of", WHO,
+          "one selector, with `event`, `result`, `counter`, `mode` or `state`; or `cluster`, with "
+          "`mode` or `state: {breaker: …, mode: …}`, for what the votes have decided",
           .otherwise = "any node; with `mode` and `state` all running nodes"),
     FILTER_FIELDS,
     FIELD("accepted", NUMBER, "with `target`: this many effects", COUNT_MOST),
@@ -91,6 +110,35 @@ static void load_during(struct loader *l, const struct muster_doc *during,
         COMPLAIN(l, during->mark, "'during' ends before it begins");
 }
 
+/* value: the name of an event, or a mapping. The times that `x` has move into its window. */
+static void load_window(struct loader *l, const struct muster_doc *value, bool has_end,
+                        struct muster_expectation *x)
+{
+    const bool is_mapping = value->kind == MUSTER_NODE_MAPPING;
+    if (is_mapping && !muster_fields_read(after_fields, value, "an event", NULL, l->d))
+        return;
+    const struct muster_doc *event = is_mapping ? muster_field_value(value, "event") : value;
+    const struct muster_doc *of = muster_field_value(value, "of");
+    struct muster_window *window = muster_memory_take(&l->memory, sizeof *window);
+    if (!event)
+        return;
+    window->event = load_event(l, event);
+    window->filter = load_filter(l, value, window->event);
+    window->has_who = of && load_selector(l, of, &window->who);
+    take_count(l, value, "nth", 1, MUSTER_ANY - 1, &window->nth);
+    window->from = x->from;
+    window->at = has_end ? x->at : MUSTER_NEVER;
+    x->from = 0;
+    x->at = l->s->duration;
+    x->window = window;
+}
+
+static bool is_event(const struct muster_doc *after)
+{
+    return after->kind == MUSTER_NODE_MAPPING ||
+           (after->text && after->text[0] >= 'a' && after->text[0] <= 'z');
+}
+
 static void load_timing(struct loader *l, const struct muster_doc *node,
                         struct muster_expectation *x)
 {
@@ -116,7 +164,9 @@ static void load_timing(struct loader *l, const struct muster_doc *node,
     }
     if (!after)
         return;
-    if (at || during)
+    if (is_event(after))
+        load_window(l, after, by || at || during, x);
+    else if (at || during)
         COMPLAIN(l, after->key_mark, "'after' goes with 'by'");
     else if (take_time(l, after, &x->from) && x->from > x->at)
         COMPLAIN(l, after->mark, "'after' lies behind 'by'; both count from the start of the run");
@@ -205,10 +255,40 @@ static uint32_t read_event(struct loader *l, const struct muster_doc *node,
     return 1;
 }
 
+/* A node, a group or an `as` name may be called `cluster`, too. */
+static bool is_of_cluster(struct loader *l, const struct muster_doc *node)
+{
+    const struct muster_doc *of = muster_field_value(node, "of");
+    const struct muster_scenario *s = l->s;
+    bool is = of && of->text && strcmp(of->text, "cluster") == 0;
+    for (uint32_t i = 0; is && i < s->members; i++)
+        is = strcmp(s->names[i], of->text) != 0;
+    for (uint32_t i = 0; is && i < s->group_count; i++)
+        is = strcmp(s->groups[i].name, of->text) != 0;
+    for (uint32_t i = 0; is && i < s->binding_count; i++)
+        is = strcmp(s->bindings[i], of->text) != 0;
+    return is;
+}
+
+static uint32_t read_decision(struct loader *l, const struct muster_doc *mode,
+                              const struct muster_doc *breaker, struct muster_expectation *x)
+{
+    uint32_t word = 0;
+    x->kind = MUSTER_EXPECT_CLUSTER;
+    if (mode && muster_doc_word(mode, modes, &word, l->d) == 0)
+        x->value = MUSTER_MODE_PRIMARY + word;
+    if (breaker && muster_doc_word(breaker, breakers, &word, l->d) == 0)
+        while (strcmp(muster_circuit_text(x->breaker), breakers[word]) != 0)
+            x->breaker++;
+    return 1;
+}
+
 static uint32_t read_mode(struct loader *l, const struct muster_doc *node,
                           const struct muster_doc *value, struct muster_expectation *x)
 {
     uint32_t mode = 0;
+    if (is_of_cluster(l, node))
+        return read_decision(l, value, NULL, x);
     x->kind = MUSTER_EXPECT_MODE;
     if (muster_doc_word(value, modes, &mode, l->d) == 0)
         x->value = MUSTER_MODE_PRIMARY + mode;
@@ -268,12 +348,16 @@ static uint32_t read_state(struct loader *l, const struct muster_doc *node,
 {
     size_t size = 1;
     x->kind = MUSTER_EXPECT_STATE;
-    load_of(l, node, x);
     if (muster_doc_expect(value, MUSTER_NODE_MAPPING, "a mapping such as {role: leader}", l->d) !=
         0)
         return 1;
     if (value->children == 0)
         COMPLAIN(l, value->mark, "'state' names nothing that should hold");
+    if (is_of_cluster(l, node)) {
+        muster_doc_keys(value, (const char *const[]){"breaker", "mode", NULL}, l->d);
+        return read_decision(l, muster_doc_get(value, "mode"), muster_doc_get(value, "breaker"), x);
+    }
+    load_of(l, node, x);
     if (l->s->process && !l->s->process->describe)
         COMPLAIN(l, value->mark, "process '%s' describes no state", l->s->process->name);
     for (const struct muster_doc *one = value->first; one; one = one->next) {

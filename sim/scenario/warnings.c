@@ -2,6 +2,7 @@
 /* Warnings: what loads, and yet does nothing. */
 #include "sim/scenario/document_parts.h"
 #include "sim/scenario/scenario_inside.h"
+#include "sim/expected_window.h"
 #include "sim/verb.h"
 #include "sim/world/redaction.h"
 
@@ -92,6 +93,9 @@ static bool is_spoken_of(const struct muster_scenario *s, uint32_t binding)
     for (uint32_t i = 0; i < s->expect_count; i++) {
         const struct muster_expectation *x = &s->expect[i];
         if (x->has_who && x->who.kind == MUSTER_SELECT_NAMED && x->who.index == binding)
+            return true;
+        if (x->window && x->window->has_who && x->window->who.kind == MUSTER_SELECT_NAMED &&
+            x->window->who.index == binding)
             return true;
         for (uint32_t j = 0; j < x->leader_count; j++)
             if (x->leaders[j].kind == MUSTER_SELECT_NAMED && x->leaders[j].index == binding)

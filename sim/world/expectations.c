@@ -6,6 +6,7 @@
  * loop calls expect_catch_up. */
 #include "sim/world/expectations.h"
 
+#include "sim/expected_window.h"
 #include "sim/world/event_filter.h"
 #include "trace/line.h"
 
@@ -17,7 +18,7 @@
 static bool is_condition(const struct muster_expectation *x)
 {
     return x->kind == MUSTER_EXPECT_LEADER || x->kind == MUSTER_EXPECT_MODE ||
-           x->kind == MUSTER_EXPECT_STATE;
+           x->kind == MUSTER_EXPECT_STATE || x->kind == MUSTER_EXPECT_CLUSTER;
 }
 
 static bool is_counted(const struct muster_expectation *x)
@@ -43,6 +44,7 @@ static bool changes_world(uint16_t kind)
     case NOTE(LEADER_LOST):
     case NOTE(STOPPED):
     case NOTE(FALLBACK):
+    case NOTE(CONSENSUS_APPLIED):
         return true;
     default:
         return false;
@@ -62,6 +64,13 @@ static void subscribe(struct muster_world *w, const struct muster_expectation *x
         w->interest[NOTE(ACTION_ENDED)] |= INTEREST_EXPECT;
         w->interest[NOTE(ACTION_SKIPPED)] |= INTEREST_EXPECT;
     }
+    if (x->kind == MUSTER_EXPECT_RESULT) {
+        w->interest[MUSTER_IN_COMMAND] |= INTEREST_EXPECT;
+        w->interest[NOTE(WORK_ACCEPTED)] |= INTEREST_EXPECT;
+        w->interest[NOTE(WORK_ENDED)] |= INTEREST_EXPECT;
+    }
+    if (x->window)
+        w->interest[kind_index(x->window->event)] |= INTEREST_EXPECT;
     for (uint16_t k = 0; x->kind == MUSTER_EXPECT_COUNTER && k < WATCHED_KINDS; k++)
         w->interest[k] |= numbers_need(w, k) ? INTEREST_EXPECT : 0;
     for (uint16_t k = 0; x->kind == MUSTER_EXPECT_STATE && k < MUSTER_EVENT_EFFECT; k++)
@@ -85,10 +94,14 @@ bool expect_create(struct muster_world *w)
         w->interest[k] |= changes_world(k) ? INTEREST_EXPECT : 0;
     for (uint32_t i = 0; i < s->expect_count; i++) {
         const struct muster_expectation *x = &s->expect[i];
+        subscribe(w, x);
+        w->expect->at[i].from = x->window ? MUSTER_NEVER : x->from;
+        w->expect->at[i].at = x->window ? MUSTER_NEVER : x->at;
+        if (x->window)
+            continue;
         /* Other windows open once the events of their first instant are over. */
         w->expect->at[i].open = x->from == 0 && (x->timing == MUSTER_EXPECT_BY ||
                                                  (x->timing == MUSTER_EXPECT_DURING && x->none));
-        subscribe(w, x);
         schedule_check(w, x->at);
         if (x->from > 0)
             schedule_check(w, x->from);
@@ -110,7 +123,14 @@ static struct muster_evidence evidence_of(const struct muster_world *w, uint32_t
     const struct muster_expectation *x = &s->expect[i];
     struct muster_evidence e = {0};
     const char *subject = "";
-    if (x->kind == MUSTER_EXPECT_LEADER) {
+    if (w->now >= s->duration && w->expect->at[i].at > s->duration) /* its window is at fault */
+        return e;
+    if (x->kind == MUSTER_EXPECT_MODE || x->kind == MUSTER_EXPECT_CLUSTER) {
+        e.reason = MUSTER_REASON_WRONG_DECISION;
+    } else if (x->kind == MUSTER_EXPECT_EVENT && x->filter && x->filter->action) {
+        e.reason = MUSTER_REASON_ACTION_COUNT;
+        subject = x->filter->action;
+    } else if (x->kind == MUSTER_EXPECT_LEADER) {
         e.reason = has_leader(w) ? MUSTER_REASON_WRONG_LEADER : MUSTER_REASON_NO_LEADER;
     } else if (x->kind == MUSTER_EXPECT_EVENT) {
         const char *own = muster_line_note(s->process->note_names, x->event);
@@ -130,11 +150,18 @@ static struct muster_evidence evidence_of(const struct muster_world *w, uint32_t
 void expect_fail(struct muster_world *w, uint32_t i, const char *format, ...)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
-    char text[512], found[160];
+    char text[512], found[224];
     va_list ap;
     va_start(ap, format);
-    vsnprintf(found, sizeof found, format, ap);
+    vsnprintf(found, 160, format, ap);
     va_end(ap);
+    if (x->window && w->expect->at[i].from != MUSTER_NEVER) {
+        const muster_time start = w->expect->at[i].from - x->window->from;
+        snprintf(found + strlen(found), sizeof found - strlen(found),
+                 "; the event of `after` was at %llu.%03llu s",
+                 (unsigned long long)(start / MUSTER_SECOND),
+                 (unsigned long long)(start / MUSTER_MILLISECOND % 1000));
+    }
     const size_t room = sizeof w->verdict.text - sizeof "expected ...: " - strlen(found);
     snprintf(text, sizeof text, "expected %.*s%s: %s", (int)room, x->text,
              strlen(x->text) > room ? "..." : "", found);
@@ -184,7 +211,7 @@ static void evaluate(struct muster_world *w, uint32_t i, bool settled)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
     struct expect_state *state = &w->expect->at[i];
-    if (state->done || w->now < x->from)
+    if (state->done || w->now < state->from)
         return;
     if (is_counted(x) && x->has_who && !state->selected)
         state->selected = select_matches_any(w, &x->who);
@@ -201,7 +228,11 @@ static void close_window(struct muster_world *w, uint32_t i)
     const struct muster_expectation *x = &w->scenario->expect[i];
     if (w->expect->at[i].done)
         return;
-    if (x->kind == MUSTER_EXPECT_TIME)
+    if (w->expect->at[i].from == MUSTER_NEVER)
+        expect_fail(w, i, "the event of `after` happened %u times", w->expect->at[i].starts);
+    else if (w->expect->at[i].at > w->scenario->duration)
+        expect_fail(w, i, "the run ends before this window does, so extend `duration`");
+    else if (x->kind == MUSTER_EXPECT_TIME)
         expect_time_at_end(w, i);
     else if (x->kind == MUSTER_EXPECT_LEADERS)
         expect_leaders_at_end(w, i);
@@ -212,9 +243,10 @@ static void close_window(struct muster_world *w, uint32_t i)
     w->expect->at[i].done = true;
 }
 
-/* How much a record counts for an expectation that counts. */
+/* How much a record counts for an expectation that counts. work: the action of the item that ends
+ * with it, or null. */
 static uint64_t count_record(struct muster_world *w, const struct muster_expectation *x,
-                             const struct muster_record *r)
+                             const struct muster_record *r, const char *work)
 {
     if (x->kind == MUSTER_EXPECT_TARGET)
         return r->kind == MUSTER_EVENT_TARGET_STARTED && r->arg[3] == x->value;
@@ -222,6 +254,9 @@ static uint64_t count_record(struct muster_world *w, const struct muster_expecta
         return number_added(w, r, x->value);
     if (x->kind == MUSTER_EXPECT_EVENT)
         return r->kind == x->event && event_filter_matches(w, x->filter, r);
+    if (work)
+        return r->work_ended.result == x->value && strcmp(work, x->word) == 0 &&
+               !(x->filter && x->filter->has_subject);
     bool ended = r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_ENDED;
     bool skipped = r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_SKIPPED;
     if ((!ended && !skipped) || r->arg[ended ? 2 : 0] != x->value)
@@ -229,11 +264,12 @@ static uint64_t count_record(struct muster_world *w, const struct muster_expecta
     return event_filter_matches(w, x->filter, r);
 }
 
-static void add_to_count(struct muster_world *w, uint32_t i, const struct muster_record *r)
+static void add_to_count(struct muster_world *w, uint32_t i, const struct muster_record *r,
+                         const char *work)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
     struct expect_state *state = &w->expect->at[i];
-    const uint64_t amount = count_record(w, x, r);
+    const uint64_t amount = count_record(w, x, r, work);
     if (amount == 0 || (x->has_who && !select_matches_record(w, &x->who, r)))
         return;
     if (__builtin_add_overflow(state->count, amount, &state->count))
@@ -259,8 +295,30 @@ static void note_fault(struct muster_world *w)
             w->expect->at[i].vacuity = MUSTER_VACUITY_BEFORE_FAULTS;
 }
 
+/* Whether the record is the event of `after`. It does not belong to the window that it starts. */
+static bool starts_window(struct muster_world *w, uint32_t i, const struct muster_record *r)
+{
+    const struct muster_window *window = w->scenario->expect[i].window;
+    struct expect_state *state = &w->expect->at[i];
+    if (!window || r->kind != window->event || !event_filter_matches(w, window->filter, r) ||
+        (window->has_who && !select_matches_record(w, &window->who, r)))
+        return false;
+    if (++state->starts != (window->nth > 0 ? window->nth : 1))
+        return false;
+    state->from = w->now + window->from;
+    state->at = window->at == MUSTER_NEVER ? w->scenario->duration : w->now + window->at;
+    if (state->from <= w->scenario->duration)
+        schedule_check(w, state->from);
+    if (state->at <= w->scenario->duration && state->at >= w->now)
+        schedule_check(w, state->at);
+    return true;
+}
+
 void expect_on_record(struct muster_world *w, const struct muster_record *r)
 {
+    const char *work = expect_work_follow(w, r);
+    if (r->kind == NOTE(CONSENSUS_APPLIED))
+        expect_decision_follow(w, r);
     const bool changes = changes_world(r->kind);
     if (changes)
         w->expect_due = 0;
@@ -272,14 +330,15 @@ void expect_on_record(struct muster_world *w, const struct muster_record *r)
             event_path_watch(&w->expect->at[i].path, w, x->filter, r, r->kind == x->event);
         if (x->filter && !w->expect->at[i].matched) /* the host checks that a place exists */
             w->expect->at[i].matched = x->filter->place || event_filter_matches(w, x->filter, r);
-        if (w->expect->at[i].done || w->now < x->from || w->now > x->at)
+        const struct expect_state *state = &w->expect->at[i];
+        if (starts_window(w, i, r) || state->done || w->now < state->from || w->now > state->at)
             continue;
         if (x->kind == MUSTER_EXPECT_TIME) {
             expect_time_on_record(w, i, r);
         } else if (x->kind == MUSTER_EXPECT_LEADERS) {
             expect_leaders_on_record(w, i, r);
         } else if (is_counted(x)) {
-            add_to_count(w, i, r);
+            add_to_count(w, i, r, work);
         } else if (x->kind == MUSTER_EXPECT_STATE && r->kind < MUSTER_EVENT_EFFECT) {
             w->expect->stepped = true;
             w->expect_due = 0;
@@ -309,7 +368,7 @@ bool expect_catch_up(struct muster_world *w, muster_time next)
         const bool instant_is_over = next > w->now;
         for (uint32_t i = 0; i < w->scenario->expect_count && !w->failed; i++) {
             const struct muster_expectation *x = &w->scenario->expect[i];
-            w->expect->at[i].open |= instant_is_over && x->from == 0;
+            w->expect->at[i].open |= instant_is_over && w->expect->at[i].from == 0;
             evaluate(w, i,
                      instant_is_over || (w->expect->stepped && x->kind == MUSTER_EXPECT_STATE));
         }
@@ -322,10 +381,9 @@ bool expect_catch_up(struct muster_world *w, muster_time next)
 void expect_on_time(struct muster_world *w)
 {
     for (uint32_t i = 0; i < w->scenario->expect_count && !w->failed; i++) {
-        const struct muster_expectation *x = &w->scenario->expect[i];
-        w->expect->at[i].open |= w->now >= x->from;
+        w->expect->at[i].open |= w->now >= w->expect->at[i].from;
         evaluate(w, i, true);
-        if (w->now == x->at)
+        if (w->now == w->expect->at[i].at)
             close_window(w, i);
     }
 }

@@ -15,9 +15,12 @@ enum muster_vacuity {
     MUSTER_VACUITY_UNMEASURED = 16,
     MUSTER_VACUITY_UNCHECKED = 32,
     MUSTER_VACUITY_UNMATCHED = 64,
+    MUSTER_VACUITY_FIRST_ONLY = 128, /* the event of `after` came again; outweighs all others */
 };
 
 struct expect_state {
+    muster_time from, at; /* its window; MUSTER_NEVER: the event of `after` has not happened */
+    uint32_t starts;      /* how often that event has happened */
     bool open, done;
     bool selected;       /* its `of` has matched a node during its window */
     bool matched;        /* its filter has matched an event of any kind, at any time */
@@ -32,6 +35,10 @@ struct expect_state {
 struct expectations {
     bool stepped;            /* a node has taken an input since the last evaluation */
     bool had_fault;          /* after time 0 */
+    struct work_item *work;  /* expected_work.c: the latest one */
+    struct {
+        uint64_t epoch, sequence, circuit, mode;
+    } decision; /* the latest that a member has applied; 0: none */
     struct expect_state at[];
 };
 
@@ -41,7 +48,8 @@ struct expectations {
 void expect_fail(struct muster_world *w, uint32_t i, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* expected_conditions.c: `leader`, `mode` and `state`. */
+/* expected_conditions.c: `leader`, `mode` and `state`, also of the cluster. */
+void expect_decision_follow(struct muster_world *w, const struct muster_record *r);
 bool expect_condition_holds(struct muster_world *w, uint32_t i);
 void expect_condition_fail(struct muster_world *w, uint32_t i);
 
@@ -49,6 +57,10 @@ void expect_condition_fail(struct muster_world *w, uint32_t i);
  * run with other leaders are complete. */
 void expect_leaders_on_record(struct muster_world *w, uint32_t i, const struct muster_record *r);
 void expect_leaders_at_end(struct muster_world *w, uint32_t i);
+
+/* expected_work.c: take each command and each note about work once. Returns the action of the item
+ * that ends with this record, which lives as long as the world; otherwise null. */
+const char *expect_work_follow(struct muster_world *w, const struct muster_record *r);
 
 /* expected_times.c: `leaderless` and `recovery`. */
 void expect_time_on_record(struct muster_world *w, uint32_t i, const struct muster_record *r);

@@ -64,10 +64,28 @@ static uint32_t find_offender(struct muster_world *w, const struct muster_expect
     return MUSTER_ANY;
 }
 
+/* A follower may apply a decision late. The leader's is current, even if epochs start anew. */
+void expect_decision_follow(struct muster_world *w, const struct muster_record *r)
+{
+    struct expectations *all = w->expect;
+    const uint64_t epoch = r->consensus_applied.epoch, sequence = r->consensus_applied.sequence;
+    if (process_leads_until(&w->process[r->process]) <= w->now &&
+        (epoch < all->decision.epoch ||
+         (epoch == all->decision.epoch && sequence < all->decision.sequence)))
+        return;
+    all->decision.epoch = epoch;
+    all->decision.sequence = sequence;
+    all->decision.circuit = r->consensus_applied.circuit;
+    all->decision.mode = r->consensus_applied.mode;
+}
+
 bool expect_condition_holds(struct muster_world *w, uint32_t i)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
     bool has_subject;
+    if (x->kind == MUSTER_EXPECT_CLUSTER)
+        return (!x->value || x->value == w->expect->decision.mode) &&
+               (!x->breaker || x->breaker == w->expect->decision.circuit);
     return find_offender(w, x, &has_subject) == MUSTER_ANY && (has_subject || x->none) &&
            (!x->negate || select_matches_any(w, &x->who));
 }
@@ -117,9 +135,16 @@ static void fail_with_state(struct muster_world *w, uint32_t i, uint32_t p)
 void expect_condition_fail(struct muster_world *w, uint32_t i)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
-    bool has_subject;
-    const uint32_t p = find_offender(w, x, &has_subject);
-    if (x->kind == MUSTER_EXPECT_LEADER && !has_subject)
+    bool has_subject = false;
+    const bool is_cluster = x->kind == MUSTER_EXPECT_CLUSTER;
+    const uint32_t p = is_cluster ? MUSTER_ANY : find_offender(w, x, &has_subject);
+    if (is_cluster && w->expect->decision.sequence == 0)
+        expect_fail(w, i, "the cluster has decided nothing yet");
+    else if (is_cluster)
+        expect_fail(w, i, "the cluster has decided on breaker %s and mode %s",
+                    muster_circuit_text(w->expect->decision.circuit),
+                    muster_mode_text(w->expect->decision.mode));
+    else if (x->kind == MUSTER_EXPECT_LEADER && !has_subject)
         expect_fail(w, i, "there is no leader");
     else if (p == MUSTER_ANY || (x->has_who && !select_matches_any(w, &x->who)))
         expect_fail(w, i, "its selector matches no node");

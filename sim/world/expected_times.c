@@ -41,7 +41,7 @@ static bool is_unfinished(const struct muster_world *w, const struct muster_expe
         return true;
     if (x->value == MUSTER_NUMBER_RECOVERY_LONGEST)
         return length > longest[MUSTER_NUMBER_RECOVERY_LONGEST];
-    return x->at == w->scenario->duration && x->least == 0 &&
+    return w->expect->at[x - w->scenario->expect].at == w->scenario->duration && x->least == 0 &&
            length > longest[MUSTER_NUMBER_LEADERLESS_LONGEST];
 }
 
@@ -52,8 +52,9 @@ static void judge(struct muster_world *w, uint32_t i, const struct measured_time
     struct expect_state *state = &w->expect->at[i];
     if (!is_meant(x, m, last))
         return;
-    muster_time from =
-        x->value == MUSTER_NUMBER_RECOVERY_LONGEST ? m->from : muster_time_max(m->from, x->from);
+    muster_time from = x->value == MUSTER_NUMBER_RECOVERY_LONGEST
+                           ? m->from
+                           : muster_time_max(m->from, state->from);
     muster_dur length = w->now - from;
     if (last && is_unfinished(w, x, length))
         state->vacuity = MUSTER_VACUITY_UNFINISHED;

@@ -19,6 +19,7 @@ sim_sources += files(
   'expected_conditions.c',
   'expected_leaders.c',
   'expected_times.c',
+  'expected_work.c',
   'faults.c',
   'final_checks.c',
   'flood_guard.c',

@@ -2,6 +2,7 @@
 /* See vacuity.h. */
 #include "sim/world/vacuity.h"
 
+#include "sim/expected_window.h"
 #include "sim/world/event_filter.h"
 #include "sim/world/expectations.h"
 
@@ -10,6 +11,8 @@ static uint8_t bits_of(const struct muster_world *w, uint32_t i)
     const struct expect_state *state = &w->expect->at[i];
     if (!state->done)
         return MUSTER_VACUITY_UNCHECKED;
+    if (state->starts > 1 && w->scenario->expect[i].window->nth == 0)
+        return MUSTER_VACUITY_FIRST_ONLY;
     if (event_filter_may_be_mistyped(w, w->scenario->expect[i].filter) && !state->matched)
         return MUSTER_VACUITY_UNMATCHED;
     return state->vacuity ? state->vacuity : MUSTER_VACUITY_TESTED;
@@ -26,6 +29,9 @@ void muster_vacuity_add(const struct muster_arena *a, uint8_t *bits)
 
 const char *muster_vacuity_warning(uint8_t bits)
 {
+    if (bits & MUSTER_VACUITY_FIRST_ONLY)
+        return "the event of `after` happened more than once, and only the first was checked; "
+               "say which one is meant, as in `after: {event: crash, nth: 1}`";
     if (bits & MUSTER_VACUITY_TESTED)
         return NULL;
     if (bits & MUSTER_VACUITY_BEFORE_FAULTS)

@@ -21,6 +21,13 @@ CRASH = "timeline: [{at: 30s, crash: leader}]\n"
 TRIGGER = "timeline: [{at: 20s, trigger: safe_mode}]\n"
 SICK = "health: {n1: [{at: 5s, circuit_breaker: OPEN}, {at: 9s, healthy: true}]}\n"
 CUT = "timeline: [{at: 10s, for: 5s, partition: [[n1], [n2, n3, store]]}"
+BREAKERS = ("timeline: [{at: 20s, health: {n1: {circuit_breaker: OPEN}}},\n"
+            "           {at: 40s, health: {n2: {circuit_breaker: OPEN}}}]\n")
+WORK = """cluster: {config: {work_items: 8, recovery_actions: {send: {}}}}
+timeline: [{at: 20s, every: 1s, count: 3, work: {id: a, action: send}, on: n2},
+           {at: 30s, for: 1s, crash: n2}]
+"""
+TWICE = lua(N1, "timeline: [{at: 9s, for: 1s, crash: n2}, {at: 20s, for: 9s, crash: n3}]")
 
 # A scenario, a true statement about it, and a false one.
 PAIRS = [
@@ -54,6 +61,23 @@ PAIRS = [
     (TRIGGER, "result: success, action: safe_mode, subject: leader",
      "result: success, action: safe_mode, subject: followers"),
     (SICK, "recovery: {longest: 4s}", "recovery: {longest: 3s}"),
+    (BREAKERS, "during: [20s, 40s], mode: PRIMARY, of: cluster",
+     "by: 40s, mode: HEURISTIC, of: cluster"),
+    (BREAKERS, "after: 40s, by: 55s, state: {breaker: OPEN, mode: HEURISTIC}, of: cluster",
+     "at: 59s, state: {breaker: CLOSED}, of: cluster"),
+    ("", "at: 30s, mode: PRIMARY, of: cluster", "at: 1s, mode: PRIMARY, of: cluster"),
+    (WORK, "result: success, action: send, count: 3", "result: failed, action: send"),
+    (WORK, "result: success, action: send, of: n2", "result: success, action: safe_mode"),
+    (CRASH, "after: crash, by: 25s, leader: any", "after: crash, by: 5s, leader: any"),
+    (CRASH, "after: crash, during: [0s, 5s], leader: none", "after: crash, leader: none, at: 25s"),
+    (CRASH, "after: crash, event: crash, count: 0", "after: pause, event: crash, count: 0"),
+    (CRASH, "after: crash, by: 30s, event: crash, count: 0",
+     "after: crash, by: 31s, event: crash, count: 0"),
+    (CRASH, "after: crash, leaderless: {longest: 21s}", "after: crash, leaderless: {longest: 1s}"),
+    (TWICE, "after: {event: crash, nth: 1}, by: 2s, event: restart",
+     "after: {event: crash, nth: 2}, by: 2s, event: restart"),
+    (TWICE, "after: {event: crash, of: n2}, by: 2s, event: restart",
+     "after: {event: crash, of: n3}, by: 2s, event: restart"),
 ]
 PROGRAM = """cluster: {process: command, nodes: 1, config: {time: virtual,
   run: [bash, -c, 'echo PING >/dev/tcp/$REDIS_HOST/6379; exec sleep 99']}}
@@ -78,6 +102,7 @@ VACUOUS = [
     (CRASH, "by: 60s, leader: any", "before a fault"),
     (CRASH, "by: 60s, event: leader_elected", "before a fault"),
     ("", "by: 60s, leader: none", "initial state"),
+    (TWICE, "after: crash, by: 2s, event: restart", "more than once"),
     ("", "event: key_expired, count: 0", "never emits"),
     ("", "recovery: {longest: 1s}", "nothing was measured"),
     (lua(N1), "event: campaign, count: 0", "never emits"),

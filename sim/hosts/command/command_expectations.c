@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares the events that a scenario waits for with those that its nodes can emit. */
+#include "sim/expected_window.h"
 #include "sim/hosts/command/command_process.h"
 
 #include "config/yaml/fields.h"
@@ -83,6 +84,9 @@ bool service_awaits_ready(const struct muster_world *w, uint32_t node, muster_ti
     }
     for (uint32_t i = 0; i < s->expect_count; i++) {
         const struct muster_expectation *x = &s->expect[i];
+        if (x->window && x->window->event == kind &&
+            awaits(s, x->window->has_who ? &x->window->who : NULL, node))
+            return true;
         if (x->kind == MUSTER_EXPECT_EVENT && x->event == kind &&
             awaits(s, x->has_who ? &x->who : NULL, node))
             return true;
