@@ -1,7 +1,9 @@
 # Writers of what a suite came to: for people, for CI, for programs.
 zlib_dep = dependency('zlib')
-story_source = files('story/causes.c', 'story/fault_words.c', 'story/follow.c',
-  'story/clues.c', 'story/lasting_errors.c', 'story/lost_item.c', 'story/open_waits.c',
+story_source = files('story/causes.c', 'story/decision_records.c',
+  'story/fault_words.c', 'story/follow.c',
+  'story/clues.c', 'story/lasting_errors.c', 'story/lost_item.c', 'story/missed_decisions.c',
+  'story/open_waits.c',
   'story/suspect_files.c', 'story/impossible_read.c', 'story/stopped_calls.c',
   'story/run_phases.c', 'story/sentences.c',
   'story/outcome_words.c',

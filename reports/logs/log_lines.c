@@ -40,6 +40,17 @@ bool muster_log_is_landmark(const struct muster_trace *t, const struct muster_re
            r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_LOST;
 }
 
+bool muster_log_is_decision(const struct muster_story *s, size_t index)
+{
+    struct muster_told told;
+    const uint16_t kind = muster_trace_at(s->trace, index)->kind;
+    if (kind < MUSTER_EVENT_NOTE || muster_story_weight(kind) < MUSTER_NOTABLE ||
+        muster_process_has_logs(s->trace->process))
+        return false;
+    muster_story_told(s, index, &told);
+    return told.weight >= MUSTER_NOTABLE;
+}
+
 void muster_log_print_time(FILE *out, muster_time time)
 {
     fprintf(out, "%5" PRIu64 ".%03" PRIu64 " s  ", time / MUSTER_SECOND,
@@ -76,7 +87,8 @@ void muster_log_print(FILE *out, const struct muster_story *s, size_t index)
         return;
     }
     const bool is_detail = muster_log_is_traffic(t, r) || muster_log_is_file_operation(r) ||
-                           muster_event_is_activity(r->kind);
+                           muster_event_is_activity(r->kind) ||
+                           (r->kind >= MUSTER_EVENT_NOTE && !muster_log_is_landmark(t, r));
     muster_story_told(s, index, &told);
     muster_inert_printf(out, "%s %s", is_detail ? "  " : "--", told.words);
 }

@@ -4,7 +4,7 @@
  *     2.000 s  n1 | a line of output
  *     3.000 s  -- a fault, or another event
  *     3.100 s  n2 ! an unusual line of output (wording.h)
- *     3.200 s     n2 → n1: traffic, or a file operation
+ *     3.200 s     n2 → n1: traffic, a file operation or a decision
  */
 #ifndef MUSTER_REPORTS_LOGS_LOG_LINES_H
 #define MUSTER_REPORTS_LOGS_LOG_LINES_H
@@ -18,6 +18,9 @@ bool muster_log_is_traffic(const struct muster_trace *t, const struct muster_rec
 bool muster_log_is_file_operation(const struct muster_record *r);
 /* Whether it is a fault, the end of one, a change of leader, or a crash without a fault. */
 bool muster_log_is_landmark(const struct muster_trace *t, const struct muster_record *r);
+/* Whether a record, by its index, is a vote, decision, action or other report that is no routine,
+ * of a process that prints nothing itself. */
+bool muster_log_is_decision(const struct muster_story *s, size_t index);
 
 /* Print the first column. */
 void muster_log_print_time(FILE *out, muster_time time);

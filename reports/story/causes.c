@@ -9,12 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ACTION_MARGIN (30 * MUSTER_SECOND) /* faults so long before an action may explain it */
-
 /* ---- steps ---- */
 
-static struct muster_step *add_step(struct teller *t, size_t record, const char *words,
-                                    const char *more)
+struct muster_step *add_step(struct teller *t, size_t record, const char *words, const char *more)
 {
     struct muster_story *s = t->story;
     for (uint32_t i = 0; i < s->step_count; i++)
@@ -34,14 +31,12 @@ static int compare_steps(const void *a, const void *b)
     return x->record < y->record ? -1 : x->record > y->record;
 }
 
-static struct muster_step *add_lead_step(struct teller *t, const struct leadership *x,
-                                         const char *more)
+struct muster_step *add_lead_step(struct teller *t, const struct leadership *x, const char *more)
 {
     return add_step(t, x->record, tell(t, "%s leads", member_name(t, x->process)), more);
 }
 
-/* Further words on a fault: how long it lasted, or that the store forgot everything. */
-static const char *fault_more(struct teller *t, const struct fault *f)
+const char *fault_more(struct teller *t, const struct fault *f)
 {
     const struct muster_trace *trace = t->trace;
     for (size_t i = f->record; i < trace->count && time_of_record(t, i) == f->from; i++) {
@@ -251,62 +246,6 @@ static const char *why_nobody_leads(struct teller *t)
                 is_quiet ? " No election has started since it expired." : "");
 }
 
-/* ---- an action that did not run as expected ---- */
-
-/* Add a step for each time that the action was prepared. Returns whether it ever ran, and in *from
- * when it was first prepared. */
-static bool add_preparations(struct teller *t, const char *action, muster_time *from)
-{
-    bool ran = false;
-    for (size_t i = 0; i < t->job_count; i++) {
-        const struct job *x = &t->job[i];
-        if (strcmp(action_name(t, x->action), action) != 0)
-            continue;
-        ran |= x->ran;
-        *from = x->from < *from ? x->from : *from;
-        add_step(t, x->record, tell(t, "%s prepares %s", member_name(t, x->process), action),
-                 x->ran ? tell(t, "for %s", member_name(t, x->subject)) : "it never starts");
-    }
-    return ran;
-}
-
-/* Add the last refusal to run the action, and who led then, and make it the reason. */
-static void add_refusal(struct teller *t, const struct refusal *x, const char *action, bool ran,
-                        muster_time *from)
-{
-    const muster_time at = time_of_record(t, x->record);
-    const char *member = member_name(t, x->process), *reason = result_words(x->result);
-    const char *until = x->until > at ? tell(t, " until %s", tell_time(t, x->until)) : "";
-    for (size_t i = 0; i < t->lead_count; i++)
-        if (t->lead[i].process == x->process && t->lead[i].from > *from &&
-            t->lead[i].record < x->record)
-            add_lead_step(t, &t->lead[i], "and goes on with the list of actions");
-    *from = at < *from ? at : *from;
-    add_step(t, x->record, tell(t, "%s does not run %s", member, action),
-             tell(t, "%s%s", reason, until))
-        ->hot = true;
-    t->story->why = tell(t, "%s did not run it: %s%s%s.", member, reason, until,
-                         ran ? "" : ", though it never ran");
-}
-
-static void explain_action(struct teller *t, const char *action)
-{
-    const struct refusal *refusal = NULL;
-    muster_time from = t->story->ended;
-    for (size_t i = 0; i < t->refusal_count; i++)
-        if (strcmp(action_name(t, t->refusal[i].action), action) == 0)
-            refusal = &t->refusal[i];
-    const bool ran = add_preparations(t, action, &from);
-    t->story->title = tell(t, ran ? "%s did not run as expected" : "%s never ran", action);
-    if (refusal)
-        add_refusal(t, refusal, action, ran, &from);
-    else if (!ran)
-        t->story->why = "No node started it.";
-    for (size_t i = 0; i < t->fault_count; i++)
-        if (t->fault[i].from + ACTION_MARGIN > from && t->fault[i].from <= t->story->ended)
-            add_step(t, t->fault[i].record, t->fault[i].words, fault_more(t, &t->fault[i]));
-}
-
 /* ---- everything else ---- */
 
 /* A fault or a new leader. */
@@ -361,7 +300,7 @@ static void add_general_steps(struct teller *t, bool failed)
     }
 }
 
-static struct muster_step *add_record_step(struct teller *t, size_t record)
+struct muster_step *add_record_step(struct teller *t, size_t record)
 {
     struct muster_told told;
     muster_story_told(t->story, record, &told);
@@ -442,6 +381,8 @@ static const char *failure_title(struct teller *t, const struct muster_evidence 
         return "A job was done twice";
     case MUSTER_REASON_STALE_LEADER:
         return "A replaced leader did not step down";
+    case MUSTER_REASON_WRONG_DECISION:
+        return "The mode or the breaker is not as expected";
     case MUSTER_REASON_ACTION_COUNT: /* see explain_action */
     case MUSTER_REASON_NONE:
     case MUSTER_REASON_COUNT:
@@ -513,6 +454,8 @@ static void explain_failure(struct teller *t)
     bool told = false; /* the steps end with the failure */
     s->title = failure_title(t, &e);
     s->why = e.reason == MUSTER_REASON_NO_LEADER ? why_nobody_leads(t) : t->trace->text;
+    if (e.reason == MUSTER_REASON_WRONG_DECISION)
+        explain_decision(t);
     if (e.reason == MUSTER_REASON_ACTION_COUNT)
         explain_action(t, e.subject);
     else if (explain_evidence(t, &e) || explain_history(t))

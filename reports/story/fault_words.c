@@ -390,6 +390,24 @@ static const char *address_words(const struct fault *f)
     return strcmp(text_at(f, "address"), "new") == 0 ? " (new address)" : "";
 }
 
+/* What a `work`, `anomaly` or `phase` tells a member; null for other verbs. */
+static const char *order_words(struct teller *t, const struct fault *f)
+{
+    const struct muster_doc *type = muster_doc_get(f->value, "type");
+    const struct muster_doc *severity = muster_doc_get(f->value, "severity");
+    const struct muster_doc *action = muster_doc_get(f->value, "action");
+    if (strcmp(f->verb, "phase") == 0)
+        return tell(t, "told to enter phase %s", value_text(t, f->value));
+    if (strcmp(f->verb, "work") == 0)
+        return tell(t, "given a work item%s%s", action ? " that runs " : "",
+                    action ? value_text(t, action) : "");
+    if (strcmp(f->verb, "anomaly") != 0)
+        return NULL;
+    return tell(t, "told of %s%s%s%s", muster_doc_get(f->value, "over") ? "the end of " : "",
+                type ? value_text(t, type) : "an anomaly", severity ? ", severity " : "",
+                severity ? value_text(t, severity) : "");
+}
+
 /* What happens to one member, and to several. */
 static const struct {
     const char *verb, *one, *several;
@@ -404,9 +422,6 @@ static const struct {
     {"twin", "has a twin: a second process of its name", "have twins"},
     {"step_down", "is told to step down", "are told to step down"},
     {"pause_recovery", "is told to pause or resume recovery", "are told to pause recovery"},
-    {"work", "gets a job", "get a job"},
-    {"anomaly", "is told of an anomaly", "are told of an anomaly"},
-    {"phase", "is told of a new phase", "are told of a new phase"},
     {"dry_run", "is told to begin or end a dry run", "are told to begin or end a dry run"},
     {"reload", "reloads its config", "reload their config"},
     {"voter_init", "gets a new state as a voter", "get new states as voters"},
@@ -465,6 +480,10 @@ const char *fault_words(struct teller *t, const struct fault *f)
     if (strcmp(f->verb, "switchover") == 0)
         return tell(t, "%s is told to hand the lead over to %s", who,
                     f->value->text ? f->value->text : "another");
+    const char *order = order_words(t, f);
+    if (order)
+        return n == 0 ? tell(t, "no node is %s", order)
+                      : tell(t, "%s %s %s", who, n > 1 ? "are" : "is", order);
     for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
         if (strcmp(f->verb, verbs[i].verb) == 0)
             return n == 0 ? tell(t, "%s %s: no node is affected", f->verb, who)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How an action or a leadership has ended, in words. */
+/* How an action, a leadership or a count of votes has ended, in words. */
+#include "core/coordinator/votes.h"
 #include "core/notes.h"
 #include "reports/story/teller.h"
 
@@ -54,4 +55,11 @@ const char *result_words(uint64_t result)
 const char *lost_words(uint64_t reason)
 {
     return reason < MUSTER_LOST_COUNT ? reasons_lost[reason] : NULL;
+}
+
+const char *vote_words(uint64_t outcome)
+{
+    return outcome == MUSTER_OUTCOME_DECIDED       ? "enough of them agree"
+           : outcome == MUSTER_OUTCOME_SPLIT_BRAIN ? "too few of them agree, so nothing is decided"
+                                                   : "they are too few, so nothing is decided";
 }

@@ -53,7 +53,7 @@ static struct muster_step decision_step(struct teller *t, size_t record)
     return (struct muster_step){.record = record, .words = tell(t, "%s", told.words), .more = ""};
 }
 
-/* An action, a decision of the policy, or both. */
+/* An action, a decision, or both. */
 struct item {
     const struct job *job; /* may be null */
     size_t decision;       /* may be NONE */
@@ -68,9 +68,9 @@ static bool comes_with(const struct teller *t, size_t decision, const struct job
 
 static size_t list_items(struct teller *t, struct item **ret_items)
 {
-    struct muster_kinds kinds = muster_kinds_of(NOTE(POLICY_STATE));
-    muster_kinds_add(&kinds, NOTE(POLICY_REFUSED));
-    size_t count = 0, job = 0, decision = muster_trace_find(t->trace, &kinds, 0);
+    struct decisions decisions;
+    decisions_begin(&decisions);
+    size_t count = 0, job = 0, decision = decisions_next(&decisions, t, 0);
     *ret_items = NULL;
     while (job < t->job_count || decision < t->trace->count) {
         const struct job *x = job < t->job_count ? &t->job[job] : NULL;
@@ -79,7 +79,7 @@ static size_t list_items(struct teller *t, struct item **ret_items)
         if (x && (item->decision == NONE || comes_with(t, decision, x)))
             item->job = &t->job[job++];
         if (item->decision != NONE)
-            decision = muster_trace_find(t->trace, &kinds, decision + 1);
+            decision = decisions_next(&decisions, t, decision + 1);
     }
     return count;
 }

@@ -2,6 +2,7 @@
 /* Every kind of record as a sentence. */
 #include "config/yaml/inert_text.h"
 #include "core/base/text.h"
+#include "core/coordinator/votes.h"
 #include "core/flat.h"
 #include "core/health/health.h"
 #include "core/health/witness_health.h"
@@ -104,8 +105,9 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(STORE_ERROR_OVER) = {MUSTER_DETAIL, "the store accepts {p} again"},
     NOTE(STORE_LOST) = {MUSTER_NOTABLE, "{p} cannot reach the store"},
     NOTE(STORE_BACK) = {MUSTER_NOTABLE, "{p} reaches the store again"},
-    NOTE(CONSENSUS) = {MUSTER_TRAFFIC, "{p} counts the votes on the cluster's health"},
-    NOTE(CONSENSUS_APPLIED) = {MUSTER_TRAFFIC, "{p} takes the cluster's decision over"},
+    NOTE(CONSENSUS) = {MUSTER_NOTABLE, "{p} counts {votes} votes: {outcome}"},
+    NOTE(CONSENSUS_APPLIED) =
+        {MUSTER_NOTABLE, "{p} follows the cluster's decision: breaker {circuit}, mode {mode}"},
     NOTE(MEMBER_LIVE) = {MUSTER_DETAIL, "{p} marks {member} as up"},
     NOTE(MEMBER_SUSPECT) = {MUSTER_DETAIL, "{p} misses heartbeats of {member}"},
     NOTE(MEMBER_GONE) = {MUSTER_NOTABLE, "{p} marks {member} as down"},
@@ -118,16 +120,16 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(DELEGATION_ACCEPTED) = {MUSTER_NOTABLE, "{p} runs {action} for the leader"},
     NOTE(DELEGATION_DECLINED) = {MUSTER_HEADLINE, "{p} is in dry run, and declines {action}"},
     NOTE(DELEGATION_ENDED) = {MUSTER_NOTABLE, "{p} ends a delegated attempt: {result} {data}"},
-    NOTE(ACTION_SKIPPED) = {MUSTER_HEADLINE, "{p} does not run {action}: {result}"},
+    NOTE(ACTION_SKIPPED) = {MUSTER_HEADLINE, "{p} does not run {action} for {subject}: {result}"},
     NOTE(HISTORY_DURABLE) = {MUSTER_TRAFFIC, "{p} has written its history"},
     NOTE(DRAINING) = {MUSTER_NOTABLE, "{p} is stopping: it takes no more work"},
     NOTE(STOPPED) = {MUSTER_NOTABLE, "{p} has stopped"},
     NOTE(PREDECESSOR_RELEASED) = {MUSTER_HEADLINE, "{p} releases the lease that it had before"},
     NOTE(RECORD_RESTORED) = {MUSTER_HEADLINE, "{p} writes its lost leader record again"},
     NOTE(TWO_VOTERS) = {MUSTER_DETAIL, "{p} warns: with two voters no loss is survived"},
-    NOTE(ANOMALY) = {MUSTER_HEADLINE, "{p} decides on an anomaly: {decision} ({data})"},
+    NOTE(ANOMALY) = {MUSTER_HEADLINE, "{p} decides on an anomaly: {decision} ({cause})"},
     NOTE(PHASE) = {MUSTER_NOTABLE, "{p} enters phase {data}"},
-    NOTE(PHASE_REFUSED) = {MUSTER_NOTABLE, "{p} refuses phase {data}"},
+    NOTE(PHASE_REFUSED) = {MUSTER_NOTABLE, "{p} refuses to enter phase {data}"},
     NOTE(DRY_RUN) = {MUSTER_NOTABLE, "{p} changes to or from dry run"},
     NOTE(DRY_RUN_REFUSED) = {MUSTER_NOTABLE, "{p} does not understand the order for dry run"},
     NOTE(STORM) = {MUSTER_HEADLINE,
@@ -143,7 +145,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(POLICY_UNCONFIRMED) = {MUSTER_HEADLINE, "{p} may not have stored the command: {data}"},
     NOTE(POLICY_FAULT) = {MUSTER_HEADLINE, "{p} drops a decision of its policy: {data}"},
     NOTE(ANOMALY_FORWARDED) = {MUSTER_HEADLINE,
-                               "{p} decides on an anomaly of {subject}: {decision} ({data})"},
+                               "{p} decides on an anomaly of {subject}: {decision} ({cause})"},
     NOTE(HANDOVER_REFUSED) = {MUSTER_HEADLINE, "{p} does not hand over: {reason}"},
     NOTE(PAUSE_ASKED) = {MUSTER_NOTABLE, "{p} is told to pause or resume recovery"},
     NOTE(PAUSE_DURABLE) = {MUSTER_NOTABLE, "recovery is paused or resumed, whoever leads"},
@@ -155,14 +157,14 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(AUTHORITY_STORE) = {MUSTER_DETAIL, "{p} trusts the store to say who leads"},
     NOTE(ELECTORATE_HELD) = {MUSTER_DETAIL, "{p} has the next set of voters on disk"},
     NOTE(ELECTORATE_SETTLED) = {MUSTER_NOTABLE, "{p} forgets the previous set of voters"},
-    NOTE(WORK_ACCEPTED) = {MUSTER_NOTABLE, "{p} accepts job {data}"},
-    NOTE(WORK_REFUSED) = {MUSTER_HEADLINE, "{p} refuses a job: {data}"},
-    NOTE(WORK_ASSIGNED) = {MUSTER_DETAIL, "{p} gives a job to {member}"},
-    NOTE(WORK_GRANTED) = {MUSTER_DETAIL, "{p} lets {member} run a job"},
-    NOTE(WORK_STARTED) = {MUSTER_NOTABLE, "{p} starts a job"},
-    NOTE(WORK_RAN) = {MUSTER_NOTABLE, "{p} has run a job: {result}"},
-    NOTE(WORK_ENDED) = {MUSTER_NOTABLE, "a job of {p} has ended: {result}"},
-    NOTE(WORK_ALERT) = {MUSTER_HEADLINE, "nobody knows what became of a job of {p}"},
+    NOTE(WORK_ACCEPTED) = {MUSTER_NOTABLE, "{p} accepts the work item {data}"},
+    NOTE(WORK_REFUSED) = {MUSTER_HEADLINE, "{p} refuses a work item: {cause}"},
+    NOTE(WORK_ASSIGNED) = {MUSTER_NOTABLE, "{p} assigns the work item {data} to {member}"},
+    NOTE(WORK_GRANTED) = {MUSTER_DETAIL, "{p} lets {member} run a work item"},
+    NOTE(WORK_STARTED) = {MUSTER_NOTABLE, "{p} starts the work item {data}"},
+    NOTE(WORK_RAN) = {MUSTER_DETAIL, "{p} has run a work item: {result}"},
+    NOTE(WORK_ENDED) = {MUSTER_NOTABLE, "the work item {data} of {p} has ended: {result}"},
+    NOTE(WORK_ALERT) = {MUSTER_HEADLINE, "nobody knows what became of the work item {data} of {p}"},
     NOTE(BULK_CIRCUIT) = {MUSTER_DETAIL, "{p} changes how much it writes to the store"},
     NOTE(WIRE_ASTRA) = {MUSTER_DETAIL, "{p} uses the legacy wire"},
     NOTE(WIRE_BRIDGE) = {MUSTER_DETAIL, "{p} uses both wires"},
@@ -387,6 +389,8 @@ static void append_integer(struct teller *t, struct muster_text *text,
             word = result_words(r->arg[i]);
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_LOST && strcmp(own, "reason") == 0)
             word = lost_words(r->arg[i]);
+        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_CONSENSUS && strcmp(own, "outcome") == 0)
+            word = vote_words(r->arg[i]);
         if (r->kind == MUSTER_EVENT_DISK_FAULT)
             word = r->disk_fault.on || r->disk_fault.what == MUSTER_DISK_FAULT_GOOD
                        ? disk_fault_words(r->disk_fault.what)
@@ -493,6 +497,8 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
         append_sentence(t, &text, r, is_good_health(r) ? "{p} is healthy" : s->text);
         if (r->health.failed > 0 && r->health.failed != MUSTER_COUNT_UNKNOWN)
             append_sentence(t, &text, r, "; failed components: {failed}");
+        if (r->health.circuit > MUSTER_CIRCUIT_CLOSED)
+            append_sentence(t, &text, r, "; its breaker is {circuit}");
     } else if (s->text) {
         append_sentence(t, &text, r, s->text);
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED && r->data.size > 0)
@@ -522,7 +528,8 @@ bool is_good_health(const struct muster_record *r)
     return r->health.failed == 0 && (r->health.class == MUSTER_HEALTH_HEALTHY || is_witness);
 }
 
-/* Every start has these: good health, the first mode, and scripts that Redis does not have yet. */
+/* Every start has these: good health, the first mode and decision, and scripts that Redis
+ * does not have yet. */
 static bool is_routine(const struct muster_record *r)
 {
     struct muster_bytes text = r->data;
@@ -530,6 +537,12 @@ static bool is_routine(const struct muster_record *r)
         return muster_text_equal(muster_text_token(&text), "NOSCRIPT");
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_FALLBACK)
         return r->fallback.from == MUSTER_MODE_UNKNOWN && r->fallback.mode == MUSTER_MODE_PRIMARY;
+    if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_CONSENSUS)
+        return r->consensus.sequence == 1 && r->consensus.outcome == MUSTER_OUTCOME_DECIDED;
+    if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_CONSENSUS_APPLIED)
+        return r->consensus_applied.sequence == 1 &&
+               r->consensus_applied.circuit == MUSTER_CIRCUIT_CLOSED &&
+               r->consensus_applied.mode == MUSTER_MODE_PRIMARY;
     return r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_HEALTH && is_good_health(r);
 }
 

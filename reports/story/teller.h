@@ -119,6 +119,8 @@ const struct muster_doc *read_mapping(struct teller *t, struct muster_bytes text
 const char *result_words(uint64_t result);
 /* Why a leadership has ended, for an enum muster_lost; null if there are no words for it. */
 const char *lost_words(uint64_t reason);
+/* How a count of votes has ended, for an enum muster_outcome. */
+const char *vote_words(uint64_t outcome);
 /* Whether a `health` record shows nothing wrong. */
 bool is_good_health(const struct muster_record *r);
 /* client_operations.c: find them; describe one by its record, as in "read k1 → 3". */
@@ -132,9 +134,28 @@ void append_activity(struct teller *t, struct muster_text *text, const struct mu
 void add_spans(struct teller *t);
 /* run_phases.c: after follow_records. */
 void find_phases(struct teller *t);
+/* decision_records.c: go through the decisions of a run in order, without repetitions. The next one
+ * is the index of a record from `from` on, or MUSTER_NO_RECORD. */
+struct decisions {
+    struct muster_kinds kinds;
+    uint64_t circuit, mode, phase; /* as last decided */
+    muster_time refused_at;        /* 1 + when a phase was last refused */
+};
+void decisions_begin(struct decisions *d);
+size_t decisions_next(struct decisions *d, const struct teller *t, size_t from);
 /* recovery_steps.c: fill the remaining steps with the first actions, or of a failure the last. */
 void add_recovery_steps(struct teller *t, bool failed);
-/* causes.c: the title, the reason, and the steps. */
+/* missed_decisions.c: add the steps for a failed expectation about an action, with the title and
+ * the reason, or for one about a mode. */
+void explain_action(struct teller *t, const char *action);
+void explain_decision(struct teller *t);
+/* causes.c: add a step, or return the one that the record has. */
+struct muster_step *add_step(struct teller *t, size_t record, const char *words, const char *more);
+struct muster_step *add_record_step(struct teller *t, size_t record);
+struct muster_step *add_lead_step(struct teller *t, const struct leadership *x, const char *more);
+/* Further words on a fault: how long it lasted, or that the store forgot everything. */
+const char *fault_more(struct teller *t, const struct fault *f);
+/* The title, the reason, and the steps. */
 void explain_run(struct teller *t);
 
 #endif

@@ -97,7 +97,8 @@ class Logs(Case):
                 (64, "is after", OLD, "--from", "2s", "--until", "1s"),
                 (0, "has no output", OLD, "--from", "1h"),
                 (0, "no network or file records", OLD, "--files"),
-                (64, "has no logs", ROOT / "examples/lock/muster.yaml"),
+                (0, " leads", ROOT / "examples/lock/muster.yaml"),
+                (64, "runs neither", ROOT / "examples/lock/muster.yaml", "--unusual"),
                 (74, "missing.yaml", "missing.yaml")]:
             self.assertIn(text, self.muster(code, "logs", *words))
 

@@ -34,8 +34,7 @@ def test_traces_and_recordings_open(project, release):
         lines = trace.read_text().splitlines()
         project.passes('export', trace, '--jsonl', '-o', 'copy')
         assert len(project.read('copy').splitlines()) == len(lines), trace
-        code, output = project.muster('logs', trace)
-        assert code == 0 or header(trace)['process'] == 'muster' and 'has no logs' in output
+        project.passes('logs', trace)
         project.passes('report', trace, '-o', 'report.html')
         if header(trace)['process'] != 'command':
             assert_replays_or_names_release(SIMULATOR, trace, release)

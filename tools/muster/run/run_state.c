@@ -36,7 +36,8 @@ static bool prepare_scenario(struct run *x, uint32_t i)
     if (s->problem)
         return true;
     if (x->request.logs && !muster_process_has_logs(e->scenario->process->name))
-        muster_options_say("%s has no logs: it runs neither programs nor Lua", e->path);
+        muster_options_say("%s runs neither programs nor Lua; 'muster logs' shows its decisions",
+                           e->path);
     x->tallies[i] = muster_check_tally_open(e->scenario);
     s->name = e->name;
     s->change = e->change;
