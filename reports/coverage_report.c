@@ -9,7 +9,6 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <jansson.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* ---- JSON ---- */
@@ -46,13 +45,14 @@ static json_t *states_json(const struct muster_coverage *c, struct muster_cell c
     return states;
 }
 
-void muster_coverage_json(FILE *out, const struct muster_coverage *c)
+void muster_coverage_json(FILE *out, const struct muster_coverage *c,
+                          const struct muster_config_coverage *config, bool with_others)
 {
     const uint32_t moment = MUSTER_COVERED_STATES * MUSTER_COVERED_RULES;
     json_t *root = json_object();
     muster_json_put_integer(root, "muster_coverage", 1);
     json_t *cells = muster_json_put(root, "cells", json_object());
-    for (struct muster_cell cell = {0}; cell.fault < MUSTER_FAULT_COUNT; cell.fault++) {
+    for (struct muster_cell cell = {0}; c && cell.fault < MUSTER_FAULT_COUNT; cell.fault++) {
         cell.moment = 0;
         if (!has_any(c, muster_cell_index(cell), moment * MUSTER_COVERED_MOMENTS))
             continue;
@@ -63,8 +63,12 @@ void muster_coverage_json(FILE *out, const struct muster_coverage *c)
                                 states_json(c, cell));
     }
     json_t *tried = muster_json_put(root, "tried", json_array());
-    for (muster_fault_set left = c->tried; left != 0; left &= left - 1)
+    for (muster_fault_set left = c ? c->tried : 0; left != 0; left &= left - 1)
         muster_json_put_text(tried, NULL, muster_fault_names[muster_fault_first(left)]);
+    json_t *rules = config ? muster_config_coverage_json(config, with_others) : NULL;
+    if (json_array_size(rules) > 0)
+        muster_json_put(root, "config", json_incref(rules));
+    json_decref(rules);
     muster_json_print(out, root, JSON_INDENT(1), 0);
 }
 
@@ -143,7 +147,8 @@ static void complain(const char *what, const char *path, const char *why)
     fprintf(stderr, "muster: %s '%s': %s\n", what, path, why);
 }
 
-int muster_coverage_load(const char *path, struct muster_coverage *c)
+int muster_coverage_load(const char *path, struct muster_coverage *c,
+                         struct muster_config_coverage *config)
 {
     json_error_t error;
     FILE *in = fopen(path, "re");
@@ -158,10 +163,12 @@ int muster_coverage_load(const char *path, struct muster_coverage *c)
     const json_t *version = json_object_get(root, "muster_coverage");
     json_t *cells = json_object_get(root, "cells");
     bool good = json_integer_value(version) == 1 && json_is_object(cells);
-    if (good) {
+    if (good && config)
+        muster_config_coverage_read(config, json_object_get(root, "config"));
+    if (good && c) {
         read_cells(c, cells);
         read_tried(c, json_object_get(root, "tried"), cells);
-    } else {
+    } else if (!good) {
         complain("cannot add to", path,
                  root ? "the file has another format; name another file" : error.text);
     }
@@ -169,14 +176,15 @@ int muster_coverage_load(const char *path, struct muster_coverage *c)
     return good ? 0 : MUSTER_REPORT_INVALID;
 }
 
-int muster_coverage_save(const char *path, struct muster_coverage *c)
+int muster_coverage_save(const char *path, struct muster_coverage *c,
+                         struct muster_config_coverage *config)
 {
-    int error = muster_coverage_load(path, c);
+    int error = muster_coverage_load(path, c, config);
     if (error)
         return error;
     FILE *out = muster_atomic_open(path);
     if (out) {
-        muster_coverage_json(out, c);
+        muster_coverage_json(out, c, config, true);
         fputs("\n", out);
     }
     if (muster_atomic_commit(out, path, false))
@@ -225,33 +233,6 @@ static bool is_rule_seen(const struct muster_coverage *c, uint32_t rule)
     return false;
 }
 
-/* True if an event with this name can ever be covered. Events with a reason are listed by their
- * reasons; `skipped` results never end an action, and other results never skip one; custom notes
- * are not ours. */
-static bool can_fire(const char *name)
-{
-    static const char *const parents[] = {"none",         "leader_lost",    "store_error",
-                                          "action_ended", "action_skipped", NULL};
-    bool is_skipped =
-        strncmp(name, "action_skipped:", 15) == 0 && strncmp(name + 15, "skip", 4) != 0;
-    return find_name(parents, name) == MUSTER_ANY && !is_skipped &&
-           strncmp(name, "note.", 5) != 0 && strncmp(name, "action_ended:skip", 17) != 0;
-}
-
-/* The name of a rule for the list of missing ones; null if it does not belong there. notes: see
- * muster_coverage_table. */
-static const char *missing_name(uint32_t rule, const char *const *notes)
-{
-    const char *name = muster_coverage_rule_name(rule);
-    if (!notes || !name)
-        return name && can_fire(name) ? name : NULL;
-    if (strncmp(name, "note.", 5) != 0)
-        return NULL;
-    for (unsigned long before = strtoul(name + 5, NULL, 10); *notes && before > 0; before--)
-        notes++;
-    return *notes;
-}
-
 void muster_coverage_list(FILE *out, const char *label, const char *const *names)
 {
     size_t column = strlen(label);
@@ -279,9 +260,13 @@ void muster_coverage_list_faults(FILE *out, const char *label, muster_fault_set 
 static void print_missing(FILE *out, const struct muster_coverage *c, const char *const *notes)
 {
     const char *names[MUSTER_COVERED_RULES] = {NULL};
-    for (uint32_t rule = 1, count = 0; rule < MUSTER_COVERED_RULES; rule++)
-        if (missing_name(rule, notes) && !is_rule_seen(c, rule))
-            names[count++] = missing_name(rule, notes);
+    for (uint32_t i = 0, count = 0; notes && notes[i]; i++) {
+        char name[32];
+        snprintf(name, sizeof name, "note.%u", (unsigned)i);
+        const uint32_t rule = muster_coverage_rule_by_name(name);
+        if (rule != MUSTER_ANY && !is_rule_seen(c, rule))
+            names[count++] = notes[i];
+    }
     muster_coverage_list(out, "never seen:", names);
 }
 

@@ -3,28 +3,35 @@
  * newer version can read an older file:
  *
  *   {"muster_coverage": 1, "cells": {"crash": {"after": {"follower no_leader level idle":
- *    ["campaign", …], …}, …}, …}, "tried": ["crash", …]}
+ *    ["campaign", …], …}, …}, …}, "tried": ["crash", …], "config": […]}
  */
 #ifndef MUSTER_REPORTS_COVERAGE_REPORT_H
 #define MUSTER_REPORTS_COVERAGE_REPORT_H
 
+#include "reports/config_coverage.h"
 #include "sim/coverage/coverage.h"
 
 #include <stdio.h>
 
-/* Write one JSON object without a final newline. */
-void muster_coverage_json(FILE *out, const struct muster_coverage *c);
+/* In these three, `config` may be null. */
 
-/* Add the cells in a file to *c. Unknown names are ignored. Returns 0, also if the file does not
- * exist; or, after a message on standard error, 65 or 74. */
-int muster_coverage_load(const char *path, struct muster_coverage *c);
+/* Write one JSON object without a final newline. c: null has no cells. with_others: see
+ * muster_config_coverage_json. */
+void muster_coverage_json(FILE *out, const struct muster_coverage *c,
+                          const struct muster_config_coverage *config, bool with_others);
 
-/* Add the cells in a file to *c, then write all of them to that file. Returns 0, 65, 70 or 74. */
-int muster_coverage_save(const char *path, struct muster_coverage *c);
+/* Add a file to *c, which may be null, and to *config. Unknown names are ignored. Returns 0, also
+ * if the file does not exist; or, after a message on standard error, 65 or 74. */
+int muster_coverage_load(const char *path, struct muster_coverage *c,
+                         struct muster_config_coverage *config);
+
+/* Load a file, and then write the sum to it. Returns 0, 65, 70 or 74. */
+int muster_coverage_save(const char *path, struct muster_coverage *c,
+                         struct muster_config_coverage *config);
 
 /* Print a table: for each fault that was tried and each role, how many rules fired during and after
- * it; a dot stands for none. Then list the rules that never fired: muster's own or, for another
- * process, its `notes` (ends with null). */
+ * it; a dot stands for none. Then list those of a process's `notes` that never fired. They end
+ * with null; null: there are none. */
 void muster_coverage_table(FILE *out, const struct muster_coverage *c, const char *const *notes);
 
 /* Print a label and a null-terminated list or a set of faults, wrapped; nothing if it is empty. */

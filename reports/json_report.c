@@ -183,9 +183,9 @@ void muster_report_json(FILE *out, const struct muster_report_suite *suite)
         fputs(i > 0 ? ",\n" : "\n", out);
         print_scenario(out, &suite->scenarios[i]);
     }
-    if (suite->coverage) {
+    if (suite->coverage || (suite->config_coverage && suite->config_coverage->count > 0)) {
         fputs(suite->count > 0 ? ",\n" : "\n", out);
-        muster_coverage_json(out, suite->coverage);
+        muster_coverage_json(out, suite->coverage, suite->config_coverage, false);
     }
     fputs("\n]\n", out);
 }

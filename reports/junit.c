@@ -2,39 +2,10 @@
 /* Writes JUnit XML: a test suite for each scenario, a test case for each run. */
 #include "config/yaml/inert_text.h"
 #include "reports/report.h"
+#include "reports/xml_text.h"
 
 #include <inttypes.h>
 #include <string.h>
-
-/* Print any text as character data. Each byte of a character that is not inert becomes '?'. */
-static void print_text(FILE *out, const char *text, bool attribute)
-{
-    for (const char *at = text; *at;) {
-        const size_t n = *at == '\t' || *at == '\n' ? 1 : muster_inert_length(at, strnlen(at, 4));
-        if (*at == '&')
-            fputs("&amp;", out);
-        else if (*at == '<')
-            fputs("&lt;", out);
-        else if (*at == '>')
-            fputs("&gt;", out);
-        else if (attribute && *at == '"')
-            fputs("&quot;", out);
-        else if (attribute && (*at == '\n' || *at == '\t'))
-            fprintf(out, "&#%d;", *at);
-        else if (n == 0)
-            fputc('?', out);
-        else
-            fwrite(at, 1, n, out);
-        at += n > 0 ? n : 1;
-    }
-}
-
-static void print_attribute(FILE *out, const char *name, const char *value)
-{
-    fprintf(out, " %s=\"", name);
-    print_text(out, value, true);
-    fputc('"', out);
-}
 
 static void print_seconds(FILE *out, const char *name, muster_dur d)
 {
@@ -54,28 +25,28 @@ static void print_failure(FILE *out, const struct muster_report_run *r)
     const char *tag = is_error(r) ? "error" : "failure";
     char instant[48];
     fprintf(out, "      <%s", tag);
-    print_attribute(out, "type", f->property);
-    print_attribute(out, "message", f->text);
+    muster_xml_attribute(out, "type", f->property);
+    muster_xml_attribute(out, "message", f->text);
     fputc('>', out);
     if (f->file[0]) {
-        print_text(out, f->file, false);
+        muster_xml_text(out, f->file, false);
         fprintf(out, ":%" PRIu32 ":%" PRIu32 "\n", f->line, f->column);
     }
     if (f->timed) {
         muster_report_instant(f->at, instant, sizeof instant);
         fprintf(out, "at %s (record %" PRIu64 ")\n", instant, f->record);
     }
-    print_text(out, f->text, false);
+    muster_xml_text(out, f->text, false);
     fputc('\n', out);
-    print_text(out, f->difference, false);
-    print_text(out, f->story, false);
+    muster_xml_text(out, f->difference, false);
+    muster_xml_text(out, f->story, false);
     if (muster_cause_traits(f->cause).outcome)
         fprintf(out, "outcome: %s\n", muster_cause_traits(f->cause).outcome);
     fputs("reproduce: ", out);
-    print_text(out, f->command, false);
+    muster_xml_text(out, f->command, false);
     if (f->trace[0]) {
         fputs("\ntrace: ", out);
-        print_text(out, f->trace, false);
+        muster_xml_text(out, f->trace, false);
     }
     fprintf(out, "</%s>\n", tag);
 }
@@ -86,10 +57,10 @@ static void print_run(FILE *out, const struct muster_report_scenario *s,
     char name[48];
     snprintf(name, sizeof name, "seed %" PRIu64, r->seed);
     fputs("    <testcase", out);
-    print_attribute(out, "classname", s->name);
-    print_attribute(out, "name", s->case_name ? s->case_name : name);
+    muster_xml_attribute(out, "classname", s->name);
+    muster_xml_attribute(out, "name", s->case_name ? s->case_name : name);
     if (files)
-        print_attribute(out, "file", s->path);
+        muster_xml_attribute(out, "file", s->path);
     print_seconds(out, "time", r->wall);
     if (r->done && !r->failure) {
         fputs("/>\n", out);
@@ -106,16 +77,16 @@ static void print_run(FILE *out, const struct muster_report_scenario *s,
 static void print_broken(FILE *out, const struct muster_report_scenario *s, bool files)
 {
     fputs("  <testsuite", out);
-    print_attribute(out, "name", s->name);
+    muster_xml_attribute(out, "name", s->name);
     fputs(" tests=\"1\" failures=\"0\" errors=\"1\" skipped=\"0\" time=\"0.000\">\n    <testcase",
           out);
-    print_attribute(out, "classname", s->name);
-    print_attribute(out, "name", "load");
+    muster_xml_attribute(out, "classname", s->name);
+    muster_xml_attribute(out, "name", "load");
     if (files)
-        print_attribute(out, "file", s->path);
+        muster_xml_attribute(out, "file", s->path);
     fputs(">\n      <error", out);
-    print_attribute(out, "type", muster_report_verdict(s->broken));
-    print_attribute(out, "message", s->problem ? s->problem : "");
+    muster_xml_attribute(out, "type", muster_report_verdict(s->broken));
+    muster_xml_attribute(out, "message", s->problem ? s->problem : "");
     fputs("/>\n    </testcase>\n  </testsuite>\n", out);
 }
 
@@ -154,16 +125,16 @@ static void print_warnings(FILE *out, const struct muster_report_scenario *s)
     fputs("    <system-err>", out);
     for (uint32_t i = 0; i < s->warning_count; i++) {
         const struct muster_report_warning *w = &s->warnings[i];
-        print_text(out, w->file, false);
+        muster_xml_text(out, w->file, false);
         if (w->file[0])
             fprintf(out, ":%" PRIu32 ":%" PRIu32 ": ", w->line, w->column);
         fputs("warning: ", out);
-        print_text(out, w->text, false);
+        muster_xml_text(out, w->text, false);
         fputc('\n', out);
     }
     for (const char *const *note = s->notes; note && *note; note++) {
         fputs("note: ", out);
-        print_text(out, *note, false);
+        muster_xml_text(out, *note, false);
         fputc('\n', out);
     }
     fputs("</system-err>\n", out);
@@ -177,7 +148,7 @@ static void print_suite(FILE *out, const struct muster_report_scenario *s, bool 
         return;
     }
     fputs("  <testsuite", out);
-    print_attribute(out, "name", s->name);
+    muster_xml_attribute(out, "name", s->name);
     print_tally(out, &t);
     fprintf(out, " skipped=\"%" PRIu64 "\">\n", t.skipped);
     for (uint64_t i = 0; i < t.tests; i++)

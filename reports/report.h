@@ -91,6 +91,7 @@ struct muster_report_suite {
     const struct muster_coverage *coverage; /* null: not requested */
     /* In JUnit XML, name the file of each test case, which the schema of Jenkins does not allow. */
     bool junit_files;
+    const struct muster_config_coverage *config_coverage; /* null: not requested */
 };
 
 /* The totals of all runs of a scenario. */

@@ -10,7 +10,7 @@ foreach name : ['address', 'align_runs', 'chart', 'compare_page', 'coverage_tabl
     'lane_layout', 'legend', 'overview', 'pen', 'pointer', 'report_data', 'run_index', 'run_page',
     'scene', 'search', 'settings_list', 'small_charts', 'suite_numbers', 'suite_page',
     'theme', 'time_text', 'time_window', 'viewer', 'draw_arrows', 'history_view', 'state_table',
-    'campaign_search', 'code_page', 'cycle_diagram', 'fault_matrix',
+    'campaign_search', 'code_page', 'config_coverage', 'cycle_diagram', 'fault_matrix',
     'latency_plot', 'message_details', 'run_tables', 'tab_panel', 'table_view', 'traffic']
   viewer_files += files(name + '.ts')
 endforeach

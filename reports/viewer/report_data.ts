@@ -193,6 +193,17 @@ export interface ReportData {
     campaign?: { runs: number; simulated_ns: number }; /* `suite` lists what fuzzing found */
     search?: Search;
     coverage?: Coverage;
+    config?: ConfigRule[];
+}
+
+/* A rule of musterd's config: see reports/config_coverage.h. */
+export interface ConfigRule {
+    file: string;
+    line: number;
+    rule: string;
+    covered_by?: 'scenario' | 'search';
+    missing?: string;
+    reason?: string;
 }
 
 /* For each fault: while it lasted and after it, which rules fired in which state. */
@@ -211,13 +222,14 @@ export async function unpack(id: string): Promise<string> {
 }
 
 /* The results as `muster run --json` writes them: the last element may be the coverage. */
-type Results = (ScenarioResult | { muster_coverage: number; cells: Coverage })[];
+type Results = (ScenarioResult |
+    { muster_coverage: number; cells: Coverage; config?: ConfigRule[] })[];
 
 export async function readReport(): Promise<ReportData> {
     const read = JSON.parse(await unpack('report')) as ReportData & { suite?: Results };
     const suite = read.suite as Results | undefined;
-    const coverage = suite?.find((one) => 'cells' in one)?.cells;
-    return { ...read, ...coverage && { coverage },
+    const { cells: coverage, config } = suite?.find((one) => 'cells' in one) ?? {};
+    return { ...read, ...coverage && { coverage }, ...config && { config },
         ...suite && { suite: suite.filter((one) => 'runs' in one) } };
 }
 

@@ -2,6 +2,7 @@
 /* The first page of a report of several runs: what failed and why, then each scenario. */
 import { go, link } from './address';
 import { faultTable, growthPlot } from './campaign_search';
+import { configFiles, coveredShare } from './config_coverage';
 import { coverageTable } from './coverage_table';
 import { element } from './element';
 import { matrixSection, type FindingOpener } from './fault_matrix';
@@ -217,7 +218,10 @@ export function suitePage(report: ReportData): HTMLElement {
             : report.search.leveled_off ? 'Coverage had leveled off'
                 : 'Too few runs to judge coverage', 'wide', [growthPlot(report.search)]),
         section('Faults', 'wide', [faultTable(report.search)]));
-    if (report.coverage)
+    if (report.config)
+        page.append(section(`Config coverage: ${coveredShare(report.config)}`, 'wide',
+                            configFiles(report.config)));
+    if (report.coverage && Object.keys(report.coverage).length)
         page.append(section('Rules that fired, by fault and role', 'wide',
                             [coverageTable(report.coverage)]));
     return page;

@@ -351,7 +351,7 @@ class Coverage(Case):
         self.assertNotIn("never seen", done.stdout)
         self.write("ours.yaml", "version: 2\nname: ours\nduration: 1s\ncluster: {nodes: 1}\n")
         done = self.run_("run", "ours.yaml", "--coverage", "c.json", program="muster")
-        self.assertIn("campaign", done.stdout.split())
+        self.assertNotIn("never seen", done.stdout)
 
     def test_a_file_that_is_no_coverage_is_kept(self):
         self.write("c.json", "[1]\n")

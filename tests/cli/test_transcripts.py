@@ -119,6 +119,7 @@ ROWS = [
     row('test-a-deployment', CI, NATIVE, DAEMON, PLAIN),
     row('run-maelstrom-nodes', CI, NATIVE),
     row('measure-coverage', SLOW, NATIVE),
+    row('cover-your-config', CI),
     row('ci'),
     row('fuzz-every-night', CI),
     row('distributed-fuzzing'),

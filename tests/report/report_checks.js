@@ -98,6 +98,17 @@ export const checks = {
         assert.deepEqual(page.errors, []);
     },
 
+    'a config shows the rules that never took effect': async (reports) => {
+        reports.write('rules.yaml', 'version: 2\ncluster: {nodes: 1, config: {thresholds: ' +
+                      '{retry_failures_1h: 5}}}\nduration: 60s\n');
+        reports.run('run', 'rules.yaml', '--cobertura', 'rules.xml', '--html', 'rules.html');
+        const page = await reports.open('rules.html');
+        assert.match(await textOf(page, '.suite'), /Config coverage: 0 of 1 rules/i);
+        assert.match(await textOf(page, '.config-rules .missing'),
+                     /2\s*thresholds.retry_failures_1h\s*never started an action/);
+        assert.deepEqual(page.errors, []);
+    },
+
     async 'a failure is told in words'(reports) {
         const page = await openRun(reports);
         assert.match(await textOf(page, 'h1'), /^Two leaders at once/);

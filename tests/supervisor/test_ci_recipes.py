@@ -35,6 +35,7 @@ class Recipes(Unprivileged):
         self.scenario(*PROGRAM, '1', name='scenarios/bad.yaml')
         self.sh(f'run-ci-recipe {name} kept', 1)
         self.sh('grep "<failure" kept/junit.xml && test -s kept/report.html')
+        self.sh('grep "<coverage " kept/coverage.xml')
         self.assertIn('identical', self.sh('muster replay kept/bad-1.jsonl'))
 
     def test_github(self):

@@ -63,9 +63,9 @@ TEST(a_file_adds_up)
     add_named(&one, MUSTER_FAULT_CRASH, 13, "action_skipped:skipped_cooldown");
     add_named(&one, MUSTER_FAULT_WORK, 0, "target_refused");
     add_named(&two, MUSTER_FAULT_CRASH, 14, "note.47");
-    assert_int_equal(muster_coverage_save(path, &one), 0);
-    assert_int_equal(muster_coverage_save(path, &two), 0);
-    assert_int_equal(muster_coverage_load(path, &both), 0);
+    assert_int_equal(muster_coverage_save(path, &one, NULL), 0);
+    assert_int_equal(muster_coverage_save(path, &two, NULL), 0);
+    assert_int_equal(muster_coverage_load(path, &both, NULL), 0);
     assert_int_equal(muster_coverage_count(&both), 4);
     assert_memory_equal(&both, &two, sizeof both);
     unlink(path);
@@ -79,7 +79,7 @@ static int load_text(const char *text)
     assert_int_equal(write(fd, text, strlen(text)), (ssize_t)strlen(text));
     close(fd);
     clear();
-    int code = muster_coverage_load(path, &one);
+    int code = muster_coverage_load(path, &one, NULL);
     unlink(path);
     return code;
 }
@@ -98,9 +98,9 @@ TEST(what_is_no_coverage_is_refused_and_kept)
     assert_int_equal(load_text("{\"muster_coverage\": 2, \"cells\": {}}"), 65);
     assert_int_equal(load_text("[1, 2"), 65);
     assert_int_equal(load_text(""), 65);
-    assert_int_equal(muster_coverage_load("/", &one), 65);
-    assert_int_equal(muster_coverage_load("/no/such/file", &one), 0);
-    assert_int_equal(muster_coverage_save("/no/such/folder/file", &one), 74);
+    assert_int_equal(muster_coverage_load("/", &one, NULL), 65);
+    assert_int_equal(muster_coverage_load("/no/such/file", &one, NULL), 0);
+    assert_int_equal(muster_coverage_save("/no/such/folder/file", &one, NULL), 74);
 }
 
 /* ---- a run ---- */

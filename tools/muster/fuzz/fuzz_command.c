@@ -249,6 +249,8 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         muster_fuzz_print_patterns(x);
         muster_fuzz_print_costs();
     }
+    if (!c->quiet)
+        muster_fuzz_print_rules(c);
     muster_fuzz_total_shards(c);
     muster_report_duration(x->simulated, simulated, sizeof simulated);
     if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)
@@ -311,9 +313,11 @@ static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_co
         code = muster_outputs_spare(o, c->suite.at[i].scenario);
     if (code || (code = muster_output_directory(c->campaign.request.out)))
         return code;
+    if (c->coverage || c->cobertura || c->new_scenarios)
+        c->rules = muster_suite_rules(&c->suite);
     if (c->coverage) {
         struct muster_coverage *none = calloc(1, sizeof *none);
-        code = muster_report_graver(code, none ? muster_coverage_save(c->coverage, none)
+        code = muster_report_graver(code, none ? muster_coverage_save(c->coverage, none, c->rules)
                                                : MUSTER_EXIT_INTERNAL);
         free(none);
     }
@@ -390,10 +394,15 @@ static int run_campaign(struct muster_fuzz_command *c)
     if (end == MUSTER_JOBS_DONE)
         end = muster_fuzz_open_checks(c);
     if (end == MUSTER_JOBS_DONE)
+        end = muster_fuzz_aim_at_rules(c);
+    if (end == MUSTER_JOBS_DONE)
         end = muster_fuzz_campaign(x, c->merge.at, c->merge.count);
     end = muster_fuzz_finish_checks(c, end);
+    if (c->rules)
+        muster_config_coverage_explain(c->rules);
     if (c->coverage) /* before the summary, whose reader may have gone */
-        x->code = muster_report_graver(x->code, muster_coverage_save(c->coverage, &x->coverage));
+        x->code = muster_report_graver(x->code,
+                                       muster_coverage_save(c->coverage, &x->coverage, c->rules));
     if (end == MUSTER_JOBS_DONE && !x->problem[0] && !c->lists_left_out &&
         x->runs + x->resumed.runs + x->known_count + c->merge.count + c->shard_files.count == 0)
         muster_fuzz_warn(c, "nothing was tested: %s",
@@ -436,6 +445,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (code == 0)
         code = run_and_report(o, c);
     muster_fuzz_close_checks(c);
+    muster_config_coverage_close(c->rules);
     muster_warnings_free(&c->warnings);
     muster_fuzz_free_frames(c);
     muster_paths_free(&c->merge);
@@ -461,6 +471,7 @@ const struct muster_command muster_command_fuzz = {
                               "--nodes", "--unguided", "--skip-strategy",
                           "checks", "--strict",
                           "reports", "--verbose", "--quiet", "--left-out", "--json",
-                              "--github", "--coverage", "--code-coverage",
+                              "--github", "--coverage", "--cobertura", "--new-scenarios",
+                              "--code-coverage",
                           "overrides", "--with", "--process", "--clock", "--real"),
 };

@@ -5,6 +5,7 @@
 
 #include "reports/json_text.h"
 #include "sim/runner/fuzz.h"
+#include "tools/muster/config_coverage_files.h"
 #include "tools/muster/result_files.h"
 #include "tools/muster/suite.h"
 #include "tools/muster/written_run.h"
@@ -17,7 +18,10 @@ struct muster_fuzz_command {
     struct muster_paths shard_files; /* the states of the shards among those */
     struct muster_shard_state *shards; /* the same, read and sorted */
     size_t shard_count;
-    const char *coverage;      /* null: not written */
+    const char *coverage, *cobertura, *new_scenarios; /* null: not written */
+    struct muster_config_coverage *rules;             /* null without any of those */
+    uint32_t saved_scenarios;
+    bool lacks_time_for_rules;
     const char *stock;         /* names of stock configs, with commas; null: all */
     uint32_t nodes;
     bool quiet, verbose, lists_left_out;
@@ -65,6 +69,11 @@ void muster_fuzz_reserve_time(const struct muster_fuzz_command *c, bool has_find
 enum muster_jobs_end muster_fuzz_finish_checks(struct muster_fuzz_command *c,
                                                enum muster_jobs_end end);
 void muster_fuzz_close_checks(struct muster_fuzz_command *c);
+
+/* fuzz_rules.c: before the campaign, try to reach the rules in c->rules that are not covered.
+ * Scenarios that fail are added to c->merge. */
+enum muster_jobs_end muster_fuzz_aim_at_rules(struct muster_fuzz_command *c);
+void muster_fuzz_print_rules(const struct muster_fuzz_command *c);
 
 /* fuzz_checks.c: print a warning, and keep it for the reports. */
 void muster_fuzz_warn(struct muster_fuzz_command *c, const char *format, ...)

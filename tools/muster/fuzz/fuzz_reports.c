@@ -175,6 +175,8 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     muster_fuzz_write_costs(root);
     muster_fuzz_write_checks(root, c);
     muster_fuzz_write_shards(root, c);
+    if (c->rules && c->rules->count > 0)
+        muster_json_put(root, "config", muster_config_coverage_json(c->rules, false));
     muster_json_put_if_any(root, "problem", x->problem);
     muster_json_print(out, root, JSON_INDENT(1), 0);
     fputc('\n', out);
@@ -285,11 +287,13 @@ int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
     const char *json = c->shared.json;
     struct rows rows = {0};
     int error = json ? write_json(c, json, code) : 0;
+    error = muster_report_graver(error, muster_cobertura_write(c->cobertura, c->rules));
     make_rows(c, code, &rows);
     rows.at[0].warnings = c->warnings.at;
     rows.at[0].warning_count = c->warnings.count;
     const struct muster_search_results results = {
-        .suite = {rows.at, rows.count, .wall = muster_runner_now() - x->started},
+        .suite = {rows.at, rows.count, .wall = muster_runner_now() - x->started,
+                  .config_coverage = c->rules},
         .registry = x->registry,
         .runs = x->runs,
         .simulated = x->simulated,

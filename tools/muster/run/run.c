@@ -34,7 +34,6 @@ static bool open_worker(void *cookie)
     x->runner.check_all = x->request.check_all;
     x->runner.compact = x->request.trace_compact;
     x->runner.coverage = x->coverage;
-    x->runner.is_watched = x->request.logs;
     x->runner.on_failure = muster_progress_fail;
     x->real.watch = muster_progress_record;
     x->runner.watch_cookie = x->real.watch_cookie = &x->progress;
@@ -57,6 +56,33 @@ static bool is_traced(const struct run *x, uint32_t scenario, uint64_t seed)
     return x->trace_all || seed == x->scenarios[scenario].seed_first;
 }
 
+static void count_rule(void *cookie, uint32_t rule, const struct muster_record *r)
+{
+    const struct run *x = cookie;
+    (void)r;
+    muster_config_coverage_add(x->rules, x->rule_index[rule], MUSTER_BY_SCENARIO);
+}
+
+static void watch_rules(void *progress, const struct muster_world *w, const struct muster_record *r)
+{
+    struct run *x = (void *)((char *)progress - offsetof(struct run, progress));
+    muster_progress_record(progress, w, r);
+    muster_rule_watch_record(&x->rule_watch, r);
+}
+
+static void choose_watch(struct run *x, uint32_t scenario)
+{
+    const struct muster_scenario_rules *s = x->rules ? &x->rules->scenarios[scenario] : NULL;
+    const bool has_rules = s && s->rules.count > 0;
+    x->runner.watch = has_rules ? watch_rules : muster_progress_record;
+    x->runner.is_watched = has_rules || x->request.logs;
+    if (!has_rules)
+        return;
+    muster_memory_free(&x->rule_watch.memory);
+    x->rule_watch = (struct muster_rule_watch){&s->rules, count_rule, x};
+    x->rule_index = s->index;
+}
+
 static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
 {
     struct run *x = cookie;
@@ -71,7 +97,7 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
         free(path);
         return;
     }
-    x->runner.watch = muster_progress_record;
+    choose_watch(x, result->scenario);
     x->runner.keeps_passes = (x->request.verbose || x->request.shared.html) &&
                              seed == x->scenarios[result->scenario].seed_first;
     muster_runner_run(&x->runner, s, seed, traced ? path : NULL, result);
@@ -367,6 +393,19 @@ static int write_reports(const struct run *x, const struct muster_report_suite *
     return muster_report_graver(code, files->html ? write_html(x, report) : 0);
 }
 
+/* Print and write the coverage, with that of earlier commands. */
+static int report_coverage(struct run *x)
+{
+    const char *path = x->request.coverage;
+    const int error = path ? muster_coverage_load(path, NULL, x->rules) : 0;
+    muster_config_coverage_explain(x->rules);
+    if (path && !x->request.quiet)
+        muster_run_print_coverage(x->out, x->coverage, &x->suite);
+    if (!x->request.quiet)
+        muster_config_coverage_print(x->out, x->rules);
+    return muster_report_graver(error, muster_cobertura_write(x->request.cobertura, x->rules));
+}
+
 static int run_suite(struct run *x)
 {
     const struct muster_jobs jobs = {
@@ -402,7 +441,7 @@ static int run_suite(struct run *x)
     muster_progress_clear(&x->progress);
     const struct muster_report_suite report = {x->scenarios, x->suite.count,
                                                muster_runner_now() - before, x->coverage,
-                                               x->request.junit_files};
+                                               x->request.junit_files, x->rules};
     if (end == MUSTER_JOBS_FAILED)
         x->code = MUSTER_EXIT_INTERNAL;
     else if (!x->request.shared.changes[1] && !x->request.shared.real && !x->request.shared.clock)
@@ -414,12 +453,11 @@ static int run_suite(struct run *x)
     }
     if (!x->request.quiet || end == MUSTER_JOBS_INTERRUPTED)
         muster_report_summary(x->out, &report, x->color);
-    if (x->coverage && !x->request.quiet)
-        muster_run_print_coverage(x->out, x->coverage, &x->suite);
+    int error = x->rules ? report_coverage(x) : 0;
     x->code = muster_report_graver(x->code, write_reports(x, &report));
-    if (x->coverage)
-        x->code =
-            muster_report_graver(x->code, muster_coverage_save(x->request.coverage, x->coverage));
+    if (x->coverage && !error)
+        error = muster_coverage_save(x->request.coverage, x->coverage, x->rules);
+    x->code = muster_report_graver(x->code, error);
     x->code = muster_report_graver(x->code, x->suite.code);
     /* An interrupted suite has not passed, even if no run has failed. */
     return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
@@ -494,7 +532,8 @@ const struct muster_command muster_command_run = {
                           "selection", "--filter", "--last-failed",
                           "checks", "--strict", "--check-determinism", "--max-events",
                           "reports", "--quiet", "--no-color", "--json", "--github",
-                              "--junit-files", "--stats", "--coverage", "--code-coverage",
+                              "--junit-files", "--stats", "--coverage", "--cobertura",
+                              "--code-coverage",
                           "files", "--trace-dir", "--trace-failures", "--trace-compact",
                               "--collect",
                           "overrides", "--with", "--process", "--clock", "--real"),

@@ -17,7 +17,7 @@ struct muster_run_request {
     bool last_failed, junit_files;
     bool logs;           /* stream the output of programs */
     bool verbose;        /* tell the story of every run, not only of failures */
-    const char *trace_dir, *coverage, *collect;
+    const char *trace_dir, *coverage, *cobertura, *collect;
 };
 
 extern const struct muster_option muster_run_options[];

@@ -107,7 +107,8 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
         snprintf(traces, sizeof traces, "%s/%s",
                  request->trace_dir ? request->trace_dir : x->folder.path, e->trace_name);
         s->real_traces = keep(x, traces);
-        if (x->played++ == 0 && (request->check_all || request->coverage || request->trace_compact))
+        if (x->played++ == 0 && (request->check_all || request->coverage || request->cobertura ||
+                                 request->trace_compact))
             muster_options_say("'--check-determinism', '--coverage' and '--trace-compact' have no "
                                "effect on real-time scenarios, such as %s", e->path);
     } else if (can_play || (is_service && !e->change) || (has_daemons && !request->shared.real)) {

@@ -133,12 +133,15 @@ bool muster_run_prepare(struct run *x)
         if (!x->coverage)
             return false;
     }
+    if (x->request.coverage || x->request.cobertura)
+        x->rules = muster_suite_rules(&x->suite);
     return make_ranges(x);
 }
 
 void muster_run_free(struct run *x)
 {
     muster_subprocess_unshare(x->coverage, sizeof *x->coverage);
+    muster_config_coverage_close(x->rules);
     muster_progress_close(&x->progress);
     for (uint32_t i = 0; x->tallies && i < x->suite.count; i++)
         muster_check_tally_close(x->tallies[i]);

@@ -3,8 +3,10 @@
 #ifndef MUSTER_TOOLS_RUN_STATE_H
 #define MUSTER_TOOLS_RUN_STATE_H
 
+#include "sim/musterd/coverage/rule_watch.h"
 #include "sim/runner/nearby_search.h"
 #include "tools/muster/check_list.h"
+#include "tools/muster/config_coverage_files.h"
 #include "tools/muster/found_warnings.h"
 #include "tools/muster/last_failed.h"
 #include "tools/muster/run/run_options.h"
@@ -32,6 +34,9 @@ struct run {
     struct muster_runner runner; /* used by a worker */
     struct muster_real_runs real;
     struct muster_coverage *coverage; /* shared with the workers; null: not requested */
+    struct muster_config_coverage *rules; /* likewise */
+    struct muster_rule_watch rule_watch;  /* of a worker's run; without `rules` it has none */
+    const uint32_t *rule_index;           /* of that run's scenario */
     struct muster_check_tally **tallies; /* for each scenario that has loaded; shared, too */
     struct muster_memory check_names;    /* for `dropped` in the report */
     FILE *out;                        /* for the report that people read */

@@ -1,0 +1,203 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The coverage of a musterd config: what counts, how it adds up, and the search for the rest."""
+
+import json
+import os
+import xml.etree.ElementTree as ET
+
+import pytest
+
+from common import Case
+
+POLICIES = """thresholds: {retry_failures_1h: 5}
+cooldowns: {restart_radio: 100s}
+recovery_policies:
+  radio_fault:
+    severity_threshold: 0.5
+    escalation_chain:
+      - action: restart_radio
+      - action: switch_to_backup_radio
+        condition: severity >= 0.8 or restart_radio_failed
+      - action: enter_safe_mode
+        condition: severity >= 0.85
+      - action: restart_radio
+        condition: severity > 0.9 and severity < 0.6
+advanced: {auto_escalate_on_failure: false}
+"""
+PHASES = """initial_phase: CRUISE
+phases:
+  CRUISE:
+    severity_thresholds: {MEDIUM: CONTROLLED_ACTION, HIGH: CONTROLLED_ACTION}
+    escalation_rules:
+      - {condition: severity >= CRITICAL, action: ENTER_SAFE_MODE, justification: "by rule 2"}
+      - {condition: severity >= 0.95, action: ALERT_ONLY}
+  DOCKED:
+    forbidden_actions: [restart_radio]
+  SAFE_MODE:
+transitions:
+  CRUISE: [DOCKED, SAFE_MODE]
+  DOCKED:
+    - SAFE_MODE
+"""
+DEAD = {"radio_fault step 4 (restart_radio)": "no report makes the condition true",
+        "radio_fault step 4 if severity > 0.9 and severity < 0.6":
+            "no report makes the condition true",
+        "CRUISE rule 2 (severity >= 0.95)": "another rule or severity class always decides instead"}
+
+
+def report(severity, at="60s"):
+    return f"{{at: {at}, anomaly: {{type: radio_fault, severity: {severity}, confidence: 1}}}}"
+
+
+class ConfigCoverage(Case):
+    def setUp(self):
+        super().setUp()
+        self.write("config/policies.yaml", POLICIES)
+        self.write("config/phases.yaml", PHASES)
+        self.write("config/all.yaml", "include: [policies.yaml, phases.yaml]\n")
+
+    def muster(self, *words, code=0):
+        return self.run_(*words, code=code, program="muster").stdout
+
+    def story(self, *entries, more="", name="x", config="{include: config/all.yaml}"):
+        self.write(name + ".yaml", f"version: 2\nseeds: 1..2\nduration: 150s\n{more}\n"
+                   f"cluster: {{nodes: 3, config: {config}}}\ntimeline: [{', '.join(entries)}]\n")
+
+    def rules(self):
+        return json.loads(self.read("c.json"))["config"]
+
+    def covered(self, *options, name="x"):
+        self.muster("run", name + ".yaml", "--coverage", "c.json", *options)
+        return {rule["rule"] for rule in self.rules() if "covered_by" in rule}
+
+    def test_rules_are_listed_by_file_and_line(self):
+        self.story(report(0.6))
+        said = self.muster("run", "x.yaml", "--coverage", "c.json")
+        for line in ("policies.yaml:1  thresholds.retry_failures_1h: never started an action",
+                     "policies.yaml:8  radio_fault step 2 (switch_to_backup_radio): never ran",
+                     "phases.yaml:8  phase DOCKED: never entered, with 2 rules in it",
+                     "phases.yaml:12  transition CRUISE to DOCKED: never taken"):
+            self.assertIn(f"\n  config/{line}\n", said)
+        self.assertNotIn("failed_components", said)
+        self.assertEqual(self.covered(), {
+            "phase CRUISE", "CRUISE severity MEDIUM", "policy radio_fault",
+            "radio_fault step 1 (restart_radio)", "radio_fault step 2 condition",
+            "radio_fault step 3 condition", "radio_fault step 4 condition"})
+
+    def test_an_action_that_a_phase_or_an_operator_chose_is_no_step(self):
+        self.story("{at: 50s, trigger: restart_radio, reason: radio_fault}", report(0.99))
+        self.assertEqual(self.covered(), {"phase CRUISE", "CRUISE rule 1 (severity >= CRITICAL)",
+                                          "transition CRUISE to SAFE_MODE", "phase SAFE_MODE"})
+
+    def test_a_blocked_step_has_not_run(self):
+        self.story("{at: 50s, trigger: restart_radio}", report(0.6, "100s"))
+        covered = self.covered()
+        self.assertIn("cooldown of restart_radio", covered)
+        self.assertNotIn("radio_fault step 1 (restart_radio)", covered)
+
+    def test_only_the_alternative_that_decided_counts(self):
+        self.story(report(0.6), more="targets: {a: {runs: restart_radio, result: fail}, "
+                                     "b: {runs: default}}")
+        covered = self.covered()
+        self.assertIn("radio_fault step 2 if restart_radio_failed", covered)
+        self.assertNotIn("radio_fault step 2 if severity >= 0.8", covered)
+
+    def test_a_forced_step_does_not_cover_its_condition(self):
+        self.write("config/all.yaml", POLICIES.replace(
+            "auto_escalate_on_failure: false", "escalation_failure_threshold: 1").replace(
+            "or restart_radio_failed", "or duration > 900"))
+        self.story(report(0.6), more="targets: {a: {runs: restart_radio, result: fail}, "
+                                     "b: {runs: default}}")
+        covered = self.covered()
+        self.assertIn("radio_fault step 2 (switch_to_backup_radio)", covered)
+        self.assertEqual([rule for rule in covered if "step 2 if" in rule], [])
+
+    def test_steps_with_the_same_action_are_told_apart(self):
+        self.write("config/all.yaml", "cooldowns: {alert_ground: 0s}\nrecovery_policies:\n"
+                   "  radio_fault:\n    escalation_chain:\n      - action: alert_ground\n"
+                   "      - {action: alert_ground, condition: duration > 900}\n"
+                   "      - action: alert_ground\n")
+        self.story(report(0.9))
+        self.assertEqual(self.covered(), {
+            "policy radio_fault", "radio_fault step 1 (alert_ground)",
+            "radio_fault step 2 condition", "radio_fault step 3 (alert_ground)"})
+
+    def test_a_restart_is_no_transition(self):
+        self.story("{at: 50s, phase: DOCKED}", "{at: 60s, phase: SAFE_MODE}",
+                   "{at: 80s, crash: leader, for: 10s}")
+        self.assertEqual({rule for rule in self.covered() if "transition" in rule},
+                         {"transition CRUISE to DOCKED", "transition DOCKED to SAFE_MODE"})
+
+    def test_it_adds_up_until_the_config_changes(self):
+        self.story(report(0.6))
+        self.story(report(0.99), name="y")
+        first = self.covered("--jobs", "2")
+        both = self.covered(name="y")
+        self.assertLess(first | {"phase SAFE_MODE"}, both)
+        self.run_("run", "calm.yaml", "--coverage", "c.json")
+        self.assertEqual(self.covered(), both)
+        self.write("config/phases.yaml", PHASES.replace(">= CRITICAL", ">= 0.97"))
+        self.assertIn("because the config has changed",
+                      self.muster("run", "x.yaml", "--coverage", "c.json"))
+        self.assertEqual(self.covered(), first)
+
+    def test_cobertura_has_the_same_lines_and_runs_stay_the_same(self):
+        self.story(report(0.8))
+        hashes = []
+        for options in (), ("--cobertura", "c.xml"):
+            results = json.loads(self.muster("run", "x.yaml", "--json", "-", *options))
+            hashes.append([run["hash"] for run in results[0]["runs"]])
+        self.assertEqual(hashes[0], hashes[1])
+        root = ET.parse(self.path("c.xml")).getroot()
+        lines = {(one.get("filename"), int(line.get("number"))): line.attrib
+                 for one in root.iter("class") for line in one.iter("line")}
+        self.assertEqual(set(lines), {(r["file"], r["line"]) for r in results[1]["config"]})
+        self.assertEqual([lines["config/policies.yaml", n]["hits"] for n in (8, 9, 10)],
+                         ["1", "0", "0"])
+        self.assertEqual(lines["config/policies.yaml", 9]["condition-coverage"], "33% (1/3)")
+        self.assertEqual(int(root.get("lines-covered")),
+                         sum(line["hits"] == "1" for line in lines.values()))
+
+    @pytest.mark.ci
+    @pytest.mark.needs("musterd", "muster-native")
+    def test_real_daemons_cover_the_same(self):
+        self.story(report(0.85))
+        simulated = self.covered()
+        os.remove(self.path("c.json"))
+        self.assertEqual(self.covered("--real", "--clock", "virtual"), simulated)
+
+    def missing(self):
+        return {r["rule"]: r.get("reason") for r in self.rules() if "covered_by" not in r}
+
+    def test_the_search_saves_what_it_reaches_and_lists_dead_rules(self):
+        self.story("{at: 50s, crash: leader, for: 10s}")
+        fuzz = "fuzz", "x.yaml", "--runs", "1", "--coverage", "c.json"
+        said = self.muster(*fuzz)
+        self.assertIn("policies.yaml:12  radio_fault step 4 (restart_radio): never ran (no ", said)
+        self.assertEqual(self.missing(), DEAD)
+        self.assertEqual(os.listdir(self.path("findings")), [])
+        self.muster(*fuzz, "--new-scenarios", "new")
+        os.remove(self.path("c.json"))
+        self.muster("run", "new", "--strict", "--coverage", "c.json")
+        self.assertEqual(self.missing(), DEAD)
+        self.assertIn("saved 0 new", self.muster(*fuzz[:4], "--new-scenarios", "new"))
+        self.write("config/policies.yaml", POLICIES.replace(" or restart_radio_failed", ""))
+        said = self.muster("run", "new", "--quiet", code=2)
+        self.assertRegex(said, r"^FAILED +radio_fault-step-2-if-restart_radio_failed ")
+
+    def test_a_rule_in_the_scenario_is_shared_by_including_it(self):
+        self.story("{at: 50s, crash: n1, for: 10s}", config="{thresholds: {failed_components: 4}}")
+        self.muster("fuzz", "x.yaml", "--runs", "1", "--new-scenarios", "new")
+        self.assertEqual(self.covered(name="new/thresholds-failed_components"),
+                         {"thresholds.failed_components"})
+        self.assertEqual(self.rules()[0]["file"], "x.yaml")
+
+    def test_a_violation_on_the_way_is_a_finding(self):
+        self.write("x.yaml", "version: 2\nduration: 90s\nfuzz: {faults: [pause]}\ncluster:\n"
+                   "  nodes: 3\n  config: {thresholds: {retry_failures_1h: 5}}\n  script: |\n"
+                   "    always('idle', function(e) return e.event ~= 'action_started', 'x' end)\n")
+        self.muster("fuzz", "x.yaml", "--runs", "1")
+        said = self.muster("fuzz", "x.yaml", "--runs", "1", "--new-scenarios", "new",
+                           "--shrink-time", "0", code=1)
+        self.assertRegex(said, r"(?m)^idle +1 time")
+        self.assertEqual(os.listdir(self.path("new")), [])
