@@ -1,25 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
-# Bug: a holder asks for its lease once for a whole batch of jobs, instead of before each.
+# Bug: a holder that has lost its lease still finishes its batch of jobs.
 require './Pair.pm';
 $FIXED = 0;
 
-serve(sub {
-    $misses = $_[0] eq $owner ? 0 : $misses + 1;
-    ($owner, $misses, $term) = ($_[0], 0, $term + 1) if !$owner || $misses > 8;
-    "$owner $term";
-}) if $ARGV[0] eq 'server';
-
-sub holds {
-    my ($owner, $term) = split ' ', ask('server', $ENV{MUSTER_NODE});
-    $term = 0 if $owner ne $ENV{MUSTER_NODE};
-    print $term ? "acquired $term\n" : "lost\n" if $term != $held;
-    $held = $term;
-}
-
+serve(sub { 'granted' }) if $ARGV[0] eq 'server';
 do {
-    for my $job (1 .. 4) {
-        holds() if $FIXED || $job == 1;
-        print "did $held.", ++$jobs, "\n" if $held;
+    my $began = 0;
+    for my $job (1 .. 20) {
+        my $holds = ask('server', 'renew') eq 'granted';
+        print $holds ? "acquired\n" : "lost\n" if $holds xor $held;
+        $held = $holds;
+        $began ||= $held;
+        print "did a job\n" if $FIXED ? $held : $began;
         nap(0.25);
     }
 } while 1;

@@ -4,4 +4,4 @@
 version: 2
 include: [scenario.yaml]
 timeline:
-  - {when: job_done, nth: 5, pause: leader, for: 14s}
+  - {at: 2s, crash: server, for: 8s}

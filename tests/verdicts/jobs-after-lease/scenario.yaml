@@ -6,8 +6,7 @@ cluster:
   groups:
     server: {run: [perl, batcher.pl, server], ready: {output: ready}}
     holder:
-      nodes: 2
       run: [perl, batcher.pl]
       after: [server]
-      leads: {output: 'acquired (\d+)', until: lost, term: 1}
-      acts: {output: 'did (\S+)', after_lease: 1}
+      leads: {output: acquired, until: lost}
+      acts: {output: did a job, after_lease: 1}
