@@ -114,14 +114,17 @@ static char **environment_for(const struct muster_live_duty_config *config,
 {
     struct muster_live_environment v;
     const bool leads = e->program.operation != MUSTER_PROGRAM_TELL_FOLLOWER;
-    const char *other =
-        e->data.size > 0 ? muster_memory_copy(m, (const char *)e->data.at, e->data.size) : "";
+    char *rest = muster_memory_copy(m, e->data.size ? (const char *)e->data.at : "", e->data.size);
+    const char *other = strsep(&rest, ",");
     muster_live_environment_init(&v, m);
     muster_live_environment_set(&v, "MUSTER_ROLE", leads ? "leader" : "follower");
     muster_live_environment_set_u64(&v, "MUSTER_EPOCH", e->program.epoch);
     muster_live_environment_set(&v, "MUSTER_LEADER", leads ? config->node : other);
     muster_live_environment_set(&v, "MUSTER_NODE", config->node);
     muster_live_environment_set(&v, "MUSTER_CLUSTER", config->cluster);
+    static const char *const hook_only[] = {"MUSTER_CHANGE", "MUSTER_MODE", "MUSTER_PHASE"};
+    for (size_t i = 0; rest && i < sizeof hook_only / sizeof *hook_only; i++)
+        muster_live_environment_set(&v, hook_only[i], strsep(&rest, ","));
     return v.at;
 }
 

@@ -4,6 +4,7 @@
  * A command is an argument vector; no shell is involved. Its environment is the member's, plus
  *   MUSTER_ROLE     leader or follower
  *   MUSTER_EPOCH    of the leadership; of a loss the one that has ended; 0 at the member's start
+ *   MUSTER_CHANGE, MUSTER_MODE, MUSTER_PHASE  only for `on_change`, as in core/port.h
  *   MUSTER_LEADER   the leader's name; empty if none is known
  *   MUSTER_NODE MUSTER_CLUSTER
  * Standard input is /dev/null. Standard output and error are the member's standard error, for its

@@ -23,8 +23,9 @@ static const struct muster_layout muster_phase_layout =
                   PART(struct muster_phase, recurrence, muster_recurrence_layout));
 
 static const struct muster_layout muster_orders_layout =
-    MUSTER_LAYOUT(struct muster_orders, KEPT(struct muster_orders, dry_run_given, dry_run,
-                                             dry_run_epoch, phases, phase, phase_epoch));
+    MUSTER_LAYOUT(struct muster_orders,
+                  KEPT(struct muster_orders, dry_run_given, dry_run, dry_run_epoch, phases, phase,
+                       phase_version, phase_pending, phase_base, phases_sent));
 
 static const struct muster_layout muster_orders_file_layout =
     MUSTER_LAYOUT(struct muster_orders_file,
@@ -53,6 +54,8 @@ static const struct muster_layout muster_enhanced_recovery_layout =
                   KEPT(struct muster_enhanced_recovery, phase_ordered, dry_run_ordered, changes,
                        heard_from, was_blind, vote_ttl, dry_run_by_config, orders_unsent,
                        orders_version, asked_at, is_crowded, count_suspended),
+                  KEPT(struct muster_enhanced_recovery, shares_phase, awaits_phase,
+                       unknown_version),
                   PART(struct muster_enhanced_recovery, base, muster_basic_recovery_layout),
                   PART(struct muster_enhanced_recovery, phase, muster_phase_layout),
                   PART(struct muster_enhanced_recovery, orders, muster_orders_layout),

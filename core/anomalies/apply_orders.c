@@ -2,6 +2,7 @@
 /* The enhanced orchestrator and its standing orders: see apply_orders.h. */
 #include "core/anomalies/apply_orders.h"
 
+#include "core/anomalies/cluster_phase.h"
 #include "core/notes.h"
 
 /* ---- applying orders ---- */
@@ -106,23 +107,35 @@ static bool may_enter(const struct muster_enhanced_recovery *e, uint32_t to)
     return may;
 }
 
-void orders_enter_phase(struct muster_enhanced_recovery *e, struct muster_turn *t,
-                        struct muster_bytes name)
+void orders_enter_phase(struct muster_enhanced_recovery *e, struct muster_bytes name,
+                        struct muster_effects *out)
 {
     char text[MUSTER_NAME_MAX + 1];
     uint32_t from = e->phase.current, to = muster_phase_find(&e->cfg->phases, name);
     if (may_enter(e, to)) {
-        muster_orders_set_phase(&e->orders, to, epoch_of(t));
+        if (e->unknown_version >= e->orders.phase_version) { /* this order replaces that phase */
+            muster_orders_confirm_phase(&e->orders);
+            e->orders.phase_version = e->unknown_version;
+        }
+        muster_orders_set_phase(&e->orders, to);
         e->phase_ordered = true;
         apply(e);
         store(e);
-        note_phase(e, from, t->out);
+        note_phase(e, from, out);
         return;
     }
     struct muster_text shown = muster_text_in(text, sizeof text);
     muster_text_add_bytes(&shown, name);
-    muster_put_note_text(t->out, MUSTER_NOTE_PHASE_REFUSED, text,
+    muster_put_note_text(out, MUSTER_NOTE_PHASE_REFUSED, text,
                          to == MUSTER_NAME_NONE ? MUSTER_PHASES_MAX : to, from);
+}
+
+void muster_phase_follow_action(struct muster_enhanced_recovery *e, const char *action,
+                                struct muster_effects *out)
+{
+    const uint32_t to = orders_safe_mode_phase(e);
+    if (strcmp(action, "enter_safe_mode") == 0 && to != MUSTER_NAME_NONE && to != e->phase.current)
+        orders_enter_phase(e, muster_text_bytes(e->cfg->phases.phase[to].name), out);
 }
 
 void orders_set_dry_run(struct muster_enhanced_recovery *e, struct muster_turn *t,
@@ -157,7 +170,7 @@ static void join(struct muster_enhanced_recovery *e, const struct muster_orders 
 {
     uint32_t from = e->phase.current, before = phases_in_force(e);
     bool dry_run = e->base.intents.restrictions.dry_run;
-    muster_orders_join(&e->orders, inherited);
+    muster_orders_join(&e->orders, inherited, &e->cfg->phases);
     apply(e);
     if (e->base.intents.restrictions.dry_run != dry_run)
         muster_put_note(out, MUSTER_NOTE_DRY_RUN, !dry_run);
@@ -167,11 +180,27 @@ static void join(struct muster_enhanced_recovery *e, const struct muster_orders 
 
 /* The disk may answer late, when there are inherited orders already. Those of this life are newer
  * than the disk's; those of the last leader join the disk's as they always do. */
-static void join_late(const struct muster_enhanced_recovery *e, struct muster_orders *found)
+static void join_late(struct muster_enhanced_recovery *e, struct muster_orders *found)
 {
+    struct muster_orders *o = &e->orders;
     found->dry_run_given = found->dry_run_given && !e->dry_run_ordered;
+    if (e->phase_ordered && found->phase_version >= o->phase_version) {
+        o->phase_pending = true;
+        o->phase_base = found->phase_pending ? found->phase_base : found->phase_version;
+        o->phase_version = muster_orders_version_after(found->phase_version);
+        store(e);
+    }
     found->phases = e->phase_ordered ? 0 : found->phases;
-    muster_orders_join(found, &e->orders);
+    muster_orders_join(found, o, &e->cfg->phases);
+}
+
+/* Let actions start once the disk and the cluster have been heard. */
+static void begin_if_read(struct muster_enhanced_recovery *e, muster_time now)
+{
+    if (!orders_are_read(e))
+        return;
+    e->base.intents.restrictions.unread = false;
+    e->base.next_poll = muster_time_max(e->base.next_poll, now); /* the first cycle is due */
 }
 
 void orders_disk_ended(struct muster_enhanced_recovery *e, const struct muster_input *in,
@@ -189,8 +218,7 @@ void orders_disk_ended(struct muster_enhanced_recovery *e, const struct muster_i
     if (event == MUSTER_ORDERS_READ)
         join_late(e, &found);
     join(e, &found, out);
-    e->base.intents.restrictions.unread = false;
-    e->base.next_poll = muster_time_max(e->base.next_poll, in->now); /* the first cycle is due */
+    begin_if_read(e, in->now);
     e->orders_unsent = muster_orders_are_given(&e->orders);
     e->base.intents.news = e->base.intents.news || e->orders_unsent;
     if (event == MUSTER_ORDERS_LOST)
@@ -208,6 +236,43 @@ void orders_from_ledger(struct muster_enhanced_recovery *e, struct muster_turn *
         store(e);
 }
 
+/* ---- the phase of the other members ---- */
+
+void muster_phase_heard(struct muster_enhanced_recovery *e, const struct muster_orders *newest,
+                        struct muster_effects *out)
+{
+    const struct muster_orders before = e->orders;
+    join(e, newest, out);
+    if (!muster_orders_are_equal(&before, &e->orders))
+        store(e);
+}
+
+void muster_phase_not_understood(struct muster_enhanced_recovery *e, uint64_t version,
+                                 struct muster_effects *out)
+{
+    if (version < e->orders.phase_version || version <= e->unknown_version)
+        return;
+    e->unknown_version = version;
+    note_orders(e, MUSTER_NOTE_ORDERS_LOST, 0, out);
+    muster_phase_heard(e, &(struct muster_orders){.dry_run_given = true, .dry_run = true}, out);
+}
+
+void muster_phase_confirm(struct muster_enhanced_recovery *e)
+{
+    if (!e->orders.phase_pending)
+        return;
+    muster_orders_confirm_phase(&e->orders);
+    muster_orders_changed(&e->orders_file);
+}
+
+void muster_phase_end_wait(struct muster_enhanced_recovery *e, muster_time now)
+{
+    if (!e->awaits_phase)
+        return;
+    e->awaits_phase = false;
+    begin_if_read(e, now);
+}
+
 /* ---- orders for the next leader ---- */
 
 void orders_to_ledger(const struct muster_enhanced_recovery *e, struct muster_text *t)
@@ -216,7 +281,7 @@ void orders_to_ledger(const struct muster_enhanced_recovery *e, struct muster_te
     uint32_t safe_mode = orders_safe_mode_phase(e);
     uint64_t epoch = muster_intents_enters_safe_mode(&e->base.intents);
     if (epoch != 0 && may_enter(e, safe_mode)) {
-        muster_orders_set_phase(&o, safe_mode, epoch);
+        muster_orders_set_phase(&o, safe_mode);
         o.phases |= phases_in_force(e);
     }
     muster_orders_write(&o, &e->cfg->phases, t);
@@ -243,6 +308,8 @@ void orders_advance(struct muster_enhanced_recovery *e, struct muster_turn *t)
         e->orders.dry_run_epoch = a->epoch; /* so that a later leader's operator can end it */
         store(e);
     }
+    if (a->leads && !e->shares_phase)
+        muster_phase_confirm(e); /* it has joined the ledger, and has no other source */
     muster_orders_advance(&e->orders_file, t->now, &e->orders, &e->cfg->phases, t->out);
     if (e->orders_version == 0 || !a->leads || a->held < e->orders_version)
         return;

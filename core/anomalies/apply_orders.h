@@ -10,7 +10,7 @@
 void orders_init(struct muster_enhanced_recovery *e);
 static inline bool orders_are_read(const struct muster_enhanced_recovery *e)
 {
-    return e->orders_file.read;
+    return e->orders_file.read && !e->awaits_phase;
 }
 /* The config has been replaced: apply its restrictions, and its dry_run_mode if that is not
  * `dry_run_before`. */
@@ -19,8 +19,8 @@ void orders_adapt(struct muster_enhanced_recovery *e, bool dry_run_before);
 /* ---- an operator's orders; each is noted, or its refusal ---- */
 
 /* Enter a phase by its name. */
-void orders_enter_phase(struct muster_enhanced_recovery *e, struct muster_turn *t,
-                        struct muster_bytes name);
+void orders_enter_phase(struct muster_enhanced_recovery *e, struct muster_bytes name,
+                        struct muster_effects *out);
 /* text: "on" or "off". */
 void orders_set_dry_run(struct muster_enhanced_recovery *e, struct muster_turn *t,
                         struct muster_bytes text);

@@ -65,7 +65,8 @@
  *
  * When enter_safe_mode has succeeded at its target, the phase becomes SAFE_MODE, if there is one,
  * without waiting for verification. Phase and dry run are standing orders (standing_orders.h): they
- * outlive the process and its leadership, and no action starts before the disk has been read.
+ * outlive the process and its leadership, and no action starts before the disk has been read. The
+ * phase is the whole cluster's.
  * Knowledge of anomalies is the member's own and ends with it.
  *
  * With forward_anomalies the leader also answers the anomalies in the other members' status. Each
@@ -127,6 +128,9 @@ struct muster_enhanced_recovery {
     struct muster_orders orders; /* see apply_orders.h for these and the next */
     struct muster_orders_file orders_file;
     bool phase_ordered, dry_run_ordered; /* in this life */
+    bool shares_phase;        /* with the other members (cluster_phase.h) */
+    bool awaits_phase;        /* it has just started, and not heard the cluster's phase yet */
+    uint64_t unknown_version; /* of the cluster's last phase that this config lacks; 0: none */
     uint64_t changes;       /* how often phase, forbidden actions or dry run have changed */
     muster_time heard_from; /* by then each live member has been heard; 0: no cycle yet */
     bool was_blind;         /* the store was away, and the members were not counted since */

@@ -6,7 +6,9 @@
 
 #include <assert.h>
 
-_Static_assert(MUSTER_DURABLE_HEAD + MUSTER_ORDERS_TEXT_MAX <= MUSTER_ORDERS_PLACE,
+#define FILE_TEXT_MAX (MUSTER_ORDERS_TEXT_MAX + 32) /* with the base of a pending phase */
+
+_Static_assert(MUSTER_DURABLE_HEAD + FILE_TEXT_MAX <= MUSTER_ORDERS_PLACE,
                "the longest text fits into its place");
 
 /* ---- joining two sets of orders ---- */
@@ -15,7 +17,8 @@ bool muster_orders_are_equal(const struct muster_orders *a, const struct muster_
 {
     return a->dry_run_given == b->dry_run_given && a->dry_run == b->dry_run &&
            a->dry_run_epoch == b->dry_run_epoch && a->phases == b->phases && a->phase == b->phase &&
-           a->phase_epoch == b->phase_epoch;
+           a->phase_version == b->phase_version && a->phase_pending == b->phase_pending &&
+           a->phase_base == b->phase_base;
 }
 
 void muster_orders_set_dry_run(struct muster_orders *o, bool on, uint64_t epoch)
@@ -25,12 +28,24 @@ void muster_orders_set_dry_run(struct muster_orders *o, bool on, uint64_t epoch)
     o->dry_run_epoch = epoch;
 }
 
-void muster_orders_set_phase(struct muster_orders *o, uint32_t phase, uint64_t epoch)
+/* Orders that never left this member share one version, or many of them could outrank a newer order
+ * of the cluster. */
+void muster_orders_set_phase(struct muster_orders *o, uint32_t phase)
 {
     assert(phase < MUSTER_PHASES_MAX);
+    if (!o->phase_pending)
+        o->phase_base = o->phase_version;
+    if (!o->phase_pending || o->phases_sent != 0)
+        o->phase_version = muster_orders_version_after(o->phase_version);
+    o->phase_pending = true;
     o->phases = UINT32_C(1) << phase;
     o->phase = phase;
-    o->phase_epoch = epoch;
+}
+
+void muster_orders_confirm_phase(struct muster_orders *o)
+{
+    o->phase_pending = false;
+    o->phase_base = o->phases_sent = 0;
 }
 
 /* Whether an inherited order is surely newer than the own. */
@@ -60,23 +75,52 @@ static void join_dry_run(struct muster_orders *o, const struct muster_orders *in
         o->dry_run_epoch = epoch;
 }
 
-/* Several phases mean that one was being entered. Nobody knows whether it was: replace nothing. */
-static void join_phase(struct muster_orders *o, const struct muster_orders *inherited)
+static bool is_concurrent(const struct muster_orders *o, const struct muster_orders *other)
 {
-    uint64_t own_epoch = o->phase_epoch, epoch = inherited->phase_epoch;
-    bool several = (inherited->phases & (inherited->phases - 1)) != 0;
-    if (inherited->phases == 0)
-        return;
-    bool both = o->phases != 0 && (several || !is_newer(epoch, own_epoch));
-    o->phases = inherited->phases | (both ? o->phases : 0);
-    o->phase = inherited->phase;
-    o->phase_epoch = both ? latest(own_epoch, epoch) : epoch;
+    const uint64_t version = other->phase_version;
+    const bool is_own = version < o->phase_version && (other->phases & ~o->phases_sent) == 0;
+    return version == o->phase_version || version < MUSTER_PHASE_VERSION_FIRST ||
+           (o->phase_pending && version > o->phase_base && !is_own);
 }
 
-void muster_orders_join(struct muster_orders *o, const struct muster_orders *inherited)
+/* The mission's phase among several. */
+static uint32_t choose_phase(uint32_t set, const struct muster_phase_config *phases)
 {
-    join_dry_run(o, inherited);
-    join_phase(o, inherited);
+    const uint32_t safe_mode = muster_phase_find(phases, muster_text_bytes("SAFE_MODE"));
+    if (safe_mode != MUSTER_NAME_NONE && (set >> safe_mode & 1))
+        return safe_mode;
+    return 31 - (uint32_t)__builtin_clz(set);
+}
+
+static void join_phase(struct muster_orders *o, const struct muster_orders *other,
+                       const struct muster_phase_config *phases)
+{
+    if (other->phases == 0 ||
+        (other->phases == o->phases && other->phase_version == o->phase_version))
+        return;
+    const uint64_t version = muster_time_max(other->phase_version, MUSTER_PHASE_VERSION_FIRST);
+    const bool both = is_concurrent(o, other);
+    if (!both && version < o->phase_version)
+        return;
+    const uint32_t set = other->phases | (both ? o->phases : 0);
+    if (set == other->phases && version >= o->phase_version) {
+        o->phase_pending = other->phase_pending;
+        o->phase_base = other->phase_base;
+        o->phases_sent = 0;
+        o->phase_version = version;
+    } else if (set != o->phases || version > o->phase_version) {
+        o->phase_base = o->phase_pending ? muster_time_max(o->phase_base, version) : 0;
+        o->phase_version = muster_orders_version_after(muster_time_max(o->phase_version, version));
+    }
+    o->phases = set;
+    o->phase = choose_phase(set, phases);
+}
+
+void muster_orders_join(struct muster_orders *o, const struct muster_orders *other,
+                        const struct muster_phase_config *phases)
+{
+    join_dry_run(o, other);
+    join_phase(o, other, phases);
 }
 
 /* ---- text ---- */
@@ -89,13 +133,9 @@ static uint32_t count(uint32_t phases)
     return n;
 }
 
-void muster_orders_write(const struct muster_orders *o, const struct muster_phase_config *phases,
-                         struct muster_text *t)
+void muster_orders_write_phase(const struct muster_orders *o,
+                               const struct muster_phase_config *phases, struct muster_text *t)
 {
-    if (!muster_orders_are_given(o))
-        return;
-    muster_text_add(t, !o->dry_run_given ? "dry_run -" : o->dry_run ? "dry_run on" : "dry_run off");
-    muster_text_add_number(t, " ", o->dry_run_epoch);
     muster_text_add(t, " phase");
     muster_text_add_number(t, " ", count(o->phases));
     if (o->phases != 0) {
@@ -108,7 +148,17 @@ void muster_orders_write(const struct muster_orders *o, const struct muster_phas
         muster_text_add(t, " ");
         muster_text_add(t, phases->phase[i].name);
     }
-    muster_text_add_number(t, " ", o->phase_epoch);
+    muster_text_add_number(t, " ", o->phase_version);
+}
+
+void muster_orders_write(const struct muster_orders *o, const struct muster_phase_config *phases,
+                         struct muster_text *t)
+{
+    if (!muster_orders_are_given(o))
+        return;
+    muster_text_add(t, !o->dry_run_given ? "dry_run -" : o->dry_run ? "dry_run on" : "dry_run off");
+    muster_text_add_number(t, " ", o->dry_run_epoch);
+    muster_orders_write_phase(o, phases, t);
 }
 
 static bool read_dry_run(struct muster_orders *o, struct muster_bytes *text)
@@ -121,8 +171,8 @@ static bool read_dry_run(struct muster_orders *o, struct muster_bytes *text)
 }
 
 /* Takes all names off the text, even if one of them is unknown. */
-static bool read_phases(struct muster_orders *o, const struct muster_phase_config *phases,
-                        struct muster_bytes *text)
+bool muster_orders_read_phase(struct muster_orders *o, const struct muster_phase_config *phases,
+                              struct muster_bytes *text)
 {
     uint64_t names;
     bool known = true;
@@ -135,7 +185,7 @@ static bool read_phases(struct muster_orders *o, const struct muster_phase_confi
         o->phase = i == 0 ? phase : o->phase;
         o->phases |= phase != MUSTER_NAME_NONE ? UINT32_C(1) << phase : 0;
     }
-    return muster_text_take_u64(text, MUSTER_INTEGER_MAX, &o->phase_epoch) && known;
+    return muster_text_take_u64(text, MUSTER_INTEGER_MAX, &o->phase_version) && known;
 }
 
 bool muster_orders_read(struct muster_orders *o, const struct muster_phase_config *phases,
@@ -146,9 +196,9 @@ bool muster_orders_read(struct muster_orders *o, const struct muster_phase_confi
     if (!muster_text_equal(muster_text_token(&rest), "dry_run"))
         return true;
     bool good = read_dry_run(o, &rest);
-    good = read_phases(o, phases, &rest) && good;
+    good = muster_orders_read_phase(o, phases, &rest) && good;
     o->dry_run_epoch = o->dry_run_given ? o->dry_run_epoch : 0;
-    o->phase_epoch = o->phases != 0 ? o->phase_epoch : 0;
+    o->phase_version = o->phases != 0 ? o->phase_version : 0;
     *text = rest;
     if (!good)
         *o = (struct muster_orders){.dry_run_given = true, .dry_run = true};
@@ -179,14 +229,27 @@ void muster_orders_advance(struct muster_orders_file *f, muster_time now,
                            const struct muster_orders *o, const struct muster_phase_config *phases,
                            struct muster_effects *out)
 {
-    char room[MUSTER_ORDERS_TEXT_MAX + 1];
+    char room[FILE_TEXT_MAX + 1];
     if (!muster_durable_advance(&f->disk, now, out) || f->behind == 0)
         return;
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_orders_write(o, phases, &t);
+    if (o->phase_pending)
+        muster_text_add_number(&t, " pending ", o->phase_base);
     assert(!muster_text_is_cut(&t));
     (void)muster_durable_write(&f->disk, muster_text_written(&t), out);
     f->outdated = false;
+}
+
+/* text: what follows the orders in the file. */
+static void read_pending(struct muster_orders *o, struct muster_bytes text)
+{
+    if (o->phases != 0 && o->phase_version < MUSTER_PHASE_VERSION_FIRST) {
+        o->phase_version = MUSTER_PHASE_VERSION_FIRST;
+        o->phase_pending = true;
+    } else if (o->phases != 0 && muster_text_equal(muster_text_token(&text), "pending")) {
+        o->phase_pending = muster_text_take_u64(&text, MUSTER_INTEGER_MAX, &o->phase_base);
+    }
 }
 
 /* The file was read: *ret is the newest version that is well-formed. */
@@ -203,6 +266,7 @@ static enum muster_orders_event file_was_read(struct muster_orders_file *f,
         if (view->sequence[i] == 0)
             continue;
         if (muster_orders_read(&at[i], phases, &text) && muster_orders_are_given(&at[i])) {
+            read_pending(&at[i], text);
             *ret = at[i];
             muster_durable_go_by(&f->disk, view->sequence[i]);
         } else {

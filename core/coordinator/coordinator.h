@@ -31,6 +31,7 @@ extern "C" {
 #define MUSTER_TAG_LOCAL_LEDGER 0x4a /* to 0x4c: disk effects (node/local_ledger.h) */
 #define MUSTER_TAG_STATUS       0x4d /* and 0x4e: requests (node/status_exchange.h) */
 #define MUSTER_TAG_DELEGATION   0x50 /* requests (node/node_delegation.h) */
+#define MUSTER_TAG_PHASE        0x51 /* to 0x53: requests (node/phase_exchange.h) */
 
 /* The result of the last health sample, for `health_failover`. */
 enum muster_health_check {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The inside of a coordinator as operators see it (node/node_report.h). No decision uses it, so a
- * coordinator from outside (coordinator.h) needs none. */
+/* The inside of a coordinator as operators see it (node/node_report.h). A member works without
+ * it, so a coordinator from outside (coordinator.h) needs none. */
 #ifndef MUSTER_CORE_COORDINATOR_COORDINATOR_VIEW_H
 #define MUSTER_CORE_COORDINATOR_COORDINATOR_VIEW_H
 

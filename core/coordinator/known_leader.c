@@ -2,6 +2,8 @@
 /* Which member leads: see known_leader.h. */
 #include "core/coordinator/known_leader.h"
 
+#include "core/coordinator/redis_state.h"
+
 static bool majority_has_promised(const struct muster_redis_coordinator *c, struct muster_pair pair)
 {
     uint32_t promised = 0;

@@ -3,7 +3,7 @@
 #ifndef MUSTER_CORE_COORDINATOR_KNOWN_LEADER_H
 #define MUSTER_CORE_COORDINATOR_KNOWN_LEADER_H
 
-#include "core/coordinator/redis_state.h"
+#include "core/coordinator/coordinator.h"
 
 /* For the table of a coordinator (coordinator.h). Another member counts as the leader when the last
  * poll has shown its record, and a majority of the voters that has promised it. The record alone

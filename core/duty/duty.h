@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The leader's duty: the user's program runs on the member that leads (`while_leading`), and
- * another one is told when the role of a member changes (`on_change`). Rule R17 of
+ * another one is told when a member's role, mode or phase changes (`on_change`). Rule R17 of
  * docs/musterd/singleton-services.md.
  *
  * The member decides when the program starts and stops. A guard outside of the member enforces two
@@ -15,6 +15,7 @@
 
 #include "core/base/text.h"
 #include "core/config.h"
+#include "core/health/health.h"
 #include "core/port.h"
 
 #ifdef __cplusplus
@@ -34,6 +35,8 @@ struct muster_duty_view {
     bool may_start;     /* … and may start something under it now (R13) */
     bool yielding;      /* a handover waits for the program to end */
     bool draining;      /* the member is shutting down */
+    enum muster_fallback_mode mode;
+    const char *phase; /* null: the member has none, or does not know it yet */
 };
 
 enum muster_program_state {
@@ -59,13 +62,16 @@ struct muster_role_change {
     char leader[MUSTER_NODE_NAME_MAX + 1]; /* empty: not known */
 };
 
-/* The calls of `on_change`: one at a time, in the order of the changes. */
+/* The calls of `on_change`: one at a time, in the order of the changes of role. Each call has the
+ * mode and phase of its own time, so their changes need no queue. */
 struct muster_role_changes {
     struct muster_role_change last; /* the newest change */
     uint64_t calls;                 /* since the start of the member */
     bool is_called;                 /* the last call has not ended */
     uint32_t count;
     struct muster_role_change waiting[MUSTER_ROLE_CHANGES_MAX]; /* the oldest first */
+    enum muster_fallback_mode mode; /* as in the last call */
+    char phase[MUSTER_NAME_MAX + 1];
 };
 
 struct muster_duty {

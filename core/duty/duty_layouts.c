@@ -14,7 +14,8 @@ static const struct muster_layout muster_role_change_layout =
     MUSTER_LAYOUT(struct muster_role_change, KEPT(struct muster_role_change, leads, epoch, leader));
 
 static const struct muster_layout muster_role_changes_layout =
-    MUSTER_LAYOUT(struct muster_role_changes, KEPT(struct muster_role_changes, calls, is_called),
+    MUSTER_LAYOUT(struct muster_role_changes,
+                  KEPT(struct muster_role_changes, calls, is_called, mode, phase),
                   INDEX(struct muster_role_changes, count, MUSTER_ROLE_CHANGES_MAX),
                   PART(struct muster_role_changes, last, muster_role_change_layout),
                   PART(struct muster_role_changes, waiting, muster_role_change_layout));

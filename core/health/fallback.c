@@ -40,20 +40,22 @@ static bool at_least(uint64_t count, uint64_t bound)
     return count != MUSTER_COUNT_UNKNOWN && count >= bound;
 }
 
-enum muster_fallback_mode muster_fallback_judge(const struct muster_health *health,
+enum muster_fallback_mode muster_fallback_judge(const struct muster_recovery_config *cfg,
+                                                const struct muster_health *health,
                                                 enum muster_fallback_mode present,
                                                 enum muster_fallback_cause *ret_cause)
 {
     enum muster_fallback_mode called_for = MUSTER_MODE_UNKNOWN; /* by what is known */
     enum muster_fallback_cause cause = MUSTER_FALLBACK_RECOVERED;
     bool complete = components_known(health);
-    if (at_least(health->failed_components, MUSTER_FALLBACK_FAILED_COMPONENTS)) {
+    if (at_least(health->failed_components, cfg->failed_components)) {
         called_for = MUSTER_MODE_SAFE;
         cause = MUSTER_FALLBACK_COMPONENTS;
     } else if (health->circuit == MUSTER_CIRCUIT_OPEN) {
         called_for = MUSTER_MODE_HEURISTIC;
         cause = MUSTER_FALLBACK_CIRCUIT;
-    } else if (at_least(health->failures_1h, MUSTER_FALLBACK_RETRY_FAILURES + 1)) {
+    } else if (health->failures_1h != MUSTER_COUNT_UNKNOWN &&
+               health->failures_1h > cfg->retry_failures_1h) {
         called_for = MUSTER_MODE_HEURISTIC;
         cause = MUSTER_FALLBACK_RETRIES;
     } else if (health->circuit == MUSTER_CIRCUIT_UNKNOWN ||
@@ -82,13 +84,22 @@ static void set_mode(struct muster_fallback *f, muster_time now, enum muster_fal
     f->transitions++;
 }
 
-void muster_fallback_observe(struct muster_fallback *f, muster_time now,
-                             const struct muster_health *health, struct muster_effects *out)
+void muster_fallback_observe(struct muster_fallback *f, const struct muster_recovery_config *cfg,
+                             muster_time now, const struct muster_health *health,
+                             struct muster_effects *out)
 {
-    enum muster_fallback_cause cause = MUSTER_FALLBACK_NONE;
-    enum muster_fallback_mode local = muster_fallback_judge(health, f->local, &cause);
+    enum muster_fallback_cause cause = MUSTER_FALLBACK_RECOVERED;
+    f->judged = muster_fallback_judge(cfg, health, f->judged, &cause);
+    if (health->fallback > MUSTER_MODE_PRIMARY)
+        f->reported = health->fallback;
+    else if (f->reported > MUSTER_MODE_PRIMARY && !health->member_unknown &&
+             (health->fallback == MUSTER_MODE_PRIMARY || health->system != MUSTER_SYSTEM_UNKNOWN))
+        f->reported = MUSTER_MODE_PRIMARY; /* a missing sample does not withdraw the report */
+    const enum muster_fallback_mode local = f->reported > f->judged ? f->reported : f->judged;
     if (local == f->local)
         return;
+    if (local > f->judged && local > MUSTER_MODE_PRIMARY)
+        cause = MUSTER_FALLBACK_REPORTED;
     f->local = local;
     set_mode(f, now, local, cause, out);
 }

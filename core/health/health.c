@@ -13,6 +13,7 @@
 #define SCORE_HEALTHY  UINT32_C(800000)
 #define SCORE_DEGRADED UINT32_C(500000)
 #define SCORE_UNKNOWN  UINT32_C(500000) /* of a sample in which everything is unknown */
+#define SCORE_FAILED   UINT32_C(400000) /* at most, if the system has FAILED */
 
 /* Texts of the enums, by value. UNKNOWN is 0 in all of them. */
 static const char *const system_texts[] = {"UNKNOWN", "HEALTHY", "DEGRADED", "FAILED"};
@@ -212,6 +213,8 @@ uint32_t muster_health_score(const struct muster_health *h)
     assert((uint32_t)h->circuit < TEXTS);
     assert((uint32_t)h->retry < TEXTS);
     uint32_t score = system_share[h->system] + circuit_share[h->circuit] + retry_share[h->retry];
+    if (h->system == MUSTER_SYSTEM_FAILED)
+        return score < SCORE_FAILED ? score : SCORE_FAILED;
     return h->member_unknown && score > SCORE_UNKNOWN ? SCORE_UNKNOWN : score;
 }
 

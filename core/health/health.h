@@ -72,7 +72,7 @@ void muster_health_unknown(struct muster_health *h);
  * twice is not understood; an unknown key is ignored. */
 void muster_health_parse(struct muster_health *h, struct muster_bytes text);
 /* 0.40 system + 0.35 circuit + 0.25 retry, in ppm. An unknown member has at most the score of a
- * member without a sample. */
+ * member without a sample. A FAILED system has at most 0.4, so that its class is FAILED, too. */
 uint32_t muster_health_score(const struct muster_health *h);
 /* The number of failed components that the members tell each other; 0 says that the member is
  * healthy. If the system has FAILED, or the member is unknown, and no component is known to have

@@ -156,7 +156,7 @@ void muster_tickets_asked(struct muster_delegation_subject *s, muster_time now,
         start(s, t, m, out);
 }
 
-bool muster_tickets_ended(struct muster_delegation_subject *s, const struct muster_input *in)
+const char *muster_tickets_ended(struct muster_delegation_subject *s, const struct muster_input *in)
 {
     struct muster_ticket *t;
     EACH_TICKET(t, s) {
@@ -166,9 +166,9 @@ bool muster_tickets_ended(struct muster_delegation_subject *s, const struct must
         t->result = muster_time_min(in->action.result, MUSTER_RESULT_UNKNOWN);
         t->highest = muster_time_min(in->action.epoch, MUSTER_INTEGER_MAX);
         t->owes_answer = true;
-        return true;
+        return t->action;
     }
-    return false;
+    return NULL;
 }
 
 void muster_tickets_enforce(struct muster_delegation_subject *s, muster_time now, bool all,

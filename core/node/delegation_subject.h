@@ -36,8 +36,10 @@ struct muster_delegation_subject {
 void muster_tickets_asked(struct muster_delegation_subject *s, muster_time now,
                           const struct muster_delegation_message *m, bool draining,
                           struct muster_effects *out);
-/* Handle an ACTION input. Returns false if it ends no command of a ticket. */
-bool muster_tickets_ended(struct muster_delegation_subject *s, const struct muster_input *in);
+/* Handle an ACTION input. Returns the name of the action, valid until the next call into s, or null
+ * if it ends no command of a ticket. */
+const char *muster_tickets_ended(struct muster_delegation_subject *s,
+                                 const struct muster_input *in);
 /* Cancel the commands that may not go on, or all. */
 void muster_tickets_enforce(struct muster_delegation_subject *s, muster_time now, bool all,
                             struct muster_effects *out);

@@ -2,6 +2,7 @@
 /* Actions that run on their subjects, within a member: see node_delegation.h. */
 #include "core/node/node_delegation.h"
 
+#include "core/anomalies/cluster_phase.h"
 #include "core/base/layout.h"
 #include "core/coordinator/known_leader.h"
 #include "core/node/delegation_leader.h"
@@ -83,6 +84,20 @@ static void pass_result(struct muster_node *n, struct muster_effects *out)
     n->plan->ended(wake(n), &t, &in);
 }
 
+/* False: the input ends no command that this member has run as a subject. */
+static bool take_own_result(struct muster_node *n, const struct muster_input *in,
+                            struct muster_effects *out)
+{
+    const char *action = muster_tickets_ended(&n->delegation->subject, in);
+    if (!action)
+        return false;
+    if (in->action.epoch > 0)
+        n->kind->heard(touch(n), n->now, in->action.epoch, out);
+    if (n->phases && in->action.result == MUSTER_RESULT_SUCCESS) /* the leader may never hear it */
+        muster_phase_follow_action(wake(n), action, out);
+    return true;
+}
+
 bool node_delegation_take(struct muster_node *n, const struct muster_input *in,
                           struct muster_effects *out)
 {
@@ -95,10 +110,8 @@ bool node_delegation_take(struct muster_node *n, const struct muster_input *in,
     } else if (in->kind == MUSTER_IN_REPLY && (uint8_t)in->tag == MUSTER_TAG_DELEGATION) {
         d->in_flight -= d->in_flight > 0;
         is_taken = true;
-    } else if (in->kind == MUSTER_IN_ACTION && muster_tickets_ended(&d->subject, in)) {
-        if (in->action.epoch > 0)
-            n->kind->heard(touch(n), n->now, in->action.epoch, out);
-        is_taken = true;
+    } else if (in->kind == MUSTER_IN_ACTION) {
+        is_taken = take_own_result(n, in, out);
     }
     pass_result(n, out);
     return is_taken;

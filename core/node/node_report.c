@@ -149,6 +149,7 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
             report_other(n, r, i, m);
         m->cannot_promise = m->is_voter && !r->trusts_store && view_of(n) &&
                             view_of(n)->disk_fails && view_of(n)->disk_fails(n->coordinator, i);
+        m->phase = n->phases && !r->is_stale ? node_phase_of(n, i) : MUSTER_NAME_NONE;
         m->is_unchecked = is_unchecked(n, r, m);
         if (n->cfg.policy)
             muster_policy_read_numbers(
@@ -179,6 +180,7 @@ static void report_phases(const struct muster_enhanced_recovery *e,
 {
     r->is_enhanced = true;
     r->phase = e->phase.current;
+    r->besides = e->orders.phases & ~(UINT32_C(1) << r->phase);
     r->phase_count = e->cfg->phases.phase_count;
     for (uint32_t i = 0; i < r->phase_count; i++)
         copy_name(r->phases[i], sizeof r->phases[i], e->cfg->phases.phase[i].name);
@@ -196,6 +198,10 @@ static void report_recovery(const struct muster_node *n, struct muster_node_repo
     const struct muster_turn turn = {.now = report->now, .authority = &authority};
     r->dry_run = basic->intents.restrictions.dry_run ||
                  (basic->intents.restrictions.none_given && authority.unfit && !authority.forming);
+    r->shares_phase = n->phases != NULL;
+    r->phase_is_unsent = n->phases && !node_phase_is_published(n);
+    if (r->is_enhanced)
+        report->members[n->place.index].phase = r->phase;
     r->hands_orders_on = authority.leads && authority.holds;
     report->policy.commands = basic->intents.inbox.received;
     r->mode = basic->fallback.mode;

@@ -24,6 +24,7 @@ struct muster_member_report {
     bool is_fresh;                  /* its record is recent; false: ignore the next two */
     uint32_t score_ppm;
     uint64_t failed_components; /* may be MUSTER_COUNT_UNKNOWN */
+    uint32_t phase; /* as it was last published: an index of `phases`, or MUSTER_NAME_NONE */
     bool policy_differs;
     bool cannot_promise; /* a voter whose disk rejects writes, under `authority: voters` */
     bool is_unchecked;   /* it has no health sample, and its role needs none */
@@ -43,10 +44,13 @@ struct muster_action_report {
 struct muster_recovery_report {
     bool is_enhanced, dry_run;
     bool hands_orders_on; /* this member leads, and the voters store its phase and dry run */
+    bool shares_phase;    /* the other members follow this one's phase, and it follows theirs … */
+    bool phase_is_unsent; /* … but the store does not have it yet */
     enum muster_fallback_mode mode;
     enum muster_storm storm;
     uint32_t phase,
         phase_count; /* the present one, as an index; 0 phases: the basic orchestrator */
+    uint32_t besides; /* a bit for each other phase whose restrictions apply */
     char phases[MUSTER_REPORT_PHASES_MAX][MUSTER_NAME_MAX + 1];
     uint32_t action_count; /* 0: the orchestrator comes from outside, and tells nothing */
     struct muster_action_report actions[MUSTER_ACTIONS_MAX];

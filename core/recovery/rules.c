@@ -175,7 +175,9 @@ static const char *remedy_for_pause(const struct muster_authority *authority,
         return "a restart after the other process with this member's id has stopped";
     if (authority->draining)
         return "a restart: this member is shutting down";
-    if (restrictions->unread || authority->unread)
+    if (restrictions->unread)
+        return "an answer of this member's disk, and then the cluster's phase";
+    if (authority->unread)
         return "an answer of this member's disk";
     return restrictions->none_given && authority->forming ? "this voter's first state"
                                                           : "the operator's resume";

@@ -102,6 +102,8 @@ static json_t *members(const struct admin_snapshot *s)
         put(one, "voter", json_boolean(m->is_voter));
         put_span(one, "silent_seconds", m->heard_at, r->now);
         put(one, "health", member_health(s, m));
+        put_text(one, "phase",
+                 m->phase < r->recovery.phase_count ? r->recovery.phases[m->phase] : NULL);
         (void)json_array_append_new(list, one);
     }
     put(answer, "members", list);
@@ -129,12 +131,17 @@ static json_t *recovery(const struct muster_node_report *report)
 {
     static const char *const storms[] = {"none", "on", "over", "acknowledged"};
     const struct muster_recovery_report *r = &report->recovery;
-    json_t *answer = json_object(), *running = json_array();
+    json_t *answer = json_object(), *running = json_array(), *besides = json_array();
     put_text(answer, "orchestrator",
              r->is_enhanced ? "enhanced" : r->action_count > 0 ? "basic" : "custom");
     put(answer, "paused", json_boolean(report->standing.paused));
     put(answer, "dry_run", json_boolean(r->dry_run));
     put_text(answer, "phase", r->phase_count > 0 ? r->phases[r->phase] : NULL);
+    for (uint32_t i = 0; i < r->phase_count; i++)
+        if (r->besides >> i & 1)
+            (void)json_array_append_new(besides, admin_json_text(r->phases[i]));
+    put(answer, "besides", besides);
+    put(answer, "shares_phase", json_boolean(r->shares_phase));
     put_text(answer, "mode", muster_mode_text(r->mode));
     put_text(answer, "storm", storms[r->storm]);
     for (uint32_t i = 0; i < r->action_count; i++)

@@ -225,7 +225,7 @@ static void try_native(struct store_check *c, bool work, bool remembers)
     }
     if (remembers) { /* an item that ends, so that its id is remembered, for 1 ms */
         const struct check_key ended = own_key(c, "check-work-ended");
-        ASK_SCRIPT(c, MUSTER_SCRIPT_WORK_ONCE, "2", board.text, ended.text, "1", "1", "f", "",
+        ASK_SCRIPT(c, MUSTER_SCRIPT_WORK, "2", board.text, ended.text, "1", "1", "f", "",
                    "O 0 ", "f", "O", "D", "f", "D", "", "", "");
         remove_key(c, ended.text);
     }

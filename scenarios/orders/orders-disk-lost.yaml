@@ -1,4 +1,4 @@
-# The disk that knew of SAFE_MODE is lost, and another is in its place. The member cannot know that it
+# The disk that knew of a dry run is lost, and another is in its place. The member cannot know that it
 # was told anything, but it sees that it is a voter without a state: it hands nothing out until an
 # operator lets it vote again, and so says that the loss is known.
 include: ../phases/phases.inc.yaml
@@ -11,7 +11,7 @@ cluster: {config: {initial_phase: NOMINAL_OPS, thresholds: {circuit_open_duratio
 health: {n2: [{at: 30s, circuit_breaker: OPEN}]}
 targets: {breaker: {runs: circuit_restart}}
 timeline:
-  - {at: 20s, phase: SAFE_MODE, on: n2}
+  - {at: 20s, dry_run: true, on: n2}
   - {at: 60s, for: 3s, crash: n2, disk: lost}
   - {at: 2m, voter_init: n2, floor: 5}
 expect:

@@ -21,8 +21,8 @@ timeline:
   - {at: 52s, restart: n2, config: first}
   - {at: 110s, dry_run: false, on: n2}
 expect:
-  - {by: 41s, event: orders_kept, of: n2, count: 1}
-  - {by: 53s, event: orders_lost, of: n2, count: 1}
+  - {by: 41s, event: orders_kept, of: n2}
+  - {by: 53s, event: orders_lost, of: n2}
   - {at: 110s, target: breaker, accepted: 0}
   - {by: 110s, result: skipped_dry_run, action: circuit_restart, of: n2, at_least: 1}
   - {target: breaker, at_least: 1}

@@ -1,5 +1,5 @@
-# A member was told of SAFE_MODE and starts again. Its own actions need no leader, and no ledger: what
-# the phase forbids it must know from its own disk, before its first cycle.
+# A member was told of SAFE_MODE and starts again, cut off from Redis. Its own actions need no leader:
+# what the phase forbids it must know from its own disk, before its first cycle.
 include: ../phases/phases.inc.yaml
 name: phase-outlives-a-restart
 description: R16, a restart allows no action that the phase forbids
@@ -10,6 +10,7 @@ health: {n2: [{at: 30s, circuit_breaker: OPEN}]}
 targets: {breaker: {runs: circuit_restart}}
 timeline:
   - {at: 20s, phase: SAFE_MODE}
+  - {at: 59s, for: 30s, partition: [[n2], [store]]}
   - {at: 60s, for: 3s, crash: n2}
   - {at: 100s, phase: NOMINAL_OPS}
 expect:

@@ -7,4 +7,4 @@ timeline:
   - {at: 30s, anomaly: {type: power_fault, severity: 0.95, confidence: 0.9}}
 expect:
   - {result: success, action: enter_safe_mode, count: 1}
-  - {event: phase, count: 1}
+  - {event: phase, count: 3}

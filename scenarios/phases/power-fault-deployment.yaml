@@ -13,5 +13,5 @@ expect:
   - {target: power, at_most: 0}
   - {target: ground, at_most: 1}
   - {target: log, at_most: 0}
-  - {event: phase, count: 1}
+  - {event: phase, count: 3}
 always: [limits_kept]

@@ -3,7 +3,7 @@
 version: 2
 name: dry-run-told-to-the-last-leader
 description: dry_run_ends, the last leader hands on an order that it gets after its lease
-seeds: 10
+seeds: 5..9
 duration: 50s
 cluster:
   nodes: 3

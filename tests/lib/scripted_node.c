@@ -88,6 +88,7 @@ static void make_peer_record(struct scripted_node *n, uint32_t i, char text[MUST
         p->known = p->promise.epoch;
     struct muster_member_record r = {
         .state = (enum muster_member_state)p->state,
+        .identity = p->identity,
         .incarnation = {100 + i, 1 + p->restarts},
         .sequence = p->still ? 7 : n->now / n->config.heartbeat_every,
         .electorate = n->electorate + p->electorate_off,
@@ -254,6 +255,10 @@ static void execute(struct scripted_node *n, struct node_pending *p, struct must
         muster_flat_array(w, p->argc - 1);
         for (uint32_t i = 0; i + 1 < p->argc; i++)
             put_settings(n, i, w);
+    } else if (strcmp(argv[0], "MGET") == 0 && strstr(argv[1], ":phase:")) {
+        muster_flat_array(w, n->place.count);
+        for (uint32_t i = 0; i < n->place.count; i++)
+            put(w, i < 3 ? n->phase[i] : "");
     } else if (strcmp(argv[0], "TIME") == 0) {
         tell_time(n, w);
     } else if (strcmp(argv[0], "MGET") == 0) {
@@ -276,6 +281,8 @@ static void execute(struct scripted_node *n, struct node_pending *p, struct must
             snprintf(n->own, sizeof n->own, "%.200s", argv[2]);
         else if (strstr(argv[1], ":ledger:"))
             snprintf(n->own_ledger, sizeof n->own_ledger, "%s", argv[2]);
+        else if (strstr(argv[1], ":phase:") && n->place.index < 3)
+            snprintf(n->phase[n->place.index], NODE_TEXT_MAX, "%s", argv[2]);
         else if (strstr(argv[1], ":decision"))
             snprintf(n->decision, sizeof n->decision, "%.200s", argv[2]);
         muster_flat_text(w, MUSTER_FLAT_STATUS, "OK");
@@ -340,6 +347,8 @@ static void await(struct scripted_node *n, const struct muster_effect *e, char *
         p->answer = n->history_sync;
     if (kind == MUSTER_TAG_LOCAL_LEDGER && e->kind == MUSTER_OUT_DISK)
         p->answer = n->local_ledger_read;
+    if (kind == MUSTER_TAG_ORDERS && e->kind == MUSTER_OUT_DISK)
+        p->answer = n->orders_read;
     if (e->kind == MUSTER_OUT_DISK && e->disk.operation == MUSTER_DISK_WRITE &&
         e->disk.file == MUSTER_LOCAL_LEDGER_FILE)
         write_local_ledger(n, e);

@@ -19,7 +19,7 @@
 #define NODE_LOG_MAX    8192
 #define NODE_TEXT_MAX   1200
 #define NODE_PENDING    64
-#define NODE_KINDS      (MUSTER_TAG_DELEGATION + 1) /* of requests: the low byte of their tags */
+#define NODE_KINDS      (MUSTER_TAG_PHASE + 3) /* of requests: the low byte of their tags */
 #define NODE_HIGH       UINT64_C(0x776f7230) /* the mark of a member without work */
 #define NODE_ATTEMPT    muster_attempt_with_length(0xbeef, 15 * MUSTER_SECOND) /* of a peer */
 #define NODE_LOW        UINT64_C(0x1234)
@@ -41,6 +41,7 @@ struct node_peer {
     bool votes; /* promises and echoes what stands in the leader record */
     bool still; /* its sequence stands */
     uint64_t restarts;
+    uint64_t identity; /* of its cluster */
     char state;
     struct muster_pair promise;
     uint64_t echo;
@@ -113,7 +114,8 @@ struct scripted_node {
     uint32_t disk_size, ledger_size;
     uint8_t local_ledger[2 * MUSTER_LOCAL_LEDGER_PLACE];
     uint32_t local_ledger_size;
-    enum node_answer local_ledger_read;
+    enum node_answer local_ledger_read, orders_read;
+    char phase[3][NODE_TEXT_MAX]; /* the keys of the first members */
     const char *boot; /* of START; null: the empty name */
     const char *health;
 

@@ -123,6 +123,7 @@ unit_programs = {
       'node_config_errors',
       'node_config_hostile',
       'node_duty',
+      'node_phase',
       'node_electorate',
       'node_first_state',
       'node_frozen',

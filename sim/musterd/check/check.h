@@ -161,7 +161,7 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(pause_kept) X(pause_held) X(freeze_kept) X(bridge_has_lock) X(handover_kept) X(history_held) \
     X(stuck_leader_leaves) X(store_reached) X(one_leader_at_target) \
     X(cooldown_kept) X(block_is_real) X(one_terminal_record) X(concurrency_kept) \
-    X(phase_restrictions_kept) \
+    X(phase_restrictions_kept) X(phase_reaches_all) \
     X(limits_kept) X(blast_radius_kept) X(dry_run_runs_nothing) X(orders_found) \
     X(recurrence_counted) X(dry_run_ends) X(local_not_paused) X(orders_stand_twice) \
     X(phase_answers) X(attempts_wait) X(success_verified) X(lease_cancels) X(metadata_passed_on) \

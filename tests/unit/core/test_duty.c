@@ -213,7 +213,31 @@ TEST_AFTER(with_on_change, a_new_leader_is_told_at_once_with_its_name)
     follow(EPOCH, "n2");
     advance();
     assert_order(1, MUSTER_PROGRAM_TELL_FOLLOWER, EPOCH);
-    assert_true(muster_text_equal(out.at[1].data, "n2"));
+    assert_true(muster_text_equal(out.at[1].data, "n2,role,PRIMARY,"));
+}
+
+TEST_AFTER(with_on_change, a_call_has_the_mode_and_phase_of_its_time_and_repeats_the_role)
+{
+    follow(EPOCH, "n2");
+    advance();
+    view.mode = MUSTER_MODE_HEURISTIC;
+    view.phase = "LAUNCH";
+    advance();
+    assert_int_equal(out.count, 0);
+    view.phase = "SAFE_MODE";
+    end_call();
+    advance();
+    assert_order(0, MUSTER_PROGRAM_TELL_FOLLOWER, EPOCH);
+    assert_true(muster_text_equal(out.at[0].data, "n2,phase,HEURISTIC,SAFE_MODE"));
+    end_call();
+    view.mode = MUSTER_MODE_SAFE;
+    advance();
+    assert_true(muster_text_equal(out.at[0].data, "n2,mode,SAFE,SAFE_MODE"));
+    end_call();
+    view.mode = MUSTER_MODE_PRIMARY;
+    view.draining = true;
+    advance();
+    assert_int_equal(out.count, 0);
 }
 
 TEST_AFTER(with_on_change, a_member_that_shuts_down_is_told_of_no_new_leader)

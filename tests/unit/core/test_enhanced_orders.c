@@ -70,7 +70,7 @@ TEST_IN(set_up, first_phase_is_an_order_like_any_other)
     assert_int_equal(serve_disk(T(0), NULL, &leader), 2);
     assert_note(MUSTER_NOTE_ORDERS_KEPT, false, LAUNCH, 0);
     assert_string_equal(text_of(note(MUSTER_NOTE_ORDERS_KEPT)), "LAUNCH");
-    assert_begins(next_ledger(T(0)), "dry_run - 0 phase 1 LAUNCH 4 ");
+    assert_begins(next_ledger(T(0)), "dry_run - 0 phase 1 LAUNCH 1000000000000000 ");
 }
 
 TEST_IN(set_up, dry_run_has_the_epoch_of_its_last_order_but_for_a_repeated_end)
@@ -153,7 +153,7 @@ TEST_IN(set_up, orders_from_the_disk_go_into_the_ledger)
     start_unread(&place);
     advance(T(0));
     (void)serve_disk(T(0), "dry_run off 3 phase 1 SAFE_MODE 2", &leader);
-    assert_begins(next_ledger(T(0)), "dry_run off 3 phase 1 SAFE_MODE 2 ended ");
+    assert_begins(next_ledger(T(0)), "dry_run off 3 phase 1 SAFE_MODE 1000000000000000 ended ");
     store_ledger(1);
     assert_true(is_noted_as_stored(1));
 }
@@ -173,9 +173,9 @@ TEST_IN(set_up, ledger_stays_due_when_the_disk_has_no_orders)
 TEST_IN(set_up, inherited_orders_are_noted_if_they_change_the_phase_or_those_besides)
 {
     order_phase("DEPLOYMENT", &follower);
-    inherit(T(1), "dry_run - 0 phase 2 DEPLOYMENT SAFE_MODE 3 " NOTHING_RAN);
+    inherit(T(1), "dry_run - 0 phase 2 DEPLOYMENT LAUNCH 3 " NOTHING_RAN);
     assert_note(MUSTER_NOTE_PHASE, DEPLOYMENT, DEPLOYMENT, 0);
-    assert_string_equal(text_of(note(MUSTER_NOTE_PHASE)), "DEPLOYMENT besides=SAFE_MODE");
+    assert_string_equal(text_of(note(MUSTER_NOTE_PHASE)), "DEPLOYMENT besides=LAUNCH");
     inherit(T(2), "dry_run - 0 phase 1 SAFE_MODE 5 " NOTHING_RAN);
     assert_note(MUSTER_NOTE_PHASE, SAFE_MODE, DEPLOYMENT, 0);
     assert_null(note(MUSTER_NOTE_DRY_RUN));
@@ -185,7 +185,7 @@ TEST_IN(set_up, inherited_orders_that_equal_the_own_are_neither_noted_nor_writte
 {
     order_phase("DEPLOYMENT", &leader);
     (void)serve_disk(T(0), NULL, &leader);
-    inherit(T(1), "dry_run - 0 phase 1 DEPLOYMENT 4 " NOTHING_RAN);
+    inherit(T(1), "dry_run - 0 phase 1 DEPLOYMENT 1000000000000000 " NOTHING_RAN);
     assert_int_equal(out.count, 0);
 }
 
@@ -261,7 +261,7 @@ TEST_IN(with_a_prepared_action, former_leader_withdraws_it_in_a_ledger_with_the_
     table->lost(e, &t);
     table->advance(e, &t);
     assert_true(table->withdraw(e, T(1), &text));
-    assert_begins(room, "dry_run - 0 phase 1 SAFE_MODE 4 ended 0 open 0 ");
+    assert_begins(room, "dry_run - 0 phase 1 SAFE_MODE 1000000000000000 ended 0 open 0 ");
 }
 
 TEST_IN(with_a_prepared_action, it_ends_at_once_if_a_rule_stops_it_when_the_ledger_is_stored)

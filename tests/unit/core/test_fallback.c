@@ -7,6 +7,9 @@
 #include "core/notes.h"
 #include "tests/lib/unit_test.h"
 
+static const struct muster_recovery_config thresholds = {.retry_failures_1h = 50,
+                                                         .failed_components = 2};
+
 static struct muster_effects out;
 
 static void observe(struct muster_fallback *f, muster_time now, const char *health)
@@ -15,7 +18,7 @@ static void observe(struct muster_fallback *f, muster_time now, const char *heal
     muster_health_parse(&h, muster_text_bytes(health));
     out.count = 0;
     out.used = 0;
-    muster_fallback_observe(f, now, &h, &out);
+    muster_fallback_observe(f, &thresholds, now, &h, &out);
 }
 
 static void assert_noted(uint64_t mode, uint64_t from, uint64_t cause)
@@ -34,7 +37,7 @@ static enum muster_fallback_mode judged(const char *health, enum muster_fallback
     struct muster_health h;
     enum muster_fallback_cause cause = MUSTER_FALLBACK_NONE;
     muster_health_parse(&h, muster_text_bytes(health));
-    enum muster_fallback_mode mode = muster_fallback_judge(&h, present, &cause);
+    enum muster_fallback_mode mode = muster_fallback_judge(&thresholds, &h, present, &cause);
     assert_true((mode == present) == (cause == MUSTER_FALLBACK_NONE));
     return mode;
 }
@@ -132,4 +135,22 @@ TEST(safe_mode_cascades)
     assert_int_equal(out.count, 1);
     assert_int_equal(f.since, 1);
     assert_string_equal(muster_fallback_cause_text(MUSTER_FALLBACK_CAUSE_COUNT), "?");
+}
+
+TEST(reported_mode_worsens_the_vote_until_a_sample_withdraws_it)
+{
+    struct muster_fallback f;
+    muster_fallback_init(&f);
+    observe(&f, 1, "system=HEALTHY fallback=SAFE");
+    assert_noted(S, U, MUSTER_FALLBACK_REPORTED);
+    observe(&f, 2, "");
+    observe(&f, 3, "system=HEALTHY fallback=SAVE");
+    assert_int_equal(f.local, S);
+    observe(&f, 4, "system=HEALTHY");
+    assert_noted(P, S, MUSTER_FALLBACK_RECOVERED);
+    observe(&f, 5, "fallback=HEURISTIC");
+    observe(&f, 6, "fallback=PRIMARY");
+    assert_noted(P, H, MUSTER_FALLBACK_RECOVERED);
+    observe(&f, 7, "failed=2 fallback=HEURISTIC");
+    assert_noted(S, P, MUSTER_FALLBACK_COMPONENTS);
 }

@@ -9,6 +9,9 @@
 
 #define HEALTHY "system=HEALTHY failed=0 circuit=CLOSED failures_1h=0"
 
+static const struct muster_recovery_config thresholds = {.retry_failures_1h = 50,
+                                                         .failed_components = 2};
+
 static struct muster_health sample(const char *text)
 {
     struct muster_health h;
@@ -46,7 +49,8 @@ TEST(a_sample_that_confirms_the_mode_gives_no_cause)
 {
     const struct muster_health h = sample(HEALTHY);
     enum muster_fallback_cause cause = MUSTER_FALLBACK_NONE;
-    assert_int_equal(muster_fallback_judge(&h, MUSTER_MODE_PRIMARY, &cause), MUSTER_MODE_PRIMARY);
+    assert_int_equal(muster_fallback_judge(&thresholds, &h, MUSTER_MODE_PRIMARY, &cause),
+                     MUSTER_MODE_PRIMARY);
     assert_int_equal(cause, MUSTER_FALLBACK_NONE);
 }
 
@@ -56,9 +60,9 @@ TEST(an_unknown_sample_does_not_turn_the_agreed_mode_into_the_own_vote)
     const struct muster_health healthy = sample(HEALTHY), unknown = sample("");
     struct muster_fallback f;
     muster_fallback_init(&f);
-    muster_fallback_observe(&f, 1, &healthy, &out);
+    muster_fallback_observe(&f, &thresholds, 1, &healthy, &out);
     assert_true(muster_fallback_decide(&f, 2, MUSTER_MODE_SAFE, &out));
-    muster_fallback_observe(&f, 3, &unknown, &out);
+    muster_fallback_observe(&f, &thresholds, 3, &unknown, &out);
     assert_int_equal(f.local, MUSTER_MODE_PRIMARY);
     assert_int_equal(f.mode, MUSTER_MODE_SAFE);
 }

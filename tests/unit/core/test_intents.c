@@ -184,7 +184,7 @@ TEST_AFTER(set_up, every_refusal_names_what_clears_it)
                         "the operator's resume");
     a.restrictions.unread = true; /* as the orchestrator is until it has read its orders */
     assert_string_equal(muster_rules_remedy(&leader, &a.restrictions, MUSTER_RESULT_SKIPPED_PAUSED),
-                        "an answer of this member's disk");
+                        "an answer of this member's disk, and then the cluster's phase");
     struct muster_authority leaving = leader;
     leaving.draining = true;
     assert_string_equal(muster_rules_remedy(&leaving, &a.restrictions,

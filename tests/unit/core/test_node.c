@@ -363,10 +363,10 @@ TEST_IN(leading, heartbeat_publishes_health_and_state)
     assert_int_equal(node_requests(n, "SET {muster:muster}:health:"), 1);
     assert_string_equal(
         node_request(n, "SET {muster:muster}:health:")->text,
-        "SET {muster:muster}:health:n1 circuit=CLOSED mode=SAFE score=600000 PX 60000");
+        "SET {muster:muster}:health:n1 circuit=CLOSED mode=SAFE score=400000 PX 60000");
     assert_string_equal(
         node_request(n, "PUBLISH {muster:muster}:state S")->text,
-        "PUBLISH {muster:muster}:state S n1 circuit=CLOSED mode=SAFE score=600000 on_subject=");
+        "PUBLISH {muster:muster}:state S n1 circuit=CLOSED mode=SAFE score=400000 on_subject=");
 }
 
 TEST_IN(fresh, disabled_recovery_acts_on_nothing)

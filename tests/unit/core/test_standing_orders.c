@@ -57,41 +57,88 @@ TEST_IN(clean, newer_order_wins_only_if_a_later_leader_got_it)
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct muster_orders theirs = dry(rows[i].theirs, rows[i].their_epoch);
         o = dry(rows[i].mine, rows[i].epoch);
-        muster_orders_join(&o, &theirs);
+        muster_orders_join(&o, &theirs, &enhanced.phases);
         assert_int_equal(o.dry_run, rows[i].on);
         assert_int_equal(o.dry_run_epoch, rows[i].then);
         assert_int_equal(o.phases, 0);
     }
     struct muster_orders nothing = {.dry_run_given = false};
     o = dry(true, 3);
-    muster_orders_join(&o, &nothing);
+    muster_orders_join(&o, &nothing, &enhanced.phases);
     assert_true(o.dry_run);
-    muster_orders_join(&nothing, &o);
+    muster_orders_join(&nothing, &o, &enhanced.phases);
     assert_true(muster_orders_are_equal(&nothing, &o));
 }
 
-TEST_IN(clean, two_phases_hold_where_nobody_knows_the_newer)
+#define V(n) (MUSTER_PHASE_VERSION_FIRST + (n))
+
+enum { LAUNCH = 1, DEPLOYMENT = 2, NOMINAL = 4, PAYLOAD = 8, SAFE_MODE = 16 };
+
+static void join_with(uint32_t set, uint64_t version)
 {
-    struct muster_orders theirs = {.dry_run_given = false}, again;
-    muster_orders_set_phase(&o, 1, 3);
-    muster_orders_set_phase(&theirs, 2, 5);
-    muster_orders_join(&o, &theirs);
-    assert_true(muster_orders_are_equal(&o, &theirs));
-    again = theirs;
-    muster_orders_set_phase(&o, 1, 7); /* later, and never handed on */
-    muster_orders_join(&again, &o);
-    assert_int_equal(again.phases, 1 << 1);
-    muster_orders_join(&o, &theirs);
-    assert_int_equal(o.phases, 1 << 1 | 1 << 2);
-    assert_int_equal(o.phase, 2);
-    assert_int_equal(o.phase_epoch, 7);
-    muster_orders_set_phase(&o, 3, 0);
-    muster_orders_join(&o, &theirs);
-    assert_int_equal(o.phases, 1 << 2 | 1 << 3);
-    assert_int_equal(o.phase_epoch, 0); /* no later word is known to be later than all of them */
-    muster_orders_set_phase(&theirs, 3, 9);
-    muster_orders_join(&o, &theirs);
-    assert_int_equal(o.phases, 1 << 2 | 1 << 3);
+    const struct muster_orders other = {.phases = set, .phase_version = version};
+    muster_orders_join(&o, &other, phases);
+}
+
+static void assert_phases(uint32_t set, const char *name, uint64_t version)
+{
+    assert_int_equal(o.phases, set);
+    assert_int_equal(o.phase, phase(name));
+    assert_int_equal(o.phase_version, version);
+}
+
+TEST_IN(clean, higher_version_replaces_a_phase_and_a_lower_one_does_not)
+{
+    join_with(LAUNCH, V(3));
+    join_with(PAYLOAD, V(5));
+    join_with(SAFE_MODE, V(4));
+    assert_phases(PAYLOAD, "PAYLOAD_OPS", V(5));
+}
+
+TEST_IN(clean, phases_of_one_version_both_apply_and_safe_mode_leads)
+{
+    join_with(NOMINAL, V(3));
+    join_with(DEPLOYMENT, V(3));
+    assert_phases(NOMINAL | DEPLOYMENT, "NOMINAL_OPS", V(4));
+    join_with(NOMINAL, V(4));
+    assert_phases(NOMINAL | DEPLOYMENT, "NOMINAL_OPS", V(4));
+    join_with(NOMINAL | DEPLOYMENT | SAFE_MODE, V(4));
+    assert_phases(NOMINAL | DEPLOYMENT | SAFE_MODE, "SAFE_MODE", V(4));
+}
+
+TEST_IN(clean, pending_order_survives_versions_that_did_not_know_it)
+{
+    join_with(NOMINAL, V(3));
+    muster_orders_set_phase(&o, phase("SAFE_MODE"));
+    join_with(NOMINAL, V(3));
+    assert_phases(SAFE_MODE, "SAFE_MODE", V(4));
+    join_with(PAYLOAD, V(9));
+    assert_phases(SAFE_MODE | PAYLOAD, "SAFE_MODE", V(10));
+    muster_orders_confirm_phase(&o);
+    join_with(NOMINAL, V(11));
+    assert_phases(NOMINAL, "NOMINAL_OPS", V(11));
+}
+
+TEST_IN(clean, pending_order_replaces_only_what_this_member_has_sent)
+{
+    muster_orders_set_phase(&o, phase("LAUNCH"));
+    muster_orders_set_phase(&o, phase("DEPLOYMENT"));
+    assert_phases(DEPLOYMENT, "DEPLOYMENT", V(0));
+    o.phases_sent = DEPLOYMENT;
+    muster_orders_set_phase(&o, phase("NOMINAL_OPS"));
+    join_with(DEPLOYMENT, V(0));
+    assert_phases(NOMINAL, "NOMINAL_OPS", V(1));
+    join_with(SAFE_MODE, V(0));
+    assert_phases(NOMINAL | SAFE_MODE, "SAFE_MODE", V(2));
+}
+
+TEST_IN(clean, phase_with_the_epoch_of_an_old_leader_is_concurrent_with_any)
+{
+    join_with(NOMINAL, 7);
+    assert_phases(NOMINAL, "NOMINAL_OPS", V(0));
+    join_with(PAYLOAD, V(20));
+    join_with(SAFE_MODE, 8);
+    assert_phases(PAYLOAD | SAFE_MODE, "SAFE_MODE", V(21));
 }
 
 /* ---- text ---- */
@@ -109,10 +156,12 @@ TEST_IN(clean, text_is_read_as_it_was_written)
 {
     struct muster_orders back;
     assert_int_equal(written(&o).size, 0);
-    muster_orders_set_phase(&o, phase("SAFE_MODE"), 7);
-    assert_true(muster_text_equal(written(&o), "dry_run - 0 phase 1 SAFE_MODE 7"));
+    muster_orders_set_phase(&o, phase("SAFE_MODE"));
+    assert_true(muster_text_equal(written(&o), "dry_run - 0 phase 1 SAFE_MODE 1000000000000000"));
     muster_orders_set_dry_run(&o, false, 0);
     o.phases |= 1u << phase("LAUNCH");
+    muster_orders_confirm_phase(&o);
+    o.phase_version = 7;
     assert_true(muster_text_equal(written(&o), "dry_run off 0 phase 2 SAFE_MODE LAUNCH 7"));
     struct muster_bytes text = written(&o);
     assert_true(muster_orders_read(&back, phases, &text));
@@ -135,7 +184,8 @@ TEST_IN(clean, longest_text_fits)
     for (uint32_t i = 0; i < MUSTER_PHASES_MAX; i++)
         memset(phases->phase[i].name, 'A' + (int)i, MUSTER_NAME_MAX);
     o = dry(false, MUSTER_INTEGER_MAX);
-    muster_orders_set_phase(&o, 9, MUSTER_INTEGER_MAX);
+    muster_orders_set_phase(&o, 9);
+    o.phase_version = MUSTER_INTEGER_MAX;
     o.phases = UINT16_MAX;
     assert_true(written(&o).size <= MUSTER_ORDERS_TEXT_MAX);
 }
@@ -465,8 +515,8 @@ TEST_IN(clean, heir_of_an_open_enter_safe_mode_is_in_safe_mode)
     leader.holds = true;
     event_as(LATER, MUSTER_VERB_TRIGGER, "enter_safe_mode", &leader);
     struct muster_bytes text = account(LATER);
-    assert_true(muster_text_equal((struct muster_bytes){text.at, 41},
-                                  "dry_run - 0 phase 2 SAFE_MODE LAUNCH 4 en"));
+    assert_true(muster_text_equal((struct muster_bytes){text.at, 56},
+                                  "dry_run - 0 phase 2 SAFE_MODE LAUNCH 1000000000000000 en"));
     leader.held = 1;
     advance(LATER);
     assert_int_equal(started(), ENTER_SAFE);
@@ -474,8 +524,8 @@ TEST_IN(clean, heir_of_an_open_enter_safe_mode_is_in_safe_mode)
     ends(LATER + S(1), BASE, MUSTER_RESULT_SUCCESS);
     event_as(LATER + S(2), MUSTER_VERB_PHASE, "NOMINAL_OPS", &leader);
     text = account(LATER + S(2)); /* while it is being verified */
-    assert_true(muster_text_equal((struct muster_bytes){text.at, 36},
-                                  "dry_run - 0 phase 1 NOMINAL_OPS 4 en"));
+    assert_true(muster_text_equal((struct muster_bytes){text.at, 51},
+                                  "dry_run - 0 phase 1 NOMINAL_OPS 1000000000000001 en"));
 }
 
 TEST_IN(clean, phase_of_its_own_is_obeyed_besides_until_one_is_named)
@@ -486,8 +536,8 @@ TEST_IN(clean, phase_of_its_own_is_obeyed_besides_until_one_is_named)
     heir(LATER,
          muster_text_bytes("dry_run - 0 phase 1 DEPLOYMENT 3 ended 0 open 0 storm 0 0 limits "
                            "actions 0 safe_mode 0"));
-    assert_true(says("phase=DEPLOYMENT besides=SAFE_MODE"));
-    assert_true(muster_text_equal(note(MUSTER_NOTE_PHASE)->data, "DEPLOYMENT besides=SAFE_MODE"));
+    assert_true(says("phase=SAFE_MODE besides=DEPLOYMENT"));
+    assert_true(muster_text_equal(note(MUSTER_NOTE_PHASE)->data, "SAFE_MODE besides=DEPLOYMENT"));
     event_as(LATER, MUSTER_VERB_TRIGGER, "reduce_power_load", &leader);
     assert_int_equal(skipped(), MUSTER_RESULT_SKIPPED_PHASE_RESTRICTION);
     event_as(LATER, MUSTER_VERB_TRIGGER, "activate_cooling", &leader);

@@ -90,15 +90,23 @@ TEST_IN(set_up, unknown_phase_before_a_known_one_is_malformed)
     assert_false(muster_orders_read(&o, &enhanced.phases, &text));
 }
 
-TEST_IN(set_up, first_phase_is_joined_like_any_other)
+TEST_IN(set_up, pending_phase_is_read_with_its_base)
 {
-    const struct muster_orders launch = orders_of("dry_run - 0 phase 1 LAUNCH 3");
-    const struct muster_orders safe_mode = orders_of("dry_run - 0 phase 1 SAFE_MODE 2");
-    struct muster_orders o = safe_mode;
-    muster_orders_join(&o, &launch);
-    assert_orders(&o, "dry_run - 0 phase 1 LAUNCH 3");
-    muster_orders_join(&o, &safe_mode);
-    assert_orders(&o, "dry_run - 0 phase 2 SAFE_MODE LAUNCH 3");
+    static const char text[] = "dry_run - 0 phase 1 LAUNCH 1000000000000005 pending 7";
+    struct muster_orders o;
+    assert_int_equal(read_file(text, text, &o), MUSTER_ORDERS_READ);
+    assert_true(o.phase_pending);
+    assert_int_equal(o.phase_base, 7);
+}
+
+TEST_IN(set_up, phase_with_an_epoch_is_read_as_the_first_version_and_pending)
+{
+    static const char text[] = "dry_run - 0 phase 1 SAFE_MODE 3";
+    struct muster_orders o;
+    assert_int_equal(read_file(text, text, &o), MUSTER_ORDERS_READ);
+    assert_orders(&o, "dry_run - 0 phase 1 SAFE_MODE 1000000000000000");
+    assert_true(o.phase_pending);
+    assert_int_equal(o.phase_base, 0);
 }
 
 TEST_IN(set_up, records_that_are_no_orders_are_lost_orders)
@@ -120,10 +128,10 @@ TEST_IN(set_up, order_that_comes_during_a_write_is_kept_after_two_more_writes)
 {
     struct muster_orders o;
     (void)read_file("dry_run on 0 phase 0 0", "dry_run on 0 phase 0 0", &o);
-    muster_orders_set_phase(&o, DEPLOYMENT, 4);
+    muster_orders_set_phase(&o, DEPLOYMENT);
     muster_orders_changed(&file);
     assert_true(begin_step(&o));
-    muster_orders_set_phase(&o, SAFE_MODE, 4);
+    muster_orders_set_phase(&o, SAFE_MODE);
     muster_orders_changed(&file);
     for (uint32_t i = 0; i < 2; i++) {
         assert_int_equal(end_step(&o), MUSTER_ORDERS_NOTHING);

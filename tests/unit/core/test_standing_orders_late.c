@@ -84,13 +84,13 @@ TEST_IN(clean, orders_from_a_late_disk_count_unless_newer_ones_came)
 
 TEST_IN(clean, later_leaders_word_counts_alone_before_a_disk_that_answers_late)
 {
-    put(2, "dry_run off 3 phase 1 SAFE_MODE 3");
+    put(2, "dry_run off 3 phase 1 SAFE_MODE 1000000000000003");
     restart();
     (void)serve(LATER, MUSTER_STATUS_IOERROR);
     struct muster_turn t = turn(LATER, &leader);
     table->inherit(e, &t,
-                   muster_text_bytes("dry_run - 0 phase 1 DEPLOYMENT 4 ended 0 open 0 storm 0 0 "
-                                     "limits actions 0 safe_mode 0"),
+                   muster_text_bytes("dry_run - 0 phase 1 DEPLOYMENT 1000000000000004 ended 0 "
+                                     "open 0 storm 0 0 limits actions 0 safe_mode 0"),
                    0);
     assert_true(says("phase=DEPLOYMENT"));
     advance(LATER + MUSTER_ORDERS_AGAIN);
@@ -98,10 +98,23 @@ TEST_IN(clean, later_leaders_word_counts_alone_before_a_disk_that_answers_late)
     assert_true(says("phase=DEPLOYMENT dry_run=on"));
 }
 
+TEST_IN(clean, phase_ordered_before_the_disk_answers_gets_a_higher_version_than_the_stored_one)
+{
+    put(2, "dry_run off 3 phase 1 PAYLOAD_OPS 1000000000000003");
+    restart();
+    (void)serve(LATER, MUSTER_STATUS_IOERROR);
+    event_as(LATER + 1, MUSTER_VERB_PHASE, "SAFE_MODE", &follower);
+    advance(LATER + MUSTER_ORDERS_AGAIN);
+    (void)serve(LATER + MUSTER_ORDERS_AGAIN, MUSTER_STATUS_OK);
+    assert_true(says("phase=SAFE_MODE dry_run="));
+    assert_int_equal(e->orders.phase_version, MUSTER_PHASE_VERSION_FIRST + 4);
+    assert_int_equal(e->orders.phase_base, MUSTER_PHASE_VERSION_FIRST + 3);
+}
+
 /* The config has lost a phase; the older place has the only word that can be read. */
 TEST_IN(clean, good_word_is_not_written_over_while_it_is_the_only_one)
 {
-    put(2, "dry_run off 3 phase 1 DEPLOYMENT 3");
+    put(2, "dry_run off 3 phase 1 DEPLOYMENT 1000000000000003");
     put(3, "dry_run off 3 phase 1 NO_SUCH_PHASE 3");
     assert_true(muster_phase_find(phases, muster_text_bytes("DEPLOYMENT")) < phases->phase_count);
     restart();

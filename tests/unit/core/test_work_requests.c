@@ -41,7 +41,7 @@ TEST_IN(timed_bench, call_that_remembers_ids_has_both_keys_and_the_time_rounded_
         struct muster_work_turn t = begin_turn();
         muster_work_reply(b->work, &t, &in);
         assert_int_equal(split(last_effect(MUSTER_OUT_REQUEST)->data, words), 7 + 3 + 2);
-        assert_string_equal(words[1], muster_script_sha1(MUSTER_SCRIPT_WORK_ONCE));
+        assert_string_equal(words[1], muster_script_sha1(MUSTER_SCRIPT_WORK));
         assert_string_equal(words[2], "2");
         assert_string_equal(words[3], "{muster:muster}:work");
         assert_string_equal(words[4], "{muster:muster}:work-ended");

@@ -67,7 +67,7 @@ TEST_IN(set_up, epoch_that_is_no_number_or_out_of_range_counts_as_missing)
     }
 }
 
-/* ---- WORK and WORK_ONCE ---- */
+/* ---- WORK ---- */
 
 /* Change a board of at most two items. changes: the arguments from the first change on. */
 static const char *change(bool remembers, const char *changes)
@@ -75,7 +75,7 @@ static const char *change(bool remembers, const char *changes)
     char arguments[256];
     snprintf(arguments, sizeof arguments, "%s|%s", remembers ? "2|work|ended|2|1000" : "1|work|2",
              changes);
-    return run_script(remembers ? MUSTER_SCRIPT_WORK_ONCE : MUSTER_SCRIPT_WORK, arguments);
+    return run_script(MUSTER_SCRIPT_WORK, arguments);
 }
 
 TEST_IN(set_up, new_item_replaces_no_other_and_does_not_overfill_the_board)

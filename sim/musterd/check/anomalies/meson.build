@@ -11,6 +11,7 @@ sim_sources += files(
   'orders_found.c',
   'orders_stand_twice.c',
   'phase_answers.c',
+  'phase_reaches_all.c',
   'phase_restrictions_kept.c',
   'recurrence_counted.c',
   'steps_called_for.c',

@@ -21,6 +21,7 @@ struct process {
     bool inherited;       /* what a leader before it has left counts besides */
     uint32_t phase, kept; /* kept: as it has said, on its disk; MUSTER_NAME_NONE: none is */
     muster_time since;    /* true time */
+    uint64_t read;        /* the record of its last read of the members' phases */
     RING(uint64_t, MUSTER_RUNS_MAX) entering; /* intents of enter_safe_mode */
     struct cluster cluster;
 };
@@ -74,8 +75,22 @@ HANDLER(on_command, void, own)
         go_on(own, w, r, r->data);
 }
 
+/* A process follows the other members when it reads their keys, as phase_reaches_all checks. */
+HANDLER(on_reply, struct process, p)
+{
+    if ((uint8_t)r->tag == MUSTER_TAG_PHASE)
+        p->read = r->number;
+}
+
 HANDLER(on_phase, struct process, p)
 {
+    if (p->read != 0 && r->cause == p->read) {
+        p->known = false;
+        p->told = true;
+        p->inherited = muster_check_contains(r->data, " besides=");
+        p->kept = MUSTER_NAME_NONE;
+        p->since = r->time;
+    }
     if (!p->known)
         p->phase = (uint32_t)r->phase.phase;
     p->known = true;
@@ -203,6 +218,7 @@ static const struct muster_on on[] = {
     ON_ATTEMPT(on_handed_out),
     ON_RESULT(on_came_back),
     {INPUT(COMMAND), on_command},
+    {INPUT(REPLY), on_reply},
     {NOTE(PHASE), on_phase},
     {NOTE(ORDERS_KEPT), on_kept},
     {NOTE(ORDERS_HELD), on_stored},
@@ -218,7 +234,8 @@ const struct muster_property muster_check_phase_restrictions_kept = {
     .explain =
         "In phases such as launch, recovery can be worse than the fault. No policy, operator or "
         "retry may run a forbidden action, and no state loss may end a phase (rule R16). Checked "
-        "at every attempt against the process's commands and its targets' effects; across "
+        "at every attempt against the process's commands, its targets' effects and the phases that "
+        "it has adopted from other members; across "
         "restarts after orders_kept; and across leaders after orders_held, until any member is "
         "given another phase. Only the leader learns the result of enter_safe_mode: if it dies "
         "first, its successors also obey SAFE_MODE until a phase is set. A violation means that "

@@ -5,7 +5,8 @@
 
 /* Of its present life. */
 struct process {
-    bool orders_read; /* its disk has told what operators told it before */
+    bool orders_read; /* its disk has told what operators told it before, … */
+    muster_time read_at; /* … at this true time */
     bool written;     /* a voter's state is in its file, and durable with the next sync: … */
     bool stated;      /* … as it is now */
 };
@@ -18,7 +19,10 @@ HANDLER(on_disk, struct process, p)
         p->written &= r->in_disk.file != MUSTER_VOTER_STATE_FILE; /* it has to be written again */
         return;
     }
-    p->orders_read |= operation == MUSTER_DISK_READ && r->in_disk.file == MUSTER_ORDERS_FILE;
+    if (!p->orders_read && operation == MUSTER_DISK_READ && r->in_disk.file == MUSTER_ORDERS_FILE) {
+        p->orders_read = true;
+        p->read_at = r->time;
+    }
     if (r->in_disk.file != MUSTER_VOTER_STATE_FILE)
         return;
     if (operation == MUSTER_DISK_READ) {
@@ -38,6 +42,9 @@ HANDLER(on_skipped, const struct process, p)
     if (action >= c->action_count || c->action[action].scope != MUSTER_SCOPE_LOCAL || !o->joined ||
         o->drains || o->refuses || !p->orders_read || (place->index < place->voters && !p->stated))
         return;
+    if (r->time - p->read_at <=
+        muster_check_with_drift(config_of(w, r), config_of(w, r)->heartbeat_every))
+        return; /* it may be waiting for the cluster's phase */
     JUDGE(w, r, r->action_skipped.result != MUSTER_RESULT_SKIPPED_PAUSED,
           "refuses %s, which concerns itself alone, as paused: nothing pauses it",
           c->action[action].name);
@@ -56,7 +63,8 @@ const struct muster_property muster_check_local_not_paused = {
             "as paused, until it shuts down",
     .explain =
         "A pause applies to cluster actions; local actions continue with or without a leader. "
-        "They wait only for phase and dry run to load from disk, and for a new voter's initial "
+        "They wait only for phase and dry run to load from disk, at most one heartbeat_every for "
+        "the cluster's phase, and for a new voter's initial "
         "state. Checked against refusals, disk replies and whether the member is a voter. A "
         "violation means that a member keeps waiting for something that will never arrive.",
     .by_default = true,

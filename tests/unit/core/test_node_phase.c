@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A member exchanges its phase with the others, whose keys the test writes (R16). */
+#include "core/base/name_list.h"
+#include "core/node/delegation_message.h"
+#include "core/node/node_report.h"
+#include "tests/lib/next_config.h"
+#include "tests/lib/node_fixture.h"
+
+#include <stdio.h>
+
+#define CONFIG "orchestrator: enhanced\ninitial_phase: NOMINAL_OPS\n"
+#define V0     " 1000000000000000"
+#define V5     " 1000000000000005"
+#define READ   "MGET {muster:muster}:phase:"
+
+static void start_with(const char *config)
+{
+    n->config = next_config(config, NULL);
+    node_start(n, true);
+    node_wait(n, 20 * MUSTER_SECOND);
+}
+
+static void set_key(uint32_t member, const char *text)
+{
+    snprintf(n->phase[member], sizeof n->phase[member], "%s", text);
+}
+
+static void wait_a_heartbeat(void)
+{
+    node_wait(n, n->config.heartbeat_every + 4 * NODE_ROUND_TRIP);
+}
+
+static const struct muster_node_report *report(void)
+{
+    static struct muster_node_report r;
+    muster_node_report(n->node, n->now, &r);
+    return &r;
+}
+
+TEST_IN(set_up, message_makes_a_member_read_at_once_and_follow_without_a_transition)
+{
+    start_with(CONFIG);
+    set_key(1, "P 0 phase 1 LAUNCH" V5 " later words");
+    node_push(n, "P");
+    node_wait(n, 3 * NODE_ROUND_TRIP);
+    assert_true(node_says(n, "phase=LAUNCH dry_run=off"));
+    assert_non_null(strstr(n->phase[0], " phase 1 LAUNCH" V5));
+    assert_string_equal(report()->recovery.phases[report()->members[1].phase], "LAUNCH");
+    assert_int_equal(report()->members[2].phase, MUSTER_NAME_NONE);
+}
+
+TEST_IN(set_up, keys_without_an_order_of_this_cluster_change_nothing)
+{
+    static const char *const texts[] = {"P 0 phase 1 LAUNCH 0", "P 7 phase 1 LAUNCH" V5,
+                                        "Q 0 phase 1 LAUNCH" V5, "P x phase 1 LAUNCH" V5,
+                                        "P 0 phase 1 ECLIPSE 0", "P 0 phase 0 0",
+                                        "P 0 phase 2 LAUNCH"};
+    n->peer[1].identity = n->peer[2].identity = 3;
+    start_with(CONFIG);
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        set_key(1, texts[i]);
+        wait_a_heartbeat();
+        assert_true(node_says(n, "phase=NOMINAL_OPS dry_run=off"));
+    }
+}
+
+TEST_IN(set_up, order_that_an_empty_store_has_taken_outlasts_the_versions_that_return)
+{
+    start_with(CONFIG);
+    node_command(n, MUSTER_VERB_PHASE, "SAFE_MODE");
+    assert_true(report()->recovery.phase_is_unsent);
+    wait_a_heartbeat();
+    assert_false(report()->recovery.phase_is_unsent);
+    set_key(1, "P 0 phase 1 PAYLOAD_OPS" V5);
+    wait_a_heartbeat();
+    assert_true(node_says(n, "phase=SAFE_MODE besides=PAYLOAD_OPS"));
+}
+
+TEST_IN(set_up, order_whose_reply_was_lost_is_replaced_by_a_later_one)
+{
+    set_key(1, "P 0 phase 1 NOMINAL_OPS 0");
+    start_with(CONFIG);
+    n->answer[MUSTER_TAG_PHASE + 1] = NODE_LOSE_REPLY;
+    node_command(n, MUSTER_VERB_PHASE, "SAFE_MODE");
+    node_wait(n, n->config.request_timeout + 2 * NODE_ROUND_TRIP);
+    assert_non_null(strstr(n->phase[0], "SAFE_MODE" V0));
+    set_key(1, "P 0 phase 1 LAUNCH" V5);
+    wait_a_heartbeat();
+    assert_true(node_says(n, "phase=LAUNCH dry_run=off"));
+}
+
+TEST_IN(set_up, member_without_a_store_waits_one_heartbeat_for_the_phase)
+{
+    n->config = next_config(CONFIG, NULL);
+    n->answer[MUSTER_TAG_PHASE] = NODE_REFUSE;
+    node_start(n, true);
+    node_wait(n, n->config.heartbeat_every - NODE_ROUND_TRIP);
+    assert_int_equal(report()->recovery.actions[0].why_not.result, MUSTER_RESULT_SKIPPED_PAUSED);
+    node_wait(n, 5 * NODE_ROUND_TRIP);
+    assert_int_equal(report()->recovery.actions[0].why_not.result, MUSTER_RESULT_SUCCESS);
+    assert_true(node_requests(n, READ) <= 2);
+}
+
+TEST_IN(set_up, subject_answers_no_leader_until_its_disk_has_told_of_a_dry_run)
+{
+    const struct muster_delegation_message ask = {.verb = MUSTER_DELEGATION_ASK,
+                                                  .subject = "n1",
+                                                  .action = "safe_mode",
+                                                  .intent = 9,
+                                                  .attempt = 1,
+                                                  .epoch = 99};
+    char text[MUSTER_DELEGATION_TEXT_MAX];
+    struct muster_text t = muster_text_in(text, sizeof text);
+    muster_delegation_write(&ask, &t);
+    n->orders_read = NODE_HANG;
+    start_with(CONFIG "recovery_actions: {safe_mode: {runs_on: subject}}\n");
+    assert_true(report()->standing.joined);
+    node_push(n, text);
+    assert_int_equal(node_requests(n, "PUBLISH {muster:muster}:state G "), 0);
+    assert_int_equal(node_requests(n, READ), 0);
+    node_release(n, MUSTER_TAG_ORDERS, NODE_NORMAL);
+    wait_a_heartbeat();
+    node_push(n, text);
+    assert_int_equal(node_requests(n, "PUBLISH {muster:muster}:state G "), 1);
+}
