@@ -13,8 +13,8 @@ cluster:
     advanced: {verification_delay_seconds: 3, max_verification_attempts: 1}
 assumptions: {unique_ids: false}
 timeline:
-  - {at: 4s, for: 2.5s, store: answer, error: BUSY}
+  - {at: 4s, for: 6s, store: answer, error: BUSY}
   - {at: 4.2s, twin: n3}
-  - {at: 6.4s, trigger: circuit_restart, on: all}
+  - {at: 9.5s, trigger: circuit_restart, on: all}
 eventually: [intents_end]
 expect: [{result: unverified, action: circuit_restart, count: 1}]
