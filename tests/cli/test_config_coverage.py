@@ -3,6 +3,8 @@
 
 import json
 import os
+import random
+import re
 import xml.etree.ElementTree as ET
 
 import pytest
@@ -47,6 +49,31 @@ DEAD = {"radio_fault step 4 (restart_radio)": "no report makes the condition tru
 
 def report(severity, at="60s"):
     return f"{{at: {at}, anomaly: {{type: radio_fault, severity: {severity}, confidence: 1}}}}"
+
+
+def random_scenario(r):
+    """Each step passes its own name to its action. Steps and the phase share their actions."""
+    actions = "alert_ground", "activate_cooling", "log_detailed_state"
+    conditions = ("always", "severity >= 0.7", "recurrence >= 2 or activate_cooling_failed",
+                  "duration > 20", "simultaneous_faults >= 2", "not b_fault")
+    policies = {kind: {"severity_threshold": 0.3, "escalation_chain": [
+        {"action": r.choice(actions), "condition": r.choice(conditions),
+         "params": {"is": f"{kind} step {n + 1}"}} for n in range(4)]}
+        for kind in ("a_fault", "b_fault")}
+    config = {"recovery_policies": policies, "forward_anomalies": r.random() < 0.5,
+              "cooldowns": {action: f"{r.choice((0, 0, 30))}s" for action in actions},
+              "advanced": {"max_actions_per_hour": 64}}
+    if r.random() < 0.7:
+        config["phases"] = {"UP": {"severity_thresholds": {
+            "MEDIUM": "CONTROLLED_ACTION", "HIGH": "CONTROLLED_ACTION",
+            "CRITICAL": "ALERT_OPERATORS"}}}
+    timeline = [{"at": f"{at}s", "on": r.choice(("n1", "leader")), "optional": True, "anomaly": {
+        "type": r.choice(list(policies)), "severity": r.choice((0.1, 0.5, 0.8, 0.95)),
+        "confidence": 1}} for at in sorted(r.sample(range(40, 100), r.randint(1, 8)))]
+    return {"version": 2, "seeds": 1, "duration": "150s", "timeline": timeline,
+            "cluster": {"nodes": 2 * r.randint(0, 1) + 1, "config": config},
+            "targets": {"a": {"runs": r.choice(actions), "result": r.choice(("fail", "success")),
+                              "takes": "3s"}, "b": {"runs": "default"}}}
 
 
 class ConfigCoverage(Case):
@@ -121,6 +148,20 @@ class ConfigCoverage(Case):
         self.assertEqual(self.covered(), {
             "policy radio_fault", "radio_fault step 1 (alert_ground)",
             "radio_fault step 2 condition", "radio_fault step 3 (alert_ground)"})
+
+    @pytest.mark.ci
+    def test_a_step_is_covered_only_if_its_parameters_reached_an_action(self):
+        count = 60
+        for i in range(count):
+            self.write(f"random/{i}.yaml", json.dumps(random_scenario(random.Random(i))))
+        self.muster("run", "random", "--coverage", "c.json", "--trace-dir", "t", "--quiet")
+        ran = {(f"random/{i}.yaml", step) for i in range(count)
+               for line in self.read(f"t/{i}-1.jsonl").splitlines() if '"out.action"' in line
+               for step in re.findall(r"\w_fault step \d", line)}
+        covered = {(rule["file"], step) for rule in self.rules() if "covered_by" in rule
+                   for step in re.findall(r"(\w_fault step \d) \(", rule["rule"])}
+        self.assertEqual(covered - ran, set())
+        self.assertGreater(len(covered), 0.8 * len(ran))
 
     def test_a_restart_is_no_transition(self):
         self.story("{at: 50s, phase: DOCKED}", "{at: 60s, phase: SAFE_MODE}",
