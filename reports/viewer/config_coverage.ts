@@ -11,8 +11,9 @@ function outcome(rule: ConfigRule): string {
 
 function ruleTable(rules: ConfigRule[]): HTMLElement {
     return element('table', 'config-rules', element('tbody', '', ...rules.map((rule) =>
-        element('tr', rule.covered_by ? 'covered' : 'missing', element('td', '', String(rule.line)),
-                element('td', '', rule.rule), element('td', '', outcome(rule))))));
+        element('tr', rule.covered_by ? 'covered' : 'uncovered',
+                element('td', '', String(rule.line)), element('td', '', rule.rule),
+                element('td', '', outcome(rule))))));
 }
 
 export function coveredShare(rules: ConfigRule[]): string {
@@ -24,7 +25,8 @@ export function configFiles(all: ConfigRule[]): HTMLElement[] {
     return [...new Set(all.map((rule) => rule.file))].map((file) => {
         const rules = all.filter((rule) => rule.file === file);
         const covered = rules.filter((rule) => rule.covered_by);
-        const part = element('div', '', element('h3', '', `${file}: ${coveredShare(rules)}`),
+        const part = element('div', 'config-file',
+                             element('h3', '', `${file}: ${coveredShare(rules)}`),
                              ruleTable(rules.filter((rule) => !rule.covered_by)));
         if (covered.length)
             part.append(element('details', '', element('summary', '', 'Covered rules'),

@@ -21,8 +21,8 @@ async function runAt(index: number): Promise<Run> {
 }
 
 /* Only one run was made, or one scenario failed, in one way, and there is no fault matrix. */
-function isAboutOneRun({ runs, suite = [], search }: ReportData): boolean {
-    return runs.length === 1 && suite.length === 1 && !search?.matrices?.length
+function isAboutOneRun({ runs, suite = [], search, config }: ReportData): boolean {
+    return runs.length === 1 && suite.length === 1 && !search?.matrices?.length && !config
         && (suite[0].runs.length === 1 || runs[0].mood === 'bad');
 }
 

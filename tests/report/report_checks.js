@@ -104,7 +104,7 @@ export const checks = {
         reports.run('run', 'rules.yaml', '--cobertura', 'rules.xml', '--html', 'rules.html');
         const page = await reports.open('rules.html');
         assert.match(await textOf(page, '.suite'), /Config coverage: 0 of 1 rules/i);
-        assert.match(await textOf(page, '.config-rules .missing'),
+        assert.match(await textOf(page, '.config-rules .uncovered'),
                      /2\s*thresholds.retry_failures_1h\s*never started an action/);
         assert.deepEqual(page.errors, []);
     },

@@ -12,8 +12,8 @@
 
 #define ID(...)   ((struct muster_rule_id){MUSTER_RULE_##__VA_ARGS__})
 #define NAME(...) muster_tool_format(x->memory, __VA_ARGS__)
-#define EACH(one, collection)                                                                      \
-    for (const struct muster_doc *one = muster_doc_child(collection, 0); one; one = one->next)
+#define EACH(list)                                                                                 \
+    for (const struct muster_doc *one = muster_doc_child(list, 0); one; one = one->next)
 
 struct listing {
     struct muster_config_rules rules;
@@ -142,7 +142,7 @@ static void add_policies(struct listing *x)
         uint32_t step = p->first;
         add(x, muster_doc_get(node, "severity_threshold"), ID(SEVERITY, i), self,
             NAME("%s severity_threshold", p->type));
-        EACH (one, muster_doc_get(node, "escalation_chain"))
+        EACH (muster_doc_get(node, "escalation_chain"))
             add_step(x, one, i, step++, self);
         has_chain |= p->count > 1;
     }
@@ -191,7 +191,7 @@ static void add_transitions(struct listing *x, const struct muster_doc *phase, u
     const struct muster_doc *list = find(x, "transitions", c->phase[from].name);
     for (uint32_t to = 0; to < c->phase_count; to++) {
         const struct muster_doc *node = phase;
-        EACH (one, list)
+        EACH (list)
             node = strcmp(one->text, c->phase[to].name) == 0 ? one : node;
         if (muster_phase_may_follow(c, from, to))
             add(x, node, ID(TRANSITION, from, to), parent,
@@ -215,7 +215,7 @@ static void add_phase(struct listing *x, uint32_t phase)
             ID(CLASS, phase, level), self, NAME("%s severity %s", name, word));
     }
     add_phase_rules(x, muster_doc_get(node, "escalation_rules"), phase, self);
-    EACH (one, muster_doc_get(node, "forbidden_actions")) {
+    EACH (muster_doc_get(node, "forbidden_actions")) {
         const uint32_t action = action_of_response(x, one->text);
         if (action < MUSTER_ACTIONS_MAX && (e->phases.phase[phase].forbidden >> action & 1))
             add(x, one, ID(FORBIDDEN, phase, action), self, NAME("%s forbids %s", name, one->text));
