@@ -7,7 +7,7 @@
 #include "sim/hosts/lua/script.h"
 #include "sim/musterd/check/check.h"
 #include "sim/world/forbidden_events.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 #define X(name)     &muster_check_##name,
 #define SCRIPT_RUNS &muster_script_runs,

@@ -198,7 +198,7 @@ static void digest_times(const struct muster_digester *g, const struct muster_re
 {
     const struct muster_world *w = g->w;
     DIGEST_WORDS(d, w->now, store_wall_ms(w, 0), muster_world_calm_since(w),
-                 muster_time_max(w->calm_since, w->now));
+                 muster_time_max(w->faults_end, w->now));
     for (uint32_t i = 0; i < w->process_count; i++) {
         const uint32_t p = muster_original(r, i);
         DIGEST_WORDS(d, muster_world_clock(w, p), g->parts->member[p].observed);

@@ -2,7 +2,7 @@
 /* The property that keeps a run from passing when its load has done nothing. */
 #include "sim/history/workload.h"
 
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 struct command_results {
@@ -24,7 +24,7 @@ static void on_command_end(void *self, struct muster_world *w, const struct must
     const uint64_t i = r->workload_failed.command;
     if (i >= MUSTER_WORKLOAD_COMMANDS_MAX) /* it is of a test template */
         return;
-    if (w->overtime && w->overtime->last_step > 0)
+    if (w->recovery && w->recovery->last_step > 0)
         x->is_late[i] |= r->kind == MUSTER_EVENT_WORKLOAD_SUCCEEDED;
     else if (r->kind == MUSTER_EVENT_WORKLOAD_SUCCEEDED)
         x->has_succeeded[i] = true;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What sets each model apart: its operations, how they are generated, and how they are checked.
  * It is one mechanism with operations.c, checkers.c, lua_model.c, workload.c, op_recorder.c,
- * recorder_inside.h and overtime.c. */
+ * recorder_inside.h and recovery_wait.c. */
 #ifndef MUSTER_SIM_HISTORY_MODELS_H
 #define MUSTER_SIM_HISTORY_MODELS_H
 

@@ -354,6 +354,6 @@ void muster_history_digest(const struct muster_world *w, struct muster_digest *d
         muster_digest_word(d, r->client[i].draws);
         if (r->client[i].prompted > 0)
             muster_digest_word(d, r->client[i].prompted);
-        muster_digest_word(d, w->calm_since);
+        muster_digest_word(d, w->faults_end);
     }
 }

@@ -12,8 +12,9 @@
 #include "sim/runner/watchdog.h"
 #include "sim/shrink/one_try.h"
 #include "sim/trace/stored_failure.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/scenario_hash.h"
+#include "sim/world/spins.h"
 #include "sim/world/world_inside.h"
 
 #include <unistd.h>
@@ -100,10 +101,10 @@ static bool is_known_spin(uint64_t key)
 
 static void remember_spin(const struct muster_world *w)
 {
-    if (!overtime_found_spin(w))
+    if (!spin_was_found(w))
         return;
-    const struct spin_memory *spin = &w->overtime->spin;
-    muster_cache_add(w->overtime->gave_up_early ? spin->presumed_key : spin->run_key, &(bool){true},
+    const struct spin_memory *spin = &w->spin;
+    muster_cache_add(w->recovery->gave_up_early ? spin->presumed_key : spin->run_key, &(bool){true},
                      sizeof(bool));
     muster_cache_add(spin->group_key, &(bool){true}, sizeof(bool));
 }
@@ -128,7 +129,7 @@ static bool passes(struct muster_world *w)
 {
     const bool asks = muster_world_next_question(w);
     muster_world_finish(w, &(struct muster_verdict){0});
-    return !asks && !w->failed && !(w->overtime && w->overtime->gave_up_early);
+    return !asks && !w->failed && !(w->recovery && w->recovery->gave_up_early);
 }
 
 /* Run *s to answer *q; if that is null, to remember whether it passes. A process has one
@@ -280,7 +281,7 @@ static bool settle_questions(const struct muster_run_order *order, struct muster
             answer(w, q, order->purpose, controls);
         has_presumed |= q->answer == MUSTER_SKIPPED && !is_for_notes;
     }
-    return has_presumed || (w->overtime && w->overtime->gave_up_early);
+    return has_presumed || (w->recovery && w->recovery->gave_up_early);
 }
 
 /* ---- a run ---- */

@@ -4,7 +4,7 @@
 
 #include "sim/runner/run_scenario.h"
 #include "sim/scenario/group_changes.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 static muster_time time_of(uint32_t step)
@@ -32,7 +32,7 @@ void muster_run_profile_record(struct muster_run_profile *p, const struct muster
             p->spent[i] = now - p->began;
     if (!p->is_set_up && r->kind == MUSTER_EVENT_PROCESS_STARTED && r->process_started.parent == 0)
         note_start(p, w->scenario, r);
-    p->has_host_checks |= w->overtime && w->overtime->awaits_host;
+    p->has_host_checks |= w->recovery && w->recovery->awaits_host;
     const bool has_words = r->kind >= MUSTER_EVENT_NOTE || muster_event_is_file(r->kind);
     const uint32_t feature = r->kind + (has_words ? muster_wording_of(r->data) : 0);
     if (r->time < w->scenario->duration && !muster_features_has(&p->seen, feature))

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs one seed of a scenario. Some seeds are run twice to check that only the seed matters. */
-#include "sim/runner/run_scenario.h"
 #include "sim/hosts.h"
 #include "sim/runner/differing_call.h"
-#include "sim/runner/run_judge.h"
 #include "sim/runner/run_cache.h"
+#include "sim/runner/run_judge.h"
+#include "sim/runner/run_scenario.h"
 #include "sim/world/check_tally.h"
 #include "sim/world/must_reach.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
+#include "sim/world/spins.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -98,7 +99,7 @@ const struct muster_world *muster_run_seed(const struct muster_run_order *order,
         return NULL;
     }
     muster_run_result_set(result, verdict);
-    result->hung |= overtime_found_spin(end.world) && verdict->code != MUSTER_RUN_PASSED;
+    result->hung |= spin_was_found(end.world) && verdict->code != MUSTER_RUN_PASSED;
     if (end.is_cut_short)
         muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "abandoned",
                                "it outlasted the time of the whole search; it may hang, or its "

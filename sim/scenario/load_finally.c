@@ -4,7 +4,7 @@
 
 #include "sim/history/workload.h"
 #include "sim/scenario/search_keys.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 const struct muster_field muster_finally_fields[] = {
     FIELD("on", WHO, "nodes or groups that run the command, one after another",
@@ -56,7 +56,7 @@ static void load_check(struct loader *l, const struct muster_doc *item, struct m
     const struct muster_doc *run = muster_field_value(item, "run");
     e->exec.words = run ? load_command_words(l, run) : NULL;
     if (e->exec.timeout == 0)
-        e->exec.timeout = muster_time_max(e->lasts, overtime_patience(l->s));
+        e->exec.timeout = muster_time_max(e->lasts, recovery_wait_limit(l->s));
     load_fixed_nodes(l, muster_field_value(item, "on"), "a final check", &e->who);
 }
 

@@ -8,7 +8,7 @@
 #include "sim/world/event_names.h"
 #include "sim/world/forbidden_events.h"
 #include "sim/world/must_reach.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 #include <string.h>
 

@@ -12,8 +12,9 @@
 #include "sim/system.h"
 #include "sim/world/flood_guard.h"
 #include "sim/world/must_reach.h"
-#include "sim/world/overtime.h"
+#include "sim/world/preparation.h"
 #include "sim/world/private_traits.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/stall_places.h"
 
 #include <inttypes.h>
@@ -246,10 +247,10 @@ static void copy_verdict(const struct muster_try_observer *x, struct muster_worl
     o->knows_its_limits = knows_limits(s, o->is_property ? s->properties[index].property : NULL);
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
                 v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
-    o->has_hung = v.code == MUSTER_RUN_UNMET && v.ended >= s->duration + overtime_patience(s);
-    o->has_hung |= v.code == MUSTER_RUN_UNMET && overtime_found_degraded(w);
-    o->hits_first_start = overtime_preparation(w).is_disturbed;
-    o->prepared = overtime_preparation(w).ended;
+    o->has_hung = v.code == MUSTER_RUN_UNMET && v.ended >= s->duration + recovery_wait_limit(s);
+    o->has_hung |= v.code == MUSTER_RUN_UNMET && recovery_wait_found_degraded(w);
+    o->hits_first_start = world_preparation(w).is_disturbed;
+    o->prepared = world_preparation(w).ended;
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
     if (v.mark.source && v.cause == MUSTER_CAUSE_EXPECTATION) {
         o->expectation = find_expectation(s, v.mark);

@@ -4,8 +4,8 @@
 
 #include "sim/world/event_names.h"
 #include "sim/world/must_reach.h"
-#include "sim/world/overtime.h"
 #include "sim/world/private_traits.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/vacuity.h"
 #include "sim/world/world_inside.h"
 
@@ -73,8 +73,8 @@ static void add_checks(struct muster_check_tally *t, const struct muster_world *
     for (uint32_t p = 0; p < w->process_count && !t->has_token; p++)
         if (w->process[p].claim.epoch != 0)
             t->has_token = true;
-    if (w->overtime && w->overtime->waivers)
-        t->waivers |= w->overtime->waivers;
+    if (w->recovery && w->recovery->waivers)
+        t->waivers |= w->recovery->waivers;
 }
 
 /* A search drops `expect`, since `count: 0` may be meant for the written timeline alone. An event

@@ -17,7 +17,7 @@ struct muster_check_tally {
     uint64_t missed[MUSTER_EXERCISED_WORDS];    /* a run has warned that it was not exercised */
     uint64_t explained[MUSTER_EXERCISED_WORDS]; /* it has a `reason` */
     _Atomic bool has_leader, has_token;         /* a node has reported one */
-    _Atomic uint8_t waivers;                    /* enum overtime_waiver */
+    _Atomic uint8_t waivers;                    /* enum recovery_wait_waiver */
     _Atomic bool failed_as_expected, passed;
     /* 1 + the fewest and the most operations of a history that have succeeded in a run, before
      * `duration` and without the final ones; 0: no run has had a history. */

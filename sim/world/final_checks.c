@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs the commands under `finally`, one at a time, and retries them: see overtime.h. */
-#include "sim/world/overtime.h"
+/* Runs the commands under `finally`, one at a time, and retries them: see recovery_wait.h. */
+#include "sim/world/recovery_wait.h"
 
 #include "sim/world/hidden_failures.h"
 #include "sim/world/world_inside.h"
@@ -11,14 +11,14 @@
 
 bool final_check_is(const struct muster_world *w, const struct muster_entry *e)
 {
-    return w->overtime && w->overtime->check.is_running &&
-           e == &w->scenario->finals[w->overtime->check.index];
+    return w->recovery && w->recovery->check.is_running &&
+           e == &w->scenario->finals[w->recovery->check.index];
 }
 
 void final_check_ended(struct muster_world *w, uint32_t node, const char *problem)
 {
-    struct overtime *x = w->overtime;
-    assert(x->stage == OVERTIME_CHECKING && x->check.is_running);
+    struct recovery_wait *x = w->recovery;
+    assert(x->stage == RECOVERY_WAIT_CHECKING && x->check.is_running);
     const muster_time deadline = x->check.began + w->scenario->finals[x->check.index].lasts;
     const muster_dur pause = muster_time_max(PAUSE_MIN, (w->now - x->check.began) / PAUSE_DIVISOR);
     x->check.is_running = false;
@@ -32,7 +32,7 @@ void final_check_ended(struct muster_world *w, uint32_t node, const char *proble
     } else {
         struct muster_text t = muster_text_in(x->text, sizeof x->text);
         muster_text_add(&t, problem);
-        x->stage = OVERTIME_CHECK_FAILED;
+        x->stage = RECOVERY_WAIT_CHECK_FAILED;
     }
 }
 
@@ -42,36 +42,36 @@ static uint32_t next_node(struct muster_world *w, const struct muster_entry *e)
     uint32_t found[SELECTION_MAX];
     const uint32_t count = select_processes(w, &e->who, found);
     for (uint32_t i = 0; i < count; i++)
-        if (!muster_member_set_has(w->overtime->check.passed, found[i]) &&
+        if (!muster_member_set_has(w->recovery->check.passed, found[i]) &&
             !layers_value(w->process[found[i]].layers, NODE_DOWN, false))
             return found[i];
     return MUSTER_ANY;
 }
 
-static void rule_out(struct overtime *x, const struct muster_entry *e)
+static void rule_out(struct recovery_wait *x, const struct muster_entry *e)
 {
     struct muster_text t = muster_text_in(x->text, sizeof x->text);
     muster_text_add(&t, "no node is up for ");
     muster_text_add(&t, e->text);
-    x->stage = OVERTIME_RULED_OUT;
+    x->stage = RECOVERY_WAIT_RULED_OUT;
 }
 
 static void attempt(struct muster_world *w, const struct muster_entry *e, uint32_t node)
 {
-    struct overtime *x = w->overtime;
+    struct recovery_wait *x = w->recovery;
     if (x->check.began == 0)
         x->check.began = w->now;
     x->check.is_running = w->process[node].running && w->process[node].begun;
     if (x->check.is_running)
         w->host->exec(w->outside, node, e);
-    else if (w->now > x->check.began + e->lasts + overtime_patience(w->scenario))
+    else if (w->now > x->check.began + e->lasts + recovery_wait_limit(w->scenario))
         rule_out(x, e); /* until then, `restart_after` may bring the node back */
 }
 
 void final_checks_advance(struct muster_world *w)
 {
-    struct overtime *x = w->overtime;
-    assert(x->stage == OVERTIME_CHECKING);
+    struct recovery_wait *x = w->recovery;
+    assert(x->stage == RECOVERY_WAIT_CHECKING);
     if (x->check.is_running || w->now < x->check.next_attempt)
         return;
     for (; x->check.index < w->scenario->final_count; x->check.index++) {
@@ -88,17 +88,17 @@ void final_checks_advance(struct muster_world *w)
         memset(&x->check.passed, 0, sizeof x->check.passed);
     }
     if (!x->awaits_host)
-        x->stage = OVERTIME_PASSED;
+        x->stage = RECOVERY_WAIT_PASSED;
 }
 
 static void judge_checks(void *self, struct muster_world *w)
 {
-    const struct overtime *x = w->overtime;
+    const struct recovery_wait *x = w->recovery;
     (void)self;
-    if (w->scenario->final_count == 0 || x->stage < OVERTIME_CHECK_FAILED)
+    if (w->scenario->final_count == 0 || x->stage < RECOVERY_WAIT_CHECK_FAILED)
         return;
     muster_judged(w);
-    if (x->stage == OVERTIME_CHECK_FAILED)
+    if (x->stage == RECOVERY_WAIT_CHECK_FAILED)
         world_fail(w, MUSTER_CAUSE_UNMET, muster_finally_property.name, x->text,
                    w->scenario->finals[x->check.index].mark);
 }

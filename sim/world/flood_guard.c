@@ -3,7 +3,7 @@
 #include "sim/world/flood_guard.h"
 
 #include "sim/supervisor/wait_counts.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <inttypes.h>
@@ -14,17 +14,17 @@
 /* Catching up after a fault takes a few times the usual work, but only for part of a run. */
 #define FACTOR 8
 /* Stopping a run that waits for recovery fails the search, so such a run may do more. */
-#define OVERTIME_MIN (4 * FIRST_CHECK)
+#define RECOVERY_WAIT_MIN (4 * FIRST_CHECK)
 
 struct muster_run_work muster_world_work(const struct muster_world *w)
 {
-    const struct muster_waits *waits = w->overtime ? w->overtime->waits : NULL;
+    const struct muster_waits *waits = w->waits;
     return (struct muster_run_work){waits ? w->numbers + waits->count : 0, w->now};
 }
 
 void flood_guard_poll(struct muster_world *w)
 {
-    struct flood_guard *x = &w->overtime->flood;
+    struct flood_guard *x = &w->flood;
     const struct muster_run_work work = muster_world_work(w);
     char text[128];
     if (work.units < FIRST_CHECK << x->checks || w->failed)
@@ -34,7 +34,7 @@ void flood_guard_poll(struct muster_world *w)
     /* A run that waits for recovery is longer, and may do as much more. */
     const uint64_t usual = x->baseline.units * (1 + work.time / (x->baseline.time + 1));
     if (usual == 0 || work.units < FACTOR * usual || w->failed ||
-        (overtime_has_begun(w) && work.units < OVERTIME_MIN))
+        (recovery_wait_has_begun(w) && work.units < RECOVERY_WAIT_MIN))
         return;
     x->has_stopped = true;
     (void)snprintf(text, sizeof text,

@@ -3,25 +3,12 @@
  *
  * Work is the number of records and of calls that have blocked. Each time it doubles, any run
  * checks its history so far. Only a search then stops a run that is far busier than its baseline.
- * So a violation that it finds in this way shows at the same point under `muster run`.
- *
- * flood_guard.h and overtime.h are one mechanism. */
+ * So a violation that it finds in this way shows at the same point under `muster run`. */
 #ifndef MUSTER_SIM_WORLD_FLOOD_GUARD_H
 #define MUSTER_SIM_WORLD_FLOOD_GUARD_H
 
 #include "sim/world.h"
-
-struct muster_run_work {
-    uint64_t units;
-    muster_dur time; /* virtual, in which they were done */
-};
-
-/* A part of struct overtime. Zeroed: the run is never stopped. */
-struct flood_guard {
-    struct muster_run_work baseline;
-    uint32_t checks; /* so far */
-    bool has_stopped;
-};
+#include "sim/world/world_parts.h"
 
 /* That of a run so far; no units if it has no programs in virtual time. */
 struct muster_run_work muster_world_work(const struct muster_world *w);

@@ -2,10 +2,10 @@
 /* See majority_wait.h. */
 #include "sim/world/majority_wait.h"
 
-#include "sim/world/calm.h"
+#include "sim/world/faults_end.h"
 #include "sim/world/goals.h"
 #include "sim/world/mistakes.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <ctype.h>
@@ -20,15 +20,15 @@ static const char no_command[] = "a workload command does not succeed: ";
 void majority_note_fault(struct muster_world *w, const struct muster_entry *e)
 {
     if (e->until_progress || (w->scenario->tolerance && e->lasts == 0 &&
-                              majority_is_outage(e->verb) && w->overtime->is_demanded))
-        w->overtime->majority.stage = MAJORITY_AWAITED;
-    if (majority_is_awaited(w) && w->overtime->preparation.stage != PREPARATION_OVER)
-        w->overtime->majority.is_premature = true;
+                              majority_is_outage(e->verb) && w->recovery->is_demanded))
+        w->recovery->majority.stage = MAJORITY_AWAITED;
+    if (majority_is_awaited(w) && w->preparation.stage != PREPARATION_OVER)
+        w->recovery->majority.is_premature = true;
 }
 
 bool majority_is_awaited(const struct muster_world *w)
 {
-    return w->overtime && w->overtime->majority.stage == MAJORITY_AWAITED;
+    return w->recovery && w->recovery->majority.stage == MAJORITY_AWAITED;
 }
 
 /* ---- who is away ---- */
@@ -120,7 +120,7 @@ static uint32_t count_common(struct muster_member_set a, struct muster_member_se
 static bool has_quorum(const struct muster_world *w, struct muster_member_set away)
 {
     bool is_known = w->scenario->tolerance->voters_event == 0;
-    const struct voters_report *reports = w->overtime->majority.voters;
+    const struct voters_report *reports = w->recovery->majority.voters;
     uint64_t newest = 0;
     for (uint32_t p = 0; p < w->scenario->members; p++)
         if (!muster_member_set_has(away, p))
@@ -141,7 +141,7 @@ static bool has_quorum(const struct muster_world *w, struct muster_member_set aw
 /* Whether the host has yet to start one of the rest, because an absent node was never ready. */
 static bool is_start_blocked(const struct muster_world *w, struct muster_member_set away)
 {
-    const uint16_t *blocker = w->overtime->majority.blocker;
+    const uint16_t *blocker = w->recovery->majority.blocker;
     for (uint32_t p = 0; p < w->scenario->members; p++)
         if (blocker[p] && !muster_member_set_has(away, p) &&
             muster_member_set_has(away, blocker[p] - 1u))
@@ -169,9 +169,10 @@ static bool has_moving_outage(const struct muster_scenario *s)
 void majority_review(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
-    if (!majority_is_awaited(w) || overtime_has_begun(w) || !s->tolerance || !has_moving_outage(s))
+    if (!majority_is_awaited(w) || recovery_wait_has_begun(w) || !s->tolerance ||
+        !has_moving_outage(s))
         return;
-    struct overtime *x = w->overtime;
+    struct recovery_wait *x = w->recovery;
     const struct muster_member_set away = find_away(w);
     if (count_common(x->damaged, away) < muster_member_set_count(x->damaged))
         x->majority.may_be_corrupt = true;
@@ -262,7 +263,7 @@ static void require_commands(struct progress *x, struct muster_world *w,
                              struct muster_member_set away, muster_time since)
 {
     const struct muster_scenario *s = w->scenario;
-    struct majority_command *state = w->overtime->majority.command;
+    struct majority_command *state = w->recovery->majority.command;
     bool has_any_succeeded = false;
     for (uint32_t i = 0; i < s->workload->command_count; i++)
         has_any_succeeded |= !s->workload->commands[i].may_fail && has_succeeded(w, i, since);
@@ -287,7 +288,7 @@ static void require_reads(struct progress *x, struct muster_world *w, muster_tim
     const uint64_t reads = requests_reads(w), others = REQUESTS_OF_HISTORY & ~reads;
     if (!reads || tally(w, reads, since).successes > 0)
         return;
-    const muster_time first = tally(w, REQUESTS_OF_HISTORY, w->calm_since).first_success;
+    const muster_time first = tally(w, REQUESTS_OF_HISTORY, w->faults_end).first_success;
     const muster_time working = first ? first : w->now;
     const uint32_t late = tally(w, reads, muster_time_max(working, since)).requests;
     if (tally(w, reads, working).failure_streak >= FAILED_READS && late >= FAILED_READS / 2) {
@@ -296,12 +297,12 @@ static void require_reads(struct progress *x, struct muster_world *w, muster_tim
     }
     /* A generator may stop reading. The rarer its reads were, the longer it takes to tell. */
     const struct request_tally all = tally(w, reads, 0);
-    const uint64_t run = tally(w, others, muster_time_max(all.last_ended, w->calm_since)).requests;
+    const uint64_t run = tally(w, others, muster_time_max(all.last_ended, w->faults_end)).requests;
     if (w->scenario->workload->model.kind == MUSTER_MODEL_LUA && late == 0 &&
         run >= REQUESTS_DELIBERATE &&
         run * all.requests >= 8 * (tally(w, REQUESTS_OF_HISTORY, 0).requests - run))
         return;
-    x->awaits_reads = w->now < since + overtime_patience(w->scenario);
+    x->awaits_reads = w->now < since + recovery_wait_limit(w->scenario);
     if (!x->awaits_reads && !x->lack)
         muster_remark(w, false, "no read succeeded while nodes were away, but too few were sent to "
                                 "judge that");
@@ -311,8 +312,8 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
 {
     const struct muster_scenario *s = w->scenario;
     const struct muster_workload *load = s->workload;
-    const struct majority_wait *m = &w->overtime->majority;
-    const muster_time since = muster_time_max(w->calm_since, s->duration);
+    const struct majority_wait *m = &w->recovery->majority;
+    const muster_time since = muster_time_max(w->faults_end, s->duration);
     struct progress x = {0};
     bool has_client = false;
     for (uint32_t p = 0; p < s->members; p++) {
@@ -335,10 +336,10 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
 
 static void violate(struct muster_world *w, struct muster_member_set away, const char *lack)
 {
-    struct majority_wait *m = &w->overtime->majority;
+    struct majority_wait *m = &w->recovery->majority;
     struct muster_text t = muster_text_in(m->failure, sizeof m->failure);
     bool is_half_connected = false;
-    muster_text_add_number(&t, "waited ", (w->now - w->calm_since) / MUSTER_SECOND);
+    muster_text_add_number(&t, "waited ", (w->now - w->faults_end) / MUSTER_SECOND);
     for (uint32_t i = 0; i < muster_member_set_count(away); i++) {
         const uint32_t p = muster_member_set_at(away, i);
         muster_text_add(&t, i == 0 ? " s with " : ", ");
@@ -354,7 +355,7 @@ static void violate(struct muster_world *w, struct muster_member_set away, const
 /* Returns whether there is nothing more to wait for. */
 static bool judge(struct muster_world *w)
 {
-    struct overtime *x = w->overtime;
+    struct recovery_wait *x = w->recovery;
     if (!w->scenario->tolerance)
         return true;
     const struct muster_member_set away = find_away(w);
@@ -370,15 +371,15 @@ static bool judge(struct muster_world *w)
     const bool lacks_clients =
         !progress.is_observable && count_common(w->scenario->tolerance->idle, away) > 0;
     if (are_too_many(w->scenario, away) || !has_quorum(w, away) || is_damaged || lacks_clients ||
-        overtime_is_impaired(w) || (progress.lack && is_start_blocked(w, away))) {
-        x->waivers |= OVERTIME_NO_MAJORITY;
+        recovery_wait_is_impaired(w) || (progress.lack && is_start_blocked(w, away))) {
+        x->waivers |= WAIVER_NO_MAJORITY;
         return true;
     }
     if (!progress.is_observable)
         (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
                           "`tolerates` checks nothing here; report a leader, or add a workload on "
                           "the other nodes", 0);
-    if (progress.lack ? !overtime_is_overdue(w, w->calm_since) : progress.awaits_reads)
+    if (progress.lack ? !recovery_wait_is_overdue(w, w->faults_end) : progress.awaits_reads)
         return false;
     x->majority.was_demanded = progress.is_observable;
     if (progress.lack)
@@ -394,16 +395,16 @@ bool majority_advance(struct muster_world *w)
         muster_workload_continue(w);
     if (!judge(w))
         return true;
-    w->overtime->majority.stage = MAJORITY_JUDGED;
-    w->overtime->majority.judged_at = w->now;
+    w->recovery->majority.stage = MAJORITY_JUDGED;
+    w->recovery->majority.judged_at = w->now;
     return false;
 }
 
 bool majority_release(struct muster_world *w)
 {
-    if (w->overtime->majority.stage != MAJORITY_JUDGED)
+    if (w->recovery->majority.stage != MAJORITY_JUDGED)
         return false;
-    w->overtime->majority.stage = MAJORITY_RELEASED;
+    w->recovery->majority.stage = MAJORITY_RELEASED;
     for (uint32_t i = 0; i < w->scenario->entry_count && !w->failed; i++)
         if (majority_is_held(w, i))
             timeline_end_soon(w, i);
@@ -414,7 +415,7 @@ bool majority_release(struct muster_world *w)
 
 static size_t size(const struct muster_world *w)
 {
-    return w->scenario->members * sizeof *w->overtime->majority.voters;
+    return w->scenario->members * sizeof *w->recovery->majority.voters;
 }
 
 /* Words that name no node are skipped, such as the start of a program's line. */
@@ -442,7 +443,7 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
     const struct muster_scenario *s = w->scenario;
     if (!s->tolerance)
         return;
-    struct majority_wait *m = &w->overtime->majority;
+    struct majority_wait *m = &w->recovery->majority;
     m->voters = self;
     if (r->process >= s->members)
         return;
@@ -457,7 +458,7 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
 /* The first that has made no progress, and would have without faults; or null. */
 static const char *find_lacking_command(const struct muster_world *w)
 {
-    const struct majority_command *state = w->overtime->majority.command;
+    const struct majority_command *state = w->recovery->majority.command;
     for (uint32_t i = 0; i < w->scenario->workload->command_count; i++)
         if (state[i].is_lacking && !state[i].fails_without_faults)
             return w->scenario->workload->commands[i].entry.text;
@@ -466,8 +467,8 @@ static const char *find_lacking_command(const struct muster_world *w)
 
 static void end(void *self, struct muster_world *w)
 {
-    const struct overtime *x = w->overtime;
-    char text[OVERTIME_TEXT_SIZE];
+    const struct recovery_wait *x = w->recovery;
+    char text[RECOVERY_TEXT_SIZE];
     (void)self;
     if (!x || !x->majority.was_demanded)
         return;
@@ -477,7 +478,7 @@ static void end(void *self, struct muster_world *w)
     muster_judged(w);
     (void)snprintf(text, sizeof text, "%s%s", x->majority.failure, command);
     if (x->majority.failure[0])
-        overtime_defer(w, &muster_majority_property, text);
+        recovery_wait_defer(w, &muster_majority_property, text);
 }
 
 const struct muster_property muster_majority_property = {

@@ -7,7 +7,7 @@
  * fires no further event, so it stays stuck until it is judged. A cluster that has lost its
  * majority would idle just the same, so such a timeline's faults also end once no progress is owed.
  *
- * majority_wait.h and overtime.h are one mechanism. */
+ * majority_wait.h and recovery_wait.h are one mechanism. */
 #ifndef MUSTER_SIM_WORLD_MAJORITY_WAIT_H
 #define MUSTER_SIM_WORLD_MAJORITY_WAIT_H
 
@@ -29,7 +29,7 @@ struct voters_report {
     uint64_t index;                   /* in the log, if they are committed; else 0 */
 };
 
-/* A part of struct overtime. Zeroed at first. */
+/* A part of struct recovery_wait. Zeroed at first. */
 struct majority_wait {
     enum majority_stage stage;
     muster_time judged_at;

@@ -16,12 +16,14 @@ enum preparation_stage {
     PREPARATION_SETTLING, /* the workload pauses until the nodes do nothing new */
 };
 
-/* A part of struct overtime. Zeroed: there is no preparation. */
+/* A part of the world. Zeroed: there is no preparation. */
 struct preparation {
     enum preparation_stage stage;
     bool is_disturbed; /* a fault has come before its end */
     muster_time ended; /* 0: it has not */
 };
+
+struct preparation world_preparation(const struct muster_world *w); /* query.c */
 
 /* Whether the workload must not start a request now. After a fault it does not pause, so that a
  * written timeline meets a load. */

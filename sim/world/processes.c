@@ -470,7 +470,7 @@ void process_retire(struct muster_world *w, uint32_t p)
     w->paused -= x->paused;
     x->running = x->paused = false;
     x->request_mask = 0;
-    w->calm_since = muster_time_max(w->calm_since, store_client_sent(x));
+    w->faults_end = muster_time_max(w->faults_end, store_client_sent(x));
     x->slow_until = 0;
     x->wake = MUSTER_NEVER;
     x->claim.leads = false;
@@ -481,7 +481,7 @@ void process_retire(struct muster_world *w, uint32_t p)
         muster_history_orphan(w, p);
     entry_acted(w, x->stop_by);
     if (x->start_due) { /* its shutdown has outlasted the `for` of a stop */
-        w->calm_since = muster_time_max(w->calm_since, w->now);
+        w->faults_end = muster_time_max(w->faults_end, w->now);
         process_schedule_start(w, p, w->now);
     }
 }
@@ -516,7 +516,7 @@ void process_resume(struct muster_world *w, uint32_t p)
     struct process *x = &w->process[p];
     x->paused = false;
     w->paused--;
-    w->calm_since = muster_time_max(w->calm_since, w->now);
+    w->faults_end = muster_time_max(w->faults_end, w->now);
     if (w->outside)
         w->host->pause(w->outside, p, false);
     world_say(w, MUSTER_EVENT_RESUME, (uint16_t)p, 0, 0, 0, 0, NULL);

@@ -3,8 +3,8 @@
 #include "sim/history/op_recorder.h"
 #include "sim/redis/key_parts.h"
 #include "sim/redis/keyspace.h"
-#include "sim/world/calm.h"
 #include "sim/world/draws.h"
+#include "sim/world/faults_end.h"
 #include "sim/world/world_inside.h"
 
 #include <stdarg.h>
@@ -201,7 +201,7 @@ muster_time muster_world_calm_since(const struct muster_world *w)
 
 muster_time world_undisturbed_since(const struct muster_world *w)
 {
-    return world_is_disturbed(w) ? w->now : w->calm_since;
+    return world_is_disturbed(w) ? w->now : w->faults_end;
 }
 
 bool world_is_disturbed(const struct muster_world *w)
@@ -371,4 +371,9 @@ void muster_world_restore(struct muster_world *w, const void *copy)
     w->arena->used = s.used;
     w->sink = sink;
     w->sink_cookie = cookie;
+}
+
+struct preparation world_preparation(const struct muster_world *w)
+{
+    return w->preparation;
 }

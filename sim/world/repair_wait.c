@@ -3,7 +3,7 @@
 #include "sim/world/repair_wait.h"
 
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>
@@ -14,7 +14,7 @@
 
 void repair_note_actions(struct muster_world *w, const char *names)
 {
-    struct repair_wait *x = &w->overtime->repair;
+    struct repair_wait *x = &w->recovery->repair;
     (void)snprintf(x->actions, sizeof x->actions, "%s", names);
 }
 
@@ -33,13 +33,13 @@ static bool has_only_pauses(const struct muster_world *w)
     for (uint32_t p = 0; p < w->process_count; p++)
         if (repair_is_kept_down(w, p) || layers_hold_disk(w->process[p].layers))
             return false;
-    return w->blocked_ways == 0 && !overtime_is_impaired(w) && !overtime_excuse(w);
+    return w->blocked_ways == 0 && !recovery_wait_is_impaired(w) && !recovery_wait_excuse(w);
 }
 
 void repair_note_cooldown(struct muster_world *w, muster_dur left)
 {
-    struct repair_wait *x = &w->overtime->repair;
-    if (left > COOLDOWN_MAX || x->cooldown_noted > w->calm_since)
+    struct repair_wait *x = &w->recovery->repair;
+    if (left > COOLDOWN_MAX || x->cooldown_noted > w->faults_end)
         return;
     if (left > COOLDOWN_LONG)
         muster_remark_shown(w, false, "a cooldown of over %d minutes has held back an action",
@@ -50,21 +50,21 @@ void repair_note_cooldown(struct muster_world *w, muster_dur left)
 
 void repair_note_progress(struct muster_world *w)
 {
-    w->overtime->repair.cooldown_noted = 0;
+    w->recovery->repair.cooldown_noted = 0;
 }
 
 bool repair_is_awaited(struct muster_world *w)
 {
-    struct overtime *x = w->overtime;
+    struct recovery_wait *x = w->recovery;
     struct recovery_status status = {0};
     if (x->repair.is_over || !x->is_demanded || !w->outside || !w->host->check_repairs)
         return false;
     if (!x->majority.failure[0] && !x->is_trial && has_only_pauses(w))
         w->host->check_repairs(w->outside, &status);
-    if (status.level != RECOVERY_DONE && !overtime_is_overdue(w, w->calm_since))
+    if (status.level != RECOVERY_DONE && !recovery_wait_is_overdue(w, w->faults_end))
         return true;
     x->repair.is_over = true;
     if (status.level >= RECOVERY_STUCK)
-        overtime_defer(w, &muster_recovery_property, status.text);
+        recovery_wait_defer(w, &muster_recovery_property, status.text);
     return false;
 }

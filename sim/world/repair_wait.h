@@ -3,13 +3,13 @@
  * a service that hangs without end, and a cooldown that holds back an action does not count against
  * any deadline. The host says which repairs are owed.
  *
- * repair_wait.h and overtime.h are one mechanism. */
+ * repair_wait.h and recovery_wait.h are one mechanism. */
 #ifndef MUSTER_SIM_WORLD_REPAIR_WAIT_H
 #define MUSTER_SIM_WORLD_REPAIR_WAIT_H
 
 #include "sim/world.h"
 
-/* A part of struct overtime. Zeroed at first. */
+/* A part of struct recovery_wait. Zeroed at first. */
 struct repair_wait {
     bool is_over;
     muster_time cooldown_ends;  /* deadlines count from then at the earliest */

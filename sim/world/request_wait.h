@@ -9,7 +9,7 @@
  * the order (question.h), and judges both. That run has rounds too, and the same time for its
  * sample.
  *
- * request_wait.h and overtime.h are one mechanism. */
+ * request_wait.h and recovery_wait.h are one mechanism. */
 #ifndef MUSTER_SIM_WORLD_REQUEST_WAIT_H
 #define MUSTER_SIM_WORLD_REQUEST_WAIT_H
 
@@ -44,7 +44,7 @@ struct request_survey {
     struct request_sample sample[REQUEST_SOURCES];
 };
 
-/* A part of struct overtime. Zeroed at first. */
+/* A part of struct recovery_wait. Zeroed at first. */
 struct request_wait {
     struct request_survey *survey; /* in the arena; null: there has been no doubt */
     bool is_active, precedes_finals;
@@ -57,11 +57,11 @@ struct request_wait {
     uint32_t second_violation; /* the source of that, for hidden_failures.h; 0: none */
 };
 
-/* Call this at each step of overtime. faults_end: when the last one did. */
+/* Call this at each step of the wait. faults_end: when the last one did. */
 void request_wait_count_from(struct muster_world *w, muster_time faults_end);
 /* Whether the deadline of all requests has come, final reads included. */
 bool request_wait_is_overdue(struct muster_world *w);
-/* Call this at each step of overtime while the system must recover. Returns whether the wait goes
+/* Call this at each step of the wait while the system must recover. Returns whether the wait goes
  * on. precedes_finals: wait only until the load has worked once, which those may need. */
 bool request_wait_advance(struct muster_world *w, bool precedes_finals);
 /* Whether a round is under way, so that the workload runs. If not, ask at the next step. */

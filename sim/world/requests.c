@@ -2,8 +2,8 @@
 /* See requests.h. */
 #include "sim/world/requests.h"
 
-#include "sim/world/calm.h"
-#include "sim/world/overtime.h"
+#include "sim/world/faults_end.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>
@@ -23,7 +23,7 @@ struct request_row {
 uint32_t requests_source_of(struct muster_world *w, const char *function)
 {
     for (uint32_t i = 0; i < REQUEST_FUNCTIONS; i++) {
-        char *name = w->overtime->requests.function[i];
+        char *name = w->requests.function[i];
         if (!name[0])
             (void)snprintf(name, REQUEST_NAME_SIZE, "%s", function);
         if (strncmp(name, function, REQUEST_NAME_SIZE - 1) == 0)
@@ -34,7 +34,7 @@ uint32_t requests_source_of(struct muster_world *w, const char *function)
 
 muster_time requests_last_fault_end(const struct muster_world *w)
 {
-    return muster_time_max(world_undisturbed_since(w), w->overtime->requests.last_ready);
+    return muster_time_max(world_undisturbed_since(w), w->requests.last_ready);
 }
 
 /* Returns null if the run has failed for lack of memory. */
@@ -47,7 +47,7 @@ static void *copy_of(struct muster_world *w, const void *data, size_t size, size
 void requests_report(struct muster_world *w, uint32_t source, uint32_t node, muster_time began,
                      enum request_outcome outcome, const char *error)
 {
-    struct request_table *t = &w->overtime->requests;
+    struct request_table *t = &w->requests;
     assert(source <= REQUEST_OTHER && node < w->scenario->members);
     if ((t->count & (t->count - 1)) == 0) { /* the array doubles at each power of two */
         const size_t size = t->count * sizeof *t->row;
@@ -57,8 +57,8 @@ void requests_report(struct muster_world *w, uint32_t source, uint32_t node, mus
         t->row = rows;
     }
     const muster_time fault_end = requests_last_fault_end(w);
-    const bool is_preparing = w->overtime->preparation.stage == PREPARATION_REQUESTS;
-    const bool keeps_error = error && w->outside && (overtime_has_begun(w) || is_preparing);
+    const bool is_preparing = w->preparation.stage == PREPARATION_REQUESTS;
+    const bool keeps_error = error && w->outside && (recovery_wait_has_begun(w) || is_preparing);
     t->row[t->count] = (struct request_row){
         .began = began,
         .ended = w->now,
@@ -97,7 +97,7 @@ static void add(struct request_tally *t, const struct request_row *r)
 
 struct request_tally requests_tally(const struct muster_world *w, struct request_query q)
 {
-    const struct request_table *table = &w->overtime->requests;
+    const struct request_table *table = &w->requests;
     const bool is_any_node = muster_member_set_count(q.nodes) == 0;
     struct request_tally t = {0};
     uint32_t i = table->count;
@@ -115,7 +115,7 @@ struct request_tally requests_tally(const struct muster_world *w, struct request
 bool requests_worked_everywhere(const struct muster_world *w, uint32_t source,
                                 struct muster_member_set nodes)
 {
-    const struct request_table *t = &w->overtime->requests;
+    const struct request_table *t = &w->requests;
     const uint32_t count = muster_member_set_count(nodes);
     struct muster_member_set working = {{0}};
     for (uint32_t i = 0; i < t->count; i++) {
@@ -137,14 +137,14 @@ bool requests_worked_everywhere(const struct muster_world *w, uint32_t source,
 uint64_t requests_reads(const struct muster_world *w)
 {
     for (uint32_t i = 0; i < REQUEST_FUNCTIONS; i++)
-        if (strcmp(w->overtime->requests.function[i], "read") == 0)
+        if (strcmp(w->requests.function[i], "read") == 0)
             return REQUESTS_OF(REQUEST_COMMANDS + i);
     return 0;
 }
 
 uint32_t requests_main_update(const struct muster_world *w, muster_time since)
 {
-    const struct request_table *t = &w->overtime->requests;
+    const struct request_table *t = &w->requests;
     const uint64_t updates = REQUESTS_OF_HISTORY & ~requests_reads(w) & ~REQUESTS_OF(REQUEST_OTHER);
     uint32_t successes[REQUEST_SOURCES] = {0}, best = REQUEST_OTHER, last = 0, late = 0;
     uint64_t late_sources = 0;

@@ -6,13 +6,12 @@
 #define MUSTER_SIM_WORLD_REQUESTS_H
 
 #include "sim/world.h"
+#include "sim/world/world_parts.h"
 
 /* A source of requests is a workload command's index, or a function of the history. */
 #define REQUEST_COMMANDS  32
-#define REQUEST_FUNCTIONS 16
 #define REQUEST_SOURCES   (REQUEST_COMMANDS + REQUEST_FUNCTIONS)
 #define REQUEST_OTHER     REQUEST_SOURCES /* final operations, and those of further functions */
-#define REQUEST_NAME_SIZE 48
 #define REQUESTS_DELIBERATE 16 /* so many in a row without another function are no accident */
 
 /* Sets of sources. */
@@ -23,14 +22,6 @@ enum request_outcome {
     REQUEST_SUCCEEDED,
     REQUEST_REFUSED, /* as a working service may, such as a `cas` with an outdated value */
     REQUEST_FAILED,
-};
-
-/* A part of struct overtime. Zeroed at first; the rows are in the world's arena. */
-struct request_table {
-    struct request_row *row; /* in the order in which they ended */
-    uint32_t count;
-    muster_time last_ready; /* when a service last met its `ready` condition; the host sets it */
-    char function[REQUEST_FUNCTIONS][REQUEST_NAME_SIZE]; /* empty: unused */
 };
 
 struct request_query {

@@ -2,7 +2,7 @@
 /* See run_order.h. */
 #include "sim/world/run_order.h"
 
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #define SLICE MUSTER_MILLISECOND /* of virtual time, between looks at the real clock */
@@ -28,9 +28,9 @@ struct muster_run_end muster_run_execute(const struct muster_run_order *order,
                            order->sink, order->cookie);
     if (w)
         w->question = order->question;
-    if (w && w->overtime) {
-        w->overtime->flood.baseline = order->baseline;
-        w->overtime->spin = (struct spin_memory){order->is_known_spin, may_presume(order->purpose),
+    if (w && w->recovery) {
+        w->flood.baseline = order->baseline;
+        w->spin = (struct spin_memory){order->is_known_spin, may_presume(order->purpose),
                                                  order->purpose == MUSTER_FOR_REPEAT};
     }
     const muster_time last = order->until ? order->until : MUSTER_NEVER;

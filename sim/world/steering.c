@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Steps that the caller chooses: see steering.h. */
-#include "sim/world/calm.h"
+#include "sim/world/faults_end.h"
 #include "sim/world/steering.h"
 
 #include "sim/world/limit_reached.h"
@@ -243,7 +243,7 @@ static uint64_t announce(struct muster_world *w, const char *verb, uint32_t p, m
         muster_text_add_duration(&t, lasts);
     }
     muster_text_add(&t, "}");
-    w->calm_since = muster_time_max(w->calm_since, w->now);
+    w->faults_end = muster_time_max(w->faults_end, w->now);
     return world_say(w, MUSTER_EVENT_FIRED, MUSTER_NOBODY, w->scenario->entry_count, 0, 0, 0, text);
 }
 

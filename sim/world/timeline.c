@@ -2,10 +2,10 @@
 /* Fires the entries of the timeline, at a time or on an event, and ends them. */
 #include "sim/verb.h"
 #include "sim/world/action_labels.h"
-#include "sim/world/calm.h"
 #include "sim/world/event_filter.h"
+#include "sim/world/faults_end.h"
 #include "sim/world/outside.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
 
@@ -161,14 +161,14 @@ void timeline_fire(struct muster_world *w, const struct event *due)
     const uint64_t cause = due->cause;
     const struct muster_entry *e = &w->scenario->timeline[entry];
     struct entry_state *state = &w->entry[entry];
-    if (overtime_has_begun(w))
+    if (recovery_wait_has_begun(w))
         return;
     state->postponed = w->now < w->quiet_until;
     if (state->postponed) {
         schedule_entry(w, entry, w->quiet_until, EV_ENTRY, cause)->arg[0] = subject;
         return;
     }
-    overtime_note_entry(w, entry);
+    recovery_wait_note_entry(w, entry);
     state->skipped |= state->active;
     if (state->active)
         return; /* `whenever`: not again while it is active */
@@ -186,7 +186,7 @@ void timeline_fire(struct muster_world *w, const struct event *due)
     if (e->verb == MUSTER_DO_EXEC && state->rounds > 0)
         w->repeated_exec_at = w->now;
     else if (e->verb != MUSTER_DO_WORK && e->verb != MUSTER_DO_NAME)
-        w->calm_since = muster_time_max(w->calm_since, w->now);
+        w->faults_end = muster_time_max(w->faults_end, w->now);
     if (++state->rounds < e->count)
         schedule_entry(w, entry, w->now + e->every, EV_ENTRY, cause)->arg[0] = subject;
     w->because = state->record;
@@ -202,7 +202,7 @@ void timeline_fire(struct muster_world *w, const struct event *due)
         return;
     }
     state->has_matched = true;
-    overtime_note_fault(w, entry);
+    recovery_wait_note_fault(w, entry);
     if (e->lasts > 0) {
         state->active = true;
         w->active_faults++;
@@ -232,7 +232,7 @@ static muster_time calm_from(const struct muster_world *w)
 void timeline_fault_is_over(struct muster_world *w)
 {
     w->active_faults--;
-    w->calm_since = muster_time_max(w->calm_since, calm_from(w));
+    w->faults_end = muster_time_max(w->faults_end, calm_from(w));
 }
 
 void timeline_end(struct muster_world *w, uint32_t entry)

@@ -4,14 +4,15 @@
 #include "sim/history/history_properties.h"
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
-#include "sim/world/calm.h"
 #include "sim/world/exercised.h"
+#include "sim/world/faults_end.h"
+#include "sim/world/flood_guard.h"
 #include "sim/world/hidden_failures.h"
 #include "sim/world/machine_problems.h"
 #include "sim/world/merge_mistakes.h"
-#include "sim/world/overtime.h"
 #include "sim/world/private_traits.h"
 #include "sim/world/question.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/steering.h"
 #include "sim/world/world_inside.h"
 
@@ -59,7 +60,7 @@ const char *muster_unexercised_reason(const struct muster_world *w, uint32_t pro
     if (u->property->traits & MUSTER_GIVES_EXCUSE)
         return u->self && *(const char *)u->self ? u->self : NULL;
     return u->property == &muster_workload_runs ? muster_workload_runs_unexercised(u->self)
-                                                : overtime_unexercised(w, u->property);
+                                                : recovery_wait_unexercised(w, u->property);
 }
 
 static void fail_unexercised(struct muster_world *w, const struct use *u)
@@ -94,8 +95,8 @@ static void judge_warnings(struct muster_world *w)
 static void end_property_alone(struct muster_world *w, uint32_t i)
 {
     end_property(w, i);
-    if (w->overtime && w->overtime->deferred.property == w->use[i].property)
-        overtime_finish(w);
+    if (w->recovery && w->recovery->deferred.property == w->use[i].property)
+        recovery_wait_finish(w);
 }
 
 static struct muster_hidden_failure hidden_of(const struct muster_world *w)
@@ -140,11 +141,12 @@ static void add_hidden(struct muster_hidden_failures *all, const char *property,
 static void add_unchecked(const struct muster_world *w, bool was_rejected,
                           struct muster_hidden_failures *all)
 {
-    const struct overtime *x = w->overtime;
-    const bool has_ended_early = x->stage == OVERTIME_CHECK_FAILED;
+    const struct recovery_wait *x = w->recovery;
+    const bool has_ended_early = x->stage == RECOVERY_WAIT_CHECK_FAILED;
     if (has_ended_early && x->check.index + 1 < w->scenario->final_count)
         add_hidden(all, muster_finally_property.name, x->check.index + 2);
-    if ((has_ended_early || was_rejected) && w->scenario->workload && overtime_has_had_fault(w))
+    if ((has_ended_early || was_rejected) && w->scenario->workload &&
+        recovery_wait_has_had_fault(w))
         add_hidden(all, muster_recovery_property.name, 1);
     if (x->request_wait.second_violation > 0)
         add_hidden(all, muster_recovery_property.name, x->request_wait.second_violation + 1);
@@ -168,7 +170,7 @@ struct muster_hidden_failures muster_world_hidden_failures(struct muster_world *
         if (w->failed)
             add_hidden(&found, p->name, 1);
     }
-    if (w->overtime)
+    if (w->recovery)
         add_unchecked(w, v->cannot_start, &found);
     w->failed = true;
     muster_exercised_add(v->judged, w);
@@ -187,9 +189,9 @@ static void finish_properties(struct muster_world *w)
     for (uint32_t i = 0; i < w->use_count && !w->failed; i++)
         if (i != hidden)
             end_property(w, i);
-    overtime_finish(w);
+    recovery_wait_finish(w);
     if (w->failed && !had_failed)
-        overtime_add_caveat(w);
+        recovery_wait_add_caveat(w);
     for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
         const struct use *u = &w->use[i];
         const bool must_fail =

@@ -10,7 +10,7 @@
 #include "sim/world/initial_config.h"
 #include "sim/world/network.h"
 #include "sim/world/outside.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/redaction.h"
 #include "sim/world/run_limits.h"
 #include "sim/world/steering.h"
@@ -314,7 +314,7 @@ void process_request_start(struct muster_world *w, uint32_t p)
     x->bootstraps = true; /* at its first start a member may found the cluster */
     process_start(w, p);
     x->bootstraps = false;
-    w->calm_since = w->now;
+    w->faults_end = w->now;
 }
 
 static void start_members(struct muster_world *w)
@@ -371,7 +371,7 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
     if (!network_create(w) || !properties_create(w) || !timeline_create(w))
         return NULL;
     luck_plan_from(w, 0, 0);
-    if (!expect_create(w) || !overtime_create(w))
+    if (!expect_create(w) || !recovery_wait_create(w))
         return NULL;
     health_create(w);
     start_members(w);
@@ -524,7 +524,7 @@ bool muster_world_run(struct muster_world *w, muster_time until)
             w->host->run(w->outside, muster_time_min(until, w->end));
         else
             (void)muster_outside_run(w, until);
-    } while (w->overtime && !w->failed && !w->stopped && w->now == w->end && overtime_extend(w) &&
-             w->now < until);
+    } while (w->recovery && !w->failed && !w->stopped && w->now == w->end &&
+             recovery_wait_extend(w) && w->now < until);
     return !w->failed && w->now < w->end;
 }

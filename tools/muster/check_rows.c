@@ -14,8 +14,8 @@
 #include "sim/shared_machines.h"
 #include "sim/world/event_filter.h"
 #include "sim/world/must_reach.h"
-#include "sim/world/overtime.h"
 #include "sim/world/private_traits.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/redaction.h"
 #include "sim/world/vacuity.h"
 #include "tools/muster/check_trials.h"
@@ -117,7 +117,7 @@ static bool add_if_off(const struct rows *x, uint32_t i)
 static void add_unused_tolerance(const struct rows *x)
 {
     if (!x->runs->has_failed && !x->is_finding && x->s->recovery != MUSTER_RECOVERY_WAIVED &&
-        !(x->tally->waivers & (OVERTIME_NO_MAJORITY | OVERTIME_SPENT_COMMAND)))
+        !(x->tally->waivers & (WAIVER_NO_MAJORITY | WAIVER_SPENT_COMMAND)))
         add(x, MUSTER_CHECK_OFF, muster_majority_property.name,
             "because no run had both a leader or workload, and a node that stays away "
             "(`until_progress`)");
@@ -191,20 +191,20 @@ static void add_absent_properties(const struct rows *x)
 static void add_waivers(const struct rows *x)
 {
     static const struct {
-        enum overtime_waiver waiver;
+        enum recovery_wait_waiver waiver;
         const char *name, *reason;
     } all[] = {
-        {OVERTIME_SPARED_FOLLOWERS, "final operations of followers",
+        {WAIVER_SPARED_FOLLOWERS, "final operations of followers",
          "because `recovers_when` says what they owe"},
-        {OVERTIME_SPENT_COMMAND, "recovery of a workload command",
+        {WAIVER_SPENT_COMMAND, "recovery of a workload command",
          "because it also stops succeeding without a fault"},
-        {OVERTIME_EXCUSED_COMMAND, "recovery of workload commands",
+        {WAIVER_EXCUSED_COMMAND, "recovery of workload commands",
          "where the timeline leaves a node down or damaged; list the others under `recovery`"},
-        {OVERTIME_OPTIONAL_COMMAND, "recovery of a workload command", "because of `may_fail`"},
-        {OVERTIME_NO_MAJORITY, "progress of a majority",
+        {WAIVER_OPTIONAL_COMMAND, "recovery of a workload command", "because of `may_fail`"},
+        {WAIVER_NO_MAJORITY, "progress of a majority",
          "where too many nodes or voters are away, or the others are impaired or not started"},
-        {OVERTIME_LATE_START, "first start within duration", "because the run waits for recovery"},
-        {OVERTIME_LATE_EXEC, "end of exec within duration", "because the run waits for recovery"},
+        {WAIVER_LATE_START, "first start within duration", "because the run waits for recovery"},
+        {WAIVER_LATE_EXEC, "end of exec within duration", "because the run waits for recovery"},
     };
     for (size_t i = 0; i < sizeof all / sizeof *all; i++)
         if (x->tally->waivers & all[i].waiver)

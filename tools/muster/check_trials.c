@@ -12,7 +12,7 @@
 #include "sim/runner/run_judge.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/trace/stored_failure.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "tools/muster/options.h"
 #include "tools/muster/search_progress.h"
 
@@ -170,7 +170,7 @@ static struct muster_scenario *load_trial(struct trials *x)
     muster_doc_append(root, "timeline", timeline_of(x, muster_doc_get(whole, "timeline")), m);
     const char *text = muster_doc_yaml(root, m);
     muster_source_add(&sources, x->s->path, text, strlen(text));
-    muster_source_add(&sources, OVERTIME_TRIAL, "", 0);
+    muster_source_add(&sources, RECOVERY_TRIAL, "", 0);
     struct muster_scenario *s = muster_scenario_load(x->s->path, &sources, x->registry, ignored);
     muster_sources_free(&sources);
     return s;

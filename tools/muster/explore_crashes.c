@@ -6,7 +6,7 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/crash_points.h"
 #include "sim/shrink/known_finding.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -188,7 +188,7 @@ static int fit_options(struct crash_explorer *x, const struct muster_options *o)
     const bool waits = s->recovery == MUSTER_RECOVERY_REQUIRED;
     x->expect_until = b->until == MUSTER_NEVER ? s->duration / 5 * 4 : b->until;
     b->until = b->until == MUSTER_NEVER && waits ? s->duration : x->expect_until;
-    if (waits ? downtime > overtime_patience(s)
+    if (waits ? downtime > recovery_wait_limit(s)
               : muster_time_add(b->until, downtime) >= s->duration)
         return muster_options_usage(o, "a node needs time to recover; lower '--until' or '--for'");
     b->length_count = 0;

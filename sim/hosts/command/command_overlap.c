@@ -3,9 +3,9 @@
 #include "sim/hosts/command/command_process.h"
 
 #include "sim/world.h"
-#include "sim/world/calm.h"
+#include "sim/world/faults_end.h"
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 #include <inttypes.h>
 
@@ -143,7 +143,7 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
         h->election = ++x->elections;
         h->overlap = 0;
         muster_judged(w);
-        overtime_watch(w, keeps_watching);
+        recovery_wait_watch(w, keeps_watching);
     } else if (r->kind == NOTE(LEADER_LOST)) {
         h->leads = false;
         muster_remark(w, true, NEVER_RESIGNED);

@@ -3,7 +3,7 @@
 #include "sim/hosts/command/command_recovery.h"
 
 #include "sim/hosts/command/command_verdicts.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 static void on_process(void *self, struct muster_world *w, const struct muster_record *r)
@@ -38,12 +38,13 @@ bool service_checks_recovery(const struct muster_scenario *s)
 
 static void judge_recovery(void *self, struct muster_world *w)
 {
-    const struct overtime *x = w->overtime;
+    const struct recovery_wait *x = w->recovery;
     (void)self;
-    if (!x || x->stage < OVERTIME_NOT_RECOVERED)
+    if (!x || x->stage < RECOVERY_WAIT_NOT_RECOVERED)
         return;
     muster_judged(w);
-    if (x->stage == OVERTIME_NOT_RECOVERED && w->scenario->recovery != MUSTER_RECOVERY_REQUIRED)
+    if (x->stage == RECOVERY_WAIT_NOT_RECOVERED &&
+        w->scenario->recovery != MUSTER_RECOVERY_REQUIRED)
         muster_violated(w, "%s", x->text);
 }
 

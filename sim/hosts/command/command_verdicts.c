@@ -4,7 +4,7 @@
 
 #include "sim/world/goals.h"
 #include "sim/world/mistakes.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -104,7 +104,7 @@ void service_judge_restart(struct muster_world *w, uint32_t node, int status,
         service_warn(w, "%s", text);
     } else if (s->expect_failure && s->expect_failure != &muster_service_runs) {
         service_warn(w, "%s", text); /* the expected failure may yet come, and end the run */
-        overtime_defer(w, &muster_service_runs, text);
+        recovery_wait_defer(w, &muster_service_runs, text);
     } else {
         world_identify(w, &muster_service_runs, quote->crash.identity);
         world_fail(w, MUSTER_CAUSE_VIOLATION, muster_service_runs.name, text,

@@ -6,7 +6,7 @@
 #include "sim/history/history_properties.h"
 #include "sim/history/workload.h"
 #include "sim/world/forbidden_events.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 const struct muster_service_config *service_config_of(const struct muster_scenario *s)
 {

@@ -8,7 +8,7 @@
 
 #include "sim/runner/external_tool.h"
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "trace/clue_topics.h"
 
 #include <inttypes.h>
@@ -66,7 +66,7 @@ static void add_outcome(struct native_run *run, const struct native_action_line 
     (void)snprintf(what, sizeof what, "'%s'%s%s", line->name,
                    line->subject == MUSTER_ANY ? "" : " for ",
                    line->subject == MUSTER_ANY ? "" : run->node[line->subject].name);
-    if (!overtime_has_had_fault(run->world) || is_routine_skip(o, what, line->result))
+    if (!recovery_wait_has_had_fault(run->world) || is_routine_skip(o, what, line->result))
         return;
     while (o && (strcmp(o->what, what) != 0 || strcmp(o->result, result) != 0))
         o = o->next;
@@ -230,6 +230,6 @@ void native_actions_finish(struct native_run *run)
     if (x->uses_systemctl)
         muster_remark(run->world, false, "an action calls systemctl, and the simulation has no "
                                          "systemd; put a script of that name on the daemon's PATH");
-    if (overtime_has_had_fault(run->world) && (x->outcomes || x->has_actions))
+    if (recovery_wait_has_had_fault(run->world) && (x->outcomes || x->has_actions))
         record_outcomes(run);
 }

@@ -6,7 +6,7 @@
 #include "sim/runner/external_tool.h"
 #include "sim/world/goals.h"
 #include "sim/world/observed.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 #include <jansson.h>
 #include <string.h>
@@ -227,7 +227,7 @@ bool native_daemons_are_recovering(const struct native_run *run)
         has_daemon |= is_daemon(p);
         has_work |= run->leaders.node[p->index].leads && p->now.daemon && p->now.daemon->work[0];
     }
-    return has_daemon && (has_work || !has_leader(run)) && overtime_awaits_recovery(w);
+    return has_daemon && (has_work || !has_leader(run)) && recovery_wait_is_pending(w);
 }
 
 void native_daemon_check_recovery(const struct native_node *n, struct recovery_status *status)

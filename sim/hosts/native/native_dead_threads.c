@@ -11,7 +11,7 @@
 #include "sim/runner/external_tool.h"
 #include "sim/supervisor/thread_states.h"
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 #include "trace/clue_topics.h"
 
@@ -105,7 +105,7 @@ static void report(const struct native_node *n, const struct dead_threads *contr
                       name, n->name, error[0] ? (int)strcspn(error, ":") : INT_MAX,
                       error[0] ? error : "an uncaught exception");
         if (all->survivors < t->threads && all->survivors < control->survivors &&
-            !overtime_excuse(w) && !overtime_spares(w, n->index))
+            !recovery_wait_excuse(w) && !recovery_wait_spares(w, n->index))
             muster_remark(w, false, "thread '%s' of %s died after a fault, and was not replaced "
                                     "by the end of the run", name, n->name);
     }
@@ -117,7 +117,7 @@ void native_dead_threads_judge(struct native_run *run)
     bool has_suspect = false;
     for (uint32_t p = 0; p < members; p++)
         has_suspect |= is_suspect(&run->node[p]);
-    if (!has_suspect || run->world->failed || run->world->overtime->is_trial)
+    if (!has_suspect || run->world->failed || run->world->recovery->is_trial)
         return;
     struct muster_question ask = {MUSTER_ASK_DEAD_THREADS,
                                   muster_without_faults(run->scenario, &run->memory),

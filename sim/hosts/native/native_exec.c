@@ -10,7 +10,7 @@
 #include "sim/hosts/native/native_preparation.h"
 #include "sim/hosts/native/native_replies.h"
 #include "sim/world/must_reach.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <sys/wait.h>
@@ -90,7 +90,7 @@ static void count_tests(struct native_node *n, struct native_command *c)
 /* Record the result and free the slot. problem: null if it has succeeded. */
 static void conclude(struct native_node *n, struct native_command *c, const char *problem)
 {
-    char command[SHOWN_SIZE], text[OVERTIME_TEXT_SIZE];
+    char command[SHOWN_SIZE], text[RECOVERY_TEXT_SIZE];
     const struct muster_entry *e = c->entry;
     assert(e);
     if (problem) {
@@ -120,8 +120,8 @@ static void conclude(struct native_node *n, struct native_command *c, const char
             requests_report(n->run->world, worker->command, n->index, c->started,
                             problem ? REQUEST_FAILED : REQUEST_SUCCEEDED, problem ? text : NULL);
         native_worker_ended(n->run, worker, !problem);
-    } else if (overtime_has_begun(n->run->world) && !e->exec.may_fail && !e->optional) {
-        n->run->world->overtime->waivers |= OVERTIME_LATE_EXEC;
+    } else if (recovery_wait_has_begun(n->run->world) && !e->exec.may_fail && !e->optional) {
+        n->run->world->recovery->waivers |= WAIVER_LATE_EXEC;
     }
     *c = (struct native_command){0};
 }
@@ -256,12 +256,12 @@ void native_exec_ended(struct native_node *n, int program, int status)
 void native_exec_finish(struct native_node *n)
 {
     char command[SHOWN_SIZE], text[256];
-    const struct overtime *overtime = n->run->world->overtime;
+    const struct recovery_wait *wait = n->run->world->recovery;
     for (size_t i = 0; i < NATIVE_COMMANDS && !n->run->world->failed; i++) {
         const struct muster_entry *e = n->now.command[i].entry;
         if (!e || e->exec.may_fail || e->optional || native_worker_of(n->run, e) ||
             native_step_number(n->run, e) ||
-            (overtime->is_demanded && overtime->stage != OVERTIME_RULED_OUT))
+            (wait->is_demanded && wait->stage != RECOVERY_WAIT_RULED_OUT))
             continue;
         (void)snprintf(text, sizeof text,
                        "%s on %s had not finished when the run ended; raise `duration`, or add "

@@ -6,7 +6,7 @@
 #include "sim/supervisor/code/failpoints.h"
 #include "sim/supervisor/code/hooks.h"
 #include "sim/world/event_filter.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <stdlib.h>
@@ -166,7 +166,7 @@ void native_failpoints_update(struct native_run *run)
     for (struct native_failpoint *f = run->failpoints; f; f = f->next) {
         const bool is_spent = has_triggered(run, f) && !run->scenario->timeline[f->entry].whenever;
         const bool waits = f->filter->place && !is_spent && native_now() >= f->from &&
-                           native_now() <= f->until && !overtime_has_begun(run->world);
+                           native_now() <= f->until && !recovery_wait_has_begun(run->world);
         if (waits != f->is_armed)
             watch(run, f);
         f->is_armed = waits;

@@ -10,7 +10,7 @@
 #include "sim/supervisor/code/start_arguments.h"
 #include "sim/supervisor/thread_states.h"
 #include "sim/supervisor/tracee/elf_summary.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/stall_places.h"
 #include "sim/world/world_inside.h"
 
@@ -169,7 +169,8 @@ static int64_t reached(void *self, int node, int thread, const struct muster_sup
     muster_dur delay = 0;
     (void)thread;
     *keep = false;
-    for (struct armed_entry *a = all->entries; a && !overtime_has_begun(run->world); a = a->next) {
+    for (struct armed_entry *a = all->entries; a && !recovery_wait_has_begun(run->world);
+         a = a->next) {
         const struct muster_stall_passes passes = passes_of(a, p);
         if (passes.last == 0)
             continue;

@@ -8,7 +8,7 @@
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 #include "trace/clue_topics.h"
 
@@ -56,7 +56,7 @@ struct native_preparation {
 
 static struct preparation *state_of(const struct native_run *run)
 {
-    return &run->world->overtime->preparation;
+    return &run->world->preparation;
 }
 
 static const char *time_text(struct native_run *run, muster_time time)
@@ -232,7 +232,7 @@ static const char *describe_requests(struct native_run *run)
     const uint64_t sources = find_failing_requests(run);
     assert(sources != 0);
     const uint32_t source = (uint32_t)__builtin_ctzll(sources);
-    const struct request_table *table = &run->world->overtime->requests;
+    const struct request_table *table = &run->world->requests;
     const char *name = "operation";
     if (source < REQUEST_COMMANDS)
         name = TEXT(run, "run of workload command %u", source + 1);
@@ -408,6 +408,6 @@ void native_preparation_judge(struct native_run *run)
                                        .size = sizeof(bool), .observe = observe_failure});
     if (q && *(const bool *)q->data)
         reject(run, TEXT(run, "even without faults, %s", q->problem));
-    else if (q && x->step && w->overtime->stage != OVERTIME_NOT_RECOVERED)
+    else if (q && x->step && w->recovery->stage != RECOVERY_WAIT_NOT_RECOVERED)
         service_warn(run->world, "the faults kept `prepare` from ending, so nothing was tested");
 }

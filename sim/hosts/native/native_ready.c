@@ -7,8 +7,8 @@
 #include "sim/hosts/command/command_recovery.h"
 #include "sim/hosts/images/image.h"
 #include "sim/supervisor/listeners.h"
-#include "sim/world/calm.h"
-#include "sim/world/overtime.h"
+#include "sim/world/faults_end.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <errno.h>
@@ -129,10 +129,10 @@ static muster_time final_probes_begin(const struct native_node *n)
     const struct muster_world *w = n->run->world;
     const muster_dur slowness = n->probe_time / MUSTER_SECOND * MUSTER_SECOND;
     const muster_dur duration = muster_time_min(w->end, w->scenario->duration);
-    if (!w->overtime->is_demanded)
+    if (!w->recovery->is_demanded)
         return muster_time_max(muster_time_since(duration, SERVICE_FINAL_PROBES + slowness),
                                w->now >= duration ? muster_world_calm_since(w) : 0);
-    return overtime_has_begun(w) && !world_is_disturbed(w)
+    return recovery_wait_has_begun(w) && !world_is_disturbed(w)
                ? muster_time_max(w->scenario->duration, muster_world_calm_since(w))
                : MUSTER_NEVER;
 }
@@ -140,7 +140,7 @@ static muster_time final_probes_begin(const struct native_node *n)
 bool native_owes_probe(const struct native_node *n)
 {
     return has_probe(n->config) && !native_is_job(n) && n->passed_at < final_probes_begin(n) &&
-           (n->run->world->overtime->is_demanded || service_checks_recovery(n->run->scenario));
+           (n->run->world->recovery->is_demanded || service_checks_recovery(n->run->scenario));
 }
 
 /* Health checks wait for an exposed port too, because database images initialize with a temporary

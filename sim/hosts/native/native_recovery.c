@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides whether a node has recovered, for sim/world/overtime.h. */
+/* Decides whether a node has recovered, for sim/world/recovery_wait.h. */
 #include "sim/hosts/native/native_workload.h"
 
 #include "sim/hosts/command/command_recovery.h"
 #include "sim/hosts/native/native_daemon.h"
 #include "sim/hosts/native/native_preparation.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 static void check_restarts(const struct native_node *n, struct recovery_status *status)
@@ -46,7 +46,7 @@ static bool is_worth_waiting_for(const struct native_node *n)
     if (n->config->is_test || w->now < w->scenario->duration ||
         (!n->run->saw_fault && !n->was_ready))
         return false;
-    if (service_checks_recovery(w->scenario) || overtime_has_begun(w))
+    if (service_checks_recovery(w->scenario) || recovery_wait_has_begun(w))
         return true;
     return n->run->saw_fault && (service_is_in_crash_loop(&n->incarnations, w) ||
                                  (n->now.phase != NATIVE_DOWN && !n->now.is_ready));
@@ -60,7 +60,7 @@ static bool is_inexcusable(const struct native_node *n, enum recovery_level leve
     if (s->lenient && s->recovery == MUSTER_RECOVERY_REQUIRED)
         return false; /* the faults are generated, and nobody has promised to survive them */
     for (uint32_t p = 0; p < s->members; p++)
-        all_return &= !overtime_spares(n->run->world, p);
+        all_return &= !recovery_wait_spares(n->run->world, p);
     if (level >= RECOVERY_STUCK && all_return && service_checks_recovery(s))
         return true;
     return s->recovery != MUSTER_RECOVERY_WAIVED &&
@@ -70,7 +70,7 @@ static bool is_inexcusable(const struct native_node *n, enum recovery_level leve
 void native_check_recovery(void *self, uint32_t node, struct recovery_status *status)
 {
     struct native_node *n = &((struct native_run *)self)->node[node];
-    const bool is_demanded = n->run->world->overtime->is_demanded;
+    const bool is_demanded = n->run->world->recovery->is_demanded;
     if (!is_demanded && !is_worth_waiting_for(n))
         return;
     if (n->run->workload)

@@ -7,7 +7,7 @@
 #include "sim/hosts/native/native_deployment.h"
 
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 #include <inttypes.h>
 

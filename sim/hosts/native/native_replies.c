@@ -4,7 +4,7 @@
 
 #include "sim/supervisor/http_status.h"
 #include "sim/supervisor/node_files.h"
-#include "sim/world/calm.h"
+#include "sim/world/faults_end.h"
 #include "sim/world/goals.h"
 
 #include <string.h>

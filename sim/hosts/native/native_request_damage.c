@@ -5,7 +5,7 @@
 #include "sim/hosts/native/native_workload.h"
 #include "sim/world/goals.h"
 #include "sim/world/hidden_failures.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <inttypes.h>
@@ -20,7 +20,7 @@ static const struct request_gap SMALL = {90, 3}, LARGE = {70, 4};
 static void observe_survey(const void *host, void *ret)
 {
     const struct native_run *run = host;
-    const struct request_survey *survey = run->world->overtime->request_wait.survey;
+    const struct request_survey *survey = run->world->recovery->request_wait.survey;
     if (survey)
         memcpy(ret, survey, sizeof *survey);
 }
@@ -92,8 +92,8 @@ static void violate(struct native_run *run, const struct request_survey *survey,
     const char *error = s->error[0] || i >= REQUEST_COMMANDS
                             ? s->error
                             : run->scenario->workload->commands[i].entry.text;
-    struct overtime *x = run->world->overtime;
-    char text[OVERTIME_TEXT_SIZE];
+    struct recovery_wait *x = run->world->recovery;
+    char text[RECOVERY_TEXT_SIZE];
     if (world_looks_past(run->world, muster_recovery_property.name, i))
         return;
     if (x->is_degraded && x->request_wait.second_violation == 0)
@@ -102,9 +102,9 @@ static void violate(struct native_run *run, const struct request_survey *survey,
                    survey->waited / MUSTER_SECOND, claim,
                    names_itself ? "" : name_of(run, survey, i),
                    names_itself ? "" : error[0] ? " fails: " : " fails", error);
-    overtime_defer(run->world, &muster_recovery_property, text);
+    recovery_wait_defer(run->world, &muster_recovery_property, text);
     x->is_degraded = true;
-    overtime_note_busy(run->world);
+    recovery_wait_note_busy(run->world);
 }
 
 static void report_outage(struct native_run *run, const struct request_survey *survey, uint32_t i)
@@ -168,8 +168,8 @@ static void note_slow_read(struct native_run *run)
 
 static void waive(struct native_run *run, uint32_t source)
 {
-    struct overtime *x = run->world->overtime;
-    x->waivers |= OVERTIME_SPENT_COMMAND;
+    struct recovery_wait *x = run->world->recovery;
+    x->waivers |= WAIVER_SPENT_COMMAND;
     if (source < REQUEST_COMMANDS)
         x->majority.command[source].fails_without_faults = true;
 }
@@ -177,7 +177,7 @@ static void waive(struct native_run *run, uint32_t source)
 static void compare(struct native_run *run, const struct request_survey *survey, uint32_t i,
                     const struct request_sample *control)
 {
-    const uint32_t late = run->world->overtime->late_command;
+    const uint32_t late = run->world->recovery->late_command;
     /* Only a Lua model knows which of its failures are refusals, such as those of a held lock. */
     const bool may_be_refused =
         i >= REQUEST_COMMANDS && run->scenario->workload->model.kind == MUSTER_MODEL_LUA;
@@ -201,7 +201,7 @@ static bool judge_damage(struct native_run *run, enum muster_topic topic,
 {
     /* A run that has given up early only looks for a failure that is established. */
     const bool is_presumed =
-        run->world->overtime->gave_up_early && !has_damage(survey, DAMAGE_PARTIAL, DAMAGE_PARTIAL);
+        run->world->recovery->gave_up_early && !has_damage(survey, DAMAGE_PARTIAL, DAMAGE_PARTIAL);
     const struct muster_question skipped = {.answer = MUSTER_SKIPPED}, *q = &skipped;
     if (!is_presumed) {
         const struct muster_question ask = {topic,
@@ -233,7 +233,7 @@ static const struct muster_question *ask_full_load(struct native_run *run, enum 
     const muster_dur length =
         muster_time_max(STORM_LENGTH, 2 * muster_stretch_undo(load->stretch, s.duration)) /
         (s.is_impatient ? IMPATIENCE : 1);
-    survey->from = run->world->overtime->request_wait.began + length;
+    survey->from = run->world->recovery->request_wait.began + length;
     load->until = survey->from + 2 * STORM_LENGTH;
     s.workload = load;
     s.expect_count = 0;
@@ -254,7 +254,7 @@ static bool repeat_survey(struct native_run *run, enum muster_topic topic,
     const struct request_survey *result = q ? q->data : NULL;
     if (q && (q->answer == MUSTER_ANSWERED || result->is_complete))
         *survey = result;
-    run->world->overtime->gave_up_early |= s.is_impatient; /* that run may have */
+    run->world->recovery->gave_up_early |= s.is_impatient; /* that run may have */
     return q;
 }
 
@@ -294,8 +294,8 @@ static bool judge_storm(struct native_run *run, const struct request_survey **pa
         if (loaded->sample[i].damage != DAMAGE_NONE &&
             (*paused)->sample[i].damage == DAMAGE_UNDER_LOAD)
             judge_gap(run, loaded, i, usual->sample[i].rate);
-    run->world->overtime->gave_up_early |=
-        run->scenario->is_impatient && run->world->overtime->is_degraded;
+    run->world->recovery->gave_up_early |=
+        run->scenario->is_impatient && run->world->recovery->is_degraded;
     return true;
 }
 
@@ -316,8 +316,8 @@ static void note_waivers(struct native_run *run)
         if (request_wait_fails_without_faults(w, i))
             waive(run, i);
         else if (run->saw_fault && requests_tally(w, q).answers == 0)
-            w->overtime->waivers |= load->commands[i].may_fail ? OVERTIME_OPTIONAL_COMMAND
-                                    : overtime_excuse(w)       ? OVERTIME_EXCUSED_COMMAND
+            w->recovery->waivers |= load->commands[i].may_fail ? WAIVER_OPTIONAL_COMMAND
+                                    : recovery_wait_excuse(w)       ? WAIVER_EXCUSED_COMMAND
                                                                : 0;
     }
 }
@@ -325,7 +325,7 @@ static void note_waivers(struct native_run *run)
 void native_request_damage_judge(struct native_run *run)
 {
     struct muster_world *w = run->world;
-    const struct overtime *x = w->overtime;
+    const struct recovery_wait *x = w->recovery;
     if (!run->scenario->workload || !x || w->failed || w->now < w->end ||
         run->scenario->recovery == MUSTER_RECOVERY_WAIVED)
         return;

@@ -7,7 +7,7 @@
 #include "sim/hosts/command/command_matches.h"
 #include "sim/supervisor/listeners.h"
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 /* Whether `write` and `read` can reach a program only over the network. */

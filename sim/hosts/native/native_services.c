@@ -2,7 +2,7 @@
 /* Tells the services of a deployment apart by their recent traffic: see native_deployment.h. */
 #include "sim/hosts/native/native_deployment.h"
 
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 
 #include <string.h>
 
@@ -32,7 +32,7 @@ void native_services_see(struct native_run *run, const struct muster_supervisor_
     x->machine[e->node].bytes[0] += e->net.size;
     x->machine[e->net.peer].bytes[0] += e->net.size;
     x->has_replicas |= x->machine[e->node].daemon && x->machine[e->net.peer].daemon &&
-                       !overtime_has_had_fault(run->world);
+                       !recovery_wait_has_had_fault(run->world);
 }
 
 static bool is_working(const struct native_run *run, uint32_t node)

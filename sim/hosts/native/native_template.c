@@ -8,8 +8,8 @@
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/supervisor/node_files.h"
-#include "sim/world/calm.h"
-#include "sim/world/overtime.h"
+#include "sim/world/faults_end.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <errno.h>
@@ -83,7 +83,7 @@ void native_template_open(struct native_run *run)
     if (!create_support(run, run->workload->test.support))
         muster_outside_fail(run->world, MUSTER_CAUSE_MACHINE, "machine",
                             TEXT(run, "cannot write to $TMPDIR or /tmp: %s", strerror(errno)));
-    run->world->overtime->awaits_host = true;
+    run->world->recovery->awaits_host = true;
     timeline_keep_quiet(run->world, MUSTER_NEVER);
 }
 
@@ -258,7 +258,7 @@ static uint32_t allowed_checks(const struct native_run *run)
 static void advance_check(struct native_run *run)
 {
     struct native_workload *all = run->workload;
-    struct overtime *overtime = run->world->overtime;
+    struct recovery_wait *wait = run->world->recovery;
     struct native_worker *check = all->test.check;
     if (all->stage == WORKLOAD_RUNNING) {
         all->stage = WORKLOAD_DRAINING;
@@ -266,16 +266,16 @@ static void advance_check(struct native_run *run)
         if (all->test.check && all->test.check->role == WORKER_EVENTUALLY)
             native_workers_kill(run, WORKER_DRIVERS | WORKER_BIT(ANYTIME));
     } else if (all->stage != WORKLOAD_DRAINING) {
-        overtime->awaits_host = check && (check->is_running || !check->has_started) &&
+        wait->awaits_host = check && (check->is_running || !check->has_started) &&
                                 run->node[check->node].now.phase >= NATIVE_RUNNING;
-    } else if (overtime->stage == OVERTIME_CHECKING &&
-               overtime->check.index == run->scenario->final_count) {
+    } else if (wait->stage == RECOVERY_WAIT_CHECKING &&
+               wait->check.index == run->scenario->final_count) {
         all->stage = WORKLOAD_CHECKING;
         if (check && !(allowed_checks(run) >> check->role & 1))
             check = all->test.check = choose(run, allowed_checks(run));
         if (!check)
             return;
-        check->entry.exec.timeout = overtime_patience(run->scenario);
+        check->entry.exec.timeout = recovery_wait_limit(run->scenario);
         native_worker_schedule(run, check);
     }
 }
@@ -301,7 +301,7 @@ bool native_template_tick(struct native_run *run)
 {
     struct native_workload *all = run->workload;
     const muster_time quiet = all->test.quiet_until;
-    if (overtime_has_begun(run->world)) {
+    if (recovery_wait_has_begun(run->world)) {
         advance_check(run);
     } else if (all->stage == WORKLOAD_STARTING && can_begin(run)) {
         all->stage = WORKLOAD_PREPARING;

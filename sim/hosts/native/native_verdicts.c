@@ -3,8 +3,8 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/history/op_recorder.h"
-#include "sim/world/calm.h"
-#include "sim/world/overtime.h"
+#include "sim/world/faults_end.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 /* Recovery may take twice as long as the first start, and this much more. */
@@ -55,7 +55,7 @@ bool native_skips_readiness(const struct native_run *run)
 {
     const struct muster_scenario *s = run->scenario;
     if (s->recovery == MUSTER_RECOVERY_REQUIRED && !s->lenient &&
-        run->world->overtime->stage == OVERTIME_RULED_OUT)
+        run->world->recovery->stage == RECOVERY_WAIT_RULED_OUT)
         return false;
     return run->saw_fault && s->recovery != MUSTER_RECOVERY_UNSTATED;
 }
@@ -75,10 +75,10 @@ void native_judge_first_readiness(struct native_node *n)
 {
     struct muster_world *w = n->run->world;
     n->first_startup = muster_time_since(native_now(), n->incarnations.started);
-    if (!overtime_has_begun(w) || (w->scenario->lenient && n->run->saw_fault))
+    if (!recovery_wait_has_begun(w) || (w->scenario->lenient && n->run->saw_fault))
         return;
-    if (w->overtime->is_demanded || w->scenario->lenient)
-        w->overtime->waivers |= OVERTIME_LATE_START;
+    if (w->recovery->is_demanded || w->scenario->lenient)
+        w->recovery->waivers |= WAIVER_LATE_START;
     else
         service_warn(w, "%s was first ready after `duration`, so little was tested; raise that",
                      n->name);
@@ -99,7 +99,7 @@ void native_judge_last_incarnation(struct native_node *n)
 {
     struct muster_world *w = n->run->world;
     const bool is_down = n->now.phase == NATIVE_DOWN;
-    const bool has_failed = w->overtime->stage == OVERTIME_NOT_RECOVERED;
+    const bool has_failed = w->recovery->stage == RECOVERY_WAIT_NOT_RECOVERED;
     if (!native_skips_readiness(n->run) && !has_failed)
         service_incarnations_finish(&n->incarnations, w, n->index);
     if (!is_down)

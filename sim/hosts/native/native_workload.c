@@ -4,7 +4,7 @@
 
 #include "sim/history/workload.h"
 #include "sim/world/goals.h"
-#include "sim/world/overtime.h"
+#include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #define POLL        (100 * MUSTER_MILLISECOND)
@@ -38,7 +38,7 @@ void native_workload_open(struct native_run *run)
     }
     if (all.commands == 0 && !all.test.is_present)
         return;
-    run->world->overtime->is_demanded = true;
+    run->world->recovery->is_demanded = true;
     run->workload = muster_memory_take(&run->memory, sizeof all);
     *run->workload = all;
     for (uint32_t i = 0; load && i < all.commands; i++) {
@@ -87,11 +87,11 @@ void native_worker_ended(struct native_run *run, struct native_worker *x, bool h
 
 static bool is_overdue(const struct native_run *run)
 {
-    const struct overtime *x = run->world->overtime;
+    const struct recovery_wait *x = run->world->recovery;
     const muster_time resumed = muster_time_max(x->majority.judged_at, x->request_wait.ended);
     const muster_time end = muster_time_max(run->scenario->duration, resumed);
     return !majority_is_awaited(run->world) && !request_wait_sustains_load(run->world) &&
-           native_now() >= end + overtime_patience(run->scenario) / 2;
+           native_now() >= end + recovery_wait_limit(run->scenario) / 2;
 }
 
 void native_workers_kill(struct native_run *run, uint32_t roles)
@@ -124,7 +124,7 @@ static bool is_available(const struct native_run *run, const struct native_worke
     const muster_time until = x->role == WORKER_LOAD         ? run->scenario->workload->until
                               : WORKER_CHECKS >> x->role & 1 ? MUSTER_NEVER
                                                              : run->scenario->duration;
-    return x->due <= native_now() && !preparation_holds_load(&run->world->overtime->preparation) &&
+    return x->due <= native_now() && !preparation_holds_load(&run->world->preparation) &&
            (native_now() < until || (x->role == WORKER_LOAD && is_awaited(run, x))) &&
            node->phase >= NATIVE_RUNNING && !node->is_paused && !node->kill_at;
 }
@@ -179,7 +179,7 @@ void native_workload_tick(struct native_run *run)
             native_worker_ended(run, x, false);
         }
     }
-    const bool awaits_steps = run->world->overtime->preparation.stage == PREPARATION_STEPS;
+    const bool awaits_steps = run->world->preparation.stage == PREPARATION_STEPS;
     const bool begins = !awaits_steps && (all->test.is_present ? native_template_tick(run)
                                                                : has_system_started(run));
     if (begins && all->stage < WORKLOAD_RUNNING) {
@@ -188,7 +188,7 @@ void native_workload_tick(struct native_run *run)
             if (x->role == WORKER_LOAD && !x->has_started)
                 native_worker_schedule(run, x);
     }
-    if (is_overdue(run) && run->world->overtime->last_step == 0)
+    if (is_overdue(run) && run->world->recovery->last_step == 0)
         native_workers_kill(run, ~WORKER_CHECKS);
     start_next(run);
     native_wake_at(run, (native_now() / POLL + 1) * POLL);
@@ -197,7 +197,7 @@ void native_workload_tick(struct native_run *run)
 void native_workload_note_ready(const struct native_node *n)
 {
     if (n->run->saw_fault && n->config->ready.is_given && !n->config->ready.exits)
-        n->run->world->overtime->requests.last_ready = native_now();
+        n->run->world->requests.last_ready = native_now();
 }
 
 void native_workload_check_recovery(const struct native_node *n, struct recovery_status *status)

@@ -21,7 +21,7 @@
 #include <unistd.h>
 
 #define NODE     "machine"
-#define OVERTIME (600 * MUSTER_SECOND) /* the inner run gives up sooner by itself */
+#define LONGEST_WAIT (600 * MUSTER_SECOND) /* the inner run gives up sooner by itself */
 
 struct outer_run {
     struct muster_world *world;
@@ -88,7 +88,7 @@ static void start_inner(struct outer_run *x)
 static void supervise(struct outer_run *x)
 {
     struct muster_world *w = x->world;
-    const int64_t limit = (int64_t)(w->end + OVERTIME);
+    const int64_t limit = (int64_t)(w->end + LONGEST_WAIT);
     char how[CHILD_END_ROOM];
     const struct muster_supervisor_options options = {.callbacks = {.event = on_event},
                                                       .cookie = x,
@@ -167,7 +167,7 @@ static bool take_result(struct muster_world *w, FILE *file)
     result->verdict.mistakes = w->verdict.mistakes;
     for (uint32_t p = 0; p < w->scenario->members; p++)
         w->process[p].running = result->running[p];
-    w->calm_since = result->calm_since;
+    w->faults_end = result->calm_since;
     w->verdict = result->verdict;
     w->hash = w->verdict.hash;
     w->now = w->verdict.ended;

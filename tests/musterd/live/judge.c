@@ -17,7 +17,7 @@
 #include "sim/musterd/check/parsed_records.h"
 #include "sim/trace/trace.h"
 #include "sim/world/ask_property.h"
-#include "sim/world/calm.h"
+#include "sim/world/faults_end.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -8,7 +8,7 @@
  *   2. the commands under `finally`;
  *   3. `eventually`, requests that must succeed again (request_wait.h), and the end of tight loops.
  *      They come last so that waiting for them does not change what `finally` sees;
- *   4. a property that has its own patience (overtime_watch).
+ *   4. a property that has its own limit (recovery_wait_watch).
  *
  * A scenario that demands recovery has it probed. Any other only waits for what is visibly open at
  * `duration`. This is one mechanism with final_checks.c, and with the final reads of workload.c,
@@ -16,20 +16,18 @@
  *
  * The outcome is reported only when the run ends, and after all other properties: a system that has
  * lost data and also hangs fails for the lost data. */
-#ifndef MUSTER_SIM_WORLD_OVERTIME_H
-#define MUSTER_SIM_WORLD_OVERTIME_H
+#ifndef MUSTER_SIM_WORLD_RECOVERY_WAIT_H
+#define MUSTER_SIM_WORLD_RECOVERY_WAIT_H
 
-#include "sim/world/flood_guard.h"
 #include "sim/world/majority_wait.h"
-#include "sim/world/preparation.h"
 #include "sim/world/repair_wait.h"
 #include "sim/world/request_wait.h"
 
-#define OVERTIME_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
+#define RECOVERY_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
 
 /* A scenario with a source of this name only shows which checks can fail. Its run waits briefly for
  * recovery, whatever the faults, and then runs every final check, even after one has failed. */
-#define OVERTIME_TRIAL "--trial"
+#define RECOVERY_TRIAL "--trial"
 
 /* In ascending order of severity. */
 enum recovery_level {
@@ -43,20 +41,20 @@ enum recovery_level {
 struct recovery_status {
     enum recovery_level level;
     bool is_inexcusable;           /* even by a node that is down, or has lost data */
-    char text[OVERTIME_TEXT_SIZE]; /* a clause such as "n1 is not ready" */
+    char text[RECOVERY_TEXT_SIZE]; /* a clause such as "n1 is not ready" */
 };
 
 /* Keeps the first report of the most severe level. */
 void recovery_report(struct recovery_status *status, enum recovery_level level, const char *format,
                      ...) __attribute__((format(printf, 3, 4)));
 
-enum overtime_stage {
-    OVERTIME_RECOVERING,
-    OVERTIME_RULED_OUT, /* the scenario's own faults excuse the system */
-    OVERTIME_NOT_RECOVERED,
-    OVERTIME_CHECKING, /* from here on, the system has recovered */
-    OVERTIME_CHECK_FAILED,
-    OVERTIME_PASSED,
+enum recovery_wait_stage {
+    RECOVERY_WAIT_RECOVERING,
+    RECOVERY_WAIT_RULED_OUT, /* the scenario's own faults excuse the system */
+    RECOVERY_WAIT_NOT_RECOVERED,
+    RECOVERY_WAIT_CHECKING, /* from here on, the system has recovered */
+    RECOVERY_WAIT_CHECK_FAILED,
+    RECOVERY_WAIT_PASSED,
 };
 
 /* A condition of the scenario that must hold after the last fault. Zeroed: it has never held. */
@@ -75,32 +73,23 @@ struct recovery_condition {
 };
 
 /* What a run was not held to, as bits. Commands list these among the checks that are off. */
-enum overtime_waiver {
-    OVERTIME_SPARED_FOLLOWERS = 1, /* from the final operations of a history */
-    OVERTIME_SPENT_COMMAND = 2,    /* a source of requests has stopped succeeding by itself */
-    OVERTIME_EXCUSED_COMMAND = 4,  /* or after a fault that excuses the system */
-    OVERTIME_LATE_START = 8,       /* a node was first ready after `duration` */
-    OVERTIME_LATE_EXEC = 16,       /* an `exec` command ended after it */
-    OVERTIME_OPTIONAL_COMMAND = 32, /* one with `may_fail` has not succeeded again */
-    OVERTIME_NO_MAJORITY = 64,      /* the faults were more than `tolerates` allows */
-};
-
-/* Only ten CPU seconds tell a spin from a long computation, so a command remembers each spin. */
-struct spin_memory {
-    bool (*is_known)(uint64_t key); /* may be null */
-    bool may_presume; /* that a long computation in a group that has spun before is that spin */
-    bool is_repeat;   /* it may presume what the first run has */
-    uint64_t run_key, presumed_key, group_key; /* of the latest long computation */
-    bool is_finding;                           /* that was a spin, and the run has failed for it */
+enum recovery_wait_waiver {
+    WAIVER_SPARED_FOLLOWERS = 1, /* from the final operations of a history */
+    WAIVER_SPENT_COMMAND = 2,    /* a source of requests has stopped succeeding by itself */
+    WAIVER_EXCUSED_COMMAND = 4,  /* or after a fault that excuses the system */
+    WAIVER_LATE_START = 8,       /* a node was first ready after `duration` */
+    WAIVER_LATE_EXEC = 16,       /* an `exec` command ended after it */
+    WAIVER_OPTIONAL_COMMAND = 32, /* one with `may_fail` has not succeeded again */
+    WAIVER_NO_MAJORITY = 64,      /* the faults were more than `tolerates` allows */
 };
 
 /* In the world's arena. */
-struct overtime {
-    enum overtime_stage stage;
+struct recovery_wait {
+    enum recovery_wait_stage stage;
     muster_time first_fault;       /* or command that is no set-up; MUSTER_NEVER: none so far */
     uint32_t late_command;         /* 1 + the index of the latest such command; 0: none */
     char caveat[400];              /* what a control run adds to a failure at the end of the run */
-    char text[OVERTIME_TEXT_SIZE]; /* why the run has not passed */
+    char text[RECOVERY_TEXT_SIZE]; /* why the run has not passed */
     struct {
         uint32_t index;
         struct muster_member_set passed; /* the nodes on which it has */
@@ -111,25 +100,20 @@ struct overtime {
     bool awaits_host; /* it runs a check of its own after those, and then clears this */
     struct recovery_condition *conditions;
     bool is_demanded;                 /* by `recovery`, `finally` or a workload of commands */
-    uint8_t waivers;                  /* enum overtime_waiver */
+    uint8_t waivers;                  /* enum recovery_wait_waiver */
     muster_time last_step;            /* when step 3 began; 0: it has not */
     struct muster_member_set damaged; /* nodes that lost synced data, or were duplicated */
     struct {
         const struct muster_property *property; /* null: none */
-        char text[OVERTIME_TEXT_SIZE];
+        char text[RECOVERY_TEXT_SIZE];
     } deferred;
-    struct preparation preparation;
-    struct request_table requests;
     struct request_wait request_wait;
     struct majority_wait majority;
     struct repair_wait repair;
-    struct flood_guard flood;
-    const struct muster_waits *waits; /* of the programs, from their host; else null */
-    struct spin_memory spin;
     muster_time loops_since; /* step 3 has seen a loop of theirs ever since; 0: there is none */
     bool has_endless_loop;   /* it has given up on that */
-    bool is_trial;      /* see OVERTIME_TRIAL */
-    bool gave_up_early; /* see overtime_is_overdue, and `may_presume` */
+    bool is_trial;      /* see RECOVERY_TRIAL */
+    bool gave_up_early; /* see recovery_wait_is_overdue, and spins.h */
     bool is_degraded;   /* requests still failed after the wait for them */
     bool was_late;      /* step 3 had to wait */
     bool only_watches;  /* step 3 was done when step 4 began to wait */
@@ -139,65 +123,60 @@ struct overtime {
 
 extern const struct muster_property muster_recovery_property, muster_finally_property;
 
-/* ---- overtime.c ---- */
+/* ---- recovery_wait.c ---- */
 
-/* Sets w->overtime if the scenario can wait. False if the arena is full. */
-bool overtime_create(struct muster_world *w);
+/* Sets w->recovery if the scenario can wait. False if the arena is full. */
+bool recovery_wait_create(struct muster_world *w);
 /* A timeline entry is about to fire, and then has acted. */
-void overtime_note_entry(struct muster_world *w, uint32_t entry);
-void overtime_note_fault(struct muster_world *w, uint32_t entry);
+void recovery_wait_note_entry(struct muster_world *w, uint32_t entry);
+void recovery_wait_note_fault(struct muster_world *w, uint32_t entry);
 /* Call this when the run reaches w->end. Returns true if it has moved that further. */
-bool overtime_extend(struct muster_world *w);
+bool recovery_wait_extend(struct muster_world *w);
 /* Makes the run wait for a condition of the property being judged, which keeps it current in the
- * world's arena. Does nothing if it waits already, or if the run has no overtime. */
-void overtime_await(struct muster_world *w, struct recovery_condition *c);
+ * world's arena. Does nothing if it waits already, or if the run cannot wait. */
+void recovery_wait_for(struct muster_world *w, struct recovery_condition *c);
 /* Makes any run go on for as long as a function of the property being judged returns true. Only
  * one property may do so. */
-void overtime_watch(struct muster_world *w, bool (*keeps_watching)(struct muster_world *w));
+void recovery_wait_watch(struct muster_world *w, bool (*keeps_watching)(struct muster_world *w));
 /* Whether the scenario has a `recovers_when`. */
-bool overtime_has_condition(const struct muster_world *w);
+bool recovery_wait_has_condition(const struct muster_world *w);
 /* Why a correct system may fail to recover in this run; null: it must recover. */
-const char *overtime_excuse(const struct muster_world *w);
+const char *recovery_wait_excuse(const struct muster_world *w);
 /* Whether the faults are over, and the run will not end before the system has recovered. */
-bool overtime_awaits_recovery(const struct muster_world *w);
+bool recovery_wait_is_pending(const struct muster_world *w);
 /* Whether a finished run has had faults, and has passed the whole wait without an excuse. */
-bool overtime_has_recovered(const struct muster_world *w);
+bool recovery_wait_has_recovered(const struct muster_world *w);
 /* Whether one node need not recover, even if the others must. */
-bool overtime_spares(const struct muster_world *w, uint32_t node);
+bool recovery_wait_spares(const struct muster_world *w, uint32_t node);
 /* Violate a property when the run ends, unless another has failed by then. The first call wins. */
-void overtime_defer(struct muster_world *w, const struct muster_property *p, const char *text);
+void recovery_wait_defer(struct muster_world *w, const struct muster_property *p, const char *text);
 /* Call this once all properties have ended. */
-void overtime_finish(struct muster_world *w);
+void recovery_wait_finish(struct muster_world *w);
 /* Append `caveat` to the message of a run that has failed. */
-void overtime_add_caveat(struct muster_world *w);
-bool overtime_found_degraded(const struct muster_world *w); /* its `is_degraded`, if it has one */
-struct preparation overtime_preparation(const struct muster_world *w); /* for any world */
-bool overtime_has_begun(const struct muster_world *w);
-bool overtime_has_had_fault(const struct muster_world *w); /* see `first_fault` */
+void recovery_wait_add_caveat(struct muster_world *w);
+bool recovery_wait_found_degraded(
+    const struct muster_world *w); /* its `is_degraded`, if it has one */
+bool recovery_wait_has_begun(const struct muster_world *w);
+bool recovery_wait_has_had_fault(const struct muster_world *w); /* see `first_fault` */
 /* How long a run waits for recovery, and for one command of `finally`. */
-muster_dur overtime_patience(const struct muster_scenario *s);
+muster_dur recovery_wait_limit(const struct muster_scenario *s);
 /* Whether a run that is stuck since the end of its faults must fail now. An impatient scenario does
  * so much sooner, and its caller must confirm that failure, or know it from another run. */
-bool overtime_is_overdue(struct muster_world *w, muster_time since);
+bool recovery_wait_is_overdue(struct muster_world *w, muster_time since);
 /* A request has missed its deadline: add a note if that was the earlier one. */
-void overtime_note_busy(struct muster_world *w);
+void recovery_wait_note_busy(struct muster_world *w);
 /* Whether a fault other than an outage without `for` keeps a correct system from working. */
-bool overtime_is_impaired(const struct muster_world *w);
+bool recovery_wait_is_impaired(const struct muster_world *w);
 /* Why one of the two properties was not exercised; null for any other. */
-const char *overtime_unexercised(const struct muster_world *w, const struct muster_property *p);
+const char *recovery_wait_unexercised(const struct muster_world *w,
+                                      const struct muster_property *p);
 
 /* Since when step 3 has waited in vain for a loop to end; 0: it has not. The host judges that. */
-muster_time overtime_endless_loop_since(const struct muster_world *w);
-/* After a fault, a thread in this group computes for long. Returns whether that is a spin that the
- * command has seen before. point: the hash of all system calls so far. */
-bool overtime_knows_spin(struct muster_world *w, const char *group, uint64_t point);
-/* That was a spin, and the faults have caused it. Turns the supervisor's failure into a finding. */
-void overtime_blame_spin(struct muster_world *w, const char *identity, const char *text);
-bool overtime_found_spin(const struct muster_world *w);
+muster_time recovery_wait_endless_loop_since(const struct muster_world *w);
 
 /* ---- final_checks.c ---- */
 
-/* Start the next attempt if it is due, or leave the stage OVERTIME_CHECKING. */
+/* Start the next attempt if it is due, or leave the stage RECOVERY_WAIT_CHECKING. */
 void final_checks_advance(struct muster_world *w);
 /* Whether the host's `exec` was given this entry for a final check. */
 bool final_check_is(const struct muster_world *w, const struct muster_entry *e);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Tracks when the last fault ended. See also muster_world_calm_since. */
-#ifndef MUSTER_SIM_WORLD_CALM_H
-#define MUSTER_SIM_WORLD_CALM_H
+#ifndef MUSTER_SIM_WORLD_FAULTS_END_H
+#define MUSTER_SIM_WORLD_FAULTS_END_H
 
 #include "sim/world.h"
 
