@@ -85,7 +85,7 @@ int main(int argc, char **argv)
         .on_history = on_history};
     struct muster_instance *member;
     struct muster_instance_error error;
-    setvbuf(stdout, NULL, _IOLBF, 0);
+    (void)setvbuf(stdout, NULL, _IOLBF, 0);
     snprintf(broken, sizeof broken, "%s.broken", getenv("NODE") ? getenv("NODE") : "");
     signal(SIGTERM, on_signal);
     signal(SIGINT, on_signal);

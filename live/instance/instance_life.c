@@ -61,7 +61,8 @@ static bool open_instance(struct muster_instance *m, struct muster_instance_erro
     const int code = instance_loop_open(m);
     if (code != 0) {
         free_instance(m);
-        return instance_fail(error, "cannot create an event loop: %s", uv_strerror(code));
+        (void)instance_fail(error, "cannot create an event loop: %s", uv_strerror(code));
+        return false;
     }
     instance_enter(m, &shield);
     const bool is_open = instance_parts_open(m, error);
