@@ -96,10 +96,9 @@ void service_late_jobs_load(struct muster_scenario *s, struct muster_memory *mem
     const struct muster_service_config *c;
     bool is_used = false;
     for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++) {
-        if (!key_of(c) || !c->run.word[0]) /* the keys that groups share have no program */
-            continue;
-        is_used = true;
-        if (!c->leads.output)
+        const bool has_program = c->run.word[0] || c->image.name; /* shared keys may have none */
+        is_used |= key_of(c) != NULL;
+        if (key_of(c) && has_program && !c->leads.output)
             muster_refuse(d, key_of(c)->key_mark,
                           "'after_lease' needs 'daemon', or 'leads' with 'output'");
     }
