@@ -221,7 +221,10 @@ extern "C" {
       "Redis belongs to a cluster with another identity, so this member takes no part "            \
       "(text: why)")                                                                               \
     X(DELEGATION_DECLINED, delegation_declined, (intent, epoch, attempt, action),                  \
-      "this member does not run the leader's action for itself, because it is in dry run")
+      "this member does not run the leader's action for itself, because it is in dry run")     \
+    X(VOTED, voted, (circuit, mode),                                                               \
+      "this member's vote on the cluster's breaker and mode has left CLOSED and PRIMARY, has "     \
+      "changed, or has returned there")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */

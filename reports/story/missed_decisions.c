@@ -120,6 +120,9 @@ void explain_decision(struct teller *t)
     const size_t count = last_of(t, NOTE(CONSENSUS), t->trace->count);
     const size_t applied = last_of(t, NOTE(CONSENSUS_APPLIED), t->trace->count);
     const size_t mode = last_of(t, NOTE(FALLBACK), t->trace->count);
+    const size_t vote = last_of(t, NOTE(VOTED), t->trace->count);
+    if (vote != NONE)
+        add_record_step(t, vote);
     if (count != NONE)
         add_record_step(t, count);
     if (applied != NONE)

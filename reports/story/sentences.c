@@ -105,6 +105,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(STORE_ERROR_OVER) = {MUSTER_DETAIL, "the store accepts {p} again"},
     NOTE(STORE_LOST) = {MUSTER_NOTABLE, "{p} cannot reach the store"},
     NOTE(STORE_BACK) = {MUSTER_NOTABLE, "{p} reaches the store again"},
+    NOTE(VOTED) = {MUSTER_NOTABLE, "{p} votes for breaker {circuit} and mode {mode}"},
     NOTE(CONSENSUS) = {MUSTER_NOTABLE, "{p} counts {votes} votes: {outcome}"},
     NOTE(CONSENSUS_APPLIED) =
         {MUSTER_NOTABLE, "{p} follows the cluster's decision: breaker {circuit}, mode {mode}"},
