@@ -139,6 +139,8 @@ const struct muster_timeline_verb muster_verb_phase = {
     .tells = MUSTER_VERB_PHASE,
     .read = read_order,
     .warn = warn_of_phase,
+    .idle = "each member refused this phase: it is current already, or `transitions` does not "
+            "allow it; expect `event: phase_refused` if that is intended",
     .fault = MUSTER_FAULT_PHASE,
     .hits = MUSTER_HITS_RUNNING,
     .act = tell_order,

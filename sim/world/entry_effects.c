@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds out which entries of the timeline have an effect: see entry_effects.h. */
 #include "sim/world/entry_effects.h"
+#include "core/base/text.h"
 #include "sim/verb.h"
 
 /* The number of packets that an entry could touch so far. */
@@ -26,6 +27,22 @@ void entry_count_to(struct muster_world *w, uint32_t entry)
         return;
     state->counting = false;
     state->acted |= packets_of(w, entry) != state->before;
+}
+
+void entry_phase_refused(struct muster_world *w, const struct muster_record *r)
+{
+    const struct muster_scenario *s = w->scenario;
+    struct entry_state *latest = NULL;
+    for (uint32_t i = 0; i < s->expect_count; i++)
+        if (s->expect[i].kind == MUSTER_EXPECT_EVENT && s->expect[i].event == r->kind &&
+            s->expect[i].min > 0)
+            return;
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (w->entry[i].orders > 0 && muster_text_equal(r->data, s->timeline[i].order.text) &&
+            (!latest || w->entry[i].record > latest->record))
+            latest = &w->entry[i];
+    if (latest)
+        latest->acted = --latest->orders > 0;
 }
 
 void muster_world_entries(const struct muster_arena *a, uint8_t *deeds)

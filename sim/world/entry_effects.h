@@ -34,6 +34,10 @@ static inline void entry_acted(struct muster_world *w, uint32_t number)
         w->entry[number - 1].acted = true;
 }
 
+/* Take a `phase_refused`. An entry whose orders are all refused has no effect, unless the scenario
+ * expects that event. */
+void entry_phase_refused(struct muster_world *w, const struct muster_record *r);
+
 /* Begin and stop to count the packets that an entry touches (`touched` of its verb). */
 void entry_count_from(struct muster_world *w, uint32_t entry);
 void entry_count_to(struct muster_world *w, uint32_t entry);

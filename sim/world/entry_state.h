@@ -14,6 +14,7 @@ struct entry_state {
     bool acted;         /* it has changed something (entry_effects.c) … */
     bool counting;      /* … or has if the packets that it can touch are more than `before` */
     uint64_t before;
+    uint32_t orders; /* of a `phase`: how many it has given that no member has refused */
     uint16_t *found; /* the affected processes, or pairs of endpoints; a buffer of the pool */
     uint32_t count;
     uint32_t rounds, matches; /* times that it has fired; events counted towards `nth` */
@@ -21,7 +22,7 @@ struct entry_state {
     uint64_t unfinished;         /* the connection of a partly written call that matches, or 0 */
     uint16_t caller_port;        /* of that connection */
     bool cut_short, skipped; /* enum muster_entry_deed */
-    bool postponed, undone;  /* by a quiet period (calm.h) */
+    bool postponed, undone;  /* by a quiet period (faults_end.h) */
 };
 
 #endif

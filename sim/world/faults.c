@@ -50,8 +50,9 @@ bool act_on_processes(struct muster_world *w, const struct muster_entry *e,
     if (count > 0)
         entry_bind(w, e, kept[0]);
     for (uint32_t i = 0; i < count; i++) {
+        state->orders += e->verb == MUSTER_DO_PHASE;
+        state->acted |= verb->hits != MUSTER_HITS_ANY; /* first: a refusal takes it back */
         state->found[i] = (uint16_t)verb->act(w, kept[i], e);
-        state->acted |= verb->hits != MUSTER_HITS_ANY;
     }
     return count > 0;
 }

@@ -5,6 +5,7 @@
 #include "sim/world/action_harm.h"
 #include "sim/world/action_labels.h"
 #include "sim/world/emit.h"
+#include "sim/world/entry_effects.h"
 #include "sim/world/entry_reach.h"
 #include "sim/world/health_state.h"
 #include "sim/world/initial_config.h"
@@ -84,6 +85,9 @@ static void update_claim(struct muster_world *w, const struct muster_record *r)
         break;
     case MUSTER_NOTE_FALLBACK:
         c->mode = (uint8_t)r->arg[0];
+        break;
+    case MUSTER_NOTE_PHASE_REFUSED:
+        entry_phase_refused(w, r);
         break;
     case MUSTER_NOTE_STOPPED:
         w->process[r->process].stopped = true;

@@ -28,7 +28,8 @@ def test_logs_show_every_kind_of_decision(project):
     write(project, [BREAKERS, anomaly('n2'), WORK, {'at': '45s', 'phase': 'PAYLOAD_OPS'},
                     {'at': '55s', 'phase': 'LAUNCH'}])
     log = project.passes('logs', 's.yaml')
-    for words in ('counts 3 votes: enough', 'n3 enters HEURISTIC mode: decided by the cluster',
+    for words in ('n1 votes for breaker OPEN and mode HEURISTIC', 'counts 3 votes: enough',
+                  'n3 enters HEURISTIC mode: decided by the cluster',
                   "follows the cluster's decision: breaker OPEN, mode HEURISTIC",
                   'n2 is told of power_fault, severity 0.75', 'n2 decides on an anomaly',
                   'n2 does not run reduce_power_load for n2: only the leader may',
@@ -56,6 +57,15 @@ def test_logs_show_every_kind_of_decision(project):
 def test_a_failed_expectation_says_what_happened_instead(project, entry, expectation, words):
     write(project, [entry], expectation)
     assert words in one_line(project.exits([2], 'run', 's.yaml'))
+
+
+@pytest.mark.parametrize('phase, expect, code', [
+    ('PAYLOAD_OPS', [], 0), ('LAUNCH', [], 2), ('NOMINAL_OPS', [], 2),
+    ('LAUNCH', [{'event': 'phase_refused'}], 0)])
+def test_a_refused_phase_is_a_fault_without_effect(project, phase, expect, code):
+    write(project, [{'at': '20s', 'phase': phase}], *expect)
+    output = project.exits([code], 'run', 's.yaml', '--strict')
+    assert ('refused this phase' in output) == (code > 0)
 
 
 def test_a_note_about_a_shared_config_appears_once(project):
