@@ -224,7 +224,7 @@ paths:
   /phase:
     post:
       operationId: phase
-      summary: Enter a mission phase; done when it is stored
+      summary: Set the cluster's mission phase; done when it is on disk and in Redis
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -444,12 +444,17 @@ components:
             failures: {type: integer, description: "Consecutive failures"}
         recovery:
           type: object
-          required: [orchestrator, paused, dry_run, phase, mode, storm, running]
+          required: [orchestrator, paused, dry_run, phase, besides, shares_phase, mode, storm, running]
           properties:
             orchestrator: {enum: [basic, enhanced, custom]}
             paused: {type: boolean}
             dry_run: {type: boolean}
             phase: {type: [string, "null"]}
+            besides:
+              type: array
+              items: {type: string}
+              description: Other phases whose restrictions apply, after concurrent orders
+            shares_phase: {type: boolean, description: "The phase is the whole cluster's"}
             mode: {$ref: "#/components/schemas/Mode"}
             storm: {enum: [none, "on", over, acknowledged]}
             running: {type: array, items: {type: string}}
@@ -489,7 +494,7 @@ components:
           type: array
           items:
             type: object
-            required: [name, role, state, voter, silent_seconds, health]
+            required: [name, role, state, voter, silent_seconds, health, phase]
             properties:
               name: {type: string}
               role: {$ref: "#/components/schemas/Role"}
@@ -497,6 +502,7 @@ components:
               voter: {type: boolean}
               silent_seconds: {type: [number, "null"], description: "Time since last heartbeat"}
               health: {$ref: "#/components/schemas/Health"}
+              phase: {type: [string, "null"], description: "As the member last published it"}
     Consensus:
       type: object
       required: [cluster, member, leader, epoch, outcome, circuit, mode, voting, needed, agreement,

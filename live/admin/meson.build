@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The admin API and the metrics of musterd.
-admin_client_sources = files('socket_path.c', 'token_file.c') # musterctl needs them, too
+# musterctl needs these, too.
+admin_client_sources = files('json_values.c', 'socket_path.c', 'token_file.c')
 live_sources += admin_client_sources + files(
   'admin_api.c',
   'admin_request.c',
@@ -13,7 +14,6 @@ live_sources += admin_client_sources + files(
   'history_query.c',
   'http_connections.c',
   'http_server.c',
-  'json_values.c',
   'legacy_metrics.c',
   'metrics.c',
   'routes.c',

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The subcommands that only ask. */
 #include "tools/musterctl/cluster_view.h"
+#include "tools/musterctl/merged_history.h"
 #include "tools/musterctl/subcommands.h"
 #include "tools/musterctl/terminal_text.h"
 
@@ -12,43 +13,58 @@
 #define WAIT_MOST_S  86400
 #define ASK_AGAIN_MS 200
 
-static enum ctl_exit ask(struct ctl_survey *s, const char *path, unsigned options,
-                         void (*show)(const struct ctl_survey *s, const json_t *answer))
+static enum ctl_exit survey(struct ctl_survey *s, unsigned options)
 {
     if (!ctl_check_arguments(s->arguments, options, 0, 0, ""))
         return CTL_USAGE;
     ctl_survey_run(s, CTL_TIMEOUT_S);
-    enum ctl_exit code = ctl_survey_check(s);
+    return ctl_survey_check(s);
+}
+
+static void print(const struct ctl_survey *s, json_t *answer,
+                  void (*show)(const struct ctl_survey *s, const json_t *answer))
+{
+    if (s->asks_stopped)
+        (void)json_object_set_new(answer, "unreachable", ctl_survey_unreachable(s));
+    if (s->arguments->options[OPTION_JSON])
+        ctl_print_json(answer);
+    else
+        show(s, answer);
+}
+
+static enum ctl_exit ask(struct ctl_survey *s, const char *path,
+                         void (*show)(const struct ctl_survey *s, const json_t *answer))
+{
+    enum ctl_exit code = survey(s, 0);
     if (code != CTL_OK)
         return code;
     const struct ctl_exchange x = ctl_survey_ask(s, path);
     code = ctl_report_trouble(&x);
-    if (code == CTL_OK && s->arguments->options[OPTION_JSON])
-        ctl_print_json(x.answer);
-    else if (code == CTL_OK)
-        show(s, x.answer);
+    if (code == CTL_OK)
+        print(s, x.answer, show);
     json_decref(x.answer);
     return code;
 }
 
 enum ctl_exit ctl_list(struct ctl_survey *s)
 {
-    return ask(s, "/members", 0, ctl_show_members);
+    s->asks_stopped = true;
+    return ask(s, "/members", ctl_show_members);
 }
 
 enum ctl_exit ctl_status(struct ctl_survey *s)
 {
-    return ask(s, "/status", 0, ctl_show_status);
+    return ask(s, "/status", ctl_show_status);
 }
 
 enum ctl_exit ctl_why_not(struct ctl_survey *s)
 {
-    return ask(s, "/why-not", 0, ctl_show_why_not);
+    return ask(s, "/why-not", ctl_show_why_not);
 }
 
 enum ctl_exit ctl_consensus(struct ctl_survey *s)
 {
-    return ask(s, "/consensus", 0, ctl_show_consensus);
+    return ask(s, "/consensus", ctl_show_consensus);
 }
 
 enum ctl_exit ctl_history(struct ctl_survey *s)
@@ -67,7 +83,15 @@ enum ctl_exit ctl_history(struct ctl_survey *s)
                            ctl_option_name(filters[i]), escaped);
         curl_free(escaped);
     }
-    return ask(s, path, CTL_BIT(LIMIT) | CTL_BIT(KIND) | CTL_BIT(ACTION), ctl_show_history);
+    s->asks_stopped = !s->arguments->options[OPTION_MEMBER];
+    enum ctl_exit code = survey(s, CTL_BIT(LIMIT) | CTL_BIT(KIND) | CTL_BIT(ACTION));
+    if (code != CTL_OK)
+        return code;
+    json_t *answer = ctl_merge_histories(s, path, (size_t)limit, &code);
+    if (answer)
+        print(s, answer, ctl_show_history);
+    json_decref(answer);
+    return code;
 }
 
 /* ---- for scripts ---- */

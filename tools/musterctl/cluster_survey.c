@@ -2,7 +2,9 @@
 /* Finds members and chooses one: see cluster_survey.h. */
 #include "tools/musterctl/cluster_survey.h"
 
+#include "live/admin/json_values.h"
 #include "live/admin/socket_path.h"
+#include "live/memory_or_exit.h"
 #include "tools/musterctl/terminal_text.h"
 
 #include <glob.h>
@@ -209,6 +211,19 @@ const json_t *ctl_survey_status_of(const struct ctl_survey *s, const char *membe
         if (x->status == 200 && strcmp(ctl_text(x->answer, "member"), member) == 0)
             return x->answer;
     return NULL;
+}
+
+json_t *ctl_survey_unreachable(const struct ctl_survey *s)
+{
+    json_t *list = live_need(json_array());
+    for (const struct ctl_exchange *x = s->statuses; x < s->statuses + s->count; x++) {
+        const char *reason = x->status == 0 ? x->trouble : ctl_text(x->answer, "message");
+        if (x->status != 200)
+            (void)json_array_append_new(list, json_pack("{so so}", "address",
+                                                        admin_json_text(x->address), "reason",
+                                                        admin_json_text(reason)));
+    }
+    return list;
 }
 
 struct ctl_exchange ctl_survey_ask(const struct ctl_survey *s, const char *path)

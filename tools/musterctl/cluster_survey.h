@@ -39,6 +39,9 @@ void ctl_survey_free(struct ctl_survey *s);
 /* The status that a member has given; null if it has given none. */
 const json_t *ctl_survey_status_of(const struct ctl_survey *s, const char *member);
 
+/* A new array with the `address` and `reason` of each member that has given no status. */
+json_t *ctl_survey_unreachable(const struct ctl_survey *s);
+
 /* Ask the chosen member a question. The caller releases the answer. */
 struct ctl_exchange ctl_survey_ask(const struct ctl_survey *s, const char *path);
 

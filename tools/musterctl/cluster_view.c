@@ -58,6 +58,11 @@ static void show_recovery(const char *heading, const json_t *status)
         muster_text_add(&t, keys[i]);
         muster_text_add(&t, " ");
         muster_text_add(&t, value);
+        const json_t *besides = i == 0 ? json_object_get(r, "besides") : NULL;
+        for (size_t k = 0; json_is_string(json_array_get(besides, k)); k++) {
+            muster_text_add(&t, " and ");
+            muster_text_add(&t, json_string_value(json_array_get(besides, k)));
+        }
     }
     for (size_t i = 0; i < json_array_size(running); i++) {
         const char *action = json_string_value(json_array_get(running, i));
@@ -67,22 +72,37 @@ static void show_recovery(const char *heading, const json_t *status)
     ctl_say("%s%s", heading, room);
 }
 
+/* Heartbeats show a member as live for a while after it has died. */
+static void show_unreachable(const struct ctl_survey *s)
+{
+    json_t *unreachable = ctl_survey_unreachable(s);
+    for (size_t i = 0; i < json_array_size(unreachable); i++) {
+        const json_t *one = json_array_get(unreachable, i);
+        ctl_say("could not reach %s: %s", ctl_text(one, "address"), ctl_text(one, "reason"));
+    }
+    json_decref(unreachable);
+}
+
 void ctl_show_members(const struct ctl_survey *s, const json_t *answer)
 {
     struct ctl_table table = {0};
     const json_t *members = json_object_get(answer, "members");
     show_heading(answer);
-    ctl_table_add(&table, "MEMBER", "ROLE", "STATE", "VOTER", "HEALTH", "SILENT", "PROGRAM");
+    ctl_table_add(&table, "MEMBER", "ROLE", "STATE", "VOTER", "HEALTH", "SILENT", "PHASE",
+                  "PROGRAM");
     for (size_t i = 0; i < json_array_size(members); i++) {
         const json_t *m = json_array_get(members, i);
+        const json_t *own = ctl_survey_status_of(s, ctl_text(m, "name"));
         ctl_table_add(&table, ctl_text(m, "name"), ctl_text(m, "role"), ctl_text(m, "state"),
                       is_true(m, "voter") ? "yes" : "no",
                       ctl_text(json_object_get(m, "health"), "class"),
                       ctl_duration(m, "silent_seconds").text,
-                      program_word(ctl_survey_status_of(s, ctl_text(m, "name"))).text);
+                      ctl_text(own ? json_object_get(own, "recovery") : m, "phase"),
+                      program_word(own).text);
     }
     ctl_table_print(&table);
     show_recovery("recovery: ", ctl_survey_status_of(s, ctl_text(answer, "member")));
+    show_unreachable(s);
 }
 
 /* "n2: restarts 3, drained true". Times are the only fractions, and are ages. */
@@ -208,18 +228,28 @@ void ctl_show_history(const struct ctl_survey *s, const json_t *answer)
 {
     struct ctl_table table = {0};
     const json_t *rows = json_object_get(answer, "history");
-    (void)s;
-    ctl_say("history of %s%s", ctl_text(answer, "member"),
-            json_array_size(rows) ? "" : ": no rows");
-    if (json_array_size(rows) == 0)
-        return;
-    ctl_table_add(&table, "TIME", "KIND", "ACTION", "FOR", "RESULT", "EPOCH", "TOOK", "REASON");
+    const json_t *members = json_object_get(answer, "members");
+    char room[MUSTER_MEMBERS_MAX * (MUSTER_NODE_NAME_MAX + 2)];
+    struct muster_text names = muster_text_in(room, sizeof room);
+    for (size_t i = 0; i < json_array_size(members); i++) {
+        muster_text_add(&names, i > 0 ? ", " : "");
+        muster_text_add(&names, json_string_value(json_array_get(members, i)));
+    }
+    ctl_say("history of %s%s", room, json_array_size(rows) ? "" : ": no rows");
+    ctl_table_add(&table, "TIME", "MEMBER", "KIND", "ACTION", "FOR", "RESULT", "EPOCH", "TOOK",
+                  "REASON");
     for (size_t i = json_array_size(rows); i-- > 0;) {
         const json_t *row = json_array_get(rows, i);
-        ctl_table_add(&table, ctl_text(row, "time"), ctl_text(row, "kind"), ctl_text(row, "action"),
-                      ctl_text(row, "subject"), ctl_text(row, "result"),
-                      ctl_count(row, "epoch").text, ctl_duration(row, "seconds").text,
-                      ctl_text(row, "reason"));
+        ctl_table_add(&table, ctl_text(row, "time"),
+                      json_array_size(members) > 1 ? ctl_text(row, "member") : "-",
+                      ctl_text(row, "kind"), ctl_text(row, "action"), ctl_text(row, "subject"),
+                      ctl_text(row, "result"), ctl_count(row, "epoch").text,
+                      ctl_duration(row, "seconds").text, ctl_text(row, "reason"));
     }
-    ctl_table_print(&table);
+    if (json_array_size(rows) > 0)
+        ctl_table_print(&table);
+    else
+        json_decref(table.rows);
+    if (!s->arguments->options[OPTION_MEMBER])
+        show_unreachable(s);
 }

@@ -11,8 +11,9 @@
 #define OPERANDS_MAX 3
 #define WAIT_USUAL_S 30
 
-/* Who gets a command when several members are named, and --member chooses none. */
-enum recipient { THE_LEADER, EVERY_MEMBER, ONE_BY_NAME };
+/* Who gets a command when several members are named, and --member chooses none. ONE_FOR_ALL:
+ * one member that passes it on, and each that does not follow the others. */
+enum recipient { THE_LEADER, EVERY_MEMBER, ONE_BY_NAME, ONE_FOR_ALL };
 
 enum value_type { A_WORD, THE_REST, AN_ON_OFF, A_JSON_VALUE };
 
@@ -51,7 +52,7 @@ static const struct command commands[] = {
      1,
      {{"type", A_WORD}},
      CTL_BIT(SEVERITY) | CTL_BIT(CONFIDENCE) | CTL_BIT(METADATA)},
-    {"phase", "NAME", EVERY_MEMBER, 1, {{"name", A_WORD}}},
+    {"phase", "NAME", ONE_FOR_ALL, 1, {{"name", A_WORD}}},
     {"dry-run", "on|off", EVERY_MEMBER, 1, {{"enabled", AN_ON_OFF}}},
     {"acknowledge", "", EVERY_MEMBER},
     {"reload", "", EVERY_MEMBER},
@@ -175,6 +176,22 @@ static enum ctl_exit show_outcome(const struct ctl_exchange *x, bool as_json)
     return x->status == 200 ? CTL_OK : x->status == 202 ? CTL_PENDING : CTL_NO;
 }
 
+static bool shares_phase(const struct ctl_exchange *status)
+{
+    return json_is_true(
+        json_object_get(json_object_get(status->answer, "recovery"), "shares_phase"));
+}
+
+static bool is_recipient(const struct ctl_survey *s, const struct command *c,
+                         const struct ctl_exchange *x)
+{
+    if (x == s->chosen || s->arguments->options[OPTION_MEMBER])
+        return x == s->chosen;
+    if (c->recipient == ONE_FOR_ALL)
+        return !shares_phase(s->chosen) || (x->status == 200 && !shares_phase(x));
+    return c->recipient == EVERY_MEMBER;
+}
+
 /* Of several outcomes the first that is a failure counts, and a pending one only without any. */
 static enum ctl_exit send_command(const struct ctl_survey *s, const struct command *c,
                                   const char *body, long wait_s)
@@ -185,11 +202,12 @@ static enum ctl_exit send_command(const struct ctl_survey *s, const struct comma
         ctl_complain("'%s' is for one member; name it with --member", c->name);
         return CTL_USAGE;
     }
-    const bool to_all = c->recipient == EVERY_MEMBER && !is_named;
-    const size_t count = to_all ? s->count : 1;
-    struct ctl_exchange *exchanges = live_alloc(count * sizeof *exchanges);
+    size_t count = 0;
+    struct ctl_exchange *exchanges = live_alloc(s->count * sizeof *exchanges);
     enum ctl_exit code = CTL_OK;
-    memcpy(exchanges, to_all ? s->statuses : s->chosen, count * sizeof *exchanges);
+    for (const struct ctl_exchange *x = s->statuses; x < s->statuses + s->count; x++)
+        if (is_recipient(s, c, x))
+            exchanges[count++] = *x;
     (void)snprintf(path, sizeof path, "/%s?wait=%ld", c->name, wait_s);
     ctl_send(&(struct ctl_request){path, body, s->token.text, wait_s + CTL_TIMEOUT_S}, exchanges,
              count);

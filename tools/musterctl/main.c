@@ -33,7 +33,7 @@ static const char usage[] =
     "  tell MESSAGE [MEMBER] [TEXT]  send the policy a message\n"
     "  work ID ACTION [TEXT]   submit a work item; --idempotent\n\n"
     "commands for all members that are asked:\n"
-    "  phase NAME              enter a mission phase\n"
+    "  phase NAME              set the cluster's mission phase\n"
     "  dry-run on|off          record recovery actions without running them\n"
     "  anomaly TYPE            report one; --severity, --confidence, --metadata JSON\n"
     "  acknowledge             end the block of a storm\n"

@@ -50,11 +50,34 @@ def check_questions(api, trio):
     shows(api, f'why-not --member {follower.name}', 0, r'^safe_mode +cluster +skipped_not_leader')
     shows(api, 'consensus', 0, '^decided: circuit CLOSED')
     wait(lambda: 'elected' in ctl(api, 'history')[1], PATIENCE)  # a thread writes the table
-    shows(api, 'history --kind leader', 0, r'Z +leader +elected +\d')
+    shows(api, 'history --kind leader', 0,
+          rf'\Ahistory of n1, n2, n3\n(.|\n)*Z +{leader.name} +leader +elected +\d')
     check(json.loads(ctl(api, 'list', '--json')[1])['leader'] == leader.name, '--json')
     port = f'127.0.0.1:{follower.port()}'
     shows(port, 'list', 77, '--token-file')
     shows(f'{api}/none.sock,http://{port}/', f'list --token-file {api}/token', 0, ' leads in epoch')
+
+
+def check_phase(api, trio):
+    leader, follower, other = trio.settled()
+    shows(follower.socket, 'phase SAFE_MODE', 0, rf'\A{follower.name}: done: the phase is SAFE')
+    check(wait(lambda: len(re.findall(r'^n\d .* SAFE_MODE$', ctl(other.socket, 'list')[1],
+                                      re.M)) == 3, PATIENCE),
+          'a follower has passed the phase on, and another member lists it for all')
+    shows(api, 'phase NOMINAL_OPS', 0, rf'\A{leader.name}: done[^\n]*\n\Z')
+    check(wait(lambda: other.said('phase')[-1]['text'] == 'NOMINAL_OPS', PATIENCE), 'and back')
+
+
+def check_history(api, trio):
+    follower = trio.settled()[1]
+    shows(api, f'trigger circuit_restart --member {follower.name}', 0, 'success')
+
+    def rows(*words):
+        return json.loads(ctl(api, 'history', '--json', '--action', 'circuit_restart', '--kind',
+                              'ended', *words)[1])['history']
+    check(wait(lambda: len(rows()) == 2, PATIENCE), "the rows of the leader and of a follower")
+    check([row['member'] for row in rows('--limit', '1')] == [follower.name], 'the newest first')
+    check(len(rows('--member', follower.name)) == 1, '--member asks one')
 
 
 def check_commands(api, trio):
@@ -72,7 +95,9 @@ def check_commands(api, trio):
     os.remove(api + '/hold')
     shows(api, 'work w1 circuit_restart a=1 b=2 --idempotent', 0, 'item w1')
     check(leader.said('work_accepted')[-1]['idempotent'] == 1, 'it is idempotent')
-    for line in ('phase ECLIPSE', 'dry-run on', 'anomaly t --severity 0.1 --metadata {"a":1}',
+    check_phase(api, trio)
+    check_history(api, trio)
+    for line in ('dry-run on', 'anomaly t --severity 0.1 --metadata {"a":1}',
                  'log-level info', 'reload'):
         shows(api, line, 0, 'n1: done.*\nn2: done.*\nn3: done')
     shows(api, 'acknowledge', 1, 'no storm')
@@ -88,6 +113,10 @@ def check_commands(api, trio):
     follower.kill()
     shows(api, 'dry-run off', 69, f'no answer from {follower.socket}')
     shows(api, 'ready', 1, 'Connection refused')
+    for line in ('list', 'history'):
+        shows(api, line, 0, f'^could not reach {follower.socket}: Connection refused')
+        shows(api, line + ' --json', 0, f'"unreachable":\\[{{"address":"{follower.socket}"')
+    shows(api, 'phase SAFE_MODE', 0, 'done')
     trio.redis.kill()
     wait(lambda: ctl(api, 'leader')[0] != 0, PATIENCE)
     shows(api, 'leader', 1, 'no leader')
@@ -121,3 +150,20 @@ def test_ctl_commands(folder):
         check_questions(folder, trio)
         check_top_at_a_terminal(folder)
         check_commands(folder, trio)
+
+
+def test_on_change_is_told_the_mode_and_the_phase(folder):
+    hook = ('on_change: [sh, -c, "echo $MUSTER_CHANGE $MUSTER_ROLE $MUSTER_MODE $MUSTER_PHASE '
+            f'>>{folder}/told"]\n')
+
+    def is_told(line):
+        with open(folder + '/told', encoding='utf-8') as file:
+            return file.read().splitlines()[-1:] == [line]
+    write(folder + '/told', '')
+    with alone(folder, ENHANCED + hook) as member:
+        shows(folder, 'phase SAFE_MODE', 0, 'done')
+        wait(lambda: is_told('phase leader PRIMARY SAFE_MODE'), PATIENCE)
+        member.set_health(circuit='OPEN')
+        check(wait(lambda: is_told('mode leader HEURISTIC SAFE_MODE'), PATIENCE), 'a new mode')
+        shows(folder, 'phase NOMINAL_OPS', 0, 'done')
+        check(wait(lambda: is_told('phase leader HEURISTIC NOMINAL_OPS'), PATIENCE), 'a new phase')
