@@ -110,6 +110,17 @@ def test_actions_can_keep_a_fence_file_where_the_manual_does(project):
     assert 'never' not in project.passes('run', variant(project, timeline=[OUTAGE]), '--seed', 2)
 
 
+def test_the_directories_of_the_unit_are_back_after_a_power_failure(project):
+    project.write('service.sh', """set -e
+        test ! -e /run/muster/health.json
+        echo started >> /var/log/muster/service.log
+        echo '{"status": "UP"}' > /run/muster/health.json
+        exec sleep 999""")
+    new(project, IDLE | {'health': {'file': '/run/muster/health.json'}}, '--', 'sh', 'service.sh')
+    power_failure = {'at': '10s', 'crash': 'b', 'for': '2s'}
+    project.passes('run', variant(project, timeline=[power_failure]), '--seed', 1)
+
+
 def test_a_read_that_fails_after_lost_disks_raises_no_doubt(project):
     new(project, IDLE, '--write', 'GET http://a:3000/put/$ID', '--read',
         'curl -fs a:3000/list | grep item', *SERVER)

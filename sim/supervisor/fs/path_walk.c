@@ -168,8 +168,10 @@ struct sv_place sv_find_child(struct sv_node *n, const struct sv_place *parent, 
 static bool is_installed_service(const struct sv_node *n, const char *name)
 {
     const char *script = sv_join("/etc/init.d", name),
-               *unit = sv_format("/lib/systemd/system/%s.service", name);
-    return access(sv_source_path(n->mounts, script), F_OK) == 0 ||
+               *unit = sv_format("/lib/systemd/system/%s.service", name),
+               *of_scenario = sv_format("/etc/tmpfiles.d/%s.conf", name);
+    return access(sv_upper_path(n, of_scenario), F_OK) == 0 ||
+           access(sv_source_path(n->mounts, script), F_OK) == 0 ||
            access(sv_source_path(n->mounts, unit), F_OK) == 0;
 }
 
