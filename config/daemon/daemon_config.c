@@ -459,7 +459,7 @@ static int load_file(struct loader l, const char *path, bool local, char *const 
         (void)muster_document_parse(&doc, source, reading.env, d);
     if (doc.root &&
         muster_doc_expect(doc.root, MUSTER_NODE_MAPPING, "a mapping such as node: n1", d) == 0)
-        load_all(&l, muster_config_include(doc.root, &reading), local);
+        load_all(&l, muster_daemon_config_include(doc.root, &reading), local);
     muster_document_free(&doc);
     muster_memory_free(&scratch);
     return d->errors == errors ? 0 : MUSTER_E_INVALID;

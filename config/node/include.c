@@ -2,9 +2,11 @@
 /* Configs in several files, kinds of files, the environment: see include.h. */
 #include "config/node/include.h"
 
+#include "config/node/daemon_fields.h"
 #include "config/yaml/fields.h"
 #include "config/yaml/path_beside.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define DEPTH_MAX 8
@@ -124,6 +126,41 @@ static bool may_vary(const struct muster_source *s)
     return strlen(s->text) != s->size || strstr(s->text, "${") || strchr(s->text, '\\');
 }
 
+static const struct muster_doc *without_daemon_keys(const struct muster_doc *root,
+                                                    struct muster_memory *m)
+{
+    for (const struct muster_field *f = muster_daemon_fields; f->key; f++)
+        if (muster_doc_get(root, f->key))
+            root = without(f->key, root, m);
+    return root;
+}
+
+static bool has_unresolved(const struct muster_doc *node)
+{
+    for (const struct muster_doc *one = node->first; one; one = one->next)
+        if (has_unresolved(one))
+            return true;
+    return node->unresolved;
+}
+
+/* Parse a file without the variables that only its daemon keys use, such as passwords. False: it
+ * needs no such variable, or others too, and *doc is unused. */
+static bool parse_without_daemon_variables(struct muster_reading *r, struct muster_document *doc,
+                                           const struct muster_source *source)
+{
+    struct muster_diagnostics *quiet = memset(muster_memory_need(sizeof *quiet), 0, sizeof *quiet);
+    (void)muster_document_parse(doc, source, r->env, quiet);
+    free(quiet);
+    const bool suffices = doc->root && doc->root->kind == MUSTER_NODE_MAPPING &&
+                          has_unresolved(doc->root) &&
+                          !has_unresolved(without_daemon_keys(doc->root, r->memory));
+    struct muster_document unused = *doc;
+    if (suffices)
+        (void)muster_document_parse_raw(&unused, source, r->d); /* for its other complaints */
+    muster_document_free(&unused);
+    return suffices;
+}
+
 static const struct muster_doc *read_file(struct muster_reading *r, const char *path,
                                           struct muster_mark from, const struct open_file *outer)
 {
@@ -136,7 +173,8 @@ static const struct muster_doc *read_file(struct muster_reading *r, const char *
     r->varies |= may_vary(source);
     if (r->raw)
         (void)muster_document_parse_raw(&doc, source, r->d);
-    else
+    else if (!r->drops_daemon_keys || !may_vary(source) ||
+             !parse_without_daemon_variables(r, &doc, source))
         (void)muster_document_parse(&doc, source, r->env, r->d);
     struct muster_memory nodes = {doc.nodes};
     muster_memory_join(r->memory, &nodes);
@@ -144,7 +182,8 @@ static const struct muster_doc *read_file(struct muster_reading *r, const char *
         muster_doc_expect(doc.root, MUSTER_NODE_MAPPING,
                           r->what ? r->what : "a mapping such as poll_interval: 30", r->d) != 0)
         return NULL;
-    const struct muster_doc *root = doc.root;
+    const struct muster_doc *root =
+        r->drops_daemon_keys ? without_daemon_keys(doc.root, r->memory) : doc.root;
     return r->takes_over && r->takes_over(r, &root) ? root : add_files(r, root, &file);
 }
 
@@ -153,8 +192,8 @@ const struct muster_doc *muster_read_file(struct muster_reading *r, const char *
     return read_file(r, path, (struct muster_mark){0}, NULL);
 }
 
-const struct muster_doc *muster_config_include(const struct muster_doc *config,
-                                               const struct muster_reading *r)
+const struct muster_doc *muster_daemon_config_include(const struct muster_doc *config,
+                                                      const struct muster_reading *r)
 {
     struct muster_reading reading = *r;
     const struct muster_doc *include = muster_doc_get(config, "include");
@@ -162,4 +201,12 @@ const struct muster_doc *muster_config_include(const struct muster_doc *config,
         return config;
     const struct open_file file = {config->mark.source ? config->mark.source->path : "", NULL, 1};
     return without("include", add_files(&reading, config, &file), r->memory);
+}
+
+const struct muster_doc *muster_config_include(const struct muster_doc *config,
+                                               const struct muster_reading *r)
+{
+    struct muster_reading reading = *r;
+    reading.drops_daemon_keys = true;
+    return muster_daemon_config_include(config, &reading);
 }

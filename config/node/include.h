@@ -23,6 +23,7 @@ struct muster_reading {
     /* Sees each file before its `include` is read, and may replace *root. If it returns true, it
      * has read that itself, and *root is the result, or null after an error. May be null. */
     bool (*takes_over)(struct muster_reading *r, const struct muster_doc **root);
+    bool drops_daemon_keys; /* set by muster_config_include */
 };
 
 /* A file as a mapping, with the files beneath it that its `include` names: a path or a list of
@@ -32,6 +33,10 @@ struct muster_reading {
 const struct muster_doc *muster_read_file(struct muster_reading *r, const char *path);
 
 /* The same of a mapping that was read already; without its `include`. */
+const struct muster_doc *muster_daemon_config_include(const struct muster_doc *config,
+                                                      const struct muster_reading *r);
+/* The same for a member's config, which may include a daemon's file. The keys of included files
+ * that only a daemon has (daemon_fields.h) are left out, and their variables need not be set. */
 const struct muster_doc *muster_config_include(const struct muster_doc *config,
                                                const struct muster_reading *r);
 

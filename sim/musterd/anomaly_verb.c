@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* anomaly: a detector reports that something is wrong. */
+#include "core/node/status_exchange.h"
 #include "sim/musterd/musterd.h"
 #include "sim/verbs/verb_helpers.h"
 
@@ -9,10 +10,11 @@
 
 #define ANOMALIES_MAX 1000 /* of one entry */
 #define FACTS_MAX     255
+#define STANDS        " stands=yes"
 
 struct facts {
     uint32_t severity, confidence, recurrence; /* MUSTER_ANY: not said */
-    bool stands, over;
+    bool stands, over, persists;
 };
 
 static const struct muster_field report_fields[] = {
@@ -23,6 +25,10 @@ static const struct muster_field report_fields[] = {
     FIELD("recurrence", NUMBER, "number of recent occurrences, if above the node's own count",
           INTO(facts, recurrence), .most = MUSTER_ANY - 1, .otherwise = "unknown"),
     FIELD("stands", BOOLEAN, "already reported and still active", INTO(facts, stands)),
+    FIELD("persists", BOOLEAN,
+          "with `every`: repeats this one anomaly, as a health file does. Later reports stand, "
+          "except one every `anomaly_active_seconds`",
+          INTO(facts, persists)),
     FIELD("over", BOOLEAN, "withdraws it, as when the health file goes stale", INTO(facts, over)),
     FIELD("metadata", ANY, "passed to the responding action", .form = MUSTER_FIELD_BY_NAME,
           .example = "{bus: 2}"),
@@ -56,14 +62,18 @@ static const char *take_metadata(struct loader *l, const struct muster_doc *node
 static uint32_t read_anomaly(struct loader *l, const struct muster_doc *node,
                              const struct muster_doc *value, struct muster_entry *e)
 {
-    struct facts f = {MUSTER_ANY, MUSTER_ANY, MUSTER_ANY, false, false};
+    struct facts f = {MUSTER_ANY, MUSTER_ANY, MUSTER_ANY, false, false, false};
     char facts[FACTS_MAX + 1] = "", text[FACTS_MAX + sizeof " type=" + 1];
     take_subjects(l, node, "on", MUSTER_SELECT_LEADER, &e->who);
-    if (e->count > ANOMALIES_MAX)
-        COMPLAIN(l, node->mark, "more than %d reports by one entry", ANOMALIES_MAX);
     if (!muster_fields_read(report_fields, value,
                             "a mapping such as {type: power_fault, severity: 0.92}", &f, l->d))
         return 1;
+    const bool is_numbered = e->count > 1 && !f.persists;
+    if (is_numbered && e->count > ANOMALIES_MAX)
+        COMPLAIN(l, node->mark, "more than %d reports by one entry", ANOMALIES_MAX);
+    if (f.persists && (e->every == 0 || f.over))
+        COMPLAIN(l, muster_field_value(value, "persists")->key_mark,
+                 "'persists' needs 'every' with 'until' or 'count', and no 'over'");
     e->order.verb = f.over ? MUSTER_VERB_ANOMALY_OVER : MUSTER_VERB_ANOMALY;
     e->order.type = take_line(l, muster_field_value(value, "type"), "");
     if (strpbrk(e->order.type, " \t"))
@@ -73,14 +83,36 @@ static uint32_t read_anomaly(struct loader *l, const struct muster_doc *node,
     put_fact(facts, "confidence_ppm", f.confidence);
     put_fact(facts, "recurrence", f.recurrence);
     if (f.stands)
-        strncat(facts, " stands=yes", FACTS_MAX - strlen(facts));
-    if (e->count > 1) /* the type comes last: a number follows it */
+        strncat(facts, STANDS, FACTS_MAX - strlen(facts));
+    if (is_numbered) /* the type comes last: a number follows it */
         snprintf(text, sizeof text, "%s type=%s", facts, e->order.type);
     else
         snprintf(text, sizeof text, "type=%s%s", e->order.type, facts);
     e->order.text = muster_memory_copy(&l->memory, text, strnlen(text, FACTS_MAX));
     e->order.more = take_metadata(l, muster_field_part(report_fields, value, "metadata", l->d));
     return 1;
+}
+
+/* Whether a repeated report of a persistent anomaly counts as new (live/health). */
+static bool comes_again(const struct muster_config *c, muster_dur every, uint64_t earlier)
+{
+    const muster_dur lifetime = c ? muster_config_anomaly_lifetime(c) : 0;
+    return earlier == 0 || (lifetime > 0 && earlier % ((lifetime + every - 1) / every) == 0);
+}
+
+static uint32_t tell_anomaly(struct muster_world *w, uint32_t p, const struct muster_entry *e)
+{
+    const uint32_t round = w->entry[e - w->scenario->timeline].rounds;
+    char text[FACTS_MAX + 32];
+    if (strncmp(e->order.text, "type=", strlen("type=")) != 0) /* it ends with the type */
+        snprintf(text, sizeof text, "%s.%" PRIu32, e->order.text, round);
+    else if (e->count > 1 && !comes_again(own_config(w->scenario), e->every, round - 1) &&
+             !strstr(e->order.text, STANDS))
+        snprintf(text, sizeof text, "%s" STANDS, e->order.text);
+    else
+        return tell_order(w, p, e);
+    tell_process(w, p, e->order.verb, text, e->order.more);
+    return p;
 }
 
 /* A recovery policy that lists no types may react to any. */
@@ -128,12 +160,13 @@ static void warn_of_anomaly(const struct muster_scenario *s, uint32_t entry,
 
 const struct muster_timeline_verb muster_verb_anomaly = {
     .field = FIELD("anomaly", MAPPING,
-                   "reports an anomaly; `every` makes distinct types with suffixes `.1`, `.2`, …",
+                   "reports an anomaly; `every` makes distinct types with suffixes `.1`, `.2`, …, "
+                   "unless it `persists`",
                    .fields = report_fields, .example = "{type: power_fault, severity: 0.92}"),
     .fields = anomaly_fields,
     .read = read_anomaly,
     .warn = warn_of_anomaly,
     .fault = MUSTER_FAULT_ANOMALY,
     .hits = MUSTER_HITS_RUNNING,
-    .act = tell_order,
+    .act = tell_anomaly,
 };

@@ -100,13 +100,6 @@ void tell_process(struct muster_world *w, uint32_t p, enum muster_verb verb, con
 
 uint32_t tell_order(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    char text[300];
-    /* The text of several anomalies ends with the type, which the round follows. */
-    bool numbered = e->count > 1 && (e->order.verb == MUSTER_VERB_ANOMALY ||
-                                     e->order.verb == MUSTER_VERB_ANOMALY_OVER);
-    if (numbered)
-        snprintf(text, sizeof text, "%s.%u", e->order.text,
-                 w->entry[e - w->scenario->timeline].rounds);
-    tell_process(w, p, e->order.verb, numbered ? text : e->order.text, e->order.more);
+    tell_process(w, p, e->order.verb, e->order.text, e->order.more);
     return p;
 }

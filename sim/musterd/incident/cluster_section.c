@@ -141,8 +141,53 @@ static const char *write_whole(struct findings *f)
     return text;
 }
 
-const char *cluster_section_write(struct findings *f, const struct muster_registry *registry)
+/* Let the first config be the file at `path`. A scenario's cluster must be able to found itself. */
+static void include_file(struct section *x, const struct muster_doc *first, const char *path,
+                         bool forbids_founding)
 {
+    struct muster_memory *m = &x->e->memory;
+    struct muster_doc *config = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    size_t i = 0;
+    muster_doc_append(config, "include", muster_doc_scalar(path, true, m), m);
+    if (forbids_founding)
+        muster_doc_append(config, "bootstrap", muster_doc_scalar("null", false, m), m);
+    while (i < x->edits.count && x->edits.at[i].at != first)
+        i++;
+    *(i < x->edits.count ? &x->edits.at[i] : LIST_ADD(&x->edits)) =
+        (struct muster_doc_edit){first, config};
+}
+
+static void write_including(struct section *x, const struct muster_doc *first,
+                            const char *path, const char *in_scenario, struct cluster_section *ret)
+{
+    struct muster_diagnostic error;
+    include_file(x, first, path, false);
+    struct muster_scenario *s = trial_load(write_edited(x, &x->e->memory), x->registry, &error);
+    if (!s) {
+        ret->error = evidence_text(x->e, "cannot include '%s': %s", in_scenario, error.text);
+        return;
+    }
+    const bool forbids_founding =
+        ((const struct muster_config *)s->config)->bootstrap == MUSTER_BOOTSTRAP_NO;
+    muster_scenario_free(s);
+    include_file(x, first, path, forbids_founding);
+    char *meaning = write_meaning(x);
+    if (strcmp(meaning, x->meaning) != 0)
+        evidence_remark(x->e, evidence_text(x->e,
+                                            "The settings in '%s' differ from the recorded ones, "
+                                            "with which the incident was reproduced. The scenario "
+                                            "runs with the file's.",
+                                            in_scenario));
+    free(meaning);
+    include_file(x, first, in_scenario, forbids_founding);
+    ret->in_file = strstr(write_edited(x, &x->e->memory), "cluster:");
+}
+
+struct cluster_section cluster_section_write(struct findings *f,
+                                             const struct muster_registry *registry,
+                                             const char *path, const char *in_scenario)
+{
+    struct cluster_section result = {0};
     struct evidence *e = f->e;
     struct muster_sources sources = {.sealed = true};
     struct muster_document document;
@@ -163,10 +208,14 @@ const char *cluster_section_write(struct findings *f, const struct muster_regist
         for (const struct muster_doc *one = others ? others->first : NULL; one; one = one->next)
             simplify(&x, one, 0);
         text = write_edited(&x, &e->memory);
+        if (path)
+            write_including(&x, first, path, in_scenario, &result);
         free(x.meaning);
         free(x.edits.at);
     }
     muster_document_free(&document);
     muster_sources_free(&sources);
-    return strstr(text, "cluster:");
+    result.recorded = strstr(text, "cluster:");
+    result.in_file = result.in_file ? result.in_file : result.recorded;
+    return result;
 }

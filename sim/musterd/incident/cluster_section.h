@@ -7,7 +7,16 @@
 
 #include "sim/musterd/incident/findings.h"
 
-/* The section as YAML, with its key. It lives as long as the evidence. */
-const char *cluster_section_write(struct findings *f, const struct muster_registry *registry);
+/* The section as YAML, with its key. The texts live as long as the evidence. */
+struct cluster_section {
+    const char *recorded; /* with the recorded settings */
+    const char *in_file;  /* the same, or with the user's file in their place */
+    const char *error;    /* why that file does not load; else null */
+};
+
+/* path, in_scenario: as in struct muster_incident_config; null: no file is included. */
+struct cluster_section cluster_section_write(struct findings *f,
+                                             const struct muster_registry *registry,
+                                             const char *path, const char *in_scenario);
 
 #endif

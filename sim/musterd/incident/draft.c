@@ -150,6 +150,15 @@ static void write_finding(struct writer *w, size_t index)
         write_time(", for: ",
                    muster_time_max(draft_time(w->k, w->d, one->until) - at, MUSTER_MILLISECOND),
                    w->out);
+    if (one->every > 0) {
+        const muster_time until = muster_time_min(one->until, w->k->f->end);
+        write_time(", every: ", one->every, w->out);
+        write_time(", until: ",
+                   muster_time_max(at + MUSTER_MILLISECOND,
+                                   muster_time_min(draft_time(w->k, w->d, until),
+                                                   w->d->duration - MUSTER_MILLISECOND)),
+                   w->out);
+    }
     const char *mark = one->member != MUSTER_NOBODY ? strrchr(one->what, '@') : NULL;
     if (mark)
         fprintf(w->out, ", %.*s%s%s", (int)(mark - one->what), one->what,

@@ -7,8 +7,6 @@
 
 #include <inttypes.h>
 
-#define METADATA " metadata="
-
 /* The value of "key=value" among the words of a text; empty if it is not there. */
 static struct muster_bytes value_of(const char *text, const char *key)
 {
@@ -27,22 +25,6 @@ static const char *write_number(struct evidence *e, const char *text, const char
     if (muster_text_parse_u64(value_of(text, key), &value) != 0)
         return "";
     return evidence_text(e, ", %s: %" PRIu64 "%s", name, value, unit);
-}
-
-static const char *write_anomaly(struct evidence *e, const char *text)
-{
-    const char *metadata = strstr(text, METADATA);
-    const char *facts =
-        evidence_text(e, "%.*s", (int)(metadata ? (size_t)(metadata - text) : strlen(text)), text);
-    if (metadata)
-        evidence_remark(e, "The metadata of anomalies are left out; no decision depends on them.");
-    return evidence_text(e, "anomaly: {type: %s%s%s%s%s}",
-                         evidence_quote(e, value_of(facts, "type")),
-                         write_number(e, facts, "severity_ppm", "severity", "ppm"),
-                         write_number(e, facts, "confidence_ppm", "confidence", "ppm"),
-                         write_number(e, facts, "recurrence", "recurrence", ""),
-                         muster_text_equal(value_of(facts, "stands"), "yes") ? ", stands: true"
-                                                                             : "");
 }
 
 static const char *write_work(struct evidence *e, const char *text)
@@ -86,8 +68,6 @@ static const char *write_verb(struct evidence *e, uint64_t verb, const char *tex
         return verb == MUSTER_VERB_PAUSE ? "pause_recovery: true" : "pause_recovery: false";
     if (verb == MUSTER_VERB_REQUEST || verb == MUSTER_VERB_TELL)
         return write_policy_command(e, verb, first, rest);
-    if (verb == MUSTER_VERB_ANOMALY)
-        return write_anomaly(e, text);
     if (verb == MUSTER_VERB_ANOMALY_OVER)
         return evidence_text(e, "anomaly: {type: %s, over: true}",
                              evidence_quote(e, value_of(text, "type")));
@@ -150,7 +130,8 @@ void find_orders(struct findings *f)
     struct evidence *e = f->e;
     for (size_t i = 0; i < e->seen.count && e->seen.at[i].at < f->end; i++) {
         const struct sighting *s = &e->seen.at[i];
-        if (s->kind != SEEN_ORDER || (s->at < f->begin && !is_standing(s->order.verb)))
+        if (s->kind != SEEN_ORDER || s->order.verb == MUSTER_VERB_ANOMALY ||
+            (s->at < f->begin && !is_standing(s->order.verb)))
             continue;
         const muster_time at = muster_time_max(s->at, f->begin);
         const struct election *last = election_before(f, at);

@@ -118,6 +118,7 @@ void findings_make(struct findings *f, struct evidence *e, muster_time begin, mu
     find_unrecorded_step_downs(f);
     find_health(f);
     find_orders(f);
+    find_anomalies(f);
     find_runs(f);
     find_action_results(f);
     find_program_exits(f);

@@ -33,6 +33,7 @@ struct finding {
     bool is_crash;
     /* The keys of the event that it follows, from `when` to `then`; null: it comes at `at`. */
     const char *trigger;
+    muster_dur every;       /* FOUND_STATE: the entry repeats at this interval; 0: it does not */
     muster_time not_before; /* for that event; 0: from the start */
     size_t number;   /* in the order of finding; decides ties */
 };
@@ -102,6 +103,7 @@ void find_disk_trouble(struct findings *f);
 void find_unrecorded_step_downs(struct findings *f);
 void find_health(struct findings *f);
 void find_orders(struct findings *f);
+void find_anomalies(struct findings *f);
 void find_runs(struct findings *f);
 void find_action_results(struct findings *f);
 void find_program_exits(struct findings *f);

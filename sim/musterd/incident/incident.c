@@ -290,15 +290,19 @@ static const char *find_incident(struct muster_incident *x, struct muster_incide
 
 struct muster_incident_result muster_incident_write(struct muster_incident *x,
                                                     struct muster_incident_limit since,
-                                                    struct muster_incident_limit until)
+                                                    struct muster_incident_limit until,
+                                                    struct muster_incident_config config)
 {
     const char *why = find_incident(x, since, until);
     if (!why) {
         x->sketch.f = &x->f;
         recovery_goal_make(&x->sketch.goal, &x->f, x->sketch.axis.left_out.at,
                            x->sketch.axis.left_out.count);
-        x->sketch.cluster = cluster_section_write(&x->f, x->registry);
-        why = reproduce(&x->sketch, x->registry, &x->r);
+        const struct cluster_section cluster =
+            cluster_section_write(&x->f, x->registry, config.path, config.in_scenario);
+        x->sketch.cluster = cluster.recorded;
+        why = cluster.error ? cluster.error : reproduce(&x->sketch, x->registry, &x->r);
+        x->sketch.cluster = cluster.in_file;
     }
     if (why)
         return (struct muster_incident_result){.summary = why};

@@ -37,6 +37,12 @@ struct muster_incident_limit {
     uint64_t value;
 };
 
+/* A daemon's config file, which the scenario includes in place of the recorded settings. */
+struct muster_incident_config {
+    const char *path;        /* absolute; null: there is none */
+    const char *in_scenario; /* the same file, as the scenario names it */
+};
+
 /* Its texts live as long as the incident. */
 struct muster_incident_result {
     const char *text;    /* the scenario; null: there is none … */
@@ -48,7 +54,8 @@ struct muster_incident_result {
  * text. Runs the simulator some hundred times, in child processes. */
 struct muster_incident_result muster_incident_write(struct muster_incident *x,
                                                     struct muster_incident_limit since,
-                                                    struct muster_incident_limit until);
+                                                    struct muster_incident_limit until,
+                                                    struct muster_incident_config config);
 
 /* Shrink a scenario that expects `leaders` and passes with request->seed: find the fewest entries
  * with which all its expectations still hold and the elections keep their times, with this seed

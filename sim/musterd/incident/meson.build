@@ -6,6 +6,7 @@ incident_sources = files(
   'draft.c',
   'evidence.c',
   'find_action_results.c',
+  'find_anomalies.c',
   'find_disk_trouble.c',
   'find_health.c',
   'find_leaders.c',

@@ -38,7 +38,7 @@ void trials_close(struct trials *t)
 struct muster_scenario *trial_load(const char *text, const struct muster_registry *registry,
                                    struct muster_diagnostic *ret_error)
 {
-    struct muster_sources sources = {.sealed = true};
+    struct muster_sources sources = {0};
     struct muster_diagnostics *d = muster_memory_need(sizeof *d);
     memset(d, 0, sizeof *d);
     muster_source_add(&sources, PATH, text, strlen(text));

@@ -271,6 +271,45 @@ class Inputs(Incident):
                         (80, 0, 'work: {id: .job., action: .safe_mode.}, on: n3'),
                         head=ENHANCED)
 
+    def test_a_standing_anomaly_is_one_entry(self):
+        self.record('{at: 30s, every: 250ms, until: 400s, on: n2, '
+                    'anomaly: {type: power_fault, severity: 0.2, persists: true}}',
+                    head=ENHANCED, duration='420s')
+        reports = re.findall(r'"type=power_fault[^"]*"', self.trace.read_text())
+        self.assertEqual((len(reports), sum('stands' not in one for one in reports)), (1481, 2))
+        self.infer()
+        self.finds((30, 0, r'every: 250ms, until: (399|400)[.\d]*s, anomaly: {type: .power_fault., '
+                    'severity: 200000ppm, persists: true}, on: n2'))
+
+    def test_a_severity_that_wavers_is_one_entry(self):
+        self.record(*(f'{{at: {30 + i / 4}s, on: n2, anomaly: {{type: power_fault, '
+                      f'stands: {i > 0}, severity: 0.2{i % 2}}}}}'.lower() for i in range(200)),
+                    head=ENHANCED)
+        self.infer()
+        self.finds((30, 0, 'every: 250ms, .*severity: 200000ppm, persists: true}, on: n2'))
+        self.says('Changes of up to 12500ppm')
+
+    def test_the_scenario_includes_the_real_config_and_so_tests_a_fix(self):
+        self.record('{at: 40s, anomaly: {type: power_fault, severity: 0.9}}', head=ENHANCED)
+        real = ('node: ${NO_SUCH_NAME}\nmembers: [n1, n2, n3]\nbootstrap: false\nstate: s\n'
+                'store: {host: h, password: "${NO_SUCH_SECRET}"}\nactions: {default: ["true"]}\n'
+                'work_items: 4\nrecovery_policies: {power_fault: {severity_threshold: 0.5, '
+                'escalation_chain: [{action: enter_safe_mode}]}}\n')
+        (self.folder / 'd.yaml').write_text(real)
+        self.infer('--daemon', 'd.yaml')
+        self.assertRegex(self.text, r'include: .?d\.yaml')
+        self.assertNotRegex(self.text, 'severity_threshold|differ')
+        self.muster('run', '--strict', 'incident.yaml')
+        self.muster('shrink', 'incident.yaml')
+        (self.folder / 'd.yaml').write_text(real.replace('0.5', '0.95'))
+        self.assertIn('enter_safe_mode', self.muster('run', 'incident.yaml', code=2))
+        (self.folder / 'incident.yaml').unlink()
+        self.assertIn('differ from the recorded',
+                      self.muster('new', '--recording', self.trace, '--daemon', 'd.yaml'))
+        (self.folder / 'd.yaml').write_text(real + 'lease_ttl: ${NO_SUCH_TIME}\n')
+        self.assertIn("cannot include 'd.yaml'", self.muster(
+            'new', '--recording', self.trace, '--daemon', 'd.yaml', 'other.yaml', code=65))
+
     def test_an_order_that_was_refused_is_a_remark(self):
         self.record('{at: 30s, trigger: safe_mode, on: follower}')
         self.rewrite(lambda line: line.replace('"safe_mode scenario"', '"\\"]} ${x}\\u00ff #"'))
