@@ -18,6 +18,7 @@
 #define NEVER_HELPED                                                                               \
     "the action '%s' has succeeded, but never helped: no member became healthy, and no failing "   \
     "request worked again"
+#define HEALTH_LAG     (5 * MUSTER_SECOND) /* until a probe shows that a fault has ended */
 #define FAILING_STREAK 2  /* requests */
 #define OUTCOMES_SHOWN 8u /* the first and the last half of them */
 
@@ -58,14 +59,19 @@ static bool is_routine_skip(const struct native_outcome *o, const char *what, en
     return o;
 }
 
+static void name_outcome(const struct native_run *run, const struct native_action_line *line,
+                         char what[256])
+{
+    (void)snprintf(what, 256, "'%s'%s%s", line->name, line->subject == MUSTER_ANY ? "" : " for ",
+                   line->subject == MUSTER_ANY ? "" : run->node[line->subject].name);
+}
+
 static void add_outcome(struct native_run *run, const struct native_action_line *line,
                         const char *result, const char *output)
 {
     struct native_outcome *o = run->deployment->outcomes;
     char what[256];
-    (void)snprintf(what, sizeof what, "'%s'%s%s", line->name,
-                   line->subject == MUSTER_ANY ? "" : " for ",
-                   line->subject == MUSTER_ANY ? "" : run->node[line->subject].name);
+    name_outcome(run, line, what);
     if (!recovery_wait_has_had_fault(run->world) || is_routine_skip(o, what, line->result))
         return;
     while (o && (strcmp(o->what, what) != 0 || strcmp(o->result, result) != 0))
@@ -132,6 +138,8 @@ static void judge(const struct native_run *run, const struct native_action *a)
 
 void native_actions_review(struct native_run *run, bool is_disturbed)
 {
+    if (run->deployment && is_disturbed)
+        run->deployment->faults_changed = native_now();
     for (struct native_action **at = run->deployment ? &run->deployment->runs : NULL; at && *at;) {
         struct native_action *a = *at;
         a->has_helped |= !a->is_disturbed && has_helped(run, a);
@@ -145,6 +153,19 @@ void native_actions_review(struct native_run *run, bool is_disturbed)
 }
 
 /* ---- lines ---- */
+
+/* An action that is repeated throughout a fault may start once more before the health shows its
+ * end. It must not get the credit for that recovery. */
+static bool trails_a_fault(const struct native_run *run, const struct native_action_line *line)
+{
+    const struct native_deployment *x = run->deployment;
+    const struct native_outcome *o = x->outcomes;
+    char what[256];
+    name_outcome(run, line, what);
+    while (o && (strcmp(o->what, what) != 0 || strcmp(o->result, "success") != 0))
+        o = o->next;
+    return o && o->first < x->faults_changed && native_now() < x->faults_changed + HEALTH_LAG;
+}
 
 static void begin(struct native_run *run, const struct native_action_line *line)
 {
@@ -166,7 +187,8 @@ static void begin(struct native_run *run, const struct native_action_line *line)
         if (x->machine[p].daemon && !native_machine_is_healthy(&x->machine[p]))
             muster_member_set_add(&a->unhealthy, p);
     }
-    a->can_help = has_work(run, a);
+    a->is_disturbed = trails_a_fault(run, line);
+    a->can_help = !a->is_disturbed && has_work(run, a);
     x->runs = a;
     x->output[0] = 0;
     muster_remark_shown(run->world, false, NEVER_SUCCEEDED, a->name);

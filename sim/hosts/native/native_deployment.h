@@ -35,6 +35,7 @@ struct native_deployment {
     bool repairs_subject;       /* it runs on the failed member's machine */
     bool has_probe;             /* as opposed to a health file */
     char output[200];           /* of the latest command that has failed, until its action ends */
+    muster_time faults_changed; /* when the timeline last began or ended an entry */
     struct native_action *runs; /* the latest first, like the next */
     struct native_outcome *outcomes;
 };
