@@ -78,6 +78,7 @@ struct muster_instance_status {
 struct muster_instance_node {
     char name[MUSTER_NODE_NAME_MAX + 1];
     const char *liveness; /* "live", "suspect", "gone" or "unknown" */
+    char phase[MUSTER_NAME_MAX + 1]; /* as it has last published it; empty: none is known */
     bool leads, is_voter;
     bool has_health;    /* false: ignore the score */
     uint32_t score_ppm; /* from 0 to 1,000,000 */

@@ -91,6 +91,9 @@ uint32_t muster_instance_nodes(struct muster_instance *m, struct muster_instance
             .has_health = s->has_health && one->is_fresh && !one->is_unchecked,
             .score_ppm = one->score_ppm};
         memcpy(ret_nodes[i].name, one->name, sizeof one->name);
+        if (one->phase < s->report.recovery.phase_count)
+            memcpy(ret_nodes[i].phase, s->report.recovery.phases[one->phase],
+                   sizeof ret_nodes[i].phase);
     }
     pthread_mutex_unlock(&m->lock);
     return count;

@@ -253,6 +253,8 @@ static void phases(void)
     struct app *a = start_leader();
     send_event(a, "phase", "{\"name\": \"DEPLOYMENT\"}");
     AWAIT(heard(a, "leads PRIMARY DEPLOYMENT") && heard(a, "reply done"));
+    struct muster_instance_node node;
+    AWAIT(muster_instance_nodes(a->member, &node, 1) && strcmp(node.phase, "DEPLOYMENT") == 0);
     send_event(a, "phase", "{\"name\": \"NONSENSE\"}");
     AWAIT(heard(a, "reply refused"));
     send_event(a, "dry-run", "{\"enabled\": true}");
