@@ -104,9 +104,11 @@ def build_with_thread_sanitizer(path):
             subprocess.run(['cc', '-fsanitize=thread', '-g1', *options, '-c', entry['file'], '-o',
                             objects[-1]], cwd=BUILD, check=True)
     archives = [next(BUILD.glob(f'{part}/lib*{part}.a')) for part in ('trace', 'config', 'core')]
-    for source in EXAMPLE / 'reporter.c', Path(__file__).parent / 'embedding_cases.c':
+    here = Path(__file__).parent
+    for source in EXAMPLE / 'reporter.c', here / 'embedding_cases.c':
         subprocess.run(['cc', '-fsanitize=thread', '-g1', '-D_GNU_SOURCE', f'-I{ROOT}', source,
-                        *objects, *archives, *libraries(), '-o', path / source.stem], check=True)
+                        here / 'visible_close.c', *objects, *archives, *libraries(), '-ldl', '-o',
+                        path / source.stem], check=True)
 
 
 @pytest.mark.slow
