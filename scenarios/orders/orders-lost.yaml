@@ -1,4 +1,4 @@
-# A member was told of a phase that its next config does not have. What that phase forbids nobody can
+# A member was told of a phase that its next config does not have, and starts without Redis. What that phase forbids nobody can
 # say any more: the member does not act until an operator has ended the dry run.
 include: ../phases/phases.inc.yaml
 name: orders-lost
@@ -18,6 +18,7 @@ timeline:
   - {at: 22s, restart: n2, config: with_eclipse}
   - {at: 40s, phase: ECLIPSE, on: n2, optional: true}
   - {at: 50s, stop: n2}
+  - {at: 51s, for: 50s, partition: [[n2], [store]]}
   - {at: 52s, restart: n2, config: first}
   - {at: 110s, dry_run: false, on: n2}
 expect:

@@ -15,12 +15,12 @@ cluster:
 timeline:
   - {at: 30s, name: follower, as: sick}
   - {at: 31s, anomaly: {type: power_fault, severity: 0.95, confidence: 0.95}, on: sick}
-  - {at: 70s, health: {sick: {circuit_breaker: OPEN}}}
+  - {at: 100s, health: {sick: {circuit_breaker: OPEN}}}
   - {at: 120s, for: 20s, crash: leader}
   - {at: 170s, for: 3s, crash: sick}
 expect:
-  - {by: 70s, event: action_started, action: enter_safe_mode, count: 1}
-  - {at: 70s, state: {phase: SAFE_MODE}, of: all}
+  - {by: 100s, event: action_started, action: enter_safe_mode, count: 1}
+  - {at: 100s, state: {phase: SAFE_MODE}, of: all}
   - {event: action_started, action: circuit_restart, count: 0}
   - {after: 173s, by: 4m, result: skipped_phase_restriction, action: circuit_restart, of: sick}
 always: [phase_reaches_all]

@@ -24,3 +24,5 @@ timeline:
   - {when: leader_elected, after: 60s, optional: true, then: 1s, switchover: n1}
   - {at: 80s, switchover: n1}
   - {at: 92s, trigger: cache_purge, on: n1}
+expect:
+  - {event: action_started, action: cache_purge, count: 0}
