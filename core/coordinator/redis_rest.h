@@ -23,8 +23,9 @@ struct muster_redis_rest muster_redis_rest(const void *self, muster_time now);
 void muster_redis_poll(void *self, muster_time now, struct muster_effects *out);
 
 /* The same as `handle`, for a REPLY or a PUSH. While the coordinator rests, false means that
- * the rest goes on, though a REPLY may have changed the standing. */
+ * the rest goes on, though a REPLY may have changed the standing's `unsaid`. */
 bool muster_redis_take(void *self, const struct muster_input *in, struct muster_effects *out);
+bool muster_redis_is_unsaid(const void *self);
 
 /* The same as `standing`, without a copy: that of bytes which were just written stalls a
  * processor. */

@@ -51,7 +51,7 @@ static inline void tell_coordinator(struct muster_node *n, const struct muster_i
     else if (muster_redis_take(n->coordinator, in, out))
         (void)touch(n);
     else if (in->kind == MUSTER_IN_REPLY)
-        n->standing_known = false;
+        n->standing.unsaid = muster_redis_is_unsaid(n->coordinator);
 }
 
 static inline void advance_coordinator(struct muster_node *n, struct muster_effects *out)

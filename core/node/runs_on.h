@@ -21,8 +21,8 @@ struct muster_runs_on_survey {
 
 extern const struct muster_layout muster_runs_on_survey_layout;
 
-/* Show it the text of each PUSH. Appends at most two notes. */
-void node_survey_runs_on(struct muster_node *n, struct muster_bytes text,
+/* Show it the data of each PUSH. Appends at most two notes. */
+void node_survey_runs_on(struct muster_node *n, struct muster_bytes push,
                          struct muster_effects *out);
 
 #endif
