@@ -37,6 +37,16 @@ static const struct muster_node_report *report(void)
     return &r;
 }
 
+/* The call of on_change that the last input has caused. */
+static const struct muster_effect *call(void)
+{
+    uint32_t i = 0;
+    while (i < n->out.count && n->out.at[i].kind != MUSTER_OUT_PROGRAM)
+        i++;
+    assert_true(i < n->out.count);
+    return &n->out.at[i];
+}
+
 TEST_IN(set_up, message_makes_a_member_read_at_once_and_follow_without_a_transition)
 {
     start_with(CONFIG);
@@ -99,6 +109,29 @@ TEST_IN(set_up, member_without_a_store_waits_one_heartbeat_for_the_phase)
     node_wait(n, 5 * NODE_ROUND_TRIP);
     assert_int_equal(report()->recovery.actions[0].why_not.result, MUSTER_RESULT_SUCCESS);
     assert_true(node_requests(n, READ) <= 2);
+}
+
+TEST_IN(set_up, on_change_is_told_no_phase_until_the_clusters_is_known)
+{
+    set_key(1, "P 0 phase 1 SAFE_MODE" V5);
+    n->config = next_config(CONFIG "on_change: [hook]\n", NULL);
+    node_start(n, true);
+    assert_true(muster_text_equal(call()->data, ",role,PRIMARY,"));
+    struct muster_input ended = {.kind = MUSTER_IN_PROGRAM, .tag = call()->tag};
+    ended.program.how = MUSTER_END_EXITED;
+    node_wait(n, MUSTER_SECOND);
+    node_input(n, &ended);
+    assert_true(muster_text_equal(call()->data, ",phase,PRIMARY,SAFE_MODE"));
+}
+
+TEST_IN(set_up, state_has_the_phases_of_the_other_members)
+{
+    static char room[1 << 16];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    set_key(1, "P 0 phase 1 SAFE_MODE" V5);
+    start_with(CONFIG);
+    muster_node_write_state(n->node, &t);
+    assert_non_null(strstr(room, " phase_of="));
 }
 
 TEST_IN(set_up, subject_answers_no_leader_until_its_disk_has_told_of_a_dry_run)

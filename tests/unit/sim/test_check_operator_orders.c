@@ -126,7 +126,7 @@ TEST(refused_word_does_not_stand_there)
 
 TEST(nothing_pauses_a_member_alone)
 {
-    for (uint32_t lack = 0; lack < 7; lack++) {
+    for (uint32_t lack = 0; lack < 8; lack++) {
         open_enhanced(&muster_check_local_not_paused);
         world.config.recovery.action[SAFE_MODE].scope = MUSTER_SCOPE_CLUSTER;
         if (lack != 1)
@@ -139,8 +139,8 @@ TEST(nothing_pauses_a_member_alone)
             SEE(S(3), 0, NOTE(JOINED), 0);
         if (lack == 4)
             SEE(S(4), 0, NOTE(DRAINING), 0);
-        SEE(S(5), 0, NOTE(ACTION_SKIPPED), MUSTER_RESULT_SKIPPED_PAUSED,
-            lack == 5 ? SAFE_MODE : PURGE);
+        SEE(lack == 7 ? S(5) : S(7), /* at first it may wait for the cluster's phase */
+            0, NOTE(ACTION_SKIPPED), MUSTER_RESULT_SKIPPED_PAUSED, lack == 5 ? SAFE_MODE : PURGE);
         if (lack == 0)
             fires("n1 refuses cache_purge, which concerns itself alone, as paused: nothing "
                   "pauses it");
