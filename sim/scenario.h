@@ -509,10 +509,8 @@ struct muster_scenario {
     uint32_t change_count;
     const struct muster_group *groups;
     uint32_t group_count;
-
     const struct muster_health_state *health_changes; /* what each point of `health` changes */
     const struct muster_workload *workload;           /* null: the scenario has none */
-
     uint32_t action_on_crash; /* enum muster_target_crash: the default of all targets */
     uint64_t date; /* `clocks.date`: the time of day at time 0, in nanoseconds since 1970 */
     uint32_t trace_payloads; /* bytes of each network payload that records keep */
@@ -534,6 +532,8 @@ struct muster_scenario {
     const uint16_t *machine; /* sim/shared_machines.h; null: each member has its own */
     const struct muster_entry *steps; /* of `prepare`, as `exec` entries; null: no preparation */
     uint32_t step_count;              /* may be 0 */
+    bool is_trial;                            /* of the checks: see sim/runner/experiment.h */
+    const struct muster_spared_files *spared; /* by an experiment; null: none */
 };
 
 /* The text on which runs and their hashes depend. It may have secrets. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The files that power failures have damaged before a run failed, and which of them are to blame.
- * A trace only suggests that. A command confirms it by experiments (tools/muster/blame.h). */
+ * A trace only suggests that. A command confirms it by experiments (reports/story/blame.h). */
 #ifndef MUSTER_REPORTS_STORY_SUSPECT_FILES_H
 #define MUSTER_REPORTS_STORY_SUSPECT_FILES_H
 

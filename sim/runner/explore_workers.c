@@ -4,6 +4,7 @@
 #include "sim/runner/explore_workers.h"
 
 #include "sim/explore/drawn_runs.h"
+#include "sim/runner/experiment.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
 #include "sim/world/merge_mistakes.h"
@@ -17,7 +18,6 @@
 #include <unistd.h>
 
 #define LOOK_EVERY_MS 20 /* at limits, and for a trail to split */
-#define SURVIVED      99 /* exit code of a child whose run has ended in order */
 #define TRAIL_SIZE    muster_trail_size(MUSTER_TRAIL_DEPTH_MAX)
 #define ORDER_SIZE    muster_order_size(MUSTER_TRAIL_DEPTH_MAX)
 
@@ -273,23 +273,30 @@ static void add_counts(struct muster_walk_counts *sum, const struct muster_walk_
     muster_mistakes_merge(&sum->mistakes, &c->mistakes);
 }
 
+struct suspect {
+    const struct muster_walk_setup *setup;
+    const struct muster_order_found *order;
+};
+
+static void run_suspect(void *data, struct muster_run_order *run, struct muster_run_result *unused)
+{
+    const struct suspect *x = data;
+    struct muster_memory memory = {0};
+    (void)unused;
+    muster_watchdog_shorten();
+    muster_watchdog_begin(run->arena);
+    muster_order_run(x->setup, x->order, run->arena, &memory);
+}
+
 /* Whether the run of an order ends a process also without a search around it. */
 static bool dies_from_the_start(const struct muster_walk_setup *setup,
                                 const struct muster_order_found *order)
 {
-    const pid_t pid = muster_subprocess_fork(true);
-    if (pid == 0) {
-        struct muster_memory memory = {0};
-        struct muster_arena arena;
-        muster_watchdog_shorten();
-        if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
-            muster_memory_short();
-        muster_watchdog_begin(&arena);
-        muster_order_run(setup, order, &arena, &memory);
-        _exit(SURVIVED);
-    }
-    const int status = muster_subprocess_wait(pid);
-    return !WIFEXITED(status) || WEXITSTATUS(status) != SURVIVED;
+    struct suspect x = {setup, order};
+    struct muster_run_result result;
+    const struct muster_experiment e = {setup->scenario, setup->seed, .is_quiet = true,
+                                        .observer = {NULL, &x, sizeof x, run_suspect}};
+    return muster_experiment_run(&e, &result) != MUSTER_JOBS_DONE || result.code != 0;
 }
 
 /* A worker has died. The run on its trail violates `no_crash`, unless the cause lies elsewhere. */

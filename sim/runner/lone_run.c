@@ -1,63 +1,34 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A single run in a worker of its own: see jobs.h. */
-#include "sim/runner/jobs.h"
+/* Experiments that run a seed as `muster run` would: see jobs.h. */
+#include "sim/runner/experiment.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/watchdog.h"
 
 struct lone_run {
-    const struct muster_scenario *scenario;
-    const struct muster_run_result *earlier;
-    struct muster_run_result *result;
-    void (*tick)(void *cookie); /* may be null */
-    void *cookie;
-    const char *trace; /* may be null */
-    struct muster_runner runner;
+    const struct muster_run_result *earlier; /* may be null */
+    const char *trace;                       /* may be null */
+    uint64_t trace_limit, known_hash;        /* as in struct muster_runner */
 };
 
-static bool open_worker(void *cookie)
+static void run_seed(void *data, struct muster_run_order *order, struct muster_run_result *result)
 {
-    struct lone_run *x = cookie;
+    const struct lone_run *x = data;
+    const enum muster_failure_cause cause = x->earlier ? x->earlier->cause : MUSTER_CAUSE_NONE;
+    struct muster_runner runner = {*order->arena,
+                                   .check_all = cause == MUSTER_CAUSE_DIVERGED,
+                                   .check_none = cause != MUSTER_CAUSE_DIVERGED && !x->known_hash,
+                                   .checks_only_failures = true,
+                                   .known_hash = x->known_hash,
+                                   .may_crash = cause == MUSTER_CAUSE_CRASH,
+                                   .trace_limit = x->trace_limit,
+                                   .purpose = order->purpose,
+                                   .compact = true};
     if (x->earlier && x->earlier->hung)
         muster_watchdog_shorten();
-    x->runner.check_all = x->earlier && x->earlier->cause == MUSTER_CAUSE_DIVERGED;
-    x->runner.check_none = !x->runner.check_all && x->runner.known_hash == 0;
-    x->runner.checks_only_failures = x->runner.compact = true;
-    x->runner.may_crash = x->earlier && x->earlier->cause == MUSTER_CAUSE_CRASH;
-    x->runner.purpose = MUSTER_FOR_REPORT;
-    return muster_runner_open(&x->runner);
-}
-
-static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
-{
-    struct lone_run *x = cookie;
-    muster_runner_run(&x->runner, x->scenario, seed, x->trace, result);
+    if (!muster_runner_open(&runner))
+        muster_memory_short();
+    muster_runner_run(&runner, order->scenario, order->seed, x->trace, result);
     result->trace[0] = 0;
-}
-
-static void keep_result(void *cookie, const struct muster_run_result *result)
-{
-    *((struct lone_run *)cookie)->result = *result;
-}
-
-static void on_tick(void *cookie)
-{
-    const struct lone_run *x = cookie;
-    if (x->tick)
-        x->tick(x->cookie);
-}
-
-static enum muster_jobs_end run(struct lone_run *x, uint64_t seed, muster_message_sink say)
-{
-    const struct muster_jobs jobs = {.workers = 1,
-                                     .ranges = &(struct muster_jobs_range){0, seed, seed},
-                                     .count = 1,
-                                     .cookie = x,
-                                     .open = open_worker,
-                                     .work = run_seed,
-                                     .say = say,
-                                     .done = keep_result,
-                                     .tick = on_tick};
-    return muster_jobs_run(&jobs);
 }
 
 enum muster_jobs_end muster_run_alone(const struct muster_scenario *s, uint64_t seed,
@@ -65,7 +36,11 @@ enum muster_jobs_end muster_run_alone(const struct muster_scenario *s, uint64_t 
                                       muster_message_sink say, void (*tick)(void *cookie),
                                       void *cookie, struct muster_run_result *result)
 {
-    return run(&(struct lone_run){s, earlier, result, tick, cookie}, seed, say);
+    struct lone_run x = {earlier};
+    const struct muster_experiment e = {s, seed, MUSTER_FOR_REPORT,
+                                        .observer = {NULL, &x, sizeof x, run_seed},
+                                        .say = say, .tick = tick, .cookie = cookie};
+    return muster_experiment_run(&e, result);
 }
 
 /* The file is the parent's, so that the trace survives a crash of the code under test. */
@@ -74,16 +49,19 @@ enum muster_jobs_end muster_run_last(const struct muster_scenario *s, uint64_t s
                                      muster_message_sink say, struct muster_run_result *result)
 {
     struct muster_temporary_file file;
-    struct lone_run x = {s, earlier, result, .runner.trace_limit = muster_cache_reserve_trace(s)};
-    x.runner.known_hash = muster_runner_confirms(s) ? earlier->hash : 0;
-    if (x.runner.trace_limit == 0 || !muster_temporary_file_open_large(&file))
-        return run(&x, seed, say);
+    struct lone_run x = {earlier, NULL, muster_cache_reserve_trace(s),
+                         muster_runner_confirms(s) ? earlier->hash : 0};
+    const struct muster_experiment e = {s, seed, MUSTER_FOR_REPORT,
+                                        .observer = {NULL, &x, sizeof x, run_seed}, .say = say};
+    if (x.trace_limit == 0 || !muster_temporary_file_open_large(&file))
+        return muster_experiment_run(&e, result);
     x.trace = file.path;
-    enum muster_jobs_end end = run(&x, seed, say);
+    enum muster_jobs_end end = muster_experiment_run(&e, result);
     const bool is_lost = end == MUSTER_JOBS_DONE && result->cause == MUSTER_CAUSE_IO;
     if (end == MUSTER_JOBS_DONE && !is_lost)
         muster_cache_add_trace(s, seed, &file);
     muster_temporary_file_close(&file);
     x.trace = NULL;
-    return is_lost ? run(&x, seed, say) : end; /* a full disk must not change the verdict */
+    /* A full disk must not change the verdict. */
+    return is_lost ? muster_experiment_run(&e, result) : end;
 }

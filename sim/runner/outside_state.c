@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares the static variables and the heap of the C library before and after a run: see
  * outside_state.h. */
-#include "sim/runner/jobs.h"
+#include "sim/runner/experiment.h"
 #include "sim/runner/outside_state.h"
 #include "wrap/wrap.h"
 
@@ -186,15 +186,18 @@ static size_t bytes_allocated(void)
 
 /* ---- the run ---- */
 
-static void look(const struct muster_scenario *s, struct muster_outside_state *found)
+static void look(void *data, struct muster_run_order *order, struct muster_run_result *unused)
 {
-    struct muster_arena arena;
+    const struct muster_scenario *s = order->scenario;
+    struct muster_outside_state *found = data;
     struct sections all = {.count = 0};
-    if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
-        return;
+    (void)unused;
+    dup2(STDERR_FILENO, STDOUT_FILENO);     /* the real runs print what the library has to say */
+    (void)setvbuf(stdout, NULL, _IONBF, 0); /* else the first printf allocates a buffer */
+    setrlimit(RLIMIT_CPU, &(struct rlimit){SECONDS_MAX, SECONDS_MAX});
     dl_iterate_phdr(add_object, &all);
     const size_t before = bytes_allocated();
-    (void)muster_run_execute(&(struct muster_run_order){s, s->seed_first, &arena}, NULL);
+    (void)muster_run_execute(order, NULL);
     const size_t after = bytes_allocated();
     describe_statics(&all, s->process->name, found->statics);
     if (after > before)
@@ -204,29 +207,13 @@ static void look(const struct muster_scenario *s, struct muster_outside_state *f
                  s->process->name, after - before);
 }
 
-static _Noreturn void run_child(const struct muster_scenario *s, struct muster_outside_state *found)
-{
-    const struct rlimit seconds = {SECONDS_MAX, SECONDS_MAX};
-    dup2(STDERR_FILENO, STDOUT_FILENO);     /* the real runs print what the library has to say */
-    (void)setvbuf(stdout, NULL, _IONBF, 0); /* else the first printf allocates a buffer */
-    setrlimit(RLIMIT_CPU, &seconds);
-    look(s, found);
-    _exit(0);
-}
-
 void muster_outside_state_find(const struct muster_scenario *s, struct muster_outside_state *ret)
 {
     *ret = (struct muster_outside_state){.heap = ""};
-    struct muster_outside_state *found =
-        muster_process_is_wrapped(s->process) ? muster_subprocess_share(sizeof *found) : NULL;
-    if (!found)
-        return;
-    const pid_t pid = muster_subprocess_fork(true);
-    if (pid == 0)
-        run_child(s, found);
-    muster_subprocess_wait(pid);
-    *ret = *found;
-    muster_subprocess_unshare(found, sizeof *found);
+    const struct muster_experiment e = {s, s->seed_first, .is_quiet = true,
+                                        .observer = {NULL, ret, sizeof *ret, look}};
+    if (muster_process_is_wrapped(s->process))
+        (void)muster_experiment_run(&e, NULL);
 }
 
 #else

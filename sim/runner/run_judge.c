@@ -5,7 +5,7 @@
 #include "core/base/crc32c.h"
 #include "sim/control.h"
 #include "sim/hosts.h"
-#include "sim/runner/jobs.h"
+#include "sim/runner/experiment.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_costs.h"
 #include "sim/runner/run_key.h"
@@ -16,11 +16,6 @@
 #include "sim/world/scenario_hash.h"
 #include "sim/world/spins.h"
 #include "sim/world/world_inside.h"
-
-#include <unistd.h>
-#ifdef __linux__
-#include <sys/prctl.h>
-#endif
 
 void muster_judge_open(void)
 {
@@ -132,49 +127,48 @@ static bool passes(struct muster_world *w)
     return !asks && !w->failed && !(w->recovery && w->recovery->gave_up_early);
 }
 
-/* Run *s to answer *q; if that is null, to remember whether it passes. A process has one
- * supervisor, and the asking run's host still uses its memory. */
-static _Noreturn void answer_in_child(const struct muster_world *asker,
-                                      const struct muster_scenario *s, struct muster_question *q,
-                                      struct reply *reply)
+/* The data of a control run's observer. */
+struct inquiry {
+    struct muster_question *question; /* null: the run only shows whether its scenario passes */
+    struct reply *reply;              /* in shared memory */
+};
+
+static void find_answer(void *data, struct muster_run_order *order,
+                        struct muster_run_result *unused)
 {
-    struct muster_arena arena;
-    const struct muster_run_order order = {s, asker->first_seed, &arena, .question = q,
-                                           .purpose = MUSTER_FOR_CONTROL};
-#ifdef __linux__
-    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
-    if (asker->host->log_calls) { /* these watch the asking run */
-        asker->host->log_calls(NULL);
-        asker->host->log_files(NULL);
-        asker->host->collect(NULL);
+    const struct muster_host *host = muster_host_of(order->scenario);
+    struct muster_question *q = order->question = ((struct inquiry *)data)->question;
+    struct reply *reply = ((struct inquiry *)data)->reply;
+    (void)unused;
+    if (host->log_calls) { /* these watch the asking run */
+        host->log_calls(NULL);
+        host->log_files(NULL);
+        host->collect(NULL);
     }
-    if (muster_arena_map(&arena, asker->arena->size, NULL) != 0)
-        _exit(1);
-    struct muster_world *w = muster_run_execute(&order, NULL).world;
+    struct muster_world *w = muster_run_execute(order, NULL).world;
     if (!w || (q && muster_world_answer(w, q) == MUSTER_CAUSE_MACHINE))
-        _exit(1);
+        return;
     if (!q && passes(w))
-        muster_judge_remember_pass(s, order.seed, &w->verdict);
-    reply->run = muster_costs_describe(&order, &w->verdict);
+        muster_judge_remember_pass(order->scenario, order->seed, &w->verdict);
+    reply->run = muster_costs_describe(order, &w->verdict);
     if (!q)
-        _exit(0);
+        return;
     memcpy(reply->data, q->data, q->size);
     memcpy(reply->problem, q->problem, sizeof reply->problem);
     reply->answer = q->answer;
-    _exit(0);
 }
 
+/* Run *s to answer *q; if that is null, to remember whether it passes. */
 static void simulate(const struct muster_world *asker, const struct muster_scenario *s,
                      struct muster_question *q, enum muster_purpose purpose, struct reply *reply,
                      struct controls *controls)
 {
     const muster_dur before = muster_jobs_cpu();
+    struct inquiry x = {q, reply};
+    const struct muster_experiment e = {s, asker->first_seed, MUSTER_FOR_CONTROL,
+                                        .observer = {NULL, &x, sizeof x, find_answer}};
     reply->run = (struct muster_simulation){0};
-    const pid_t child = fork();
-    if (child == 0)
-        answer_in_child(asker, s, q, reply);
-    (void)muster_subprocess_wait(child);
+    (void)muster_experiment_run(&e, NULL);
     if (reply->run.purpose == MUSTER_FOR_CONTROL)
         controls->at[controls->count++] = reply->run;
     const int64_t cpu = (int64_t)muster_time_since(muster_jobs_cpu(), before);

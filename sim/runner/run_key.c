@@ -17,7 +17,14 @@ static bool is_left_out(const struct muster_doc *section)
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (strcmp(section->key, names[i]) == 0)
             return true;
-    return strcmp(section->key, MUSTER_SPARED_FILES) == 0;
+    return false;
+}
+
+static uint64_t hash_spared(uint64_t hash, const struct muster_spared_files *x)
+{
+    for (uint32_t i = 0; i < x->count; i++)
+        hash = muster_hash_mix(hash, x->listed[i].name, x->listed[i].node);
+    return muster_hash_mix(hash, x->spares_listed ? "only" : "except", x->after);
 }
 
 /* A sum, because the shrinker sorts the sections and the keys of `cluster`. */
@@ -44,14 +51,14 @@ uint64_t muster_run_key(const struct muster_scenario *s, uint64_t seed)
                                s->final_count,
                                s->recovery,
                                s->lenient,
+                               s->is_trial,
                                s->trace_payloads};
     uint64_t hash = muster_hash_mix(seed, s->expect_failure ? s->expect_failure->name : NULL, 0);
     const struct muster_finding finding = muster_finding_of(s->root);
     if (finding.hidden > 0)
         hash = muster_hash_mix(hash, finding.property, finding.hidden);
-    const struct muster_doc *spared = muster_doc_get(s->root, MUSTER_SPARED_FILES);
-    if (spared && muster_has_faults(s)) /* so that experiments share their control run */
-        hash = muster_hash_document(hash, spared);
+    if (s->spared && muster_has_faults(s)) /* so that experiments share their control run */
+        hash = hash_spared(hash, s->spared);
     for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
         hash = muster_hash_mix(hash, "", fields[i]);
     /* Unless a scenario is self-contained, its meaning depends on its files and its directory. */

@@ -33,7 +33,7 @@ bool muster_runner_open(struct muster_runner *r)
     /* The low 32 bits of the address differ, too: Lua orders tables and functions as keys by them.
      */
     void *elsewhere = (void *)(uintptr_t)UINT64_C(0x310012345000);
-    if (muster_arena_map(&r->first, MUSTER_RUNNER_ARENA, NULL))
+    if (!r->first.base && muster_arena_map(&r->first, MUSTER_RUNNER_ARENA, NULL))
         return false;
     if (muster_arena_map(&r->second, MUSTER_RUNNER_ARENA, elsewhere) == 0)
         return true;

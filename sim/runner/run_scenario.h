@@ -67,7 +67,7 @@ struct muster_runner {
     void (*on_failure)(void *cookie, const struct muster_run_result *result);
 };
 
-/* Map the arenas. False if there is not enough memory. */
+/* Map the arenas, except a first one that is set. False if there is not enough memory. */
 bool muster_runner_open(struct muster_runner *r);
 
 /* Run a seed. trace: path for the trace, or null. Overwrites *result except `scenario`. */

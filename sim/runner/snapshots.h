@@ -23,6 +23,8 @@
  * or MUSTER_SNAPSHOTS is "off". */
 bool muster_snapshots_open(uint32_t workers, const struct muster_registry *registry,
                            muster_message_sink say);
+/* Likewise, for a few experiments in a row. Only MUSTER_SNAPSHOTS=check prints anything. */
+bool muster_snapshots_open_quietly(const struct muster_registry *registry, muster_message_sink say);
 void muster_snapshots_close(void);
 /* Print why scenarios have begun to run from scratch. Closing does so, too. */
 void muster_snapshots_report(void);
@@ -53,6 +55,9 @@ struct muster_snapshot_job {
     bool is_costly;              /* so a later job tests the snapshots instead */
     /* Called before a repeat, with `data` as it was before the first run. May be null. */
     void (*repeats)(void *data, const void *from_snapshot);
+    /* Turns the loaded text into `scenario`, in the keeper. Null: they are the same. */
+    void (*adapt)(const void *data, struct muster_scenario *s, struct muster_memory *m);
+    uint64_t variant; /* equal for jobs whose `adapt` makes the same change to the start; 0: none */
 };
 
 /* Run a job from a snapshot if it can have one, and from scratch otherwise, or to confirm it, or to

@@ -23,7 +23,7 @@ void final_check_ended(struct muster_world *w, uint32_t node, const char *proble
     const muster_dur pause = muster_time_max(PAUSE_MIN, (w->now - x->check.began) / PAUSE_DIVISOR);
     x->check.is_running = false;
     const bool goes_on =
-        x->is_trial || world_looks_past(w, muster_finally_property.name, x->check.index);
+        w->scenario->is_trial || world_looks_past(w, muster_finally_property.name, x->check.index);
     if (!problem || (goes_on && w->now >= deadline)) {
         muster_member_set_add(&x->check.passed, node);
         x->check.began = 0;
@@ -81,7 +81,7 @@ void final_checks_advance(struct muster_world *w)
             attempt(w, e, node);
             return;
         }
-        if (muster_member_set_count(x->check.passed) == 0 && !x->is_trial) {
+        if (muster_member_set_count(x->check.passed) == 0 && !w->scenario->is_trial) {
             rule_out(x, e);
             return;
         }

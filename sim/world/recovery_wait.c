@@ -53,8 +53,6 @@ bool recovery_wait_create(struct muster_world *w)
     if (w->recovery)
         *w->recovery =
             (struct recovery_wait){.first_fault = MUSTER_NEVER, .is_demanded = is_demanded};
-    for (const struct muster_source *one = s->sources.first; one && w->recovery; one = one->next)
-        w->recovery->is_trial |= strcmp(one->path, RECOVERY_TRIAL) == 0;
     return w->recovery;
 }
 
@@ -378,13 +376,13 @@ static void await_recovery(struct muster_world *w)
         return;
     const bool is_up = check_system(w, &status);
     const char *excuse = status.is_inexcusable ? NULL : lasting ? lasting : recovery_wait_excuse(w);
-    if (x->is_trial && status.level != RECOVERY_DONE &&
+    if (w->scenario->is_trial && status.level != RECOVERY_DONE &&
         w->now < faults_end + TRIAL_LIMIT + 2 * time_for_late_items(s))
         return;
     if (is_up && !excuse && finals_need_load(w, status.level == RECOVERY_DONE) &&
         awaits_requests(w, true))
         return;
-    if (x->is_trial || status.level == RECOVERY_DONE)
+    if (w->scenario->is_trial || status.level == RECOVERY_DONE)
         x->stage = RECOVERY_WAIT_CHECKING;
     else if (has_waited_in_vain(w, &status, excuse, is_up))
         give_up(w, &status, excuse);
@@ -411,7 +409,7 @@ static bool awaits_progress(struct muster_world *w)
         return false; /* a counterexample must end where the model checker's run did */
     x->last_step = x->last_step ? x->last_step : w->now;
     const bool must_work = x->stage == RECOVERY_WAIT_PASSED && !recovery_wait_excuse(w);
-    const bool loops = must_work && !x->is_trial && awaits_end_of_loops(w);
+    const bool loops = must_work && !w->scenario->is_trial && awaits_end_of_loops(w);
     const bool awaits = (must_work && awaits_requests(w, false)) || loops;
     bool waits = false;
     for (struct recovery_condition *c = x->conditions; c; c = c->next) {

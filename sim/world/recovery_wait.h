@@ -25,10 +25,6 @@
 
 #define RECOVERY_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
 
-/* A scenario with a source of this name only shows which checks can fail. Its run waits briefly for
- * recovery, whatever the faults, and then runs every final check, even after one has failed. */
-#define RECOVERY_TRIAL "--trial"
-
 /* In ascending order of severity. */
 enum recovery_level {
     RECOVERY_DONE,
@@ -112,7 +108,6 @@ struct recovery_wait {
     struct repair_wait repair;
     muster_time loops_since; /* step 3 has seen a loop of theirs ever since; 0: there is none */
     bool has_endless_loop;   /* it has given up on that */
-    bool is_trial;      /* see RECOVERY_TRIAL */
     bool gave_up_early; /* see recovery_wait_is_overdue, and spins.h */
     bool is_degraded;   /* requests still failed after the wait for them */
     bool was_late;      /* step 3 had to wait */

@@ -59,7 +59,7 @@ bool repair_is_awaited(struct muster_world *w)
     struct recovery_status status = {0};
     if (x->repair.is_over || !x->is_demanded || !w->outside || !w->host->check_repairs)
         return false;
-    if (!x->majority.failure[0] && !x->is_trial && has_only_pauses(w))
+    if (!x->majority.failure[0] && !w->scenario->is_trial && has_only_pauses(w))
         w->host->check_repairs(w->outside, &status);
     if (status.level != RECOVERY_DONE && !recovery_wait_is_overdue(w, w->faults_end))
         return true;

@@ -68,6 +68,30 @@ def test_each_final_check_is_tried(project):
         'missed lost disks, and missed stopped servers, so it may be unable to fail']
 
 
+def test_trials_from_a_snapshot_equal_those_from_scratch(project, monkeypatch):
+    scenario = service(project, final('[ "$(curl -s app)" -gt 1 ]'), final('curl -s app; true'))
+    runs, said = {}, {}
+    for setting in 'off', 'on', 'check':
+        monkeypatch.setenv('MUSTER_SNAPSHOTS', '' if setting == 'on' else setting)
+        monkeypatch.setenv('MUSTER_RUN_LOG', f'{setting}.log')
+        said[setting] = project.passes('fuzz', '--runs', 1, '-v', scenario)
+        runs[setting] = re.findall(r'^baseline .*', project.read(f'{setting}.log'), re.M)[-2:]
+    assert len(set(runs['off'])) == 2 and runs['on'] == runs['off']
+    notes = [re.findall('final check .*', text) for text in said.values()]
+    assert len(notes[0]) == 2 and notes[0] == notes[1] == notes[2]
+    last_count = re.findall(r'\d+ runs started from a snapshot.*', said['check'])[-1]
+    assert last_count == '2 runs started from a snapshot; 2 match from scratch'
+
+
+def test_a_trace_with_the_source_that_marked_a_trial_opens(project):
+    project.passes('run', service(project), '--seed', 1, '--trace-dir', '.')
+    logs = project.passes('replay', 's-1.jsonl')
+    trace = project.read('s-1.jsonl')
+    assert '"sources":{' in trace
+    project.write('s-1.jsonl', trace.replace('"sources":{', '"sources":{"--trial":"",', 1))
+    assert project.passes('replay', 's-1.jsonl') == logs
+
+
 def test_a_trial_that_raises_no_doubt_is_only_in_the_reports(project):
     output = project.passes(*FUZZ, '--json', 'r.json', service(project, final('curl -s app')))
     assert re.fullmatch(r's: checked: [a-z_, ]*finally[a-z_, ]*\ns: fault matrix: .*\n'

@@ -18,7 +18,7 @@
 #include "sim/world/recovery_wait.h"
 #include "sim/world/redaction.h"
 #include "sim/world/vacuity.h"
-#include "tools/muster/check_trials.h"
+#include "sim/runner/check_trials.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

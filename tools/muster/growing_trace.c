@@ -3,9 +3,8 @@
  * being read. */
 #include "tools/muster/growing_trace.h"
 
-#include "sim/runner/jobs.h"
 #include "sim/runner/temporary_file.h"
-#include "tools/muster/repeat_run.h"
+#include "sim/runner/trace_run.h"
 #include "tools/muster/trace_file.h"
 
 #include <poll.h>
@@ -48,29 +47,43 @@ static bool follow(int input, const struct muster_temporary_file *file,
     }
 }
 
+struct reader {
+    struct muster_temporary_file file;
+    int ends[2]; /* of the pipe; the second is -1 once it is closed */
+    void (*see)(void *cookie, const struct muster_trace *t);
+    void *cookie;
+    bool is_whole;
+};
+
+static int read_from_child(void *cookie, pid_t child)
+{
+    struct reader *x = cookie;
+    (void)close(x->ends[1]);
+    x->ends[1] = -1;
+    x->is_whole = follow(x->ends[0], &x->file, x->see, x->cookie);
+    if (!x->is_whole)
+        (void)kill(child, SIGKILL);
+    return muster_subprocess_wait(child);
+}
+
 struct muster_trace *muster_growing_trace(const struct muster_scenario *s, uint64_t seed,
                                           muster_time until,
                                           void (*see)(void *cookie, const struct muster_trace *t),
                                           void *cookie)
 {
-    struct muster_temporary_file file;
-    struct muster_trace *t = NULL;
-    int ends[2];
-    if (!muster_temporary_file_open_large(&file))
+    struct reader x = {.see = see, .cookie = cookie};
+    char path[32];
+    struct muster_trace_run run = {path, true, until, .wait = read_from_child, .cookie = &x};
+    if (!muster_temporary_file_open_large(&x.file))
         return NULL;
-    if (muster_subprocess_pipe(ends)) {
-        const pid_t pid = muster_subprocess_fork(true);
-        (void)close(ends[pid != 0]);
-        if (pid == 0) {
-            char path[32];
-            (void)snprintf(path, sizeof path, "/dev/fd/%d", ends[1]);
-            muster_repeat_in_child(s, seed, path, until);
-        }
-        const bool is_whole = follow(ends[0], &file, see, cookie);
-        (void)close(ends[0]);
-        (void)muster_subprocess_wait(pid);
-        t = is_whole ? read_trace(&file) : NULL;
+    if (muster_subprocess_pipe(x.ends)) {
+        (void)snprintf(path, sizeof path, "/dev/fd/%d", x.ends[1]);
+        (void)muster_trace_run(s, seed, &run);
+        (void)close(x.ends[0]);
+        if (x.ends[1] >= 0)
+            (void)close(x.ends[1]);
     }
-    muster_temporary_file_close(&file);
+    struct muster_trace *t = x.is_whole ? read_trace(&x.file) : NULL;
+    muster_temporary_file_close(&x.file);
     return t;
 }

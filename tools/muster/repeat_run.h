@@ -29,8 +29,5 @@ void muster_repeat_allow_experiments(muster_dur cpu);
  * The trace has network payloads, unless the scenario turns them off. */
 struct muster_trace *muster_repeat_trace(const struct muster_scenario *s, uint64_t seed,
                                          muster_time until);
-/* The child's part of that: write the trace to a path, record by record, and exit. */
-_Noreturn void muster_repeat_in_child(const struct muster_scenario *s, uint64_t seed,
-                                      const char *trace, muster_time until);
 
 #endif

@@ -117,7 +117,7 @@ void native_dead_threads_judge(struct native_run *run)
     bool has_suspect = false;
     for (uint32_t p = 0; p < members; p++)
         has_suspect |= is_suspect(&run->node[p]);
-    if (!has_suspect || run->world->failed || run->world->recovery->is_trial)
+    if (!has_suspect || run->world->failed || run->scenario->is_trial)
         return;
     struct muster_question ask = {MUSTER_ASK_DEAD_THREADS,
                                   muster_without_faults(run->scenario, &run->memory),

@@ -190,7 +190,6 @@ int muster_incident_shrink(const struct muster_shrink_request *request, muster_t
                           .seed = request->seed};
     if (!expects_leaders(request->root) || muster_doc_get(request->root, "expect_failure"))
         return MUSTER_E_NOTFOUND;
-    trials_open(&x.trials);
     const bool passes = try_edits(&x, NULL, 0, 0);
     while (passes && (remove_entries(&x, 0) || remove_entries(&x, OTHER_SEEDS)))
         continue;
@@ -202,6 +201,5 @@ int muster_incident_shrink(const struct muster_shrink_request *request, muster_t
         ret->stats.runs = x.trials.runs;
         write_result(&x, ret);
     }
-    trials_close(&x.trials);
     return passes ? 0 : MUSTER_E_NOTFOUND;
 }

@@ -371,7 +371,6 @@ const char *reproduce(const struct sketch *k, const struct muster_registry *regi
     const char *why = NULL;
     memset(ret, 0, sizeof *ret);
     d->is_lenient = true;
-    trials_open(&x.trials);
     drop_refused_entries(&x, d);
     try_seeds(&x, d);
     if (x.has_best && !ret->is_complete)
@@ -383,6 +382,5 @@ const char *reproduce(const struct sketch *k, const struct muster_registry *regi
                             x.error.text);
     if (x.trials.error)
         why = evidence_text(k->f->e, "cannot start a process: %s", strerror(x.trials.error));
-    trials_close(&x.trials);
     return why;
 }

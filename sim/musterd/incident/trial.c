@@ -2,14 +2,12 @@
 /* One run in a child process: see trial.h. */
 #include "sim/musterd/incident/trial.h"
 
-#include "sim/runner/run_scenario.h"
-#include "sim/runner/subprocess.h"
+#include "sim/runner/experiment.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define PATH  "incident.yaml"
 #define STEPS 256 /* of a run; between two of them it can be given up */
@@ -20,20 +18,6 @@ struct watcher {
     muster_time campaign[MUSTER_PROCESSES_MAX];
     bool is_lost; /* an election is not as the scenario expects */
 };
-
-void trials_open(struct trials *t)
-{
-    *t = (struct trials){0};
-    t->shared = muster_subprocess_share(sizeof *t->shared);
-    if (!t->shared || muster_arena_map(&t->arena, MUSTER_RUNNER_ARENA, NULL) != 0)
-        muster_memory_short();
-}
-
-void trials_close(struct trials *t)
-{
-    muster_subprocess_unshare(t->shared, sizeof *t->shared);
-    muster_arena_unmap(&t->arena);
-}
 
 struct muster_scenario *trial_load(const char *text, const struct muster_registry *registry,
                                    struct muster_diagnostic *ret_error)
@@ -110,19 +94,21 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     o->election[o->elections++] = one;
 }
 
-static void run_in_child(struct trials *t, const struct muster_scenario *s, uint64_t seed)
+static void watch(void *data, struct muster_run_order *order, struct muster_run_result *unused)
 {
-    struct trial_outcome *o = t->shared;
+    const struct muster_scenario *s = order->scenario;
+    struct trial_outcome *o = data;
     struct watcher x = {.o = o, .scenario = s};
     struct muster_verdict v;
-    struct muster_world *w = muster_world_create(&t->arena, s, seed);
+    struct muster_world *w = muster_world_create(order->arena, s, order->seed);
+    (void)unused;
     if (!w)
         return;
     muster_world_sink(w, on_record, &x);
     for (muster_time until = 0; !x.is_lost && muster_world_run(w, until);)
         until += s->duration / STEPS + 1;
     muster_world_finish(w, &v);
-    muster_world_entries(&t->arena, o->deeds);
+    muster_world_entries(order->arena, o->deeds);
     o->passed = v.code == MUSTER_RUN_PASSED;
     o->events = v.events;
     o->leaderless_longest = v.numbers.value[MUSTER_NUMBER_LEADERLESS_LONGEST];
@@ -134,15 +120,13 @@ const struct trial_outcome *trial_run(struct trials *t, const struct muster_scen
                                       uint64_t seed)
 {
     assert(s->entry_count <= TRIAL_ENTRIES_MAX);
-    *t->shared = (struct trial_outcome){.property = "no_crash", .text = "the run crashed"};
-    const pid_t child = muster_subprocess_fork(true); /* `muster run` shows a failed assert */
-    if (child == 0) {
-        run_in_child(t, s, seed);
-        _exit(0);
-    }
-    t->error = child < 0 ? errno : t->error;
-    muster_subprocess_wait(child);
+    /* It is quiet, because `muster run` shows a failed assert. */
+    const struct muster_experiment e = {s, seed, .is_quiet = true,
+                                        .observer = {NULL, &t->last, sizeof t->last, watch}};
+    t->last = (struct trial_outcome){.property = "no_crash", .text = "the run crashed"};
+    if (muster_experiment_run(&e, NULL) == MUSTER_JOBS_FAILED)
+        t->error = errno;
     t->runs++;
-    t->events += t->shared->events;
-    return t->shared;
+    t->events += t->last.events;
+    return &t->last;
 }

@@ -38,16 +38,12 @@ struct trial_outcome {
     uint8_t deeds[TRIAL_ENTRIES_MAX];      /* by entry: enum muster_entry_deed */
 };
 
+/* Empty when zeroed. */
 struct trials {
-    struct muster_arena arena;
-    struct trial_outcome *shared;
+    struct trial_outcome last;
     uint64_t runs, events; /* so far */
     int error;             /* an errno: no child process could be made; else 0 */
 };
-
-/* Ends the program when memory is short. */
-void trials_open(struct trials *t);
-void trials_close(struct trials *t);
 
 /* Load the text of a scenario, which has no includes. Null if it is invalid; then *ret_error,
  * unless that is null, is the first error; its mark has no source. */

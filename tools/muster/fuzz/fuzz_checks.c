@@ -8,7 +8,7 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/must_reach.h"
-#include "tools/muster/check_trials.h"
+#include "sim/runner/check_trials.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/repeat_run.h"
 
@@ -143,7 +143,7 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
         written++;
     for (uint32_t i = 0; i < c->campaign.finding_count; i++)
         if (c->campaign.findings[i].frame == frame)
-            muster_check_trials_see_finding(written, c->campaign.findings[i].property);
+            muster_check_trials_see_finding(written->tally, c->campaign.findings[i].property);
     struct muster_check_runs runs = {.scope = MUSTER_CHECKS_OF_FUZZING,
                                      .tally = written->tally,
                                      .count = sum.runs,

@@ -11,7 +11,7 @@
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/shrink/failure_rate.h"
-#include "tools/muster/blame.h"
+#include "reports/story/blame.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/output_checks.h"
 #include "tools/muster/repeat_run.h"
@@ -56,7 +56,7 @@ static void examine(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
     else if (s && !f->is_trace_lost && x->frames[f->frame].real_programs)
         t = muster_repeat_trace(s, file->failure.seed, MUSTER_NEVER);
     if (t) {
-        muster_blame_files(s, t, x->run_cost, muster_fuzz_time_for_blame(x));
+        muster_blame_files(s, t, x->run_cost, muster_fuzz_time_for_blame(x), x->say);
         const bool is_cut = saving != MUSTER_TRACE_SAVED;
         keep_clues(f, t,
                    &(struct muster_run_source){x->program, is_cut ? file->path : path,

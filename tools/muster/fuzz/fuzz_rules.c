@@ -10,6 +10,7 @@
 #include "sim/musterd/coverage/rule_watch.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/budget.h"
+#include "sim/runner/experiment.h"
 #include "sim/scenario/document_parts.h"
 #include "tools/muster/fuzz/rule_scenario.h"
 #include "tools/muster/search_progress.h"
@@ -19,71 +20,93 @@
 
 #define ROUND       (10 * MUSTER_SECOND)
 #define FAILED_MAX  8 /* scenarios that the campaign takes over */
-#define TEXT_MAX    (256 * 1024)
 #define PRINTF(...) muster_tool_format(&x->memory, __VA_ARGS__)
-
-/* What a worker tells the parent, even if it crashes. */
-struct report {
-    char running[TEXT_MAX]; /* the scenario of its last run, as a file among the findings */
-    uint32_t saved;
-    int error; /* errno of a scenario that it could not save */
-};
 
 struct search {
     struct muster_fuzz_command *command;
     struct muster_config_coverage *coverage;
-    struct report *report;
-    /* The next job. Those of rule 0 run the scenarios as they are written, the others rule - 1. */
-    uint32_t scenario, rule;
+    uint32_t rule; /* 0: the scenarios run as they are written; else it aims at rule - 1 */
     uint32_t failed;
-    /* In the worker: */
-    struct muster_runner runner;
-    struct muster_memory memory; /* of one job */
-    bool has_counted_saved;
+    enum muster_jobs_end end;
+    int error;                   /* errno of a scenario that could not be saved */
+    struct muster_memory memory; /* of one rule in one scenario */
+    const char *running;         /* the latest draft, as a file among the findings; may be null */
 };
 
 /* One run. */
 struct attempt {
     const struct muster_scenario_rules *rules;
-    struct muster_rule_watch watch;
     uint32_t target;
     muster_time from;     /* earlier effects of the target are not the attempt's */
-    bool *took_effect;    /* by covered rule */
     struct muster_record effect, action; /* of the target, and the next start; kind 0: none */
+    bool *took_effect; /* by covered rule */
 };
 
-/* ---- in the worker ---- */
+/* The data of its observer. */
+struct observer {
+    struct attempt attempt;
+    struct muster_rule_watch watch;
+    bool took_effect[];
+};
+
+/* ---- one run ---- */
 
 static void on_effect(void *cookie, uint32_t rule, const struct muster_record *r)
 {
-    struct attempt *a = cookie;
+    struct observer *o = cookie;
+    struct attempt *a = &o->attempt;
     const uint32_t index = a->rules->index[rule];
     if (index == MUSTER_ANY)
         return;
-    a->took_effect[index] = true;
+    o->took_effect[index] = true;
     if (index == a->target && (a->effect.kind == 0 || a->effect.time < a->from))
         a->effect = *r;
 }
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
-    struct attempt *a = cookie;
+    struct observer *o = cookie;
+    struct attempt *a = &o->attempt;
     (void)w;
-    muster_rule_watch_record(&a->watch, r);
+    o->watch.cookie = o;
+    muster_rule_watch_record(&o->watch, r);
     if (a->effect.kind != 0 && a->action.kind == 0 && r->time >= a->from &&
         r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_STARTED)
         a->action = *r;
 }
 
+static void tick(void *cookie)
+{
+    const struct search *x = cookie;
+    if (!x->command->quiet)
+        muster_search_progress_step("aiming at rule %u of the config", (unsigned)x->rule);
+}
+
+static bool has_stopped(struct search *x)
+{
+    if (muster_interrupted)
+        x->end = MUSTER_JOBS_INTERRUPTED;
+    return x->end != MUSTER_JOBS_DONE || x->error != 0;
+}
+
+/* A run that does not end has reached no rule. */
 static void run(struct search *x, struct attempt *a, struct muster_run_result *result)
 {
     const struct muster_scenario *s = a->rules->rules.scenario;
-    a->watch = (struct muster_rule_watch){&a->rules->rules, on_effect, a};
-    a->took_effect = muster_memory_take(&x->memory, x->coverage->count);
+    const size_t size = sizeof(struct observer) + x->coverage->count * sizeof(bool);
+    struct observer *o = muster_memory_take(&x->memory, size);
+    const struct muster_experiment e = {s, s->seed_first, .observer = {on_record, o, size},
+                                        .say = muster_options_say, .tick = tick, .cookie = x};
     a->effect.kind = a->action.kind = 0;
-    x->runner.watch_cookie = a;
-    muster_runner_run(&x->runner, s, s->seed_first, NULL, result);
-    muster_memory_free(&a->watch.memory);
+    a->took_effect = o->took_effect;
+    o->attempt = *a;
+    o->watch = (struct muster_rule_watch){&a->rules->rules, on_effect};
+    if (!has_stopped(x))
+        x->end = muster_experiment_run(&e, result);
+    if (has_stopped(x) || result->cause == MUSTER_CAUSE_CRASH)
+        memset(o, 0, size);
+    else
+        *a = o->attempt;
 }
 
 static void count(struct search *x, const struct attempt *a, enum muster_rule_reach reach)
@@ -92,6 +115,8 @@ static void count(struct search *x, const struct attempt *a, enum muster_rule_re
         if (a->took_effect[i])
             muster_config_coverage_add(x->coverage, i, reach);
 }
+
+/* ---- drafts ---- */
 
 /* The scenario that is being written. */
 struct draft {
@@ -143,7 +168,7 @@ static bool run_draft(struct search *x, const struct draft *d, struct attempt *a
     for (uint32_t i = 0; i < rules.rules.count; i++)
         has_target |= rules.index[i] == a->target;
     if (has_target) {
-        (void)snprintf(x->report->running, TEXT_MAX, "%s", text);
+        x->running = text;
         a->rules = &rules;
         run(x, a, result);
         a->rules = NULL;
@@ -169,10 +194,10 @@ static void save(struct search *x, struct draft *d, const struct attempt *a)
         path = PRINTF("%s/%s.yaml", directory, d->name);
     }
     if (!muster_atomic_write(path, text_of(x, d, path))) {
-        x->report->error = errno;
+        x->error = errno;
         return;
     }
-    x->report->saved++;
+    x->command->saved_scenarios++;
     count(x, a, MUSTER_BY_SCENARIO);
 }
 
@@ -194,7 +219,8 @@ static bool confirm(struct search *x, struct draft *d, struct attempt *a,
     for (;; d->duration = full) {
         if (run_draft(x, d, a, result) && result->code == 0 && a->effect.kind != 0)
             return true;
-        if (d->duration >= full || result->cause == MUSTER_CAUSE_VIOLATION)
+        if (d->duration >= full || result->cause == MUSTER_CAUSE_VIOLATION ||
+            result->cause == MUSTER_CAUSE_CRASH)
             return false;
     }
 }
@@ -218,7 +244,7 @@ static void aim(struct search *x, const struct muster_scenario_rules *origin, ui
     const struct muster_scenario *s = origin->rules.scenario;
     struct attempt a = {.target = origin->index[rule]};
     struct draft d = {s, &x->coverage->at[a.target], file_name_of(x, origin->rules.at[rule].name)};
-    for (uint32_t i = 0; i < MUSTER_RULE_ATTEMPTS && !is_finding(result);) {
+    for (uint32_t i = 0; i < MUSTER_RULE_ATTEMPTS && !is_finding(result) && !has_stopped(x);) {
         const muster_time from = d.includes_all && s->entry_count > 0 ? s->duration : 0;
         if ((i > 0 && muster_budget_is_half_spent()) ||
             !muster_rule_timeline(s->config, origin->rules.at[rule].id, i, from, &x->memory,
@@ -246,7 +272,7 @@ static void count_saved(struct search *x)
 {
     struct muster_paths paths = {0};
     (void)muster_paths_add_some(&paths, x->command->new_scenarios);
-    for (size_t i = 0; i < paths.count && !muster_budget_is_half_spent(); i++) {
+    for (size_t i = 0; i < paths.count && !has_stopped(x) && !muster_budget_is_half_spent(); i++) {
         struct muster_sources sources = {0};
         struct muster_scenario *s = load(x, paths.at[i], &sources);
         if (!s)
@@ -265,34 +291,7 @@ static void count_saved(struct search *x)
     muster_paths_free(&paths);
 }
 
-static bool open_worker(void *cookie)
-{
-    struct search *x = cookie;
-    x->runner.watch = on_record;
-    x->runner.is_watched = x->runner.check_none = true;
-    return muster_runner_open(&x->runner);
-}
-
-static void work(void *cookie, uint64_t job, struct muster_run_result *result)
-{
-    struct search *x = cookie;
-    const struct muster_scenario_rules *origin = &x->coverage->scenarios[result->scenario];
-    x->report->running[0] = 0;
-    if (job == 0) {
-        struct attempt a = {origin, .target = MUSTER_ANY};
-        run(x, &a, result);
-        count(x, &a, MUSTER_BY_SCENARIO);
-        if (x->command->new_scenarios && !x->has_counted_saved)
-            count_saved(x);
-        x->has_counted_saved = true;
-    } else {
-        aim(x, origin, (uint32_t)job - 1, result);
-    }
-    result->seed = job;
-    muster_memory_free(&x->memory);
-}
-
-/* ---- in the parent ---- */
+/* ---- the search ---- */
 
 static bool is_wanted(const struct search *x, const struct muster_scenario_rules *s, uint32_t rule)
 {
@@ -316,77 +315,76 @@ static bool was_tried(const struct search *x, uint32_t scenario, uint32_t rule)
     return false;
 }
 
-static bool next_job(void *cookie, uint32_t busy, struct muster_jobs_range *range)
-{
-    struct search *x = cookie;
-    const struct muster_config_coverage *c = x->coverage;
-    (void)busy;
-    for (bool has_more = true; has_more; x->scenario = 0, x->rule++) {
-        has_more = x->scenario > 0;
-        while (x->scenario < c->scenario_count) {
-            const uint32_t i = x->scenario++;
-            const struct muster_scenario_rules *s = &c->scenarios[i];
-            if (s->rules.count == 0 || x->rule > s->rules.count)
-                continue;
-            has_more = true;
-            if (x->rule > 0 && (!is_wanted(x, s, x->rule - 1) || was_tried(x, i, x->rule - 1)))
-                continue;
-            x->command->lacks_time_for_rules = x->rule > 0 && muster_budget_is_half_spent();
-            *range = (struct muster_jobs_range){i, x->rule, x->rule};
-            return !x->command->lacks_time_for_rules && x->report->error == 0;
-        }
-    }
-    return false;
-}
-
 /* The campaign confirms, shrinks and reports a failure like that of any stored input. */
-static void take_result(void *cookie, const struct muster_run_result *result)
+static void hand_over(struct search *x)
 {
-    struct search *x = cookie;
     struct muster_fuzz_command *c = x->command;
-    if (!is_finding(result) || !x->report->running[0] || x->failed == FAILED_MAX)
-        return;
     const char *path = PRINTF("%s/aimed-%08x.yaml", c->campaign.request.out,
-                              (unsigned)muster_crc32c(0, x->report->running,
-                                                      strlen(x->report->running)));
+                              (unsigned)muster_crc32c(0, x->running, strlen(x->running)));
     x->failed++;
-    if (!muster_atomic_write(path, x->report->running))
-        x->report->error = errno;
+    if (!muster_atomic_write(path, x->running))
+        x->error = errno;
     else
         c->campaign.code =
             muster_report_graver(c->campaign.code, muster_paths_add(&c->merge, path));
 }
 
-static void tick(void *cookie)
+static void run_as_written(struct search *x)
 {
-    const struct search *x = cookie;
-    if (!x->command->quiet)
-        muster_search_progress_step("aiming at rule %u of the config", (unsigned)x->rule);
+    const struct muster_config_coverage *c = x->coverage;
+    bool has_counted_saved = false;
+    for (uint32_t i = 0; i < c->scenario_count; i++) {
+        struct attempt a = {&c->scenarios[i], .target = MUSTER_ANY};
+        if (a.rules->rules.count == 0)
+            continue;
+        run(x, &a, &(struct muster_run_result){0});
+        count(x, &a, MUSTER_BY_SCENARIO);
+        if (x->command->new_scenarios && !has_counted_saved)
+            count_saved(x);
+        has_counted_saved = true;
+        muster_memory_free(&x->memory);
+    }
+}
+
+/* Aim at the current rule in each scenario. Returns whether the search goes on. */
+static bool aim_in_all(struct search *x)
+{
+    const uint32_t rule = x->rule - 1;
+    bool has_rule = false;
+    for (uint32_t i = 0; i < x->coverage->scenario_count && !has_stopped(x); i++) {
+        const struct muster_scenario_rules *s = &x->coverage->scenarios[i];
+        struct muster_run_result result = {0};
+        has_rule |= rule < s->rules.count;
+        if (rule >= s->rules.count || !is_wanted(x, s, rule) || was_tried(x, i, rule))
+            continue;
+        x->command->lacks_time_for_rules = muster_budget_is_half_spent();
+        if (x->command->lacks_time_for_rules)
+            return false;
+        x->running = NULL;
+        aim(x, s, rule, &result);
+        if (is_finding(&result) && x->running && x->failed < FAILED_MAX)
+            hand_over(x);
+        muster_memory_free(&x->memory);
+    }
+    return has_rule;
 }
 
 enum muster_jobs_end muster_fuzz_aim_at_rules(struct muster_fuzz_command *c)
 {
     if (!c->rules || c->rules->count == 0)
         return MUSTER_JOBS_DONE;
-    struct search x = {c, c->rules, muster_subprocess_share(sizeof *x.report)};
-    if (!x.report)
-        muster_memory_short();
-    /* One worker, so that the same rules give the same files. */
-    const struct muster_jobs jobs = {.workers = 1, .say = muster_options_say, .cookie = &x,
-                                     .open = open_worker, .work = work, .next = next_job,
-                                     .done = take_result, .tick = tick};
-    fflush(stdout);
-    const enum muster_jobs_end end = muster_jobs_run(&jobs);
+    struct search x = {c, c->rules};
+    run_as_written(&x);
+    for (x.rule = 1; aim_in_all(&x); x.rule++)
+        continue;
     muster_search_progress_clear();
-    c->saved_scenarios = x.report->saved;
-    if (x.report->error) {
+    if (x.error) {
         muster_options_say("cannot save a scenario for a rule of the config: %s",
-                           strerror(x.report->error));
+                           strerror(x.error));
         c->campaign.code = muster_report_graver(c->campaign.code, MUSTER_EXIT_IO);
     }
-    muster_subprocess_unshare(x.report, sizeof *x.report);
     muster_memory_free(&x.memory);
-    return end;
+    return x.end;
 }
 
 void muster_fuzz_print_rules(const struct muster_fuzz_command *c)

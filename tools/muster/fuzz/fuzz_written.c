@@ -3,7 +3,8 @@
  * trials of their checks. Real programs are slow, so only their first seed precedes the search. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
-#include "tools/muster/check_trials.h"
+#include "sim/runner/check_trials.h"
+#include "tools/muster/search_progress.h"
 
 #include <stdlib.h>
 
@@ -70,7 +71,8 @@ void muster_fuzz_reserve_time(const struct muster_fuzz_command *c, bool has_find
         const uint64_t left = awaits_seeds(w) && !(has_finding && r->stops_at_first)
                                   ? muster_time_min(s->seed_last - s->seed_first, SEEDS_MAX)
                                   : 0;
-        const uint64_t count = has_finding ? 0 : muster_check_trials_count(w);
+        const uint64_t count =
+            has_finding || w->failure.code != 0 ? 0 : muster_check_trials_count(w->tally);
         seeds.time += (left + jobs - 1) / jobs * w->cost.time;
         seeds.cpu += left * w->cost.cpu;
         /* In a trial the programs start twice. */
@@ -128,10 +130,17 @@ enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c)
 
 /* ---- after it ---- */
 
+static void show_trials(void *tally)
+{
+    muster_search_progress_step("trying whether the checks of %s can fail",
+                                ((const struct muster_check_tally *)tally)->scenario->name);
+}
+
 enum muster_jobs_end muster_fuzz_finish_checks(struct muster_fuzz_command *c,
                                                enum muster_jobs_end end)
 {
     const struct muster_fuzz *x = &c->campaign;
+    void (*const tick)(void *tally) = c->quiet ? NULL : show_trials;
     muster_budget_end_search();
     if (!x->run_written || muster_fuzz_has_first_failure(x))
         return end;
@@ -139,10 +148,14 @@ enum muster_jobs_end muster_fuzz_finish_checks(struct muster_fuzz_command *c,
         if (awaits_seeds(&c->written[i]))
             end = run_rest(c, i);
     for (uint32_t i = 0; i < c->suite.count && c->written[i].tally && x->failed == 0; i++) {
+        struct muster_check_tally *tally = c->written[i].tally;
+        if (c->written[i].failure.code != 0)
+            continue;
         if (end == MUSTER_JOBS_DONE)
-            end = muster_check_trials_run(&c->written[i], x->registry, !c->quiet);
+            end = muster_check_trials_run(tally, x->registry, x->say, tick);
+        muster_search_progress_clear();
         if (end == MUSTER_JOBS_INTERRUPTED)
-            muster_check_trials_abandon(&c->written[i]);
+            muster_check_trials_abandon(tally);
     }
     return end;
 }

@@ -6,19 +6,16 @@
 #include "sim/hosts.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/budget.h"
+#include "sim/runner/experiment.h"
 #include "sim/runner/run_judge.h"
-#include "sim/runner/run_scenario.h"
-#include "sim/runner/subprocess.h"
 #include "sim/shared_machines.h"
 #include "sim/scenario/stored_finding.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/world/preparation.h"
-#include "sim/world/run_order.h"
 #include "tools/muster/options.h"
 
 #include <stdlib.h>
 #include <sys/resource.h>
-#include <unistd.h>
 
 #define NAME_CHARS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
 #define STEP          (50 * MUSTER_MILLISECOND)
@@ -31,8 +28,8 @@
 #define OBSERVED      0 /* the node */
 
 struct observer {
-    struct trial *trial;
     struct trial_goal goal;
+    struct trial trial;
     bool is_done;
     muster_time measured_at; /* in real time */
     muster_dur reported_at;  /* in CPU time */
@@ -76,13 +73,13 @@ static void measure(struct trial *t)
 static void see_exit(struct observer *x, bool is_command)
 {
     const muster_dur ended = cpu_of(RUSAGE_CHILDREN);
-    x->trial->commands_cpu += is_command ? ended - x->ended : 0;
+    x->trial.commands_cpu += is_command ? ended - x->ended : 0;
     x->ended = ended;
 }
 
 static bool is_out_of_time(struct observer *x)
 {
-    struct trial *t = x->trial;
+    struct trial *t = &x->trial;
     if (muster_runner_now() < x->measured_at + MEASURE_EVERY)
         return false;
     measure(t);
@@ -168,7 +165,7 @@ static void see_config_error(struct trial *t, const char *line)
 
 static void see_operation(struct observer *x, const struct muster_record *r, const char *data)
 {
-    struct trial *t = x->trial;
+    struct trial *t = &x->trial;
     const bool reads = strstr(data, "\"read\"");
     if (r->kind == MUSTER_EVENT_OP_INVOKE) {
         t->operations++;
@@ -191,7 +188,7 @@ static bool is_node(const struct muster_scenario *s, const char *name)
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
-    struct trial *t = ((struct observer *)cookie)->trial;
+    struct trial *t = &((struct observer *)cookie)->trial;
     const struct muster_scenario *s = muster_world_scenario(w);
     char data[PAYLOAD_MAX + 1] = "", name[TRIAL_NAME_SIZE];
     if (r->data.size > 0)
@@ -273,29 +270,36 @@ static bool has_port(const struct trial *t, uint16_t port)
 static bool has_seen_enough(void *cookie, muster_time now)
 {
     struct observer *x = cookie;
-    x->trial->reached = now;
+    x->trial.reached = now;
     if (now % STEP == 0)
-        x->is_done = update_listeners(x->trial, now) + LISTENER_WAIT <= now &&
-                     x->goal.only_starts && (!x->goal.port || has_port(x->trial, x->goal.port));
-    x->is_done |= x->goal.only_prepares && x->trial->prepared > 0;
+        x->is_done = update_listeners(&x->trial, now) + LISTENER_WAIT <= now &&
+                     x->goal.only_starts && (!x->goal.port || has_port(&x->trial, x->goal.port));
+    x->is_done |= x->goal.only_prepares && x->trial.prepared > 0;
     return x->is_done || is_out_of_time(x);
 }
 
-static void observe(struct muster_scenario *s, struct trial_goal goal, struct trial *t)
+static void observe(void *data, struct muster_run_order *order, struct muster_run_result *unused)
 {
-    struct muster_arena arena;
+    static struct muster_diagnostics d;
+    struct observer *x = data;
+    struct trial *t = &x->trial;
+    struct muster_scenario s = *order->scenario;
     struct muster_verdict verdict;
-    struct observer x = {t, goal};
-    const struct muster_run_order order = {s, s->seed_first, &arena, .sink = on_record,
-                                           .cookie = &x, .patience = MUSTER_NEVER / 2,
-                                           .is_enough = has_seen_enough};
-    s->trace_payloads = PAYLOAD_MAX;
-    if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
-        muster_memory_short();
-    const struct muster_run_end end = muster_judge_run(&order, &verdict);
+    (void)unused;
+    if (!muster_host_prepare(&s, &d) || !get_listener) {
+        (void)snprintf(t->failure, sizeof t->failure, "%s",
+                       d.errors ? d.at[0].text : "this build has no virtual time for programs");
+        return;
+    }
+    s.trace_payloads = PAYLOAD_MAX;
+    struct muster_run_order watched = *order;
+    watched.scenario = &s;
+    watched.patience = MUSTER_NEVER / 2;
+    watched.is_enough = has_seen_enough;
+    const struct muster_run_end end = muster_judge_run(&watched, &verdict);
     if (!end.world)
         muster_memory_short();
-    t->is_slow = end.is_cut_short && !x.is_done;
+    t->is_slow = end.is_cut_short && !x->is_done;
     if (!end.is_cut_short && verdict.code != MUSTER_RUN_PASSED)
         (void)snprintf(t->failure, sizeof t->failure, "%s", verdict.text);
     t->is_unprepared = t->failure[0] && strcmp(verdict.property, MUSTER_UNPREPARED) == 0;
@@ -306,25 +310,16 @@ static void observe(struct muster_scenario *s, struct trial_goal goal, struct tr
 void muster_trial_run(const char *path, const char *text, const struct muster_registry *registry,
                       struct trial_goal goal, struct trial *ret)
 {
-    struct trial *t = muster_subprocess_share(sizeof *t);
-    int socket = -1;
-    if (!t)
-        muster_memory_short();
-    const pid_t pid = muster_subprocess_fork_worker(&socket);
-    if (pid == 0) {
-        static struct muster_diagnostics d;
-        struct muster_scenario *s = muster_scenario_of_text(path, text, registry, &d);
-        if (s && muster_host_prepare(s, &d) && get_listener)
-            observe(s, goal, t);
-        else
-            (void)snprintf(t->failure, sizeof t->failure, "%s",
-                           d.errors ? d.at[0].text : "this build has no virtual time for programs");
-        _exit(0);
-    }
-    if (pid < 0 || muster_subprocess_wait(pid) != 0)
-        (void)snprintf(t->failure, sizeof t->failure, "muster could not complete the trial run");
-    if (pid > 0)
-        close(socket);
-    *ret = *t;
-    muster_subprocess_unshare(t, sizeof *t);
+    static struct muster_diagnostics d;
+    struct observer x = {goal};
+    struct muster_run_result result;
+    d = (struct muster_diagnostics){0};
+    struct muster_scenario *s = muster_scenario_of_text(path, text, registry, &d);
+    const struct muster_experiment e = {s, s ? s->seed_first : 0,
+                                        .observer = {on_record, &x, sizeof x, observe}};
+    if (!s || muster_experiment_run(&e, &result) != MUSTER_JOBS_DONE || result.code != 0)
+        (void)snprintf(x.trial.failure, sizeof x.trial.failure, "%s",
+                       s ? "muster could not complete the trial run" : d.at[0].text);
+    *ret = x.trial;
+    muster_scenario_free(s);
 }

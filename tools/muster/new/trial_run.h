@@ -62,7 +62,7 @@ struct trial_goal {
     bool only_prepares; /* stop at the end of the preparation */
 };
 
-/* Run `text` as if it were stored at `path`, in a child process, and set *ret. A long trial prints
+/* Run `text` as if it were stored at `path`, as an experiment, and set *ret. A long trial prints
  * its progress on standard error. */
 void muster_trial_run(const char *path, const char *text, const struct muster_registry *registry,
                       struct trial_goal goal, struct trial *ret);

@@ -3,7 +3,7 @@
 #include "reports/report_file.h"
 #include "reports/json_text.h"
 #include "sim/shrink/symptom.h"
-#include "tools/muster/baseline_run.h"
+#include "reports/logs/baseline_run.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
 #include "tools/muster/repeat_run.h"

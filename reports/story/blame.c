@@ -1,22 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See blame.h. */
-#include "tools/muster/blame.h"
+#include "reports/story/blame.h"
 
 #include "reports/story/suspect_files.h"
 #include "sim/runner/budget.h"
-#include "sim/runner/external_tool.h"
-#include "sim/runner/jobs.h"
+#include "sim/runner/experiment.h"
 #include "sim/scenario/spared_files.h"
 #include "sim/shrink/symptom.h"
-#include "tools/muster/options.h"
-
-#include <inttypes.h>
 
 #define USUAL_RUNS 3 /* if the first suspect is to blame */
 
 struct search {
     struct muster_scenario scenario;
     const struct muster_trace *trace;
+    muster_message_sink say;
     struct muster_memory memory;
     struct muster_damaged_files files;
     uint32_t *group, groups; /* by file: those of one name form a group, numbered by their rank */
@@ -49,13 +46,17 @@ static void write_symptom(const struct search *x, const char *property, const ch
     muster_symptom_write(&x->scenario, f, symptom);
 }
 
-/* Whether the run fails as it did. how: "only" or "except", for the files that are needed or in
- * the first so many groups. */
-static bool fails_if_spared(struct search *x, const char *how, uint32_t groups)
+enum spare { ALL_OTHERS, ONLY_THESE };
+
+/* Whether the run fails as it did. The files in question are those that are needed or in the first
+ * so many groups. */
+static bool fails_if_spared(struct search *x, enum spare how, uint32_t groups)
 {
-    struct muster_memory *m = &x->memory;
-    struct muster_doc *list = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    struct muster_scenario s = x->scenario;
+    struct muster_spared_files spared = {
+        muster_memory_take(&x->memory, x->files.count * sizeof *spared.listed),
+        .spares_listed = how == ONLY_THESE, .after = x->after};
+    const struct muster_experiment e = {&x->scenario, x->trace->seed, MUSTER_FOR_REPORT,
+                                        .options.spared = &spared, .say = x->say};
     struct muster_run_result result = {0};
     char symptom[MUSTER_SYMPTOM_SIZE];
     x->is_over |= x->cost > x->left || x->cost >= muster_budget_left();
@@ -63,16 +64,11 @@ static bool fails_if_spared(struct search *x, const char *how, uint32_t groups)
         return false;
     for (uint32_t i = 0; i < x->files.count; i++)
         if (x->is_needed[i] || x->group[i] < groups)
-            muster_doc_append_text(list, s.names[x->files.at[i].node], x->files.at[i].name, m);
-    struct muster_doc *section = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    if (x->after > 0)
-        muster_doc_append_text(section, "after", muster_tool_format(m, "%" PRIu64, x->after), m);
-    s.root =
-        muster_doc_with(s.root, MUSTER_SPARED_FILES, muster_doc_with(section, how, list, m), m);
+            spared.listed[spared.count++] =
+                (struct muster_node_file){x->files.at[i].node, x->files.at[i].name};
     const muster_dur began = muster_jobs_cpu();
-    x->is_over = muster_run_alone(&s, x->trace->seed, NULL, muster_options_say, NULL, NULL,
-                                  &result) != MUSTER_JOBS_DONE ||
-                 result.code > MUSTER_REPORT_UNMET;
+    x->is_over =
+        muster_experiment_run(&e, &result) != MUSTER_JOBS_DONE || result.code > MUSTER_REPORT_UNMET;
     x->cost = muster_time_since(muster_jobs_cpu(), began);
     x->left = muster_time_since(x->left, x->cost);
     write_symptom(x, result.property, result.text, symptom);
@@ -86,7 +82,7 @@ static uint32_t count_groups(struct search *x, uint32_t most)
 {
     uint32_t too_few = 0;
     for (uint32_t tried = 1; most - too_few > 1 && !x->is_over;) {
-        if (fails_if_spared(x, "except", tried))
+        if (fails_if_spared(x, ALL_OTHERS, tried))
             most = tried;
         else
             too_few = tried;
@@ -103,7 +99,7 @@ static bool find_needed_groups(struct search *x)
         most = count_groups(x, most) - 1;
         for (uint32_t i = 0; i < x->files.count; i++)
             x->is_needed[i] |= x->group[i] == most;
-        if ((most == 0 && is_tried) || fails_if_spared(x, "except", 0))
+        if ((most == 0 && is_tried) || fails_if_spared(x, ALL_OTHERS, 0))
             return !x->is_over;
     }
     return false;
@@ -124,7 +120,7 @@ static void drop_needless_nodes(struct search *x)
         if (!x->is_needed[i] || !has_namesake(x, i))
             continue;
         x->is_needed[i] = false;
-        x->is_needed[i] = !fails_if_spared(x, "except", 0) || fails_if_spared(x, "only", 0) ||
+        x->is_needed[i] = !fails_if_spared(x, ALL_OTHERS, 0) || fails_if_spared(x, ONLY_THESE, 0) ||
                           x->is_over;
     }
 }
@@ -151,7 +147,7 @@ static muster_time drop_needless_crashes(struct search *x)
     muster_time last = find_last_damage(x, MUSTER_NEVER), earlier;
     while (last > 0 && (earlier = find_last_damage(x, last - 1)) > 0) {
         x->after = earlier + (last - earlier) / 2;
-        if (!fails_if_spared(x, "except", 0) || x->is_over)
+        if (!fails_if_spared(x, ALL_OTHERS, 0) || x->is_over)
             break;
         last = earlier;
     }
@@ -165,11 +161,11 @@ static muster_time drop_needless_crashes(struct search *x)
 static struct muster_blame find_blame(struct search *x)
 {
     struct muster_blame blame = {MUSTER_BLAME_CONFIRMED};
-    if (fails_if_spared(x, "except", 0) && !x->is_over)
+    if (fails_if_spared(x, ALL_OTHERS, 0) && !x->is_over)
         return blame;
     const bool passes_without_damage = x->has_passed;
     bool is_enough = find_needed_groups(x);
-    const bool goes_away = is_enough && !fails_if_spared(x, "only", 0) && !x->is_over;
+    const bool goes_away = is_enough && !fails_if_spared(x, ONLY_THESE, 0) && !x->is_over;
     is_enough &= passes_without_damage || (goes_away && x->has_passed);
     if (!is_enough || !goes_away)
         blame.state = x->is_over ? MUSTER_BLAME_UNFINISHED : MUSTER_BLAME_INCONCLUSIVE;
@@ -183,9 +179,9 @@ static struct muster_blame find_blame(struct search *x)
 }
 
 void muster_blame_files(const struct muster_scenario *s, const struct muster_trace *t,
-                        muster_dur cost, muster_dur limit)
+                        muster_dur cost, muster_dur limit, muster_message_sink say)
 {
-    struct search x = {*s, t, .cost = cost, .left = limit};
+    struct search x = {*s, t, say, .cost = cost, .left = limit};
     struct muster_blame blame = {0};
     if (!t->property || !t->text || limit == 0 || cost > limit / USUAL_RUNS ||
         muster_blame_recall(t, &blame))

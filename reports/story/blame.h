@@ -4,15 +4,16 @@
  *
  * Files are to blame if the run fails in the same way when only they are damaged, and does not when
  * only they survive. It must also pass if they survive, or if all files do. */
-#ifndef MUSTER_TOOLS_MUSTER_BLAME_H
-#define MUSTER_TOOLS_MUSTER_BLAME_H
+#ifndef MUSTER_REPORTS_STORY_BLAME_H
+#define MUSTER_REPORTS_STORY_BLAME_H
 
+#include "sim/runner/outcome.h"
 #include "sim/trace/trace.h"
 
 /* t: the whole trace of a run of *s. cost: of such a run; 0: unknown. limit: for all of them. Both
  * are CPU time in ns. The summaries of this command then show the result, if there is one
  * (reports/story/suspect_files.h). No jobs of this process may be running. */
 void muster_blame_files(const struct muster_scenario *s, const struct muster_trace *t,
-                        muster_dur cost, muster_dur limit);
+                        muster_dur cost, muster_dur limit, muster_message_sink say);
 
 #endif

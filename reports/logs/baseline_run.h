@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs a seed without its faults, to learn what its programs normally print. */
-#ifndef MUSTER_TOOLS_MUSTER_BASELINE_RUN_H
-#define MUSTER_TOOLS_MUSTER_BASELINE_RUN_H
+#ifndef MUSTER_REPORTS_LOGS_BASELINE_RUN_H
+#define MUSTER_REPORTS_LOGS_BASELINE_RUN_H
 
 #include "reports/logs/wording.h"
 
