@@ -85,11 +85,11 @@ def test_trials_from_a_snapshot_equal_those_from_scratch(project, monkeypatch):
 
 def test_a_trace_with_the_source_that_marked_a_trial_opens(project):
     project.passes('run', service(project), '--seed', 1, '--trace-dir', '.')
-    logs = project.passes('replay', 's-1.jsonl')
+    replayed = project.passes('replay', 's-1.jsonl')
     trace = project.read('s-1.jsonl')
     assert '"sources":{' in trace
     project.write('s-1.jsonl', trace.replace('"sources":{', '"sources":{"--trial":"",', 1))
-    assert project.passes('replay', 's-1.jsonl') == logs
+    assert replayed in project.passes('replay', 's-1.jsonl')  # after a warning about the digest
 
 
 def test_a_trial_that_raises_no_doubt_is_only_in_the_reports(project):
