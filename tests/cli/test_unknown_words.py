@@ -36,11 +36,12 @@ CONTEXT = [
     (r'()timeline\.0\.(result|busy|on_crash)', {'targets': {'t': {'runs': 'safe_mode'}}}),
     (r'(timeline\.0)\.fails', {'disk': 'error'}),
     (r'(timeline\.0)\.(call|point)', {'stall': 'n1'}),
+    (r'(expect\.0)\.after', {'leader': 'any'}),
     (r'((schedule|luck)\.0)', {'at': '1s'}),
     (r'(cluster\.config|)\.?(global|advanced|blast_radius)', {'orchestrator': 'enhanced'}),
 ]
 # These also take other kinds of values, and their errors describe those in prose.
-MIXED = r'timeline\.0\.after|cluster\.config\.(after|aliases)\.0'
+MIXED = r'timeline\.0\.after|health\.max_age|cluster\.config\.(after|aliases)\.0'
 # Keys whose words depend on the scenario, so that the schema cannot list them.
 OPEN_WORDS = [
     {'timeline': [{'at': '9s', 'crash': PLACE}]},
