@@ -62,6 +62,13 @@ class FailedTests(RealCase):
         self.maxDiff = None
         self.assertEqual({name: self.quote(f"cat {name}") for name in QUOTES}, QUOTES)
 
+    def test_go_events_are_read_as_their_text(self):
+        lines = (self.folder / "go-verbose").read_text().splitlines(True)
+        (self.folder / "events").write_text("".join(
+            json.dumps({"Action": "output", "Output": line}, separators=",:") + "\n"
+            for line in lines))
+        self.assertEqual(self.quote("cat events"), GO)
+
     def test_each_kind_of_check(self):
         for place in "exec", "check", "finally":
             self.assertEqual(self.quote(r"sed 's/$/\r/' go-default", place), GO)

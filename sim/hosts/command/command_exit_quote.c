@@ -83,30 +83,6 @@ static bool read_report(struct service_exit_quote *q, const char *line)
     return true;
 }
 
-/* Take a test of Mocha or Node from the identity, and then the first line of its error. */
-static bool read_reported_test(struct service_exit_quote *q, const char *line)
-{
-    const char *text = line + strspn(line, " ");
-    if (q->tests.identity.reported[0]) {
-        struct service_test *test = service_tests_get(&q->tests, q->tests.identity.reported);
-        q->unexplained = test->has_failed ? 0 : 1 + (uint32_t)(test - q->tests.at);
-        q->in_diagnostics = service_text_after(text, "not ok ") != NULL;
-        test->has_failed = true;
-        return true;
-    }
-    if (q->unexplained == 0 || !text[0])
-        return false;
-    if (q->in_diagnostics) {
-        text = service_text_after(text, "error: ");
-        q->in_diagnostics = !text;
-        if (!text || text[0] == '|')
-            return false;
-    }
-    service_test_explain(&q->tests.at[q->unexplained - 1], text);
-    q->unexplained = 0;
-    return true;
-}
-
 void service_exit_quote_add(struct service_exit_quote *q, const char *line, muster_time now)
 {
     char plain[LINE_SIZE];
@@ -114,16 +90,14 @@ void service_exit_quote_add(struct service_exit_quote *q, const char *line, must
     service_text_append(plain, sizeof plain, line);
     if (plain[0])
         quote_line(q, plain, now);
-    const bool is_report = read_report(q, line);
-    if (is_report || test_identity_read(&q->tests.identity, plain)) {
+    const unsigned readers = read_report(q, line) ? TEST_IDENTITY | TEST_QUOTE
+                                                  : test_output_read(&q->output, &q->tests, plain);
+    if (readers & TEST_IDENTITY) {
         q->report_until = now + ERROR_KEPT;
         q->has_later_error = false;
     }
     q->has_later_error |= q->report_until > 0 && now >= q->report_until && find_error(plain);
-    if (!is_report)
-        test_totals_read(&q->tests.totals, plain);
-    if (is_report || read_reported_test(q, plain) ||
-        service_test_output_add(&q->output, &q->tests, plain)) {
+    if (readers & TEST_QUOTE) {
         q->test_until = now + ERROR_KEPT;
         service_exit_quote_tests(q);
     }

@@ -7,8 +7,8 @@
 #include "core/types.h"
 #include "sim/cause.h"
 #include "sim/hosts/command/command_junit.h"
-#include "sim/hosts/command/command_test_output.h"
 #include "sim/hosts/command/crash_identity.h"
+#include "sim/hosts/command/test_runners/test_output.h"
 
 /* Empty when zeroed. */
 struct service_exit_quote {
@@ -18,12 +18,10 @@ struct service_exit_quote {
     bool is_continued;       /* the error goes on in the next line */
     muster_time test_until;  /* an error until then belongs to the report of a failed test */
     struct service_tests tests;
-    struct service_test_output output;
+    struct test_output output;
     struct service_junit junit; /* a report among the lines */
     muster_time report_until;   /* like test_until, for tests.identity */
     bool has_later_error;       /* which may be the cause of the exit */
-    uint32_t unexplained;       /* 1 + the index of a test whose message is due; 0: none */
-    bool in_diagnostics;        /* of TAP, before their key `error` */
     struct service_crash crash;
 };
 

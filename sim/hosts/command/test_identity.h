@@ -38,17 +38,6 @@ struct test_identity {
     const void *cookie;
     bool has_ignored;
     uint64_t named; /* reports of failed tests, ignored or not */
-    /* For a quote: the test of Mocha or Node that the last line has reported as failed, or "". */
-    char reported[2 * TEST_IDENTITY_NAME_SIZE];
-    /* Private to test_runners.c. */
-    uint8_t section;
-    bool has_details;                    /* so a final list of names would only repeat them */
-    char title[TEST_IDENTITY_NAME_SIZE]; /* that goes on in the next line */
-    char suites[2 * TEST_IDENTITY_NAME_SIZE]; /* of Node that are open, a line for each */
-    struct nested_test {
-        uint32_t line_hash; /* of its result, which Node repeats without the suites; 0: unused */
-        char suites[TEST_IDENTITY_NAME_SIZE];
-    } nested[TEST_IDENTITY_KEPT];
 };
 
 /* Find or add a test, and make it the current one. */
@@ -64,11 +53,5 @@ bool test_identity_add_frame(struct test_identity *x, const char *line);
 /* Append "NAME at FILE:LINE; …", or nothing if no test has failed. Returns false if one of them
  * lacks a place. */
 bool test_identity_write(const struct test_identity *x, struct muster_text *t);
-
-/* test_runners.c: take a line of output without color codes. Returns whether it names a test or a
- * place. It knows pytest, unittest, Go, Cargo, JUnit, Jest, Vitest, Mocha and `node --test`. */
-bool test_identity_read(struct test_identity *x, const char *line);
-/* Whether the runner uses this exit code for failed tests, as opposed to a crash or an abort. */
-bool test_identity_explains_exit(const struct test_identity *x, int code);
 
 #endif

@@ -19,23 +19,11 @@ struct test_counts {
 struct test_totals {
     struct test_counts printed, xml;
     char trouble[160]; /* the first line about a failure outside a test; else empty */
-    /* Private. */
     uint32_t unfinished; /* runners that have announced themselves, and not their totals */
-    struct {
-        uint64_t started;
-        bool awaits_result, has_passed_one;
-    } unittest;
-    struct {
-        uint64_t passed, skipped, failed; /* in the current binary */
-        bool has_ended, has_passed, has_failed_package;
-        char panic[160];
-    } go;
+    uint64_t untotaled;  /* failed tests of a Go binary that has not ended */
     struct test_counts tap; /* the points before a plan, unless Node's totals replace them */
 };
 
-/* Take a line of output without color codes. It knows pytest, unittest, Go (also with -json),
- * Cargo, JUnit, Surefire, GoogleTest, Jest, Vitest, Mocha, `node --test` and TAP. */
-void test_totals_read(struct test_totals *t, const char *line);
 /* The best evidence of all sources. `reports` is 0 if no runner has given totals. */
 struct test_counts test_totals_sum(const struct test_totals *t);
 /* Null if the totals show that nothing but so many named tests has failed. Else a clause that says

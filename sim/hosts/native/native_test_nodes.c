@@ -108,7 +108,7 @@ bool native_test_excuses(struct native_node *n, int status)
     (void)test_identity_write(tests, &others);
     const char *gap = test_totals_find_gap(&q->tests.totals, tests->named);
     const bool is_explained = WIFEXITED(status) && !q->has_later_error && !gap &&
-                              test_identity_explains_exit(tests, WEXITSTATUS(status));
+                              test_output_explains_exit(&q->output, WEXITSTATUS(status));
     if (observer && is_explained && others.length > 0)
         observer->explained(observer->cookie);
     if (!tests->has_ignored || q->has_later_error)

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The parser for `cargo test`. */
+#include "sim/hosts/command/test_runners/test_reading.h"
+
+static const struct summary summaries[] = {
+    {"running [0-9]* test", START},
+    {"running [0-9]* tests", START},
+    {"test result: * passed; * failed; *", END, {" passed", " measured"}, {" failed"}},
+    {"error: could not compile *", TROUBLE},
+    {NULL},
+};
+
+/* "0 passed" alone is no explanation: it also appears when another harness runs the tests. */
+static const char *const explanations[] = {
+    "test result: ok. 0 passed; 0 failed; [1-9]* ignored; *",
+    "test result: ok. 0 passed; * measured; [1-9]* filtered out*",
+    NULL,
+};
+
+/* Only panics count as frames, because RUST_BACKTRACE decides whether there are others. */
+static bool read_line(struct reading *x)
+{
+    const char *name = after(x->line, "thread '");
+    const char *place = name ? strstr(name, " panicked at ") : NULL;
+    const bool is_captured = x->o->section == TEST_CARGO_FAILURES;
+    if (place) {
+        if (!is_captured) /* the thread has the name of its test, which may expect the panic */
+            (void)emit_test(x, name, strchr(name, '\''), false, TEST_IDENTITY);
+        emit_frame(x, place + strlen(" panicked "));
+        emit_test_end(x, is_captured ? 0 : TEST_IDENTITY);
+        x->readers |= TEST_IDENTITY;
+        return true;
+    }
+    if (strcmp(x->line, "failures:") == 0)
+        return emit_section(x, TEST_CARGO_FAILURES, TEST_IDENTITY);
+    if (!is_captured)
+        return false;
+    if (after(x->line, "test result: "))
+        return emit_section(x, TEST_ANYWHERE, TEST_IDENTITY);
+    if ((name = after(x->line, "---- ")) && strstr(name, " stdout ----")) {
+        x->o->has_details = true;
+        return emit_test(x, name, strstr(name, " stdout ----"), true, TEST_IDENTITY);
+    }
+    return !x->o->has_details && (name = after(x->line, "    ")) &&
+           emit_test(x, name, NULL, true, TEST_IDENTITY);
+}
+
+const struct test_runner test_runner_cargo = {read_line, summaries, explanations};
