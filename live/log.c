@@ -244,10 +244,18 @@ static void end_line(struct muster_live_log *log, const char *line, char *at, co
 void muster_live_log_say(struct muster_live_log *log, enum muster_live_level level,
                          const char *event, const char *text)
 {
+    muster_live_log_fields(log, level, event, text, (const char *const[]){NULL});
+}
+
+void muster_live_log_fields(struct muster_live_log *log, enum muster_live_level level,
+                            const char *event, const char *text, const char *const *fields)
+{
     char line[LINE_MAX_];
     if (level < log->level)
         return;
     char *at = begin_line(log, line, level, event);
+    for (; fields[0]; fields += 2)
+        at = put_word(at, fields[0], fields[1]);
     if (text[0])
         at = put_word(at, "text", text);
     end_line(log, line, at, event, muster_text_bytes(text));

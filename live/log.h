@@ -68,6 +68,9 @@ void muster_live_log_use_file(struct muster_live_log *log, int fd);
 /* Log a message of a port or of the daemon itself. text may be empty. */
 void muster_live_log_say(struct muster_live_log *log, enum muster_live_level level,
                          const char *event, const char *text);
+/* The same with fields for programs to read: short keys and values in turn, up to a null. */
+void muster_live_log_fields(struct muster_live_log *log, enum muster_live_level level,
+                            const char *event, const char *text, const char *const *fields);
 /* Log a record. Notes have a level of their own; other records are debug messages. */
 void muster_live_log_record(struct muster_live_log *log, const struct muster_record *r);
 

@@ -23,10 +23,12 @@ static void log_health_action(struct muster_live_log *log, const struct muster_l
     if (c->core.policy || !c->core.recovery.enabled || !c->core.recovery.system_failed ||
         !a->enabled || !c->health[0])
         return;
+    const bool has_file = c->health_options.source == MUSTER_HEALTH_FROM_FILE;
     (void)snprintf(room, sizeof room, "a failed %s starts safe_mode on the %s",
-                   c->health_options.source == MUSTER_HEALTH_FROM_FILE ? "status" : "probe",
-                   is_on_subject ? "failed member" : "leader");
-    muster_live_log_say(log, MUSTER_LIVE_INFO, "health_action", room);
+                   has_file ? "status" : "probe", is_on_subject ? "failed member" : "leader");
+    const char *const fields[] = {"runs_on", is_on_subject ? "subject" : "leader", "source",
+                                  has_file ? "file" : "probe", NULL};
+    muster_live_log_fields(log, MUSTER_LIVE_INFO, "health_action", room, fields);
 }
 
 void muster_live_log_actions(struct muster_live_log *log, const struct muster_live_config *c)

@@ -72,6 +72,7 @@ static void put_failure(json_t *p, const struct muster_report_failure *f)
 {
     muster_json_put_text(p, "property", f->property);
     muster_json_put_text(p, "text", f->text);
+    muster_json_put_if_any(p, "reason", muster_reason_name(f->evidence.reason));
     if (f->file[0]) {
         muster_json_put_text(p, "file", f->file);
         muster_json_put_integer(p, "line", f->line);

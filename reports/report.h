@@ -9,6 +9,7 @@
 #include "sim/coverage/coverage.h"
 #include "sim/runner/outcome.h"
 #include "sim/world.h"
+#include "trace/reasons.h"
 
 #include <stdio.h>
 
@@ -30,6 +31,7 @@ struct muster_report_failure {
     enum muster_failure_cause cause;
     bool of_all_seeds; /* the runs have failed together; this one alone may pass */
     const char *identity; /* see sim/cause.h */
+    struct muster_evidence evidence;
 };
 
 /* An error in a file that did not load. */

@@ -49,7 +49,7 @@ static inline bool muster_cause_is_failed_check(enum muster_failure_cause cause)
 }
 
 /* An identity tells a failure from others of its property, and has no values that vary from run to
- * run: the failed tests with their assertions' places, or a history's kind of anomaly. The message
+ * run: the failed tests with their assertions' places, or a history's kind of anomaly. The evidence
  * stands in for an empty identity, and adds to one that ends in MUSTER_IDENTITY_PARTIAL. */
 #define MUSTER_IDENTITY_SIZE    1024
 #define MUSTER_IDENTITY_PARTIAL "; see the message"

@@ -82,7 +82,8 @@ struct muster_verdict {
     char identity[MUSTER_IDENTITY_SIZE]; /* of a failure; may be empty */
 };
 
-/* Like muster_violated, with the records that reports should show. */
+/* Like muster_violated, with evidence. If that has a reason, it tells this failure from others.
+ * Otherwise the message does, as the quote. */
 void muster_violated_with(struct muster_world *w, const struct muster_evidence *evidence,
                           const char *format, ...) __attribute__((format(printf, 3, 4)));
 

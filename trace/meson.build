@@ -10,7 +10,7 @@ if host_machine.cpu_family() == 'x86_64' and host_machine.system() == 'linux'
 endif
 trace_lib = static_library('muster-trace',
   files('flat_json.c', 'line.c', 'message_type.c', 'record.c', 'repeats.c', 'step.c', 'words.c',
-    'host_machine.c',
+    'failure_evidence.c', 'host_machine.c',
     'write.c'),
   objects: wide_hash, include_directories: root_inc,
   c_args: [library_args, tuned_args, wide_hash_args, '-include', 'core/banned.h',

@@ -1,24 +1,63 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Why a run failed, as data. Reports choose their words and records from this, never from the
- * failure message. It is in the last line of a trace, and not part of the run hash. */
+/* Why a run failed, as data. The evidence is set where a failure arises, and travels with it into
+ * results, traces and findings. Verdicts, grouping, shrinking and reports go by it, and only print
+ * the message. It is not part of the run hash. */
 #ifndef MUSTER_TRACE_REASONS_H
 #define MUSTER_TRACE_REASONS_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
-/* A row: identifier, name in traces. The comment lists the records. */
+/* Whether a search may leave a failure unjudged, because its input asked too much. */
+enum muster_excusable {
+    MUSTER_EXCUSABLE_NEVER,
+    MUSTER_EXCUSABLE_IF_UNMET,    /* unless it violates a safety property */
+    MUSTER_EXCUSABLE_IF_FINISHED, /* if the program has exited with status 0 */
+    MUSTER_EXCUSABLE_ALWAYS,
+};
+
+/* A row: identifier, stored name, enum muster_excusable, and whether the subject is only an
+ * example, which does not tell failures apart. Stored names must not change. */
 #define MUSTER_REASONS(X)                                                                          \
-    X(NONE, "") /* the property's name says it all, or the trace is older */                       \
-    X(NO_LEADER, "no_leader")                                                                      \
-    X(WRONG_LEADER, "wrong_leader")                                                                \
-    X(EVENT_COUNT, "event_count")   /* the one too many, if any; subject: the event */             \
-    X(ACTION_COUNT, "action_count") /* likewise; subject: the action */                            \
-    X(JOB_REPEATED, "job_repeated") /* both times */                                               \
-    X(STALE_LEADER, "stale_leader") /* its election, its successor's, and its resumption */               \
-    X(WRONG_DECISION, "wrong_decision") /* a mode, or the cluster's breaker */
+    X(NONE, "", IF_UNMET, false) /* no check has failed, or the trace is older */                  \
+    X(NO_LEADER, "no_leader", IF_UNMET, false)                                                     \
+    X(WRONG_LEADER, "wrong_leader", IF_UNMET, false)                                               \
+    X(EVENT_COUNT, "event_count", IF_UNMET, false) /* subject: the event */                        \
+    X(ACTION_COUNT, "action_count", IF_UNMET, false) /* subject: the action */                     \
+    X(JOB_REPEATED, "job_repeated", NEVER, true) /* records: both times */                         \
+    X(STALE_LEADER, "stale_leader", NEVER, false) /* records: two elections, its resumption */     \
+    X(WRONG_DECISION, "wrong_decision", IF_UNMET, false) /* a mode, or the breaker */              \
+    X(EXPECTATION, "expectation", IF_UNMET, false) /* any other entry of `expect` */               \
+    X(VIOLATED, "violated", IF_UNMET, false) /* quote: the property's own message */               \
+    X(WARNING, "warning", IF_UNMET, false) /* under `strict` */                                    \
+    X(SCRIPT_ERROR, "script_error", NEVER, false)                                                  \
+    X(CRASHED, "crashed", NEVER, false) /* simulated C code */                                     \
+    X(LIVELOCK, "livelock", NEVER, false)                                                          \
+    X(EXITED, "exited", IF_FINISHED, false) /* by itself, also through a signal */                 \
+    X(CRASH_LOOP, "crash_loop", IF_FINISHED, false)                                                \
+    X(CANNOT_RUN, "cannot_run", NEVER, false) /* a program's launch has failed */                  \
+    X(NOT_READY, "not_ready", IF_UNMET, false)                                                     \
+    X(NOT_STOPPED, "not_stopped", NEVER, false)                                                    \
+    X(DEADLOCK, "deadlock", NEVER, false)                                                          \
+    X(BUSY_LOOP, "busy_loop", IF_UNMET, false)                                                     \
+    X(ASSERTION, "assertion", NEVER, false)                                                        \
+    X(INVALID_OUTPUT, "invalid_output", IF_UNMET, false)                                           \
+    X(FORBIDDEN_EVENT, "forbidden_event", NEVER, false) /* subject: the event */                   \
+    X(TWO_LEADERS, "two_leaders", NEVER, false)                                                    \
+    X(LATE_JOB, "late_job", NEVER, false)                                                          \
+    X(STALE_EFFECT, "stale_effect", NEVER, false)                                                  \
+    X(COMMAND_FAILED, "command_failed", IF_UNMET, false) /* subject: the command */                \
+    X(REQUESTS_FAIL, "requests_fail", IF_UNMET, false)                                             \
+    X(FAILED_READ, "failed_read", IF_UNMET, false) /* a final operation */                         \
+    X(UNUSABLE_READ, "unusable_read", IF_UNMET, false) /* it fails without faults */               \
+    X(LOST_ITEMS, "lost_items", ALWAYS, true) /* subject: one of them, as JSON */                  \
+    X(ANOMALY, "anomaly", IF_UNMET, false) /* any other in a history */                            \
+    X(NO_PROGRESS, "no_progress", IF_UNMET, false)                                                 \
+    X(NOT_REPAIRED, "not_repaired", IF_UNMET, false)                                               \
+    X(UNPREPARED, "unprepared", IF_UNMET, false)
 
 enum muster_reason {
-#define X(id, name) MUSTER_REASON_##id,
+#define X(id, name, excusable, has_example) MUSTER_REASON_##id,
     MUSTER_REASONS(X)
 #undef X
         MUSTER_REASON_COUNT
@@ -26,18 +65,37 @@ enum muster_reason {
 
 #define MUSTER_EVIDENCE_MAX 4
 
+/* It has no pointers. Any string may be empty. */
 struct muster_evidence {
     enum muster_reason reason;
-    uint64_t record[MUSTER_EVIDENCE_MAX]; /* record numbers, up to the first 0 */
-    char subject[64];                     /* may be empty */
+    uint64_t record[MUSTER_EVIDENCE_MAX]; /* for reports to show, up to the first 0 */
+    char subject[256];                    /* what the failure is about; see the reason's row */
+    char detail[48]; /* a fixed word that tells apart the cases of a reason, such as "timeout" */
+    char node[72];   /* the name of the node that failed */
+    bool has_status;
+    int32_t status;  /* of the process that ended, as waitpid gives it */
+    uint64_t count;  /* what an expectation has counted; it is not stored */
+    char quote[512]; /* the words of the program, or of the user's check */
+    bool is_derived; /* at load, from the message of an old trace; it is not written again */
 };
+
+struct muster_reason_traits {
+    const char *name;
+    enum muster_excusable excusable;
+    bool has_example;
+};
+
+static inline struct muster_reason_traits muster_reason_traits(enum muster_reason reason)
+{
+#define X(id, name, excusable, has_example) {name, MUSTER_EXCUSABLE_##excusable, has_example},
+    static const struct muster_reason_traits all[] = {MUSTER_REASONS(X)};
+#undef X
+    return all[reason];
+}
 
 static inline const char *muster_reason_name(enum muster_reason reason)
 {
-#define X(id, name) name,
-    static const char *const names[] = {MUSTER_REASONS(X)};
-#undef X
-    return names[reason];
+    return muster_reason_traits(reason).name;
 }
 
 #endif

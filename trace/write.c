@@ -351,10 +351,22 @@ static void put_involved(struct muster_trace_writer *t, const char *text)
 
 static void put_evidence(struct muster_trace_writer *t, const struct muster_evidence *e)
 {
+    if (e->is_derived)
+        return;
     if (e->reason != MUSTER_REASON_NONE)
         put_key_text(t, ",\"reason\":", muster_reason_name(e->reason));
     if (e->subject[0])
         put_key_text(t, ",\"subject\":", e->subject);
+    if (e->detail[0])
+        put_key_text(t, ",\"detail\":", e->detail);
+    if (e->node[0])
+        put_key_text(t, ",\"failed_node\":", e->node);
+    if (e->has_status) {
+        put(t, ",\"wait_status\":");
+        put_number(t, (uint32_t)e->status);
+    }
+    if (e->quote[0] && e->reason != MUSTER_REASON_NONE)
+        put_key_text(t, ",\"quote\":", e->quote);
     for (uint32_t i = 0; i < MUSTER_EVIDENCE_MAX && e->record[i] > 0; i++) {
         put(t, i == 0 ? ",\"evidence\":[" : ",");
         put_number(t, e->record[i]);

@@ -39,10 +39,10 @@ static void find_groups(struct search *x)
     }
 }
 
-static void write_symptom(const struct search *x, const char *property, const char *message,
-                          char symptom[static MUSTER_SYMPTOM_SIZE])
+static void write_symptom(const struct search *x, const char *property,
+                          const struct muster_evidence *e, char symptom[static MUSTER_SYMPTOM_SIZE])
 {
-    const struct muster_failure f = {MUSTER_CAUSE_VIOLATION, property, NULL, message};
+    const struct muster_failure f = {MUSTER_CAUSE_VIOLATION, property, NULL, e};
     muster_symptom_write(&x->scenario, f, symptom);
 }
 
@@ -71,7 +71,7 @@ static bool fails_if_spared(struct search *x, enum spare how, uint32_t groups)
         muster_experiment_run(&e, &result) != MUSTER_JOBS_DONE || result.code > MUSTER_REPORT_UNMET;
     x->cost = muster_time_since(muster_jobs_cpu(), began);
     x->left = muster_time_since(x->left, x->cost);
-    write_symptom(x, result.property, result.text, symptom);
+    write_symptom(x, result.property, &result.evidence, symptom);
     x->has_passed = result.code == MUSTER_REPORT_PASSED;
     return !x->has_passed && strcmp(symptom, x->symptom) == 0;
 }
@@ -189,7 +189,7 @@ void muster_blame_files(const struct muster_scenario *s, const struct muster_tra
     x.scenario.expect_failure = NULL;
     x.files = muster_damaged_files_of(t, MUSTER_NEVER, &x.memory);
     find_groups(&x);
-    write_symptom(&x, t->property, t->text, x.symptom);
+    write_symptom(&x, t->property, &t->evidence, x.symptom);
     if (x.files.count > 0) {
         blame = find_blame(&x);
         muster_blame_remember(t, &blame);

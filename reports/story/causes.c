@@ -370,25 +370,15 @@ static const char *property_title(struct teller *t)
 
 static const char *failure_title(struct teller *t, const struct muster_evidence *e)
 {
-    switch (e->reason) {
-    case MUSTER_REASON_NO_LEADER:
-        return "Nobody leads";
-    case MUSTER_REASON_WRONG_LEADER:
-        return "An unexpected node leads";
-    case MUSTER_REASON_EVENT_COUNT:
+    static const char *const titles[MUSTER_REASON_COUNT] = {
+        [MUSTER_REASON_NO_LEADER] = "Nobody leads",
+        [MUSTER_REASON_WRONG_LEADER] = "An unexpected node leads",
+        [MUSTER_REASON_JOB_REPEATED] = "A job was done twice",
+        [MUSTER_REASON_STALE_LEADER] = "A replaced leader did not step down",
+        [MUSTER_REASON_WRONG_DECISION] = "The mode or the breaker is not as expected"};
+    if (e->reason == MUSTER_REASON_EVENT_COUNT)
         return tell(t, "%s: not as often as expected", e->subject);
-    case MUSTER_REASON_JOB_REPEATED:
-        return "A job was done twice";
-    case MUSTER_REASON_STALE_LEADER:
-        return "A replaced leader did not step down";
-    case MUSTER_REASON_WRONG_DECISION:
-        return "The mode or the breaker is not as expected";
-    case MUSTER_REASON_ACTION_COUNT: /* see explain_action */
-    case MUSTER_REASON_NONE:
-    case MUSTER_REASON_COUNT:
-        break;
-    }
-    return property_title(t);
+    return titles[e->reason] ? titles[e->reason] : property_title(t);
 }
 
 /* Add the operations that make a history invalid, the last failover between them, and the last

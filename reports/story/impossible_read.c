@@ -6,12 +6,16 @@
 #include "sim/history/operations.h"
 #include "sim/runner/external_tool.h"
 
+#include <jansson.h>
+#include <stdlib.h>
 #include <string.h>
 
 struct operation {
     uint64_t number;
     char text[320]; /* such as `n1 read "k" -> 5` */
     muster_time began, ended; /* 0: it has not succeeded */
+    bool is_read;
+    char value[256]; /* as JSON, that it has read or written; of a `cas`, the new one */
 };
 
 /* The operations of the events `op_conflict`. */
@@ -21,6 +25,21 @@ struct conflict {
     const struct operation *culprit; /* may be null */
 };
 
+static void read_result(struct operation *op, const struct muster_record *r)
+{
+    json_t *json = json_loadb((const char *)r->data.at, r->data.size, JSON_ALLOW_NUL, NULL);
+    const char *function = json_string_value(json_object_get(json, "f"));
+    const json_t *value = json_object_get(json, "value");
+    if (function && strcmp(function, "cas") == 0)
+        value = json_array_get(value, 1);
+    char *text = value ? json_dumps(value, JSON_ENCODE_ANY | JSON_COMPACT) : NULL;
+    op->is_read = function && strcmp(function, "read") == 0;
+    if (text)
+        (void)snprintf(op->value, sizeof op->value, "%s", text);
+    free(text);
+    json_decref(json);
+}
+
 static void read_times(const struct muster_trace *t, struct conflict *c)
 {
     struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_OP_INVOKE);
@@ -28,8 +47,10 @@ static void read_times(const struct muster_trace *t, struct conflict *c)
     for (size_t i = 0; (i = muster_trace_find(t, &kinds, i)) != MUSTER_NO_RECORD; i++) {
         const struct muster_record *r = muster_trace_at(t, i);
         for (struct operation *op = c->op; op < c->op + c->count; op++)
-            if (op->number == r->op_invoke.op)
+            if (op->number == r->op_invoke.op) {
                 *(r->kind == MUSTER_EVENT_OP_OK ? &op->ended : &op->began) = r->time;
+                read_result(op, r);
+            }
     }
 }
 
@@ -62,22 +83,9 @@ muster_time muster_time_of_failure(const struct muster_trace *t)
     return c.culprit && c.culprit->ended > 0 && !is_cycle ? c.culprit->ended : MUSTER_NEVER;
 }
 
-/* The last word is what an operation has written or read. */
-static bool has_same_value(const struct operation *a, const struct operation *b)
-{
-    const char *value = strrchr(a->text, ' '), *other = strrchr(b->text, ' ');
-    return value && other && strcmp(value, other) == 0;
-}
-
-static bool is_read(const struct operation *op)
-{
-    const char *function = strchr(op->text, ' ');
-    return function && strncmp(function, " read ", strlen(" read ")) == 0;
-}
-
 static bool says_more(const struct operation *a, const struct operation *b)
 {
-    return is_read(a) == is_read(b) ? a->ended > b->ended : !is_read(a);
+    return a->is_read == b->is_read ? a->ended > b->ended : !a->is_read;
 }
 
 const char *muster_missed_write(const struct muster_trace *t, struct muster_memory *m)
@@ -85,16 +93,16 @@ const char *muster_missed_write(const struct muster_trace *t, struct muster_memo
     struct conflict c;
     const struct operation *missed = NULL;
     read_conflict(t, &c);
-    if (!c.culprit || !is_read(c.culprit) || strcmp(t->property, "linearizable") != 0)
+    if (!c.culprit || !c.culprit->is_read || strcmp(t->property, "linearizable") != 0)
         return NULL;
     for (const struct operation *op = c.op; op < c.op + c.count; op++)
-        if (op->ended > 0 && op->ended <= c.culprit->began && !has_same_value(op, c.culprit) &&
-            (!missed || says_more(op, missed)))
+        if (op->ended > 0 && op->ended <= c.culprit->began &&
+            strcmp(op->value, c.culprit->value) != 0 && (!missed || says_more(op, missed)))
             missed = op;
     if (!missed)
         return NULL;
     return muster_tool_format(m, "the read began at %s, and missed %s, which had %s at %s",
                               muster_clue_time(c.culprit->began, m), missed->text,
-                              is_read(missed) ? "ended" : "been acknowledged",
+                              missed->is_read ? "ended" : "been acknowledged",
                               muster_clue_time(missed->ended, m));
 }

@@ -79,7 +79,7 @@ const char *const *muster_lasting_errors(const struct muster_trace *t, struct mu
         read_trace(t, errors);
     for (uint32_t node = 0; node < t->members; node++) {
         const struct last_error *e = &errors[node];
-        if (e->repeats >= REPEATS_MIN && !(t->text && strstr(t->text, e->line)))
+        if (e->repeats >= REPEATS_MIN && !strstr(t->evidence.quote, e->line))
             sentences[node] = muster_tool_format(
                 m, "since the last fault, %s has printed %" PRIu64 " lines like: %s%s",
                 t->names[node], e->repeats, e->line, e->is_cut ? "…" : "");

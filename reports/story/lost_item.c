@@ -13,14 +13,21 @@
 
 #define CONTEXT 70 /* bytes on each side of the id */
 
-static const char *find_id(const char *text, struct muster_memory *m)
+/* The value of the lost item as JSON, or null. */
+static const char *find_value(const struct muster_trace *t)
 {
-    static const char before[] = "such as \"" MUSTER_ITEM_PREFIX;
-    const char *at = text ? strstr(text, before) : NULL;
-    if (!at)
+    const struct muster_evidence *e = &t->evidence;
+    return e->reason == MUSTER_REASON_LOST_ITEMS && e->subject[0] ? e->subject : NULL;
+}
+
+/* Null unless that is an id which muster has made. */
+static const char *find_id(const struct muster_trace *t, struct muster_memory *m)
+{
+    static const char start[] = "\"" MUSTER_ITEM_PREFIX;
+    const char *value = find_value(t);
+    if (!value || strncmp(value, start, strlen(start)) != 0)
         return NULL;
-    at = strchr(at, '"') + 1;
-    return muster_memory_copy(m, at, strcspn(at, "\""));
+    return muster_memory_copy(m, value + 1, strcspn(value + 1, "\""));
 }
 
 static bool contains(const struct muster_record *r, const char *text)
@@ -52,7 +59,7 @@ static const char *excerpt(const struct muster_record *r, const char *id, struct
 
 const char *muster_lost_item_last_seen(const struct muster_trace *t, struct muster_memory *m)
 {
-    const char *id = muster_process_has_logs(t->process) ? find_id(t->text, m) : NULL;
+    const char *id = muster_process_has_logs(t->process) ? find_id(t, m) : NULL;
     struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED);
     muster_kinds_add(&kinds, MUSTER_EVENT_NET_SENT);
     for (size_t i = id ? find_first_read(t) : 0;
@@ -124,9 +131,7 @@ static const char *find_response(const struct muster_trace *t, const char *id,
 /* Of a workload with `operations`, whose items are any JSON values. */
 static const char *describe_value(const struct muster_trace *t, struct muster_memory *m)
 {
-    static const char before[] = "acknowledged items, such as ";
-    const char *at = t->text ? strstr(t->text, before) : NULL;
-    const char *value = at ? at + strlen(before) : NULL;
+    const char *value = find_value(t);
     const size_t i =
         value ? find_success(t, muster_tool_format(m, "\"value\":%s}", value)) : MUSTER_NO_RECORD;
     if (i == MUSTER_NO_RECORD || muster_trace_at(t, i)->process >= t->members)
@@ -138,7 +143,7 @@ static const char *describe_value(const struct muster_trace *t, struct muster_me
 
 const char *muster_lost_item_acknowledgment(const struct muster_trace *t, struct muster_memory *m)
 {
-    const char *id = find_id(t->text, m);
+    const char *id = find_id(t, m);
     if (!id)
         return describe_value(t, m);
     const size_t i = find_success(t, id);

@@ -32,7 +32,8 @@ static bool has_failed(const struct muster_trace *t, uint32_t node)
     for (uint32_t i = 0; i < t->involved_count; i++)
         if (strcmp(t->involved[i], t->names[node]) == 0)
             return true;
-    return has_word(t->text, t->names[node]);
+    return strcmp(t->evidence.node, t->names[node]) == 0 ||
+           has_word(t->evidence.quote, t->names[node]);
 }
 
 /* The node that has last answered one that failed, as a server answers a client; or MUSTER_ANY. */
@@ -116,7 +117,7 @@ struct muster_damaged_files muster_damaged_files_of(const struct muster_trace *t
             add(&all, muster_trace_at(t, i), until, m);
     const uint32_t peer = all.count > 0 ? find_peer(t, until) : MUSTER_ANY;
     for (struct muster_damaged_file *f = all.at; f < all.at + all.count; f++) {
-        f->rank += has_word(t->text, muster_path_name(f->name)) ? IS_IN_MESSAGE : 0;
+        f->rank += has_word(t->evidence.quote, muster_path_name(f->name)) ? IS_IN_MESSAGE : 0;
         f->rank += has_failed(t, f->node) ? ON_FAILED_NODE : f->node == peer ? ON_PEER : 0;
     }
     qsort(all.at, all.count, sizeof *all.at, compare);

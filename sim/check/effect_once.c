@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: one attempt of one intent is handed out once, and starts at most once at a target. */
 #include "sim/check/handlers.h"
+#include "sim/world.h"
+#include "trace/failure_evidence.h"
 
 struct start {
     uint64_t intent;
@@ -36,8 +38,9 @@ HANDLER(on_started, struct state, s)
                         (uint32_t)r->target_started.target};
     muster_judged(w);
     if (!is_new(w, &s->started, one))
-        muster_violated(w, "target %u started attempt %u of intent " U64 " of %s a second time",
-                        one.where, one.attempt, one.intent, name_of(w, r));
+        muster_violated_with(w, EVIDENCE(STALE_EFFECT, .detail = "repeated"),
+                             "target %u started attempt %u of intent " U64 " of %s a second time",
+                             one.where, one.attempt, one.intent, name_of(w, r));
 }
 
 static const struct muster_on on[] = {

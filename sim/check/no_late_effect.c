@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: no cluster action starts after its time. */
 #include "sim/check/handlers.h"
+#include "sim/world.h"
+#include "trace/failure_evidence.h"
 
 HANDLER(on_started, void, none)
 {
@@ -9,11 +11,11 @@ HANDLER(on_started, void, none)
         return; /* a local action: it needs no lease */
     muster_judged(w);
     if (clock > not_after)
-        muster_violated(w,
-                        "the executor of %s started intent " U64 " of epoch " U64 " " SECONDS
-                        " too late, by the clock it had just read",
-                        name_of(w, r), r->executor_started.intent, r->executor_started.epoch,
-                        SECONDS_OF(clock - not_after));
+        muster_violated_with(w, EVIDENCE(STALE_EFFECT, .detail = "late"),
+                             "the executor of %s started intent " U64 " of epoch " U64 " " SECONDS
+                             " too late, by the clock it had just read", name_of(w, r),
+                             r->executor_started.intent, r->executor_started.epoch,
+                             SECONDS_OF(clock - not_after));
 }
 
 static const struct muster_on on[] = {{EVENT(EXECUTOR_STARTED), on_started}, {0}};

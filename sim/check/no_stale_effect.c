@@ -2,6 +2,8 @@
 /* Property: a target starts no action with an epoch below one that it knows. */
 #include "sim/check/handlers.h"
 #include "sim/scenario.h"
+#include "sim/world.h"
+#include "trace/failure_evidence.h"
 
 #define TARGETS (MUSTER_TARGETS_MAX + 1) /* the scenario's, and the default one */
 
@@ -16,10 +18,10 @@ HANDLER(on_sealed, struct state, s)
         return;
     muster_judged(w);
     if (r->target_sealed.highest < s->highest[target])
-        muster_violated(w,
-                        "target " U64 " knows of epoch " U64 " when %s seals it, though it had "
-                        "started or been sealed with epoch " U64,
-                        target, r->target_sealed.highest, name_of(w, r), s->highest[target]);
+        muster_violated_with(w, EVIDENCE(STALE_EFFECT, .detail = "sealed"),
+                             "target " U64 " knows of epoch " U64 " when %s seals it, though it "
+                             "had started or been sealed with epoch " U64, target,
+                             r->target_sealed.highest, name_of(w, r), s->highest[target]);
     if (epoch > s->highest[target])
         s->highest[target] = epoch;
 }
@@ -31,10 +33,10 @@ HANDLER(on_started, struct state, s)
         return;
     muster_judged(w);
     if (epoch < s->highest[target])
-        muster_violated(w,
-                        "target " U64 " started intent " U64 " of %s with epoch " U64
-                        " after it had started or been sealed with epoch " U64,
-                        target, r->target_started.intent, name_of(w, r), epoch, s->highest[target]);
+        muster_violated_with(w, EVIDENCE(STALE_EFFECT, .detail = "started"),
+                             "target " U64 " started intent " U64 " of %s with epoch " U64
+                             " after it had started or been sealed with epoch " U64, target,
+                             r->target_started.intent, name_of(w, r), epoch, s->highest[target]);
     else
         s->highest[target] = epoch;
 }

@@ -2,6 +2,8 @@
 /* Property: no two members believe at one instant that they lead. */
 #include "sim/check/handlers.h"
 #include "sim/hosts.h"
+#include "sim/world.h"
+#include "trace/failure_evidence.h"
 
 /* A node that resumes may take one step in which it notices that it has lost the lock. */
 enum phase { AWAKE, PAUSED, RESUMED, FIRST_STEP };
@@ -34,8 +36,11 @@ static void judge_others(struct muster_world *w, uint32_t p, const char *does)
         if (q != p && all[q].phase == AWAKE &&
             (s->has_sleepers ? all[q].claimed : muster_world_observed(w, q)->claims) &&
             election_of(w, q) == election)
-            muster_violated(w, "%s %s while %s believes that it leads", muster_world_name(w, p),
-                            does, muster_world_name(w, q));
+            muster_violated_with(w,
+                                 EVIDENCE(TWO_LEADERS, .node = muster_world_name(w, p),
+                                          .subject = does),
+                                 "%s %s while %s believes that it leads", muster_world_name(w, p),
+                                 does, muster_world_name(w, q));
 }
 
 /* A simulated node takes its first step at once, if one is due. A real process needs some time. */

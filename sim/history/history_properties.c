@@ -6,6 +6,7 @@
 #include "sim/history/recorder_inside.h"
 #include "sim/world/goals.h"
 #include "sim/world/limit_reached.h"
+#include "trace/failure_evidence.h"
 
 static void add_time(struct muster_text *t, const char *before, muster_time at)
 {
@@ -109,7 +110,10 @@ static void report_violation(struct muster_world *w, const struct muster_history
     emit_conflict(w, result);
     muster_judged(w);
     world_identify(w, muster_world_judging(w), result->anomaly);
-    muster_violated(w, "%s", result->text);
+    const bool is_loss = muster_world_judging(w) == &muster_history_properties[MUSTER_RULE_NO_LOST];
+    muster_violated_with(
+        w, is_loss ? EVIDENCE(LOST_ITEMS, .subject = result->lost_item) : EVIDENCE(ANOMALY), "%s",
+        result->text);
 }
 
 /* Final reads that are under way may yet return what seems to be lost. */
@@ -197,8 +201,9 @@ static void check_progress(void *self, struct muster_world *w)
     if (t.requests > 0)
         muster_judged(w);
     if (t.requests > 0 && t.successes == 0)
-        muster_violated(w, "none of the last %" PRIu32 " operations succeeded after the last fault",
-                        t.requests);
+        muster_violated_with(w, EVIDENCE(REQUESTS_FAIL),
+                             "none of the last %" PRIu32 " operations succeeded after the last "
+                             "fault", t.requests);
 }
 
 static const uint16_t no_events[] = {0};

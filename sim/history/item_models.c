@@ -130,6 +130,7 @@ static uint32_t find_lost(struct items *s, const struct muster_op *final, uint32
                      " acknowledged items, such as %.60s",
                      final->f, final->who, lost, due, s->missing[0]->value);
     history_name_anomaly(c, "lost item");
+    c->result.lost_item = s->missing[0]->value;
     c->result.culprit = final;
     history_involve(c, final);
     for (uint32_t i = 0; i < lost && i < MUSTER_CONFLICTS_MAX / 2; i++)

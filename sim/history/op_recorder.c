@@ -17,8 +17,8 @@ void recorder_reject(struct muster_world *w, const char *format, ...)
     va_start(ap, format);
     (void)vsnprintf(text, sizeof text, format, ap);
     va_end(ap);
-    world_fail(w, MUSTER_CAUSE_UNMET, "workload", text,
-               load ? load->mark : (struct muster_mark){0});
+    world_fail_with(w, MUSTER_CAUSE_UNMET, "workload", EVIDENCE(INVALID_OUTPUT), text,
+                    load ? load->mark : (struct muster_mark){0});
 }
 
 /* ---- memory ---- */

@@ -254,8 +254,8 @@ static void report_final(struct trials *x, uint32_t i)
         has_noticed |= has_failed;
     }
     const bool is_suspect = has_run && !has_noticed;
-    muster_goals_remark(x->notes, is_suspect ? MUSTER_GOAL_NOTE : MUSTER_GOAL_FACT, false,
-                        "final check %u (%s) %s " MUSTER_TRIAL_RESULT ", and %s stopped servers%s",
+    muster_goals_remark(x->notes, is_suspect ? MUSTER_GOAL_NOTE : MUSTER_GOAL_DETAIL, false,
+                        "final check %u (%s) %s lost disks, and %s stopped servers%s",
                         i + 1, name_of(&x->s->finals[i], &x->memory), verbs[TRIAL_WIPE],
                         verbs[TRIAL_DOWN],
                         is_suspect ? ", so it may be unable to fail; " OPT_OUT : "");
@@ -283,8 +283,8 @@ static void report_history(struct trials *x)
     if (cause == MUSTER_CAUSE_NONE && (has_read || !x->s->workload->write))
         doubt_history(x->notes, false);
     else
-        muster_goals_remark(x->notes, MUSTER_GOAL_FACT, false,
-                            "the history %s " MUSTER_TRIAL_RESULT,
+        muster_goals_remark(x->notes, MUSTER_GOAL_DETAIL, false,
+                            "the history %s lost disks",
                             cause == MUSTER_CAUSE_VIOLATION ? "noticed" : "was not checked with");
 }
 
@@ -299,8 +299,8 @@ static bool have_all_noticed(const struct trials *x, enum trial trial)
 static void report(struct trials *x)
 {
     if (has_history(x->s) && is_formed_by_command(x->s))
-        muster_goals_remark(x->notes, MUSTER_GOAL_FACT, false,
-                            "the history was not checked with " MUSTER_TRIAL_RESULT
+        muster_goals_remark(x->notes, MUSTER_GOAL_DETAIL, false,
+                            "the history was not checked with lost disks"
                             ", because a command forms the cluster");
     else if (has_history(x->s))
         report_history(x);

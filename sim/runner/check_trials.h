@@ -8,10 +8,6 @@
 #include "sim/runner/jobs.h"
 #include "sim/world/check_tally.h"
 
-/* Every result of a trial has these words. Most correct checks miss lost disks, so a result is
- * only worth the user's attention as a note. */
-#define MUSTER_TRIAL_RESULT "lost disks"
-
 /* Each takes the tally of a scenario. The first three are for one whose written run has not failed.
  *
  * How many runs its trials are expected to take; 0 if none applies. */

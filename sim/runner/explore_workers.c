@@ -8,6 +8,7 @@
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
 #include "sim/world/merge_mistakes.h"
+#include "trace/failure_evidence.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -325,6 +326,7 @@ static enum muster_explore_end judge_death(const struct muster_explore_pool *poo
     }
     snprintf(text, sizeof text, "the run has ended with %s", death);
     muster_run_result_fail(&w->desk->result, MUSTER_CAUSE_CRASH, "no_crash", text);
+    w->desk->result.evidence = *EVIDENCE(CRASHED, .status = &status);
     return MUSTER_EXPLORE_FOUND;
 }
 

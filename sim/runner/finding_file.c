@@ -33,7 +33,8 @@ void muster_finding_describe(struct muster_finding_file *f, const char *command,
     struct muster_memory *m = f->memory;
     const struct muster_run_result *r = &f->failure;
     const struct muster_finding key = {
-        .scenario = name, .property = r->property, .message = r->text, .identity = r->identity};
+        .scenario = name, .property = r->property, .message = r->text, .identity = r->identity,
+        .evidence = r->evidence};
     char why[sizeof r->text], head[sizeof *r];
     memcpy(why, r->text, sizeof why);
     for (char *c = why; *c; c++)
@@ -94,6 +95,7 @@ static const char *stored_text(const struct muster_finding_file *f, const struct
     key.property = f->failure.property;
     key.message = f->failure.text;
     key.identity = f->failure.identity;
+    key.evidence = f->failure.evidence;
     key.variables = f->variables ? f->variables : key.variables;
     if (key.search_runs == 0)
         root = muster_nearby_search_plan(f, s, root, &key);
@@ -157,7 +159,10 @@ static const char *message_and_time(const struct muster_run_result *r, struct mu
 /* The last run may name another line of a script, or have waited longer than a try. */
 static void take_message(struct muster_finding_file *f)
 {
-    if (!f->rerun.timed || strcmp(f->failure.text, f->rerun.text) == 0)
+    if (!f->rerun.timed)
+        return;
+    f->failure.evidence = f->rerun.evidence;
+    if (strcmp(f->failure.text, f->rerun.text) == 0)
         return;
     replace_in_heading(f, message_and_time(&f->failure, f->memory),
                        message_and_time(&f->rerun, f->memory));
@@ -165,17 +170,15 @@ static void take_message(struct muster_finding_file *f)
     f->failure.failed_at = f->rerun.failed_at;
 }
 
-/* Only real programs start in new processes each time. A line in a message or warning has moved. */
+/* Only real programs start in new processes each time. A line in a quote or warning has moved. */
 static bool has_had_last_run(const struct muster_finding_file *f,
                              const struct muster_scenario *text,
                              const struct muster_scenario *stored)
 {
     const struct muster_run_result *r = &f->failure;
-    for (uint32_t i = 0; i < r->mistakes.count; i++)
-        if (strstr(r->mistakes.at[i].text, "line "))
-            return false;
     return muster_runner_confirms(stored) && r->cause != MUSTER_CAUSE_DIVERGED &&
-           !strstr(r->text, ".yaml:") && muster_cache_share_trace(text, stored, r->seed);
+           r->mistakes.count == 0 && !strstr(r->evidence.quote, ".yaml:") &&
+           muster_cache_share_trace(text, stored, r->seed);
 }
 
 /* a and b are equal otherwise, and may be null. */
@@ -239,6 +242,7 @@ static struct muster_finding_file *shrunk_copy(const struct muster_finding_file 
     shrunk->failure.failed_at = o->failed_at;
     memcpy(shrunk->failure.text, o->text, sizeof o->text);
     memcpy(shrunk->failure.identity, o->identity, sizeof o->identity);
+    shrunk->failure.evidence = o->evidence;
     return shrunk;
 }
 

@@ -75,6 +75,7 @@ struct muster_fuzz_source {
     enum muster_failure_cause reported; /* as a finding, by a shard; else none */
     bool has_passed;  /* here, nevertheless */
     char property[64], identity[MUSTER_IDENTITY_SIZE], message[512]; /* of that report */
+    struct muster_evidence evidence;
 };
 
 /* Data that a run reports besides its result, in memory that worker and parent share. */
@@ -212,6 +213,7 @@ struct muster_fuzz_finding {
     enum muster_failure_cause cause;
     char property[64];
     char message[512], identity[MUSTER_IDENTITY_SIZE];
+    struct muster_evidence evidence;
     uint32_t frame;
     uint64_t seed; /* with which its file fails */
     struct muster_shrink_rate rate;

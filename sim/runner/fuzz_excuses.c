@@ -5,7 +5,6 @@
 #include "sim/fuzz/services.h"
 #include "sim/runner/fuzz.h"
 #include "sim/runner/run_judge.h"
-#include "sim/trace/stored_failure.h"
 #include "sim/world/preparation.h"
 
 #include <inttypes.h>
@@ -20,21 +19,14 @@ static muster_fault_set kinds_of(const struct muster_plan *p)
     return kinds;
 }
 
-static bool has_finished(const char *property, const char *text)
+static bool has_finished(int32_t code, const struct muster_evidence *e)
 {
-    return strcmp(property, "service_runs") == 0 && strstr(text, " exited with status 0");
+    return code == MUSTER_REPORT_VIOLATED && muster_evidence_has_finished(e);
 }
 
-/* The one list of what may be excused: missing items, requests, reads and final checks that fail,
- * and a program that has finished. A crash, an assertion or another safety rule never is. */
 static bool is_excusable(const struct muster_run_result *result)
 {
-    if (muster_stored_failure_of(result->property).subject == MUSTER_ABOUT_LOST_ITEMS)
-        return true;
-    if (strstr(result->text, " exited with status 0"))
-        return strcmp(result->property, "service_runs") == 0 || result->code == MUSTER_REPORT_UNMET;
-    return result->code == MUSTER_REPORT_UNMET && strcmp(result->property, "service_runs") != 0 &&
-           !strstr(result->text, " in a crash loop");
+    return muster_evidence_is_excusable(&result->evidence, result->code == MUSTER_REPORT_UNMET);
 }
 
 bool muster_fuzz_may_excuse(const struct muster_fuzz *x, uint32_t input,
@@ -59,7 +51,7 @@ bool muster_fuzz_fails_without_faults(struct muster_fuzz *x, const struct muster
     if (o.code == MUSTER_RUN_PASSED)
         return false;
     /* A run ends with the first program that finishes. Which of several that is may vary. */
-    if (has_finished(result->property, result->text) && has_finished(o.property, o.text) &&
+    if (has_finished(result->code, &result->evidence) && has_finished(o.code, &o.evidence) &&
         o.failed_at <= result->failed_at + MUSTER_SECOND)
         return true;
     muster_symptom_write(s, MUSTER_FAILURE_OF(result), own);
@@ -83,7 +75,7 @@ static enum muster_fuzz_excuse find_excuse(struct muster_fuzz *x, uint32_t input
         return MUSTER_EXCUSE_NONE;
     if (strcmp(result->property, MUSTER_UNPREPARED) == 0 && !x->learns)
         return MUSTER_EXCUSE_UNPREPARED;
-    if (muster_stored_failure_of(result->property).subject == MUSTER_ABOUT_LOST_ITEMS &&
+    if (result->evidence.reason == MUSTER_REASON_LOST_ITEMS &&
         muster_faults_unasked(f->scenario, kinds_of(p) & MUSTER_STORE_WIPES))
         return MUSTER_EXCUSE_WIPE;
     if (plan_is_stretched(p, f) && !x->told[input].gave_up_early &&

@@ -345,6 +345,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
         drop_draft(f);
     } else if (!keeps_draft && (error = muster_finding_save(file)) == 0) {
         memcpy(f->message, file->failure.text, sizeof f->message);
+        f->evidence = file->failure.evidence;
         reuse_earlier_finding(x, f, &m);
         if (!muster_cause_traits(f->cause).is_slow && !muster_interrupted && !f->unrepeatable)
             x->found(x, f, file);

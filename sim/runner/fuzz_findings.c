@@ -184,6 +184,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
     memcpy(f->symptom, failure->key.symptom, sizeof f->symptom);
     memcpy(f->message, result->text, sizeof f->message);
     memcpy(f->identity, result->identity, sizeof f->identity);
+    f->evidence = result->evidence;
     memcpy(f->difference, result->difference, sizeof f->difference);
     memcpy(f->property, result->property, sizeof f->property);
     const int error = muster_fuzz_save_draft(x, first, f);

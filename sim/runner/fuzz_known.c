@@ -6,51 +6,24 @@
 
 #define SEEDS_MAX 200 /* of a known finding; the shrinker lists no more */
 
-/* Findings of 0.5.0 call every final operation of a history a read. */
-static bool is_in_old_words(const struct muster_known_finding *known,
-                            const struct muster_scenario *s, const struct muster_run_result *result)
-{
-    struct muster_run_result old = *result;
-    struct muster_failure_key key;
-    const char *from = strstr(result->text, " the final ");
-    const char *to = from ? strstr(from, " of ") : NULL;
-    if (!to)
-        return false;
-    snprintf(old.text, sizeof old.text, "%.*s the final read%s", (int)(from - result->text),
-             result->text, to);
-    muster_failure_key_make(s, MUSTER_FAILURE_OF(&old), &key);
-    return muster_failure_is(&known->key, &key);
-}
-
-/* Findings of 0.7.0 do not begin with the time waited for requests. */
-static bool is_older_request_failure(const struct muster_known_finding *known,
-                                     const struct muster_run_result *result)
-{
-    static const char *const claims[] = {"a workload command that succeeds without faults",
-                                         "the service stays degraded",
-                                         "the service recovers only when the load stops"};
-    bool was_claimed = false, is_claimed = false;
-    for (size_t i = 0; i < sizeof claims / sizeof *claims; i++) {
-        const char *old = strstr(known->key.message, claims[i]);
-        was_claimed |= old && !strstr(known->key.message, "waited");
-        is_claimed |= strstr(result->text, claims[i]) != NULL;
-    }
-    return was_claimed && is_claimed;
-}
-
-/* An edit may have moved its assertions, in which case the known finding follows them. A fatal
- * signal that was saved without an identity gets one, so that it excuses no other crash. */
+/* An edit may have moved its assertions, in which case the known finding follows them. A finding
+ * without evidence takes that of its run. A fatal signal that was saved without an identity gets
+ * one, so that it excuses no other crash. */
 static bool shows_again(struct muster_known_finding *known, const struct muster_scenario *s,
                         const struct muster_run_result *result)
 {
     struct muster_failure_key now;
     muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &now);
-    const bool is_fatal = now.cause == MUSTER_CAUSE_CRASH || strstr(now.message, " died of ");
+    const bool is_fatal =
+        now.cause == MUSTER_CAUSE_CRASH || muster_evidence_signal(&result->evidence);
     const bool may_follow =
-        known->key.outline ? strcmp(known->key.message, now.message) == 0 : is_fatal;
-    if (may_follow && muster_failure_resembles(&known->key, &now))
-        known->key = now;
-    if (is_in_old_words(known, s, result) || is_older_request_failure(known, result))
+        known->key.outline ? muster_failure_has_facts(&known->key, &now) : is_fatal;
+    /* Up to 0.7.0, a run went on after a restart, so another property may have reported it. */
+    const int signal = muster_evidence_signal(&result->evidence);
+    const bool is_old_crash = known->key.is_old && !known->key.outline && signal &&
+                              strstr(known->key.words, strsignal(signal));
+    if (is_old_crash || (may_follow && muster_failure_resembles(&known->key, &now)) ||
+        (known->key.is_old && muster_failure_is(&known->key, &now)))
         known->key = now;
     return muster_failure_is(&known->key, &now);
 }

@@ -141,6 +141,7 @@ static void read_report(struct muster_fuzz *x, uint32_t input, const struct must
                                                                      : MUSTER_CAUSE_VIOLATION;
     snprintf(source->property, sizeof source->property, "%s", key.property);
     snprintf(source->identity, sizeof source->identity, "%s", muster_finding_of(s->root).identity);
+    source->evidence = muster_finding_of(s->root).evidence;
     snprintf(source->message, sizeof source->message, "%s", message);
 }
 

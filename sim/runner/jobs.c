@@ -3,6 +3,7 @@
 #include "config/yaml/memory_shortage.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/host_capacity.h"
+#include "sim/runner/scrambled_messages.h"
 #include "sim/runner/snapshots.h"
 #include "sim/runner/temporary_file.h"
 #include "sim/runner/watchdog.h"
@@ -235,7 +236,10 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
     else
         snprintf(result->text, sizeof result->text, "the code under test died of %s%s%s", death,
                  said[0] ? ": " : "", said);
-    muster_crash_identify(result->text, result->identity);
+    muster_message_scramble(result->text, NULL);
+    if (!killed)
+        result->evidence = *EVIDENCE(CRASHED, .status = &status, .quote = said);
+    muster_crash_identify(result->evidence.quote, result->identity);
     if (muster_memory_shortage && *muster_memory_shortage && WIFEXITED(status))
         muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine",
                                "the host lacks memory; check `ulimit -v` and `ulimit -d`");

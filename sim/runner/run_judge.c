@@ -9,6 +9,7 @@
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_costs.h"
 #include "sim/runner/run_key.h"
+#include "sim/runner/scrambled_messages.h"
 #include "sim/runner/watchdog.h"
 #include "sim/shrink/one_try.h"
 #include "sim/trace/stored_failure.h"
@@ -39,7 +40,7 @@ static void remember(const struct muster_run_order *order, bool has_shortcut,
                           order->purpose != MUSTER_FOR_CONTROL;
     const bool is_lasting = o->cause != MUSTER_CAUSE_MACHINE && o->cause != MUSTER_CAUSE_EVENTS_MAX;
     /* The lines of a script move when its scenario is written again. */
-    if (!is_cheap && is_lasting && !strstr(o->text, s->path))
+    if (!is_cheap && is_lasting && !strstr(o->evidence.quote, s->path))
         muster_cache_add(
             key_of_outcome(muster_run_key(s, order->seed), has_shortcut, s->is_impatient), o,
             sizeof *o);
@@ -365,6 +366,7 @@ struct muster_run_end muster_judge_run(const struct muster_run_order *order,
     const bool has_shortcut = end.world && settle_questions(order, end, &controls);
     if (end.world) {
         muster_world_finish(end.world, v);
+        muster_message_scramble(v->text, order->scenario->names);
         remember_spin(end.world);
         const struct muster_simulation run = muster_costs_describe(order, v);
         muster_costs_add_run(&run);

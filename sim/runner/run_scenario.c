@@ -5,6 +5,7 @@
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_judge.h"
 #include "sim/runner/run_scenario.h"
+#include "sim/runner/scrambled_messages.h"
 #include "sim/world/check_tally.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/recovery_wait.h"
@@ -55,8 +56,10 @@ void muster_run_result_fail(struct muster_run_result *result, enum muster_failur
     result->code = muster_report_graver(result->code, muster_cause_traits(cause).code);
     result->cause = cause;
     result->identity[0] = 0;
+    result->evidence = (struct muster_evidence){0};
     snprintf(result->property, sizeof result->property, "%s", property);
     snprintf(result->text, sizeof result->text, "%s", text);
+    muster_message_scramble(result->text, NULL);
 }
 
 void muster_run_result_set(struct muster_run_result *result, const struct muster_verdict *v)
@@ -79,6 +82,7 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
     result->failed_record = v->failed_record;
     muster_run_result_fail(result, v->cause, v->property ? v->property : "internal", v->text);
     memcpy(result->identity, v->identity, sizeof result->identity);
+    result->evidence = v->evidence;
     if (v->mark.source) {
         snprintf(result->file, sizeof result->file, "%s", v->mark.source->path);
         result->line = v->mark.line;

@@ -30,13 +30,15 @@ struct muster_run_result {
     struct muster_mistakes mistakes;
     char property[64];
     char identity[MUSTER_IDENTITY_SIZE];
-    char text[512];
+    struct muster_evidence evidence;
+    char text[512]; /* the message, which is only printed */
     char file[256];
     char trace[512];                         /* path of the trace, if one was written */
     char difference[MUSTER_DIFFERENCE_SIZE]; /* both records where two runs of one seed differ */
 };
 
-/* Record a failure. The more serious of two codes is kept, the last cause, property and text. */
+/* Record a failure, without evidence. The more serious of two codes is kept, the last cause,
+ * property and text. */
 void muster_run_result_fail(struct muster_run_result *result, enum muster_failure_cause cause,
                             const char *property, const char *text);
 /* Copy the verdict of a run. */

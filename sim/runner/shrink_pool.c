@@ -7,6 +7,7 @@
 #include "sim/runner/shrink_snapshots.h"
 #include "sim/runner/watchdog.h"
 #include "sim/shrink/failure_rate.h"
+#include "sim/shrink/one_try.h"
 
 #include <assert.h>
 #include <err.h>
@@ -122,7 +123,7 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     if (result->hung)
         muster_watchdog_shorten(); /* most of the next tries will hang, too */
     if (result->code != MUSTER_REPORT_PASSED && o->loaded)
-        muster_shrink_crashed(o, result->text);
+        muster_try_crashed(o, &result->evidence, result->text);
     if (p->is_sampling)
         p->found = find_decisive(p);
     else if (result->scenario < p->found && p->wanted(p->goal, o))

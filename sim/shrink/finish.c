@@ -329,28 +329,32 @@ static bool is_loaded(const void *goal, const struct muster_shrink_outcome *o)
     return o->loaded;
 }
 
+/* A script's words may name a line of the try's file. Copy them with the result's path instead. */
+static void relocate(char *to, size_t room, const char *from, const char *output)
+{
+    const char *at = strstr(from, MUSTER_SHRINK_PATH ":");
+    snprintf(to, room, "%.*s%s%s", at ? (int)(at - from) : 0, from, at ? output : "",
+             at ? at + strlen(MUSTER_SHRINK_PATH) : from);
+}
+
 /* A verdict may name a line of the script in the scenario. Run the file as it was written, with its
  * heading, and take the line from there. False if the verdict was right already. */
 static bool correct_line(struct search *s, const struct muster_shrink_result *ret)
 {
-    static const char path[] = MUSTER_SHRINK_PATH ":";
     const struct muster_shrink_ops *ops = s->request->ops;
     const char *output = s->request->output ? s->request->output : MUSTER_SHRINK_PATH;
     struct muster_shrink_try try = s->best.try;
     struct muster_shrink_outcome o;
-    char text[sizeof o.text];
+    char quote[sizeof o.evidence.quote];
     try.text = ret->text;
     try.size = ret->size;
     if (ops->run(ops->cookie, &try, 1, is_loaded, NULL, &o, &s->stats.runs) != 0)
         return false;
-    const char *at = strstr(o.text, path);
-    if (!at)
+    relocate(quote, sizeof quote, o.evidence.quote, output);
+    if (!muster_shrink_fails(&o) || strcmp(quote, s->outcome.evidence.quote) == 0)
         return false;
-    snprintf(text, sizeof text, "%.*s%s:%s", (int)(at - o.text), o.text, output,
-             at + sizeof path - 1);
-    if (strcmp(text, s->outcome.text) == 0)
-        return false;
-    memcpy(s->outcome.text, text, sizeof text);
+    memcpy(s->outcome.evidence.quote, quote, sizeof quote);
+    relocate(s->outcome.text, sizeof s->outcome.text, o.text, output);
     return true;
 }
 
@@ -361,6 +365,7 @@ static void set_identity(struct search *s)
     f.property = s->goal.property;
     f.identity = s->outcome.identity;
     f.message = s->outcome.text;
+    f.evidence = s->outcome.evidence;
     s->best.root = muster_finding_set(s->best.root, &f, s->bounds.own_entries, &s->best.memory);
 }
 
@@ -391,7 +396,7 @@ void shrink_describe(const struct search *s, struct muster_shrink_result *ret)
 void shrink_finish(struct search *s, struct muster_memory *m, struct muster_shrink_result *ret)
 {
     s->best.root = sort_result(s, &s->best.memory);
-    const bool names_line = strstr(s->outcome.text, MUSTER_SHRINK_PATH ":");
+    const bool names_line = strstr(s->outcome.evidence.quote, MUSTER_SHRINK_PATH ":");
     write_result(s, m, ret);
     for (uint32_t i = 0; names_line && i < 3 && correct_line(s, ret); i++)
         write_result(s, m, ret); /* a longer heading moves the line again */

@@ -2,6 +2,7 @@
 /* See known_finding.h. */
 #include "sim/shrink/known_finding.h"
 
+#include "config/yaml/inert_text.h"
 #include "config/yaml/saved_text.h"
 #include "core/base/crc32c.h"
 #include "sim/luck.h"
@@ -18,7 +19,27 @@
 #define WHY      "\n# Why: "
 #define UNSHRUNK "# Found by muster fuzz: "
 #define EXPLORED "# Found by muster explore: "
-#define RESTARTS "` restarts it"
+
+#define WORDS_COMPARED 48 /* bytes of a quote; an old message may end soon after its start */
+
+static void mask_words(const struct muster_scenario *s, const char *words, size_t size,
+                       struct muster_failure_key *key)
+{
+    char copy[MUSTER_FACTS_SIZE];
+    struct muster_text t = muster_text_in(key->words, sizeof key->words);
+    snprintf(copy, sizeof copy, "%.*s", (int)size, words);
+    muster_inert_comment(copy);
+    s = key->cause == MUSTER_CAUSE_CRASH ? NULL : s;
+    muster_message_mask(copy, s ? s->names : NULL, s, &t);
+}
+
+/* Some releases did not quote a program that died of a signal, and the errors of requests have
+ * changed. */
+static bool was_always_quoted(struct muster_failure f)
+{
+    return !muster_evidence_signal(f.evidence) &&
+           (f.cause != MUSTER_CAUSE_UNMET || f.evidence->reason == MUSTER_REASON_VIOLATED);
+}
 
 void muster_failure_key_make(const struct muster_scenario *s, struct muster_failure f,
                              struct muster_failure_key *key)
@@ -34,8 +55,16 @@ void muster_failure_key_make(const struct muster_scenario *s, struct muster_fail
         at += line;
     }
     muster_symptom_write(s, f, key->symptom);
+    char identity[MUSTER_IDENTITY_SIZE];
+    snprintf(identity, sizeof identity, "%s", f.identity ? f.identity : "");
+    muster_inert_comment(identity); /* as a finding stores it */
+    key->identity = muster_crc32c(0, identity, strlen(identity));
+    key->is_whole = muster_identity_is_whole(identity);
     f.identity = NULL;
-    muster_symptom_write(s, f, key->message);
+    muster_symptom_write(s, f, key->facts);
+    if (was_always_quoted(f))
+        mask_words(s, f.evidence->quote, strcspn(f.evidence->quote, "\n"), key);
+    key->words[WORDS_COMPARED] = 0;
 }
 
 enum muster_failure_cause muster_stored_cause(const struct muster_scenario *s, const char *property)
@@ -45,29 +74,20 @@ enum muster_failure_cause muster_stored_cause(const struct muster_scenario *s, c
     return muster_stored_failure_of(property).cause;
 }
 
-/* Up to 0.7.0, a run went on after a crash under a restart policy. It then reported the crash
- * without quoting the program, or else the crash loop that followed. */
-static bool is_restarted_crash(const char *saved, const char *now)
+bool muster_failure_has_facts(const struct muster_failure_key *saved,
+                              const struct muster_failure_key *now)
 {
-    const char *quote = strstr(now, RESTARTS);
-    if (!quote)
-        return false;
-    quote += strlen(RESTARTS);
-    if (strlen(saved) == (size_t)(quote - now) && strncmp(saved, now, strlen(saved)) == 0)
-        return true;
-    const char *loop = strstr(saved, " in a crash loop");
-    const char *error = loop ? strstr(loop, "; its last ") : NULL;
-    if (error && strncmp(error, quote, strlen(error)) == 0) /* `error` may be cut off */
-        return true;
-    return loop && strstr(loop, "died of signal") && !strstr(loop, "; its last error");
+    if (saved->is_old)
+        return strcmp(saved->property, now->property) == 0 && strstr(saved->words, now->words);
+    return strcmp(saved->facts, now->facts) == 0;
 }
 
 bool muster_failure_is(const struct muster_failure_key *saved, const struct muster_failure_key *now)
 {
-    if (saved->outline)
-        return strcmp(saved->symptom, now->symptom) == 0;
-    return strcmp(saved->symptom, now->message) == 0 ||
-           (now->outline && is_restarted_crash(saved->symptom, now->message));
+    if (strcmp(saved->property, now->property) != 0 ||
+        (saved->outline && saved->identity != now->identity))
+        return false;
+    return saved->is_whole || muster_failure_has_facts(saved, now);
 }
 
 bool muster_failure_resembles(const struct muster_failure_key *saved,
@@ -75,7 +95,7 @@ bool muster_failure_resembles(const struct muster_failure_key *saved,
 {
     const bool has_moved = saved->outline && saved->outline == now->outline &&
                            strcmp(saved->property, now->property) == 0 &&
-                           (saved->is_assertion || strcmp(saved->message, now->message) == 0);
+                           (saved->is_assertion || muster_failure_has_facts(saved, now));
     return has_moved || muster_failure_is(saved, now);
 }
 
@@ -105,7 +125,13 @@ static void make_stored_key(const struct muster_scenario *s, struct muster_findi
             muster_redact_failure(s->redaction, copy);
         texts[i] = copy;
     }
-    muster_failure_key_make(s, (struct muster_failure){cause, f.property, texts[0], texts[1]}, key);
+    muster_redact_failure(s->redaction, f.evidence.subject);
+    muster_redact_failure(s->redaction, f.evidence.quote);
+    muster_failure_key_make(s, (struct muster_failure){cause, f.property, texts[0], &f.evidence},
+                            key);
+    key->is_old = f.evidence.reason == MUSTER_REASON_NONE;
+    if (key->is_old && texts[1])
+        mask_words(s, texts[1], strlen(texts[1]), key);
     muster_memory_free(&m);
 }
 

@@ -9,7 +9,13 @@ struct muster_failure_key {
     char property[64];
     enum muster_failure_cause cause;
     char symptom[MUSTER_SYMPTOM_SIZE];
-    char message[MUSTER_SYMPTOM_SIZE]; /* the symptom that it would have without its identity */
+    char facts[MUSTER_SYMPTOM_SIZE]; /* the symptom that it would have without its identity */
+    /* A finding up to 0.9.0 has no evidence. Its `words` are its whole message, masked. Otherwise
+     * they are the start of the quote, if such a message must contain it. */
+    bool is_old;
+    char words[MUSTER_SYMPTOM_SIZE];
+    uint32_t identity; /* a hash; 0: it has none */
+    bool is_whole;     /* see muster_identity_is_whole */
     uint32_t outline;   /* a hash of the identity without lines and addresses; 0: it has none */
     bool is_assertion; /* the identity says where in the code it fails */
 };
@@ -27,9 +33,12 @@ void muster_failure_key_make(const struct muster_scenario *s, struct muster_fail
 /* The cause of a finding's failure, as far as its symptom depends on it. Files have only a name. */
 enum muster_failure_cause muster_stored_cause(const struct muster_scenario *s,
                                               const char *property);
-/* Whether a failure is the saved one. One saved without an identity goes by its message. */
+/* Whether a failure is the saved one. One saved without an identity goes by its evidence. */
 bool muster_failure_is(const struct muster_failure_key *saved,
                        const struct muster_failure_key *now);
+/* Whether they agree apart from their identities. */
+bool muster_failure_has_facts(const struct muster_failure_key *saved,
+                              const struct muster_failure_key *now);
 /* Whether it may be the saved one after an edit, which can move an assertion or reword it. */
 bool muster_failure_resembles(const struct muster_failure_key *saved,
                               const struct muster_failure_key *now);
@@ -38,7 +47,7 @@ bool muster_failure_resembles(const struct muster_failure_key *saved,
 bool muster_known_excuses(const struct muster_known_finding *known,
                           const struct muster_failure_key *now, const struct muster_scenario *s,
                           muster_fault_set added);
-/* Take the property and message from the key `finding` of s. Files of 0.4.0 and before have them in
+/* Take the failure from the key `finding` of s. Files of 0.4.0 and before have them in
  * a comment in `text`, the file of s. False if there is neither. */
 bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
                              struct muster_failure_key *key);

@@ -166,28 +166,23 @@ static uint32_t count_changes(const struct muster_scenario *s, const struct must
     return n;
 }
 
-/* Write what was seen in place of an expectation: the end of the verdict, with # for numbers and
- * NODE for members. Of a count, only whether it is 0, too low or too high. */
-static void write_way(const struct muster_scenario *s, struct muster_mark mark, const char *text,
-                      char way[static 80])
+/* Write what was seen in place of an expectation, without names and numbers. Of a count, only
+ * whether it is 0, too low or too high. */
+static void write_way(const struct muster_scenario *s, struct muster_mark mark,
+                      const struct muster_evidence *e, char way[static 80])
 {
+    char plain[sizeof e->quote];
     const struct muster_expectation *x = NULL;
     for (uint32_t i = 0; i < s->expect_count && !x; i++)
         x = same_mark(&s->expect[i].mark, &mark) ? &s->expect[i] : NULL;
-    const char *seen = x ? strstr(text, x->text) : NULL;
-    if (!seen)
+    if (!x)
         return;
-    seen += strlen(x->text);
-    muster_signature_plain(seen, s->names, way, 60);
-    const char *number = strpbrk(seen, "0123456789");
-    if (!number || x->kind == MUSTER_EXPECT_LEADER)
-        return;
-    const uint64_t n = strtoull(number, NULL, 10);
-    const size_t used = strlen(way);
-    snprintf(way + used, 80 - used, " %s", n == 0 ? "none" : n < x->min ? "few" : "many");
+    muster_signature_plain(e->quote + strcspn(e->quote, "\n"), s->names, plain, sizeof plain);
+    snprintf(way, 80, "%.20s %.50s %s", e->detail, plain,
+             e->count == 0 ? "none" : e->count < x->min ? "few" : "many");
 }
 
-/* Identify a script error by its message without names and numbers, and by its line. That counts
+/* Identify a script error by its words without names and numbers, and by its line. That counts
  * from the start of the script, which moves as the file shrinks. */
 static void write_error(const struct muster_scenario *s, const char *text, char way[static 80])
 {
@@ -231,6 +226,7 @@ static void copy_verdict(const struct muster_try_observer *x, struct muster_worl
     o->code = (int32_t)v.code;
     o->cause = v.cause;
     memcpy(o->identity, v.identity, sizeof o->identity);
+    o->evidence = v.evidence;
     o->never_judged = v.never_judged;
     o->events = v.events;
     o->work = muster_world_work(w).units;
@@ -254,12 +250,14 @@ static void copy_verdict(const struct muster_try_observer *x, struct muster_worl
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
     if (v.mark.source && v.cause == MUSTER_CAUSE_EXPECTATION) {
         o->expectation = find_expectation(s, v.mark);
-        write_way(s, v.mark, o->text, o->way);
+        write_way(s, v.mark, &o->evidence, o->way);
     }
     if (v.cause == MUSTER_CAUSE_SCRIPT_ERROR)
-        write_error(s, o->text, o->way);
+        write_error(s, o->evidence.quote, o->way);
     if (v.code != MUSTER_RUN_PASSED)
-        muster_signature_write(&x->signature, s, o->property, o->text, o->signature);
+        muster_signature_write(&x->signature, s, o->property,
+                               muster_evidence_facts(&o->evidence, (char[MUSTER_FACTS_SIZE]){0}),
+                               o->signature);
 }
 
 static void find_idle(const struct muster_try_observer *x, const struct muster_arena *a)
@@ -360,15 +358,23 @@ void muster_shrink_run(const struct muster_shrink_try *t, const struct muster_re
     muster_scenario_free(s);
 }
 
-void muster_shrink_crashed(struct muster_shrink_outcome *o, const char *text)
+void muster_try_crashed(struct muster_shrink_outcome *o, const struct muster_evidence *e,
+                        const char *text)
 {
     o->code = MUSTER_RUN_SAFETY;
     o->cause = MUSTER_CAUSE_CRASH;
+    o->evidence = *e;
     snprintf(o->property, sizeof o->property, "no_crash");
     snprintf(o->text, sizeof o->text, "%s", text);
-    muster_crash_identify(text, o->identity);
-    muster_signature_crash(text, o->signature);
+    muster_crash_identify(e->quote, o->identity);
+    muster_signature_crash(e->quote[0] ? e->quote : strsignal(muster_evidence_signal(e)),
+                           o->signature);
     o->symptom = symptom_of(NULL, o);
+}
+
+void muster_shrink_crashed(struct muster_shrink_outcome *o, const char *text)
+{
+    muster_try_crashed(o, EVIDENCE(CRASHED, .quote = text), text);
 }
 
 bool muster_shrink_fails(const struct muster_shrink_outcome *o)

@@ -23,5 +23,8 @@ void muster_try_record(void *observer, const struct muster_world *w, const struc
 /* v: of the finished world, if there is one. */
 void muster_try_conclude(struct muster_try_observer *x, struct muster_run_end end,
                          const struct muster_verdict *v);
+/* Like muster_shrink_crashed, for a caller that knows how the process died. */
+void muster_try_crashed(struct muster_shrink_outcome *o, const struct muster_evidence *e,
+                        const char *text);
 
 #endif

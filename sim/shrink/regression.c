@@ -402,12 +402,14 @@ static bool report_early(struct search *s)
     struct muster_shrink_result *result = muster_memory_take(&m, sizeof *result);
     const struct muster_doc *root = s->best.root;
     char text[sizeof s->outcome.text];
+    const struct muster_evidence evidence = s->outcome.evidence;
     memcpy(text, s->outcome.text, sizeof text);
     conclude(s, &(struct sample){0});
     shrink_finish(s, &m, result);
     const bool measures = s->request->on_shrunk(s->request->cookie, result);
     s->best.root = root;
     memcpy(s->outcome.text, text, sizeof text);
+    s->outcome.evidence = evidence;
     muster_memory_free(&m);
     return measures;
 }

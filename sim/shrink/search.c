@@ -6,7 +6,9 @@
 #include "sim/hosts.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/time_option.h"
+#include "trace/failure_evidence.h"
 
+#include <signal.h>
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
@@ -396,7 +398,7 @@ static bool set_goal(struct search *s)
     memcpy(goal->way, o->way, sizeof goal->way);
     if (o->cause != MUSTER_CAUSE_EVENTS_MAX)
         goal->events_max = 4 * o->events + EVENTS_LEAST;
-    const bool says_why = strstr(o->text, "Assertion") || strstr(o->text, "(Aborted): ");
+    const bool says_why = o->evidence.quote[0] && muster_evidence_signal(&o->evidence) == SIGABRT;
     goal->is_named_crash = o->cause == MUSTER_CAUSE_CRASH && (says_why || o->identity[0]);
     return true;
 }

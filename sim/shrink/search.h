@@ -110,7 +110,7 @@ struct muster_shrink_outcome {
     bool is_property; /* the scenario checks `property`; false for `expect` or a crash */
     bool idle[MUSTER_SHRINK_ITEMS_MAX]; /* the item had no effect */
     struct muster_shrink_context context[MUSTER_SHRINK_CONTEXTS_MAX]; /* for real programs */
-    uint32_t symptom;       /* a checksum of the property, and of the message without its data */
+    uint32_t symptom;       /* a checksum of the property, and of the evidence without its data */
     bool knows_its_limits; /* any scenario within the system's constraints should pass */
     /* The stalls at sampled places, as far as they fit: "ITEM NODE DELAY PASS PLACE" per line. */
     char stalls[32768];
@@ -122,6 +122,7 @@ struct muster_shrink_outcome {
     bool hits_first_start; /* a fault came before the end of `prepare` */
     muster_time prepared;  /* that end; 0: there was none */
     uint64_t work;   /* records and waits of real programs: a cost that no machine changes */
+    struct muster_evidence evidence;
 };
 
 /* A scenario and a seed to run it with. */
@@ -142,7 +143,8 @@ struct muster_shrink_try {
  * the parent has what is known so far; `loaded` is true from the start of the run. */
 void muster_shrink_run(const struct muster_shrink_try *t, const struct muster_registry *registry,
                        struct muster_arena *a, struct muster_shrink_outcome *o);
-/* Set the outcome of a try whose child process died: a violation of no_crash. */
+/* Set the outcome of a try whose child process died: a violation of no_crash. text: its last
+ * words, such as a failed assertion. */
 void muster_shrink_crashed(struct muster_shrink_outcome *o, const char *text);
 
 /* The progress of the search. */

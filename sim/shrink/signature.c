@@ -75,8 +75,9 @@ void muster_signature_plain(const char *text, const char *const *names, char *pl
 void muster_signature_crash(const char *text, char line[MUSTER_SIGNATURE_SIZE])
 {
     char symptom[MUSTER_SYMPTOM_SIZE];
-    muster_symptom_write(NULL, (struct muster_failure){MUSTER_CAUSE_CRASH, "no_crash", NULL, text},
-                         symptom);
+    const struct muster_failure crash = {MUSTER_CAUSE_CRASH, "no_crash", NULL,
+                                         EVIDENCE(CRASHED, .quote = text)};
+    muster_symptom_write(NULL, crash, symptom);
     snprintf(line, MUSTER_SIGNATURE_SIZE, "%.*s", MUSTER_SIGNATURE_SIZE - 1, symptom);
 }
 

@@ -40,12 +40,13 @@ struct muster_signature {
 /* Take a record into account. Call it with every record of a run, in order. */
 void muster_signature_record(struct muster_signature *s, const struct muster_record *r);
 
-/* Write the signature of a run that failed, with the property and text of its verdict. */
+/* Write the signature of a run that failed, with the property of its verdict. text: what tells the
+ * failure from others, such as the quote of its evidence. */
 void muster_signature_write(const struct muster_signature *s,
                             const struct muster_scenario *scenario, const char *property,
                             const char *text, char line[MUSTER_SIGNATURE_SIZE]);
 
-/* Write the signature of a crash, from the text of the violation of no_crash. */
+/* Write the signature of a crash, from the last words of the process. */
 void muster_signature_crash(const char *text, char line[MUSTER_SIGNATURE_SIZE]);
 
 /* Replace numbers and ids by # and members by NODE. names: the members; ends with null; may be

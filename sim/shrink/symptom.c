@@ -5,8 +5,6 @@
 #include "config/yaml/inert_text.h"
 #include "core/base/crc32c.h"
 #include "sim/coverage/word_class.h"
-#include "sim/history/anomaly.h"
-#include "sim/trace/stored_failure.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -116,16 +114,13 @@ void muster_message_mask(const char *message, const char *const *names,
     }
 }
 
-/* Find "function: Assertion". If there is none, return the text without its usual beginning. */
+/* Find "function: Assertion". If there is none, return the text. */
 static const char *assertion_in(const char *text)
 {
-    static const char before[] = "the code under test died of ";
     const char *said = strstr(text, ": Assertion");
     while (said && said > text && !(said - text > 1 && said[-1] == ' ' && said[-2] == ':'))
         said--;
-    if (said)
-        return said;
-    return strncmp(text, before, sizeof before - 1) == 0 ? text + sizeof before - 1 : text;
+    return said ? said : text;
 }
 
 /* The base name and line of a place such as "src/f.c:12" that ends just before `end`, or null. */
@@ -141,31 +136,42 @@ static const char *place_before(const char *text, const char *end)
     return at;
 }
 
-void muster_crash_identify(const char *message, char identity[static MUSTER_IDENTITY_SIZE])
+void muster_crash_identify(const char *words, char identity[static MUSTER_IDENTITY_SIZE])
 {
-    const char *found = NULL, *site = strstr(message, "): in ");
-    if (strstr(message, ": Assertion")) {
-        const char *function = assertion_in(message);
-        found = function > message ? place_before(message, function - strlen(": ")) : NULL;
-    } else if (site && place_before(site, site + strlen(site))) { /* see crash_site.h */
-        found = site + strlen("): ");
+    const char *found = NULL;
+    if (strstr(words, ": Assertion")) {
+        const char *function = assertion_in(words);
+        found = function > words ? place_before(words, function - strlen(": ")) : NULL;
+    } else if (name_at(words, "in") && place_before(words, words + strlen(words))) {
+        found = words; /* see crash_site.h */
     }
     snprintf(identity, MUSTER_IDENTITY_SIZE, "%s", found ? found : "");
 }
 
-/* Cut off where a built-in property quotes the program's data, which may consist of any words.
- * Findings without an identity are compared in this way, and have only the name to go by. */
-static void drop_example(const char *property, char *message)
+/* A word between the parts keeps them from being masked as one list. */
+static void add_fact(struct muster_text *t, const char *label, const char *value)
 {
-    const enum muster_failure_subject subject = muster_stored_failure_of(property).subject;
-    if (subject == MUSTER_ABOUT_JOB) {
-        message[strcspn(message, "'")] = 0;
-        char *verb = strstr(message, " repeated job ");
-        if (verb) /* the wording up to 0.5.0, which stored findings and their ids have */
-            memcpy(verb, " does job ", sizeof " does job ");
-    }
-    if (subject == MUSTER_ABOUT_HISTORY || subject == MUSTER_ABOUT_LOST_ITEMS)
-        message[name_at(message, MUSTER_LOST_WRITE)] = 0;
+    if (!value[0])
+        return;
+    muster_text_add(t, t->length > 0 ? " " : "");
+    muster_text_add(t, label);
+    muster_text_add(t, value);
+}
+
+const char *muster_evidence_facts(const struct muster_evidence *e,
+                                  char facts[static MUSTER_FACTS_SIZE])
+{
+    struct muster_text t = muster_text_in(facts, MUSTER_FACTS_SIZE);
+    const struct muster_reason_traits reason = muster_reason_traits(e->reason);
+    const int signal = muster_evidence_signal(e);
+    add_fact(&t, "", e->reason == MUSTER_REASON_VIOLATED ? "" : reason.name);
+    add_fact(&t, "", e->detail);
+    add_fact(&t, "", signal ? strsignal(signal) : e->has_status ? "status" : "");
+    add_fact(&t, "on ", e->node);
+    add_fact(&t, "of ", reason.has_example ? "" : e->subject);
+    add_fact(&t, t.length > 0 ? "saying " : "",
+             e->reason == MUSTER_REASON_CRASHED ? assertion_in(e->quote) : e->quote);
+    return facts;
 }
 
 bool muster_identity_is_whole(const char *identity)
@@ -191,11 +197,9 @@ void muster_symptom_write(const struct muster_scenario *s, struct muster_failure
         muster_text_add_number(&t, "#", muster_crc32c(0, copy, strlen(copy)));
     if (is_whole || f.cause == MUSTER_CAUSE_DIVERGED)
         return;
-    snprintf(copy, sizeof copy, "%s", f.message);
-    muster_inert_comment(copy);
-    drop_example(f.property, copy);
-    if (f.cause == MUSTER_CAUSE_CRASH) /* a dead worker leaves no scenario behind */
-        muster_message_mask(assertion_in(copy), NULL, NULL, &t);
-    else
-        muster_message_mask(copy, s ? s->names : NULL, s, &t);
+    char facts[MUSTER_FACTS_SIZE];
+    muster_evidence_facts(f.evidence, facts);
+    muster_inert_comment(facts);
+    s = f.cause == MUSTER_CAUSE_CRASH ? NULL : s; /* a dead worker leaves no scenario behind */
+    muster_message_mask(facts, s ? s->names : NULL, s, &t);
 }

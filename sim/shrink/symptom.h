@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The symptom of a failure: its property, and its identity or else its message without the parts
+/* The symptom of a failure: its property, and its identity or else its evidence without the parts
  * that vary from run to run. Shrinking keeps the symptom, and failures of one scenario that share
  * it are one finding. */
 #ifndef MUSTER_SIM_SHRINK_SYMPTOM_H
@@ -7,25 +7,34 @@
 
 #include "sim/cause.h"
 #include "sim/scenario.h"
+#include "trace/failure_evidence.h"
 
 /* Well below the size of a message, whose end is cut at a place that depends on its data. */
 #define MUSTER_SYMPTOM_SIZE 384
 
-/* A failure as data. The strings belong to a verdict, a result or a finding. */
+/* All that code may know of a failure, so not its message. The parts belong to a verdict, a result
+ * or a finding. */
 struct muster_failure {
     enum muster_failure_cause cause;
-    const char *property, *identity, *message; /* identity: see sim/cause.h; may be null */
+    const char *property, *identity; /* identity: see sim/cause.h; may be null */
+    const struct muster_evidence *evidence;
 };
 #define MUSTER_FAILURE_OF(x)                                                                       \
-    ((struct muster_failure){(x)->cause, (x)->property, (x)->identity, (x)->text})
+    ((struct muster_failure){(x)->cause, (x)->property, (x)->identity, &(x)->evidence})
 
+#define MUSTER_FACTS_SIZE 1024
+
+/* Write the parts of the evidence that tell failures apart as one text, which is yet to be masked.
+ * Returns `facts`. */
+const char *muster_evidence_facts(const struct muster_evidence *e,
+                                  char facts[static MUSTER_FACTS_SIZE]);
 /* s: the scenario, for the names of nodes; may be null. */
 void muster_symptom_write(const struct muster_scenario *s, struct muster_failure f,
                           char symptom[static MUSTER_SYMPTOM_SIZE]);
-/* Take the identity of a crash of simulated C code from its message: the failed assertion with its
- * file and line, or the place of the fault. Empty if the message has neither. */
-void muster_crash_identify(const char *message, char identity[static MUSTER_IDENTITY_SIZE]);
-/* Whether the message adds nothing to this identity, which may be null. */
+/* Take the identity of a crash of simulated C code from its last words: the failed assertion with
+ * its file and line, or the place of the fault. Empty if they have neither. */
+void muster_crash_identify(const char *words, char identity[static MUSTER_IDENTITY_SIZE]);
+/* Whether the evidence adds nothing to this identity, which may be null. */
 bool muster_identity_is_whole(const char *identity);
 
 /* Append a message with # for data (word_class.h) or a list of data, #s for a duration, and one

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Those releases wrote "expected {KEY: VALUE, …}: WHAT WAS FOUND", which can no longer change. */
+/* See old_failures.h. The messages that this file reads can no longer change. */
 #include "core/banned.h"
 
 #include "sim/trace/old_failures.h"
@@ -14,13 +14,10 @@ static const char *find_value(const char *text, const char *end, const char *key
     return NULL;
 }
 
-void muster_trace_migrate_failure(struct muster_trace *t)
+/* Releases up to 0.3.0 wrote "expected {KEY: VALUE, …}: WHAT WAS FOUND". */
+static void migrate_expectation(struct muster_trace *t)
 {
     struct muster_evidence *e = &t->evidence;
-    /* Release 0.3.0 calls itself 0.2.0. */
-    const bool is_old = strcmp(t->version, "0.1.0") == 0 || strcmp(t->version, "0.2.0") == 0;
-    if (!is_old || muster_stored_failure_of(t->property).cause != MUSTER_CAUSE_EXPECTATION)
-        return;
     const char *found = strstr(t->text, "}: "), *subject;
     if (!found)
         return;
@@ -34,4 +31,30 @@ void muster_trace_migrate_failure(struct muster_trace *t)
                         : MUSTER_REASON_WRONG_LEADER;
     if (subject)
         snprintf(e->subject, sizeof e->subject, "%.*s", (int)strcspn(subject, ",}"), subject);
+}
+
+static void migrate_loss(struct muster_trace *t)
+{
+    static const char before[] = ", such as ";
+    const char *at = strstr(t->text, before), *item = at ? at + strlen(before) : "";
+    const char *end = *item == '"' ? strchr(item + 1, '"') : NULL;
+    snprintf(t->evidence.subject, sizeof t->evidence.subject, "%.*s",
+             (int)(end ? (size_t)(end + 1 - item) : strlen(item)), item);
+    t->evidence.reason = MUSTER_REASON_LOST_ITEMS;
+}
+
+void muster_trace_migrate_failure(struct muster_trace *t)
+{
+    if (!t->text || t->evidence.reason != MUSTER_REASON_NONE)
+        return;
+    const struct muster_stored_failure stored = muster_stored_failure_of(t->property);
+    /* Release 0.3.0 calls itself 0.2.0. */
+    const bool is_early = strcmp(t->version, "0.1.0") == 0 || strcmp(t->version, "0.2.0") == 0;
+    if (is_early && stored.cause == MUSTER_CAUSE_EXPECTATION)
+        migrate_expectation(t);
+    if (stored.subject == MUSTER_ABOUT_LOST_ITEMS)
+        migrate_loss(t);
+    t->evidence.is_derived = stored.subject == MUSTER_ABOUT_LOST_ITEMS;
+    if (t->evidence.reason == MUSTER_REASON_NONE)
+        snprintf(t->evidence.quote, sizeof t->evidence.quote, "%s", t->text);
 }

@@ -5,7 +5,7 @@
 
 #include "sim/trace/trace.h"
 
-/* Set t->evidence if such a trace ends with an unmet expectation. Other traces stay as they are. */
+/* If the failure of a trace has no reason, fill in what its message shows of t->evidence. */
 void muster_trace_migrate_failure(struct muster_trace *t);
 
 #endif

@@ -59,6 +59,9 @@ static int write_masked(FILE *out, struct muster_trace *t, const struct muster_r
     }
     if (t->text)
         muster_redact_failure(secrets, (char *)(uintptr_t)t->text);
+    struct muster_evidence *e = (struct muster_evidence *)(uintptr_t)&t->evidence;
+    muster_redact_failure(secrets, e->subject);
+    muster_redact_failure(secrets, e->quote);
     const int error = muster_trace_close_like(w, t);
     return error == 0 && fflush(out) != 0 ? -errno : error;
 }

@@ -6,6 +6,7 @@
 #include "sim/trace/old_failures.h"
 #include "sim/trace/old_recordings.h"
 #include "sim/trace/reader.h"
+#include "trace/failure_evidence.h"
 
 #include <stdio.h>
 
@@ -230,18 +231,25 @@ static bool is_intact(const struct muster_reader *r, struct muster_text_line lin
            digest == muster_trace_lines_digest(&r->unread, covered);
 }
 
-/* A reason that only a later version knows counts as none. */
+static const char *read_part(struct muster_reader *r, const json_t *failed, const char *key)
+{
+    const json_t *value = json_object_get(failed, key);
+    return value ? read_string(r, value, key, PATH_SIZE_MAX) : NULL;
+}
+
 static void read_evidence(struct muster_reader *r, const json_t *failed)
 {
     struct muster_evidence *e = &r->trace->evidence;
-    const char *reason = json_string_value(json_object_get(failed, "reason"));
     const json_t *records = json_object_get(failed, "evidence");
-    const json_t *subject = json_object_get(failed, "subject");
-    for (enum muster_reason i = 0; reason && i < MUSTER_REASON_COUNT; i++)
-        if (strcmp(reason, muster_reason_name(i)) == 0)
-            e->reason = i;
-    const char *name = subject ? read_string(r, subject, "subject", sizeof e->subject - 1) : NULL;
-    snprintf(e->subject, sizeof e->subject, "%s", name ? name : "");
+    const json_t *status = json_object_get(failed, "wait_status");
+    struct muster_evidence_parts parts = {
+        muster_reason_named(json_string_value(json_object_get(failed, "reason"))),
+        .status = status ? &(int){(int)json_integer_value(status)} : NULL};
+    parts.subject = read_part(r, failed, "subject");
+    parts.detail = read_part(r, failed, "detail");
+    parts.node = read_part(r, failed, "failed_node");
+    parts.quote = read_part(r, failed, "quote");
+    *e = muster_evidence_make(parts);
     for (size_t i = 0; i < json_array_size(records); i++)
         if (i >= MUSTER_EVIDENCE_MAX ||
             !muster_line_read_number(json_array_get(records, i), &e->record[i]) ||

@@ -117,12 +117,14 @@ static bool has_leader(const struct muster_world *w)
     return false;
 }
 
-static struct muster_evidence evidence_of(const struct muster_world *w, uint32_t i)
+static struct muster_evidence evidence_of(const struct muster_world *w, uint32_t i,
+                                          const struct muster_evidence *seen)
 {
     const struct muster_scenario *s = w->scenario;
     const struct muster_expectation *x = &s->expect[i];
-    struct muster_evidence e = {0};
+    struct muster_evidence e = *seen;
     const char *subject = "";
+    snprintf(e.quote, sizeof e.quote, "%.300s\n%.200s", x->text, seen->quote);
     if (w->now >= s->duration && w->expect->at[i].at > s->duration) /* its window is at fault */
         return e;
     if (x->kind == MUSTER_EXPECT_MODE || x->kind == MUSTER_EXPECT_CLUSTER) {
@@ -147,7 +149,8 @@ static struct muster_evidence evidence_of(const struct muster_world *w, uint32_t
     return e;
 }
 
-void expect_fail(struct muster_world *w, uint32_t i, const char *format, ...)
+void expect_fail(struct muster_world *w, uint32_t i, const struct muster_evidence *seen,
+                 const char *format, ...)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
     char text[512], found[224];
@@ -166,9 +169,8 @@ void expect_fail(struct muster_world *w, uint32_t i, const char *format, ...)
     snprintf(text, sizeof text, "expected %.*s%s: %s", (int)room, x->text,
              strlen(x->text) > room ? "..." : "", found);
     w->expect->at[i].done = true;
-    if (!w->failed)
-        w->verdict.evidence = evidence_of(w, i);
-    world_fail(w, MUSTER_CAUSE_EXPECTATION, "expect", text, x->mark);
+    const struct muster_evidence e = evidence_of(w, i, seen);
+    world_fail_with(w, MUSTER_CAUSE_EXPECTATION, "expect", &e, text, x->mark);
 }
 
 /* A `by` is met before its deadline. `after: 0s` says that any time will do. */
@@ -194,11 +196,13 @@ static void check_count(struct muster_world *w, uint32_t i, bool last)
     const unsigned long long n = state->count;
     const bool is_wrong = (x->max != MUSTER_ANY && n > x->max) || (last && n < x->min);
     if (is_wrong && x->kind == MUSTER_EXPECT_COUNTER)
-        expect_fail(w, i, "it is %llu", n);
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "number", .count = n), "it is %llu", n);
     else if (is_wrong)
-        expect_fail(w, i, "seen %llu times", n);
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "count", .count = n), "seen %llu times",
+                    n);
     else if (last && n == 0 && x->has_who && !state->selected)
-        expect_fail(w, i, "its selector matches no node");
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "no_node"),
+                    "its selector matches no node");
     else if (x->max == MUSTER_ANY && n >= x->min && x->timing == MUSTER_EXPECT_BY)
         meet(w, i);
     else if (x->max == MUSTER_ANY && n >= x->min)
@@ -229,9 +233,11 @@ static void close_window(struct muster_world *w, uint32_t i)
     if (w->expect->at[i].done)
         return;
     if (w->expect->at[i].from == MUSTER_NEVER)
-        expect_fail(w, i, "the event of `after` happened %u times", w->expect->at[i].starts);
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "after"),
+                    "the event of `after` happened %u times", w->expect->at[i].starts);
     else if (w->expect->at[i].at > w->scenario->duration)
-        expect_fail(w, i, "the run ends before this window does, so extend `duration`");
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "window"),
+                    "the run ends before this window does, so extend `duration`");
     else if (x->kind == MUSTER_EXPECT_TIME)
         expect_time_at_end(w, i);
     else if (x->kind == MUSTER_EXPECT_LEADERS)

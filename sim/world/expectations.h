@@ -45,8 +45,8 @@ struct expectations {
 /* In all of these, i is the index of an expectation. */
 
 /* Fail the run. The formatted text says what was found instead. */
-void expect_fail(struct muster_world *w, uint32_t i, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+void expect_fail(struct muster_world *w, uint32_t i, const struct muster_evidence *seen,
+                 const char *format, ...) __attribute__((format(printf, 4, 5)));
 
 /* expected_conditions.c: `leader`, `mode` and `state`, also of the cluster. */
 void expect_decision_follow(struct muster_world *w, const struct muster_record *r);

@@ -109,7 +109,7 @@ static void fail_with_modes(struct muster_world *w, uint32_t i)
             break;
         }
     }
-    expect_fail(w, i, "%s", room);
+    expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "modes", .quote = room), "%s", room);
 }
 
 /* "n1 does not match: it reports lease=idle", with the node's values for the expected keys. */
@@ -129,7 +129,9 @@ static void fail_with_state(struct muster_world *w, uint32_t i, uint32_t p)
                                                         at ? strcspn(at + 1, " ") : key});
         pair += strcspn(pair, "\n");
     }
-    expect_fail(w, i, "%s does not match: it reports %s", w->process[p].name, room);
+    expect_fail(w, i,
+                EVIDENCE(EXPECTATION, .detail = "state", .node = w->process[p].name, .quote = room),
+                "%s does not match: it reports %s", w->process[p].name, room);
 }
 
 void expect_condition_fail(struct muster_world *w, uint32_t i)
@@ -139,24 +141,33 @@ void expect_condition_fail(struct muster_world *w, uint32_t i)
     const bool is_cluster = x->kind == MUSTER_EXPECT_CLUSTER;
     const uint32_t p = is_cluster ? MUSTER_ANY : find_offender(w, x, &has_subject);
     if (is_cluster && w->expect->decision.sequence == 0)
-        expect_fail(w, i, "the cluster has decided nothing yet");
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "undecided"),
+                    "the cluster has decided nothing yet");
     else if (is_cluster)
-        expect_fail(w, i, "the cluster has decided on breaker %s and mode %s",
+        expect_fail(w, i,
+                    EVIDENCE(EXPECTATION,
+                             .detail = muster_circuit_text(w->expect->decision.circuit),
+                             .quote = muster_mode_text(w->expect->decision.mode)),
+                    "the cluster has decided on breaker %s and mode %s",
                     muster_circuit_text(w->expect->decision.circuit),
                     muster_mode_text(w->expect->decision.mode));
     else if (x->kind == MUSTER_EXPECT_LEADER && !has_subject)
-        expect_fail(w, i, "there is no leader");
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "no_leader"), "there is no leader");
     else if (p == MUSTER_ANY || (x->has_who && !select_matches_any(w, &x->who)))
-        expect_fail(w, i, "its selector matches no node");
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "no_node"),
+                    "its selector matches no node");
     else if (x->kind == MUSTER_EXPECT_LEADER)
-        expect_fail(w, i, "the leader is %s with epoch %llu", w->process[p].name,
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "leader", .node = w->process[p].name),
+                    "the leader is %s with epoch %llu", w->process[p].name,
                     (unsigned long long)w->process[p].claim.epoch);
     else if (!w->process[p].running)
-        expect_fail(w, i, "%s is down", w->process[p].name);
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "down", .node = w->process[p].name),
+                    "%s is down", w->process[p].name);
     else if (x->kind == MUSTER_EXPECT_MODE)
         fail_with_modes(w, i);
     else if (w->scenario->process->describe)
         fail_with_state(w, i, p);
     else
-        expect_fail(w, i, "%s reports no state", w->process[p].name);
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "no_state", .node = w->process[p].name),
+                    "%s reports no state", w->process[p].name);
 }

@@ -21,7 +21,11 @@ void expect_leaders_at_end(struct muster_world *w, uint32_t i)
     struct expect_state *state = &w->expect->at[i];
     const unsigned election = (unsigned)state->count + 1;
     if (state->unlisted > 0)
-        expect_fail(w, i, "election %u went to %s", election, w->process[state->unlisted - 1].name);
+        expect_fail(w, i,
+                    EVIDENCE(EXPECTATION, .detail = "elected",
+                             .node = w->process[state->unlisted - 1].name),
+                    "election %u went to %s", election, w->process[state->unlisted - 1].name);
     else if (state->count < x->leader_count)
-        expect_fail(w, i, "election %u never came", election);
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "no_election"), "election %u never came",
+                    election);
 }

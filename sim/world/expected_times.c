@@ -16,7 +16,8 @@ static void report(struct muster_world *w, uint32_t i, const struct measured_tim
     char who[MUSTER_NODE_NAME_MAX + 32] = "nobody led for";
     if (x->value == MUSTER_NUMBER_RECOVERY_LONGEST)
         snprintf(who, sizeof who, "the fault of %s lasted", w->scenario->names[m->member]);
-    expect_fail(w, i, "%s " SECONDS "%s from " SECONDS " to " SECONDS, who, SECONDS_OF(length),
+    expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "too_long"),
+                "%s " SECONDS "%s from " SECONDS " to " SECONDS, who, SECONDS_OF(length),
                 x->value == MUSTER_NUMBER_LEADERLESS ? " in all, the last time" : ",",
                 SECONDS_OF(from), SECONDS_OF(w->now));
 }
@@ -88,7 +89,8 @@ void expect_time_at_end(struct muster_world *w, uint32_t i)
     const struct muster_expectation *x = &w->scenario->expect[i];
     struct expect_state *state = &w->expect->at[i];
     if (!state->done && state->measured < x->least)
-        expect_fail(w, i, "it was only " SECONDS, SECONDS_OF(state->measured));
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "too_short"), "it was only " SECONDS,
+                    SECONDS_OF(state->measured));
     if (x->value == MUSTER_NUMBER_RECOVERY_LONGEST && state->count == 0)
         state->vacuity = MUSTER_VACUITY_UNMEASURED;
 }

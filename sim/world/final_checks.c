@@ -15,7 +15,8 @@ bool final_check_is(const struct muster_world *w, const struct muster_entry *e)
            e == &w->scenario->finals[w->recovery->check.index];
 }
 
-void final_check_ended(struct muster_world *w, uint32_t node, const char *problem)
+void final_check_ended(struct muster_world *w, uint32_t node, const char *problem,
+                       const struct muster_evidence *e)
 {
     struct recovery_wait *x = w->recovery;
     assert(x->stage == RECOVERY_WAIT_CHECKING && x->check.is_running);
@@ -32,6 +33,7 @@ void final_check_ended(struct muster_world *w, uint32_t node, const char *proble
     } else {
         struct muster_text t = muster_text_in(x->text, sizeof x->text);
         muster_text_add(&t, problem);
+        x->evidence = *e;
         x->stage = RECOVERY_WAIT_CHECK_FAILED;
     }
 }
@@ -99,8 +101,8 @@ static void judge_checks(void *self, struct muster_world *w)
         return;
     muster_judged(w);
     if (x->stage == RECOVERY_WAIT_CHECK_FAILED)
-        world_fail(w, MUSTER_CAUSE_UNMET, muster_finally_property.name, x->text,
-                   w->scenario->finals[x->check.index].mark);
+        world_fail_with(w, MUSTER_CAUSE_UNMET, muster_finally_property.name, &x->evidence, x->text,
+                        w->scenario->finals[x->check.index].mark);
 }
 
 const struct muster_property muster_finally_property = {

@@ -3,6 +3,7 @@
 #include "sim/world/forbidden_events.h"
 
 #include "sim/world/event_names.h"
+#include "trace/failure_evidence.h"
 
 static const struct muster_doc *first_name(const struct muster_scenario *s)
 {
@@ -44,10 +45,17 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
         return;
     const bool has_node = r->process != MUSTER_NOBODY;
     const bool has_text = r->kind >= MUSTER_EVENT_NOTE && r->data.size > 0;
-    muster_violated(w, "the forbidden event %s occurred%s%s%s%.*s",
-                    scenario_event_name(muster_world_scenario(w), r->kind), has_node ? " on " : "",
-                    has_node ? muster_world_name(w, r->process) : "", has_text ? ": " : "",
-                    (int)r->data.size, has_text ? (const char *)r->data.at : "");
+    struct muster_evidence e =
+        *EVIDENCE(FORBIDDEN_EVENT, .node = has_node ? muster_world_name(w, r->process) : NULL,
+                  .subject = scenario_event_name(muster_world_scenario(w), r->kind));
+    if (has_text)
+        (void)snprintf(e.quote, sizeof e.quote, "%.*s", (int)r->data.size,
+                       (const char *)r->data.at);
+    muster_violated_with(w, &e, "the forbidden event %s occurred%s%s%s%.*s",
+                         scenario_event_name(muster_world_scenario(w), r->kind),
+                         has_node ? " on " : "", has_node ? muster_world_name(w, r->process) : "",
+                         has_text ? ": " : "", (int)r->data.size,
+                         has_text ? (const char *)r->data.at : "");
 }
 
 /* The state never changes. */

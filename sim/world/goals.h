@@ -16,6 +16,7 @@ enum muster_goal_kind {
     MUSTER_GOAL_PATTERN, /* that a pattern for a program's output matches */
     MUSTER_GOAL_NOTE,    /* `reached` means refuted */
     MUSTER_GOAL_FACT,    /* a note that raises no doubt */
+    MUSTER_GOAL_DETAIL,  /* a fact that only verbose output shows */
 };
 
 struct muster_goal {

@@ -11,7 +11,6 @@ void world_overrule(struct muster_world *w, enum muster_failure_cause cause, con
                     const char *text)
 {
     w->failed = false;
-    w->verdict.evidence = (struct muster_evidence){0};
     world_fail(w, cause, property, text, (struct muster_mark){0});
 }
 

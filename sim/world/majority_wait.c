@@ -478,7 +478,8 @@ static void end(void *self, struct muster_world *w)
     muster_judged(w);
     (void)snprintf(text, sizeof text, "%s%s", x->majority.failure, command);
     if (x->majority.failure[0])
-        recovery_wait_defer(w, &muster_majority_property, text);
+        recovery_wait_defer(w, &muster_majority_property,
+                            EVIDENCE(NO_PROGRESS, .subject = command), text);
 }
 
 const struct muster_property muster_majority_property = {

@@ -165,7 +165,8 @@ static void fail_uncounted(struct muster_world *w, const struct muster_record *r
     char text[160];
     snprintf(text, sizeof text, "%s counts with counter %llu, which counter_names does not name",
              w->process[r->process].name, (unsigned long long)r->counted.counter);
-    world_fail(w, MUSTER_CAUSE_VIOLATION, "counter_names", text, (struct muster_mark){0});
+    world_fail_with(w, MUSTER_CAUSE_VIOLATION, "counter_names", EVIDENCE(INVALID_OUTPUT), text,
+                    (struct muster_mark){0});
 }
 
 static const uint16_t kinds[] = {

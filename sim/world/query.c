@@ -20,37 +20,42 @@ void muster_judged(struct muster_world *w)
     w->use[w->judging].judged++;
 }
 
-void muster_violated(struct muster_world *w, const char *format, ...)
+static __attribute__((format(printf, 3, 0))) void
+violate(struct muster_world *w, struct muster_evidence e, const char *format, va_list ap)
 {
     struct use *u = &w->use[w->judging];
+    char text[sizeof w->verdict.text];
     if (u->failed || !u->in_force)
         return;
     u->failed = true;
-    char text[sizeof w->verdict.text];
+    vsnprintf(text, sizeof text, format, ap);
+    if (e.reason == MUSTER_REASON_NONE) { /* the property has only its own words */
+        e.reason = MUSTER_REASON_VIOLATED;
+        snprintf(e.quote, sizeof e.quote, "%s", text);
+    }
+    const bool safety = u->property->class == MUSTER_SAFETY;
+    world_fail_with(w, safety ? MUSTER_CAUSE_VIOLATION : MUSTER_CAUSE_UNMET, u->property->name, &e,
+                    text, (struct muster_mark){0});
+}
+
+void muster_violated(struct muster_world *w, const char *format, ...)
+{
     va_list ap;
     va_start(ap, format);
-    vsnprintf(text, sizeof text, format, ap);
+    violate(w, (struct muster_evidence){0}, format, ap);
     va_end(ap);
-    bool safety = u->property->class == MUSTER_SAFETY;
-    world_fail(w, safety ? MUSTER_CAUSE_VIOLATION : MUSTER_CAUSE_UNMET, u->property->name, text,
-               (struct muster_mark){0});
 }
 
 void muster_violated_with(struct muster_world *w, const struct muster_evidence *evidence,
                           const char *format, ...)
 {
-    const bool had_failed = w->failed;
-    char text[sizeof w->verdict.text];
     va_list ap;
-    va_start(ap, format);
-    vsnprintf(text, sizeof text, format, ap);
-    va_end(ap);
     assert(evidence->reason < MUSTER_REASON_COUNT);
     for (uint32_t i = 0; i < MUSTER_EVIDENCE_MAX; i++)
         assert(evidence->record[i] <= w->numbers);
-    muster_violated(w, "%s", text);
-    if (w->failed && !had_failed)
-        w->verdict.evidence = *evidence;
+    va_start(ap, format);
+    violate(w, *evidence, format, ap);
+    va_end(ap);
 }
 
 void muster_world_stop_checking(struct muster_world *w)

@@ -11,6 +11,7 @@
 #include "sim/world/machine_problems.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/world_inside.h"
+#include "trace/failure_evidence.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -28,14 +29,17 @@
 #define BROKEN_LOSS_PPM (MUSTER_PPM / 2)
 #define BROKEN_LATENCY  (500 * MUSTER_MILLISECOND)
 
-void recovery_report(struct recovery_status *status, enum recovery_level level, const char *format,
-                     ...)
+void recovery_report(struct recovery_status *status, enum recovery_level level,
+                     const struct muster_evidence *e, const char *format, ...)
 {
     va_list arguments;
     assert(level != RECOVERY_DONE);
     if (level <= status->level)
         return;
+    assert(e || level == RECOVERY_UNCERTAIN);
     status->level = level;
+    if (e)
+        status->evidence = *e;
     va_start(arguments, format);
     (void)vsnprintf(status->text, sizeof status->text, format, arguments);
     va_end(arguments);
@@ -285,6 +289,11 @@ static void give_up(struct muster_world *w, const struct recovery_status *status
              excuse || status->level == RECOVERY_UNCERTAIN ? RECOVERY_WAIT_RULED_OUT
                                                            : RECOVERY_WAIT_NOT_RECOVERED,
              excuse ? excuse : waited, status->text);
+    struct muster_evidence *e = &w->recovery->evidence;
+    *e = status->evidence;
+    if (!had_fault) /* or shrinking would take such a run for one that the faults have broken */
+        (void)snprintf(e->detail, sizeof e->detail, "%.30s%swithout_faults",
+                       status->evidence.detail, status->evidence.detail[0] ? "_" : "");
     recovery_wait_note_busy(w);
 }
 
@@ -311,7 +320,10 @@ static bool check_system(struct muster_world *w, struct recovery_status *status)
         return false;
     for (struct recovery_condition *c = w->recovery->conditions; c; c = c->next)
         if (c->is_recovery && !holds(w, c))
-            recovery_report(status, RECOVERY_STUCK, "%s does not hold%s", c->name, c->reason);
+            recovery_report(status, RECOVERY_STUCK,
+                            EVIDENCE(VIOLATED, .subject = c->name,
+                                     .quote = c->reason + strspn(c->reason, ": ")),
+                            "%s does not hold%s", c->name, c->reason);
     const bool is_up = status->level == RECOVERY_DONE;
     if (w->recorder)
         muster_workload_check_recovery(w, status);
@@ -479,18 +491,21 @@ muster_time recovery_wait_endless_loop_since(const struct muster_world *w)
 
 /* ---- the verdict ---- */
 
-static void violate(struct muster_world *w, const struct muster_property *p, const char *text)
+static void violate(struct muster_world *w, const struct muster_property *p,
+                    const struct muster_evidence *e, const char *text)
 {
-    world_fail(w, p->class == MUSTER_SAFETY ? MUSTER_CAUSE_VIOLATION : MUSTER_CAUSE_UNMET, p->name,
-               text, (struct muster_mark){0});
+    world_fail_with(w, p->class == MUSTER_SAFETY ? MUSTER_CAUSE_VIOLATION : MUSTER_CAUSE_UNMET,
+                    p->name, e, text, (struct muster_mark){0});
 }
 
-void recovery_wait_defer(struct muster_world *w, const struct muster_property *p, const char *text)
+void recovery_wait_defer(struct muster_world *w, const struct muster_property *p,
+                         const struct muster_evidence *e, const char *text)
 {
     struct recovery_wait *x = w->recovery;
     if (x->deferred.property)
         return;
     x->deferred.property = p;
+    x->deferred.evidence = *e;
     (void)snprintf(x->deferred.text, sizeof x->deferred.text, "%s", text);
 }
 
@@ -505,9 +520,9 @@ void recovery_wait_finish(struct muster_world *w)
         muster_remark(w, false, "final check %u failed, which `expect_failure` does not name",
                       x->check.index + 1);
     if (x->stage == RECOVERY_WAIT_NOT_RECOVERED)
-        violate(w, &muster_recovery_property, x->text);
+        violate(w, &muster_recovery_property, &x->evidence, x->text);
     if (x->deferred.property)
-        violate(w, x->deferred.property, x->deferred.text);
+        violate(w, x->deferred.property, &x->deferred.evidence, x->deferred.text);
     /* The author may have meant `duration` as a deadline. */
     if (!w->failed && !x->is_demanded && !w->scenario->lenient && x->was_late)
         (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
@@ -523,7 +538,8 @@ void recovery_wait_add_caveat(struct muster_world *w)
         return;
     (void)snprintf(text, sizeof text, "%s; %s", w->verdict.text, w->recovery->caveat);
     w->failed = false;
-    world_fail(w, w->verdict.cause, w->verdict.property, text, w->verdict.mark);
+    world_fail_with(w, w->verdict.cause, w->verdict.property, &w->verdict.evidence, text,
+                    w->verdict.mark);
 }
 
 const char *recovery_wait_unexercised(const struct muster_world *w, const struct muster_property *p)
@@ -539,7 +555,7 @@ static void judge_recovery(void *self, struct muster_world *w)
         w->recovery->stage >= RECOVERY_WAIT_NOT_RECOVERED)
         muster_judged(w);
     if (w->recovery && w->recovery->stage == RECOVERY_WAIT_NOT_RECOVERED)
-        muster_violated(w, "%s", w->recovery->text);
+        muster_violated_with(w, &w->recovery->evidence, "%s", w->recovery->text);
 }
 
 const struct muster_property muster_recovery_property = {

@@ -22,6 +22,7 @@
 #include "sim/world/majority_wait.h"
 #include "sim/world/repair_wait.h"
 #include "sim/world/request_wait.h"
+#include "trace/failure_evidence.h"
 
 #define RECOVERY_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
 
@@ -38,11 +39,13 @@ struct recovery_status {
     enum recovery_level level;
     bool is_inexcusable;           /* even by a node that is down, or has lost data */
     char text[RECOVERY_TEXT_SIZE]; /* a clause such as "n1 is not ready" */
+    struct muster_evidence evidence;
 };
 
-/* Keeps the first report of the most severe level. */
-void recovery_report(struct recovery_status *status, enum recovery_level level, const char *format,
-                     ...) __attribute__((format(printf, 3, 4)));
+/* Keeps the first report of the most severe level. e is null for RECOVERY_UNCERTAIN. */
+void recovery_report(struct recovery_status *status, enum recovery_level level,
+                     const struct muster_evidence *e, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
 
 enum recovery_wait_stage {
     RECOVERY_WAIT_RECOVERING,
@@ -86,6 +89,7 @@ struct recovery_wait {
     uint32_t late_command;         /* 1 + the index of the latest such command; 0: none */
     char caveat[400];              /* what a control run adds to a failure at the end of the run */
     char text[RECOVERY_TEXT_SIZE]; /* why the run has not passed */
+    struct muster_evidence evidence; /* of that, if it is a failure */
     struct {
         uint32_t index;
         struct muster_member_set passed; /* the nodes on which it has */
@@ -102,6 +106,7 @@ struct recovery_wait {
     struct {
         const struct muster_property *property; /* null: none */
         char text[RECOVERY_TEXT_SIZE];
+        struct muster_evidence evidence;
     } deferred;
     struct request_wait request_wait;
     struct majority_wait majority;
@@ -144,7 +149,8 @@ bool recovery_wait_has_recovered(const struct muster_world *w);
 /* Whether one node need not recover, even if the others must. */
 bool recovery_wait_spares(const struct muster_world *w, uint32_t node);
 /* Violate a property when the run ends, unless another has failed by then. The first call wins. */
-void recovery_wait_defer(struct muster_world *w, const struct muster_property *p, const char *text);
+void recovery_wait_defer(struct muster_world *w, const struct muster_property *p,
+                         const struct muster_evidence *e, const char *text);
 /* Call this once all properties have ended. */
 void recovery_wait_finish(struct muster_world *w);
 /* Append `caveat` to the message of a run that has failed. */
@@ -175,7 +181,9 @@ muster_time recovery_wait_endless_loop_since(const struct muster_world *w);
 void final_checks_advance(struct muster_world *w);
 /* Whether the host's `exec` was given this entry for a final check. */
 bool final_check_is(const struct muster_world *w, const struct muster_entry *e);
-/* The host reports the end of an attempt. problem: null if it has succeeded. */
-void final_check_ended(struct muster_world *w, uint32_t node, const char *problem);
+/* The host reports the end of an attempt. problem: null if it has succeeded; else e is its
+ * evidence. */
+void final_check_ended(struct muster_world *w, uint32_t node, const char *problem,
+                       const struct muster_evidence *e);
 
 #endif

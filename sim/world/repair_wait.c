@@ -65,6 +65,6 @@ bool repair_is_awaited(struct muster_world *w)
         return true;
     x->repair.is_over = true;
     if (status.level >= RECOVERY_STUCK)
-        recovery_wait_defer(w, &muster_recovery_property, status.text);
+        recovery_wait_defer(w, &muster_recovery_property, &status.evidence, status.text);
     return false;
 }

@@ -176,7 +176,8 @@ void limits_check(struct muster_world *w)
         write_reason(w, reason, sizeof reason);
         snprintf(text, sizeof text, "more than %d events within one instant; %s",
                  INSTANT_EVENTS_MAX, reason);
-        world_fail(w, MUSTER_CAUSE_VIOLATION, "no_livelock", text, (struct muster_mark){0});
+        world_fail_with(w, MUSTER_CAUSE_VIOLATION, "no_livelock", EVIDENCE(LIVELOCK), text,
+                        (struct muster_mark){0});
     } else if (w->instant_events > INSTANT_EVENTS_MAX) {
         fail(w, "too many events within one instant");
     } else if (w->second_events > SECOND_EVENTS_MAX) {

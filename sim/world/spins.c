@@ -30,7 +30,8 @@ void spin_blame(struct muster_world *w, const char *identity, const char *text)
     w->failed = false;
     w->spin.is_finding = true;
     world_identify(w, &muster_recovery_property, identity);
-    world_overrule(w, MUSTER_CAUSE_UNMET, muster_recovery_property.name, text);
+    world_fail_with(w, MUSTER_CAUSE_UNMET, muster_recovery_property.name,
+                    EVIDENCE(BUSY_LOOP, .detail = "spin"), text, (struct muster_mark){0});
 }
 
 bool spin_was_found(const struct muster_world *w)

@@ -86,9 +86,10 @@ static void judge_warnings(struct muster_world *w)
     char text[sizeof w->verdict.text];
     for (uint32_t i = 0; w->scenario->strict && i < all->count; i++)
         if (muster_mistake_is_of_one_run(&all->at[i]))
-            world_fail(w, MUSTER_CAUSE_UNMET, "strict",
-                       muster_mistake_describe(&all->at[i], text, sizeof text),
-                       (struct muster_mark){0});
+            world_fail_with(w, MUSTER_CAUSE_UNMET, "strict",
+                            EVIDENCE(WARNING, .quote = all->at[i].text),
+                            muster_mistake_describe(&all->at[i], text, sizeof text),
+                            (struct muster_mark){0});
 }
 
 /* With what the wait for recovery has found out about it. */

@@ -157,6 +157,12 @@ uint64_t world_say(struct muster_world *w, uint16_t kind, uint16_t process, uint
 void world_fail(struct muster_world *w, enum muster_failure_cause cause, const char *property,
                 const char *text, struct muster_mark mark)
 {
+    world_fail_with(w, cause, property, EVIDENCE(NONE), text, mark);
+}
+
+void world_fail_with(struct muster_world *w, enum muster_failure_cause cause, const char *property,
+                     const struct muster_evidence *e, const char *text, struct muster_mark mark)
+{
     if (w->failed)
         return;
     w->failed = true;
@@ -168,6 +174,9 @@ void world_fail(struct muster_world *w, enum muster_failure_cause cause, const c
         v->identity[0] = 0;
     v->property = property;
     v->mark = mark;
+    v->evidence = *e;
+    muster_redact_failure(w->scenario->redaction, v->evidence.subject);
+    muster_redact_failure(w->scenario->redaction, v->evidence.quote);
     v->failed_at = w->now;
     v->failed_record = w->numbers;
     const int size = snprintf(v->text, sizeof v->text, "%s", text);

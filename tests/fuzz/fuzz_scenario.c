@@ -49,7 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         assert(d.errors == 0);
         struct muster_known_finding known = {0};
         if (muster_failure_key_read(s, s->sources.first->text, &known.key))
-            assert(strncmp(known.key.message, known.key.property, strlen(known.key.property)) == 0);
+            assert(strncmp(known.key.facts, known.key.property, strlen(known.key.property)) == 0);
         (void)muster_added_faults(s, NULL);
         run(s);
     }

@@ -94,7 +94,7 @@ def test_the_name_of_a_property_decides_nothing(project, name):
     project.write('s.yaml', SCENARIO | CRASH)
     project.passes('shrink', 's.yaml', '-o', 'f.yaml')
     assert 'not show a bug' not in project.exits([1], 'fuzz', 's.yaml', '--runs', 2)
-    assert 'excuses any that reads: work was repeated' in project.passes(
+    assert 'excuses any like: work was repeated' in project.passes(
         'fuzz', 's.yaml', '--runs', 2, '--known', 'f.yaml')
 
 

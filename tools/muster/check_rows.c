@@ -18,7 +18,6 @@
 #include "sim/world/recovery_wait.h"
 #include "sim/world/redaction.h"
 #include "sim/world/vacuity.h"
-#include "sim/runner/check_trials.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -337,8 +336,8 @@ static void add_goals(const struct rows *x)
             const char *path = find_example(all, g);
             struct muster_check *note = add(x, MUSTER_CHECK_NOTE, "note", "%s%s%s", g->text,
                                             path[0] ? "; see " : "", path);
-            note->is_fact = g->kind == MUSTER_GOAL_FACT;
-            note->is_detail = note->is_fact && strstr(g->text, MUSTER_TRIAL_RESULT);
+            note->is_fact = g->kind >= MUSTER_GOAL_FACT;
+            note->is_detail = g->kind == MUSTER_GOAL_DETAIL;
             continue;
         }
         if (!is_pattern && !x->is_search && (x->runs->has_failed || x->is_finding))

@@ -151,6 +151,7 @@ static void write_json(FILE *out, const struct muster_explore_results *x,
         json_t *finding = muster_json_put(findings, NULL, json_object());
         muster_json_put_text(finding, "property", f->property);
         muster_json_put_text(finding, "text", f->text);
+        muster_json_put_if_any(finding, "reason", muster_reason_name(f->evidence.reason));
         muster_json_put_text(finding, "reproduce", f->command);
     }
     muster_json_put(root, "warnings", muster_warnings_json(&x->warnings));

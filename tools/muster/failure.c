@@ -84,6 +84,7 @@ struct muster_report_failure *muster_failure_make(const struct muster_run_result
     f->line = result->line;
     f->column = result->column;
     f->cause = result->cause;
+    f->evidence = result->evidence;
     f->identity = strdup(result->identity);
     f->timed = result->timed;
     f->at = result->failed_at;

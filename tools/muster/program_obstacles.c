@@ -48,7 +48,7 @@ void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uin
     uint32_t count = 0;
     if (!t->text || strcmp(t->process, muster_process_command.name) != 0)
         return;
-    unsigned errors = certificate_errors(muster_text_bytes(t->text));
+    unsigned errors = certificate_errors(muster_text_bytes(t->evidence.quote));
     for (size_t i = 0; (r = muster_trace_at(t, i)); i++) {
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED)
             errors |= certificate_errors(r->data);

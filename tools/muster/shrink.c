@@ -254,6 +254,7 @@ static int find_seed(struct run_search *x, const struct muster_shrink_ops *ops)
         if (found < n) {
             x->file.failure.seed = x->seed = first + found;
             muster_run_result_fail(&x->file.failure, o.cause, o.property, o.text);
+            x->file.failure.evidence = o.evidence;
             return 0;
         }
         if (!ops->over(ops->cookie) && !x->pool.outcomes[0].loaded) {

@@ -9,6 +9,7 @@
 #include "sim/hosts/command/service_limits.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/outside.h"
+#include "trace/failure_evidence.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -40,15 +41,16 @@ static bool wait_for_end(struct child *c, muster_dur timeout, struct service_exi
     return true;
 }
 
-static __attribute__((format(printf, 3, 4))) void
-fail(struct muster_world *w, enum muster_failure_cause cause, const char *format, ...)
+static __attribute__((format(printf, 4, 5))) void
+fail(struct muster_world *w, enum muster_failure_cause cause, const struct muster_evidence *e,
+     const char *format, ...)
 {
     char text[PATH_MAX];
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    muster_outside_fail(w, cause, muster_service_check.name, text);
+    muster_outside_fail_with(w, cause, muster_service_check.name, e, text);
 }
 
 static void run_program(struct muster_world *w, const char *trace, uv_loop_t *loop,
@@ -72,7 +74,7 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
         muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine",
                             "the host lacks processes, descriptors or memory to start `check`");
     if (error) {
-        fail(w, broken, "cannot start '%s': %s", words[0], strerror(-error));
+        fail(w, broken, EVIDENCE(CANNOT_RUN), "cannot start '%s': %s", words[0], strerror(-error));
         return;
     }
     const bool has_ended = wait_for_end(&child, config->check_timeout, &quote);
@@ -81,9 +83,12 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
     if (!has_ended)
         muster_limit_reached(w, "'%s' has not ended in time; raise `check_timeout`", words[0]);
     else if (status != 0 && service_tests_failed(&quote.tests))
-        fail(w, MUSTER_CAUSE_VIOLATION, "'%s' %s%s", words[0], child_end(status, how), quote.text);
+        fail(w, MUSTER_CAUSE_VIOLATION,
+             EVIDENCE(COMMAND_FAILED, .status = &status, .quote = quote.words), "'%s' %s%s",
+             words[0], child_end(status, how), quote.text);
     else if (status != 0)
-        fail(w, status == SERVICE_NOT_EXECUTED ? broken : MUSTER_CAUSE_VIOLATION, "%s%s'%s' %s%s",
+        fail(w, status == SERVICE_NOT_EXECUTED ? broken : MUSTER_CAUSE_VIOLATION,
+             EVIDENCE(COMMAND_FAILED, .status = &status, .quote = child.last), "%s%s'%s' %s%s",
              child.last, child.last[0] ? " (" : "", words[0], child_end(status, how),
              child.last[0] ? ")" : "");
     else

@@ -33,15 +33,20 @@ static void append(struct service_exit_quote *q, const char *label, const char *
 {
     service_text_append(q->text, sizeof q->text, label);
     service_text_append(q->text, sizeof q->text, text);
+    const size_t used = strlen(q->words);
+    if (used > 0 && used + 1 < sizeof q->words)
+        memcpy(q->words + used, "\n", sizeof "\n");
+    service_text_append(q->words, sizeof q->words, text);
 }
 
 void service_exit_quote_tests(struct service_exit_quote *q)
 {
     if (!service_tests_failed(&q->tests))
         return;
-    q->text[0] = 0;
+    q->text[0] = q->words[0] = 0;
     append(q, "; failed test: ", "");
     service_tests_describe(&q->tests, q->text, sizeof q->text);
+    service_tests_describe(&q->tests, q->words, sizeof q->words);
 }
 
 /* Cleanup after a failed test is not quoted, but a later error is, since it may be the cause of
@@ -56,7 +61,7 @@ static void quote_line(struct service_exit_quote *q, const char *line, muster_ti
     if (q->is_continued) {
         append(q, " ", line);
     } else if (error || (!has_test && now >= q->error_until)) {
-        q->text[0] = 0;
+        q->text[0] = q->words[0] = 0;
         service_exit_quote_tests(q);
         append(q, error ? "; its last error: " : "; its last line: ", error ? error : line);
         service_crash_set_error(&q->crash, error, q->in_traceback);

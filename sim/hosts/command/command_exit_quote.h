@@ -13,6 +13,7 @@
 /* Empty when zeroed. */
 struct service_exit_quote {
     char text[360];          /* for the end of a message: "; its last line: …", or empty */
+    char words[360];         /* the same without our labels, each part on a line */
     muster_time error_until; /* an error is kept until then, while its stack is printed */
     bool in_traceback;       /* of Python, whose exception comes last */
     bool is_continued;       /* the error goes on in the next line */

@@ -5,6 +5,7 @@
 #include "config/yaml/fields.h"
 #include "core/base/text.h"
 #include "sim/world.h"
+#include "trace/failure_evidence.h"
 
 #include <inttypes.h>
 
@@ -40,13 +41,15 @@ static void judge_job(struct tenure *t, struct muster_world *w, const struct mus
 {
     const struct muster_doc *key = key_of(muster_service_config_of(w, r->process));
     const char *name = muster_world_name(w, r->process);
-    const struct muster_evidence both = {.record = {t->end_record, r->number}};
+    struct muster_evidence both = {MUSTER_REASON_LATE_JOB, {t->end_record, r->number}};
+    (void)snprintf(both.node, sizeof both.node, "%s", muster_world_name(w, r->process));
     uint64_t allowed;
     if (!key || muster_text_parse_u64(muster_text_bytes(key->text), &allowed) != 0)
         return;
     muster_judged(w);
     if (!t->has_begun)
-        muster_violated(w, "%s did a job, but has not led since its start", name);
+        muster_violated_with(w, EVIDENCE(LATE_JOB, .node = name, .detail = "never_led"),
+                             "%s did a job, but has not led since its start", name);
     else if (!t->lasts && ++t->late_jobs > allowed)
         muster_violated_with(w, &both,
                              "%s did %" PRIu64 " job%s after its leadership had ended at %" PRIu64

@@ -6,6 +6,7 @@
 #include "sim/world/faults_end.h"
 #include "sim/world/goals.h"
 #include "sim/world/recovery_wait.h"
+#include "trace/failure_evidence.h"
 
 #include <inttypes.h>
 
@@ -73,11 +74,10 @@ static void excuse_slowdowns(struct overlaps *x, const struct muster_world *w)
 static void violate(const struct overlaps *x, struct muster_world *w, uint32_t p, uint32_t q)
 {
     muster_remark(w, false, NEVER_RESIGNED);
-    muster_violated(w,
-                    "%s and its successor %s have both led for longer than `leads.overlap`: "
-                    "%" PRIu64 " ms in all",
-                    muster_world_name(w, p), muster_world_name(w, q),
-                    (x->holder[p].overlap + MUSTER_MILLISECOND - 1) / MUSTER_MILLISECOND);
+    muster_violated_with(w, EVIDENCE(TWO_LEADERS, .detail = "overlap"),
+                         "%s and its successor %s have both led for longer than `leads.overlap`: "
+                         "%" PRIu64 " ms in all", muster_world_name(w, p), muster_world_name(w, q),
+                         (x->holder[p].overlap + MUSTER_MILLISECOND - 1) / MUSTER_MILLISECOND);
 }
 
 /* Count the time since the last call. Returns whether some overlap has time left. */

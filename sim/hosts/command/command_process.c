@@ -5,6 +5,8 @@
 #include "sim/hosts/command/command_late_jobs.h"
 #include "sim/world.h"
 #include "sim/world/limit_reached.h"
+#include "sim/world/outside.h"
+#include "trace/failure_evidence.h"
 #include "trace/inline_xxhash.h"
 
 #include <inttypes.h>
@@ -59,13 +61,33 @@ const struct muster_process muster_process_command = {
     .note_names = note_names,
 };
 
+/* The evidence that the host has given with a record; or else its data, as the program's words. */
+static struct muster_evidence evidence_of(const struct muster_world *w, enum muster_reason reason,
+                                          const struct muster_record *r)
+{
+    const struct muster_evidence *given = muster_outside_reported(w);
+    struct muster_evidence e = given ? *given : (struct muster_evidence){reason};
+    (void)snprintf(e.node, sizeof e.node, "%s", muster_world_name(w, r->process));
+    if (!given)
+        (void)snprintf(e.quote, sizeof e.quote, "%.*s", (int)r->data.size,
+                       (const char *)r->data.at);
+    return e;
+}
+
+static void violate(struct muster_world *w, enum muster_reason reason,
+                    const struct muster_record *r)
+{
+    const struct muster_evidence e = evidence_of(w, reason, r);
+    muster_violated_with(w, &e, "%.*s", (int)r->data.size, (const char *)r->data.at);
+}
+
 /* ---- service_runs ---- */
 
 static void on_failure(void *self, struct muster_world *w, const struct muster_record *r)
 {
     (void)self;
     if (r->kind == NOTE(MUSTER_SERVICE_FAILED))
-        muster_violated(w, "%.*s", (int)r->data.size, (const char *)r->data.at);
+        violate(w, MUSTER_REASON_CANNOT_RUN, r);
 }
 
 static void judge_at_end(void *self, struct muster_world *w)
@@ -118,14 +140,16 @@ static void on_job(void *self, struct muster_world *w, const struct muster_recor
         i = (i + 1) % JOB_SLOTS;
     struct job *job = &jobs->slot[i];
     muster_judged(w);
-    const struct muster_evidence both = {MUSTER_REASON_JOB_REPEATED, {job->record, r->number}, ""};
-    if (job->name == name)
+    if (job->name == name) {
+        struct muster_evidence both = {MUSTER_REASON_JOB_REPEATED, {job->record, r->number}};
+        (void)snprintf(both.node, sizeof both.node, "%s", muster_world_name(w, r->process));
         muster_violated_with(
             w, &both,
             "%s repeated job '%.*s', which %s had already done at %" PRIu64 ".%03" PRIu64 " s",
             muster_world_name(w, r->process), (int)r->data.size, (const char *)r->data.at,
             job->member == r->process ? "it" : muster_world_name(w, job->member),
             job->at / MUSTER_SECOND, job->at / MUSTER_MILLISECOND % 1000);
+    }
     else if (jobs->count++ == JOBS_MAX)
         muster_limit_reached(w, "more than %" PRIu32 " jobs cannot be told apart; shorten the run",
                              JOBS_MAX);
@@ -157,8 +181,11 @@ static void on_assertion(void *self, struct muster_world *w, const struct muster
     if (failed || r->kind == NOTE(MUSTER_SERVICE_ASSERTION_HELD))
         muster_judged(w);
     if (failed)
-        muster_violated(w, "an assertion of %s failed: %.*s", muster_world_name(w, r->process),
-                        (int)r->data.size, (const char *)r->data.at);
+        muster_violated_with(w,
+                             (struct muster_evidence[]){
+                                 evidence_of(w, MUSTER_REASON_ASSERTION, r)},
+                             "an assertion of %s failed: %.*s", muster_world_name(w, r->process),
+                             (int)r->data.size, (const char *)r->data.at);
 }
 
 static const uint16_t assertions[] = {NOTE(MUSTER_SERVICE_ASSERTION_HELD),
@@ -182,7 +209,7 @@ static void on_command_end(void *self, struct muster_world *w, const struct must
     if (r->kind == MUSTER_EVENT_EXEC_SUCCEEDED)
         muster_judged(w);
     else if (!r->exec_failed.allowed) /* `workload_failed` has the same fields */
-        muster_violated(w, "%.*s", (int)r->data.size, (const char *)r->data.at);
+        violate(w, MUSTER_REASON_COMMAND_FAILED, r);
 }
 
 static const uint16_t command_ends[] = {MUSTER_EVENT_EXEC_SUCCEEDED, MUSTER_EVENT_EXEC_FAILED,

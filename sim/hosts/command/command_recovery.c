@@ -5,6 +5,7 @@
 #include "sim/hosts/command/command_verdicts.h"
 #include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
+#include "trace/failure_evidence.h"
 
 static void on_process(void *self, struct muster_world *w, const struct muster_record *r)
 {
@@ -12,8 +13,11 @@ static void on_process(void *self, struct muster_world *w, const struct muster_r
     if (r->kind == MUSTER_EVENT_PROCESS_STARTED)
         muster_judged(w);
     if (r->kind == MUSTER_EVENT_PROCESS_EXITED && service_is_fatal((int)r->process_exited.signal))
-        muster_violated(w, "a process of %s died of %s", muster_world_name(w, r->process),
-                        service_fatal_signal((int)r->process_exited.signal));
+        muster_violated_with(w,
+                             EVIDENCE(EXITED, .node = muster_world_name(w, r->process),
+                                      .status = &(int){(int)r->process_exited.signal}),
+                             "a process of %s died of %s", muster_world_name(w, r->process),
+                             service_fatal_signal((int)r->process_exited.signal));
 }
 
 static const uint16_t processes[] = {MUSTER_EVENT_PROCESS_STARTED, MUSTER_EVENT_PROCESS_EXITED, 0};
@@ -45,7 +49,7 @@ static void judge_recovery(void *self, struct muster_world *w)
     muster_judged(w);
     if (x->stage == RECOVERY_WAIT_NOT_RECOVERED &&
         w->scenario->recovery != MUSTER_RECOVERY_REQUIRED)
-        muster_violated(w, "%s", x->text);
+        muster_violated_with(w, &x->evidence, "%s", x->text);
 }
 
 const struct muster_property muster_services_recover = {

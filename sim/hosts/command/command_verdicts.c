@@ -94,6 +94,9 @@ void service_judge_restart(struct muster_world *w, uint32_t node, int status,
     char text[128 + sizeof quote->text];
     if (!signal)
         return;
+    const struct muster_evidence *e =
+        EVIDENCE(EXITED, .node = muster_world_name(w, node), .detail = "restarted",
+                 .status = &status, .quote = fails ? quote->words : NULL);
     (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it%s",
                    muster_world_name(w, node), signal, config->restart_after ? "_after" : "",
                    fails ? quote->text : "");
@@ -104,11 +107,11 @@ void service_judge_restart(struct muster_world *w, uint32_t node, int status,
         service_warn(w, "%s", text);
     } else if (s->expect_failure && s->expect_failure != &muster_service_runs) {
         service_warn(w, "%s", text); /* the expected failure may yet come, and end the run */
-        recovery_wait_defer(w, &muster_service_runs, text);
+        recovery_wait_defer(w, &muster_service_runs, e, text);
     } else {
         world_identify(w, &muster_service_runs, quote->crash.identity);
-        world_fail(w, MUSTER_CAUSE_VIOLATION, muster_service_runs.name, text,
-                   (struct muster_mark){0});
+        world_fail_with(w, MUSTER_CAUSE_VIOLATION, muster_service_runs.name, e, text,
+                        (struct muster_mark){0});
     }
 }
 

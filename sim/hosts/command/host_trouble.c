@@ -44,16 +44,20 @@ static bool has_hit_memory_limit(const struct muster_world *w)
     if (!w->failed || !(is_limited(RLIMIT_AS) || is_limited(RLIMIT_DATA)))
         return false;
     for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
-        if (strcasestr(w->verdict.text, phrases[i]))
+        if (strcasestr(w->verdict.evidence.quote, phrases[i]))
             return true;
     return false;
 }
 
-/* The failure names the signal, or quotes a shell that does. */
+/* A shell reports the signal in its exit code. Of a request, only the error is known. */
 static bool has_hit_filter(const struct muster_world *w)
 {
 #ifdef __linux__
-    return w->failed && strstr(w->verdict.text, strsignal(SIGSYS)) && prctl(PR_GET_SECCOMP) != 0;
+    const struct muster_evidence *e = &w->verdict.evidence;
+    const bool has_died = e->has_status ? muster_evidence_signal(e) == SIGSYS ||
+                                              e->status == (128 + SIGSYS) << 8
+                                        : strstr(e->quote, strsignal(SIGSYS)) != NULL;
+    return w->failed && has_died && prctl(PR_GET_SECCOMP) != 0;
 #else
     (void)w;
     return false;

@@ -34,8 +34,9 @@ static void apply(struct native_node *n, const struct assertion *a)
     const bool always = strcmp(a->type, "always") == 0;
     const bool sometimes = strcmp(a->type, "sometimes") == 0;
     if (!always && !sometimes && strcmp(a->type, "reachability") != 0) {
-        native_fail(n, "%s wrote the assert_type '%s'; expected always, sometimes or reachability",
-                    n->name, a->type);
+        native_fail_with(n, EVIDENCE(INVALID_OUTPUT, .quote = a->type),
+                         "%s wrote the assert_type '%s'; expected always, sometimes or "
+                         "reachability", n->name, a->type);
         return;
     }
     if (a->must_hit || sometimes)
@@ -82,7 +83,8 @@ static json_t *parse_first(const char *text, json_error_t *error)
 
 static void reject(struct native_node *n, const json_error_t *error)
 {
-    native_fail(n, "%s wrote an invalid Antithesis assertion: %s", n->name, error->text);
+    native_fail_with(n, EVIDENCE(INVALID_OUTPUT, .quote = error->text),
+                     "%s wrote an invalid Antithesis assertion: %s", n->name, error->text);
 }
 
 static void read_object(struct native_node *n, const json_t *root)

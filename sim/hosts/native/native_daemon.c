@@ -136,8 +136,12 @@ static void take_config(struct native_run *run, const char *event, const json_t 
             muster_remark(run->world, false, NEVER_RAN, (int)strcspn(at, " "), at);
     } else if (strcmp(event, "health_action") == 0) {
         x->has_actions = x->has_health_action = true;
-        x->repairs_subject = strstr(text, " on the failed member");
-        x->has_probe = strstr(text, "probe");
+        /* The text of 0.9.0, which lacks the fields, can no longer change. */
+        const bool is_old = !json_object_get(line, "runs_on");
+        x->repairs_subject = is_old ? strstr(text, " on the failed member") != NULL
+                                    : strcmp(text_of(line, "runs_on"), "subject") == 0;
+        x->has_probe =
+            is_old ? strstr(text, "probe") != NULL : strcmp(text_of(line, "source"), "probe") == 0;
     }
 }
 
@@ -237,7 +241,8 @@ void native_daemon_check_recovery(const struct native_node *n, struct recovery_s
     if (!x)
         return;
     if (!has_leader(run))
-        recovery_report(status, RECOVERY_STUCK, "no daemon leads");
+        recovery_report(status, RECOVERY_STUCK, EVIDENCE(NO_PROGRESS, .detail = "no_leader"),
+                        "no daemon leads");
     if (!run->leaders.node[n->index].leads || !x->declares_work)
         return;
     const bool unhealthy = has_unhealthy_member(run);
@@ -246,9 +251,11 @@ void native_daemon_check_recovery(const struct native_node *n, struct recovery_s
         muster_remark(run->world, false, "the policy's unfinished work was not judged in runs that "
                                          "left a member unhealthy");
     else if (x->work[0])
-        recovery_report(status, RECOVERY_STUCK, "the policy has not finished its work: %s%s",
-                        x->work, x->failure);
+        recovery_report(status, RECOVERY_STUCK,
+                        EVIDENCE(NO_PROGRESS, .detail = "policy_work", .subject = x->work),
+                        "the policy has not finished its work: %s%s", x->work, x->failure);
     else if (is_acting && !unhealthy)
-        recovery_report(status, RECOVERY_STUCK, "the policy still starts '%s'%s", x->action,
-                        x->failure);
+        recovery_report(status, RECOVERY_STUCK,
+                        EVIDENCE(NO_PROGRESS, .detail = "policy_acts", .subject = x->action),
+                        "the policy still starts '%s'%s", x->action, x->failure);
 }

@@ -87,11 +87,14 @@ static void count_tests(struct native_node *n, struct native_command *c)
     (void)service_demand_tests(n->run->world, &c->quote, subject);
 }
 
-/* Record the result and free the slot. problem: null if it has succeeded. */
-static void conclude(struct native_node *n, struct native_command *c, const char *problem)
+/* Record the result and free the slot. problem: null if it has succeeded. status: null if it has
+ * not ended by itself. */
+static void conclude(struct native_node *n, struct native_command *c, const char *problem,
+                     const int *status)
 {
     char command[SHOWN_SIZE], text[RECOVERY_TEXT_SIZE];
     const struct muster_entry *e = c->entry;
+    struct muster_evidence failure;
     assert(e);
     if (problem) {
         native_test_reports_quote(n, c->program, &c->quote);
@@ -100,7 +103,11 @@ static void conclude(struct native_node *n, struct native_command *c, const char
         if (!e->exec.may_fail)
             native_record_obstacles(n);
         service_identify(n->run->world, NULL, &c->quote, problem);
+        failure = *EVIDENCE(COMMAND_FAILED, .node = n->name, .subject = describe(n, e, command),
+                            .status = status, .quote = c->quote.words);
+        muster_outside_report(n->run->world, &failure);
         record(n, MUSTER_EVENT_EXEC_FAILED, e, text);
+        muster_outside_report(n->run->world, NULL);
         /* If that has not failed the run, only a final check still can. */
         service_identify(n->run->world, &muster_finally_property, &c->quote, problem);
     } else {
@@ -112,7 +119,7 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     if (final_check_is(n->run->world, e)) {
         if (!problem)
             count_tests(n, c);
-        final_check_ended(n->run->world, n->index, problem ? text : NULL);
+        final_check_ended(n->run->world, n->index, problem ? text : NULL, &failure);
     } else if (native_step_number(n->run, e)) {
         native_step_ended(n->run, problem ? text : NULL);
     } else if (worker) {
@@ -140,7 +147,7 @@ void native_exec_kill(struct native_node *n, const struct muster_entry *e, const
         if (c->entry == e && c->program)
             native_command_kill(n, c->program);
         if (c->entry == e)
-            conclude(n, c, reason);
+            conclude(n, c, reason, NULL);
     }
 }
 
@@ -213,7 +220,7 @@ void native_exec_tick(struct native_node *n)
             native_wake_at(n->run, deadline);
         } else {
             native_command_kill(n, c->program);
-            conclude(n, c, "timed out");
+            conclude(n, c, "timed out", NULL);
         }
     }
 }
@@ -250,7 +257,7 @@ void native_exec_ended(struct native_node *n, int program, int status)
                      describe(n, c->entry, command));
     }
     if (c)
-        conclude(n, c, status == 0 ? NULL : native_command_end(program, status, how));
+        conclude(n, c, status == 0 ? NULL : native_command_end(program, status, how), &status);
 }
 
 void native_exec_finish(struct native_node *n)
@@ -278,8 +285,10 @@ void native_exec_check_recovery(const struct native_node *n, struct recovery_sta
         const struct muster_entry *e = n->now.command[i].entry;
         if (e && !e->exec.may_fail && !native_worker_of(n->run, e) &&
             !native_step_number(n->run, e) && !muster_entry_says_optional(n->run->scenario, e))
-            recovery_report(status, RECOVERY_STUCK, "%s on %s has still not finished",
-                            describe(n, e, command), n->name);
+            recovery_report(status, RECOVERY_STUCK,
+                            EVIDENCE(COMMAND_FAILED, .node = n->name, .detail = "unfinished",
+                                     .subject = describe(n, e, command)),
+                            "%s on %s has still not finished", describe(n, e, command), n->name);
     }
 }
 
@@ -295,5 +304,5 @@ void native_exec_interrupt(struct native_node *n)
 {
     struct native_command *c = native_final_check(n);
     if (c)
-        conclude(n, c, "ended because the node's program exited");
+        conclude(n, c, "ended because the node's program exited", NULL);
 }

@@ -241,7 +241,8 @@ void native_maelstrom_printed(struct native_node *n, const char *line)
     json_t *message = native_parse_json(line, &error);
     const char *problem = route(n, message, line);
     if (problem)
-        native_fail(n, "invalid Maelstrom message from %s: %s: %s", n->name, problem, line);
+        native_fail_with(n, EVIDENCE(INVALID_OUTPUT, .quote = line),
+                         "invalid Maelstrom message from %s: %s: %s", n->name, problem, line);
     json_decref(message);
 }
 

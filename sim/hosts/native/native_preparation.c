@@ -310,8 +310,8 @@ static void reject(struct native_run *run, const char *text)
 {
     struct muster_world *w = run->world;
     w->verdict.cannot_start |= !w->failed;
-    world_fail(w, MUSTER_CAUSE_UNMET, MUSTER_UNPREPARED, text,
-               muster_doc_get(run->scenario->root, "prepare")->key_mark);
+    world_fail_with(w, MUSTER_CAUSE_UNMET, MUSTER_UNPREPARED, EVIDENCE(UNPREPARED), text,
+                    muster_doc_get(run->scenario->root, "prepare")->key_mark);
 }
 
 static void give_up(struct native_run *run)
@@ -373,7 +373,8 @@ void native_preparation_note_entry(struct native_run *run, const struct muster_e
 void native_preparation_check_recovery(const struct native_run *run, struct recovery_status *status)
 {
     if (run->preparation && run->preparation->step)
-        recovery_report(status, RECOVERY_STUCK, "%s", describe_steps(run->node->run));
+        recovery_report(status, RECOVERY_STUCK, EVIDENCE(NO_PROGRESS, .detail = "preparation"),
+                        "%s", describe_steps(run->node->run));
 }
 
 void native_preparation_finish(struct native_run *run)

@@ -28,8 +28,10 @@ static void pass(struct native_node *n)
     native_set_ready(n);
 }
 
-/* End the probe in progress. problem: what it did instead of succeeding, or null. */
-static void conclude(struct native_node *n, const char *problem, const char *detail)
+/* End the probe in progress. problem: what it did instead of succeeding, or null. failure: a
+ * word for that. */
+static void conclude(struct native_node *n, const char *problem, const char *failure,
+                     const char *detail)
 {
     struct native_readiness *r = &n->now.readiness;
     assert(r->http.connection || r->program);
@@ -40,11 +42,14 @@ static void conclude(struct native_node *n, const char *problem, const char *det
     native_wake_at(n->run, r->next);
     if (!problem)
         n->probe_time = muster_time_max(n->probe_time, native_now() - r->asked);
-    if (problem)
+    if (problem) {
+        r->failure = failure;
+        (void)snprintf(r->words, sizeof r->words, "%.119s", detail);
         (void)snprintf(r->problem, sizeof r->problem, "; the last probe %.50s%s%.119s", problem,
                        detail[0] ? ": " : "", detail);
-    else
+    } else {
         pass(n);
+    }
 }
 
 /* ---- ports and URLs ---- */
@@ -55,7 +60,8 @@ static void check_response(struct native_node *n)
 {
     struct http_response *r = &n->now.readiness.http.response;
     http_response_end(r);
-    conclude(n, r->status >= 200 && r->status < 400 ? NULL : "got the answer", r->status_line);
+    conclude(n, r->status >= 200 && r->status < 400 ? NULL : "got the answer", "refusal",
+             r->status_line);
 }
 
 static bool listens_on_loopback(const struct native_node *n)
@@ -72,16 +78,17 @@ static void on_change(struct native_http *x)
     struct native_node *n = x->node;
     const int error = x->error;
     if (x->is_open && !x->request)
-        conclude(n, NULL, "");
+        conclude(n, NULL, NULL, "");
     else if (!x->is_closed)
         return;
     else if (x->response.status_line[0])
         check_response(n);
     else if (error == ECONNREFUSED && !n->config->ready.is_loopback && listens_on_loopback(n))
-        conclude(n, "was refused", "the program listens only on localhost; make it listen on "
-                                   "0.0.0.0, or see `muster docs durability`");
+        conclude(n, "was refused", "localhost",
+                 "the program listens only on localhost; make it listen on "
+                 "0.0.0.0, or see `muster docs durability`");
     else
-        conclude(n, "got no answer", error ? strerror(error) : "");
+        conclude(n, "got no answer", "no_answer", error ? strerror(error) : "");
 }
 
 /* ---- commands ---- */
@@ -100,7 +107,7 @@ void native_ready_ended(struct native_node *n, int program, int status)
     if (program != n->now.readiness.program)
         return;
     n->lacks_probe = status == SERVICE_NOT_EXECUTED;
-    conclude(n, status == 0 ? NULL : child_end(status, how), n->now.readiness.answer);
+    conclude(n, status == 0 ? NULL : child_end(status, how), "probe", n->now.readiness.answer);
 }
 
 /* ---- polling ---- */
@@ -179,7 +186,7 @@ void native_ready_tick(struct native_node *n)
     if (is_late && r->http.connection && r->http.response.status_line[0])
         check_response(n);
     else if (is_late && (r->http.connection || r->program))
-        conclude(n, "exceeded `ready.timeout`", r->answer);
+        conclude(n, "exceeded `ready.timeout`", "timeout", r->answer);
     if (n->now.is_ready ? !native_owes_probe(n) : !has_probe(c))
         return;
     if (n->now.is_ready && native_now() < final_probes_begin(n)) {

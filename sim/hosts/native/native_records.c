@@ -11,6 +11,8 @@
 #include "sim/hosts/native/native_workload.h"
 #include "sim/world/goals.h"
 #include "sim/world/mistakes.h"
+#include "sim/world/outside.h"
+#include "trace/failure_evidence.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -66,7 +68,8 @@ void native_record_obstacles(struct native_node *n)
                                                       .data = muster_text_bytes(*text)});
 }
 
-void native_fail(struct native_node *n, const char *format, ...)
+void native_fail_with(struct native_node *n, const struct muster_evidence *e, const char *format,
+                      ...)
 {
     char text[PATH_MAX];
     va_list arguments;
@@ -75,7 +78,9 @@ void native_fail(struct native_node *n, const char *format, ...)
     va_end(arguments);
     native_judge_start(n);
     native_record_obstacles(n);
+    muster_outside_report(n->run->world, e);
     native_note(n, MUSTER_SERVICE_FAILED, text);
+    muster_outside_report(n->run->world, NULL);
 }
 
 void native_set_ready(struct native_node *n)

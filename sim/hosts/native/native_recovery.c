@@ -12,28 +12,37 @@ static void check_restarts(const struct native_node *n, struct recovery_status *
 {
     const struct muster_world *w = n->run->world;
     if (service_is_in_crash_loop(&n->incarnations, w))
-        recovery_report(status, RECOVERY_LOOPING, "%s is still in a crash loop: it %s", n->name,
-                        n->last_exit);
+        recovery_report(status, RECOVERY_LOOPING, &n->crash_loop,
+                        "%s is still in a crash loop: it %s", n->name, n->last_exit);
     else if (n->now.phase == NATIVE_DOWN || n->now.kill_at)
-        recovery_report(status, RECOVERY_UNCERTAIN, "%s has not started again", n->name);
+        recovery_report(status, RECOVERY_UNCERTAIN, NULL, "%s has not started again", n->name);
     else if (n->last_exit[0] && !n->restarts.finished &&
              !service_has_outlived_failures(&n->incarnations, w))
-        recovery_report(status, RECOVERY_UNCERTAIN, "%s has failed too recently", n->name);
+        recovery_report(status, RECOVERY_UNCERTAIN, NULL, "%s has failed too recently", n->name);
 }
 
 static void check_readiness(struct native_node *n, struct recovery_status *status)
 {
-    const char *probe = n->now.readiness.problem;
+    const struct native_readiness *r = &n->now.readiness;
+    const char *probe = r->problem;
     if (n->now.phase == NATIVE_WAITING) {
-        recovery_report(status, RECOVERY_UNCERTAIN, "%s still waits for another group", n->name);
+        recovery_report(status, RECOVERY_UNCERTAIN, NULL, "%s still waits for another group",
+                        n->name);
     } else if (!n->now.is_ready) {
-        recovery_report(status, RECOVERY_STUCK, "%s %s%s", n->name,
+        recovery_report(status, RECOVERY_STUCK,
+                        EVIDENCE(NOT_READY, .node = n->name, .detail = r->failure,
+                                 .quote = r->words), "%s %s%s", n->name,
                         n->config->ready.exits ? "has still not finished" : "is still not ready",
                         probe);
     } else if (n->now.hook.program) {
-        recovery_report(status, RECOVERY_STUCK, "%s still runs a `post_start` hook", n->name);
+        recovery_report(status, RECOVERY_STUCK,
+                        EVIDENCE(NOT_READY, .node = n->name, .detail = "hook"),
+                        "%s still runs a `post_start` hook", n->name);
     } else if (native_owes_probe(n)) {
-        recovery_report(status, RECOVERY_STUCK, "%s is still unhealthy%s", n->name, probe);
+        recovery_report(status, RECOVERY_STUCK,
+                        EVIDENCE(NOT_READY, .node = n->name, .subject = "health",
+                                 .detail = r->failure, .quote = r->words),
+                        "%s is still unhealthy%s", n->name, probe);
         native_wake_at(n->run, 0);
     }
 }

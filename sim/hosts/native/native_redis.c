@@ -219,7 +219,8 @@ static void execute(struct client *c)
     send_reply(c);
     native_key_update(s->run, c->node, s->key_values);
     if (muster_redis_is_shut(c->redis))
-        native_fail(c->node, "%s sent SHUTDOWN; use `store: crash` to stop Redis", c->node->name);
+        native_fail_with(c->node, EVIDENCE(INVALID_OUTPUT, .quote = "SHUTDOWN"),
+                         "%s sent SHUTDOWN; use `store: crash` to stop Redis", c->node->name);
     if (muster_redis_ending(c->redis)) /* QUIT or CLIENT KILL */
         for (uint32_t i = 0; i < s->slots; i++)
             if (open_client(s, i) && muster_redis_ends(s->client[i]->redis, s->client[i]->number))

@@ -145,11 +145,12 @@ static void check(const struct native_node *n, struct recovery_status *status)
         return;
     if (is_owed(x, m)) {
         explain(n, m, reason, sizeof reason);
-        recovery_report(status, RECOVERY_STUCK, "waited %" PRIu64 " s for the repair of %s: %s",
+        recovery_report(status, RECOVERY_STUCK, EVIDENCE(NOT_REPAIRED, .node = n->name),
+                        "waited %" PRIu64 " s for the repair of %s: %s",
                         (native_now() - h->since) / MUSTER_SECOND, n->name, reason);
     } else if (x->has_health_action && !native_machine_is_healthy(m) && !h->has_result &&
                !h->is_blocked) {
-        recovery_report(status, RECOVERY_UNCERTAIN, "no action has ended for %s", n->name);
+        recovery_report(status, RECOVERY_UNCERTAIN, NULL, "no action has ended for %s", n->name);
     } else if (n->now.is_paused) {
         muster_remark_shown(n->run->world, false, NOT_REPAIRED, why_not_repaired(x, m));
     }

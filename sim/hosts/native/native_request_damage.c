@@ -84,8 +84,13 @@ static const char *name_of(struct native_run *run, const struct request_survey *
     return name;
 }
 
+static bool is_on_one_node(const struct request_sample *s, uint32_t source)
+{
+    return s->damage == DAMAGE_TOTAL && s->node != MUSTER_ANY && source >= REQUEST_COMMANDS;
+}
+
 static void violate(struct native_run *run, const struct request_survey *survey, uint32_t i,
-                    const char *claim)
+                    const char *detail, const char *claim)
 {
     const struct request_sample *s = &survey->sample[i];
     const bool names_itself = i < REQUEST_COMMANDS || run->scenario->workload->write;
@@ -102,7 +107,10 @@ static void violate(struct native_run *run, const struct request_survey *survey,
                    survey->waited / MUSTER_SECOND, claim,
                    names_itself ? "" : name_of(run, survey, i),
                    names_itself ? "" : error[0] ? " fails: " : " fails", error);
-    recovery_wait_defer(run->world, &muster_recovery_property, text);
+    const struct muster_evidence *e =
+        EVIDENCE(REQUESTS_FAIL, .detail = detail, .subject = s->function, .quote = error,
+                 .node = is_on_one_node(s, i) ? run->node[s->node].name : NULL);
+    recovery_wait_defer(run->world, &muster_recovery_property, e, text);
     x->is_degraded = true;
     recovery_wait_note_busy(run->world);
 }
@@ -110,7 +118,7 @@ static void violate(struct native_run *run, const struct request_survey *survey,
 static void report_outage(struct native_run *run, const struct request_survey *survey, uint32_t i)
 {
     const struct request_sample *s = &survey->sample[i];
-    const bool is_one_node = s->node != MUSTER_ANY && i >= REQUEST_COMMANDS;
+    const bool is_one_node = is_on_one_node(s, i);
     char claim[128 + MUSTER_NODE_NAME_MAX];
     (void)snprintf(claim, sizeof claim, "%s%s%s",
                    i >= REQUEST_COMMANDS && run->scenario->workload->write && !reads(s)
@@ -120,7 +128,7 @@ static void report_outage(struct native_run *run, const struct request_survey *s
                    : s->error[0] ? "a workload command that succeeds without faults no longer does"
                                  : "a workload command that succeeds without faults no longer ends",
                    is_one_node ? " on " : "", is_one_node ? run->node[s->node].name : "");
-    violate(run, survey, i, claim);
+    violate(run, survey, i, "outage", claim);
 }
 
 /* A gap is certain if the control has no failure, and otherwise a matter of statistics. */
@@ -138,7 +146,7 @@ static void judge_gap(struct native_run *run, const struct request_survey *surve
                        is_storm ? "recovers only when the load stops" : "stays degraded",
                        100 * s->rate.answers / s->rate.requests,
                        100 * usual.answers / usual.requests);
-        violate(run, survey, i, claim);
+        violate(run, survey, i, is_storm ? "under_load" : "degraded", claim);
     } else if (requests_fall_short(s->rate, usual, SMALL)) { /* no figures, so runs share it */
         muster_remark(run->world, false, "long after the last fault, %s still succeeds less often "
                                          "than without faults; the gap is too small to violate "

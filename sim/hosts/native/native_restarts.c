@@ -69,5 +69,6 @@ void native_restarts_finish(struct native_node *n)
 {
     if (n->config->restart.policy != RESTART_UNSTATED && !n->run->saw_fault &&
         service_is_in_crash_loop(&n->incarnations, n->run->world))
-        native_fail(n, "%s is in a crash loop without a fault: it %s", n->name, n->last_exit);
+        native_fail_with(n, &n->crash_loop, "%s is in a crash loop without a fault: it %s",
+                         n->name, n->last_exit);
 }

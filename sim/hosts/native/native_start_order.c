@@ -83,8 +83,11 @@ void native_hook_ended(struct native_node *n, int program, int status)
         return;
     n->hooks_done++;
     if (status != 0 && !n->now.kill_at && !native_disk_excuses(n, status))
-        native_fail(n, "`post_start` hook %u of %s %s%s", n->hooks_done, n->name,
-                    child_end(status, how), n->now.hook.quote.text);
+        native_fail_with(n,
+                         EVIDENCE(COMMAND_FAILED, .detail = "hook", .status = &status,
+                                  .quote = n->now.hook.quote.words),
+                         "`post_start` hook %u of %s %s%s", n->hooks_done, n->name,
+                         child_end(status, how), n->now.hook.quote.text);
     n->now.hook = (struct native_command){0};
     native_wake_at(n->run, 0);
 }

@@ -107,8 +107,9 @@ static void request_quiet(struct native_node *n, const char *text)
     char *end;
     const double seconds = strtod(text, &end);
     if (end == text || *end || !(seconds >= 0 && seconds <= QUIET_SECONDS_MAX)) {
-        native_fail(n, "%s gave ANTITHESIS_STOP_FAULTS '%.40s'; expected a number of seconds",
-                    n->name, text);
+        native_fail_with(n, EVIDENCE(INVALID_OUTPUT, .quote = text),
+                         "%s gave ANTITHESIS_STOP_FAULTS '%.40s'; expected a number of seconds",
+                         n->name, text);
         return;
     }
     const muster_dur duration = (muster_dur)(seconds * MUSTER_SECOND);

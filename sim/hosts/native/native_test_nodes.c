@@ -191,10 +191,13 @@ static void report_hang(struct native_node *n, const char *what)
     char *dump = muster_supervisor_dump(), text[sizeof n->run->world->verdict.text];
     struct muster_text deadlock = muster_text_in(text, sizeof text);
     muster_text_add(&deadlock, "is in a deadlock: ");
+    const size_t label = deadlock.length;
     what = thread_dump_find_deadlock(dump, &deadlock) ? text : what;
     while (dump && *dump)
         native_record_stack_line(n, strsep(&dump, "\n"));
-    native_fail(n, "%s %s", n->name, what);
+    native_fail_with(n,
+                     EVIDENCE(DEADLOCK, .detail = what == text ? NULL : "hang",
+                              .quote = what == text ? text + label : NULL), "%s %s", n->name, what);
 }
 
 bool native_test_find_deadlock(struct native_run *run)

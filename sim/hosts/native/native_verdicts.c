@@ -108,12 +108,16 @@ void native_judge_last_incarnation(struct native_node *n)
         return;
     if (!n->was_ready) {
         if (is_down && n->now.restart_at && !n->now.has_met_disk_error)
-            native_fail(n, "%s never became ready: it exited first", n->name);
+            native_fail_with(n, EVIDENCE(NOT_READY, .detail = "exited"),
+                             "%s never became ready: it exited first", n->name);
         else if (is_down && n->has_launched)
             service_warn(w, "%s went down and had never been ready; check `ready`", n->name);
     } else if (native_is_hung(n)) {
-        native_fail(n, "%s never became ready after its restart%s; if it needs longer to recover, "
-                       "raise `duration`", n->name, n->now.readiness.problem);
+        native_fail_with(n,
+                         EVIDENCE(NOT_READY, .detail = n->now.readiness.failure,
+                                  .quote = n->now.readiness.words),
+                         "%s never became ready after its restart%s; if it needs longer to "
+                         "recover, raise `duration`", n->name, n->now.readiness.problem);
     } else if (is_overdue(n, 0, RECOVERY_SUSPECT) && !has_failed) {
         service_warn(w, "%s is not ready after its restart; end all faults, or list it under "
                         "`recovery`", n->name);

@@ -204,7 +204,8 @@ void native_workload_check_recovery(const struct native_node *n, struct recovery
 {
     for (const struct native_worker *x = n->run->workload->workers; x; x = x->next)
         if (x->is_running && x->node == n->index)
-            recovery_report(status, RECOVERY_UNCERTAIN, "%s still runs its workload", n->name);
+            recovery_report(status, RECOVERY_UNCERTAIN, NULL, "%s still runs its workload",
+                            n->name);
 }
 
 void native_worker_declare_goal(struct native_run *run, const struct native_worker *x)

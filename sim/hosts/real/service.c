@@ -8,6 +8,8 @@
 #include "sim/hosts/real/service_state.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
+#include "sim/world/outside.h"
+#include "trace/failure_evidence.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -35,15 +37,17 @@ static void service_note(struct service_member *m, uint16_t note, struct muster_
     (void)run_record(m->service->run, &r);
 }
 
-static __attribute__((format(printf, 2, 3))) void fail(struct service_member *m, const char *format,
-                                                       ...)
+static __attribute__((format(printf, 3, 4))) void
+fail(struct service_member *m, const struct muster_evidence *e, const char *format, ...)
 {
     char text[256];
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
+    muster_outside_report(m->service->run->world, e);
     service_note(m, MUSTER_SERVICE_FAILED, muster_text_bytes(text));
+    muster_outside_report(m->service->run->world, NULL);
 }
 
 /* ---- starting ---- */
@@ -140,8 +144,8 @@ static void start(void *self, uint32_t p, uint64_t flags)
         e.is_too_long ? -E2BIG : child_start(&run->member[p].child, &run->loop, &options);
     if (error) {
         service_not_executed(run->world, p, "service_runs");
-        fail(m, "cannot start '%s' in '%s': %s", options.words[0], options.folder,
-             strerror(-error));
+        fail(m, EVIDENCE(CANNOT_RUN), "cannot start '%s' in '%s': %s", options.words[0],
+             options.folder, strerror(-error));
     }
     muster_memory_free(&e.memory);
 }
@@ -310,7 +314,8 @@ static void ended(void *self, uint32_t p, int status)
     const muster_dur restart_after = m->life.config->restart_after;
     char how[CHILD_END_ROOM];
     if (member->is_stopping && service_is_fatal(status)) {
-        fail(m, "%s %s while it was stopping", name_of(m), child_end(status, how));
+        fail(m, EVIDENCE(EXITED, .detail = "stopping", .status = &status),
+             "%s %s while it was stopping", name_of(m), child_end(status, how));
     } else if (member->is_stopping) {
         leader_set(&s->leaders, p, false, 0);
         service_note(m, MUSTER_NOTE_STOPPED, (struct muster_bytes){0});
@@ -326,8 +331,8 @@ static void ended(void *self, uint32_t p, int status)
     } else {
         if (status == SERVICE_NOT_EXECUTED)
             service_not_executed(s->run->world, p, "service_runs");
-        fail(m, "%s %s by itself%s", name_of(m), child_end(status, how),
-             m->life.quote.text);
+        fail(m, EVIDENCE(EXITED, .status = &status, .quote = m->life.quote.words),
+             "%s %s by itself%s", name_of(m), child_end(status, how), m->life.quote.text);
     }
 }
 
@@ -366,7 +371,8 @@ static muster_time tend_member(struct service_member *m, muster_time now)
     } else if (now >= life->kill_at) {
         struct muster_text t = muster_text_in(timeout, sizeof timeout);
         muster_text_add_duration(&t, life->config->stop_timeout);
-        fail(m, "%s ignores %s: it still runs after its stop_timeout of %s, and is killed",
+        fail(m, EVIDENCE(NOT_STOPPED),
+             "%s ignores %s: it still runs after its stop_timeout of %s, and is killed",
              name_of(m), muster_service_stop_signal_name(m->life.config), timeout);
     }
     if (life->config->leads.url)

@@ -99,25 +99,25 @@ TEST(a_crash_is_its_assert)
     char line[MUSTER_SIGNATURE_SIZE];
     for (size_t i = 0; i < 2; i++) {
         muster_signature_crash(texts[i], line);
-        assert_string_equal(line, "no_crash f: Assertion `n < #' failed.");
+        assert_string_equal(line, "no_crash crashed saying f: Assertion `n < #' failed.");
     }
-    muster_signature_crash("the code under test died of signal 11 (Segmentation fault)", line);
-    assert_string_equal(line, "no_crash signal # (Segmentation fault)");
+    muster_signature_crash("Segmentation fault", line);
+    assert_string_equal(line, "no_crash crashed saying Segmentation fault");
     muster_signature_crash(": Assertion", line);
-    assert_string_equal(line, "no_crash : Assertion");
+    assert_string_equal(line, "no_crash crashed saying : Assertion");
     muster_signature_crash("", line);
-    assert_string_equal(line, "no_crash ");
+    assert_string_equal(line, "no_crash crashed");
 }
 
 TEST(a_crash_is_identified_by_its_place)
 {
     static const char *const cases[][2] = {
-        {"died of signal 6 (Aborted): x: /a b/core/a.c:312: f: Assertion `n < 8' failed.",
+        {"x: /a b/core/a.c:312: f: Assertion `n < 8' failed.",
          "a.c:312: f: Assertion `n < 8' failed."},
-        {"died of signal 11 (Segmentation fault): in f at drain.c:19", "in f at drain.c:19"},
-        {"died of signal 11 (Segmentation fault): in repair; compile with -g to see the line", ""},
-        {"died of signal 6 (Aborted): f: Assertion `n < 8' failed.", ""},
-        {"died of signal 6 (Aborted): retry in 10:30", ""},
+        {"in f at drain.c:19", "in f at drain.c:19"},
+        {"in repair; compile with -g to see the line", ""},
+        {"f: Assertion `n < 8' failed.", ""},
+        {"retry in 10:30", ""},
         {": Assertion", ""},
         {"", ""},
     };

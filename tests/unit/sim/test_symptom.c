@@ -13,8 +13,10 @@ static void compare(bool is_same, const char *property, const char *a, const cha
         .names = {"ada", "bob", "db1", "db2", "web-app"}, .groups = groups, .group_count = 2};
     char first[MUSTER_SYMPTOM_SIZE], second[MUSTER_SYMPTOM_SIZE];
     const enum muster_failure_cause cause = muster_stored_cause(&s, property);
-    muster_symptom_write(&s, (struct muster_failure){cause, property, NULL, a}, first);
-    muster_symptom_write(&s, (struct muster_failure){cause, property, NULL, b}, second);
+    const struct muster_evidence *ea = EVIDENCE(VIOLATED, .quote = a);
+    const struct muster_evidence *eb = EVIDENCE(VIOLATED, .quote = b);
+    muster_symptom_write(&s, (struct muster_failure){cause, property, NULL, ea}, first);
+    muster_symptom_write(&s, (struct muster_failure){cause, property, NULL, eb}, second);
     if ((strcmp(first, second) == 0) != is_same)
         fail_msg("'%s' gives '%s', and '%s' gives '%s'", a, first, b, second);
 }
@@ -38,9 +40,39 @@ TEST(data_does_not_count)
     };
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++)
         compare(true, "p", pairs[i][0], pairs[i][1]);
-    compare(true, "no_job_twice", "db1 does job 'a', which", "db2 repeated job 'b', which it");
-    compare(true, "no_job_twice", "db1 does job 'alice', which", "db2 does job 'carol', which");
-    compare(true, "linearizable", "explains a read", "explains a cas");
+}
+
+static bool are_one(const struct muster_evidence *a, const struct muster_evidence *b)
+{
+    char first[MUSTER_SYMPTOM_SIZE], second[MUSTER_SYMPTOM_SIZE];
+    muster_symptom_write(NULL, (struct muster_failure){.property = "p", .evidence = a}, first);
+    muster_symptom_write(NULL, (struct muster_failure){.property = "p", .evidence = b}, second);
+    return strcmp(first, second) == 0;
+}
+
+TEST(evidence_counts_but_not_an_example)
+{
+    const int exit_1 = 1 << 8, exit_2 = 2 << 8, segv = 11, abrt = 6;
+    assert_true(are_one(EVIDENCE(LOST_ITEMS, .subject = "x"), EVIDENCE(LOST_ITEMS)));
+    assert_true(are_one(EVIDENCE(EXITED, .status = &exit_1), EVIDENCE(EXITED, .status = &exit_2)));
+    assert_false(are_one(EVIDENCE(EXITED, .status = &segv), EVIDENCE(EXITED, .status = &abrt)));
+    assert_false(are_one(EVIDENCE(EXITED, .status = &segv), EVIDENCE(EXITED, .status = &exit_1)));
+    assert_false(are_one(EVIDENCE(COMMAND_FAILED, .subject = "x"), EVIDENCE(COMMAND_FAILED)));
+    assert_false(are_one(EVIDENCE(NOT_READY, .detail = "hook"), EVIDENCE(NOT_READY)));
+    assert_false(are_one(EVIDENCE(NOT_READY), EVIDENCE(CRASH_LOOP)));
+}
+
+TEST(no_quote_makes_a_failure_excusable)
+{
+    const int finished = 0, failed = 1 << 8;
+    const char *words = "worker exited with status 0";
+    assert_true(muster_evidence_is_excusable(EVIDENCE(EXITED, .status = &finished), false));
+    assert_false(
+        muster_evidence_is_excusable(EVIDENCE(EXITED, .status = &failed, .quote = words), false));
+    assert_false(muster_evidence_is_excusable(
+        EVIDENCE(CRASH_LOOP, .status = &failed, .quote = words), true));
+    assert_true(
+        muster_evidence_is_excusable(EVIDENCE(NOT_READY, .quote = " in a crash loop"), true));
 }
 
 TEST(tests_errors_and_groups_count)

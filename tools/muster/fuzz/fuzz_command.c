@@ -193,14 +193,14 @@ static const char *known_remark(const struct muster_fuzz *x, const struct muster
 static void print_ambiguity(const struct muster_known_finding *k)
 {
     const struct muster_finding stored = muster_finding_of(k->scenario->root);
-    const char *wording = k->key.message + strlen(k->key.property) + strlen(" ");
+    const char *wording = k->key.facts + strlen(k->key.property) + strlen(" ");
     if (k->count == 0 || k->key.is_assertion)
         return;
     fputs("    muster cannot tell these failures apart, so this excuses ", stdout);
     if (muster_identity_is_whole(stored.identity))
         muster_inert_printf(stdout, "any %s\n", stored.identity);
     else if (wording[0])
-        muster_inert_printf(stdout, "any that reads: %s\n", wording);
+        muster_inert_printf(stdout, "any like: %s\n", wording);
     else
         muster_inert_printf(stdout, "any failure of %s\n", k->key.property);
 }

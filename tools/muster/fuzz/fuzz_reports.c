@@ -32,6 +32,7 @@ static struct muster_report_failure *failure_of(const struct muster_fuzz *x,
 {
     struct muster_run_result result = {.seed = f->seed};
     muster_run_result_fail(&result, f->cause, f->property, f->message);
+    result.evidence = f->evidence;
     memcpy(result.difference, f->difference, sizeof result.difference);
     struct muster_memory m = {0};
     if (f->path[0] && !f->is_trace_lost)
@@ -101,6 +102,7 @@ static void put_finding(json_t *findings, const struct muster_fuzz *x,
     muster_json_put_if_any(o, "property", f->property);
     muster_json_put_if_any(o, "outcome", outcome ? outcome : muster_report_verdict(f->code));
     muster_json_put_if_any(o, "text", f->message);
+    muster_json_put_if_any(o, "reason", muster_reason_name(f->evidence.reason));
     muster_json_put_if_any(o, "identity", f->identity);
     muster_json_put_if_any(o, "strategy", muster_patterns[f->pattern].strategy);
     muster_json_put_if_any(o, "pattern", muster_patterns[f->pattern].name);

@@ -303,8 +303,10 @@ static void observe(void *data, struct muster_run_order *order, struct muster_ru
     if (!end.is_cut_short && verdict.code != MUSTER_RUN_PASSED)
         (void)snprintf(t->failure, sizeof t->failure, "%s", verdict.text);
     t->is_unprepared = t->failure[0] && strcmp(verdict.property, MUSTER_UNPREPARED) == 0;
-    t->lacks_items = strstr(t->failure, " acknowledged i") || /* "ids" or "items" */
-                     strstr(t->failure, "the final read ");
+    const enum muster_reason reason = t->failure[0] ? verdict.evidence.reason : MUSTER_REASON_NONE;
+    t->lacks_items = reason == MUSTER_REASON_LOST_ITEMS || reason == MUSTER_REASON_FAILED_READ ||
+                     (reason == MUSTER_REASON_UNUSABLE_READ &&
+                      strcmp(verdict.evidence.subject, "read") == 0);
 }
 
 void muster_trial_run(const char *path, const char *text, const struct muster_registry *registry,
