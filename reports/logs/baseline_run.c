@@ -41,14 +41,14 @@ static bool collect(const struct muster_scenario *s, const struct muster_trace *
                     struct muster_wordings *all)
 {
     struct muster_scenario brief = *s;
+    brief.recovery = MUSTER_RECOVERY_UNSTATED;
+    brief.duration = muster_time_min(s->duration, muster_trace_at(t, t->count - 1)->time + MARGIN);
     struct muster_run_result result;
     const struct muster_experiment e = {&brief, t->seed, MUSTER_FOR_CONTROL, .skipped = UINT32_MAX,
                                         .options.without_faults = true,
                                         .observer = {on_record, all, sizeof *all, run_briefly},
                                         .wait = muster_experiment_wait_interruptibly,
                                         .is_quiet = true};
-    brief.recovery = MUSTER_RECOVERY_UNSTATED;
-    brief.duration = muster_time_min(s->duration, muster_trace_at(t, t->count - 1)->time + MARGIN);
     return muster_experiment_run(&e, &result) == MUSTER_JOBS_DONE && !all->is_full &&
            result.cause != MUSTER_CAUSE_CRASH && result.code != MUSTER_REPORT_INTERNAL;
 }

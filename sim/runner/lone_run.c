@@ -43,6 +43,16 @@ enum muster_jobs_end muster_run_alone(const struct muster_scenario *s, uint64_t 
     return muster_experiment_run(&e, result);
 }
 
+static enum muster_jobs_end run_last(const struct muster_scenario *s, uint64_t seed,
+                                     struct lone_run x, const char *trace, muster_message_sink say,
+                                     struct muster_run_result *result)
+{
+    x.trace = trace;
+    const struct muster_experiment e = {s, seed, MUSTER_FOR_REPORT,
+                                        .observer = {NULL, &x, sizeof x, run_seed}, .say = say};
+    return muster_experiment_run(&e, result);
+}
+
 /* The file is the parent's, so that the trace survives a crash of the code under test. */
 enum muster_jobs_end muster_run_last(const struct muster_scenario *s, uint64_t seed,
                                      const struct muster_run_result *earlier,
@@ -51,17 +61,13 @@ enum muster_jobs_end muster_run_last(const struct muster_scenario *s, uint64_t s
     struct muster_temporary_file file;
     struct lone_run x = {earlier, NULL, muster_cache_reserve_trace(s),
                          muster_runner_confirms(s) ? earlier->hash : 0};
-    const struct muster_experiment e = {s, seed, MUSTER_FOR_REPORT,
-                                        .observer = {NULL, &x, sizeof x, run_seed}, .say = say};
     if (x.trace_limit == 0 || !muster_temporary_file_open_large(&file))
-        return muster_experiment_run(&e, result);
-    x.trace = file.path;
-    enum muster_jobs_end end = muster_experiment_run(&e, result);
+        return run_last(s, seed, x, NULL, say, result);
+    const enum muster_jobs_end end = run_last(s, seed, x, file.path, say, result);
     const bool is_lost = end == MUSTER_JOBS_DONE && result->cause == MUSTER_CAUSE_IO;
     if (end == MUSTER_JOBS_DONE && !is_lost)
         muster_cache_add_trace(s, seed, &file);
     muster_temporary_file_close(&file);
-    x.trace = NULL;
     /* A full disk must not change the verdict. */
-    return is_lost ? muster_experiment_run(&e, result) : end;
+    return is_lost ? run_last(s, seed, x, NULL, say, result) : end;
 }
