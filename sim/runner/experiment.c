@@ -59,19 +59,18 @@ static void apply_options(const void *job, struct muster_scenario *s, struct mus
 
 /* ---- in the child ---- */
 
-/* The process ends after this, so nothing is freed. */
+/* The process ends after this, so the arena stays mapped. */
 static void simulate(void *data, const char *text, struct muster_shared_start *start)
 {
-    static struct muster_memory memory;
-    static struct muster_scenario s;
-    static struct muster_arena arena;
+    struct muster_memory memory = {0};
+    struct muster_arena arena;
     struct job *job = data;
     const struct muster_experiment *e = &job->experiment;
     const struct muster_scenario *written =
         start ? muster_scenario_of_text(start->scenario.path, text, e->snapshot.registry, NULL)
               : e->scenario;
     assert(written);
-    s = *written;
+    struct muster_scenario s = *written;
     apply_options(job, &s, &memory);
     if (!start && muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
         muster_memory_short();
@@ -84,6 +83,7 @@ static void simulate(void *data, const char *text, struct muster_shared_start *s
     else
         (void)muster_run_seed(&order, &(struct muster_verdict){0}, &job->result);
     job->has_ended = true;
+    muster_memory_free(&memory);
 }
 
 static bool agrees(void *data, const void *from_snapshot)
