@@ -55,7 +55,7 @@ void muster_report_sum(const struct muster_report_scenario *s, struct muster_rep
         total->events += r->events;
         total->simulated += r->simulated;
         total->wall += r->wall;
-        total->code = (enum muster_report_code)muster_report_graver(total->code, r->code);
+        total->code = (enum muster_report_code)muster_more_severe(total->code, r->code);
     }
 }
 

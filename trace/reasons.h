@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Whether a search may leave a failure unjudged, because its input asked too much. */
+/* Whether a failure is left unjudged if a longer run has it without faults, too (judgment.h). */
 enum muster_excusable {
     MUSTER_EXCUSABLE_NEVER,
     MUSTER_EXCUSABLE_IF_UNMET,    /* unless it violates a safety property */
@@ -54,7 +54,9 @@ enum muster_excusable {
     X(ANOMALY, "anomaly", IF_UNMET, false) /* any other in a history */                            \
     X(NO_PROGRESS, "no_progress", IF_UNMET, false)                                                 \
     X(NOT_REPAIRED, "not_repaired", IF_UNMET, false)                                               \
-    X(UNPREPARED, "unprepared", IF_UNMET, false)
+    X(UNPREPARED, "unprepared", IF_UNMET, false)                                                   \
+    X(TOO_BUSY, "too_busy", NEVER, false) /* a search has stopped the run, like the next */        \
+    X(FLOOD, "flood", NEVER, false)
 
 enum muster_reason {
 #define X(id, name, excusable, has_example) MUSTER_REASON_##id,

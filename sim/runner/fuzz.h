@@ -21,6 +21,7 @@
 #include "sim/fuzz/turns.h"
 #include "sim/runner/finding_file.h"
 #include "sim/runner/jobs.h"
+#include "sim/runner/judgment.h"
 #include "sim/runner/run_profile.h"
 #include "sim/runner/shard_checks.h"
 #include "sim/runner/shard_state.h"
@@ -79,7 +80,7 @@ struct muster_fuzz_source {
 };
 
 /* Data that a run reports besides its result, in memory that worker and parent share. */
-struct muster_fuzz_told {
+struct muster_fuzz_observations {
     _Atomic uint8_t stage; /* enum muster_run_stage; the parent reads it during the run */
     _Atomic bool is_late;  /* the parent sets this when the time is up */
     muster_fault_set fired; /* the kinds of entries that did */
@@ -94,23 +95,11 @@ struct muster_fuzz_told {
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
     uint64_t shown[MUSTER_EXAMPLES_MAX]; /* hashes of the notes that it shows; 0 ends them */
     bool gave_up_early; /* in the wait for recovery, so its failure is only counted */
-    struct muster_hidden_failures hidden; /* if its failure is known, or may be excused */
+    struct muster_hidden_failures hidden; /* if its failure is known, or may not be judged */
     struct muster_known_finding *hiding;  /* whose failure it has, besides that reported */
     bool needs_full_length;             /* its early end has given no verdict */
-    /* Why the input counts as passed, although its run did not; see fuzz_excuses.c. */
-    enum muster_fuzz_excuse {
-        MUSTER_EXCUSE_NONE,
-        MUSTER_EXCUSE_COST,
-        MUSTER_EXCUSE_LENGTH,
-        MUSTER_EXCUSE_BURST,
-        MUSTER_EXCUSE_WIPE,
-        MUSTER_EXCUSE_UNPREPARED,
-        MUSTER_EXCUSE_FLOOD,
-        MUSTER_EXCUSES,
-    } excuse;
-    char excused[512];      /* the message of that failure */
     muster_time stopped_at; /* by its cost */
-    bool is_flooded;        /* see flood_guard.h; then `excused` says what the programs did */
+    bool is_flooded;        /* see flood_guard.h */
     /* Only if the frame adapts: */
     struct muster_features features;
     struct muster_baseline observed; /* only its resources, unless the run is the baseline */
@@ -126,15 +115,8 @@ struct muster_fuzz_told {
     bool is_written_baseline;            /* see muster_fuzz_accept_baseline */
 };
 
-struct muster_excuse_kind {
-    const char *name;
-    const char *prefix;      /* of its files in OUT/unshrunk */
-    const char *consequence; /* a clause about the scenario; null: each input gets its own note */
-};
-extern const struct muster_excuse_kind muster_excuse_kinds[MUSTER_EXCUSES];
-
-/* The inputs with one kind of excuse. All are saved. */
-struct muster_fuzz_excused {
+/* The inputs that were not judged for one reason. All are saved. */
+struct muster_fuzz_unjudged {
     uint64_t count;
     uint32_t frame;            /* of the first, like the next two */
     char text[512], path[512]; /* the path is empty if nothing is written */
@@ -154,7 +136,7 @@ struct muster_fuzz_baseline {
     struct muster_activities activities;
     uint32_t noted[MUSTER_FUZZ_CHANGES_MAX], noted_count;    /* keys of changed activities */
     uint64_t ended_early, repeated_in_full, watched_in_vain; /* inputs */
-    uint8_t noted_excuses;                  /* a bit for each enum muster_fuzz_excuse */
+    uint8_t noted_unjudged;                  /* a bit for each enum muster_unjudged */
     bool owes_own_start;                    /* see muster_fuzz_share_start */
     uint64_t made; /* inputs, including those of a campaign that this one resumes */
     bool failed; /* and has yet to be repeated as an input, which reports it */
@@ -191,7 +173,7 @@ struct muster_fuzz_failure {
     struct muster_fuzz_source source;
     struct muster_run_result result;
     struct muster_plan plan;
-    muster_dur cpu; /* as in `told` */
+    muster_dur cpu; /* as in `seen` */
 };
 
 /* Failures of one scenario with one symptom. The first input is written at once, and shrunk while
@@ -276,7 +258,7 @@ struct muster_fuzz {
     struct muster_plan *plans;
     uint32_t *frame_of;
     struct muster_fuzz_order *orders;
-    struct muster_fuzz_told *told;
+    struct muster_fuzz_observations *seen;
     struct muster_run_result results[MUSTER_FUZZ_WINDOW];
     char *text[MUSTER_FUZZ_WINDOW]; /* of a scenario that matches no frame; else null */
     struct muster_fuzz_source sources[MUSTER_FUZZ_WINDOW];
@@ -313,7 +295,7 @@ struct muster_fuzz {
     muster_dur cpu_before; /* muster_jobs_cpu() at `started` */
     muster_dur run_cost;   /* in CPU time, from scratch: that of the slowest baseline */
     uint64_t runs, events, failed, invalid, changed;
-    struct muster_fuzz_excused excused[MUSTER_EXCUSES];
+    struct muster_fuzz_unjudged unjudged[MUSTER_UNJUDGED_KINDS];
     uint64_t left_out;                       /* number of files that could not be used … */
     char left_out_first[512];                /* … and a message about the first */
     char problem[768]; /* why the campaign fails, other than by a finding; else empty */
@@ -408,7 +390,7 @@ struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
 /* The user's timeline, to which an input adds faults; null if there is none. */
 const struct muster_doc *muster_fuzz_own_entries(const struct muster_plan_frame *frame);
 
-/* fuzz_hidden.c: in a worker, run an input, and fill its `told`. */
+/* fuzz_hidden.c: in a worker, run an input, and fill its `seen`. */
 void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result);
 /* fuzz_run.c: the same, but only for its first failure. Returns the known finding that excuses
  * that, or null. */
@@ -500,7 +482,7 @@ const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
 /* ---- fuzz_examples.c: a note about an action gets the first input that shows it ---- */
 
 /* In the worker, after a run. */
-void muster_fuzz_list_shown(struct muster_fuzz_told *told, const struct muster_world *w);
+void muster_fuzz_list_shown(struct muster_fuzz_observations *seen, const struct muster_world *w);
 /* When the input is merged. */
 void muster_fuzz_keep_examples(struct muster_fuzz *x, uint32_t input);
 /* When all workers have ended: write those whose notes no run has refuted, and free all. */
@@ -539,20 +521,12 @@ void muster_fuzz_end_activities(struct muster_activities *seen, const struct mus
 /* After an input has passed: set its `changes`. This may take a longer run of it. */
 void muster_fuzz_look_for_changes(struct muster_fuzz *x, uint32_t input);
 
-/* ---- fuzz_excuses.c ---- */
+/* ---- fuzz_unjudged.c ---- */
 
-/* In a worker: turn the failure of an input into a pass if it only shows that the fuzzer has asked
- * too much, and set its `excuse`. This may take a control run of its scenario, s. */
-void muster_fuzz_excuse(struct muster_fuzz *x, uint32_t input, const struct muster_scenario *s,
-                        struct muster_run_result *result);
-/* Whether the failure of a plan, which has no verdict yet, may be excused. */
-bool muster_fuzz_may_excuse(const struct muster_fuzz *x, uint32_t input,
-                            const struct muster_run_result *result);
-/* Whether a failure of s may be excused, and a control run has the same symptom. */
-bool muster_fuzz_fails_without_faults(struct muster_fuzz *x, const struct muster_plan_frame *f,
-                                      const struct muster_scenario *s,
-                                      const struct muster_run_result *result);
+/* In a worker, once an input has run. s: its scenario. */
+struct muster_input_traits muster_fuzz_traits_of(struct muster_fuzz *x, uint32_t input,
+                                                 const struct muster_scenario *s);
 /* In the parent: save the input, tell the user, and ask less from now on. */
-void muster_fuzz_learn_excuse(struct muster_fuzz *x, uint32_t input);
+void muster_fuzz_learn_unjudged(struct muster_fuzz *x, uint32_t input);
 
 #endif

@@ -7,13 +7,13 @@
 
 #include <stdlib.h>
 
-void muster_fuzz_list_shown(struct muster_fuzz_told *told, const struct muster_world *w)
+void muster_fuzz_list_shown(struct muster_fuzz_observations *seen, const struct muster_world *w)
 {
     uint32_t count = 0;
-    memset(told->shown, 0, sizeof told->shown);
+    memset(seen->shown, 0, sizeof seen->shown);
     for (const struct muster_goal *g = muster_world_goals(w); g; g = g->next)
         if (g->is_shown && !g->reached && count < MUSTER_EXAMPLES_MAX)
-            told->shown[count++] = g->hash;
+            seen->shown[count++] = g->hash;
 }
 
 static void keep(struct muster_fuzz *x, uint32_t input, uint64_t hash)
@@ -32,7 +32,7 @@ static void keep(struct muster_fuzz *x, uint32_t input, uint64_t hash)
 
 void muster_fuzz_keep_examples(struct muster_fuzz *x, uint32_t input)
 {
-    const uint64_t *shown = x->told[input].shown;
+    const uint64_t *shown = x->seen[input].shown;
     for (uint32_t i = 0; x->tallies && i < MUSTER_EXAMPLES_MAX && shown[i] != 0; i++)
         keep(x, input, shown[i]);
 }

@@ -44,7 +44,7 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
     muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &f.key);
     if (s)
         f.faults = muster_added_faults(s, x->text[input] ? NULL : muster_fuzz_own_entries(frame));
-    f.faults &= x->told[input].fired;
+    f.faults &= x->seen[input].fired;
     f.has_wipe = frame->adapts && (f.faults & MUSTER_STORE_WIPES);
     return f;
 }
@@ -99,7 +99,7 @@ struct muster_known_finding *muster_fuzz_known_for(const struct muster_fuzz *x, 
                                                    const struct muster_scenario *s,
                                                    const struct muster_run_result *result)
 {
-    if (x->known_count == 0 || result->code == MUSTER_REPORT_PASSED)
+    if (x->known_count == 0 || !muster_run_result_fails(result))
         return NULL;
     const struct failure failure = describe(x, input, s, result);
     return muster_fuzz_find_known(x, failure.scenario, &failure.key, s, failure.faults);
@@ -147,7 +147,7 @@ static struct muster_fuzz_failure *enqueue(struct muster_fuzz *x, uint32_t input
     failure->faults = faults;
     failure->count = finding < x->finding_count;
     failure->text = x->text[input];
-    failure->cpu = x->told[input].cpu;
+    failure->cpu = x->seen[input].cpu;
     failure->source = x->sources[input];
     failure->result = x->results[input];
     muster_plan_copy(&failure->plan, &x->plans[input]);
@@ -161,7 +161,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
 {
     const struct muster_run_result *result = &x->results[input];
     if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX) {
-        x->code = muster_report_graver(x->code, result->code);
+        x->code = muster_more_severe(x->code, result->code);
         return;
     }
     if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX - 1)
@@ -188,7 +188,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
     memcpy(f->difference, result->difference, sizeof f->difference);
     memcpy(f->property, result->property, sizeof f->property);
     const int error = muster_fuzz_save_draft(x, first, f);
-    x->code = muster_report_graver(x->code, error);
+    x->code = muster_more_severe(x->code, error);
     if (error)
         muster_fuzz_keep_input(x, input, f);
     uint32_t alike = 0;
@@ -213,7 +213,7 @@ static void count_failure(struct muster_fuzz *x, uint32_t input, const struct fa
     x->turns[x->frame_of[input]].failed++;
     if (i < x->finding_count)
         (void)enqueue(x, input, i,
-                      x->told[input].gave_up_early ? MUSTER_FAULT_SET_ALL : failure->faults);
+                      x->seen[input].gave_up_early ? MUSTER_FAULT_SET_ALL : failure->faults);
     else
         add_finding(x, input, failure);
 }
@@ -292,7 +292,7 @@ static void add_to_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f)
         return;
     if (i == f->variant_count) {
         f->variants[f->variant_count++] = (struct muster_fuzz_variant){.faults = failure->faults};
-        x->code = muster_report_graver(x->code, muster_fuzz_save_variant(x, &f->variants[i]));
+        x->code = muster_more_severe(x->code, muster_fuzz_save_variant(x, &f->variants[i]));
         x->generation++;
     }
     f->variants[i].count += failure->count;
@@ -304,7 +304,7 @@ void muster_fuzz_finish_finding(struct muster_fuzz *x)
     struct muster_fuzz_finding *f = &x->findings[x->settled++];
     if (x->is_shrinking && x->shrinker->is_done) {
         *f = x->shrinker->finding;
-        x->code = muster_report_graver(x->code, x->shrinker->error);
+        x->code = muster_more_severe(x->code, x->shrinker->error);
     }
     muster_fuzz_settle_input(x, f);
     x->is_shrinking = false;
@@ -313,7 +313,7 @@ void muster_fuzz_finish_finding(struct muster_fuzz *x)
     if (f->known)
         excuse(x, f, f->count);
     else
-        x->code = muster_report_graver(x->code, f->code);
+        x->code = muster_more_severe(x->code, f->code);
     if (f->same)
         x->findings[f->same - 1].count += f->count;
     dequeue(x);
@@ -328,7 +328,7 @@ bool muster_fuzz_settle_findings(struct muster_fuzz *x)
             f->tried = is_wanted(x, f->property) && claim_shrink_time(x);
             if (f->tried)
                 return true;
-            x->code = muster_report_graver(x->code, muster_fuzz_set_aside(x, f));
+            x->code = muster_more_severe(x->code, muster_fuzz_set_aside(x, f));
             muster_fuzz_finish_finding(x);
             continue;
         }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gives an input its verdict. If its failure is known or excused, the input runs again for each
- * other check that has failed or was left out, so that the first hides none of them. */
+/* Gives an input its verdict. If its failure is known or not judged, the input runs again for
+ * each other check that has failed or was left out, so that the first hides none of them. */
 #include "sim/runner/fuzz.h"
 
 #include <assert.h>
@@ -19,27 +19,29 @@ static void add_new(struct muster_hidden_failures *all, const struct muster_hidd
 
 void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result)
 {
-    static struct muster_fuzz_told first;
+    static struct muster_fuzz_observations first;
     struct muster_plan *p = &x->plans[input];
-    struct muster_fuzz_told *told = &x->told[input];
+    struct muster_fuzz_observations *seen = &x->seen[input];
     struct muster_known_finding *known = muster_fuzz_simulate(x, input, result);
-    if ((!known && !told->excuse) || told->hidden.count == 0)
+    if ((!known && !result->unjudged) || seen->hidden.count == 0)
         return;
-    memcpy(&first, told, sizeof first);
+    memcpy(&first, seen, sizeof first);
+    if (result->unjudged) /* its checks count for nothing */
+        memset(first.judged, 0, sizeof first.judged);
     struct muster_hidden_failures hidden = first.hidden;
     for (uint32_t i = 0; i < hidden.count; i++) {
         struct muster_run_result other = {.scenario = result->scenario, .seed = result->seed};
         p->hidden = hidden.at[i];
         const bool is_known = muster_fuzz_simulate(x, input, &other);
         assert(other.cause != MUSTER_CAUSE_INVALID);
-        if (!is_known && strcmp(other.property, p->hidden.property) == 0) {
+        if (!is_known && !other.unjudged && strcmp(other.property, p->hidden.property) == 0) {
             *result = other;
-            told->hiding = known;
-            memcpy(told->judged, first.judged, sizeof told->judged);
+            seen->hiding = known;
+            memcpy(seen->judged, first.judged, sizeof seen->judged);
             return;
         }
-        add_new(&hidden, &told->hidden);
+        add_new(&hidden, &seen->hidden);
     }
     p->hidden.from = 0;
-    memcpy(told, &first, sizeof first);
+    memcpy(seen, &first, sizeof first);
 }

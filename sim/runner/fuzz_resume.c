@@ -142,7 +142,7 @@ static void save_matrices(struct muster_fuzz *x)
         if (out && muster_atomic_commit(out, path, false))
             continue;
         x->say("cannot write '%s': %s", path, strerror(errno));
-        x->code = muster_report_graver(x->code, MUSTER_EXIT_IO);
+        x->code = muster_more_severe(x->code, MUSTER_EXIT_IO);
     }
 }
 
@@ -204,7 +204,7 @@ static void add_this_attempt(const struct muster_fuzz *x, struct muster_shard_st
 {
     int code = 0;
     for (uint32_t i = 0; i < x->finding_count; i++)
-        code = muster_report_graver(code, x->findings[i].known ? 0 : x->findings[i].code);
+        code = muster_more_severe(code, x->findings[i].known ? 0 : x->findings[i].code);
     s->finding_code = (uint64_t)code;
     s->finding_files = 0;
     for (const struct muster_fuzz_finding *f = x->findings; f < x->findings + x->settled; f++)
@@ -226,7 +226,7 @@ void muster_fuzz_save_position(struct muster_fuzz *x, bool is_finished)
     x->noted = muster_runner_now();
     x->noted_runs = x->runs;
     if (x->draws && x->runs > 0 && !is_finished)
-        x->code = muster_report_graver(x->code, muster_fuzz_save_next(x, s.next));
+        x->code = muster_more_severe(x->code, muster_fuzz_save_next(x, s.next));
     if (x->draws && x->runs > 0 && !is_finished && x->request.corpus)
         save_matrices(x);
     if (!x->request.is_shard)
@@ -239,7 +239,7 @@ void muster_fuzz_save_position(struct muster_fuzz *x, bool is_finished)
     if (write_state(x, path, &s))
         return;
     x->say("cannot write '%s': %s", path, strerror(errno));
-    x->code = muster_report_graver(x->code, MUSTER_EXIT_IO);
+    x->code = muster_more_severe(x->code, MUSTER_EXIT_IO);
 }
 
 void muster_fuzz_save_refusal(const struct muster_fuzz *x, int code)

@@ -25,7 +25,7 @@ static const char *save_text(struct muster_fuzz *x, const struct muster_plan *p,
     if (muster_atomic_write(path, muster_stored_scenario(text, path, p->scenario, m)))
         return path;
     x->say("cannot write '%s': %s", path, strerror(errno));
-    x->code = muster_report_graver(x->code, MUSTER_EXIT_IO);
+    x->code = muster_more_severe(x->code, MUSTER_EXIT_IO);
     return NULL;
 }
 
@@ -47,9 +47,9 @@ void muster_fuzz_save_suspects(struct muster_fuzz *x)
 {
     for (uint64_t n = x->merged; x->draws && n < x->assigned; n++) {
         const uint32_t i = (uint32_t)(n % MUSTER_FUZZ_WINDOW);
-        if (x->suspect[i] || x->told[i].stage != MUSTER_STAGE_SUSPECTED ||
+        if (x->suspect[i] || x->seen[i].stage != MUSTER_STAGE_SUSPECTED ||
             !x->frames[x->frame_of[i]].real_programs || muster_fuzz_has_first_failure(x) ||
-            (x->done[i] && x->results[i].code == MUSTER_REPORT_PASSED))
+            (x->done[i] && !muster_run_result_fails(&x->results[i])))
             continue;
         struct muster_memory m = {0};
         const char *path = muster_fuzz_save_input(x, i, "suspected", &m);
@@ -97,7 +97,7 @@ void muster_fuzz_settle_input(const struct muster_fuzz *x, struct muster_fuzz_fi
 void muster_fuzz_report_suspects(struct muster_fuzz *x)
 {
     for (uint32_t i = 0; i < MUSTER_FUZZ_WINDOW; i++) {
-        const bool has_passed = x->done[i] && x->results[i].code == MUSTER_REPORT_PASSED;
+        const bool has_passed = x->done[i] && !muster_run_result_fails(&x->results[i]);
         if (has_passed || muster_fuzz_has_first_failure(x))
             muster_fuzz_clear_suspect(x, i);
         if (x->suspect[i] && x->suspect[i][0])

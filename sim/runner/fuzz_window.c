@@ -75,8 +75,8 @@ static void slide(struct muster_fuzz *x)
     while (!muster_fuzz_has_first_failure(x)) {
         while (x->entered - x->merged < width(x) &&
                muster_fuzz_next_input(x, slot_of(x->entered))) {
-            x->told[slot_of(x->entered)].stage = MUSTER_STAGE_RUNNING;
-            x->told[slot_of(x->entered)].is_late = false;
+            x->seen[slot_of(x->entered)].stage = MUSTER_STAGE_RUNNING;
+            x->seen[slot_of(x->entered)].is_late = false;
             x->done[slot_of(x->entered++)] = false;
         }
         if (x->merged == x->assigned || !x->done[slot_of(x->merged)])
@@ -183,10 +183,10 @@ static bool abandons(void *cookie, const struct muster_jobs_range *range)
     struct muster_fuzz *x = cookie;
     const uint32_t slot = slot_of(range->first);
     if (range->scenario != TASK_RUN || !x->draws || range->first == 0 ||
-        x->told[slot].stage != MUSTER_STAGE_RUNNING || !x->frames[x->frame_of[slot]].real_programs)
+        x->seen[slot].stage != MUSTER_STAGE_RUNNING || !x->frames[x->frame_of[slot]].real_programs)
         return false;
     const muster_dur overrun = muster_budget_overrun();
-    x->told[slot].is_late = overrun > 0;
+    x->seen[slot].is_late = overrun > 0;
     if (overrun < RUN_OVERRUN)
         return false;
     x->say("note: the time was up during input %" PRIu64 ", which has no verdict",
@@ -198,7 +198,7 @@ static bool abandons(void *cookie, const struct muster_jobs_range *range)
 static void merge_late_failures(struct muster_fuzz *x)
 {
     for (uint64_t i = x->merged; i < x->assigned && !muster_fuzz_has_first_failure(x); i++)
-        if (x->done[slot_of(i)] && x->results[slot_of(i)].code != MUSTER_REPORT_PASSED)
+        if (x->done[slot_of(i)] && muster_run_result_fails(&x->results[slot_of(i)]))
             merge(x, slot_of(i));
 }
 

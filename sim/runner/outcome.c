@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-int muster_report_graver(int a, int b)
+int muster_more_severe(int a, int b)
 {
     static const int order[] = {70, 74, 65, 64, 3, 1, 2};
     for (size_t i = 0; i < sizeof order / sizeof *order; i++)

@@ -24,7 +24,7 @@ enum muster_report_code {
 #define MUSTER_EXIT_INTERRUPTED 130
 
 /* The more serious of two exit codes, in the order 70, 74, 65, 64, 3, 1, 2, 0. */
-int muster_report_graver(int a, int b);
+int muster_more_severe(int a, int b);
 
 /* Receives an error or a warning: one line, without its newline. */
 typedef void (*muster_message_sink)(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -3,6 +3,8 @@
  * (sim/world/question.h). This module decides which of them need another run, carries that out,
  * and remembers what it has learned (run_cache.h).
  *
+ * judgment.h then decides whether the input of a search passes, fails or is not judged.
+ *
  * The rule is that a command simulates a scenario and seed at most twice. So the second run of a
  * failure keeps all that later steps need: its trace, and the shrinker's view of it.
  *

@@ -53,7 +53,7 @@ bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s,
 void muster_run_result_fail(struct muster_run_result *result, enum muster_failure_cause cause,
                             const char *property, const char *text)
 {
-    result->code = muster_report_graver(result->code, muster_cause_traits(cause).code);
+    result->code = muster_more_severe(result->code, muster_cause_traits(cause).code);
     result->cause = cause;
     result->identity[0] = 0;
     result->evidence = (struct muster_evidence){0};

@@ -9,10 +9,23 @@
 #include "sim/trace/trace.h"
 #include "sim/world/run_order.h"
 
+/* Why a search has not judged an input; each has a row in judgment.c. */
+enum muster_unjudged {
+    MUSTER_JUDGED,
+    MUSTER_UNJUDGED_COST,
+    MUSTER_UNJUDGED_FLOOD,
+    MUSTER_UNJUDGED_UNPREPARED,
+    MUSTER_UNJUDGED_WIPE,
+    MUSTER_UNJUDGED_LENGTH,
+    MUSTER_UNJUDGED_BURST,
+    MUSTER_UNJUDGED_KINDS,
+};
+
 /* The result of a run. Without pointers, because workers send it through a pipe. */
 struct muster_run_result {
     uint32_t scenario; /* index in the suite */
     int32_t code;      /* enum muster_report_code */
+    enum muster_unjudged unjudged; /* if set, the code is no verdict */
     uint64_t seed;
     uint64_t hash, events;
     muster_dur simulated, wall;
@@ -36,6 +49,12 @@ struct muster_run_result {
     char trace[512];                         /* path of the trace, if one was written */
     char difference[MUSTER_DIFFERENCE_SIZE]; /* both records where two runs of one seed differ */
 };
+
+/* An input that does not fail has passed, or was not judged. */
+static inline bool muster_run_result_fails(const struct muster_run_result *result)
+{
+    return result->code != MUSTER_REPORT_PASSED && !result->unjudged;
+}
 
 /* Record a failure, without evidence. The more serious of two codes is kept, the last cause,
  * property and text. */

@@ -41,5 +41,6 @@ void flood_guard_poll(struct muster_world *w)
                    "the run was stopped after %" PRIu64 " ms, and %" PRIu64
                    " times the work of one without added faults",
                    w->now / MUSTER_MILLISECOND, work.units / x->baseline.units);
-    world_fail(w, MUSTER_CAUSE_LIMIT, MUSTER_LIMITS, text, (struct muster_mark){0});
+    world_fail_with(w, MUSTER_CAUSE_LIMIT, MUSTER_LIMITS, EVIDENCE(FLOOD), text,
+                    (struct muster_mark){0});
 }

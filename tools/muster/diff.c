@@ -24,7 +24,7 @@ static int verify_both(struct operand both[static 2])
     int code = 0;
     for (int i = 0; i < 2; i++)
         if (!both[i].trace || !muster_trace_verify(both[i].trace, &both[i].diagnostics))
-            code = muster_report_graver(code, muster_trace_file_code(&both[i].diagnostics));
+            code = muster_more_severe(code, muster_trace_file_code(&both[i].diagnostics));
     return code;
 }
 

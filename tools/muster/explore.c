@@ -532,7 +532,7 @@ static int run_rounds(struct explorer *x)
     const int failure =
         judge_checks(x, end == MUSTER_EXPLORE_DONE && x->search.totals.states_before > 0);
     if (failure)
-        return muster_report_graver(code, failure);
+        return muster_more_severe(code, failure);
     if (x->options.draws > 0)
         return report_drawn(x);
     if (code)

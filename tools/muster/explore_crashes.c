@@ -71,12 +71,12 @@ static int save_findings(struct crash_explorer *x)
         uint32_t i = 0;
         if (!run)
             continue;
-        code = muster_report_graver(code, run->code);
+        code = muster_more_severe(code, run->code);
         muster_failure_key_make(x->scenario, MUSTER_FAILURE_OF(run), &keys[count]);
         while (strcmp(keys[i].symptom, keys[count].symptom) != 0)
             i++;
         if (i == count && count < LISTED_MAX) {
-            code = muster_report_graver(code, save_finding(x, point));
+            code = muster_more_severe(code, save_finding(x, point));
             count++;
         }
     }
@@ -121,7 +121,7 @@ static int report(struct crash_explorer *x)
     }
     if (t->failed > LISTED_MAX)
         printf("  and %u more\n", t->failed - LISTED_MAX);
-    code = muster_report_graver(code, judge_checks(x, t));
+    code = muster_more_severe(code, judge_checks(x, t));
     if (t->done < total)
         printf("not exhausted: %u were not tried\n", total - t->done);
     if (muster_interrupted && code == 0)

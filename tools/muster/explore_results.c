@@ -82,7 +82,7 @@ int muster_explore_keep(struct muster_explore_results *x, struct muster_finding_
         add_finding(x, run, (struct muster_failure_request){s, file->path, file->program},
                     is_file ? muster_finding_trace_path(file->path, file->memory) : NULL);
     muster_scenario_free(s);
-    return muster_report_graver(run->code, trace_error);
+    return muster_more_severe(run->code, trace_error);
 }
 
 void muster_explore_add_mistakes(struct muster_explore_results *x,
@@ -217,7 +217,7 @@ int muster_explore_conclude(struct muster_explore_results *x,
     if ((json && (!out || muster_output_close(out, json) != 0)) ||
         (code != MUSTER_EXIT_USAGE &&
          write_reports(x, registry, options, s ? s->name : options->input, code) != 0))
-        code = muster_report_graver(code, MUSTER_EXIT_IO);
+        code = muster_more_severe(code, MUSTER_EXIT_IO);
     for (uint32_t i = 0; i < x->finding_count; i++)
         muster_failure_free(x->finding[i].failure);
     muster_warnings_free(&x->warnings);

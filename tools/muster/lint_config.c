@@ -81,7 +81,7 @@ struct muster_lint_count muster_lint_configs(struct muster_paths *paths, bool ve
         n.files++;
         n.invalid += code == MUSTER_EXIT_INVALID;
         n.unreadable += code == MUSTER_EXIT_IO;
-        n.code = muster_report_graver(n.code, code);
+        n.code = muster_more_severe(n.code, code);
         memset(d, 0, sizeof *d);
         free(path);
     }

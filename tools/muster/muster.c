@@ -170,7 +170,7 @@ static int dispatch(const struct muster_command *c, int argc, char **argv,
     else
         muster_options_say("out of memory");
     const int error = muster_code_coverage_finish(code);
-    code = error ? muster_report_graver(code, error) : code;
+    code = error ? muster_more_severe(code, error) : code;
     free((void *)(uintptr_t)all.processes);
     free((void *)(uintptr_t)all.properties);
     return code;
@@ -203,7 +203,7 @@ static int flush_output(int code)
         muster_end_unread();
     muster_options_say("cannot write to standard output: %s",
                        errno ? strerror(errno) : "write error");
-    return muster_report_graver(code, MUSTER_EXIT_IO);
+    return muster_more_severe(code, MUSTER_EXIT_IO);
 }
 
 int muster_main_with(int argc, char **argv, const struct muster_registry *registry,

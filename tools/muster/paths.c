@@ -110,7 +110,7 @@ static int add_files(struct found *found, const char *folder, int depth)
         if (entry->d_name[0] == '.')
             continue;
         char *path = join(folder, entry->d_name);
-        error = muster_report_graver(error, path ? add_entry(found, path, depth) : out_of_memory());
+        error = muster_more_severe(error, path ? add_entry(found, path, depth) : out_of_memory());
     }
     closedir(dir);
     return error;
@@ -147,7 +147,7 @@ static int add_linked(struct found *found)
         if (leads_above(links->at[i], found->visited.at[0]))
             muster_options_say("'%s' is skipped: it links to a parent directory", links->at[i]);
         else
-            error = muster_report_graver(error, add_files(found, links->at[i], 0));
+            error = muster_more_severe(error, add_files(found, links->at[i], 0));
     }
     muster_paths_free(links);
     muster_paths_free(&found->visited);
@@ -172,7 +172,7 @@ static int add_folder(struct muster_paths *p, const char *path, bool some)
 {
     struct found found = {.configs = p->configs};
     int error = add_files(&found, path, 0);
-    error = muster_report_graver(error, add_linked(&found));
+    error = muster_more_severe(error, add_linked(&found));
     if (some)
         name_others(&found.others);
     if (!error && found.scenarios.count == 0 && some) {
@@ -184,7 +184,7 @@ static int add_folder(struct muster_paths *p, const char *path, bool some)
     const size_t earlier = p->count; /* its own files differ, and a merge has very many */
     for (size_t i = 0; i < found.scenarios.count; i++) {
         int failed = append_unless_among(p, earlier, found.scenarios.at[i]);
-        error = muster_report_graver(error, failed);
+        error = muster_more_severe(error, failed);
     }
     free(found.scenarios.at);
     muster_paths_free(&found.others);

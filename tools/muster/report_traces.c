@@ -164,12 +164,12 @@ static int write_report(struct output *x, const struct muster_options *o)
     x->recording = muster_memory_need((size_t)o->operand_count * sizeof(struct muster_trace *));
     for (int i = 0; i < o->operand_count; i++) {
         const char *path = muster_options_operand(o, i);
-        code = muster_report_graver(code, (is_lcov(path) ? read_coverage : read_trace)(x, path));
+        code = muster_more_severe(code, (is_lcov(path) ? read_coverage : read_trace)(x, path));
     }
-    code = muster_report_graver(code, add_recordings(x));
+    code = muster_more_severe(code, add_recordings(x));
     free(x->recording);
     if (x->file)
-        code = muster_report_graver(code, muster_report_file_close(x->file, NULL, NULL));
+        code = muster_more_severe(code, muster_report_file_close(x->file, NULL, NULL));
     return code;
 }
 

@@ -85,7 +85,7 @@ int muster_results_report(const struct muster_shared_options *options,
     for (uint32_t i = 0; options->github && i < results->suite.count; i++)
         annotate(out, results->suite.scenarios[i]);
     const int code = muster_results_write(options->junit, &results->suite, muster_report_junit);
-    return muster_report_graver(code, options->html ? write_html(options->html, results) : 0);
+    return muster_more_severe(code, options->html ? write_html(options->html, results) : 0);
 }
 
 int muster_results_reserve_output(const struct muster_shared_options *options)

@@ -218,7 +218,7 @@ static void load_one(struct muster_suite *s, const struct muster_suite_item *ite
     struct muster_sources sources = {0};
     struct muster_source script;
     if (!d) {
-        s->code = muster_report_graver(s->code, MUSTER_EXIT_INTERNAL);
+        s->code = muster_more_severe(s->code, MUSTER_EXIT_INTERNAL);
         muster_options_say("out of memory");
         return;
     }
@@ -259,7 +259,7 @@ static void load_one(struct muster_suite *s, const struct muster_suite_item *ite
                                                         .warnings = warnings,
                                                         .unreadable = d->io};
         keep_problems(&s->at[s->count - 1], d);
-        s->code = muster_report_graver(s->code, d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID);
+        s->code = muster_more_severe(s->code, d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID);
         muster_sources_free(&sources);
     } else {
         add_scenario(s, item, scenario);

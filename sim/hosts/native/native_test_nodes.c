@@ -113,7 +113,7 @@ bool native_test_excuses(struct native_node *n, int status)
         observer->explained(observer->cookie);
     if (!tests->has_ignored || q->has_later_error)
         return false;
-    q->text[0] = 0;
+    q->text[0] = q->words[0] = 0;
     if (others.length == 0 && gap) {
         service_text_append(q->text, sizeof q->text, "; apart from its ignored tests: ");
         service_text_append(q->text, sizeof q->text, gap);
@@ -127,6 +127,7 @@ bool native_test_excuses(struct native_node *n, int status)
     }
     service_text_append(q->text, sizeof q->text, "; failed test: ");
     service_text_append(q->text, sizeof q->text, names);
+    service_text_append(q->words, sizeof q->words, names);
     return false;
 }
 

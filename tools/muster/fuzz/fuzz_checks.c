@@ -43,7 +43,7 @@ __attribute__((format(printf, 2, 3))) static void fail(struct muster_fuzz_comman
     (void)vsnprintf(c->campaign.problem, sizeof c->campaign.problem, format, arguments);
     va_end(arguments);
     muster_inert_printf(stdout, "FAILED  %s\n", c->campaign.problem);
-    c->campaign.code = muster_report_graver(c->campaign.code, MUSTER_REPORT_UNMET);
+    c->campaign.code = muster_more_severe(c->campaign.code, MUSTER_REPORT_UNMET);
 }
 
 static void print_written_clues(const struct muster_written_run *run)
@@ -87,7 +87,7 @@ static void judge_written(struct muster_fuzz_command *c, uint32_t i)
     char *command = muster_failure_command(&request, r->seed, r->cause == MUSTER_CAUSE_DIVERGED);
     fail(c, "%s fails as it is written: %s%s: %s", e->scenario->name, r->property,
          muster_cause_traits(r->cause).note, r->text);
-    x->code = muster_report_graver(x->code, r->code);
+    x->code = muster_more_severe(x->code, r->code);
     print_written_clues(&c->written[i]);
     if (command)
         muster_inert_printf(stdout, "  again:  %s\n", command);
@@ -215,7 +215,7 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
         muster_fuzz_warn(c, "no added fault had an effect; allow other kinds under `fuzz`, or add "
                             "a workload");
     if (would_pass && x->runs > 0 && x->invalid >= x->runs)
-        x->code = muster_report_graver(x->code, MUSTER_EXIT_INVALID);
+        x->code = muster_more_severe(x->code, MUSTER_EXIT_INVALID);
     if (c->shared.strict && c->warnings.count > 0 && x->code == 0)
         fail(c, "strict: %s", c->warnings.at[0].text);
 }

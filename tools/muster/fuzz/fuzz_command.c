@@ -317,8 +317,8 @@ static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_co
         c->rules = muster_suite_rules(&c->suite);
     if (c->coverage) {
         struct muster_coverage *none = calloc(1, sizeof *none);
-        code = muster_report_graver(code, none ? muster_coverage_save(c->coverage, none, c->rules)
-                                               : MUSTER_EXIT_INTERNAL);
+        code = muster_more_severe(code, none ? muster_coverage_save(c->coverage, none, c->rules)
+                                             : MUSTER_EXIT_INTERNAL);
         free(none);
     }
     return code ? code : visit_reports(c, hide_earlier_report);
@@ -401,8 +401,8 @@ static int run_campaign(struct muster_fuzz_command *c)
     if (c->rules)
         muster_config_coverage_explain(c->rules);
     if (c->coverage) /* before the summary, whose reader may have gone */
-        x->code = muster_report_graver(x->code,
-                                       muster_coverage_save(c->coverage, &x->coverage, c->rules));
+        x->code = muster_more_severe(x->code,
+                                     muster_coverage_save(c->coverage, &x->coverage, c->rules));
     if (end == MUSTER_JOBS_DONE && !x->problem[0] && !c->lists_left_out &&
         x->runs + x->resumed.runs + x->known_count + c->merge.count + c->shard_files.count == 0)
         muster_fuzz_warn(c, "nothing was tested: %s",
@@ -429,7 +429,7 @@ static int run_and_report(const struct muster_options *o, struct muster_fuzz_com
     (void)visit_reports(c, settle_earlier_report);
     muster_budget_close(muster_options_say, "the first runs, stored inputs, and the confirmation "
                                             "and reports of a finding");
-    return error ? muster_report_graver(code, error) : code;
+    return error ? muster_more_severe(code, error) : code;
 }
 
 static int run(struct muster_options *o, const struct muster_registry *registry)

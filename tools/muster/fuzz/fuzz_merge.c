@@ -148,7 +148,7 @@ static void judge_shard(struct muster_fuzz_command *c, const struct muster_shard
         return;
     muster_fuzz_warn(c, "shard %" PRIu64 "/%" PRIu64 " failed with exit code %d; see its output",
                      s->shard, s->shards, (int)code);
-    x->code = muster_report_graver(x->code, (int)code);
+    x->code = muster_more_severe(x->code, (int)code);
 }
 
 void muster_fuzz_judge_shards(struct muster_fuzz_command *c)

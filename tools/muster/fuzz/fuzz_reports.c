@@ -138,13 +138,13 @@ static void put_known(json_t *root, const struct muster_fuzz *x)
 static void put_excused(json_t *root, const struct muster_fuzz *x)
 {
     json_t *excused = muster_json_put(root, "excused", json_array());
-    for (uint32_t i = 0; i < MUSTER_EXCUSES; i++) {
-        if (x->excused[i].count == 0)
+    for (uint32_t i = 0; i < MUSTER_UNJUDGED_KINDS; i++) {
+        if (x->unjudged[i].count == 0)
             continue;
-        json_t *o = put_counted(excused, x->excused[i].count);
-        muster_json_put_if_any(o, "reason", muster_excuse_kinds[i].name);
-        muster_json_put_if_any(o, "text", x->excused[i].text);
-        muster_json_put_if_any(o, "path", x->excused[i].path);
+        json_t *o = put_counted(excused, x->unjudged[i].count);
+        muster_json_put_if_any(o, "reason", muster_unjudged_kinds[i].name);
+        muster_json_put_if_any(o, "text", x->unjudged[i].text);
+        muster_json_put_if_any(o, "path", x->unjudged[i].path);
     }
 }
 
@@ -171,7 +171,7 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     muster_fuzz_write_patterns(root, x);
     put_known(root, x);
     muster_json_put(root, "search", muster_fuzz_search_json(c));
-    muster_json_put_integer(root, "stopped", x->excused[MUSTER_EXCUSE_FLOOD].count);
+    muster_json_put_integer(root, "stopped", x->unjudged[MUSTER_UNJUDGED_FLOOD].count);
     put_excused(root, x);
     muster_json_put_integer(root, "changed", x->changed);
     muster_fuzz_write_costs(root);
@@ -242,14 +242,14 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
 {
     const struct muster_fuzz *x = &c->campaign;
     const size_t most =
-        (size_t)x->finding_count + x->known_count + MUSTER_EXCUSES + x->frame_count + 1;
+        (size_t)x->finding_count + x->known_count + MUSTER_UNJUDGED_KINDS + x->frame_count + 1;
     int explained = 0;
     rows->at = muster_memory_take(&rows->memory, most * sizeof *rows->at);
     for (uint32_t i = 0; i < x->finding_count; i++) {
         const struct muster_fuzz_finding *f = &x->findings[i];
         if (!is_distinct(f))
             continue;
-        explained = muster_report_graver(explained, f->code);
+        explained = muster_more_severe(explained, f->code);
         add_row(rows, f->scenario, f->property, f->path[0] ? f->path : f->aside,
                 f->count, (struct muster_report_run){
                     .seed = f->seed, .code = f->code, .done = true, .failure = failure_of(x, f)});
@@ -263,13 +263,13 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
                 (struct muster_report_run){.seed = x->request.first});
         name_case(rows, id_of_known(&x->known[i]));
     }
-    for (uint32_t i = 0; i < MUSTER_EXCUSES; i++) {
-        const struct muster_fuzz_excused *e = &x->excused[i];
+    for (uint32_t i = 0; i < MUSTER_UNJUDGED_KINDS; i++) {
+        const struct muster_fuzz_unjudged *e = &x->unjudged[i];
         if (e->count == 0)
             continue;
         add_row(rows, x->frames[e->frame].name, "excused", e->path, e->count,
                 (struct muster_report_run){.seed = x->request.first});
-        rows->at[rows->count - 1].case_name = muster_excuse_kinds[i].name;
+        rows->at[rows->count - 1].case_name = muster_unjudged_kinds[i].name;
     }
     for (uint32_t i = 0; i < x->frame_count; i++) {
         const struct muster_turns *t = &x->turns[i];
@@ -289,7 +289,7 @@ int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
     const char *json = c->shared.json;
     struct rows rows = {0};
     int error = json ? write_json(c, json, code) : 0;
-    error = muster_report_graver(error, muster_cobertura_write(c->cobertura, c->rules));
+    error = muster_more_severe(error, muster_cobertura_write(c->cobertura, c->rules));
     make_rows(c, code, &rows);
     rows.at[0].warnings = c->warnings.at;
     rows.at[0].warning_count = c->warnings.count;
@@ -300,7 +300,7 @@ int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
         .runs = x->runs,
         .simulated = x->simulated,
         .search = muster_fuzz_search_json(c)};
-    error = muster_report_graver(error, muster_results_report(&c->shared, &results));
+    error = muster_more_severe(error, muster_results_report(&c->shared, &results));
     for (uint32_t i = 0; i < rows.count; i++)
         muster_failure_free(rows.at[i].runs ? rows.at[i].runs->failure : NULL);
     muster_memory_free(&rows.memory);

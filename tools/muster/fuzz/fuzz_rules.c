@@ -326,7 +326,7 @@ static void hand_over(struct search *x)
         x->error = errno;
     else
         c->campaign.code =
-            muster_report_graver(c->campaign.code, muster_paths_add(&c->merge, path));
+            muster_more_severe(c->campaign.code, muster_paths_add(&c->merge, path));
 }
 
 static void run_as_written(struct search *x)
@@ -381,7 +381,7 @@ enum muster_jobs_end muster_fuzz_aim_at_rules(struct muster_fuzz_command *c)
     if (x.error) {
         muster_options_say("cannot save a scenario for a rule of the config: %s",
                            strerror(x.error));
-        c->campaign.code = muster_report_graver(c->campaign.code, MUSTER_EXIT_IO);
+        c->campaign.code = muster_more_severe(c->campaign.code, MUSTER_EXIT_IO);
     }
     muster_memory_free(&x.memory);
     return x.end;

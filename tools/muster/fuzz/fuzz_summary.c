@@ -39,12 +39,12 @@ static void print_faults(const struct muster_tally *t)
 
 void muster_fuzz_print_excused(const struct muster_fuzz *x)
 {
-    for (uint32_t i = 0; i < MUSTER_EXCUSES; i++) {
-        const struct muster_fuzz_excused *e = &x->excused[i];
+    for (uint32_t i = 0; i < MUSTER_UNJUDGED_KINDS; i++) {
+        const struct muster_fuzz_unjudged *e = &x->unjudged[i];
         if (e->count == 0)
             continue;
         muster_inert_printf(stdout, "%" PRIu64 " input%s excused (%s)%s%s", e->count,
-                            plural(e->count), muster_excuse_kinds[i].name,
+                            plural(e->count), muster_unjudged_kinds[i].name,
                             e->path[0] ? "; see " : "", e->path);
         putchar('\n');
     }

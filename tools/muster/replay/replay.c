@@ -206,7 +206,7 @@ static int replay_in_child(const struct replay_trace *x, const struct muster_tra
     if (pid == 0) {
         int code = replay_opened(x, t, d);
         exit(fflush(stdout) == 0 && !ferror(stdout) ? code
-                                                    : muster_report_graver(code, MUSTER_EXIT_IO));
+                                                    : muster_more_severe(code, MUSTER_EXIT_IO));
     }
     if (pid < 0) {
         muster_options_say("cannot start a process: %s", strerror(errno));
@@ -250,7 +250,7 @@ static int replay_all(const struct replay_trace *x, const struct muster_options 
         if (result == NOTHING_COMPARED)
             empty++;
         else
-            code = muster_report_graver(code, result);
+            code = muster_more_severe(code, result);
     }
     return empty == count ? MUSTER_EXIT_USAGE : code;
 }

@@ -177,8 +177,8 @@ static int go_and_print(struct muster_replay_view *x, const struct muster_replay
     }
     int code = muster_replay_go(x, position);
     if (code == 0 || code == MUSTER_REPORT_DIVERGED)
-        code = muster_report_graver(code, wanted->step ? muster_replay_step(x)
-                                                       : print_instant(x, wanted->state));
+        code = muster_more_severe(code, wanted->step ? muster_replay_step(x)
+                                                     : print_instant(x, wanted->state));
     return code;
 }
 

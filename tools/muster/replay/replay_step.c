@@ -44,7 +44,7 @@ static void complain(struct walk *w, const char *problem)
 {
     printf("%s\n", problem);
     if (!w->keys)
-        w->code = muster_report_graver(w->code, MUSTER_EXIT_USAGE);
+        w->code = muster_more_severe(w->code, MUSTER_EXIT_USAGE);
 }
 
 static void show_place(struct walk *w)
@@ -57,7 +57,7 @@ static void show_place(struct walk *w)
 
 static void go_to_position(struct walk *w, size_t position)
 {
-    w->code = muster_report_graver(w->code, muster_replay_go(w->x, position));
+    w->code = muster_more_severe(w->code, muster_replay_go(w->x, position));
     show_place(w);
 }
 

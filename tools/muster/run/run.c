@@ -184,7 +184,7 @@ static void repeat_failures(struct run *x, uint32_t i)
                                           is_known_failure(s, k) ? NULL : &look);
         else if (!is_known_failure(s, k))
             muster_failure_set_story(f, muster_real_story(s, s->runs[k].seed, &look));
-        x->code = muster_report_graver(x->code, error);
+        x->code = muster_more_severe(x->code, error);
         free(path);
     }
 }
@@ -277,7 +277,7 @@ static void print_scenario(struct run *x, uint32_t i)
     }
     muster_checks_free(&checks);
     x->unread = !muster_run_writes_files(&x->request) && muster_reader_has_gone();
-    x->code = muster_report_graver(x->code, total.code);
+    x->code = muster_more_severe(x->code, total.code);
     if (x->request.shared.changes[1])
         muster_report_compare(x->out, x->scenarios, x->suite.count, i);
 }
@@ -388,9 +388,9 @@ static int write_reports(const struct run *x, const struct muster_report_suite *
 {
     const struct muster_shared_options *files = &x->request.shared;
     int code = muster_results_write(files->junit, report, muster_report_junit);
-    code = muster_report_graver(code,
-                                muster_results_write(files->json, report, muster_report_json));
-    return muster_report_graver(code, files->html ? write_html(x, report) : 0);
+    code = muster_more_severe(code,
+                              muster_results_write(files->json, report, muster_report_json));
+    return muster_more_severe(code, files->html ? write_html(x, report) : 0);
 }
 
 /* Print and write the coverage, with that of earlier commands. */
@@ -403,7 +403,7 @@ static int report_coverage(struct run *x)
         muster_run_print_coverage(x->out, x->coverage, &x->suite);
     if (!x->request.quiet)
         muster_config_coverage_print(x->out, x->rules);
-    return muster_report_graver(error, muster_cobertura_write(x->request.cobertura, x->rules));
+    return muster_more_severe(error, muster_cobertura_write(x->request.cobertura, x->rules));
 }
 
 static int run_suite(struct run *x)
@@ -454,11 +454,11 @@ static int run_suite(struct run *x)
     if (!x->request.quiet || end == MUSTER_JOBS_INTERRUPTED)
         muster_report_summary(x->out, &report, x->color);
     int error = x->rules ? report_coverage(x) : 0;
-    x->code = muster_report_graver(x->code, write_reports(x, &report));
+    x->code = muster_more_severe(x->code, write_reports(x, &report));
     if (x->coverage && !error)
         error = muster_coverage_save(x->request.coverage, x->coverage, x->rules);
-    x->code = muster_report_graver(x->code, error);
-    x->code = muster_report_graver(x->code, x->suite.code);
+    x->code = muster_more_severe(x->code, error);
+    x->code = muster_more_severe(x->code, x->suite.code);
     /* An interrupted suite has not passed, even if no run has failed. */
     return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
 }
@@ -490,7 +490,7 @@ static int load_and_run(struct run *x, const struct muster_options *o)
                                x->request.tags[0] ? ", and the tag" : "");
         else if (x->suite.code == 0)
             muster_options_say("no scenario has the tag '%s'", x->request.tags[0]);
-        return muster_report_graver(x->suite.code, x->suite.code ? 0 : MUSTER_EXIT_USAGE);
+        return muster_more_severe(x->suite.code, x->suite.code ? 0 : MUSTER_EXIT_USAGE);
     }
     if (!x->request.last_failed && !muster_suite_check_filters(&x->suite, &request) &&
         x->request.shared.strict)

@@ -169,8 +169,8 @@ static int write_results(struct test_search *x, struct muster_report_run *first,
             all[suite.count++] = report_of(c->name, c->runs, c->run_count);
     const struct muster_search_results results = {suite, x->registry, .leaves_output = true};
     const int error = muster_results_write(x->request.shared.json, &suite, muster_report_json);
-    const int code = muster_report_graver(error,
-                                          muster_results_report(&x->request.shared, &results));
+    const int code = muster_more_severe(error,
+                                        muster_results_report(&x->request.shared, &results));
     for (uint32_t i = 0; i < suite.count; i++)
         for (uint64_t k = 0; k <= all[i].seed_last - all[i].seed_first; k++)
             muster_failure_free(all[i].runs[k].failure);
@@ -206,8 +206,8 @@ static int run_command(const struct muster_options *o, struct test_search *x)
         code = test_report_strict(x, &result, &first);
     if (code == 0)
         print_pass(x, result.simulated);
-    code = muster_report_graver(code, test_files_save(x));
-    code = muster_report_graver(code, write_results(x, &first, muster_runner_now() - before));
+    code = muster_more_severe(code, test_files_save(x));
+    code = muster_more_severe(code, write_results(x, &first, muster_runner_now() - before));
     return code == 0 && muster_interrupted ? MUSTER_EXIT_INTERRUPTED : code;
 }
 
