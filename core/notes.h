@@ -222,7 +222,7 @@ extern "C" {
       "(text: why)")                                                                               \
     X(DELEGATION_DECLINED, delegation_declined, (intent, epoch, attempt, action),                  \
       "this member does not run the leader's action for itself, because it is in dry run")     \
-    X(VOTED, voted, (circuit, mode),                                                               \
+    X(MODE_VOTE, mode_vote, (circuit, mode),                                                       \
       "this member's vote on the cluster's breaker and mode has left CLOSED and PRIMARY, has "     \
       "changed, or has returned there")
 

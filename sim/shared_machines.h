@@ -28,4 +28,13 @@ static inline bool muster_is_deployment(const struct muster_scenario *s)
     return false;
 }
 
+/* Whether a run has the events of this kind from a daemon's log, besides those about actions. */
+static inline bool muster_daemon_reports(uint16_t kind)
+{
+    const int note = kind - MUSTER_EVENT_NOTE;
+    return note == MUSTER_NOTE_POLICY_STATE || note == MUSTER_NOTE_MODE_VOTE ||
+           note == MUSTER_NOTE_CONSENSUS_APPLIED || note == MUSTER_NOTE_FALLBACK ||
+           note == MUSTER_NOTE_PHASE || note == MUSTER_NOTE_WORK_ENDED;
+}
+
 #endif

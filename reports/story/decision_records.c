@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Chooses the records that say what the orchestrator has decided. */
+#include "core/base/crc32c.h"
 #include "core/health/health.h"
 #include "reports/story/teller.h"
 
@@ -26,7 +27,7 @@ static bool is_news(struct decisions *d, const struct muster_record *r)
         d->mode = r->consensus_applied.mode;
         return d->circuit != before.circuit || d->mode != before.mode;
     case NOTE(PHASE):
-        d->phase = r->phase.phase;
+        d->phase = muster_crc32c(0, r->data.at, r->data.size); /* a daemon's log has no index */
         return d->phase != before.phase;
     case NOTE(PHASE_REFUSED):
         d->refused_at = r->time + 1;

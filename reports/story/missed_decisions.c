@@ -73,18 +73,20 @@ static size_t last_anomaly(const struct teller *t)
     return muster_trace_find_back(t->trace, &kinds, t->trace->count);
 }
 
-/* For an action of which no record tells. */
+/* For an action of which no record tells. A record of work does not name the item's action. */
 static const char *why_not_chosen(struct teller *t, muster_time *from)
 {
-    const size_t work = last_of(t, NOTE(WORK_ENDED), t->trace->count), anomaly = last_anomaly(t);
-    const size_t record = work != NONE ? work : anomaly;
+    const size_t ended = last_of(t, NOTE(WORK_ENDED), t->trace->count), anomaly = last_anomaly(t);
+    const size_t refused = last_of(t, NOTE(WORK_REFUSED), t->trace->count);
+    const size_t work = refused != NONE ? refused : ended, record = work != NONE ? work : anomaly;
     if (record == NONE)
         return "No node started it.";
     *from = time_of_record(t, record);
     const char *words = add_record_step(t, record)->words;
-    return work != NONE ? tell(t, "No recovery chose it. Of the work items, which `result` counts "
-                                  "too, the last to end was this: %s.", words)
-                        : tell(t, "No node started it. At %s, %s.", tell_time(t, *from), words);
+    return tell(t, "%s At %s, %s.",
+                work != NONE ? "No recovery chose it; `muster logs` shows each work item."
+                             : "No node started it.",
+                tell_time(t, *from), words);
 }
 
 void explain_action(struct teller *t, const char *action)
@@ -95,7 +97,8 @@ void explain_action(struct teller *t, const char *action)
     for (size_t i = 0; i < t->refusal_count; i++)
         if (strcmp(action_name(t, t->refusal[i].action), action) == 0)
             refusal = &t->refusal[i];
-    const bool ran = add_preparations(t, action, &from);
+    const bool ran = add_preparations(t, action, &from) || t->trace->evidence.record[0] > 0;
+    const bool was_chosen = from < t->story->ended;
     const bool has_work = last_of(t, NOTE(WORK_STARTED), t->trace->count) != NONE;
     if (!refusal && !ran && find_routine_refusal(t, action, &routine))
         refusal = &routine;
@@ -103,7 +106,7 @@ void explain_action(struct teller *t, const char *action)
         tell(t, ran || has_work ? "%s did not run as expected" : "%s never ran", action);
     if (refusal)
         add_refusal(t, refusal, action, ran || has_work || refusal == &routine, &from);
-    else if (!ran)
+    else if (!ran && !was_chosen)
         t->story->why = why_not_chosen(t, &from);
     const size_t anomaly = last_anomaly(t);
     if (refusal && refusal->result == MUSTER_RESULT_SKIPPED_NOT_LEADER && anomaly != NONE &&
@@ -120,7 +123,7 @@ void explain_decision(struct teller *t)
     const size_t count = last_of(t, NOTE(CONSENSUS), t->trace->count);
     const size_t applied = last_of(t, NOTE(CONSENSUS_APPLIED), t->trace->count);
     const size_t mode = last_of(t, NOTE(FALLBACK), t->trace->count);
-    const size_t vote = last_of(t, NOTE(VOTED), t->trace->count);
+    const size_t vote = last_of(t, NOTE(MODE_VOTE), t->trace->count);
     if (vote != NONE)
         add_record_step(t, vote);
     if (count != NONE)

@@ -105,7 +105,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(STORE_ERROR_OVER) = {MUSTER_DETAIL, "the store accepts {p} again"},
     NOTE(STORE_LOST) = {MUSTER_NOTABLE, "{p} cannot reach the store"},
     NOTE(STORE_BACK) = {MUSTER_NOTABLE, "{p} reaches the store again"},
-    NOTE(VOTED) = {MUSTER_NOTABLE, "{p} votes for breaker {circuit} and mode {mode}"},
+    NOTE(MODE_VOTE) = {MUSTER_NOTABLE, "{p} votes for breaker {circuit} and mode {mode}"},
     NOTE(CONSENSUS) = {MUSTER_NOTABLE, "{p} counts {votes} votes: {outcome}"},
     NOTE(CONSENSUS_APPLIED) =
         {MUSTER_NOTABLE, "{p} follows the cluster's decision: breaker {circuit}, mode {mode}"},
@@ -120,7 +120,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(ACTION_DELEGATED) = {MUSTER_DETAIL, "{p} asks the subject to run an action: {data}"},
     NOTE(DELEGATION_ACCEPTED) = {MUSTER_NOTABLE, "{p} runs {action} for the leader"},
     NOTE(DELEGATION_DECLINED) = {MUSTER_HEADLINE, "{p} is in dry run, and declines {action}"},
-    NOTE(DELEGATION_ENDED) = {MUSTER_NOTABLE, "{p} ends a delegated attempt: {result} {data}"},
+    NOTE(DELEGATION_ENDED) = {MUSTER_NOTABLE, "{p} ends a delegated attempt: {result}"},
     NOTE(ACTION_SKIPPED) = {MUSTER_HEADLINE, "{p} does not run {action} for {subject}: {result}"},
     NOTE(HISTORY_DURABLE) = {MUSTER_TRAFFIC, "{p} has written its history"},
     NOTE(DRAINING) = {MUSTER_NOTABLE, "{p} is stopping: it takes no more work"},
@@ -131,7 +131,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(ANOMALY) = {MUSTER_HEADLINE, "{p} decides on an anomaly: {decision} ({cause})"},
     NOTE(PHASE) = {MUSTER_NOTABLE, "{p} enters phase {data}"},
     NOTE(PHASE_REFUSED) = {MUSTER_NOTABLE, "{p} refuses to enter phase {data}"},
-    NOTE(DRY_RUN) = {MUSTER_NOTABLE, "{p} changes to or from dry run"},
+    NOTE(DRY_RUN) = {MUSTER_NOTABLE, "{p} switches dry run"},
     NOTE(DRY_RUN_REFUSED) = {MUSTER_NOTABLE, "{p} does not understand the order for dry run"},
     NOTE(STORM) = {MUSTER_HEADLINE,
                    "{p} sees {healthy} healthy members, and needs {needed} to act"},
@@ -504,6 +504,10 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
         append_sentence(t, &text, r, s->text);
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED && r->data.size > 0)
             append_sentence(t, &text, r, " by itself: {data}");
+        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_DELEGATION_ENDED && r->data.size > 0)
+            append_sentence(t, &text, r, " ({data})");
+        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_DRY_RUN)
+            muster_text_add(&text, r->dry_run.on ? " on" : " off");
     } else if (!append_traffic(t, &text, r)) {
         muster_text_add(&text, " ");
         muster_text_add(&text, muster_event_type(r->kind)->name);

@@ -3,6 +3,8 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "sim/expected_window.h"
+#include "sim/shared_machines.h"
+#include "sim/world/event_filter.h"
 #include "sim/world/event_names.h"
 
 #define WARN(...) muster_complain(d, MUSTER_SEVERITY_WARNING, x->mark, __VA_ARGS__)
@@ -43,16 +45,34 @@ static bool selects(const struct muster_expectation *x, enum muster_select_kind 
     return x->has_who && x->who.kind == kind;
 }
 
+/* Whether the expectation is about the action of a `work` entry, but cannot count work items. */
+static bool misses_work(const struct muster_scenario *s, const struct muster_expectation *x)
+{
+    const bool is_note = x->kind == MUSTER_EXPECT_EVENT && x->event >= MUSTER_EVENT_NOTE;
+    if (!x->filter || !x->filter->action || x->max == MUSTER_ANY ||
+        !(is_note || x->filter->has_subject))
+        return false;
+    for (const struct muster_entry *e = s->timeline; e < s->timeline + s->entry_count; e++)
+        if (e->verb == MUSTER_DO_WORK && strcmp(e->work.action, x->filter->action) == 0)
+            return true;
+    return false;
+}
+
 static void lint_count(const struct muster_scenario *s, const struct muster_expectation *x,
                        struct muster_diagnostics *d)
 {
     const bool at_least_once = x->min == 1 && x->max == MUSTER_ANY;
     if (x->min == 0 && x->max == MUSTER_ANY)
         WARN("`at_least: 0` cannot fail; for 'never' write `count: 0`");
-    else if (x->kind == MUSTER_EXPECT_RESULT && !muster_system_of(s)->action_name)
+    else if (misses_work(s, x))
+        WARN("this leaves out the work items that run '%s'; `result` without `subject` counts them",
+             x->filter->action);
+    else if (x->kind == MUSTER_EXPECT_RESULT && !muster_system_of(s)->action_name &&
+             !muster_is_deployment(s))
         WARN("`result` counts nothing, because this process has no configured actions; use "
              "`target`, or a counter of your own");
-    else if (x->kind == MUSTER_EXPECT_RESULT && !may_run_action(s, x->word))
+    else if (x->kind == MUSTER_EXPECT_RESULT && !muster_is_deployment(s) &&
+             !may_run_action(s, x->word))
         WARN("action '%s' is not in the config: it has no results", x->word);
     else if (x->kind == MUSTER_EXPECT_EVENT && x->has_who && has_no_node(x->event))
         WARN("this event belongs to no node, so `of` never matches");

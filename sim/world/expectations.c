@@ -179,11 +179,13 @@ static void meet(struct muster_world *w, uint32_t i)
     const struct muster_expectation *x = &w->scenario->expect[i];
     struct expect_state *state = &w->expect->at[i];
     state->done = true;
-    if (x->from == 0 && x->after_start)
+    if (x->window && is_condition(x) && w->now == state->from)
+        state->vacuity = MUSTER_VACUITY_INITIALLY;
+    if (x->from == 0 && x->after_start && !x->window)
         return;
     /* Without `after`, the first election meets `leader: any`, whatever happened before it. */
-    state->early =
-        (!w->expect->had_fault && (is_condition(x) || x->has_deadline)) || (x->any && x->from == 0);
+    state->early = (!w->expect->had_fault && (is_condition(x) || x->has_deadline)) ||
+                   (x->any && state->from == 0);
     if (w->now == 0 && (x->none || x->kind == MUSTER_EXPECT_MODE))
         state->vacuity = MUSTER_VACUITY_INITIALLY;
 }
@@ -297,11 +299,12 @@ static void note_fault(struct muster_world *w)
 {
     w->expect->had_fault = true;
     for (uint32_t i = 0; i < w->scenario->expect_count; i++)
-        if (w->expect->at[i].early && w->now < w->scenario->expect[i].at)
+        if (w->expect->at[i].early && w->now < w->expect->at[i].at)
             w->expect->at[i].vacuity = MUSTER_VACUITY_BEFORE_FAULTS;
 }
 
-/* Whether the record is the event of `after`. It does not belong to the window that it starts. */
+/* Whether the record is the event of `after`. It does not belong to the window that it starts. A
+ * fault has a record for each node or link that it hits, and these are one occurrence. */
 static bool starts_window(struct muster_world *w, uint32_t i, const struct muster_record *r)
 {
     const struct muster_window *window = w->scenario->expect[i].window;
@@ -309,8 +312,13 @@ static bool starts_window(struct muster_world *w, uint32_t i, const struct muste
     if (!window || r->kind != window->event || !event_filter_matches(w, window->filter, r) ||
         (window->has_who && !select_matches_record(w, &window->who, r)))
         return false;
-    if (++state->starts != (window->nth > 0 ? window->nth : 1))
+    const bool is_repeated = r->cause != 0 && r->cause == state->start_cause;
+    state->start_cause = r->cause;
+    state->starts += !is_repeated;
+    if (state->starts != (window->nth > 0 ? window->nth : 1))
         return false;
+    if (is_repeated)
+        return true;
     state->from = w->now + window->from;
     state->at = window->at == MUSTER_NEVER ? w->scenario->duration : w->now + window->at;
     if (state->from <= w->scenario->duration)

@@ -20,7 +20,8 @@ enum muster_vacuity {
 
 struct expect_state {
     muster_time from, at; /* its window; MUSTER_NEVER: the event of `after` has not happened */
-    uint32_t starts;      /* how often that event has happened */
+    uint32_t starts;      /* how often that event has happened … */
+    uint64_t start_cause; /* … and the record that has caused its last occurrence, or 0 */
     bool open, done;
     bool selected;       /* its `of` has matched a node during its window */
     bool matched;        /* its filter has matched an event of any kind, at any time */

@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/health/health.h"
+#include "sim/shared_machines.h"
 
 #define DESCRIPTION_MAX BUFFER_MAX
 
@@ -34,6 +35,9 @@ static bool is_subject(struct muster_world *w, const struct muster_expectation *
 {
     if (x->kind == MUSTER_EXPECT_LEADER || (x->has_who && x->who.kind == MUSTER_SELECT_LEADER))
         return process_leads_until(&w->process[p]) > w->now;
+    if (x->kind == MUSTER_EXPECT_MODE && muster_is_deployment(w->scenario) &&
+        !muster_has_daemon(w->scenario, w->process[p].member))
+        return false; /* a service has no mode */
     if (!x->has_who || (x->who.kind == MUSTER_SELECT_ALL && p >= w->scenario->members))
         return muster_world_running(w, p);
     return select_matches(w, &x->who, p);
@@ -79,12 +83,22 @@ void expect_decision_follow(struct muster_world *w, const struct muster_record *
     all->decision.mode = r->consensus_applied.mode;
 }
 
+static bool is_any_running(const struct muster_world *w)
+{
+    for (uint32_t p = 0; p < w->process_count; p++)
+        if (muster_world_running(w, p) &&
+            (!muster_is_deployment(w->scenario) ||
+             muster_has_daemon(w->scenario, w->process[p].member)))
+            return true;
+    return false;
+}
+
 bool expect_condition_holds(struct muster_world *w, uint32_t i)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
     bool has_subject;
     if (x->kind == MUSTER_EXPECT_CLUSTER)
-        return (!x->value || x->value == w->expect->decision.mode) &&
+        return is_any_running(w) && (!x->value || x->value == w->expect->decision.mode) &&
                (!x->breaker || x->breaker == w->expect->decision.circuit);
     return find_offender(w, x, &has_subject) == MUSTER_ANY && (has_subject || x->none) &&
            (!x->negate || select_matches_any(w, &x->who));
@@ -140,7 +154,9 @@ void expect_condition_fail(struct muster_world *w, uint32_t i)
     bool has_subject = false;
     const bool is_cluster = x->kind == MUSTER_EXPECT_CLUSTER;
     const uint32_t p = is_cluster ? MUSTER_ANY : find_offender(w, x, &has_subject);
-    if (is_cluster && w->expect->decision.sequence == 0)
+    if (is_cluster && !is_any_running(w))
+        expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "down"), "all members are down");
+    else if (is_cluster && w->expect->decision.sequence == 0)
         expect_fail(w, i, EVIDENCE(EXPECTATION, .detail = "undecided"),
                     "the cluster has decided nothing yet");
     else if (is_cluster)

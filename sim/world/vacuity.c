@@ -38,7 +38,8 @@ const char *muster_vacuity_warning(uint8_t bits)
         return "this expectation was already met before a fault; set `after` to the time "
                "of the fault, or to 0s if that is intended";
     if (bits & MUSTER_VACUITY_INITIALLY)
-        return "this expectation is met by the initial state; add `after`, or use `during`";
+        return "this expectation is met by the initial state of its window; start that later with "
+               "`after`, or use `at` or `during`";
     if (bits & MUSTER_VACUITY_UNFINISHED)
         return "the measured interval was still running when this expectation ended, so it may "
                "exceed the limit; extend `duration` or the window";
@@ -46,8 +47,8 @@ const char *muster_vacuity_warning(uint8_t bits)
         return "nothing was measured: `recovery` covers only faults in a node's `health`; for "
                "failovers use `leaderless`";
     if (bits & MUSTER_VACUITY_UNMATCHED)
-        return "the filter of this expectation matched no event of any kind; compare its `path`, "
-               "`port` or `peer` with a trace";
+        return "the filter of this expectation matched no event of any kind; compare its "
+               "`action`, `path`, `port` or `peer` with a trace";
     if (bits & MUSTER_VACUITY_UNCHECKED)
         return "this expectation was left unchecked because the expected failure ended the run; "
                "end it earlier with `by`, or remove it";

@@ -68,6 +68,13 @@ def test_a_refused_phase_is_a_fault_without_effect(project, phase, expect, code)
     assert ('refused this phase' in output) == (code > 0)
 
 
+def test_an_action_that_has_just_started_is_not_called_missing(project):
+    write(project, [anomaly('leader')],
+          {'event': 'action_started', 'action': 'reduce_power_load', 'count': 0})
+    output = project.exits([2], 'run', 's.yaml')
+    assert 'seen 1 times' in output and 'No node' not in output and 'never' not in output
+
+
 def test_a_note_about_a_shared_config_appears_once(project):
     project.write('shared.yaml', 'logging: {}\n')
     for name in 'a/1.yaml', 'a/2.yaml', 'b/3.yaml':

@@ -3,6 +3,7 @@
 #include "sim/hosts/command/command_process.h"
 
 #include "sim/hosts/command/command_late_jobs.h"
+#include "sim/shared_machines.h"
 #include "sim/world.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/outside.h"
@@ -291,7 +292,7 @@ static bool emits(const struct muster_scenario *s, uint16_t kind)
     const int note = kind - MUSTER_EVENT_NOTE;
     if (note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST)
         return can_lead;
-    if (note >= 0 && (muster_event_has_action(kind) || note == MUSTER_NOTE_POLICY_STATE))
+    if (note >= 0 && (muster_event_has_action(kind) || muster_daemon_reports(kind)))
         return has_daemon;
     return note == MUSTER_NOTE_STOPPED || kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST;
 }

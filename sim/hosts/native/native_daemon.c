@@ -7,6 +7,7 @@
 #include "sim/world/goals.h"
 #include "sim/world/observed.h"
 #include "sim/world/recovery_wait.h"
+#include "trace/line.h"
 
 #include <jansson.h>
 #include <string.h>
@@ -101,6 +102,25 @@ static void record_action(struct native_node *n, uint16_t kind, const json_t *li
     (void)native_record(n, r);
 }
 
+/* The log has a word in place of each number that has one. */
+static void record_note(struct native_node *n, uint16_t kind, const json_t *line)
+{
+    struct muster_record r = {.kind = kind, .data = muster_text_bytes(text_of(line, "text"))};
+    for (uint32_t i = 0; i < 4; i++) {
+        char key[32];
+        muster_line_argument(muster_event_type(kind), i, key, sizeof key);
+        r.arg[i] = number_of(line, key);
+        for (uint64_t value = 0; value < MUSTER_RESULT_COUNT; value++) {
+            const char *word = muster_word_of(&r, key, value, &(struct muster_words){0});
+            if (word && strcmp(word, text_of(line, key)) == 0) {
+                r.arg[i] = value;
+                break;
+            }
+        }
+    }
+    (void)native_record(n, r);
+}
+
 static void take_action(struct native_node *n, uint16_t kind, const json_t *line)
 {
     struct native_daemon *x = n->now.daemon;
@@ -167,10 +187,8 @@ static void take_line(struct native_node *n, const json_t *line)
     const uint16_t kind = muster_event_by_name(event);
     if (kind >= MUSTER_EVENT_NOTE && muster_event_has_action(kind)) {
         take_action(n, kind, line);
-    } else if (kind == NOTE(POLICY_STATE)) {
-        (void)native_record(n, (struct muster_record){.kind = kind,
-                                                      .arg = {number_of(line, "lost")},
-                                                      .data = muster_text_bytes(text)});
+    } else if (muster_daemon_reports(kind)) {
+        record_note(n, kind, line);
     } else if (strcmp(event, "health") == 0) {
         x->is_healthy = strcmp(text_of(line, "class"), "healthy") == 0;
         if (x->is_healthy)

@@ -54,7 +54,9 @@ def test_it_repairs_a_node_and_fails_over_with_the_daemons_events(example):
       - {at: 14s, stop: leader}
     expect:
       - {event: action_ended, action: safe_mode, count: 1}
+      - {action: safe_mode, result: success, count: 1}
       - {event: leader_elected, count: 2}
+      - {after: 8s, by: 14s, mode: SAFE, of: n2}
     must_reach: [jobs_within_lease]
     """)
     assert 'never' not in example.passes('run', 's.yaml', '--strict', '--check-determinism')
