@@ -53,8 +53,8 @@ void muster_changed_defaults_print(const struct muster_live_config *c, FILE *out
          "one; remove them to keep the basic one"},
         {suits_lead && (c->core.duty.on_exit == MUSTER_ON_EXIT_STOP || !states(c, "on_exit")),
          "lead",
-         "on_exit: with this file, muster-lead starts its command once, and exits with 75 if "
-         "the lease is lost; for a service, add 'on_exit: restart'"},
+         "on_exit: only if you give this file to muster-lead: that starts its command once, and "
+         "exits with 75 if the lease is lost; for a service, add 'on_exit: restart'"},
         {c->core.work_items > 0 && !c->core.local && !keeps_periods(&c->core), "cron",
          "hold_history: 'musterctl once' starts no job, and exits with 78; it needs "
          "'hold_history: true' on the voters, and no custom orchestrator"},

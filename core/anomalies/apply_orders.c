@@ -107,21 +107,30 @@ static bool may_enter(const struct muster_enhanced_recovery *e, uint32_t to)
     return may;
 }
 
+/* Order a phase. besides: the phases whose restrictions also apply; a bit each. */
+static void order_phase(struct muster_enhanced_recovery *e, uint32_t to, uint32_t besides,
+                        struct muster_effects *out)
+{
+    const uint32_t from = e->phase.current;
+    if (e->unknown_version >= e->orders.phase_version) { /* this order replaces that phase */
+        muster_orders_confirm_phase(&e->orders);
+        e->orders.phase_version = e->unknown_version;
+    }
+    muster_orders_set_phase(&e->orders, to);
+    e->orders.phases |= besides;
+    e->phase_ordered = true;
+    apply(e);
+    store(e);
+    note_phase(e, from, out);
+}
+
 void orders_enter_phase(struct muster_enhanced_recovery *e, struct muster_bytes name,
                         struct muster_effects *out)
 {
     char text[MUSTER_NAME_MAX + 1];
     uint32_t from = e->phase.current, to = muster_phase_find(&e->cfg->phases, name);
     if (may_enter(e, to)) {
-        if (e->unknown_version >= e->orders.phase_version) { /* this order replaces that phase */
-            muster_orders_confirm_phase(&e->orders);
-            e->orders.phase_version = e->unknown_version;
-        }
-        muster_orders_set_phase(&e->orders, to);
-        e->phase_ordered = true;
-        apply(e);
-        store(e);
-        note_phase(e, from, out);
+        order_phase(e, to, 0, out);
         return;
     }
     struct muster_text shown = muster_text_in(text, sizeof text);
@@ -131,11 +140,14 @@ void orders_enter_phase(struct muster_enhanced_recovery *e, struct muster_bytes 
 }
 
 void muster_phase_follow_action(struct muster_enhanced_recovery *e, const char *action,
-                                struct muster_effects *out)
+                                uint64_t result, struct muster_effects *out)
 {
+    const bool is_unknown = result >= MUSTER_RESULT_UNKNOWN;
+    if ((result != MUSTER_RESULT_SUCCESS && !is_unknown) || strcmp(action, "enter_safe_mode") != 0)
+        return;
     const uint32_t to = orders_safe_mode_phase(e);
-    if (strcmp(action, "enter_safe_mode") == 0 && to != MUSTER_NAME_NONE && to != e->phase.current)
-        orders_enter_phase(e, muster_text_bytes(e->cfg->phases.phase[to].name), out);
+    if (to != MUSTER_NAME_NONE && to != e->phase.current)
+        order_phase(e, to, is_unknown ? phases_in_force(e) : 0, out);
 }
 
 void orders_set_dry_run(struct muster_enhanced_recovery *e, struct muster_turn *t,
@@ -280,7 +292,7 @@ void orders_to_ledger(const struct muster_enhanced_recovery *e, struct muster_te
     struct muster_orders o = e->orders;
     uint32_t safe_mode = orders_safe_mode_phase(e);
     uint64_t epoch = muster_intents_enters_safe_mode(&e->base.intents);
-    if (epoch != 0 && may_enter(e, safe_mode)) {
+    if (epoch != 0 && safe_mode != MUSTER_NAME_NONE && phases_in_force(e) != 1U << safe_mode) {
         muster_orders_set_phase(&o, safe_mode);
         o.phases |= phases_in_force(e);
     }

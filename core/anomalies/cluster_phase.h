@@ -13,9 +13,10 @@ void muster_phase_heard(struct muster_enhanced_recovery *e, const struct muster_
  * begins, once for each version. */
 void muster_phase_not_understood(struct muster_enhanced_recovery *e, uint64_t version,
                                  struct muster_effects *out);
-/* This action has succeeded at its target. If it is enter_safe_mode, order SAFE_MODE. */
+/* An attempt of this action has ended at its target. A success of enter_safe_mode orders SAFE_MODE,
+ * whatever the transitions say. So does an unknown result, but the present phase also applies. */
 void muster_phase_follow_action(struct muster_enhanced_recovery *e, const char *action,
-                                struct muster_effects *out);
+                                uint64_t result, struct muster_effects *out);
 /* The own order, if one is pending, has reached the cluster. */
 void muster_phase_confirm(struct muster_enhanced_recovery *e);
 /* Clear `awaits_phase`: the cluster has answered, or has not in time. */

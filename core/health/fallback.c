@@ -75,6 +75,7 @@ static void set_mode(struct muster_fallback *f, muster_time now, enum muster_fal
                      enum muster_fallback_cause cause, struct muster_effects *out)
 {
     assert(mode != MUSTER_MODE_UNKNOWN);
+    f->interrupted = MUSTER_MODE_UNKNOWN;
     if (mode == f->mode)
         return;
     muster_put_note_text(out, MUSTER_NOTE_FALLBACK, muster_fallback_cause_text(cause), mode,
@@ -82,6 +83,18 @@ static void set_mode(struct muster_fallback *f, muster_time now, enum muster_fal
     f->mode = mode;
     f->since = now;
     f->transitions++;
+}
+
+/* Whether the sample shows no reason for a safe_mode action. A missing one shows nothing. */
+static bool is_recovered(const struct muster_fallback *f, const struct muster_recovery_config *cfg,
+                         const struct muster_health *h)
+{
+    const bool has_accuracy = h->accuracy_ppm != MUSTER_COUNT_UNKNOWN;
+    if (f->local == MUSTER_MODE_SAFE || h->system == MUSTER_SYSTEM_FAILED ||
+        (has_accuracy && h->accuracy_ppm < cfg->min_anomaly_accuracy_ppm))
+        return false;
+    return has_accuracy || components_known(h) || h->system != MUSTER_SYSTEM_UNKNOWN ||
+           h->circuit != MUSTER_CIRCUIT_UNKNOWN;
 }
 
 void muster_fallback_observe(struct muster_fallback *f, const struct muster_recovery_config *cfg,
@@ -96,8 +109,11 @@ void muster_fallback_observe(struct muster_fallback *f, const struct muster_reco
              (health->fallback == MUSTER_MODE_PRIMARY || health->system != MUSTER_SYSTEM_UNKNOWN))
         f->reported = MUSTER_MODE_PRIMARY; /* a missing sample does not withdraw the report */
     const enum muster_fallback_mode local = f->reported > f->judged ? f->reported : f->judged;
-    if (local == f->local)
+    if (local == f->local) {
+        if (f->interrupted != MUSTER_MODE_UNKNOWN && is_recovered(f, cfg, health))
+            set_mode(f, now, f->interrupted, MUSTER_FALLBACK_RECOVERED, out);
         return;
+    }
     if (local > f->judged && local > MUSTER_MODE_PRIMARY)
         cause = MUSTER_FALLBACK_REPORTED;
     f->local = local;
@@ -115,5 +131,9 @@ bool muster_fallback_decide(struct muster_fallback *f, muster_time now, uint64_t
 
 void muster_fallback_cascade(struct muster_fallback *f, muster_time now, struct muster_effects *out)
 {
+    const enum muster_fallback_mode before = f->mode;
+    if (before == MUSTER_MODE_SAFE)
+        return;
     set_mode(f, now, MUSTER_MODE_SAFE, MUSTER_FALLBACK_SAFE_MODE, out);
+    f->interrupted = before == MUSTER_MODE_UNKNOWN ? MUSTER_MODE_PRIMARY : before;
 }

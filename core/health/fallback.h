@@ -4,7 +4,8 @@
  * There are two modes. The member votes for `local`, which is the worse of the mode that its health
  * calls for by the configured thresholds, and the mode that its health source reports.
  * `mode` is in force. It is set by each change of `local`, by a decision of the cluster, and by a
- * safe_mode action that succeeds: the last of them counts.
+ * safe_mode action for this member that succeeds: the last of them counts. The action's SAFE lasts
+ * only until a sample no longer calls for the action.
  */
 #ifndef MUSTER_CORE_HEALTH_FALLBACK_H
 #define MUSTER_CORE_HEALTH_FALLBACK_H
@@ -37,6 +38,7 @@ struct muster_fallback {
     enum muster_fallback_mode judged, reported; /* `local` is the worse one */
     enum muster_fallback_mode local;
     enum muster_fallback_mode mode;
+    enum muster_fallback_mode interrupted; /* by a safe_mode action; UNKNOWN: none is */
 };
 
 /* Both modes are UNKNOWN until the first health sample. */
@@ -58,7 +60,7 @@ void muster_fallback_observe(struct muster_fallback *f, const struct muster_reco
 /* The cluster has decided on a mode. False, and nothing changes, when it is UNKNOWN or no mode. */
 bool muster_fallback_decide(struct muster_fallback *f, muster_time now, uint64_t mode,
                             struct muster_effects *out);
-/* A safe_mode action succeeded: SAFE. */
+/* A safe_mode action for this member succeeded: SAFE. */
 void muster_fallback_cascade(struct muster_fallback *f, muster_time now,
                              struct muster_effects *out);
 

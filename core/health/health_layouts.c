@@ -37,4 +37,5 @@ const struct muster_layout muster_breaker_layout =
 
 const struct muster_layout muster_fallback_layout =
     MUSTER_LAYOUT(struct muster_fallback,
-                  KEPT(struct muster_fallback, since, transitions, judged, reported, local, mode));
+                  KEPT(struct muster_fallback, since, transitions, judged, reported, local, mode,
+                       interrupted));

@@ -10,6 +10,8 @@
 #include "core/node/node_rest.h"
 #include "core/node/node_work.h"
 #include "core/records/store_key.h"
+#include "core/recovery/action_names.h"
+#include "core/recovery/basic_recovery.h"
 
 #define IN_FLIGHT_MAX 4 /* leaves room for the requests that the lease needs */
 
@@ -93,8 +95,13 @@ static bool take_own_result(struct muster_node *n, const struct muster_input *in
         return false;
     if (in->action.epoch > 0)
         n->kind->heard(touch(n), n->now, in->action.epoch, out);
-    if (n->phases && in->action.result == MUSTER_RESULT_SUCCESS) /* the leader may never hear it */
-        muster_phase_follow_action(wake(n), action, out);
+    if (n->phases) /* the leader may never hear the result */
+        muster_phase_follow_action(wake(n), action, in->action.result, out);
+    const struct muster_end end = {muster_action_find(&n->cfg.recovery, muster_text_bytes(action)),
+                                   n->place.index, (enum muster_result)in->action.result};
+    struct muster_turn t = {.now = n->now, .out = out};
+    if (node_intents(n))
+        muster_basic_recovery_follow_action(wake(n), &t, &end);
     return true;
 }
 

@@ -34,6 +34,9 @@ void muster_basic_recovery_trigger(struct muster_basic_recovery *r, struct muste
 /* A trigger, or a request or message to the policy. Other verbs are ignored. */
 void muster_basic_recovery_command(struct muster_basic_recovery *r, struct muster_turn *t,
                                    uint64_t verb, struct muster_bytes text);
+/* An action has ended at its target. A success of safe_mode for this member sets its mode SAFE. */
+void muster_basic_recovery_follow_action(struct muster_basic_recovery *r, struct muster_turn *t,
+                                         const struct muster_end *end);
 
 /* ---- entries of its table (orchestrator.h) ----
  *

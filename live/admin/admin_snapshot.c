@@ -28,6 +28,8 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
         return "Redis answers reads with errors; the log says why";
     if (r->store_refuses)
         return "Redis answers, but does not take this member's heartbeats; the log says why";
+    if (s->forming && !r->has_store)
+        return "this member is still reading its state";
     if (s->forming)
         return "this new voter has no vote yet; it waits for the other members, and a new "
                "cluster needs 'bootstrap' in the config";

@@ -1,5 +1,5 @@
 # The subject runs enter_safe_mode itself, and is cut off before it can report the success. It obeys SAFE_MODE at
-# once, and the others follow when it is back.
+# once, and the others follow when the leader gives up on the result.
 version: 2
 name: subject-enters-safe-mode-alone
 description: R16, a subject obeys the safe mode that it has entered, although the leader never hears the result
@@ -19,6 +19,5 @@ timeline:
   - {when: delegation_accepted, then: 200ms, for: 40s, partition: [[sick], [store]]}
 expect:
   - {at: 60s, state: {phase: SAFE_MODE}, of: sick}
-  - {at: 60s, state: {phase: NOMINAL_OPS}, of: leader}
   - {at: 140s, state: {phase: SAFE_MODE}, of: all}
 always: [phase_reaches_all]

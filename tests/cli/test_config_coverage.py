@@ -122,6 +122,32 @@ class ConfigCoverage(Case):
         self.assertIn("cooldown of restart_radio", covered)
         self.assertNotIn("radio_fault step 1 (restart_radio)", covered)
 
+    def test_a_step_on_the_subject_counts_only_if_that_accepts_it(self):
+        self.write("config/all.yaml", "forward_anomalies: true\n"
+                   "recovery_actions: {restart_radio: {runs_on: subject}}\nrecovery_policies:\n"
+                   "  radio_fault: {escalation_chain: [{action: restart_radio}]}\n")
+        name, anomaly = "{at: 40s, name: follower, as: f}", report(0.9, "60s, on: f")
+        self.story(name, "{at: 50s, dry_run: true, on: f}", anomaly)
+        self.assertEqual(self.covered(), set())
+        self.story(name, anomaly)
+        self.assertEqual(self.covered(),
+                         {"policy radio_fault", "radio_fault step 1 (restart_radio)"})
+
+    def test_a_minimum_of_confidence_counts_only_if_it_weakens_a_decision(self):
+        self.write("config/all.yaml", "global: {min_confidence_for_action: 0.7}\n"
+                   "phases: {UP: {severity_thresholds: {LOW: NO_ACTION, HIGH: LOG_ONLY}}}\n")
+        for severity, counts in (0.1, False), (0.8, True):
+            self.story(report(severity).replace("confidence: 1", "confidence: 0.1"))
+            self.assertEqual("global.min_confidence_for_action" in self.covered(), counts)
+
+    def test_the_search_reaches_safe_mode_without_a_transition(self):
+        self.write("config/all.yaml", "phases: {UP: {}, DOWN: {}, SAFE_MODE: {}}\n"
+                   "transitions: {UP: [], DOWN: [], SAFE_MODE: [DOWN]}\n")
+        self.story("{at: 50s, crash: leader, for: 10s}")
+        self.muster("fuzz", "x.yaml", "--runs", "1", "--coverage", "c.json",
+                    "--new-scenarios", "new")
+        self.assertEqual(self.missing(), {})
+
     def test_only_the_alternative_that_decided_counts(self):
         self.story(report(0.6), more="targets: {a: {runs: restart_radio, result: fail}, "
                                      "b: {runs: default}}")

@@ -4,6 +4,7 @@
 
 #include "core/recovery/policy.h"
 #include "sim/musterd/check/orders.h"
+#include "core/recovery/action_names.h"
 #include "sim/musterd/coverage/condition_parts.h"
 
 #define COMBINATIONS_MAX 2000000
@@ -60,6 +61,22 @@ static void add(struct search *x, enum dimension d, uint64_t value)
     fact_values_add(&x->values[d], value, 0, 0, UINT64_MAX);
 }
 
+static bool is_forbidden(const struct search *x, uint32_t phase, uint32_t action)
+{
+    const struct muster_enhanced_config *e = x->enhanced;
+    return e && ((e->restricted[phase] | e->phases.phase[phase].forbidden) >> action & 1);
+}
+
+/* Whether enter_safe_mode leads from one phase to the other. It needs no transition. */
+static bool action_leads(const struct search *x, uint32_t from, uint32_t to)
+{
+    const struct muster_recovery_config *c = &x->config->recovery;
+    const uint32_t action = muster_action_find(c, muster_text_bytes("enter_safe_mode"));
+    return strcmp(x->enhanced->phases.phase[to].name, "SAFE_MODE") == 0 && c->enabled &&
+           action < c->action_count && c->action[action].enabled && !x->enhanced->dry_run &&
+           !is_forbidden(x, from, action);
+}
+
 static void add_phases(struct search *x)
 {
     const struct muster_phase_config *c = &x->enhanced->phases;
@@ -70,7 +87,8 @@ static void add_phases(struct search *x)
     for (uint32_t i = 0; i < found->count; i++)
         for (uint32_t to = 0; to < c->phase_count; to++) {
             const uint32_t from = (uint32_t)found->at[i];
-            if (x->before[to] != MUSTER_ANY || !muster_phase_may_follow(c, from, to))
+            if (x->before[to] != MUSTER_ANY ||
+                !(muster_phase_may_follow(c, from, to) || action_leads(x, from, to)))
                 continue;
             x->before[to] = from;
             add(x, PHASE, to);
@@ -153,12 +171,6 @@ static void find_values(struct search *x)
 
 /* ---- one situation ---- */
 
-static bool is_forbidden(const struct search *x, uint32_t phase, uint32_t action)
-{
-    const struct muster_enhanced_config *e = x->enhanced;
-    return e && ((e->restricted[phase] | e->phases.phase[phase].forbidden) >> action & 1);
-}
-
 static enum progress judge_condition(const struct search *x, const struct muster_condition_facts *f)
 {
     const enum muster_rule_kind kind = x->rule.kind;
@@ -206,6 +218,16 @@ static enum progress judge_policy(const struct search *x, uint32_t phase,
     return runs && is_forbidden(x, phase, e->step[x->rule.item].action) ? FORBIDDEN : REACHED;
 }
 
+/* Whether the phase would answer the anomaly at all if it were certain. */
+static bool is_answered(const struct muster_phase_config *c, uint32_t phase,
+                        struct muster_condition_facts facts)
+{
+    struct muster_phase_decision d;
+    facts.confidence_ppm = MUSTER_PPM;
+    muster_phase_decide(c, phase, &facts, &d);
+    return d.decision != MUSTER_DECISION_NO_ACTION;
+}
+
 static enum progress judge_decision(const struct search *x, uint32_t phase,
                                     const struct muster_condition_facts *f)
 {
@@ -227,7 +249,7 @@ static enum progress judge_decision(const struct search *x, uint32_t phase,
         decides = is_plain && f->severity_ppm == MUSTER_FACT_UNKNOWN &&
                   d.decision == c->default_decision;
     else if (kind == MUSTER_RULE_MAY_ACT)
-        decides = d.cause == MUSTER_PHASE_BY_CONFIDENCE;
+        decides = d.cause == MUSTER_PHASE_BY_CONFIDENCE && is_answered(c, phase, *f);
     else if (kind == MUSTER_RULE_MAY_ESCALATE)
         decides = d.obstacle == MUSTER_PHASE_LOW_CONFIDENCE;
     if (decides)

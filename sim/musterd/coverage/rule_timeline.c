@@ -154,7 +154,11 @@ bool muster_rule_timeline(const struct muster_config *c, struct muster_rule_id r
         return false;
     const bool is_change = rule.kind == MUSTER_RULE_PHASE || rule.kind == MUSTER_RULE_TRANSITION;
     for (uint32_t i = 0; i < s.path_length; i++) {
-        put(&x, muster_tool_format(m, "phase: %s", c->enhanced->phases.phase[s.path[i]].name));
+        const struct muster_phase_config *phases = &c->enhanced->phases;
+        if (muster_phase_may_follow(phases, i > 0 ? s.path[i - 1] : phases->initial, s.path[i]))
+            put(&x, muster_tool_format(m, "phase: %s", phases->phase[s.path[i]].name));
+        else
+            put(&x, "trigger: enter_safe_mode");
         x.now += is_change && i + 1 == s.path_length ? 0 : PAUSE;
     }
     ret->prepared = x.now;

@@ -33,13 +33,20 @@ struct run {
     bool may_be_forced; /* by failures, whatever its condition says */
 };
 
+/* An action that has started. If it runs on another member, it counts when that accepts it. */
+struct start {
+    struct muster_record record; /* without its text */
+    enum muster_cause threshold;
+};
+
 /* The state that a restart loses. */
 struct life {
     uint32_t phase;
     struct anomaly anomaly[MUSTER_CHECK_ANOMALIES];
     struct anomaly forgotten; /* the worst of those that had to make room */
     struct run run[RUNS];
-    uint64_t anomalies, runs; /* so far; both arrays are rings */
+    struct start delegated[RUNS];
+    uint64_t anomalies, runs, delegations; /* so far; the arrays are rings */
 };
 
 struct watched_member {
@@ -185,6 +192,29 @@ static void take_obstacle(const struct muster_rule_watch *x, const struct muster
     }
 }
 
+/* Whether the phase is known to answer such an anomaly at all if it is certain. */
+static bool is_answered(const struct muster_phase_config *c, uint32_t phase,
+                        struct muster_condition_facts facts)
+{
+    const uint32_t known = known_of(&facts) & ~VARIABLE(STEP);
+    enum muster_decision decision =
+        facts.severity_ppm == MUSTER_FACT_UNKNOWN
+            ? c->default_decision
+            : c->phase[phase].decision[muster_level_of(facts.severity_ppm)];
+    facts.confidence_ppm = MUSTER_PPM;
+    for (const struct muster_phase_rule *r = c->rule; r < c->rule + c->rule_count; r++) {
+        const enum truth truth =
+            r->phase == phase ? condition_truth(&r->condition, &facts, known) : TRUTH_FALSE;
+        if (r->response.ends && truth != TRUTH_FALSE)
+            break;
+        if (truth == TRUTH_TRUE && r->response.decision > decision &&
+            (r->response.action == MUSTER_NAME_NONE ||
+             !(c->phase[phase].forbidden & BIT(r->response.action))))
+            decision = r->response.decision;
+    }
+    return decision != MUSTER_DECISION_NO_ACTION;
+}
+
 /* Read muster_phase_reason from its phase on. Returns the action that the phase has chosen itself,
  * or MUSTER_NAME_NONE. */
 static uint32_t read_decision(const struct muster_rule_watch *x, const struct muster_record *r,
@@ -200,7 +230,8 @@ static uint32_t read_decision(const struct muster_rule_watch *x, const struct mu
     uint32_t action = c->action_of[decision];
     (void)seek(&text, muster_decision_text(decision));
     if (take(&text, " because confidence")) {
-        HIT(MAY_ACT);
+        if (is_answered(c, phase, *facts))
+            HIT(MAY_ACT);
         return MUSTER_NAME_NONE;
     }
     const struct muster_phase_rule *rule =
@@ -360,13 +391,42 @@ static enum muster_cause threshold_in(struct muster_bytes reason)
                                                                 : MUSTER_CAUSE_MANUAL;
 }
 
-static void on_started(const struct muster_rule_watch *x, const struct muster_record *r)
+static void hit_start(const struct muster_rule_watch *x, const struct start *start)
 {
-    const struct run *run = begin_run(x, r);
+    const struct muster_record *r = &start->record;
+    const struct run *run = find_run(&x->member[r->process]->life, r->action_started.intent);
     if (!run)
-        HIT(THRESHOLD, threshold_in(r->data), (uint32_t)r->action_started.action);
+        HIT(THRESHOLD, start->threshold, (uint32_t)r->action_started.action);
     else if (run->step != MUSTER_ANY)
         hit_step(x, r, run);
+}
+
+static void on_started(const struct muster_rule_watch *x, const struct muster_record *r)
+{
+    const struct muster_recovery_config *c = &config_for(x, r)->recovery;
+    const uint64_t action = r->action_started.action;
+    struct life *life = &x->member[r->process]->life;
+    struct start start = {*r, threshold_in(r->data)};
+    start.record.data = (struct muster_bytes){NULL, 0};
+    (void)begin_run(x, r);
+    if (action < c->action_count && c->action[action].runs_on == MUSTER_RUNS_ON_SUBJECT &&
+        r->action_started.subject != r->process)
+        life->delegated[life->delegations++ % (uint64_t)RUNS] = start;
+    else
+        hit_start(x, &start);
+}
+
+static void on_accepted(const struct muster_rule_watch *x, const struct muster_record *r)
+{
+    for (uint32_t i = 0; i < MUSTER_PROCESSES_MAX; i++)
+        for (uint32_t k = 0; x->member[i] && k < RUNS; k++) {
+            struct start *start = &x->member[i]->life.delegated[k];
+            if (start->record.action_started.intent != r->delegation_accepted.intent)
+                continue;
+            start->record.time = r->time;
+            hit_start(x, start);
+            *start = (struct start){0};
+        }
 }
 
 static void on_skipped(const struct muster_rule_watch *x, const struct muster_record *r)
@@ -481,6 +541,9 @@ void muster_rule_watch_record(struct muster_rule_watch *x, const struct muster_r
         break;
     case MUSTER_NOTE_ACTION_STARTED:
         on_started(x, r);
+        break;
+    case MUSTER_NOTE_DELEGATION_ACCEPTED:
+        on_accepted(x, r);
         break;
     case MUSTER_NOTE_ACTION_SKIPPED:
         on_skipped(x, r);

@@ -122,6 +122,20 @@ TEST(consensus_sets_the_mode_until_own_health_changes)
     assert_noted(S, H, MUSTER_FALLBACK_COMPONENTS);
 }
 
+TEST(safe_of_an_action_lasts_until_a_sample_shows_no_reason)
+{
+    struct muster_fallback f;
+    muster_fallback_init(&f);
+    observe(&f, 1, "failed=0 circuit=CLOSED failures_1h=0");
+    assert_true(muster_fallback_decide(&f, 2, H, &out));
+    muster_fallback_cascade(&f, 3, &out);
+    observe(&f, 4, "");
+    observe(&f, 5, "system=FAILED");
+    assert_int_equal(f.mode, S);
+    observe(&f, 6, "failed=0 circuit=CLOSED failures_1h=0");
+    assert_noted(H, S, MUSTER_FALLBACK_RECOVERED);
+}
+
 TEST(safe_mode_cascades)
 {
     struct muster_fallback f;

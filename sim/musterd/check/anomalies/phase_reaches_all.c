@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: every member obeys the phase that was ordered last, whichever member got the order. */
 #include "core/base/text.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 struct process {
     uint32_t obeyed; /* a bit for each phase, as it has said in this life; 0: the initial one */
     uint64_t input;  /* the record of its last command or action result */
     bool is_kept;    /* its disk has its last phase */
+    RING(uint64_t, MUSTER_RUNS_MAX) entering; /* intents of enter_safe_mode */
+    uint32_t owed; /* the bit of SAFE_MODE, from such a result until it says that it obeys */
 };
 
 struct state {
@@ -54,6 +57,7 @@ HANDLER(on_phase, struct process, p)
     const uint32_t phase = (uint32_t)r->phase.phase;
     p->obeyed = phases_in(&config_of(w, r)->enhanced->phases, r->data);
     p->is_kept = false;
+    p->owed &= ~p->obeyed;
     if (r->cause != p->input)
         return;
     /* A member that lags may repeat an order that others have had, and have left again. */
@@ -65,6 +69,40 @@ HANDLER(on_phase, struct process, p)
     s->at = r->time;
     s->has_spread = false;
     s->recent |= UINT32_C(1) << phase;
+}
+
+/* ---- enter_safe_mode ---- */
+
+static uint32_t obeyed_by(const struct process *p, const struct muster_phase_config *c)
+{
+    return p->obeyed ? p->obeyed : UINT32_C(1) << c->initial;
+}
+
+ATTEMPT_HANDLER(on_handed_out, struct process, p)
+{
+    if (muster_check_is_action(r) &&
+        muster_text_equal(muster_check_action_name(r), "enter_safe_mode"))
+        *RING_ADD(&p->entering) = r->tag;
+}
+
+ATTEMPT_HANDLER(on_came_back, struct process, p)
+{
+    const struct muster_phase_config *c = &config_of(w, r)->enhanced->phases;
+    const uint64_t result = r->in_action.result;
+    for (uint64_t i = 0; i < RING_KEPT(&p->entering); i++) {
+        if (r->tag == 0 || p->entering.at[i] != r->tag)
+            continue;
+        p->entering.at[i] = 0;
+        if (result == MUSTER_RESULT_SUCCESS || result == MUSTER_RESULT_UNKNOWN)
+            p->owed = phases_in(c, muster_text_bytes("SAFE_MODE")) & ~obeyed_by(p, c);
+    }
+}
+
+/* Any input can end an attempt that runs on its subject. */
+HANDLER(on_result, struct process, p)
+{
+    p->input = r->kind == NOTE(DELEGATION_ENDED) ? r->cause : r->number;
+    on_came_back(p, w, r);
 }
 
 /* ---- faults ---- */
@@ -95,9 +133,11 @@ static bool takes_part(const struct muster_world *w, uint32_t process, muster_ti
            o->up_since <= since;
 }
 
-HANDLER(on_timer, void, own)
+HANDLER(on_timer, struct process, own)
 {
     struct state *s = muster_shared(w);
+    if (own->owed != 0)
+        VIOLATED(w, r, "does not obey SAFE_MODE, although its enter_safe_mode may have run");
     if (s->recent == 0 || s->is_undefined)
         return;
     const struct muster_config *c = muster_check_config(w);
@@ -106,8 +146,7 @@ HANDLER(on_timer, void, own)
         return;
     uint32_t obeyed = 0, members = 0;
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
-        const struct process *p = muster_state_of(w, i);
-        const uint32_t phases = p->obeyed ? p->obeyed : UINT32_C(1) << c->enhanced->phases.initial;
+        const uint32_t phases = obeyed_by(muster_state_of(w, i), &c->enhanced->phases);
         if (!takes_part(w, i, since))
             continue;
         JUDGE(w, r, !s->is_due || (phases >> s->phase & 1),
@@ -128,9 +167,15 @@ HANDLER(on_timer, void, own)
 }
 
 static const struct muster_on on[] = {
-    {INPUT(COMMAND), on_input},   {INPUT(ACTION), on_input}, {INPUT(PUSH), on_input},
-    {NOTE(PHASE), on_phase},      {NOTE(ORDERS_KEPT), on_kept}, {EVENT(STORE), on_store},
-    {EVENT(ENDED), on_store},     {INPUT(START), on_start},  {INPUT(TIMER), on_timer},
+    ON_ATTEMPT(on_handed_out),
+    ON_RESULT(on_result),
+    {INPUT(COMMAND), on_input},
+    {NOTE(PHASE), on_phase},
+    {NOTE(ORDERS_KEPT), on_kept},
+    {EVENT(STORE), on_store},
+    {EVENT(ENDED), on_store},
+    {INPUT(START), on_start},
+    {INPUT(TIMER), on_timer},
     {0},
 };
 
@@ -140,13 +185,14 @@ const struct muster_property muster_check_phase_reaches_all = {
             "enter_safe_mode, and all members obey the same phases",
     .explain =
         "The leader starts enter_safe_mode, often for another member, and an operator may reach "
-        "any member. Every member must then obey that phase, also one that was down or cut off, "
-        "after a failover, and after Redis has lost its data. Checked at each timer, once the "
-        "order and the last fault are five heartbeats and a renew_deadline old, while the member "
-        "that got the order is up and all members have the same config. An order is exempt if it "
-        "was lost before it reached a disk, or if its member lagged and the store may have shown "
-        "its past. phase_restrictions_kept checks that an obeyed phase stops actions. A violation "
-        "means that a member can run an action that the cluster's phase forbids.",
+        "any member. A success or an unknown result of that action orders SAFE_MODE from any "
+        "phase. Every member must then obey that phase, also one that was down or cut off, after a "
+        "failover, and after Redis has lost its data. Checked at each timer, once the order and "
+        "the last fault are five heartbeats and a renew_deadline old, while the member that got "
+        "the order is up and all members have the same config. An order is exempt if it was lost "
+        "before it reached a disk, or if its member lagged and the store may have shown its past. "
+        "phase_restrictions_kept checks that an obeyed phase stops actions. A violation means that "
+        "a member can run an action that the cluster's phase forbids.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = shares_phase,

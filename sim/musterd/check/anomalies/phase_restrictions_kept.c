@@ -55,14 +55,15 @@ static void init(void *self, const struct muster_world *w)
 
 /* The process may go on to that phase now: what a majority has on disk need not be the newest. */
 static void go_on(struct process *p, const struct muster_world *w, const struct muster_record *r,
-                  struct muster_bytes name)
+                  struct muster_bytes name, bool needs_transition)
 {
     uint32_t to = muster_phase_find(&p->config->phases, name);
     *cluster_of(w, r) = (struct cluster){.known = false};
     p->told = true;
     p->known = p->known && !p->inherited;
     p->inherited = false;
-    if (p->known && !muster_phase_may_follow(&p->config->phases, p->phase, to))
+    if (p->known && (needs_transition ? !muster_phase_may_follow(&p->config->phases, p->phase, to)
+                                      : to == MUSTER_NAME_NONE || to == p->phase))
         return;
     p->phase = to;
     p->kept = MUSTER_NAME_NONE; /* a former order of the same phase may have been written over */
@@ -72,7 +73,7 @@ static void go_on(struct process *p, const struct muster_world *w, const struct 
 HANDLER(on_command, void, own)
 {
     if (r->in_command.verb == MUSTER_VERB_PHASE)
-        go_on(own, w, r, r->data);
+        go_on(own, w, r, r->data, true);
 }
 
 /* A process follows the other members when it reads their keys, as phase_reaches_all checks. */
@@ -193,7 +194,7 @@ ATTEMPT_HANDLER(on_handed_out, struct process, p)
     if (muster_text_equal(muster_check_action_name(r), "enter_safe_mode")) {
         *RING_ADD(&p->entering) = r->tag;
         if (r->out_action.epoch != 0 && p->known && safe_mode != MUSTER_NAME_NONE &&
-            muster_phase_may_follow(&c->phases, p->phase, safe_mode)) {
+            p->phase != safe_mode) {
             cluster_of(w, r)->entering = r->out_action.epoch;
             cluster_of(w, r)->enters = c;
         }
@@ -206,9 +207,11 @@ ATTEMPT_HANDLER(on_came_back, struct process, p)
     for (uint64_t i = 0; i < RING_KEPT(&p->entering); i++) {
         if (r->tag == 0 || p->entering.at[i] != r->tag)
             continue;
-        if (r->in_action.result == MUSTER_RESULT_SUCCESS) {
+        const bool is_unknown = r->in_action.result == MUSTER_RESULT_UNKNOWN;
+        if (r->in_action.result == MUSTER_RESULT_SUCCESS || is_unknown) {
             p->entering.at[i] = 0;
-            go_on(p, w, r, muster_text_bytes("SAFE_MODE"));
+            go_on(p, w, r, muster_text_bytes("SAFE_MODE"), false);
+            p->inherited = is_unknown; /* the former phase counts besides */
         }
         cluster_of(w, r)->entering = 0; /* one that has failed may be handed out anew */
     }
@@ -237,8 +240,8 @@ const struct muster_property muster_check_phase_restrictions_kept = {
         "at every attempt against the process's commands, its targets' effects and the phases that "
         "it has adopted from other members; across "
         "restarts after orders_kept; and across leaders after orders_held, until any member is "
-        "given another phase. Only the leader learns the result of enter_safe_mode: if it dies "
-        "first, its successors also obey SAFE_MODE until a phase is set. A violation means that "
+        "given another phase. If the result of enter_safe_mode is unknown, or the leader dies "
+        "first, the members also obey SAFE_MODE until a phase is set. A violation means that "
         "the check was skipped, perhaps only on retries, or that the phase was not followed, "
         "stored or inherited.",
     .by_default = true,
