@@ -268,12 +268,16 @@ void muster_violated(struct muster_world *w, const char *format, ...)
     w->judging->violated = true;
 }
 
-/* Only the properties of unmodified programs give evidence, and none of them runs here. */
 void muster_violated_with(struct muster_world *w, const struct muster_evidence *evidence,
                           const char *format, ...)
 {
+    char text[512];
+    va_list ap;
     (void)evidence;
-    muster_violated(w, "%s", format);
+    va_start(ap, format);
+    vsnprintf(text, sizeof text, format, ap);
+    va_end(ap);
+    muster_violated(w, "%s", text);
 }
 
 /* ---- reading ---- */
