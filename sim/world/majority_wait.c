@@ -15,7 +15,14 @@
 #define NAME_ENDS    " \t,|"
 #define FAILED_READS 8 /* fewer may all have gone to an absent node */
 
-static const char no_command[] = "a workload command does not succeed: ";
+/* What shows that there is no progress: a detail for the evidence, and a clause. */
+struct lack {
+    const char *detail, *clause;
+};
+static const struct lack no_command = {"command", "a workload command does not succeed: "},
+                         no_read = {"read", "every read fails"},
+                         no_leader = {"leader", "no other node leads"},
+                         no_client = {"client", "no client makes progress"};
 
 void majority_note_fault(struct muster_world *w, const struct muster_entry *e)
 {
@@ -212,10 +219,10 @@ static bool has_leader(const struct muster_world *w, uint32_t group, struct must
 struct progress {
     bool is_observable;
     bool awaits_reads;
-    const char *lack; /* a clause; null: there is progress */
+    const struct lack *lack; /* null: there is progress */
 };
 
-static void require(struct progress *x, bool holds, const char *lack)
+static void require(struct progress *x, bool holds, const struct lack *lack)
 {
     x->is_observable = true;
     x->lack = x->lack || holds ? x->lack : lack;
@@ -278,7 +285,7 @@ static void require_commands(struct progress *x, struct muster_world *w,
             muster_remark(w, false, "`tolerates` excused workload command %u, because it names "
                                     "only nodes that were away", i + 1);
         if (is_owed)
-            require(x, !state[i].is_lacking, no_command);
+            require(x, !state[i].is_lacking, &no_command);
     }
 }
 
@@ -292,7 +299,7 @@ static void require_reads(struct progress *x, struct muster_world *w, muster_tim
     const muster_time working = first ? first : w->now;
     const uint32_t late = tally(w, reads, muster_time_max(working, since)).requests;
     if (tally(w, reads, working).failure_streak >= FAILED_READS && late >= FAILED_READS / 2) {
-        require(x, false, "every read fails");
+        require(x, false, &no_read);
         return;
     }
     /* A generator may stop reading. The rarer its reads were, the longer it takes to tell. */
@@ -319,12 +326,11 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
     for (uint32_t p = 0; p < s->members; p++) {
         const bool is_present = !muster_member_set_has(away, p);
         if (muster_member_set_has(m->former_leaders, p))
-            require(&x, has_leader(w, muster_group_of(s, p), away), "no other node leads");
+            require(&x, has_leader(w, muster_group_of(s, p), away), &no_leader);
         has_client |= is_present && load && load->is_client[p];
     }
     if (has_client) {
-        require(&x, has_succeeded(w, requests_main_update(w, since), since),
-                "no client makes progress");
+        require(&x, has_succeeded(w, requests_main_update(w, since), since), &no_client);
         require_reads(&x, w, since);
     }
     if (load)
@@ -334,7 +340,7 @@ static struct progress find_progress(struct muster_world *w, struct muster_membe
 
 /* ---- the wait ---- */
 
-static void violate(struct muster_world *w, struct muster_member_set away, const char *lack)
+static void violate(struct muster_world *w, struct muster_member_set away, const struct lack *lack)
 {
     struct majority_wait *m = &w->recovery->majority;
     struct muster_text t = muster_text_in(m->failure, sizeof m->failure);
@@ -348,8 +354,10 @@ static void violate(struct muster_world *w, struct muster_member_set away, const
             is_half_connected |= !w->blocked[way(w, p, q)] != !w->blocked[way(w, q, p)];
     }
     muster_text_add(&t, is_half_connected ? " half connected, and " : " away, and ");
-    muster_text_add(&t, lack);
-    m->lacks_only_commands = lack == no_command;
+    muster_text_add(&t, lack->clause);
+    m->lack = lack->detail;
+    m->is_half_connected = is_half_connected;
+    m->lacks_only_commands = lack == &no_command;
 }
 
 /* Returns whether there is nothing more to wait for. */
@@ -477,9 +485,11 @@ static void end(void *self, struct muster_world *w)
         return;
     muster_judged(w);
     (void)snprintf(text, sizeof text, "%s%s", x->majority.failure, command);
+    const struct muster_evidence *e =
+        EVIDENCE(NO_PROGRESS, .detail = x->majority.lack, .quote = command,
+                 .subject = x->majority.is_half_connected ? "half_connected" : NULL);
     if (x->majority.failure[0])
-        recovery_wait_defer(w, &muster_majority_property,
-                            EVIDENCE(NO_PROGRESS, .subject = command), text);
+        recovery_wait_defer(w, &muster_majority_property, e, text);
 }
 
 const struct muster_property muster_majority_property = {

@@ -41,6 +41,8 @@ struct majority_wait {
     bool is_premature;   /* a node was lost before the system was prepared */
     bool may_be_corrupt; /* a node may have run after it lost synced data, or was duplicated */
     char failure[512]; /* empty: none */
+    const char *lack;  /* a static word for it, like the next a part of its evidence */
+    bool is_half_connected;
     struct muster_member_set former_leaders;
     uint16_t blocker[MUSTER_MEMBERS_MAX]; /* by node: 1 + the one that its start waits for, or 0 */
     struct voters_report *voters; /* by node: its latest one */
