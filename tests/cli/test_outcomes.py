@@ -127,7 +127,7 @@ class Outcomes(ScriptCase):
 
     def test_shrinking_keeps_the_modes_that_were_seen(self):
         self.write("x.yaml", "version: 2\nduration: 70s\nexpect: [{at: 65s, mode: SAFE}]\n"
-                   "timeline: [{at: 9s, health: {n3: {system: DEGRADED, failed_components: 3}}}]")
+                   "timeline: [{at: 30s, health: {n3: {system: DEGRADED, failed_components: 3}}}]")
         self.assertRegex(self.said("run x.yaml", 2), "n. is PRIMARY, n. is SAFE")
         self.said("shrink x.yaml -o s.yaml")
         self.assertIn(" is SAFE\n", self.said("run s.yaml", 2))
