@@ -154,6 +154,18 @@ void muster_violated(struct muster_world *w, const char *format, ...)
     w->violated++;
 }
 
+void muster_violated_with(struct muster_world *w, const struct muster_evidence *evidence,
+                          const char *format, ...)
+{
+    char text[2 * sizeof w->text];
+    va_list ap;
+    assert_int_not_equal(evidence->reason, MUSTER_REASON_NONE);
+    va_start(ap, format);
+    (void)vsnprintf(text, sizeof text, format, ap);
+    va_end(ap);
+    muster_violated(w, "%s", text);
+}
+
 /* No process of this world has hooks. */
 const struct muster_system *muster_system_named(const char *process)
 {
