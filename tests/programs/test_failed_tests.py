@@ -69,6 +69,14 @@ class FailedTests(RealCase):
             for line in lines))
         self.assertEqual(self.quote("cat events"), GO)
 
+    def test_totals_in_captured_output_hide_no_later_failure(self):
+        sample = (self.folder / "pytest-default").read_text().splitlines(True)
+        second = max(i for i, line in enumerate(sample) if line.startswith("___"))
+        for total in "1 passed in 0.01s", "===== 1 failed in 0.01s =====":
+            (self.folder / "nested").write_text("".join(
+                [*sample[:second], f"--- Captured stdout call ---\n{total}\n", *sample[second:-4]]))
+            self.assertRegex(self.quote("cat nested"), "also failed: .*test_latency$")
+
     def test_each_kind_of_check(self):
         for place in "exec", "check", "finally":
             self.assertEqual(self.quote(r"sed 's/$/\r/' go-default", place), GO)

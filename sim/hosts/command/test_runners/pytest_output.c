@@ -146,6 +146,12 @@ static bool read_line(struct reading *x)
     const bool has_title = take_title(x->line, "=", title), ends = is_total(bare);
     if (ends)
         emit_summary(x, &total, bare);
+    /* A test's captured output may have lines that seem to end the failures. */
+    x->o->may_resume = (x->o->may_resume || section == TEST_PYTEST_FAILURES) &&
+                       !(has_title && (strstr(title, "PASSES") || strstr(title, "XFAILURES")));
+    if (x->o->may_resume && section != TEST_PYTEST_FAILURES && after(x->line, "__") &&
+        take_title(x->line, "_", title))
+        return emit_section(x, TEST_PYTEST_FAILURES, TEST_IDENTITY) && read_failure(x);
     if (has_title && (strcmp(title, "FAILURES") == 0 || strcmp(title, "ERRORS") == 0))
         return emit_section(x, TEST_PYTEST_FAILURES, TEST_IDENTITY);
     if (has_title && strcmp(title, "short test summary info") == 0)

@@ -33,6 +33,7 @@ struct test_output {
     bool awaits_message;             /* its assertion is the next line … */
     bool in_diagnostics;             /* … or the key `error` of TAP */
     bool has_details;                /* so a final list of names would only repeat them */
+    bool may_resume;                 /* a heading of pytest is that of another failure */
     struct {
         uint64_t started;
         bool follows_rule; /* the previous line was a row of "=" */
