@@ -62,9 +62,46 @@ void muster_failure_key_make(const struct muster_scenario *s, struct muster_fail
     key->is_whole = muster_identity_is_whole(identity);
     f.identity = NULL;
     muster_symptom_write(s, f, key->facts);
+    key->reason = f.evidence->reason;
+    key->was_signaled = muster_evidence_signal(f.evidence);
+    key->has_exited = f.evidence->has_status && !key->was_signaled;
+    if (key->reason == MUSTER_REASON_COMMAND_FAILED) {
+        mask_words(s, f.evidence->subject, strlen(f.evidence->subject), key);
+        snprintf(key->command, sizeof key->command, "%.*s", WORDS_COMPARED, key->words);
+        key->words[0] = 0;
+    }
     if (was_always_quoted(f))
         mask_words(s, f.evidence->quote, strcspn(f.evidence->quote, "\n"), key);
     key->words[WORDS_COMPARED] = 0;
+}
+
+/* Whether the message of a finding up to 0.9.0 can describe a failure. Those releases' wording can
+ * no longer change. */
+static bool old_message_fits(const char *old, const struct muster_failure_key *now)
+{
+    static const struct {
+        enum muster_reason reason;
+        const char *only;    /* no other reason had these words; may be null */
+        const char *some[6]; /* this one always had one of these */
+    } rows[] = {
+        {MUSTER_REASON_CRASH_LOOP, " is in a crash loop", {"crash loop"}},
+        {MUSTER_REASON_NOT_READY, " is still not ready",
+         {"ready", "finish", "unhealthy", "hook", "`init`"}},
+        {MUSTER_REASON_FAILED_READ, NULL, {"final", "read"}},
+        {MUSTER_REASON_REQUESTS_FAIL, NULL, {"succe", "request", "fail"}},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        const char *const *word = rows[i].some;
+        while (*word && !strstr(old, *word))
+            word++;
+        if (rows[i].reason == now->reason ? !*word : rows[i].only && strstr(old, rows[i].only))
+            return false;
+    }
+    const bool was_signaled = strstr(old, " died of ") || strstr(old, "signal");
+    if (now->was_signaled ? !was_signaled && strstr(old, " exited with status ")
+                          : now->has_exited && was_signaled && !strstr(old, "exit"))
+        return false;
+    return strstr(old, now->command) && strstr(old, now->words);
 }
 
 enum muster_failure_cause muster_stored_cause(const struct muster_scenario *s, const char *property)
@@ -78,7 +115,7 @@ bool muster_failure_has_facts(const struct muster_failure_key *saved,
                               const struct muster_failure_key *now)
 {
     if (saved->is_old)
-        return strcmp(saved->property, now->property) == 0 && strstr(saved->words, now->words);
+        return strcmp(saved->property, now->property) == 0 && old_message_fits(saved->words, now);
     return strcmp(saved->facts, now->facts) == 0;
 }
 

@@ -14,6 +14,9 @@ struct muster_failure_key {
      * they are the start of the quote, if such a message must contain it. */
     bool is_old;
     char words[MUSTER_SYMPTOM_SIZE];
+    enum muster_reason reason;
+    bool has_exited, was_signaled; /* how its process has ended, if that is known */
+    char command[64];              /* the start of a failed one, masked; else empty */
     uint32_t identity; /* a hash; 0: it has none */
     bool is_whole;     /* see muster_identity_is_whole */
     uint32_t outline;   /* a hash of the identity without lines and addresses; 0: it has none */
