@@ -9,7 +9,7 @@ export type FindingOpener = (path: string) => (() => void) | undefined;
 const KINDS = { nodes: 'Nodes', leader: 'Leader', service: 'Service', link: 'Links', call: 'Calls',
     file: 'File operations' };
 const SIGNS = { passed: '✓', failed: '✕', not_run: '○', off: 'off' };
-const REASONS = { no_effect: 'The fault had no effect.',
+const REASONS = { no_effect: 'The fault had no effect, or its inputs were not judged.',
     other_shard: 'It belongs to another shard.' };
 const STEPS: Partial<Record<string, [down: number, right: number]>> = {
     ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };

@@ -16,7 +16,8 @@ static const struct {
     [MUSTER_CELL_DUE] = {"not_run", "not run"},
     [MUSTER_CELL_RUNNING] = {"not_run", "not run"},
     [MUSTER_CELL_OFF] = {"off", "off"},
-    [MUSTER_CELL_NO_EFFECT] = {"not_run", "not run, because the fault had no effect"},
+    [MUSTER_CELL_NO_EFFECT] = {"not_run",
+                               "not run, because the fault had no effect or was not judged"},
     [MUSTER_CELL_PASSED] = {"passed", "passed"},
     [MUSTER_CELL_FAILED] = {"failed", "failed"},
 };
@@ -146,7 +147,8 @@ static void print_drill(const struct muster_fuzz *x, uint32_t frame, const struc
     const char *detail = cell->state == MUSTER_CELL_FAILED ? find_path(x, frame, cell)
                                                            : cell->enable;
     if (cell->state == MUSTER_CELL_NO_EFFECT)
-        detail = is_action ? "no passing run has started it" : "the fault had no effect";
+        detail = is_action ? "no passing run has started it"
+                           : "the fault had no effect or was not judged";
     else if (cell->state == MUSTER_CELL_ELSEWHERE)
         detail = states[cell->state].text;
     muster_inert_printf(stdout, "  %-8s %.*s%s%s%s%s%s\n",
