@@ -4,6 +4,8 @@
 #include "sim/runner/run_cache.h"
 #include "sim/runner/watchdog.h"
 
+#include <stdlib.h>
+
 struct lone_run {
     const struct muster_run_result *earlier; /* may be null */
     const char *trace;                       /* may be null */
@@ -28,6 +30,7 @@ static void run_seed(void *data, struct muster_run_order *order, struct muster_r
     if (!muster_runner_open(&runner))
         muster_memory_short();
     muster_runner_run(&runner, order->scenario, order->seed, x->trace, result);
+    free(runner.log.bytes);
     result->trace[0] = 0;
 }
 
