@@ -14,6 +14,7 @@ timeline:
   - {at: 75s, trigger: cache_purge, on: n1}
   - {at: 130s, for: 5s, partition: [[all], [store]]}
   - {at: 180s, store: flushall}
+  - {at: 200s, every: 100ms, count: 80, store: evict, key: node}
   - {at: 230s, for: 40s, store: answer, error: OOM}
   - {at: 330s, trigger: safe_mode}
   - {at: 350s, crash: followers}
