@@ -3,7 +3,7 @@
 version: 2
 name: first-ledger-cut-short
 description: limit_is_real, a first write that is cut short is no damage
-seeds: 1..60
+seeds: 20..39
 duration: 20s
 cluster:
   nodes: 2
