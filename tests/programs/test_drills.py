@@ -218,8 +218,9 @@ def test_a_correct_failover_passes_all_drills(project):
 def test_a_primary_that_cannot_commit_must_be_replaced(project, fault):
     fails_over(project)
     entry = {'at': '25s', 'until_progress': True} | fault
-    run(project, 0, entry, seeds='2..2')
+    # The leader runs the repair, so it must not be on the primary's machine.
+    run(project, 0, entry, seeds='3..3')
     edit(project, ('failover.py', "'WAIT 1 1000') != '0'", "'WAIT 0 1') != ''"),
          ('failover.py', 'if not primary:', 'if not primary and len(servers) == len(HOSTS):'))
     assert re.search("majority_works.* n1.* away.*'safe_mode' for n.: (success|failed)",
-                     run(project, 2, entry, seeds='2..2'))
+                     run(project, 2, entry, seeds='3..3'))
