@@ -242,9 +242,10 @@ static void read_evidence(struct muster_reader *r, const json_t *failed)
     struct muster_evidence *e = &r->trace->evidence;
     const json_t *records = json_object_get(failed, "evidence");
     const json_t *status = json_object_get(failed, "wait_status");
+    const int wait_status = (int)json_integer_value(status);
     struct muster_evidence_parts parts = {
         muster_reason_named(json_string_value(json_object_get(failed, "reason"))),
-        .status = status ? &(int){(int)json_integer_value(status)} : NULL};
+        .status = status ? &wait_status : NULL};
     parts.subject = read_part(r, failed, "subject");
     parts.detail = read_part(r, failed, "detail");
     parts.node = read_part(r, failed, "failed_node");
