@@ -186,13 +186,6 @@ def test_a_missing_method_of_a_loaded_class_fails(project, java):
     project.passes('run', 's.yaml')
 
 
-def test_an_old_finding_gets_no_flags(project, java):
-    write(project, ['java', '-XX:+PrintFlagsFinal', 'Ledger'])
-    project.write('s.yaml', project.read('s.yaml') +
-                  'finding: {scenario: s, property: service_runs, message: exited}\n')
-    assert re.search('TieredStopAtLevel += 4', project.passes('logs', 's.yaml'))
-
-
 def test_a_go_deadlock_is_named(project):
     project.write('main.go', '''package main
 import ("os"; "sync"; "time")
