@@ -5,7 +5,7 @@
  *
  * Threads. Every function may be called from any thread and from any callback, unless its comment
  * says otherwise. Callbacks come one at a time, from muster_instance_dispatch, from
- * muster_instance_close or on the instance's own thread. The member stands still during a callback,
+ * muster_instance_close or on the instance's own thread. The member is stalled during a callback,
  * so a slow one costs it the lease. Pointers that a callback gets are valid until it returns,
  * except for a task.
  *

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The health source on a real machine: a JSON file, read anew at every request, the same JSON from
+/* The health source on a real machine: a JSON file, reread at every request, the same JSON from
  * an application, or the latest sample of a probe (live/health/health_probe.h).
  *
  * The file has the health state described in docs/musterd/health.md; it is turned into the text

@@ -68,7 +68,7 @@ static uint32_t find_offender(struct muster_world *w, const struct muster_expect
     return MUSTER_ANY;
 }
 
-/* A follower may apply a decision late. The leader's is current, even if epochs start anew. */
+/* A follower may apply a decision late. The leader's is current, even if epochs restart. */
 void expect_decision_follow(struct muster_world *w, const struct muster_record *r)
 {
     struct expectations *all = w->expect;
