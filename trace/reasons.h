@@ -55,6 +55,11 @@ enum muster_excusable {
     X(NO_PROGRESS, "no_progress", IF_UNMET, false)                                                 \
     X(NOT_REPAIRED, "not_repaired", IF_UNMET, false)                                               \
     X(UNPREPARED, "unprepared", IF_UNMET, false)                                                   \
+    X(LASTING_DAMAGE, "lasting_damage", IF_UNMET, false) /* detail: which kind */                  \
+    X(BROKEN_INVARIANT, "broken_invariant", NEVER, false) /* a workload command says so */         \
+    X(NEVER_WORKS, "never_works", IF_UNMET, false) /* a service or a load, without faults */       \
+    X(CANNOT_JUDGE, "cannot_judge", NEVER, false) /* a check cannot run, or cannot fail */         \
+    X(UNSUPPORTED, "unsupported", NEVER, false) /* subject: what the simulation lacks */           \
     X(TOO_BUSY, "too_busy", NEVER, false) /* a search has stopped the run, like the next */        \
     X(FLOOD, "flood", NEVER, false)
 
