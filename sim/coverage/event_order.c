@@ -91,7 +91,7 @@ static void add_feature(struct muster_order_watch *x, enum feature_kind kind, ui
 void muster_order_finish(struct muster_order_watch *x, const struct muster_world *w)
 {
     for (const struct muster_goal *goal = muster_world_goals(w); goal; goal = goal->next)
-        if (goal->reached && goal->kind != MUSTER_GOAL_NOTE)
+        if (goal->reached && goal->kind < MUSTER_GOAL_NOTE)
             add_feature(x, GOAL, 0, (uint32_t)goal->hash);
 }
 

@@ -53,23 +53,21 @@ void muster_pattern_goal(struct muster_world *w, const char *text, bool has_matc
     (void)declare(w, text, has_matched, MUSTER_GOAL_PATTERN);
 }
 
-__attribute__((format(printf, 4, 0))) static void remark(struct muster_world *w, bool is_refuted,
-                                                         bool is_shown, const char *format,
-                                                         va_list arguments)
+__attribute__((format(printf, 4, 0))) static struct muster_goal *
+say(struct muster_world *w, enum muster_goal_kind kind, bool is_refuted, const char *format,
+    va_list arguments)
 {
     char text[1024];
     (void)vsnprintf(text, sizeof text, format, arguments);
     muster_redact_text(w->scenario->redaction, text); /* before a secret can be cut in half */
-    struct muster_goal *g = declare(w, text, is_refuted, MUSTER_GOAL_NOTE);
-    if (g)
-        g->is_shown = is_shown;
+    return declare(w, text, is_refuted, kind);
 }
 
 void muster_remark(struct muster_world *w, bool is_refuted, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    remark(w, is_refuted, false, format, arguments);
+    (void)say(w, MUSTER_GOAL_NOTE, is_refuted, format, arguments);
     va_end(arguments);
 }
 
@@ -77,7 +75,25 @@ void muster_remark_shown(struct muster_world *w, bool is_refuted, const char *fo
 {
     va_list arguments;
     va_start(arguments, format);
-    remark(w, is_refuted, true, format, arguments);
+    struct muster_goal *g = say(w, MUSTER_GOAL_NOTE, is_refuted, format, arguments);
+    va_end(arguments);
+    if (g)
+        g->is_shown = true;
+}
+
+void muster_warn_unless(struct muster_world *w, bool is_refuted, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    (void)say(w, MUSTER_GOAL_WARNING, is_refuted, format, arguments);
+    va_end(arguments);
+}
+
+void muster_fail_unless(struct muster_world *w, bool is_refuted, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    (void)say(w, MUSTER_GOAL_FAILURE, is_refuted, format, arguments);
     va_end(arguments);
 }
 
@@ -106,7 +122,7 @@ void muster_goals_add_one(struct muster_goals *all, const struct muster_goal *g)
             __atomic_store_n(&slot->reached, true, __ATOMIC_RELAXED);
         return;
     }
-    if (g->kind < MUSTER_GOAL_NOTE)
+    if (g->kind < MUSTER_GOAL_NOTE || g->kind >= MUSTER_GOAL_WARNING)
         all->overflowed = true;
 }
 

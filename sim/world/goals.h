@@ -2,8 +2,9 @@
 /* Coverage goals: conditions that at least one of many runs should reach. A goal is identified by
  * its text, and does not affect the verdict or hash of a run.
  *
- * A note for the user is such a goal, too: it is shown unless some run refutes it. Use one for
- * anything that may be wrong about a correct scenario, because a warning fails `--strict`. */
+ * A message for the user can be such a goal, too: it holds unless some run of the command refutes
+ * it. Choose its level by docs/reference/exit-codes.md. A note is never evidence of a defect, and a
+ * guess is no message at all. */
 #ifndef MUSTER_SIM_WORLD_GOALS_H
 #define MUSTER_SIM_WORLD_GOALS_H
 
@@ -14,9 +15,11 @@
 enum muster_goal_kind {
     MUSTER_GOAL_CONDITION,
     MUSTER_GOAL_PATTERN, /* that a pattern for a program's output matches */
-    MUSTER_GOAL_NOTE,    /* `reached` means refuted */
-    MUSTER_GOAL_FACT,    /* a note that raises no doubt */
+    MUSTER_GOAL_NOTE,    /* from here on, `reached` means refuted */
+    MUSTER_GOAL_FACT,    /* a note that is printed as a part of the summary */
     MUSTER_GOAL_DETAIL,  /* a fact that only verbose output shows */
+    MUSTER_GOAL_WARNING,
+    MUSTER_GOAL_FAILURE, /* shards store these numbers, so only append */
 };
 
 struct muster_goal {
@@ -38,6 +41,13 @@ void muster_remark(struct muster_world *w, bool is_refuted, const char *format, 
 /* The same for a note that the log of the run explains. A search saves such an input. */
 void muster_remark_shown(struct muster_world *w, bool is_refuted, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* The same for a warning. */
+void muster_warn_unless(struct muster_world *w, bool is_refuted, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* The same for a failure of the whole command, such as a check that never ran. The text ends with
+ * the remedy or the waiver. It does not fail a finding, which has only the faults of one bug. */
+void muster_fail_unless(struct muster_world *w, bool is_refuted, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 /* Whether the run has had a record of this kind so far. */
 bool muster_world_has_emitted(const struct muster_world *w, uint16_t kind);
 /* The goals of a run so far, as a list in its arena. */
@@ -58,7 +68,7 @@ struct muster_goals {
 /* Add the goals of the world in an arena. Several processes may add to one set in shared memory. */
 void muster_goals_add(struct muster_goals *all, const struct muster_arena *a);
 void muster_goals_add_one(struct muster_goals *all, const struct muster_goal *g);
-/* Add a note or fact that no single run declares. */
+/* Add a message that no single run declares. */
 void muster_goals_remark(struct muster_goals *all, enum muster_goal_kind kind, bool is_refuted,
                          const char *format, ...) __attribute__((format(printf, 4, 5)));
 /* The next goal in alphabetical order that no run has reached, or null. Start with null. */

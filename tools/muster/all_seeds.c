@@ -44,6 +44,8 @@ void muster_all_seeds_check(struct muster_report_scenario *s, struct muster_chec
     if (!failed)
         return;
     muster_run_result_fail(&result, failed->fails, failed->name, failed->reason);
+    if (failed->fails == MUSTER_CAUSE_UNEXERCISED)
+        result.evidence.reason = MUSTER_REASON_CANNOT_JUDGE;
     fail_all(s, &result, request);
 }
 

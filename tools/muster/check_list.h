@@ -40,7 +40,7 @@ enum muster_check_state {
     MUSTER_CHECK_EXERCISED,
     MUSTER_CHECK_UNEXERCISED,
     MUSTER_CHECK_OFF,
-    MUSTER_CHECK_NOTE, /* may apply to a correct scenario, so it changes no exit code */
+    MUSTER_CHECK_NOTE, /* information, which changes no exit code */
 };
 
 struct muster_check {

@@ -325,6 +325,16 @@ static const char *find_example(const struct muster_goals *all, const struct mus
     return "";
 }
 
+/* A finding has only the faults of one bug, so its runs say little about the scenario's checks. */
+static void add_unrefuted(const struct rows *x, const struct muster_goal *g)
+{
+    if (x->is_finding && !x->is_search)
+        return;
+    struct muster_check *c = add(x, MUSTER_CHECK_UNEXERCISED, "checks", "%s", g->text);
+    if (g->kind == MUSTER_GOAL_FAILURE && !x->runs->is_resumed)
+        c->fails = MUSTER_CAUSE_UNEXERCISED;
+}
+
 /* A failure may be why a goal was missed, but a pattern that never matched may be its cause.
  * A finding has the goals of a whole campaign, but only the faults of one bug. */
 static void add_goals(const struct rows *x)
@@ -332,6 +342,10 @@ static void add_goals(const struct rows *x)
     const struct muster_goals *all = &x->tally->goals;
     for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
         const bool is_pattern = g->kind == MUSTER_GOAL_PATTERN;
+        if (g->kind >= MUSTER_GOAL_WARNING) {
+            add_unrefuted(x, g);
+            continue;
+        }
         if (g->kind >= MUSTER_GOAL_NOTE) {
             const char *path = find_example(all, g);
             struct muster_check *note = add(x, MUSTER_CHECK_NOTE, "note", "%s%s%s", g->text,

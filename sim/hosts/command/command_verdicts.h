@@ -19,6 +19,11 @@ struct service_incarnations {
     uint32_t failures;   /* consecutive exits with an error or unready, and no new fault */
     muster_dur longest;  /* lifetime among those */
     muster_time succeeded; /* the start of the last one to exit, if that has not failed; else 0 */
+    struct {
+        muster_time due; /* when it fails the run; 0: there is none */
+        int status;
+        char identity[MUSTER_IDENTITY_SIZE];
+    } child; /* the first that has died of a fatal signal */
 };
 
 /* Add a warning of the form "CAUSE; REMEDY" to the verdict. Equal texts are reported once for all
