@@ -8,6 +8,7 @@
 struct entry_state {
     bool triggered;     /* its event has occurred */
     uint64_t record;    /* number of the record that said that it fired last */
+    muster_time changed_at; /* when it last fired or ended */
     bool fired, active; /* active: its `for` is running */
     bool has_matched;   /* it has fired, and found something to act on */
     uint32_t recent;    /* its events near a limit (run_limits.h) */

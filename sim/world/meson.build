@@ -20,6 +20,7 @@ sim_sources += files(
   'expected_leaders.c',
   'expected_times.c',
   'expected_work.c',
+  'explaining_faults.c',
   'faults.c',
   'final_checks.c',
   'flood_guard.c',

@@ -178,6 +178,7 @@ void timeline_fire(struct muster_world *w, const struct event *due)
     }
     state->undone = false;
     state->fired = true;
+    state->changed_at = w->now;
     state->connection = due->arg[1];
     state->offset = due->arg[2];
     w->because = cause;
@@ -244,6 +245,7 @@ void timeline_end(struct muster_world *w, uint32_t entry)
     fault_end(w, entry);
     w->because = 0;
     state->active = false;
+    state->changed_at = w->now;
     timeline_fault_is_over(w);
     majority_review(w);
 }

@@ -136,7 +136,7 @@ def write_lease(project, seconds, rival, *timeline):
     code = ('$_ = $ENV{MUSTER_NODE};'
             rf'if (/1/) {{ print "got\n"; nap({seconds}); print "lost\n" }}'
             f'elsif (/2/) {{ nap(1); {rival} }} idle()')
-    leads = {'output': 'got', 'until': 'lost', 'overlap': '2s'}
+    leads = {'output': 'got', 'until': 'lost', 'overlap': '2s', 'grace': '2s'}
     write(project, {})
     project.write('s.yaml', {
         'version': 2, 'seeds': 1, 'duration': '8s', 'timeline': timeline, 'recovery': True,

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Property: two holders of a lease overlap for no longer than `leads.overlap`. */
+/* Property: two holders of a lease overlap for no longer than `leads.overlap`, and only if a fault
+ * explains it. Without one, they get just the time that a handover needs to show in both logs. */
 #include "sim/hosts/command/command_process.h"
 
 #include "sim/world.h"
+#include "sim/world/explaining_faults.h"
 #include "sim/world/faults_end.h"
 #include "sim/world/goals.h"
 #include "sim/world/recovery_wait.h"
@@ -12,10 +14,12 @@
 
 #define NOTE(id) (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
 
-#define NEVER_RESIGNED "no node ever stopped leading; check `leads.until`"
+#define HANDOVER (250 * MUSTER_MILLISECOND)
 
 struct holder {
     bool leads, is_paused;
+    bool is_explained;     /* its `overlap` is, by a fault */
+    muster_time elected_at;
     uint64_t election;     /* its number; a later one shows that this holder's lease has ended */
     muster_time runs_from; /* after stalls and faults that slow it down */
     muster_dur slowdown;   /* as of `counted_until` */
@@ -24,14 +28,21 @@ struct holder {
 
 struct overlaps {
     uint64_t elections;
+    bool has_seen_resignation;
     muster_time counted_until;
     muster_time watched_from; /* when the run would have ended otherwise; 0: not yet */
-    struct holder holder[];
+    struct holder holder[];   /* the state of explaining_faults.h follows */
 };
 
 static size_t size(const struct muster_world *w)
 {
-    return sizeof(struct overlaps) + muster_world_members(w) * sizeof(struct holder);
+    return sizeof(struct overlaps) + muster_world_members(w) * sizeof(struct holder) +
+           explaining_faults_size(w);
+}
+
+static void *calls_of(struct overlaps *x, const struct muster_world *w)
+{
+    return &x->holder[muster_world_members(w)];
 }
 
 /* 0 if the node has no lease, as with `overlap: any`. */
@@ -71,13 +82,42 @@ static void excuse_slowdowns(struct overlaps *x, const struct muster_world *w)
     }
 }
 
-static void violate(const struct overlaps *x, struct muster_world *w, uint32_t p, uint32_t q)
+/* For an overlap that no fault explains. Wrong clocks and a lossy network are endless faults. */
+static muster_dur handover_of(const struct muster_world *w, uint32_t p)
 {
-    muster_remark(w, false, NEVER_RESIGNED);
-    muster_violated_with(w, EVIDENCE(TWO_LEADERS, .detail = "overlap"),
-                         "%s and its successor %s have both led for longer than `leads.overlap`: "
-                         "%" PRIu64 " ms in all", muster_world_name(w, p), muster_world_name(w, q),
-                         (x->holder[p].overlap + MUSTER_MILLISECOND - 1) / MUSTER_MILLISECOND);
+    const muster_dur grace = muster_service_config_of(w, p)->leads.grace;
+    const muster_dur round_trip = explaining_faults_round_trip(w);
+    if (round_trip == MUSTER_NEVER || muster_doc_get(muster_world_scenario(w)->root, "clocks"))
+        return MUSTER_NEVER;
+    return (grace > 0 ? grace : HANDOVER) + round_trip;
+}
+
+/* Returns whether the overlap of p with its successor q has time left. A fault just before p's term
+ * may have delayed the news of its election. */
+static bool judge_overlap(struct overlaps *x, struct muster_world *w, uint32_t p, uint32_t q)
+{
+    struct holder *h = &x->holder[p];
+    const char *holder = muster_world_name(w, p), *successor = muster_world_name(w, q);
+    const uint64_t ms = (h->overlap + MUSTER_MILLISECOND - 1) / MUSTER_MILLISECOND;
+    const char *doubt =
+        x->has_seen_resignation ? "" : "; no node has stopped leading yet, so check `leads.until`";
+    h->is_explained = h->is_explained ||
+                      explaining_faults_exist(calls_of(x, w), w, p, q,
+                                              muster_time_since(h->elected_at, limit_of(w, p)));
+    if (h->overlap > limit_of(w, p))
+        muster_violated_with(w, EVIDENCE(TWO_LEADERS, .detail = "overlap"),
+                             "%s and its successor %s have both led for longer than "
+                             "`leads.overlap`: %" PRIu64 " ms in all%s", holder, successor, ms,
+                             doubt);
+    else if (!h->is_explained && h->overlap > handover_of(w, p))
+        muster_violated_with(w, EVIDENCE(TWO_LEADERS, .detail = "unexplained"),
+                             "%s and its successor %s have both led for %" PRIu64 " ms, and no "
+                             "fault explains why %s has lost its lease%s. If it only reports a "
+                             "release late, allow that with `leads: {grace: 2s}`", holder,
+                             successor, ms, holder, doubt);
+    else
+        return true;
+    return false;
 }
 
 /* Count the time since the last call. Returns whether some overlap has time left. */
@@ -96,10 +136,8 @@ static bool judge_overlaps(struct overlaps *x, struct muster_world *w)
         if (h->slowdown > 0 || x->holder[q].slowdown > 0)
             muster_remark(w, false, "`leads.overlap` does not count while a leader is slowed down");
         h->overlap += muster_time_since(now, muster_time_max(previous, both_run));
-        if (h->overlap > limit_of(w, p)) {
-            violate(x, w, p, q);
+        if (!judge_overlap(x, w, p, q))
             return false;
-        }
         is_open = true;
     }
     return is_open;
@@ -129,6 +167,7 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
 {
     struct overlaps *x = self;
     (void)judge_overlaps(x, w);
+    explaining_faults_see(calls_of(x, w), w, r);
     if (r->kind == MUSTER_EVENT_FIRED)
         see_fault(x, w);
     if (r->process >= muster_world_members(w))
@@ -141,12 +180,14 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
     } else if (r->kind == NOTE(LEADER_ELECTED) && !h->leads && limit_of(w, r->process) > 0) {
         h->leads = true;
         h->election = ++x->elections;
+        h->elected_at = r->time;
         h->overlap = 0;
+        h->is_explained = false;
         muster_judged(w);
         recovery_wait_watch(w, keeps_watching);
     } else if (r->kind == NOTE(LEADER_LOST)) {
         h->leads = false;
-        muster_remark(w, true, NEVER_RESIGNED);
+        x->has_seen_resignation = true;
     } else if (r->kind == MUSTER_EVENT_CRASH || r->kind == NOTE(STOPPED)) {
         h->leads = h->is_paused = false;
     }
@@ -165,7 +206,8 @@ const struct muster_property muster_service_brief_overlap = {
                "A correct holder gives up at its next renewal, or when it has failed to renew for "
                "too long. Its overlaps with all successors add up. No time is counted while "
                "either node is paused, stalled or slow, or has a slow disk. It does run during a "
-               "partition.",
+               "partition. If no fault has touched the holder or what it depends on, the lease "
+               "was granted twice, and only `leads.grace` is allowed.",
     .class = MUSTER_SAFETY,
     .size = size,
     .see = see,

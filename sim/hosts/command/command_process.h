@@ -67,7 +67,7 @@ struct muster_service_config {
         const char *key;
         const char *election; /* empty: the default one */
         uint32_t term; /* a capture group of `output`; 0: none */
-        muster_dur grace;
+        muster_dur grace; /* 0: each property has its own default */
         muster_dur overlap; /* 0: none is allowed */
     } leads;
     struct muster_service_root root;

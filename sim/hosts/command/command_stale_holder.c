@@ -37,8 +37,8 @@ static void check_deadlines(void *self, struct muster_world *w)
 static void extend_deadline(struct holder *h, const struct muster_world *w,
                             const struct muster_record *r)
 {
-    h->deadline = muster_time_max(r->time, h->stalled_until) +
-                  muster_service_config_of(w, r->process)->leads.grace;
+    const muster_dur grace = muster_service_config_of(w, r->process)->leads.grace;
+    h->deadline = muster_time_max(r->time, h->stalled_until) + (grace > 0 ? grace : MUSTER_SECOND);
 }
 
 static void see(void *self, struct muster_world *w, const struct muster_record *r)
