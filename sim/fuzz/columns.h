@@ -60,6 +60,9 @@ column_maker add_reply_fault, add_caller_fault;
 column_check check_torn_xfs, check_torn_ext4, check_file_power_failure;
 column_maker add_file_crash;
 /* drills.c */
+/* Why a run of the plan that passed does not pass a cell of this column; "" if it does. */
+const char *column_why_unjudged(const struct muster_column *column, const struct muster_plan *p,
+                                const struct muster_unjudged_demands *unjudged);
 column_check check_standby_hangs, check_peers_lost, check_service_disk, check_stale_replica,
     check_lone_replica, check_second_failure, check_action_failure;
 column_maker add_service_failure, add_standby_hang, add_peers_lost, add_service_disk_hang,

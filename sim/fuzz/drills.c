@@ -3,6 +3,8 @@
 #include "sim/fuzz/columns.h"
 #include "sim/fuzz/deployment.h"
 #include "sim/shared_machines.h"
+#include "sim/world/majority_wait.h"
+#include "sim/world/repair_wait.h"
 
 #define NEEDS_SEVERAL_FAULTS "remove `fuzz.at_once`"
 #define BUSIER_PERCENT       125 /* the traffic of equal services differs by less */
@@ -71,6 +73,27 @@ struct plan_scalar column_drill_obstacle(const struct aim *a, const struct muste
             return plan_format("add %s to `fuzz.nodes`", a->f->names[node]);
     }
     return (struct plan_scalar){""};
+}
+
+/* ---- demands ---- */
+
+void muster_demands_review(struct muster_unjudged_demands *ret, const struct muster_world *w)
+{
+    const char *repair = repair_why_unjudged(w), *progress = majority_why_unjudged(w);
+    (void)snprintf(ret->repair, sizeof ret->repair, "%s", repair ? repair : "");
+    (void)snprintf(ret->progress, sizeof ret->progress, "%s", progress ? progress : "");
+}
+
+/* Every run is judged for lost writes and for its recovery. */
+const char *column_why_unjudged(const struct muster_column *column, const struct muster_plan *p,
+                                const struct muster_unjudged_demands *unjudged)
+{
+    if (column->check == check_standby_hangs)
+        return unjudged->repair;
+    for (uint32_t i = 0; i < p->count && column->rows == MUSTER_ROW_DEPLOYMENT; i++)
+        if (p->entry[i].cell && entry_value(&p->entry[i], "until_progress"))
+            return unjudged->progress;
+    return "";
 }
 
 /* ---- one failure ---- */

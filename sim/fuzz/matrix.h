@@ -71,6 +71,7 @@ enum muster_cell_state {
     MUSTER_CELL_RUNNING,
     MUSTER_CELL_OFF,
     MUSTER_CELL_NO_EFFECT, /* in any of its tries */
+    MUSTER_CELL_UNJUDGED,  /* a drill whose own demand did not apply */
     MUSTER_CELL_PASSED,
     MUSTER_CELL_FAILED,
     MUSTER_CELL_STATES,
@@ -97,7 +98,7 @@ struct muster_matrix_cell {
     bool is_earlier;  /* an earlier campaign has done it */
     uint32_t symptom; /* of its failure: see muster_fuzz_add_failure */
     uint64_t input;   /* the number of its latest; 0: none */
-    char enable[96];  /* if it is off: what to write or remove */
+    char enable[96];  /* if it is off: what to write or remove; if it is not judged: why */
 };
 
 /* Empty when zeroed. */
@@ -138,10 +139,17 @@ struct muster_matrix_cell *muster_matrix_next(const struct muster_strategy_turn 
  * due. The plan is repaired afterwards. */
 bool muster_matrix_generate(const struct muster_strategy_turn *t, struct muster_matrix_cell *first);
 
+/* Why a run has not judged what a drill may demand; empty if it has. */
+struct muster_unjudged_demands {
+    char repair[96], progress[96];
+};
+void muster_demands_review(struct muster_unjudged_demands *ret, const struct muster_world *w);
+
 struct muster_cell_result {
     uint64_t effective; /* see muster_plan_effective; 0 if the run has no verdict */
     bool has_failed;
     uint32_t symptom;
+    const struct muster_unjudged_demands *unjudged; /* null only if `effective` is 0 */
 };
 /* Judge the cells of any generated plan, once its run is over or it has been dropped. */
 void muster_matrix_judge(struct muster_matrix *m, const struct muster_plan *p,

@@ -14,7 +14,8 @@ const char *const muster_row_kind_names[MUSTER_ROW_KINDS + 1] = {
 /* A cell that was running is due again. One that has passed may still have to repeat alone. */
 enum { TO_REPEAT = MUSTER_CELL_STATES, UNKNOWN_STATE };
 static const char *const state_names[UNKNOWN_STATE + 1] = {
-    "elsewhere", "due", "due", "off", "no_effect", "passed", "failed", "passed_together", NULL};
+    "elsewhere", "due", "due", "off", "no_effect", "not_judged",
+    "passed", "failed", "passed_together", NULL};
 
 const struct muster_matrix_cell *muster_matrix_find(const struct muster_matrix *m,
                                                     const char *label, uint32_t pattern)

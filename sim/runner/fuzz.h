@@ -92,6 +92,7 @@ struct muster_fuzz_observations {
     bool judged[MUSTER_JUDGED_MAX];              /* by property of the frame's scenario */
     muster_fault_set tried;                     /* see muster_coverage_tried */
     uint64_t effective;                         /* see muster_plan_effective */
+    struct muster_unjudged_demands demands;
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
     uint64_t shown[MUSTER_EXAMPLES_MAX]; /* hashes of the notes that it shows; 0 ends them */
     bool gave_up_early; /* in the wait for recovery, so its failure is only counted */

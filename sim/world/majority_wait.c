@@ -408,6 +408,15 @@ bool majority_advance(struct muster_world *w)
     return false;
 }
 
+const char *majority_why_unjudged(const struct muster_world *w)
+{
+    if (w->recovery && (w->recovery->majority.was_demanded || w->recovery->repair.was_met))
+        return NULL; /* after a repair, the whole system is judged */
+    return w->recovery && (w->recovery->waivers & WAIVER_NO_MAJORITY)
+               ? "more is away than `tolerates` allows"
+               : "nothing shows whether the other nodes make progress";
+}
+
 bool majority_release(struct muster_world *w)
 {
     if (w->recovery->majority.stage != MAJORITY_JUDGED)

@@ -80,5 +80,7 @@ bool majority_is_awaited(const struct muster_world *w);
 bool majority_advance(struct muster_world *w);
 /* Then end the faults with `until_progress`. Returns true for the one call that does. */
 bool majority_release(struct muster_world *w);
+/* For a finished run: null if it has judged the progress of the others, or else why it has not. */
+const char *majority_why_unjudged(const struct muster_world *w);
 
 #endif

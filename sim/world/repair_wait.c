@@ -53,12 +53,29 @@ void repair_note_progress(struct muster_world *w)
     w->recovery->repair.cooldown_noted = 0;
 }
 
+void repair_note_outcome(struct muster_world *w, const char *excuse)
+{
+    struct repair_wait *x = &w->recovery->repair;
+    x->was_met |= !excuse;
+    if (excuse)
+        (void)snprintf(x->excuse, sizeof x->excuse, "%s", excuse);
+}
+
+const char *repair_why_unjudged(const struct muster_world *w)
+{
+    const struct repair_wait *x = w->recovery ? &w->recovery->repair : NULL;
+    if (x && x->excuse[0])
+        return x->excuse;
+    return x && x->was_met ? NULL : "the scenario demands no recovery from it";
+}
+
 bool repair_is_awaited(struct muster_world *w)
 {
     struct recovery_wait *x = w->recovery;
     struct recovery_status status = {0};
     if (x->repair.is_over || !x->is_demanded || !w->outside || !w->host->check_repairs)
         return false;
+    x->repair.excuse[0] = '\0';
     if (!x->majority.failure[0] && !w->scenario->is_trial && has_only_pauses(w))
         w->host->check_repairs(w->outside, &status);
     if (status.level != RECOVERY_DONE && !recovery_wait_is_overdue(w, w->faults_end))

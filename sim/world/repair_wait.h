@@ -12,6 +12,8 @@
 /* A part of struct recovery_wait. Zeroed at first. */
 struct repair_wait {
     bool is_over;
+    bool was_met;    /* a service that hung is healthy again */
+    char excuse[96]; /* why one that hangs need not be repaired; may be empty */
     muster_time cooldown_ends;  /* deadlines count from then at the earliest */
     muster_time cooldown_noted; /* when that was learned */
     char actions[2048]; /* that the daemons have loaded, separated by spaces */
@@ -30,5 +32,10 @@ void repair_note_progress(struct muster_world *w);
 /* Call this at each step of the wait. Returns true while a repair may still come. The host is
  * asked only if pauses are the only faults. A repair that is overdue violates `recovery`. */
 bool repair_is_awaited(struct muster_world *w);
+/* The host's answer for a service that has hung. excuse: why no repair is owed; it is copied. Null
+ * means that it has been repaired. */
+void repair_note_outcome(struct muster_world *w, const char *excuse);
+/* For a finished run: null if it has seen every hang repaired, or else why it has not. */
+const char *repair_why_unjudged(const struct muster_world *w);
 
 #endif

@@ -16,7 +16,7 @@ ON_SUBJECT = ('restarts.yaml', 'runs_on: leader', 'runs_on: subject')
 HANG = {'at': '22s', 'pause': 'standby', 'until_progress': True}
 KILL = 'kill -KILL "$(cat /var/lib/app/pid)" || true'
 URL = 'url: "http://127.0.0.1:8080/health"'
-NOT_REPAIRED = 'note: nothing repairs a service that hangs: '
+NOT_REPAIRED = 'note: the repair of a service that hangs was not judged: '
 
 
 @pytest.fixture(autouse=True)
@@ -103,7 +103,7 @@ def test_a_repair_that_does_not_repair(project, change, message):
 
 
 @pytest.mark.parametrize('edits, note', [
-    ([('restart.sh', KILL, 'true')], NOT_REPAIRED + 'its actions leave it alone'),
+    ([('restart.sh', KILL, 'true')], NOT_REPAIRED + 'the config promises only a failover'),
     ([ON_SUBJECT, ('restarts.yaml', 'system_failed: true', 'failed_components: 2')],
      NOT_REPAIRED + 'no action starts for it'),
     ([ON_SUBJECT, ('restarts.yaml', 'poll_interval', 'dry_run_mode: true\npoll_interval')],
@@ -111,9 +111,41 @@ def test_a_repair_that_does_not_repair(project, change, message):
     ([ON_SUBJECT, ('restarts.yaml', URL, 'tcp: "127.0.0.1:8080"')],
      'health takes more than a minute to show that a service hangs'),
     ([ON_SUBJECT, ('restart.sh', KILL, 'systemctl restart app')], 'an action calls systemctl')])
-def test_a_doubtful_repair_is_a_note(project, edits, note):
+def test_a_repair_that_is_not_promised_is_not_judged(project, edits, note):
     restarts(project, *edits)
     assert note in run(project, 0, HANG)
+
+
+GREETS_ITS_PEERS = '''import _thread, os, socket, time
+def greet():
+    while not time.sleep(3):
+        for peer in sorted({"n1", "n2", "n3"} - {os.environ["MUSTER_NODE"]}):
+            try:
+                with socket.create_connection((peer, 8080), 1) as s:
+                    s.sendall(b"GET /peer HTTP/1.0\\r\\n\\r\\n"), s.recv(99)
+            except OSError:
+                pass
+_thread.start_new_thread(greet, ())
+'''
+
+
+@pytest.mark.parametrize('path, code', [('app/pid', 0), ('pid', 2)])
+def test_a_promised_repair_is_owed_among_peers(project, path, code):
+    restarts(project, ON_SUBJECT, ('restart.sh', 'app/pid', path),
+             ('web.py', 'while True:', GREETS_ITS_PEERS + 'while True:'))
+    assert ('still hangs' in run(project, code, HANG)) == bool(code)
+
+
+def test_a_blind_probe_fails_even_if_no_repair_is_promised(project):
+    restarts(project, ('restarts.yaml', URL, 'command: [test, -e, /var]'))
+    assert 'its health probe does not notice that' in run(project, 2, HANG)
+
+
+def test_a_drill_without_a_promise_is_not_judged(project):
+    restarts(project, ('restart.sh', KILL, 'true'))
+    output, drills = fuzz(project, 0, 2)
+    assert (drills['service_killed'], drills['standby_hangs']) == ('passed', 'not_judged')
+    assert 'until something kills it (the config promises only a failover)' in output
 
 
 @pytest.mark.parametrize('edits, code', [([ON_SUBJECT], 0), ([], 2)])
@@ -199,7 +231,7 @@ def test_no_replica_stands_in_for_a_spared_primary(project):
     fails_over(project)
     edit(project, ('scenario.yaml', 'nodes: [app, daemon]', 'nodes: [n2, n3, daemon]'))
     drills = fuzz(project, 0, 1)[1]
-    assert (drills['service_powered_off'], drills['standby_hangs']) == ('off', 'passed')
+    assert (drills['service_powered_off'], drills['standby_hangs']) == ('off', 'not_judged')
 
 
 @needs_redis
@@ -207,8 +239,9 @@ def test_no_replica_stands_in_for_a_spared_primary(project):
 def test_a_correct_failover_passes_all_drills(project):
     fails_over(project)
     output, drills = fuzz(project, 0, 15, '--strict')
-    assert set(drills.values()) == {'passed'} and len(drills) == 13
-    assert NOT_REPAIRED + 'its actions leave it alone' in output and 'never helped' not in output
+    assert [drills.pop(name) for name in ('standby_hangs', 'repeated_hang')] == ['not_judged'] * 2
+    assert set(drills.values()) == {'passed'} and len(drills) == 11
+    assert NOT_REPAIRED + 'the config promises only' in output and 'never helped' not in output
 
 
 @needs_redis

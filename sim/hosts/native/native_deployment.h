@@ -16,6 +16,7 @@ struct native_machine {
     struct native_hang {
         muster_time since; /* of a pause that has no end; 0: none is open */
         bool is_of_primary;
+        bool has_shown;                    /* in its health */
         bool is_noticed;                   /* an action has been considered for it */
         char action[64];                   /* the latest that has started for it; empty: none */
         bool has_result, is_blocked;       /* an action has ended; a rule has held one back */

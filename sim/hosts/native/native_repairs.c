@@ -2,8 +2,9 @@
 /* Judges what the daemons do about a service that hangs until something kills it: see
  * native_deployment.h and sim/world/repair_wait.h.
  *
- * The service must work again if the config promises that, or if an action has tried it. Otherwise
- * the deployment may only be meant to fail over, and the hang gets a note. */
+ * A probe must notice the hang. The service must work again if the config promises that, or if an
+ * action has tried it. Otherwise the deployment may only be meant to fail over, and the repair is
+ * not judged. */
 #include "sim/hosts/native/native_deployment.h"
 
 #include "sim/world/goals.h"
@@ -11,8 +12,7 @@
 
 #include <inttypes.h>
 
-#define NOT_REPAIRED "nothing repairs a service that hangs: %s"
-#define SLOW_PROBE   (60 * MUSTER_SECOND) /* one of a port fails once its backlog is full */
+#define SLOW_PROBE (60 * MUSTER_SECOND) /* one of a port fails once its backlog is full */
 
 /* Null unless the node is a service beside a daemon. */
 static struct native_hang *hang_of(const struct native_run *run, uint32_t node)
@@ -86,12 +86,12 @@ static bool can_repair(const struct native_run *run)
 static bool is_owed(const struct native_deployment *x, const struct native_machine *m)
 {
     const struct native_hang *h = &m->hang;
+    if (x->has_probe && !h->has_shown)
+        return true;
     if (h->is_of_primary)
         return false;
     if (h->stopped)
         return true;
-    if (x->has_replicas && h->has_result && h->result == MUSTER_RESULT_SUCCESS)
-        return false; /* a failover may run on its subject, too */
     if (x->uses_systemctl || (h->is_blocked && !h->action[0]))
         return false;
     return x->repairs_subject && (x->has_probe || !native_machine_is_healthy(m));
@@ -112,9 +112,11 @@ static void explain(const struct native_node *n, const struct native_machine *m,
         (void)snprintf(text, size, "it still hangs, and does not react to the signal of '%s'; send "
                                    "SIGKILL", h->action);
     else if (h->action[0])
-        (void)snprintf(text, size, "it still hangs, although '%s' has run for it", h->action);
+        (void)snprintf(text, size, "it still hangs, although '%s' has run for it. If that is "
+                                   "only meant to fail over, give it `runs_on: leader`", h->action);
     else if (native_machine_is_healthy(m))
-        (void)snprintf(text, size, "it still hangs, and its health probe does not notice that");
+        (void)snprintf(text, size, "it still hangs, and its health probe does not notice that; "
+                                   "probe something that needs an answer from the service");
     else
         (void)snprintf(text, size, "it still hangs, and no action has started for it%s",
                        n->run->deployment->has_probe ? "" : "; a stale health file starts none");
@@ -128,7 +130,7 @@ static const char *why_not_repaired(const struct native_deployment *x,
     if (m->hang.action[0] && x->uses_systemctl)
         return "its action needs systemd";
     if (m->hang.action[0])
-        return "its actions leave it alone, as a failover may";
+        return "the config promises only a failover";
     if (m->hang.is_blocked)
         return "a rule of the config holds back its action";
     return native_machine_is_healthy(m) ? "its health does not show the hang"
@@ -138,32 +140,37 @@ static const char *why_not_repaired(const struct native_deployment *x,
 static void check(const struct native_node *n, struct recovery_status *status)
 {
     const struct native_deployment *x = n->run->deployment;
-    const struct native_machine *m = &x->machine[n->index];
-    const struct native_hang *h = &m->hang;
+    struct native_machine *m = &n->run->deployment->machine[n->index];
+    struct native_hang *h = &m->hang;
     char reason[256];
-    if (!n->now.is_paused && native_machine_is_healthy(m))
-        return;
-    if (is_owed(x, m)) {
+    h->has_shown |= h->is_noticed || !native_machine_is_healthy(m);
+    if (!n->now.is_paused && native_machine_is_healthy(m)) {
+        repair_note_outcome(n->run->world, NULL);
+    } else if (is_owed(x, m)) {
         explain(n, m, reason, sizeof reason);
         recovery_report(status, RECOVERY_STUCK, EVIDENCE(NOT_REPAIRED, .node = n->name),
                         "waited %" PRIu64 " s for the repair of %s: %s",
                         (native_now() - h->since) / MUSTER_SECOND, n->name, reason);
+    } else if (h->is_of_primary && !x->repairs_subject) {
+        repair_note_outcome(n->run->world, why_not_repaired(x, m));
     } else if (x->has_health_action && !native_machine_is_healthy(m) && !h->has_result &&
                !h->is_blocked) {
+        repair_note_outcome(n->run->world, why_not_repaired(x, m));
         recovery_report(status, RECOVERY_UNCERTAIN, NULL, "no action has ended for %s", n->name);
     } else if (n->now.is_paused) {
-        muster_remark_shown(n->run->world, false, NOT_REPAIRED, why_not_repaired(x, m));
+        repair_note_outcome(n->run->world, why_not_repaired(x, m));
+        muster_remark_shown(n->run->world, false,
+                            "the repair of a service that hangs was not judged: %s",
+                            why_not_repaired(x, m));
     }
 }
 
-/* It is enough to replace a primary, which is worth a note if others get a repair. */
 void native_check_repairs(void *self, struct recovery_status *status)
 {
     const struct native_run *run = self;
     for (uint32_t p = 0; run->deployment && p < run->scenario->members; p++) {
         const struct native_hang *h = hang_of(run, p);
-        if (h && h->since > 0 && (!h->is_of_primary || run->deployment->repairs_subject) &&
-            can_repair(run))
+        if (h && h->since > 0 && can_repair(run))
             check(&run->node[p], status);
     }
 }

@@ -18,6 +18,7 @@ static const struct {
     [MUSTER_CELL_OFF] = {"off", "off"},
     [MUSTER_CELL_NO_EFFECT] = {"not_run",
                                "not run, because the fault had no effect or was not judged"},
+    [MUSTER_CELL_UNJUDGED] = {"not_judged", "not judged"},
     [MUSTER_CELL_PASSED] = {"passed", "passed"},
     [MUSTER_CELL_FAILED] = {"failed", "failed"},
 };
@@ -84,6 +85,7 @@ static void print_progress(const struct muster_fuzz *x, const char *name,
                         p.done, p.total);
     print_count(p.totals.earlier, "of them earlier");
     print_count(p.totals.cells[MUSTER_CELL_FAILED], "failed");
+    print_count(p.totals.cells[MUSTER_CELL_UNJUDGED], "not judged");
     print_count(p.totals.cells[MUSTER_CELL_NO_EFFECT], "without effect");
     print_count(p.totals.cells[MUSTER_CELL_ELSEWHERE], "in other shards");
     print_count(m->left_out, "rows did not fit");
@@ -141,7 +143,7 @@ static void print_drill(const struct muster_fuzz *x, uint32_t frame, const struc
 {
     const struct muster_matrix_row *row = &m->row[cell->row];
     const bool is_action = row->kind == MUSTER_ROW_ACTION;
-    const bool has_run = cell->state >= MUSTER_CELL_PASSED;
+    const bool has_run = cell->state >= MUSTER_CELL_UNJUDGED;
     const char *summary = muster_patterns[cell->pattern].summary;
     const char *action = is_action ? strstr(summary, "the action") : NULL;
     const char *detail = cell->state == MUSTER_CELL_FAILED ? find_path(x, frame, cell)
@@ -151,7 +153,7 @@ static void print_drill(const struct muster_fuzz *x, uint32_t frame, const struc
                            : "the fault had no effect or was not judged";
     else if (cell->state == MUSTER_CELL_ELSEWHERE)
         detail = states[cell->state].text;
-    muster_inert_printf(stdout, "  %-8s %.*s%s%s%s%s%s\n",
+    muster_inert_printf(stdout, "  %-10s %.*s%s%s%s%s%s\n",
                         has_run ? states[cell->state].text : "not run",
                         (int)(action ? (size_t)(action - summary) : strlen(summary)), summary,
                         action ? row->label : "", action ? action + strlen("the action") : "",
@@ -194,7 +196,7 @@ static json_t *cell_json(const struct muster_fuzz *x, uint32_t frame,
     json_t *o = json_object();
     muster_json_put_text(o, "column", muster_patterns[cell->pattern].name);
     muster_json_put_text(o, "state", states[cell->state].name);
-    if (cell->state >= MUSTER_CELL_PASSED && cell->input > 0)
+    if (cell->state >= MUSTER_CELL_UNJUDGED && cell->input > 0)
         muster_json_put_integer(o, "input", cell->input);
     if (cell->is_earlier)
         muster_json_put(o, "earlier", json_true());
@@ -202,7 +204,8 @@ static json_t *cell_json(const struct muster_fuzz *x, uint32_t frame,
         muster_json_put_text(o, "reason", "no_effect");
     if (cell->state == MUSTER_CELL_ELSEWHERE)
         muster_json_put_text(o, "reason", "other_shard");
-    muster_json_put_if_any(o, "enable", cell->enable);
+    muster_json_put_if_any(o, cell->state == MUSTER_CELL_UNJUDGED ? "reason" : "enable",
+                           cell->enable);
     if (cell->state == MUSTER_CELL_FAILED)
         muster_json_put_if_any(o, "finding", find_path(x, frame, cell));
     return o;
