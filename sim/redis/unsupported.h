@@ -6,7 +6,7 @@
 #include "sim/redis/call.h"
 
 /* Follows the start of Redis's own error, by which clients recognize an older server. */
-#define MUSTER_UNSUPPORTED ": the fake Redis lacks it; programs can use `redis: real`"
+#define MUSTER_UNSUPPORTED ": the fake Redis lacks it; programs can use a real redis-server"
 
 /* For a call of an unknown command (c->command is null) or an unknown subcommand. */
 bool muster_is_unsupported(const struct muster_call *c);

@@ -39,12 +39,19 @@ bool sv_is_first_time(const char *text)
     return true;
 }
 
+static void warn(const struct sv_node *n, const char *text, bool is_missing_call)
+{
+    if (sv_is_first_time(text))
+        sv_notify((struct muster_supervisor_event){.kind = MUSTER_SV_WARNED,
+                                                   .node = n ? n->index : -1,
+                                                   .data = text,
+                                                   .size = strlen(text),
+                                                   .warning = {is_missing_call}});
+}
+
 void sv_warn(const struct sv_node *n, const char *text)
 {
-    if (!sv_is_first_time(text))
-        return;
-    sv_notify((struct muster_supervisor_event){
-        .kind = MUSTER_SV_WARNED, .node = n ? n->index : -1, .data = text, .size = strlen(text)});
+    warn(n, text, false);
 }
 
 static const char *call_name(const struct sv_thread *t)
@@ -80,11 +87,11 @@ long sv_refuse_probe(const struct sv_thread *t, const char *feature, int error)
 
 long sv_unsupported(const struct sv_thread *t, const char *feature, int error)
 {
-    sv_warn(t->node,
-            sv_format("system call %s%s%s is not supported in virtual time; it failed with '%s'; "
-                      "if the program needs it, turn that feature off or use 'time: real'",
-                      call_name(t), feature ? " with " : "", feature ? feature : "",
-                      strerror(error)));
+    warn(t->node,
+         sv_format("system call %s%s%s is not supported in virtual time; it failed with '%s'; "
+                   "if the program needs it, turn that feature off or use 'time: real'",
+                   call_name(t), feature ? " with " : "", feature ? feature : "", strerror(error)),
+         true);
     return sv_refuse_probe(t, feature, error);
 }
 

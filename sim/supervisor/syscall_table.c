@@ -22,6 +22,7 @@ static long absent(struct sv_thread *t)
 {
     if (t->call.number == SYS_clone3 || t->call.number == SYS_rseq)
         return -ENOSYS; /* glibc tries these in every program, so they explain nothing */
+    t->process->lacks_io_uring |= t->call.number == SYS_io_uring_setup;
     return sv_refuse_probe(t, NULL, ENOSYS);
 }
 

@@ -13,6 +13,7 @@ void timeline_keep_quiet(struct muster_world *w, muster_time until);
 void timeline_end_soon(struct muster_world *w, uint32_t entry);
 /* Whether a fault is in effect other than a pause, partition or hung disk without `for`. */
 bool world_is_degraded(const struct muster_world *w);
+muster_time world_faults_changed_at(const struct muster_world *w); /* one began or ended */
 bool world_is_disturbed(const struct muster_world *w); /* a fault is in effect now */
 /* As muster_world_calm_since, but an `exec` entry counts only when it first fires. */
 muster_time world_undisturbed_since(const struct muster_world *w);

@@ -5,8 +5,6 @@
 #include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
 
-#include <stdio.h>
-
 void world_overrule(struct muster_world *w, enum muster_failure_cause cause, const char *property,
                     const char *text)
 {
@@ -23,8 +21,5 @@ void world_judge_machine(struct muster_world *w)
         muster_remark(w, false, "%s", problem);
         return;
     }
-    char text[2 * sizeof w->verdict.text]; /* world_fail marks the cut */
-    (void)snprintf(text, sizeof text, "%s. This may have caused the failure of %s: %s", problem,
-                   w->verdict.property ? w->verdict.property : "the run", w->verdict.text);
-    world_overrule(w, MUSTER_CAUSE_MACHINE, "machine", text);
+    world_blame(w, MUSTER_CAUSE_MACHINE, "machine", problem, EVIDENCE(NONE));
 }

@@ -199,6 +199,11 @@ muster_dur world_slowdown(const struct muster_world *w, uint32_t process)
     return muster_time_max(w->process[process].slow, w->process[process].disk.slow);
 }
 
+muster_time world_faults_changed_at(const struct muster_world *w)
+{
+    return w->faults_end;
+}
+
 muster_time muster_world_calm_since(const struct muster_world *w)
 {
     return muster_time_max(world_undisturbed_since(w), w->repeated_exec_at);

@@ -80,6 +80,26 @@ static void fail_unexercised(struct muster_world *w, const struct use *u)
     world_fail(w, MUSTER_CAUSE_UNEXERCISED, name, text, (struct muster_mark){0});
 }
 
+const struct muster_evidence *world_failure_so_far(const struct muster_world *w)
+{
+    if (w->failed)
+        return &w->verdict.evidence;
+    return w->recovery && w->recovery->stage == RECOVERY_WAIT_CHECK_FAILED ? &w->recovery->evidence
+                                                                           : NULL;
+}
+
+void world_blame(struct muster_world *w, enum muster_failure_cause cause, const char *property,
+                 const char *problem, const struct muster_evidence *e)
+{
+    char text[4 * sizeof w->verdict.text]; /* world_fail_with marks the cut */
+    const char *failed = w->verdict.property ? w->verdict.property : "the run";
+    (void)snprintf(text, sizeof text, "%s. This may have caused the failure of %s: %s", problem,
+                   w->failed ? failed : "a final check",
+                   w->failed ? w->verdict.text : w->recovery->text);
+    w->failed = false;
+    world_fail_with(w, cause, property, e, text, (struct muster_mark){0});
+}
+
 static void judge_warnings(struct muster_world *w)
 {
     const struct muster_mistakes *all = &w->verdict.mistakes;

@@ -172,6 +172,7 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
         native_record_activity(run, e);
     native_requests_see(run, e);
     native_clues_see(run, e);
+    native_missing_see(run, e);
     native_services_see(run, e);
     native_replies_see(run, e);
     native_preparation_see(run, e);

@@ -215,6 +215,7 @@ static void execute(struct client *c)
     muster_redis_set_mode(c->redis, store_mode(g, index, STORE_ANY_CLIENT));
     if (s->out.reply.used > 0 && s->out.reply.at[0] == MUSTER_FLAT_ERROR)
         muster_outside_refused(s->w, p, c->instance);
+    native_missing_see_reply(c->node, c->reader.argv[0], muster_flat_written(&s->out.reply));
     propagate(s, c->instance, c->cause);
     send_reply(c);
     native_key_update(s->run, c->node, s->key_values);

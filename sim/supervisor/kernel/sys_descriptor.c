@@ -56,8 +56,10 @@ void *sv_first_file_as(const struct sv_thread *t, const struct sv_file_type *typ
 long sv_install(struct sv_process *p, long fd, struct sv_file *f)
 {
     struct sv_file *old = f;
-    if (f)
+    if (f) {
         f->references++;
+        p->lacks_io_uring = false;
+    }
     if (f && fd >= p->file_slots) {
         const int slots = 2 * (int)fd + 8;
         p->files = sv_grow(p->files, p->file_slots * sizeof f, slots * sizeof f);

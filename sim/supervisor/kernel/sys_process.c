@@ -12,6 +12,7 @@
 #include <sched.h>
 
 #define ERESTARTNOINTR 513 /* the kernel's own code for "make the call again" */
+#define NO_IO_URING    "system call io_uring_setup is not supported in virtual time"
 
 static struct sv_thread *thread_new(struct sv_process *p, pid_t real_id)
 {
@@ -225,7 +226,7 @@ void sv_process_end(struct sv_process *p, int status)
     reparent_children(p);
     p->status = status;
     if (!sv.is_killing)
-        sv_notify_process(p, MUSTER_SV_EXITED, "");
+        sv_notify_process(p, MUSTER_SV_EXITED, status != 0 && p->lacks_io_uring ? NO_IO_URING : "");
     sv_process_report(p, status);
 }
 

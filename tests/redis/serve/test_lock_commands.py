@@ -161,6 +161,6 @@ class LockCommands(unittest.TestCase):
         # Later releases keep adding commands, so only Debian's list is checked in full.
         names = {"hexpire", "client|no-touch"} if "waitaof" in self.commands else self.commands
         for name in names - set(self.fake.ask("COMMAND", "LIST")):
-            self.assertRegex(self.fake.ask(*name.split("|")), "^ERR unknown .*`redis: real`")
-        self.assertIn("`redis: real`", self.fake.ask("EVAL", "redis.call('PFADD', 'k')", 0))
-        self.assertNotIn("`redis: real`", self.fake.ask("STE"))
+            self.assertRegex(self.fake.ask(*name.split("|")), "^ERR unknown .*a real redis-server")
+        self.assertIn("a real redis-server", self.fake.ask("EVAL", "redis.call('PFADD', 'k')", 0))
+        self.assertNotIn("a real redis-server", self.fake.ask("STE"))
