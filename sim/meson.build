@@ -39,6 +39,7 @@ sim_sources += files(
   'hosts/command/shell_operator.c',
   'hosts/command/command_junit.c',
   'hosts/command/test_identity.c',
+  'hosts/command/test_outcome.c',
   'hosts/command/test_runners/cargo_output.c',
   'hosts/command/test_runners/go_test_output.c',
   'hosts/command/test_runners/google_test_output.c',

@@ -81,7 +81,7 @@ struct muster_evidence {
     char node[72];   /* the name of the node that failed */
     bool has_status;
     int32_t status;  /* of the process that ended, as waitpid gives it */
-    uint64_t count;  /* what an expectation has counted; it is not stored */
+    uint64_t count;  /* of an expectation, or a hash of a command's lines; it is not stored */
     char quote[512]; /* the words of the program, or of the user's check */
     bool is_derived; /* at load, from the message of an old trace; it is not written again */
 };

@@ -15,7 +15,8 @@ SAMPLES = ROOT / "tests/fuzz/corpus/exit_quote"
 CHARGE = "test_orders.py::TestMoney::test_charge[a - b]"
 TWICE = "AssertionError: charged <twice> & never refunded, which costs 5 €"
 LATENCY = "; also failed: test_orders.py::test_latency"
-GO = "TestMoney/charge: orders_test.go:5: charged twice: got 2, want 1; also failed: TestLatency"
+GO = ("TestMoney/charge: orders_test.go:5: charged twice: got 2, want 1; also failed: TestLatency; "
+      "earlier messages: orders_test.go:5: starting")
 JEST = ("expect(received).toBe(expected) // Object.is equality Expected: 1 Received: 2; "
         "also failed: latency")
 QUOTES = {

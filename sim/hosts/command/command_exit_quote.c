@@ -47,6 +47,25 @@ void service_exit_quote_tests(struct service_exit_quote *q)
     append(q, "; failed test: ", "");
     service_tests_describe(&q->tests, q->text, sizeof q->text);
     service_tests_describe(&q->tests, q->words, sizeof q->words);
+    service_tests_describe_earlier(&q->tests, q->text, sizeof q->text);
+}
+
+/* Whether a runtime prints this line after a stack. */
+static bool is_trailer(const char *line)
+{
+    static const char *const starts[] = {"exit status ", "Node.js v", "note: ", "}", "FAIL"};
+    for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+        if (service_text_after(line, starts[i]))
+            return true;
+    return false;
+}
+
+void service_exit_quote_end(struct service_exit_quote *q, bool runs_tests)
+{
+    if (!q->later_line[0] || q->has_later_line || (runs_tests && q->tests.identity.named > 0))
+        return;
+    append(q, "; its last line: ", q->later_line);
+    q->has_later_line = true;
 }
 
 /* Cleanup after a failed test is not quoted, but a later error is, since it may be the cause of
@@ -58,6 +77,8 @@ static void quote_line(struct service_exit_quote *q, const char *line, muster_ti
     const char *error = q->in_traceback && !is_indented ? line : find_error(line);
     if (has_test && now < q->test_until)
         error = NULL;
+    if (is_indented || !is_trailer(line))
+        q->later_line[0] = 0;
     if (q->is_continued) {
         append(q, " ", line);
     } else if (error || (!has_test && now >= q->error_until)) {
@@ -65,6 +86,9 @@ static void quote_line(struct service_exit_quote *q, const char *line, muster_ti
         service_exit_quote_tests(q);
         append(q, error ? "; its last error: " : "; its last line: ", error ? error : line);
         service_crash_set_error(&q->crash, error, q->in_traceback);
+        q->later_line[0] = 0;
+    } else if (!is_indented && !is_trailer(line)) {
+        service_text_append(q->later_line, sizeof q->later_line, line);
     }
     service_crash_read(&q->crash, line);
     if (error)
@@ -97,6 +121,8 @@ void service_exit_quote_add(struct service_exit_quote *q, const char *line, must
         quote_line(q, plain, now);
     const unsigned readers = read_report(q, line) ? TEST_IDENTITY | TEST_QUOTE
                                                   : test_output_read(&q->output, &q->tests, plain);
+    if (readers)
+        q->later_line[0] = 0;
     if (readers & TEST_IDENTITY) {
         q->report_until = now + ERROR_KEPT;
         q->has_later_error = false;
@@ -115,9 +141,12 @@ void service_exit_identity(const struct service_exit_quote *q, const char *how,
     const bool has_places = test_identity_write(&q->tests.identity, &t);
     if (t.length == 0) {
         muster_text_add(&t, q->crash.identity);
+        if (q->has_later_line && t.length > 0 && !strstr(identity, MUSTER_IDENTITY_PARTIAL))
+            muster_text_add(&t, MUSTER_IDENTITY_PARTIAL);
         return;
     }
     muster_text_add(&t, "; ");
     muster_text_add(&t, how);
-    muster_text_add(&t, has_places && !q->has_later_error ? "" : MUSTER_IDENTITY_PARTIAL);
+    if (!has_places || q->has_later_error || q->has_later_line)
+        muster_text_add(&t, MUSTER_IDENTITY_PARTIAL);
 }

@@ -86,3 +86,14 @@ void service_tests_describe(const struct service_tests *all, char *buffer, size_
     if (all->at[SERVICE_TESTS_MAX].has_failed)
         service_text_append(buffer, size, " and more");
 }
+
+void service_tests_describe_earlier(const struct service_tests *all, char *buffer, size_t size)
+{
+    const struct service_test *t = all->at, *end = all->at + all->count;
+    while (t < end && (!t->has_failed || has_failed_subtest(all, t)))
+        t++;
+    if (t == end || !t->earlier[0])
+        return;
+    service_text_append(buffer, size, "; earlier messages: ");
+    service_text_append(buffer, size, t->earlier);
+}

@@ -17,6 +17,7 @@
 struct service_test {
     char name[SERVICE_TEST_NAME_SIZE];
     char assertion[SERVICE_ASSERTION_SIZE];
+    char earlier[SERVICE_ASSERTION_SIZE]; /* a Go test's other messages, the latest first */
     bool has_failed; /* false: the result is unknown; `go test -v` prints messages before it */
 };
 
@@ -37,5 +38,7 @@ bool service_tests_failed(const struct service_tests *all);
 /* Append "NAME: ASSERTION; also failed: NAME, NAME" as service_text_append does. The others are
  * named so that a known failure of one test does not hide a new failure of another. */
 void service_tests_describe(const struct service_tests *all, char *buffer, size_t size);
+/* Append the earlier messages of the first of them, if it has any. */
+void service_tests_describe_earlier(const struct service_tests *all, char *buffer, size_t size);
 
 #endif

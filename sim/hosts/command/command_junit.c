@@ -3,6 +3,7 @@
 #include "sim/hosts/command/command_junit.h"
 
 #include "sim/hosts/command/command_excerpt.h"
+#include "sim/hosts/command/test_outcome.h"
 
 #include <stdlib.h>
 
@@ -133,6 +134,16 @@ static void end_failure(struct service_junit *j, struct service_tests *tests)
     if (!test->has_failed)
         explain(test, has_message ? j->message : j->body);
     test->has_failed = j->has_failed = true;
+    /* Several runners write <failure> for any exception. */
+    const char *message = has_message ? j->message : j->body;
+    char line[SERVICE_JUNIT_TEXT_SIZE];
+    (void)snprintf(line, sizeof line, "%.*s",
+                   (int)(has_message ? strcspn(message, "\r\n") : strlen(message)), message);
+    test_identity_enter(&tests->identity, name, true);
+    test_identity_set_outcome(&tests->identity,
+                              j->is_error ? TEST_ERROR : test_outcome_of_message(line),
+                              test < tests->at + SERVICE_TESTS_MAX ? test->assertion : "");
+    tests->identity.current = 0;
     tests->identity.named++;
 }
 
@@ -164,6 +175,7 @@ static void end_tag_name(struct service_junit *j, struct service_tests *tests)
         end_element(j, tests);
     } else if (j->element == FAILURE) {
         j->in_failure = j->name[0] || j->class_name[0];
+        j->is_error = strcmp(name, "error") == 0;
         j->message[0] = j->body[0] = 0;
     }
     j->depth += j->element == SUITE;

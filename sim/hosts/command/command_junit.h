@@ -14,7 +14,7 @@ struct service_junit {
     uint8_t state, element;
     char quote;     /* around the current attribute value */
     char recent[2]; /* the previous two bytes */
-    bool in_failure;
+    bool in_failure, is_error; /* the element is <error> */
     bool is_skipped, has_failed; /* the current test case */
     char word[16], entity[12]; /* a name in a tag; a reference from its "&" on */
     char class_name[SERVICE_TEST_NAME_SIZE], name[SERVICE_TEST_NAME_SIZE];

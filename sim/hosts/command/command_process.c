@@ -2,7 +2,9 @@
 /* The table of `process: command`, and the properties of such members. */
 #include "sim/hosts/command/command_process.h"
 
+#include "sim/history/workload.h"
 #include "sim/hosts/command/command_late_jobs.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/shared_machines.h"
 #include "sim/world.h"
 #include "sim/world/limit_reached.h"
@@ -204,22 +206,34 @@ static const struct muster_property assertions_hold = {
 
 /* ---- commands_succeed ---- */
 
+static bool has_invariants(const struct muster_world *w, uint64_t command)
+{
+    const struct muster_workload *load = muster_world_scenario(w)->workload;
+    return load && command < load->command_count &&
+           muster_doc_child(load->commands[command].invariants, 0);
+}
+
 static void on_command_end(void *self, struct muster_world *w, const struct muster_record *r)
 {
     (void)self;
-    if (r->kind == MUSTER_EVENT_EXEC_SUCCEEDED)
-        muster_judged(w);
-    else if (!r->exec_failed.allowed) /* `workload_failed` has the same fields */
+    if (r->kind == MUSTER_EVENT_EXEC_SUCCEEDED || r->kind == MUSTER_EVENT_WORKLOAD_SUCCEEDED) {
+        if (r->kind == MUSTER_EVENT_EXEC_SUCCEEDED || has_invariants(w, r->workload_failed.command))
+            muster_judged(w);
+    } else if (!r->exec_failed.allowed) { /* `workload_failed` has the same fields */
         violate(w, MUSTER_REASON_COMMAND_FAILED, r);
+    }
 }
 
 static const uint16_t command_ends[] = {MUSTER_EVENT_EXEC_SUCCEEDED, MUSTER_EVENT_EXEC_FAILED,
+                                        MUSTER_EVENT_WORKLOAD_SUCCEEDED,
                                         MUSTER_EVENT_WORKLOAD_FAILED, 0};
 
 const struct muster_property muster_service_commands_succeed = {
     .name = "commands_succeed",
-    .rule = "every command of an `exec` entry or a test template exits with 0, unless it may fail",
-    .explain = "A one-off command failed or timed out. `may_fail: true` allows that.",
+    .rule = "every command of an `exec` entry or a test template exits with 0, unless it may fail, "
+            "and no workload command breaks one of its `invariants`",
+    .explain = "A one-off command failed or timed out, which `may_fail: true` allows. Or a "
+               "workload command failed in a way that its `invariants` forbid even during a fault.",
     .class = MUSTER_SAFETY,
     .by_default = true,
     .kinds = command_ends,

@@ -7,6 +7,7 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #define LISTED_MAX   (TEST_IDENTITY_KEPT - 2) /* those that no order of the tests displaces */
 #define LISTED_BYTES 600                      /* no further test is listed after so many */
@@ -16,11 +17,26 @@ static uint32_t add_hash(uint32_t hash, const char *text)
     return muster_crc32c(hash, text, strlen(text) + 1);
 }
 
+static uint32_t line_of(const char *place)
+{
+    const char *colon = strrchr(place, ':');
+    return colon ? (uint32_t)strtoul(colon + 1, NULL, 10) : 0;
+}
+
+/* Whether `first` and `last` lack the line of a message. */
+static bool is_inner_message(const struct identified_test *t, size_t i)
+{
+    const uint32_t line = t->message_line[i];
+    return line > 0 && line != line_of(t->first) && line != line_of(t->last);
+}
+
 static void add_to_digest(struct test_digest *d, const struct identified_test *t)
 {
     d->count++;
     d->names += t->name_hash;
     d->places += add_hash(add_hash(t->name_hash, t->first), t->last);
+    for (size_t i = 0; i < TEST_MESSAGES_KEPT; i++)
+        d->places += is_inner_message(t, i) ? t->message_line[i] * (t->name_hash | 1) : 0;
     d->lacks_place |= !t->first[0];
 }
 
@@ -42,6 +58,8 @@ static void make_space(struct test_identity *x)
     }
     if (!open)
         add_to_digest(&x->rest, last);
+    if (!open && x->displaces)
+        x->displaces(x->reader, last);
     struct identified_test *dropped = open ? open : last;
     memmove(dropped, dropped + 1, (size_t)(end - dropped - 1) * sizeof *dropped);
     x->count--;
@@ -145,28 +163,55 @@ bool test_place_of_frame(const char *text, char ret[static TEST_PLACE_SIZE])
     return dot && is_frame(text, dot) && !is_in_library(text) && test_place_find(text, ret);
 }
 
+static void add_message(struct identified_test *t, uint32_t line)
+{
+    size_t i = 0;
+    while (i < TEST_MESSAGES_KEPT - 1 && t->message_line[i] && t->message_line[i] != line)
+        i++;
+    t->message_line[i] = i == TEST_MESSAGES_KEPT - 1 ? t->message_line[i] + line : line;
+}
+
 bool test_identity_add_frame(struct test_identity *x, const char *line)
 {
     assert(x->current <= x->count);
     struct identified_test *t = x->current ? &x->at[x->current - 1] : NULL;
-    if (!t || !test_place_of_frame(line + strspn(line, " \t"), t->last))
+    const char *text = line + strspn(line, " \t"), *colon = strchr(text, ':');
+    if (!t || !test_place_of_frame(text, t->last))
         return false;
+    if (strstr(t->last, ".go:") && colon && colon[1 + strspn(colon + 1, "0123456789")] == ':')
+        add_message(t, line_of(t->last));
     if (!t->first[0])
         memcpy(t->first, t->last, sizeof t->first);
     return true;
 }
 
+void test_identity_set_outcome(struct test_identity *x, enum test_outcome outcome,
+                               const char *message)
+{
+    struct identified_test *t = x->current ? &x->at[x->current - 1] : NULL;
+    if (!t)
+        return;
+    t->outcome = outcome;
+    t->message[0] = 0;
+    service_text_append(t->message, sizeof t->message, message);
+}
+
 /* ---- the result ---- */
 
 /* A Go test fails along with its subtest, "NAME/SUBTEST". */
-static bool has_own_failure(const struct test_identity *x, const struct identified_test *test)
+bool test_identity_is_innermost(const struct test_identity *x, const struct identified_test *test)
 {
-    for (const struct identified_test *t = x->at; !test->first[0] && t < x->at + x->count; t++) {
+    for (const struct identified_test *t = x->at; t < x->at + x->count; t++) {
         const char *rest = service_text_after(t->name, test->name);
         if (t->has_failed && rest && *rest == '/')
             return false;
     }
     return test->has_failed;
+}
+
+static bool has_own_failure(const struct test_identity *x, const struct identified_test *test)
+{
+    return test->first[0] ? test->has_failed : test_identity_is_innermost(x, test);
 }
 
 static const struct identified_test *next_failed(const struct test_identity *x,
@@ -187,6 +232,9 @@ static void write_test(const struct identified_test *test, struct muster_text *t
         muster_text_add_number(t, "#", test->name_hash);
     muster_text_add(t, test->first[0] ? " at " : "");
     muster_text_add(t, test->first);
+    for (size_t i = 0; i < TEST_MESSAGES_KEPT; i++)
+        if (is_inner_message(test, i))
+            muster_text_add_number(t, "+", test->message_line[i]);
     if (strcmp(test->first, test->last) != 0) {
         muster_text_add(t, ", ");
         muster_text_add(t, test->last);

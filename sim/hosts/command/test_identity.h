@@ -10,6 +10,15 @@
 #define TEST_IDENTITY_KEPT      16
 #define TEST_IDENTITY_NAME_SIZE 128
 #define TEST_PLACE_SIZE         64
+#define TEST_MESSAGES_KEPT      12
+#define TEST_MESSAGE_SIZE       160
+
+/* Why a test has failed. */
+enum test_outcome {
+    TEST_ERROR, /* such as a refused connection */
+    TEST_ASSERTION,
+    TEST_UNCLEAR, /* its runner has left that out */
+};
 
 struct identified_test {
     char name[TEST_IDENTITY_NAME_SIZE];
@@ -17,7 +26,13 @@ struct identified_test {
     /* The outer frames in the user's code, as FILE:LINE. With a helper, one is the assertion, and
      * the other is its call in the test. */
     char first[TEST_PLACE_SIZE], last[TEST_PLACE_SIZE];
+    /* The lines of all messages of a Go test, each once, up to the first 0. Any of them may be the
+     * assertion, because t.Log and t.Error print alike. The last one adds up all further ones. */
+    uint32_t message_line[TEST_MESSAGES_KEPT];
     bool has_failed; /* false: the result is not known yet */
+    /* Not part of the identity: */
+    enum test_outcome outcome;
+    char message[TEST_MESSAGE_SIZE]; /* that shows the outcome */
 };
 
 /* Failed tests that are not listed. Sums of hashes do not depend on their order. */
@@ -36,6 +51,9 @@ struct test_identity {
      * without its suites. */
     bool (*ignores)(const void *cookie, const char *name, const char *short_name);
     const void *cookie;
+    /* Is shown each failed test that leaves `at` for `rest`. May be null. */
+    void (*displaces)(void *reader, const struct identified_test *test);
+    void *reader;
     bool has_ignored;
     uint64_t named; /* reports of failed tests, ignored or not */
 };
@@ -50,6 +68,11 @@ bool test_place_find(const char *text, char ret[static TEST_PLACE_SIZE]);
 bool test_place_of_frame(const char *text, char ret[static TEST_PLACE_SIZE]);
 /* If a line is a stack frame in the user's code, add it to the current test and return true. */
 bool test_identity_add_frame(struct test_identity *x, const char *line);
+/* Set why the current test has failed, if there is one. */
+void test_identity_set_outcome(struct test_identity *x, enum test_outcome outcome,
+                               const char *message);
+/* Whether a test has failed, and no subtest of it has. */
+bool test_identity_is_innermost(const struct test_identity *x, const struct identified_test *test);
 /* Append "NAME at FILE:LINE; …", or nothing if no test has failed. Returns false if one of them
  * lacks a place. */
 bool test_identity_write(const struct test_identity *x, struct muster_text *t);

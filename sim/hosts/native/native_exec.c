@@ -5,10 +5,13 @@
 #include "sim/hosts/native/native_workload.h"
 
 #include "config/yaml/path_beside.h"
+#include "core/base/crc32c.h"
 #include "sim/history/http_request.h"
 #include "sim/hosts/command/child.h"
+#include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/native/native_preparation.h"
 #include "sim/hosts/native/native_replies.h"
+#include "sim/shrink/symptom.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
@@ -16,6 +19,9 @@
 #include <sys/wait.h>
 
 #define SHOWN_SIZE 80 /* of a command in a message; the entry's own record has more */
+
+#define LINES_KEPT    (sizeof((struct native_command *)0)->line_hash / sizeof(uint32_t))
+#define LINE_COMPARED 256 /* bytes */
 
 /* An entry without words runs the program of an idle node. */
 static struct muster_service_command command_of(const struct native_node *n,
@@ -56,6 +62,13 @@ static const char *describe(const struct native_node *n, const struct muster_ent
     return text;
 }
 
+static struct native_worker *load_worker_of(const struct native_node *n,
+                                            const struct muster_entry *e)
+{
+    struct native_worker *worker = native_worker_of(n->run, e);
+    return worker && worker->role == WORKER_LOAD ? worker : NULL;
+}
+
 static void record(struct native_node *n, uint16_t kind, const struct muster_entry *e,
                    const char *text)
 {
@@ -87,6 +100,42 @@ static void count_tests(struct native_node *n, struct native_command *c)
     (void)service_demand_tests(n->run->world, &c->quote, subject);
 }
 
+static void report_invariant(struct native_node *n, const struct native_command *c,
+                             const char *problem, const int *status,
+                             const struct broken_invariant *broken)
+{
+    struct muster_world *w = n->run->world;
+    char command[SHOWN_SIZE], text[RECOVERY_TEXT_SIZE];
+    const bool is_test = broken->quote[0];
+    (void)snprintf(text, sizeof text, "%s on %s broke an invariant: %s%s%s",
+                   describe(n, c->entry, command), n->name, is_test ? broken->quote : "it ",
+                   is_test ? "" : problem, is_test ? "" : c->quote.text);
+    if (is_test)
+        world_identify(w, NULL, broken->identity);
+    else
+        service_identify(w, NULL, &c->quote, problem);
+    const struct muster_evidence failure =
+        *EVIDENCE(BROKEN_INVARIANT, .node = n->name, .subject = command,
+                  .status = is_test ? NULL : status,
+                  .quote = is_test ? broken->quote : c->quote.words);
+    struct muster_record r = {.kind = MUSTER_EVENT_WORKLOAD_FAILED,
+                              .data = muster_text_bytes(text)};
+    r.workload_failed.command = load_worker_of(n, c->entry)->command;
+    muster_outside_report(w, &failure);
+    (void)native_record(n, r);
+    muster_outside_report(w, NULL);
+    world_identify(w, NULL, "");
+}
+
+/* The order of the lines, their number and their data do not count. */
+static uint64_t hash_of_lines(const struct native_command *c)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < LINES_KEPT; i++)
+        sum += c->line_hash[i];
+    return sum;
+}
+
 /* Record the result and free the slot. problem: null if it has succeeded. status: null if it has
  * not ended by itself. */
 static void conclude(struct native_node *n, struct native_command *c, const char *problem,
@@ -95,16 +144,25 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     char command[SHOWN_SIZE], text[RECOVERY_TEXT_SIZE];
     const struct muster_entry *e = c->entry;
     struct muster_evidence failure;
+    struct broken_invariant broken;
     assert(e);
-    if (problem) {
+    struct native_worker *load = load_worker_of(n, e);
+    if (problem || load)
         native_test_reports_quote(n, c->program, &c->quote);
+    if (problem)
+        service_exit_quote_end(&c->quote, true);
+    if (load && native_invariants_judge(load, c, status, &broken)) {
+        report_invariant(n, c, problem, status, &broken);
+        problem = "broke an invariant";
+        (void)snprintf(text, sizeof text, "%s %s", describe(n, e, command), problem);
+    } else if (problem) {
         (void)snprintf(text, sizeof text, "%s on %s %s%s", describe(n, e, command), n->name,
                        problem, c->quote.text);
         if (!e->exec.may_fail)
             native_record_obstacles(n);
         service_identify(n->run->world, NULL, &c->quote, problem);
         failure = *EVIDENCE(COMMAND_FAILED, .node = n->name, .subject = describe(n, e, command),
-                            .status = status, .quote = c->quote.words);
+                            .status = status, .quote = c->quote.words, .count = hash_of_lines(c));
         muster_outside_report(n->run->world, &failure);
         record(n, MUSTER_EVENT_EXEC_FAILED, e, text);
         muster_outside_report(n->run->world, NULL);
@@ -201,6 +259,8 @@ static void start(struct native_node *n, struct native_command *c)
     }
     record(n, MUSTER_EVENT_EXEC_STARTED, c->entry, describe(n, c->entry, text));
     c->started = native_now();
+    if (load_worker_of(n, c->entry))
+        native_invariants_start(n->run, load_worker_of(n, c->entry), c);
     const struct muster_service_command command = command_of(n, c->entry, &m);
     c->program = muster_is_request(c->entry->exec.words)
                      ? native_http_start(n, c->entry->exec.words, NULL)
@@ -233,11 +293,30 @@ static struct native_command *find(struct native_node *n, int program)
     return NULL;
 }
 
+static void remember_line(const struct muster_scenario *s, struct native_command *c,
+                          const char *line)
+{
+    char start[LINE_COMPARED] = "", masked[LINE_COMPARED];
+    struct muster_text t = muster_text_in(masked, sizeof masked);
+    service_text_append(start, sizeof start, line);
+    muster_message_mask(start, s->names, s, &t);
+    const uint32_t hash = muster_crc32c(0, masked, strlen(masked));
+    for (size_t i = 0; i < LINES_KEPT; i++)
+        if (c->line_hash[i] == hash)
+            return;
+    c->line_hash[c->line_count++ % LINES_KEPT] = hash;
+}
+
 void native_exec_printed(struct native_node *n, int program, const char *line)
 {
     struct native_command *c = find(n, program);
-    if (c)
-        service_exit_quote_add(&c->quote, line, native_now());
+    if (!c)
+        return;
+    service_exit_quote_add(&c->quote, line, native_now());
+    if (load_worker_of(n, c->entry))
+        native_invariants_printed(load_worker_of(n, c->entry), line);
+    else
+        remember_line(n->run->scenario, c, line);
 }
 
 void native_exec_ended(struct native_node *n, int program, int status)

@@ -223,6 +223,7 @@ void native_workload_finish(struct native_run *run)
 {
     for (const struct native_worker *x = run->workload->workers; x; x = x->next)
         native_worker_declare_goal(run, x);
+    native_invariants_finish(run);
     if (run->workload->test.is_present)
         native_template_finish(run);
 }

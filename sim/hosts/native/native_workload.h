@@ -33,6 +33,10 @@ struct native_worker {
     muster_dur pause_min, pause_max; /* 0: it runs once */
     muster_time due;                 /* MUSTER_NEVER: it is not scheduled */
     bool is_running, has_started, has_succeeded, was_killed;
+    /* For native_invariants.c: */
+    struct native_run *run;
+    struct identified_test displaced; /* one that decides its current run, of very many tests */
+    bool has_run_tests;
 };
 
 enum workload_stage {
@@ -81,6 +85,26 @@ struct muster_random native_workload_random(struct native_run *run);
 
 /* Violate `recovery` if the faults are why requests still fail. The supervisor must be closed. */
 void native_request_damage_judge(struct native_run *run);
+
+/* ---- native_invariants.c ---- */
+
+/* A failure of a workload command that its `invariants` forbid. */
+struct broken_invariant {
+    char identity[MUSTER_IDENTITY_SIZE]; /* empty for an exit code */
+    char quote[360];                     /* the test and its assertion; empty for an exit code */
+};
+
+/* These three are for a worker of the role WORKER_LOAD, and its current command. */
+void native_invariants_start(struct native_run *run, struct native_worker *x,
+                             struct native_command *c);
+void native_invariants_printed(const struct native_worker *x, const char *line);
+/* The command has ended, and its quote has its reports. status: null if it was killed. Returns
+ * whether it has broken an invariant, and then fills in *ret. Other failed assertions get a note.
+ */
+bool native_invariants_judge(struct native_worker *x, const struct native_command *c,
+                             const int *status, struct broken_invariant *ret);
+/* The run has reached its end: report the assertions that cannot have been seen. */
+void native_invariants_finish(struct native_run *run);
 
 /* ---- native_template.c ---- */
 

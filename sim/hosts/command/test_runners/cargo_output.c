@@ -23,10 +23,24 @@ static bool read_line(struct reading *x)
     const char *name = after(x->line, "thread '");
     const char *place = name ? strstr(name, " panicked at ") : NULL;
     const bool is_captured = x->o->section == TEST_CARGO_FAILURES;
+    struct test_identity *all = &x->tests->identity;
+    for (uint32_t i = 0; x->o->outcome.panicked && i < all->count; i++) {
+        if (all->at[i].name_hash != x->o->outcome.panicked)
+            continue;
+        const uint32_t current = all->current;
+        all->current = i + 1;
+        emit_outcome(x, test_outcome_of_message(x->text), x->text);
+        all->current = current;
+    }
+    x->o->outcome.panicked = 0;
     if (place) {
         if (!is_captured) /* the thread has the name of its test, which may expect the panic */
             (void)emit_test(x, name, strchr(name, '\''), false, TEST_IDENTITY);
         emit_frame(x, place + strlen(" panicked "));
+        if (after(place, " panicked at '")) /* before Rust 1.73 */
+            emit_outcome(x, test_outcome_of_message(place), place + strlen(" panicked at "));
+        else if (current_test(x))
+            x->o->outcome.panicked = current_test(x)->name_hash;
         emit_test_end(x, is_captured ? 0 : TEST_IDENTITY);
         x->readers |= TEST_IDENTITY;
         return true;

@@ -53,12 +53,41 @@ static void read_totals(struct reading *x, const char *line)
     }
 }
 
-/* t.Log and t.Error print alike, so a test's last message counts. testify adds labeled lines. */
+static void keep_earlier(struct service_test *test)
+{
+    char all[sizeof test->earlier] = "";
+    service_text_append(all, sizeof all, test->assertion);
+    service_text_append(all, sizeof all, all[0] && test->earlier[0] ? "; " : "");
+    service_text_append(all, sizeof all, test->earlier);
+    memcpy(test->earlier, all, sizeof all);
+}
+
+/* A test has met an error if it panics, or if its last message has a known one. */
+static void read_outcome(struct reading *x)
+{
+    const struct identified_test *test = current_test(x);
+    const char *message = x->text > x->line ? after_location(x->text) : NULL;
+    char all[sizeof test->message] = "";
+    if (test && message && strstr(x->text, ".go:")) {
+        service_text_append(all, sizeof all, x->text);
+        service_text_append(all, sizeof all, test->message[0] ? "; " : "");
+        service_text_append(all, sizeof all, test->message);
+        emit_outcome(x, test_outcome_of_message(message), all);
+    } else if (after(x->line, "panic: ") ||
+               (after(x->line, "        ") && test_outcome_of_message(x->line) == TEST_ERROR)) {
+        emit_outcome(x, TEST_ERROR, x->text);
+    }
+}
+
+/* t.Log and t.Error print alike, so a test's last message comes first. testify adds labeled
+ * lines. */
 static void read_message(struct reading *x)
 {
     const char *message = x->text > x->line ? after_location(x->text) : NULL;
     const char *labeled = after_either(x->text, "Error: ", "Messages: ");
     if (after(x->line, "panic: ") || (message && strstr(x->text, ".go:"))) {
+        if (message)
+            keep_earlier(quoted_test(x));
         emit_assertion(x, x->text, true);
         x->o->in_assertion = message != NULL;
         quoted_test(x)->has_failed |= !message;
@@ -82,6 +111,8 @@ static bool read_test(struct reading *x, const char *name, bool has_failed, unsi
     (void)emit_test(x, word, NULL, has_failed, readers);
     if (has_failed)
         emit_quoted(x, service_tests_get(x->tests, word));
+    if (has_failed && readers & TEST_IDENTITY && !current_test(x)->message[0])
+        emit_outcome(x, TEST_ASSERTION, ""); /* t.Fail prints nothing */
     return true;
 }
 
@@ -108,8 +139,11 @@ static bool read_text(struct reading *x)
     } else if (after_either(x->text, "--- PASS: ", "--- SKIP: ") ||
                after_either(x->line, "goroutine ", "FAIL\t") || strcmp(x->line, "FAIL") == 0) {
         (void)emit_section(x, TEST_ANYWHERE, TEST_QUOTE);
-    } else if (quoted_test(x)) {
-        read_message(x);
+    } else {
+        if (x->o->section == TEST_GO_TEST)
+            read_outcome(x);
+        if (quoted_test(x))
+            read_message(x);
     }
     return false;
 }

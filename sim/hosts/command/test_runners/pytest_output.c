@@ -124,7 +124,15 @@ static bool read_summary(struct reading *x)
         if (end)
             emit_assertion(x, end + strlen(" - "), false);
     }
-    return !x->o->has_details && emit_test(x, id, end, true, TEST_IDENTITY);
+    if (x->o->has_details)
+        return false;
+    const char *message = end ? end + strlen(" - ") : "";
+    const size_t type_size = strcspn(message, " :");
+    const bool is_cut = !end || (!message[type_size] && strstr(message, "..."));
+    (void)emit_test(x, id, end, true, TEST_IDENTITY);
+    const enum test_outcome outcome = test_outcome_of_exception(message);
+    emit_outcome(x, is_cut && outcome == TEST_ERROR ? TEST_UNCLEAR : outcome, message);
+    return true;
 }
 
 /* "ID FAILED [ 50%]" of -v is all that a run prints before it times out. */

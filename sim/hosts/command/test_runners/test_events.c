@@ -69,7 +69,9 @@ bool emit_nested_test(struct reading *x, const char *suites, const char *name, c
         x->o->section = TEST_ANYWHERE;
     (void)emit_test(x, whole, NULL, true, TEST_QUOTE);
     x->o->awaits_message = x->o->explained > 0;
-    x->o->in_diagnostics = after(x->text, "not ok ") != NULL;
+    x->o->in_diagnostics = x->o->outcome.has_no_exceptions = after(x->text, "not ok ") != NULL;
+    if (x->o->outcome.has_no_exceptions)
+        emit_outcome(x, TEST_ASSERTION, "");
     return true;
 }
 
@@ -96,6 +98,17 @@ void emit_traceback(struct reading *x)
     if (is_exception)
         emit_assertion(x, x->line, true);
     x->o->in_traceback = after(x->line, "Traceback (most") || (x->o->in_traceback && !is_exception);
+}
+
+void emit_outcome(struct reading *x, enum test_outcome outcome, const char *message)
+{
+    test_identity_set_outcome(&x->tests->identity, outcome, message);
+}
+
+struct identified_test *current_test(const struct reading *x)
+{
+    struct test_identity *all = &x->tests->identity;
+    return all->current ? &all->at[all->current - 1] : NULL;
 }
 
 void emit_totals(struct reading *x, uint64_t ran, uint64_t failed)

@@ -55,6 +55,50 @@ static void read_message(struct reading *x)
     emit_quoted(x, NULL);
 }
 
+/* Python's reports also quote the source. Of chained exceptions, the last one counts. */
+static void read_python_outcome(struct reading *x)
+{
+    const char *marked = after(x->line, "E  ");
+    const char *text = marked ? marked + strspn(marked, " ") : x->line;
+    const bool is_exception = x->o->outcome.in_traceback && x->text == x->line;
+    if (is_exception || (marked && !x->o->outcome.is_marked))
+        emit_outcome(x, test_outcome_of_exception(text), text);
+    x->o->outcome.is_marked = marked || strcmp(x->line, "E") == 0;
+    x->o->outcome.in_traceback =
+        after(x->line, "Traceback (most") || (x->o->outcome.in_traceback && !is_exception);
+}
+
+/* The quote may have more than the line that names the exception. */
+static const char *quoted_message(const struct reading *x, const struct identified_test *test,
+                                  const char *line)
+{
+    for (const struct service_test *t = x->tests->at; t < x->tests->at + x->tests->count; t++)
+        if (t->assertion[0] && strstr(t->name, test->name))
+            return t->assertion;
+    return line;
+}
+
+/* The runners of Java and JavaScript print the exception among the first lines of a test. */
+static void read_outcome(struct reading *x)
+{
+    const char *labeled = after_either(x->text, "=> ", "name: '");
+    const char *text = labeled ? labeled : x->text;
+    const struct identified_test *test = current_test(x);
+    const enum test_section section = x->o->section;
+    if (section == TEST_PYTEST_FAILURES || section == TEST_UNITTEST_FAILURE) {
+        read_python_outcome(x);
+    } else if (!test || section == TEST_GO_TEST || section == TEST_CARGO_FAILURES) {
+        return;
+    } else if (x->o->outcome.has_no_exceptions) {
+        x->o->outcome.has_no_exceptions = !after(text, "failureType: ") && !after(text, "ok ");
+        if (after(text, "failureType: ") || test_outcome_of_message(text) == TEST_ERROR)
+            emit_outcome(x, TEST_ERROR, "");
+    } else if ((labeled || !test->first[0]) && test->outcome != TEST_ASSERTION &&
+               test_outcome_of_exception(text) == TEST_ASSERTION) {
+        emit_outcome(x, TEST_ASSERTION, quoted_message(x, test, text));
+    }
+}
+
 unsigned test_output_read(struct test_output *o, struct service_tests *tests, const char *line)
 {
     struct reading x = {o, tests, line, line + strspn(line, " \t"), 0};
@@ -65,6 +109,7 @@ unsigned test_output_read(struct test_output *o, struct service_tests *tests, co
     bool is_heading = false;
     if (!x.text[0]) {
         o->in_assertion &= o->section != TEST_PYTEST_FAILURES;
+        o->outcome.is_marked = false;
         return 0;
     }
     const char *bare = skip_decoration(line);
@@ -77,6 +122,8 @@ unsigned test_output_read(struct test_output *o, struct service_tests *tests, co
         read_message(&x);
     if (!is_heading && !only && tests->identity.current && ends_report(x.text))
         emit_test_end(&x, TEST_IDENTITY);
+    if (!is_heading)
+        read_outcome(&x);
     if (!is_heading && only != &test_runner_cargo)
         emit_frame(&x, line);
     return x.readers;

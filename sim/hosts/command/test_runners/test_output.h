@@ -33,6 +33,11 @@ struct test_output {
     bool awaits_message;             /* its assertion is the next line … */
     bool in_diagnostics;             /* … or the key `error` of TAP */
     bool has_details;                /* so a final list of names would only repeat them */
+    struct {
+        bool is_marked, in_traceback; /* the previous line of a Python test */
+        bool has_no_exceptions;       /* a point of TAP that is not Node's */
+        uint32_t panicked;            /* the hash of the Rust test whose message is next; or 0 */
+    } outcome;
     bool may_resume;                 /* a heading of pytest is that of another failure */
     struct {
         uint64_t started;

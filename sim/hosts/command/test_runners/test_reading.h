@@ -4,6 +4,7 @@
 #define MUSTER_SIM_HOSTS_COMMAND_TEST_RUNNERS_TEST_READING_H
 
 #include "sim/hosts/command/command_excerpt.h"
+#include "sim/hosts/command/test_outcome.h"
 #include "sim/hosts/command/test_runners/test_output.h"
 
 #include <fnmatch.h>
@@ -61,6 +62,9 @@ void emit_frame(struct reading *x, const char *text);
 void emit_assertion(struct reading *x, const char *text, bool replaces);
 /* Follow a Python traceback, and emit its exception. */
 void emit_traceback(struct reading *x);
+/* Say why the current test of the identity has failed. */
+void emit_outcome(struct reading *x, enum test_outcome outcome, const char *message);
+struct identified_test *current_test(const struct reading *x); /* null: none */
 void emit_totals(struct reading *x, uint64_t ran, uint64_t failed);
 void emit_summary(struct reading *x, const struct summary *s, const char *text);
 /* Something has failed outside a test. */
