@@ -2,7 +2,9 @@
 /* See judgment.h. */
 #include "sim/runner/judgment.h"
 
+#include "sim/history/workload.h"
 #include "sim/runner/run_judge.h"
+#include "sim/scenario/mentioned_variables.h"
 #include "sim/shrink/symptom.h"
 
 #include <string.h>
@@ -40,6 +42,10 @@ bool muster_judge_fails_without_faults(const struct muster_input_traits *input,
     if (has_finished(result->code, &result->evidence) && has_finished(o.code, &o.evidence) &&
         o.failed_at <= result->failed_at + MUSTER_SECOND)
         return true;
+    /* A check may end with the same line whatever it has found. */
+    if (result->evidence.reason == MUSTER_REASON_COMMAND_FAILED &&
+        !muster_identity_is_whole(result->identity) && result->evidence.count != o.evidence.count)
+        return false;
     muster_symptom_write(s, MUSTER_FAILURE_OF(result), own);
     muster_symptom_write(s, MUSTER_FAILURE_OF(&o), usual);
     return strcmp(own, usual) == 0;
@@ -76,12 +82,14 @@ static bool fails_by_length(const struct muster_input_traits *input,
            muster_judge_fails_without_faults(input, r);
 }
 
-/* The host's control run has sent the same writes one after another, and missed some too. */
+/* The host's control run has sent the same writes one after another, and missed some too. A list
+ * may have pages, but a read of one item does not. */
 static bool fails_without_burst(const struct muster_input_traits *input,
                                 const struct muster_run_result *r)
 {
-    return input->is_generated && input->has_burst && r->cannot_start &&
-           r->code <= MUSTER_REPORT_UNMET;
+    (void)r;
+    return input->is_generated && input->has_burst &&
+           !service_mentions_variable(input->scenario->workload->read, "ID");
 }
 
 /* The first row that applies counts. Without `applies`, the reason suffices. */
@@ -97,7 +105,8 @@ const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS] =
                               "lists that fault"},
     [MUSTER_UNJUDGED_LENGTH] = {"length", MUSTER_REASON_NONE, fails_by_length, "excused",
                                 "gets shorter outages, because a long run fails without faults"},
-    [MUSTER_UNJUDGED_BURST] = {"burst", MUSTER_REASON_NONE, fails_without_burst, "excused",
+    [MUSTER_UNJUDGED_BURST] = {"burst", MUSTER_REASON_UNUSABLE_READ, fails_without_burst,
+                               "excused",
                                "gets no more bursts of requests, because as many writes fail one "
                                "after another"},
 };

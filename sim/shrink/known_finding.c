@@ -41,13 +41,21 @@ static bool was_always_quoted(struct muster_failure f)
            (f.cause != MUSTER_CAUSE_UNMET || f.evidence->reason == MUSTER_REASON_VIOLATED);
 }
 
+/* Such as "12", or "12+14+17" in a Go test. */
+static size_t size_of_lines(const char *text)
+{
+    return strspn(text, "0123456789") > 0 ? strspn(text, "0123456789+") : 0;
+}
+
 void muster_failure_key_make(const struct muster_scenario *s, struct muster_failure f,
                              struct muster_failure_key *key)
 {
     *key = (struct muster_failure_key){.cause = f.cause};
     snprintf(key->property, sizeof key->property, "%s", f.property);
     for (const char *at = f.identity; at && *at; at++) {
-        const size_t line = *at == ':'                   ? strspn(at + 1, "0123456789")
+        if (at > f.identity && strcmp(at, MUSTER_IDENTITY_PARTIAL) == 0)
+            break; /* an edit may add or remove the output that makes it partial */
+        const size_t line = *at == ':'                   ? size_of_lines(at + 1)
                             : strncmp(at, "+0x", 3) == 0 ? strspn(at + 1, "x0123456789abcdef")
                                                          : 0;
         key->outline = muster_crc32c(key->outline, at, 1);

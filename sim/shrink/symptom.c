@@ -8,6 +8,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/wait.h>
 
 #define SPACES     " \t\r\n"
 #define SEPARATORS " ,.:;-+/_'\"" /* between the items of a list, or the parts of an id */
@@ -87,6 +88,11 @@ static struct piece piece_at(const char *message, const char *at, const char *co
     if (token_has(message, at, ".yaml:") || token_has(message, at, ".yml:") ||
         token_has(message, at, ".lua:") || (name_at(at, "script") && at[strlen("script")] == ':'))
         return (struct piece){strcspn(at, SPACES), "FILE:"};
+    if (strchr("-+", *at) && strspn(at + 1, DIGITS) > 0 &&
+        (at == message || strchr(SPACES "([{=:,<>'\"", at[-1]))) { /* a sign is part of the data */
+        const struct piece number = piece_at(message, at + 1, names, s);
+        return (struct piece){1 + number.size, number.mask};
+    }
     const struct piece node = node_at(at, names, s);
     if (node.size > 0)
         return node;
@@ -166,7 +172,7 @@ const char *muster_evidence_facts(const struct muster_evidence *e,
     const int signal = muster_evidence_signal(e);
     add_fact(&t, "", e->reason == MUSTER_REASON_VIOLATED ? "" : reason.name);
     add_fact(&t, "", e->detail);
-    add_fact(&t, "", signal ? strsignal(signal) : e->has_status ? "status" : "");
+    add_fact(&t, "", signal ? strsignal(signal) : "");
     add_fact(&t, "on ", e->node);
     add_fact(&t, "of ", reason.has_example ? "" : e->subject);
     add_fact(&t, t.length > 0 ? "saying " : "",
@@ -197,6 +203,10 @@ void muster_symptom_write(const struct muster_scenario *s, struct muster_failure
         muster_text_add_number(&t, "#", muster_crc32c(0, copy, strlen(copy)));
     if (is_whole || f.cause == MUSTER_CAUSE_DIVERGED)
         return;
+    if (f.evidence->has_status && !muster_evidence_signal(f.evidence)) { /* no data, so no mask */
+        muster_text_add_number(&t, "status ", (uint64_t)WEXITSTATUS(f.evidence->status));
+        muster_text_add(&t, ": ");
+    }
     char facts[MUSTER_FACTS_SIZE];
     muster_evidence_facts(f.evidence, facts);
     muster_inert_comment(facts);

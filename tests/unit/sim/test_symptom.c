@@ -25,6 +25,8 @@ TEST(data_does_not_count)
 {
     static const char *const pairs[][2] = {
         {"order 17 is lost", "order deadbeef is lost"},
+        {"delta 102 (-3ms)", "delta -114 (+5ms)"},
+        {"got [1, -2]", "got [-3]"},
         {"at 0x7f3a", "at 0xffff"},
         {"lost [1, 2, 3]", "lost [4]"},
         {"lost {'a1', 'b2'}", "lost {'c3'}"},
@@ -54,7 +56,7 @@ TEST(evidence_counts_but_not_an_example)
 {
     const int exit_1 = 1 << 8, exit_2 = 2 << 8, segv = 11, abrt = 6;
     assert_true(are_one(EVIDENCE(LOST_ITEMS, .subject = "x"), EVIDENCE(LOST_ITEMS)));
-    assert_true(are_one(EVIDENCE(EXITED, .status = &exit_1), EVIDENCE(EXITED, .status = &exit_2)));
+    assert_false(are_one(EVIDENCE(EXITED, .status = &exit_1), EVIDENCE(EXITED, .status = &exit_2)));
     assert_false(are_one(EVIDENCE(EXITED, .status = &segv), EVIDENCE(EXITED, .status = &abrt)));
     assert_false(are_one(EVIDENCE(EXITED, .status = &segv), EVIDENCE(EXITED, .status = &exit_1)));
     assert_false(are_one(EVIDENCE(COMMAND_FAILED, .subject = "x"), EVIDENCE(COMMAND_FAILED)));

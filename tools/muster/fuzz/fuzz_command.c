@@ -197,7 +197,7 @@ static void print_ambiguity(const struct muster_known_finding *k)
     if (k->count == 0 || k->key.is_assertion)
         return;
     fputs("    muster cannot tell these failures apart, so this excuses ", stdout);
-    if (muster_identity_is_whole(stored.identity))
+    if (k->key.is_whole && muster_identity_is_whole(stored.identity))
         muster_inert_printf(stdout, "any %s\n", stored.identity);
     else if (wording[0])
         muster_inert_printf(stdout, "any like: %s\n", wording);
