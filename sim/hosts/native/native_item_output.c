@@ -85,6 +85,11 @@ static void on_traffic(const struct native_node *n, const struct muster_supervis
     for (uint32_t i = 0; i < items_count_clients(n); i++) {
         struct native_item_client *c = &n->now.item_clients[i];
         uint64_t *slot = &c->connections[e->net.connection % NATIVE_COMMAND_CONNECTIONS];
+        if (c->operation && e->kind == MUSTER_SV_SENT && e->net.peer != MUSTER_SUPERVISOR_DNS) {
+            const uint32_t server = (uint32_t)e->net.peer + 1;
+            const bool is_remote = e->net.peer >= 0 && e->net.peer != e->node;
+            c->server = is_remote && (!c->server || c->server == server) ? server : SEVERAL_SERVERS;
+        }
         if (!c->operation || !c->program || c->step < READ_KEY)
             continue;
         if (e->kind == MUSTER_SV_RECEIVED && *slot == e->net.connection)

@@ -24,6 +24,7 @@ enum { ITEM_PRINTED = 1, ITEM_FOUND = 2 };
 struct native_item {
     bool is_delivered;    /* one has taken it out of a queue */
     uint32_t finder;      /* 1 + the node that has last read it by its id; 0: none */
+    uint32_t server;      /* as in that node's client */
     muster_time found_at; /* when that node began to look */
 };
 
@@ -36,11 +37,22 @@ struct key_reply {
     uint64_t received, echoed; /* bytes from servers, and of the key's name in the output */
 };
 
+#define SEVERAL_SERVERS UINT32_MAX
+
+/* What a read by $ID had found when an error ended it. It outlives that operation. */
+struct read_progress {
+    const uint8_t *seen; /* as in the client */
+    uint32_t known;      /* 0: there is none */
+    muster_time began;
+};
+
 struct native_item_client {
     uint32_t operation; /* its number in the history; 0: the client is idle */
     enum item_step step;
     uint32_t item; /* that a read asks for */
-    uint32_t retries;
+    uint32_t retries, refusals; /* of that item; the latter were answers such as status 429 */
+    uint32_t server;            /* 1 + the node to which it has sent; 0: none; or SEVERAL_SERVERS */
+    struct read_progress earlier;
     /* A read by $ID divides the items into shares, and begins with its node's own. */
     uint32_t shares, own_share, shares_done;
     uint32_t position; /* how many acknowledged items it has passed for the current share */

@@ -14,8 +14,8 @@
 #define STORM_LENGTH MINUTE /* of the full load before its sample, or twice `duration` */
 #define IMPATIENCE   6      /* divides that */
 
-/* Where the control has failures too: a note, and a violation. */
-static const struct request_gap SMALL = {90, 3}, LARGE = {70, 4};
+/* Violations where the control has failures too. Under a full load, they come in blocks. */
+static const struct request_gap SMALL = {90, 4}, LARGE = {70, 4};
 
 static void observe_survey(const void *host, void *ret)
 {
@@ -139,7 +139,7 @@ static void judge_gap(struct native_run *run, const struct request_survey *surve
     const bool is_storm = s->damage == DAMAGE_UNDER_LOAD;
     char claim[192];
     if ((!is_storm && usual.answers == usual.requests) ||
-        requests_fall_short(s->rate, usual, LARGE)) {
+        requests_fall_short(s->rate, usual, is_storm ? LARGE : SMALL)) {
         (void)snprintf(claim, sizeof claim,
                        "the service %s: %" PRIu64 "%% of the requests succeed, against %" PRIu64
                        "%% without faults",
@@ -147,11 +147,20 @@ static void judge_gap(struct native_run *run, const struct request_survey *surve
                        100 * s->rate.answers / s->rate.requests,
                        100 * usual.answers / usual.requests);
         violate(run, survey, i, is_storm ? "under_load" : "degraded", claim);
-    } else if (requests_fall_short(s->rate, usual, SMALL)) { /* no figures, so runs share it */
-        muster_remark(run->world, false, "long after the last fault, %s still succeeds less often "
-                                         "than without faults; the gap is too small to violate "
-                                         "`recovery`", name_of(run, survey, i));
     }
+}
+
+/* A run that cannot finish excuses nothing. rerun: what it would have shown. */
+static void report_unjudged(struct native_run *run, const struct request_survey *survey, uint32_t i,
+                            const char *rerun, const struct muster_question *q)
+{
+    char claim[320];
+    (void)snprintf(claim, sizeof claim,
+                   "requests were failing, and the run %s fails too (%.120s); to allow it, write "
+                   "%s",
+                   rerun, q->problem[0] ? q->problem : "it does not recover",
+                   i < REQUEST_COMMANDS ? "`may_fail: true` in the command" : "`recovery: false`");
+    violate(run, survey, i, "no_control", claim);
 }
 
 /* Of the notes of many runs, only that with the longest time is left. */
@@ -192,8 +201,8 @@ static void compare(struct native_run *run, const struct request_survey *survey,
     if (control->has_stopped || (may_be_refused && control->has_relapsed)) {
         waive(run, i);
         if (late > 0 && control->has_stopped)
-            muster_remark(run->world, false, "%s also stops succeeding with no other fault than "
-                                             "`exec` entries such as %s",
+            muster_remark(run->world, false, "the control run for %s keeps `exec` entries such as "
+                                             "%s",
                           i < REQUEST_COMMANDS ? "a workload command" : name_of(run, survey, i),
                           run->scenario->timeline[late - 1].text);
     } else if (survey->sample[i].damage == DAMAGE_TOTAL) {
@@ -228,6 +237,8 @@ static bool judge_damage(struct native_run *run, enum muster_topic topic,
             compare(run, survey, i, &control->sample[i]);
         else if (survey->sample[i].damage == DAMAGE_TOTAL)
             report_outage(run, survey, i);
+        else if (survey->sample[i].damage == DAMAGE_PARTIAL && q->answer != MUSTER_SKIPPED)
+            report_unjudged(run, survey, i, "without faults", q);
     }
     return true;
 }
@@ -288,10 +299,9 @@ static bool judge_storm(struct native_run *run, const struct request_survey **pa
     if (!q)
         return false;
     const struct request_survey *usual = result_of(q);
-    if (!usual && q->answer != MUSTER_SKIPPED)
-        muster_remark(run->world, false, "recovery under load was not judged, because the run "
-                                         "fails when its load goes on; raise `duration` to see "
-                                         "why");
+    for (uint32_t i = 0; !usual && q->answer != MUSTER_SKIPPED && i < REQUEST_SOURCES; i++)
+        if (survey.sample[i].damage == DAMAGE_UNDER_LOAD)
+            report_unjudged(run, &survey, i, "with a longer load", q);
     /* A short round may have missed damage that does not depend on the load, and may end. */
     if (usual && has_large_gap(loaded, usual) &&
         (!repeat_survey(run, MUSTER_ASK_LONGER_ROUNDS, paused) ||

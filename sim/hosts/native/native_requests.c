@@ -66,6 +66,16 @@ static bool has_own_checks(const struct native_run *run)
     return false;
 }
 
+/* Whether requests have succeeded while some node runs a program. */
+static bool has_ignored_servers(const struct native_run *run)
+{
+    bool has_program = false;
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        has_program |= !run->node[p].config->is_idle;
+    return has_program &&
+           requests_tally(run->world, (struct request_query){REQUESTS_OF_HISTORY}).successes > 0;
+}
+
 void native_requests_finish(struct native_run *run)
 {
     struct muster_listener any;
@@ -75,6 +85,15 @@ void native_requests_finish(struct native_run *run)
     for (uint32_t p = 0; p < run->scenario->members; p++)
         has_server |= run->node[p].config->ready.port > 0 ||
                       muster_supervisor_listener((int)p, 0, &any);
+    if (has_remote_clients(run) && !run->saw_request && has_ignored_servers(run)) {
+        run->world->verdict.cannot_start = true;
+        world_fail_with(run->world, MUSTER_CAUSE_UNMET, "workload",
+                        EVIDENCE(CANNOT_JUDGE, .detail = "no_request"),
+                        "nothing was tested: `write` and `read` succeed without sending a request; "
+                        "if they use a program's files, name its node under `clients`",
+                        run->scenario->workload->write->mark);
+        return;
+    }
     if (has_remote_clients(run))
         muster_goal(run->world, SERVICE_REQUEST_GOAL, run->saw_request);
     else if (has_server || run->saw_request)
