@@ -62,6 +62,8 @@ sim_sources += files(
   'hosts/command/command_overlap.c',
   'hosts/command/command_stale_holder.c',
   'hosts/command/command_variables.c',
+  'hosts/command/stack_trace.c',
+  'hosts/command/stop_signals.c',
   'hosts/command/thread_death.c',
   'hosts/command/thread_dump.c',
 )

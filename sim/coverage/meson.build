@@ -5,6 +5,5 @@ sim_sources += files(
   'event_order.c',
   'operation_kinds.c',
   'reached_lines.c',
-  'regular_activity.c',
   'word_class.c',
 )

@@ -12,7 +12,6 @@
 #include "core/base/crc32c.h"
 #include "sim/coverage/coverage.h"
 #include "sim/coverage/event_order.h"
-#include "sim/coverage/regular_activity.h"
 #include "sim/fuzz/baseline.h"
 #include "sim/fuzz/guide.h"
 #include "sim/fuzz/plan.h"
@@ -26,6 +25,7 @@
 #include "sim/runner/shard_checks.h"
 #include "sim/runner/shard_state.h"
 #include "sim/shrink/known_finding.h"
+#include "sim/world/harmless_signs.h"
 
 #include <string.h>
 
@@ -54,8 +54,7 @@ struct muster_fuzz_request {
     struct muster_skipped skipped;
 };
 
-#define MUSTER_FUZZ_HANGS_MAX   16
-#define MUSTER_FUZZ_CHANGES_MAX 16 /* activities of a frame that get a note */
+#define MUSTER_FUZZ_HANGS_MAX 16
 
 /* How to run an input. */
 struct muster_fuzz_order {
@@ -66,8 +65,7 @@ struct muster_fuzz_order {
     uint32_t hangs[MUSTER_FUZZ_HANGS_MAX];
     bool skips_controls; /* lost items are a finding already, so they need no further control */
     uint64_t known_hash; /* of a failed baseline, which this input repeats; else 0 */
-    bool looks_for_changes;
-    uint32_t noted[MUSTER_FUZZ_CHANGES_MAX]; /* as in its baseline */
+    struct harmless_signs harmless; /* as in its baseline */
 };
 
 /* Where a stored input comes from. Zero for a generated one. */
@@ -105,11 +103,7 @@ struct muster_fuzz_observations {
     struct muster_features features;
     struct muster_baseline observed; /* only its resources, unless the run is the baseline */
     struct muster_operations operations; /* only if the frame has a guide */
-    struct muster_activities activities; /* likewise; see fuzz_changes.c */
-    struct muster_activity_change changes[MUSTER_FUZZ_CHANGES_MAX];
-    uint32_t change_count;
-    bool was_watched;      /* in a longer run */
-    char late_failure[64]; /* the property that failed in it; empty: none */
+    struct harmless_signs harmless;      /* those of its order, and those that it has added */
     bool has_lines;                      /* they were watched */
     struct muster_reached_lines lines;
     struct muster_run_profile profile;   /* only for a baseline of real programs */
@@ -134,9 +128,8 @@ struct muster_fuzz_baseline {
     struct muster_guide *guide; /* for real programs; else null */
     struct muster_avoidance avoidance;
     struct muster_run_profile profile;
-    struct muster_activities activities;
-    uint32_t noted[MUSTER_FUZZ_CHANGES_MAX], noted_count;    /* keys of changed activities */
-    uint64_t ended_early, repeated_in_full, watched_in_vain; /* inputs */
+    struct harmless_signs harmless;
+    uint64_t ended_early, repeated_in_full; /* inputs */
     uint8_t noted_unjudged;                  /* a bit for each enum muster_unjudged */
     bool owes_own_start;                    /* see muster_fuzz_share_start */
     uint64_t made; /* inputs, including those of a campaign that this one resumes */
@@ -295,7 +288,7 @@ struct muster_fuzz {
     muster_time shrinks_until; /* all findings of an extended campaign; 0: not set */
     muster_dur cpu_before; /* muster_jobs_cpu() at `started` */
     muster_dur run_cost;   /* in CPU time, from scratch: that of the slowest baseline */
-    uint64_t runs, events, failed, invalid, changed;
+    uint64_t runs, events, failed, invalid;
     struct muster_fuzz_unjudged unjudged[MUSTER_UNJUDGED_KINDS];
     uint64_t left_out;                       /* number of files that could not be used … */
     char left_out_first[512];                /* … and a message about the first */
@@ -509,18 +502,6 @@ const char *muster_fuzz_save_plan_aside(struct muster_fuzz *x, const struct must
 /* The same for an input, which may have no plan. */
 const char *muster_fuzz_save_input(struct muster_fuzz *x, uint32_t input, const char *prefix,
                                    struct muster_memory *m);
-
-/* ---- fuzz_changes.c: notes on programs that behave differently after the recovery ---- */
-
-/* In the parent: complete the order of a new plan, and report what its run has found. */
-void muster_fuzz_list_changes(struct muster_fuzz *x, uint32_t input);
-void muster_fuzz_learn_changes(struct muster_fuzz *x, uint32_t input);
-/* In a worker: observe any record of a run, and its end. */
-void muster_fuzz_note_activity(struct muster_activities *seen, const struct muster_guide *guide,
-                               const struct muster_world *w, const struct muster_record *r);
-void muster_fuzz_end_activities(struct muster_activities *seen, const struct muster_world *w);
-/* After an input has passed: set its `changes`. This may take a longer run of it. */
-void muster_fuzz_look_for_changes(struct muster_fuzz *x, uint32_t input);
 
 /* ---- fuzz_unjudged.c ---- */
 

@@ -92,6 +92,12 @@ static bool fails_without_burst(const struct muster_input_traits *input,
            !service_mentions_variable(input->scenario->workload->read, "ID");
 }
 
+static bool is_unconfirmed(const struct muster_input_traits *input,
+                           const struct muster_run_result *r)
+{
+    return is_search_input(input, r) && r->cause == MUSTER_CAUSE_LIMIT;
+}
+
 /* The first row that applies counts. Without `applies`, the reason suffices. */
 const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS] = {
     [MUSTER_UNJUDGED_COST] = {"cost", MUSTER_REASON_TOO_BUSY, NULL, "excused",
@@ -100,6 +106,8 @@ const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS] =
     [MUSTER_UNJUDGED_FLOOD] = {"flood", MUSTER_REASON_FLOOD, was_inconspicuous, "flood"},
     [MUSTER_UNJUDGED_UNPREPARED] = {"unprepared", MUSTER_REASON_UNPREPARED, is_search_input,
                                     "unprepared"},
+    [MUSTER_UNJUDGED_SIGN] = {"unconfirmed", MUSTER_REASON_LASTING_DAMAGE, is_unconfirmed,
+                              "unconfirmed"},
     [MUSTER_UNJUDGED_WIPE] = {"wipe", MUSTER_REASON_LOST_ITEMS, has_unasked_wipe, "excused",
                               "loses items when Redis is wiped, which counts only if `fuzz.often` "
                               "lists that fault"},

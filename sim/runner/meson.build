@@ -13,7 +13,6 @@ runner_sources = files(
   'explore_workers.c',
   'finding_file.c',
   'fuzz.c',
-  'fuzz_changes.c',
   'fuzz_known.c',
   'fuzz_early_end.c',
   'fuzz_examples.c',

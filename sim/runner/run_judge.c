@@ -267,14 +267,14 @@ static bool settle_questions(const struct muster_run_order *order, struct muster
     struct muster_world *w = end.world;
     bool has_presumed = false;
     for (struct muster_question *q; (q = muster_world_next_question(w));) {
-        const bool is_for_notes = q->topic == MUSTER_ASK_DEAD_THREADS;
-        if (!is_for_notes)
+        const bool is_only_a_sign = q->topic == MUSTER_ASK_SIGNS_USUAL;
+        if (!is_only_a_sign)
             suspect(order);
         if (end.is_cut_short || order->skipped >> q->topic & 1)
             q->answer = MUSTER_SKIPPED;
         else
             answer(w, q, order->purpose, controls);
-        has_presumed |= q->answer == MUSTER_SKIPPED && !is_for_notes;
+        has_presumed |= q->answer == MUSTER_SKIPPED && !is_only_a_sign;
     }
     return has_presumed || (w->recovery && w->recovery->gave_up_early);
 }

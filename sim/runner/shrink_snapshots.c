@@ -63,7 +63,7 @@ static void simulate(struct muster_shrink_pool *p, const struct muster_shrink_tr
         p->registry, *t,
         .order = {s, t->seed, &p->arena, .poison = MUSTER_TRY_POISON, .until = t->until,
                   .purpose = p->is_sampling ? MUSTER_FOR_RATE : MUSTER_FOR_SHRINKING,
-                  .skipped = MUSTER_TOPIC(DEAD_THREADS) |
+                  .skipped = (t->skips_signs ? MUSTER_TOPIC(SIGNS_USUAL) : 0) |
                              (t->skips_controls ? MUSTER_TOPIC(LOST_ITEMS) : 0),
                   .outcome = o}};
     /* A failure rate must hold for fresh start-ups. */

@@ -48,6 +48,7 @@ static const struct unused_key {
     {"clocks.*.offset", REAL, "in real time"},
     {"network.datagram", REAL, "in real time"},
     {"program.child_crash", REAL, "in real time"},
+    {"program.may_stay", REAL, "in real time"},
     {"must_reach", REAL, "in real time"},
     {0},
 };

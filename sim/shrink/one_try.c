@@ -245,6 +245,7 @@ static void copy_verdict(const struct muster_try_observer *x, struct muster_worl
                 v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
     o->has_hung = v.code == MUSTER_RUN_UNMET && v.ended >= s->duration + recovery_wait_limit(s);
     o->has_hung |= v.code == MUSTER_RUN_UNMET && recovery_wait_found_degraded(w);
+    o->has_hung |= v.code == MUSTER_RUN_UNMET && v.evidence.reason == MUSTER_REASON_LASTING_DAMAGE;
     o->hits_first_start = world_preparation(w).is_disturbed;
     o->prepared = world_preparation(w).ended;
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));

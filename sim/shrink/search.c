@@ -59,6 +59,8 @@ static void set_try(const struct search *s, struct candidate *c, uint64_t seed)
     c->try.limits = s->goal.limits;
     c->try.until = s->goal.until;
     c->try.is_impatient = s->goal.is_impatient;
+    c->try.skips_signs = s->outcome.code != MUSTER_RUN_PASSED &&
+                         s->outcome.evidence.reason != MUSTER_REASON_LASTING_DAMAGE;
     c->try.skips_controls = s->goal.skips_controls;
     c->try.seed = seed;
     c->try.text = muster_document_write(c->root, &style, &c->memory, &c->try.size);

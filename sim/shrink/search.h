@@ -134,6 +134,7 @@ struct muster_shrink_try {
     uint32_t limits; /* MUSTER_SHRINK_*: the features that it may have; with others it is not run */
     muster_time until; /* a run that has not failed by then counts as passed; 0: it runs on */
     bool is_impatient; /* it gives up early in the wait for recovery */
+    bool skips_signs;  /* of lasting damage, because another failure is sought */
     bool is_control;     /* it runs without the faults that are not among `finding.own_entries` */
     bool skips_controls; /* it has a control of its own, so lost items need no other */
 };

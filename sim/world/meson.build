@@ -27,6 +27,7 @@ sim_sources += files(
   'follow_luck.c',
   'forbidden_events.c',
   'goals.c',
+  'harmless_signs.c',
   'health_source.c',
   'health_state.c',
   'history_lines.c',

@@ -15,9 +15,11 @@ enum muster_topic {
     MUSTER_ASK_FULL_LOAD,         /* how many succeed if the load goes on? */
     MUSTER_ASK_FULL_LOAD_CONTROL, /* and without faults? */
     MUSTER_ASK_LONGER_ROUNDS,     /* did the round after a pause work only by chance? */
-    MUSTER_ASK_DEAD_THREADS,      /* which threads die without faults? This only leads to notes */
     MUSTER_ASK_PREPARATION,       /* does `prepare` end without faults? */
     MUSTER_ASK_LOOPS,             /* does a program spin, or loop for ever, without faults? */
+    MUSTER_ASK_SIGNS_USUAL,       /* do the signs of lasting damage show without faults? */
+    MUSTER_ASK_SIGNS_LAST,        /* do they outlast their wait? */
+    MUSTER_ASK_SIGNS_CONTROL,     /* and do they show without faults by then? */
     MUSTER_TOPICS,
 };
 #define MUSTER_TOPIC(name) (1U << MUSTER_ASK_##name) /* a set with one topic */
@@ -37,6 +39,9 @@ struct muster_question {
     size_t size;
     /* Called when that run has stopped, with its host's state. Null: it fills `data` itself. */
     void (*observe)(const void *host, void *data);
+    /* Called where that run would end, and then at each step until it returns false.
+     * May be null. */
+    bool (*prolongs)(void *host, void *data);
     enum muster_answer answer;
     char problem[256]; /* MUSTER_UNFINISHED: the failure */
 };

@@ -10,6 +10,7 @@
 #include "sim/world/goals.h"
 #include "sim/world/machine_problems.h"
 #include "sim/world/mistakes.h"
+#include "sim/world/question.h"
 #include "sim/world/world_inside.h"
 #include "trace/failure_evidence.h"
 
@@ -458,7 +459,7 @@ static bool awaits_properties(struct muster_world *w)
     return x->only_watches;
 }
 
-bool recovery_wait_extend(struct muster_world *w)
+static bool keeps_waiting(struct muster_world *w)
 {
     struct recovery_wait *x = w->recovery;
     assert(w->now == w->end && !w->failed);
@@ -476,10 +477,19 @@ bool recovery_wait_extend(struct muster_world *w)
         await_recovery(w);
     if (x->stage == RECOVERY_WAIT_CHECKING)
         final_checks_advance(w);
-    if (x->stage == RECOVERY_WAIT_NOT_RECOVERED || x->stage == RECOVERY_WAIT_CHECK_FAILED ||
-        ((x->stage == RECOVERY_WAIT_PASSED || x->stage == RECOVERY_WAIT_RULED_OUT) &&
-         !awaits_properties(w)))
-        return false;
+    if (x->stage == RECOVERY_WAIT_PASSED || x->stage == RECOVERY_WAIT_RULED_OUT)
+        return awaits_properties(w);
+    return x->stage != RECOVERY_WAIT_NOT_RECOVERED && x->stage != RECOVERY_WAIT_CHECK_FAILED;
+}
+
+bool recovery_wait_extend(struct muster_world *w)
+{
+    const struct muster_question *q = w->question;
+    if (w->recovery->is_prolonged || !keeps_waiting(w)) {
+        w->recovery->is_prolonged = q && q->prolongs && q->prolongs(w->outside, q->data);
+        if (!w->recovery->is_prolonged)
+            return false;
+    }
     w->end += STEP;
     return true;
 }

@@ -30,6 +30,7 @@ struct muster_run_end muster_run_execute(const struct muster_run_order *order,
         w->question = order->question;
     if (w && w->recovery) {
         w->flood.baseline = order->baseline;
+        w->recovery->harmless = order->harmless;
         w->spin = (struct spin_memory){order->is_known_spin, may_presume(order->purpose),
                                                  order->purpose == MUSTER_FOR_REPEAT};
     }

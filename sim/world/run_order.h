@@ -45,6 +45,7 @@ struct muster_run_order {
     struct muster_question *question; /* that the run answers; may be null */
     struct muster_run_work baseline;  /* see flood_guard.h */
     bool (*is_known_spin)(uint64_t key); /* see struct spin_memory; may be null */
+    struct harmless_signs *harmless;     /* is consulted and added to; may be null */
 
     /* For sim/runner/run_judge.h. */
     enum muster_purpose purpose;

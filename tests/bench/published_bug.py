@@ -15,7 +15,7 @@ from packages import REGISTRIES, BenchError, install, require
 BUGS = Path(__file__).resolve().parent / 'published'
 RANGE_SIZE = 1000000
 PASSES, SAME_BUG = 'passes', 'SAME BUG'
-UNJUDGED = ('suspected-', 'flood-', 'unprepared-', 'changed-', 'excused-')  # no findings
+UNJUDGED = ('suspected-', 'flood-', 'unprepared-', 'unconfirmed-', 'excused-')  # no findings
 
 
 @dataclasses.dataclass

@@ -30,6 +30,7 @@ fuzz_targets = {
   'redis': sim_dep,
   'request_line': sim_dep,
   'scenario': sim_dep,
+  'stack_trace': sim_dep,
   'stall_name': sim_dep,
   'shard_state': runner_dep,
   'thread_death': sim_dep,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A thread that a fault kills is reported. In each program, a pause makes a heartbeat late."""
+"""A thread that a fault kills fails the run. In each program, a pause makes a heartbeat late."""
 import shutil
 import subprocess
 
@@ -47,7 +47,7 @@ RUST = """
         }).unwrap();
         thread::sleep(Duration::from_secs(999));
     }"""
-LOST = "thread 'beat-N' of app died after a fault, and was not replaced"
+LOST = "app still lacks its thread 'beat-N', which died of"
 
 
 def write(project, run='python3 beat.py', check='true', **keys):
@@ -64,23 +64,23 @@ def write(project, run='python3 beat.py', check='true', **keys):
                  'java.lang.IllegalStateException', marks=pytest.mark.slow),
     ('beat.rs', RUST, 'rustc', './beat', 'panicked at')], ids=['python', 'java', 'rust'])
 def test_the_bug_is_reported_and_the_fix_is_not(project, name, source, build, run, error):
-    def output(limit):
+    def output(limit, verdict):
         project.write(name, source.replace('LIMIT', limit))
         subprocess.run([*build.split(), name], cwd=project.path, check=True)
-        return ' '.join(project.passes('run', 's.yaml', '--strict').split())
+        return ' '.join(verdict('run', 's.yaml', '--strict').split())
 
     if not shutil.which(build.split()[0]):
         pytest.skip(f'{build.split()[0]} is not installed')
     write(project, run)
-    said = output('1')
-    assert LOST in said and error in said
-    assert 'beat-N' not in output('99')
+    said = output('1', project.fails)
+    assert f'{LOST} {error}' in said and 'add `child_crash: ignore` to the group app' in said
+    assert 'beat-N' not in output('99', project.passes)
 
 
 def test_a_campaign_names_the_thread(project):
     project.write('beat.py', PYTHON.replace('LIMIT', '1'))
     write(project)
-    assert LOST in project.passes('fuzz', 's.yaml', '--runs', 1)
+    assert LOST in project.fails('fuzz', 's.yaml', '--runs', 1, '--shrink-time', 0)
     write(project, check='false')
     assert "thread 'beat-N' of app died: TimeoutError: late" in project.fails(
         'fuzz', 's.yaml', '--runs', 1, '--shrink-time', 0)
@@ -90,14 +90,62 @@ def test_a_child_process_does_not_replace_a_thread(project):
     forks = PYTHON.replace('thread.join()', 'thread.join(); import os; os.fork()')
     project.write('beat.py', forks.replace('LIMIT', '1'))
     write(project)
-    assert LOST in project.passes('run', 's.yaml')
+    assert LOST in project.fails('run', 's.yaml')
 
 
-def test_a_thread_that_is_replaced_is_not_called_lost(project):
-    project.write('beat.py', PYTHON.replace('LIMIT', '1').replace('999', '0'))
+@pytest.mark.parametrize('delay', ['0', '300'])
+def test_a_thread_that_is_replaced_passes(project, delay):
+    project.write('beat.py', PYTHON.replace('LIMIT', '1').replace('999', delay))
     write(project)
-    said = project.passes('run', 's.yaml', '--strict')
-    assert "only under faults, thread 'beat-N'" in said and LOST not in said
+    assert 'beat-N' not in project.passes('run', 's.yaml', '--strict')
+
+
+SERVER = """
+    import socket, threading
+    def talk(peer):
+        peer.settimeout(1.5)
+        while peer.recv(9):
+            pass
+    listener = socket.create_server(('', 8000))
+    while True:
+        threading.Thread(target=talk, args=[listener.accept()[0]]).start()"""
+POOL = """
+    import socket, time
+    pool = [socket.create_connection(('db', 8000)) for _ in range(4)]
+    while True:
+        before = time.time()
+        time.sleep(1)
+        if time.time() - before > 2:
+            idle, pool = pool, [socket.create_connection(('db', 8000))]
+        try:
+            for peer in pool:
+                peer.send(b'x')
+        except OSError:
+            time.sleep(2)
+            pool = [socket.create_connection(('db', 8000))]"""
+TASKS = """
+    import threading, time
+    def task():
+        before = time.time()
+        time.sleep(0.9)
+        assert time.time() - before < 2
+    while True:
+        threading.Thread(target=task).start()
+        time.sleep(1.5)"""
+
+
+@pytest.mark.parametrize('app', [POOL, TASKS], ids=['connection', 'task'])
+def test_a_thread_for_one_purpose_needs_no_successor(project, app):
+    project.write('db.py', SERVER)
+    project.write('app.py', app)
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 2, 'duration': '7400ms',
+        'cluster': {'process': 'command', 'groups': {
+            'db': {'run': ['python3', 'db.py'], 'ready': {'port': 8000}},
+            'app': {'run': ['python3', 'app.py'], 'after': ['db']}}},
+        'timeline': [{'at': '2s', 'pause': 'app', 'for': '3s'}]})
+    assert 'Exception in thread' in project.passes('logs', 's.yaml')
+    project.passes('run', 's.yaml', '--strict')
 
 
 @pytest.mark.parametrize('limit, keys', [('0', {}), ('99 or not time.sleep(4)', {}),

@@ -8,11 +8,10 @@
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/pattern.h"
 #include "sim/hosts/command/shell_operator.h"
+#include "sim/hosts/command/stop_signals.h"
 #include "sim/scenario.h"
 
-#include <signal.h>
 #include <string.h>
-#include <strings.h>
 
 #define TEXT_MAX  255 /* of a path, a key or a name */
 #define SPEED_MAX 100
@@ -23,17 +22,10 @@ static const char *const protocols[] = {"plain", "maelstrom", NULL};
 static const char *const tcp_models[] = {"ideal", "realistic", NULL};
 static const char *const resolvers[] = {"hosts", "dns", NULL};
 static const char *const slow_stops[] = {"fail", "warn", NULL};
+static const char *const kinds_of_damage[] = {"leaderless", "silent", "throwing", "flooding", NULL};
 static const char *const child_crashes[] = {"ignore", "warn", NULL};
 static const char *const no_limit[] = {"any", NULL};
 static const char *const timings[] = {"real", "virtual", NULL};
-
-#define STOP_SIGNALS(X) X(TERM) X(INT) X(QUIT) X(HUP) X(USR1) X(USR2) X(WINCH) X(KILL)
-#define X(name)         "SIG" #name,
-static const char *const signal_names[] = {STOP_SIGNALS(X) NULL};
-#undef X
-#define X(name) SIG##name,
-static const int signal_numbers[] = {STOP_SIGNALS(X)};
-#undef X
 
 static const struct muster_field leads_fields[] = {
     FIELD("output", TEXT, "pattern of the line that a node prints when it becomes leader"),
@@ -162,7 +154,7 @@ static const struct muster_field fields[] = {
           .pattern = "[0-9]+|auto|none",
           .otherwise = "`auto` if the config uses PORT"),
     FIELD("stop_signal", WORD, "the signal that `stop` sends",
-          INTO(muster_service_config, stop_signal), .words = signal_names,
+          INTO(muster_service_config, stop_signal), .words = service_stop_signals,
           .otherwise = "the image's, or `SIGTERM`"),
     FIELD("stop_timeout", TIME, "the time from that signal to SIGKILL",
           INTO(muster_service_config, stop_timeout), .usual = 10 * MUSTER_SECOND, .least = 1,
@@ -172,6 +164,8 @@ static const struct muster_field fields[] = {
     FIELD("child_crash", WORD,
           "in virtual time: whether a child's fatal signal, or a thread's death, is reported",
           INTO(muster_service_config, warns_of_children), .words = child_crashes, .usual = true),
+    FIELD("may_stay", WORD, "in virtual time: the kinds of lasting damage that do not fail a run",
+          .form = MUSTER_FIELD_LIST, .words = kinds_of_damage),
     FIELD("may_abort", TEXT,
           "with a restart: SIGABRT is no bug within a second of a line that matches this pattern",
           .example = "'lost the lease'"),
@@ -229,30 +223,6 @@ static const struct muster_field group_fields[] = {
 
 const struct muster_field_tables muster_service_config_keys = {{fields, cluster_fields}};
 const struct muster_field_tables muster_service_group_keys = {{fields, group_fields}};
-
-int muster_service_stop_signal(const struct muster_service_config *c)
-{
-    return signal_numbers[c->stop_signal];
-}
-
-const char *muster_service_stop_signal_name(const struct muster_service_config *c)
-{
-    return signal_names[c->stop_signal];
-}
-
-bool muster_service_set_stop_signal(struct muster_service_config *c, const char *name)
-{
-    uint64_t number = 0;
-    (void)muster_text_parse_u64(muster_text_bytes(name), &number);
-    for (uint32_t i = 0; signal_names[i]; i++) {
-        if (strcasecmp(name, signal_names[i]) == 0 || number == (uint64_t)signal_numbers[i] ||
-            strcasecmp(name, signal_names[i] + strlen("SIG")) == 0) {
-            c->stop_signal = i;
-            return true;
-        }
-    }
-    return false;
-}
 
 /* The text of a key; null if it is absent, or after a complaint. */
 static const char *load_text(const struct muster_doc *mapping, const char *key,

@@ -24,7 +24,7 @@ struct muster_question *native_next_question(struct native_run *run)
 {
     static void (*const checks[])(struct native_run *run) = {
         native_preparation_judge, native_items_judge, native_request_damage_judge,
-        native_loops_judge, native_dead_threads_judge};
+        native_loops_judge, native_lasting_damage_judge};
     run->questions.open = NULL;
     for (; run->questions.checks < sizeof checks / sizeof *checks; run->questions.checks++) {
         checks[run->questions.checks](run);

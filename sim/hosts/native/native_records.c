@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/native/native_census.h"
 #include "sim/hosts/native/native_coverage.h"
 #include "sim/hosts/native/native_deployment.h"
 #include "sim/hosts/native/native_failpoints.h"
@@ -202,4 +203,5 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
         service_child_exit(run->world, (uint32_t)e->node,
                            service_matcher_status(&run->node[e->node].matcher, e->process.status,
                                                   run->world));
+    native_census_see(run, e);
 }

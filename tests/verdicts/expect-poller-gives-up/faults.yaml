@@ -1,5 +1,4 @@
-# failure: expect.*polled
-# no fuzz: it leaves out `expect`
+# failure: expect.*polled|recovery.*n1 still sends nothing
 # no explore: there are no files
 version: 2
 include: [scenario.yaml]

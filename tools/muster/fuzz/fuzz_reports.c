@@ -173,7 +173,6 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     muster_json_put(root, "search", muster_fuzz_search_json(c));
     muster_json_put_integer(root, "stopped", x->unjudged[MUSTER_UNJUDGED_FLOOD].count);
     put_excused(root, x);
-    muster_json_put_integer(root, "changed", x->changed);
     muster_fuzz_write_costs(root);
     muster_fuzz_write_checks(root, c);
     muster_fuzz_write_shards(root, c);

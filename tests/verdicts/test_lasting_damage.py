@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Damage that outlasts its wait fails a run. Slow recoveries and other ways of working pass."""
+import json
+import shutil
+
+import pytest
+
+from program_pairs import PAIRS
+
+pytestmark = pytest.mark.ci
+
+LEADS = {'output': 'leading', 'until': 'resigned'}
+OUTAGE = [{'at': '5s', 'crash': 'db', 'for': '3s'}]
+# In each program, $hurt holds for SPAN seconds after a request has failed.
+LOOP = '''while (1) {{
+    $hurt = time < $until;
+    {}
+}}'''
+PING = '$until = time + SPAN unless ask("db", "PING");'
+DAMAGE = {
+    'silent': (f'unless ($hurt) {{ {PING} }} nap(1)', 'app still sends nothing'),
+    'leaderless': (f'print $hurt ? "resigned\\n" : "leading\\n"; {PING} nap(1)',
+                   'still no node leads'),
+    'throwing': (f'print "Error: stale\\n    at poll (a.js:1:2)\\n" if $hurt; {PING} nap(1)',
+                 'app keeps printing a stack trace: Error: stale;'),
+    'flooding': (f'{PING} nap($hurt ? 0.02 : 3)', 'app still sends PING'),
+}
+
+
+def write(project, program, timeline=OUTAGE, db=None, app=None, **keys):
+    shutil.copy(PAIRS / 'Pair.pm', project.path)
+    project.write('db.pl', 'require "./Pair.pm"; serve(sub { 1 })')
+    project.write('app.pl', f'require "./Pair.pm"; {program}')
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 2, 'duration': '20s', 'timeline': timeline, **keys,
+        'cluster': {'process': 'command', 'groups': {
+            'db': {'run': ['perl', 'db.pl'], 'ready': {'output': 'ready'}, **(db or {})},
+            'app': {'run': ['perl', 'app.pl'], 'after': ['db'], **(app or {})}}}})
+
+
+def write_damage(project, kind, span, app=None, **keys):
+    app = {'leads': LEADS} | (app or {}) if kind == 'leaderless' else app
+    write(project, LOOP.format(DAMAGE[kind][0]).replace('SPAN', str(span)), app=app, **keys)
+
+
+def words(output):
+    return ' '.join(output.split())
+
+
+def fuzz(project, *more):
+    project.muster('fuzz', 's.yaml', '--json', 'out.json', *more)
+    return json.loads(project.read('out.json'))
+
+
+@pytest.mark.parametrize('kind', DAMAGE)
+def test_damage_fails_unless_it_is_waived(project, kind):
+    write_damage(project, kind, 1e9)
+    said = words(project.fails('run', 's.yaml'))
+    assert DAMAGE[kind][1] in said and f'add `may_stay: [{kind}]` to the group app' in said
+    write_damage(project, kind, 1e9, {'may_stay': [other for other in DAMAGE if other != kind]})
+    project.fails('run', 's.yaml')
+    write_damage(project, kind, 1e9, {'may_stay': [kind]})
+    project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.parametrize('kind', DAMAGE)
+def test_a_slow_recovery_passes(project, kind):
+    write_damage(project, kind, 60 if kind == 'flooding' else 400)
+    project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.parametrize('kind', ['silent', 'leaderless', 'throwing'])
+@pytest.mark.parametrize('after', [10, 100])
+def test_what_time_alone_brings_about_passes(project, kind, after):
+    body = f'$hurt ||= time > $^T + {after}; {DAMAGE[kind][0]}'.replace('SPAN', '1e9')
+    write(project, LOOP.format(body), app={'leads': LEADS} if kind == 'leaderless' else None)
+    project.passes('run', 's.yaml')
+
+
+@pytest.mark.parametrize('keys', [{'recovery': False}, {'timeline': [{'at': '5s', 'crash': 'db'}]}])
+def test_a_system_that_need_not_recover_passes(project, keys):
+    write_damage(project, 'silent', 1e9, **keys)
+    project.passes('run', 's.yaml')
+
+
+@pytest.mark.parametrize('trace, error', [
+    ('Traceback (most recent call last):\n  File "a.py", line 1, in f\n    g()\nKeyError: 1',
+     'KeyError: 1'),
+    ('WARN poll failed\njava.io.IOException: gone\n\tat a.B.c(B.java:1)\nCaused by: a.C\n\tat d(e)',
+     'java.io.IOException: gone'),
+    ('TypeError: gone\nfor good\n    at f (/a.js:1:2)\n    at /b.js:3:4', 'TypeError: gone'),
+    ('http: panic serving: gone\ngoroutine 7 [running]:\nmain.f()\n\t/a.go:1 +0x1',
+     'http: panic serving: gone'),
+    ("thread 'worker' panicked at a.rs:1:2:\ngone\nstack backtrace:\n   0: f\n      at a.rs:1:2",
+     'panicked at a.rs:1:2: gone'),
+    (r'{"stack":"Error: gone\n    at f (/a.js:1:2)"}', '{"stack":"Error: gone'),
+    ('error: retrying\n  at 12 o clock', None),
+], ids=['python', 'jvm', 'node', 'go', 'rust', 'json', 'no trace'])
+def test_the_message_quotes_the_exception(project, trace, error):
+    project.write('trace.txt', trace + '\n')
+    body = f'print read_file("$ARGV[0]") if $hurt; {PING} nap(3)'.replace('SPAN', '1e9')
+    write(project, LOOP.format(body),
+          app={'run': ['perl', 'app.pl', str(project.path / 'trace.txt')]})
+    if error:
+        assert f'a stack trace: {error};' in words(project.fails('run', 's.yaml'))
+    else:
+        project.passes('run', 's.yaml')
+
+
+@pytest.mark.parametrize('body', [
+    '$host = "db2" unless ask($host // "db1", $host ? "WEST" : "EAST"); nap(1)',
+    '$polls = 1 unless ask("db1", $polls ? "POLL" : "STREAM"); nap($polls ? 0.2 : 2)',
+    '$broke = 1 unless ask("db1", "PING"); print "error: degraded\\n" if $broke; nap(1)',
+    '$pause = ask("db1", "PING") ? 1 : 300; nap($pause)',
+], ids=['another server', 'polling', 'a new line', 'backoff'])
+def test_another_way_of_working_passes(project, body):
+    write(project, LOOP.format(body), [{'at': '5s', 'crash': 'db1', 'for': '3s'}], {'nodes': 2})
+    project.passes('run', 's.yaml', '--strict')
+
+
+def test_a_silent_standby_may_swap_roles(project):
+    """The first node works until a request fails, and then hands over through the server."""
+    write(project, '''if ($ENV{MUSTER_NODE} eq "app1") {
+        nap(1) while ask("db", "PING"); nap(1) until ask("db", "PING"); ask("app2", "GO"); idle() }
+        serve(sub { fork or do { ask("db", "PING"), nap(1) while 1 }; 1 })''', app={'nodes': 2})
+    project.passes('run', 's.yaml')
+
+
+def test_a_confirmation_that_cannot_finish_is_no_pass(project):
+    """An endless script is beyond the limits of the simulated Redis."""
+    program = r"""nap(1) while ask("db", "PING"); nap(100); $r = new_socket();
+        connect $r, Socket::pack_sockaddr_in($ENV{REDIS_PORT}, Socket::inet_aton($ENV{REDIS_HOST}));
+        syswrite $r, qq(EVAL "while true do end" 0\r\n); idle()"""
+    write(project, program)
+    code, said = project.muster('run', 's.yaml')
+    assert code != 0 and 'whether that lasts could not finish' in words(said)
+    write(project, program, [], fuzz={'faults': ['crash'], 'nodes': ['db']})
+    assert fuzz(project, '--runs', 2)['failed'] == 0
+    assert project.glob('findings/unshrunk/unconfirmed-*.yaml')
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize('kind', DAMAGE)
+def test_a_finding_fails_by_itself_and_passes_on_the_fix(project, kind):
+    keys = {'timeline': [], 'fuzz': {'faults': ['crash'], 'nodes': ['db']}}
+    write_damage(project, kind, 1e9, **keys)
+    project.fails('fuzz', 's.yaml', '--runs', 8, '--fail-fast', '--shrink-time', 0)
+    [finding] = project.glob('findings/*.yaml')
+    assert DAMAGE[kind][1] in words(project.fails('run', finding, '--trace-dir', 'traces'))
+    assert 'identical' in project.passes('replay', *project.glob('traces/*'))
+    write_damage(project, kind, 30, **keys)
+    project.passes('run', finding, '--strict')
+    project.passes('fuzz', 's.yaml', '--runs', 8)
+
+
+@pytest.mark.slow
+def test_a_campaign_does_not_confirm_a_harmless_sign_for_each_input(project):
+    write_damage(project, 'silent', 100, timeline=[], fuzz={'faults': ['crash'], 'nodes': ['db']})
+    report = fuzz(project, '--runs', 60, '-j1')
+    assert report['failed'] == 0 and 0 < report['costs']['controls']['runs'] < 20
