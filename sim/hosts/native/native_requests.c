@@ -89,7 +89,7 @@ void native_requests_finish(struct native_run *run)
         run->world->verdict.cannot_start = true;
         world_fail_with(run->world, MUSTER_CAUSE_UNMET, "workload",
                         EVIDENCE(CANNOT_JUDGE, .detail = "no_request"),
-                        "nothing was tested: `write` and `read` succeed without sending a request; "
+                        "nothing was tested: `write` and `read` worked, but sent no request; "
                         "if they use a program's files, name its node under `clients`",
                         run->scenario->workload->write->mark);
         return;
