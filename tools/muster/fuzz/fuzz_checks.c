@@ -35,14 +35,16 @@ void muster_fuzz_warn(struct muster_fuzz_command *c, const char *format, ...)
     muster_warnings_put(&c->warnings, (struct muster_mark){0}, text, NULL);
 }
 
-__attribute__((format(printf, 2, 3))) static void fail(struct muster_fuzz_command *c,
-                                                       const char *format, ...)
+void muster_fuzz_fail(struct muster_fuzz_command *c, const char *format, ...)
 {
+    char text[sizeof c->campaign.problem];
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(c->campaign.problem, sizeof c->campaign.problem, format, arguments);
+    (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    muster_inert_printf(stdout, "FAILED  %s\n", c->campaign.problem);
+    if (!c->campaign.problem[0])
+        memcpy(c->campaign.problem, text, sizeof text);
+    muster_inert_printf(stdout, "FAILED  %s\n", text);
     c->campaign.code = muster_more_severe(c->campaign.code, MUSTER_REPORT_UNMET);
 }
 
@@ -85,8 +87,8 @@ static void judge_written(struct muster_fuzz_command *c, uint32_t i)
                                                    .change = e->change,
                                                    .time = c->shared.clock};
     char *command = muster_failure_command(&request, r->seed, r->cause == MUSTER_CAUSE_DIVERGED);
-    fail(c, "%s fails as it is written: %s%s: %s", e->scenario->name, r->property,
-         muster_cause_traits(r->cause).note, r->text);
+    muster_fuzz_fail(c, "%s fails as it is written: %s%s: %s", e->scenario->name, r->property,
+                     muster_cause_traits(r->cause).note, r->text);
     x->code = muster_more_severe(x->code, r->code);
     print_written_clues(&c->written[i]);
     if (command)
@@ -153,13 +155,14 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
                                      .is_resumed = c->campaign.resumed.runs > 0};
     memcpy(runs.exercised, sum.checked, sizeof runs.exercised);
     runs.is_complete = has_searched(c, frame) && !leaves_verdict_to_merge(&c->campaign);
-    if (sum.runs == 0 && runs.is_complete)
-        muster_fuzz_warn(c, "%s got no run; raise '--runs' or '--time'", s->name);
+    if (sum.runs == 0 && runs.is_complete && would_pass)
+        muster_fuzz_fail(c, "%s got no run; raise '--runs' or '--time'", s->name);
     runs.is_complete &= sum.runs > 0;
     c->checks[frame].is_brief = !c->verbose;
     const struct muster_check *failed = muster_checks_judge(&c->checks[frame], &runs, &c->warnings);
     if (failed)
-        fail(c, "%s%s: %s", s->name, muster_cause_traits(failed->fails).note, failed->reason);
+        muster_fuzz_fail(c, "%s%s: %s", s->name, muster_cause_traits(failed->fails).note,
+                         failed->reason);
     note_unjudged(c, frame);
 }
 
@@ -176,7 +179,7 @@ static void judge_unfuzzed(struct muster_fuzz_command *c, const struct muster_wr
     struct muster_check_list list = {0};
     const struct muster_check *failed = muster_checks_judge(&list, &runs, &c->warnings);
     if (failed)
-        fail(c, "%s fails as it is written: %s", t->scenario->name, failed->reason);
+        muster_fuzz_fail(c, "%s fails as it is written: %s", t->scenario->name, failed->reason);
     muster_checks_free(&list);
 }
 
@@ -217,7 +220,7 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
     if (would_pass && x->runs > 0 && x->invalid >= x->runs)
         x->code = muster_more_severe(x->code, MUSTER_EXIT_INVALID);
     if (c->shared.strict && c->warnings.count > 0 && x->code == 0)
-        fail(c, "strict: %s", c->warnings.at[0].text);
+        muster_fuzz_fail(c, "strict: %s", c->warnings.at[0].text);
 }
 
 /* ---- output ---- */

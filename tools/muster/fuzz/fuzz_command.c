@@ -228,6 +228,12 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         puts("nothing was fuzzed; `muster run` shows more");
         return;
     }
+    if (end == MUSTER_JOBS_DONE && !c->lists_left_out &&
+        x->runs + x->resumed.runs + x->known_count + c->merge.count + c->shard_files.count == 0)
+        muster_fuzz_fail(c, "nothing was tested: %s",
+                         x->next > x->request.last ? "there are no shards or stored inputs"
+                                                   : "the time was up before the first run");
+    muster_fuzz_judge_shards(c);
     muster_fuzz_judge(c, end == MUSTER_JOBS_DONE);
     print_findings(x);
     if (!c->quiet) {
@@ -403,12 +409,6 @@ static int run_campaign(struct muster_fuzz_command *c)
     if (c->coverage) /* before the summary, whose reader may have gone */
         x->code = muster_more_severe(x->code,
                                      muster_coverage_save(c->coverage, &x->coverage, c->rules));
-    if (end == MUSTER_JOBS_DONE && !x->problem[0] && !c->lists_left_out &&
-        x->runs + x->resumed.runs + x->known_count + c->merge.count + c->shard_files.count == 0)
-        muster_fuzz_warn(c, "nothing was tested: %s",
-                         x->next > x->request.last ? "there are no shards or stored inputs"
-                                                   : "the time was up before the first run");
-    muster_fuzz_judge_shards(c);
     print_summary(c, end);
     if (end == MUSTER_JOBS_DONE)
         muster_fuzz_save_position(x, true);

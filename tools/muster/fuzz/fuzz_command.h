@@ -48,7 +48,7 @@ int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c);
 int muster_fuzz_add_merged(struct muster_fuzz_command *c, const char *directory);
 /* The first failure with a symptom becomes the finding, so this order avoids shrinking it again. */
 void muster_fuzz_put_shrunk_first(struct muster_paths *paths);
-/* Read the shards' states, warn of those that are missing or unfinished, and take their errors. */
+/* Read the shards' states, fail for those that are missing or unfinished, and take their errors. */
 void muster_fuzz_judge_shards(struct muster_fuzz_command *c);
 /* Print what they have done. A merge without runs of its own takes their totals. */
 void muster_fuzz_total_shards(struct muster_fuzz_command *c);
@@ -77,6 +77,9 @@ void muster_fuzz_print_rules(const struct muster_fuzz_command *c);
 
 /* fuzz_checks.c: print a warning, and keep it for the reports. */
 void muster_fuzz_warn(struct muster_fuzz_command *c, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Fail the command with exit code 2, and print why. The reports get the first reason. */
+void muster_fuzz_fail(struct muster_fuzz_command *c, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* Add the warnings of a finished campaign. Fail it if it has checked too little, or by --strict. */
 void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete);

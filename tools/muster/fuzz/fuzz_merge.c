@@ -79,8 +79,8 @@ static uint64_t count_files(const char *directory, const char *below)
 }
 
 /* They may have been deleted after a fix, or left out of a copy. */
-static void warn_of_lost_findings(struct muster_fuzz_command *c, const char *state_path,
-                                  const struct muster_shard_state *s)
+static void judge_lost_findings(struct muster_fuzz_command *c, const char *state_path,
+                                const struct muster_shard_state *s)
 {
     char copy[PATH_MAX], some[64];
     snprintf(copy, sizeof copy, "%s", state_path);
@@ -88,7 +88,7 @@ static void warn_of_lost_findings(struct muster_fuzz_command *c, const char *sta
     const uint64_t count = count_files(directory, "") + count_files(directory, "unshrunk");
     snprintf(some, sizeof some, "only %" PRIu64 " of %" PRIu64, count, s->finding_files);
     if (s->finding_code > 0 && (count == 0 || count < s->finding_files))
-        muster_fuzz_warn(c,
+        muster_fuzz_fail(c,
                          "shard %" PRIu64 "/%" PRIu64 " had findings, but '%s' has %s; copy them "
                          "there, or run the shard again if they are fixed",
                          s->shard, s->shards, directory, count > 0 ? some : "none");
@@ -98,7 +98,7 @@ static void warn_of_lost_findings(struct muster_fuzz_command *c, const char *sta
 static void add_shard(struct muster_fuzz_command *c, const char *path,
                       const struct muster_shard_state *s)
 {
-    warn_of_lost_findings(c, path, s);
+    judge_lost_findings(c, path, s);
     for (size_t i = 0; i < c->shard_count; i++)
         if (compare(&c->shards[i], s) == 0)
             return;
@@ -114,18 +114,18 @@ static void read_states(struct muster_fuzz_command *c)
         if (muster_shard_state_read(c->shard_files.at[i], &s))
             add_shard(c, c->shard_files.at[i], &s);
         else
-            muster_fuzz_warn(c, "'%s' is damaged, so its runs are not counted",
+            muster_fuzz_fail(c, "'%s' is damaged, so its runs are not counted",
                              c->shard_files.at[i]);
     }
     qsort(c->shards, c->shard_count, sizeof *c->shards, compare);
 }
 
-static void warn_of_gap(struct muster_fuzz_command *c, uint64_t first, uint64_t last, uint64_t of)
+static void judge_gap(struct muster_fuzz_command *c, uint64_t first, uint64_t last, uint64_t of)
 {
     if (first == last)
-        muster_fuzz_warn(c, "shard %" PRIu64 "/%" PRIu64 " is missing", first, of);
+        muster_fuzz_fail(c, "shard %" PRIu64 "/%" PRIu64 " is missing", first, of);
     if (first < last)
-        muster_fuzz_warn(c, "shards %" PRIu64 "/%" PRIu64 " to %" PRIu64 "/%" PRIu64 " are missing",
+        muster_fuzz_fail(c, "shards %" PRIu64 "/%" PRIu64 " to %" PRIu64 "/%" PRIu64 " are missing",
                          first, of, last, of);
 }
 
@@ -135,7 +135,7 @@ static void judge_shard(struct muster_fuzz_command *c, const struct muster_shard
     struct muster_fuzz *x = &c->campaign;
     uint64_t code = x->left_out > 0 && x->failed == 0 ? s->finding_code : 0;
     if (!s->finished)
-        muster_fuzz_warn(c,
+        muster_fuzz_fail(c,
                          "shard %" PRIu64 "/%" PRIu64 " is unfinished after %" PRIu64
                          " runs; the same command resumes it",
                          s->shard, s->shards, s->runs);
@@ -146,7 +146,7 @@ static void judge_shard(struct muster_fuzz_command *c, const struct muster_shard
         code = s->exit_code;
     if (code == 0)
         return;
-    muster_fuzz_warn(c, "shard %" PRIu64 "/%" PRIu64 " failed with exit code %d; see its output",
+    muster_fuzz_fail(c, "shard %" PRIu64 "/%" PRIu64 " failed with exit code %d; see its output",
                      s->shard, s->shards, (int)code);
     x->code = muster_more_severe(x->code, (int)code);
 }
@@ -157,10 +157,10 @@ void muster_fuzz_judge_shards(struct muster_fuzz_command *c)
     for (size_t i = 0; i < c->shard_count; i++) {
         const struct muster_shard_state *s = &c->shards[i];
         const uint64_t previous = i > 0 && s[-1].shards == s->shards ? s[-1].shard : 0;
-        warn_of_gap(c, previous + 1, s->shard - 1, s->shards);
+        judge_gap(c, previous + 1, s->shard - 1, s->shards);
         judge_shard(c, s);
         if (i + 1 == c->shard_count || s[1].shards != s->shards)
-            warn_of_gap(c, s->shard + 1, s->shards, s->shards);
+            judge_gap(c, s->shard + 1, s->shards, s->shards);
     }
 }
 
