@@ -2,14 +2,51 @@
 /* Property: a target starts no action with an epoch below one that it knows. */
 #include "sim/check/handlers.h"
 #include "sim/scenario.h"
+#include "sim/system.h"
 #include "sim/world.h"
 #include "trace/failure_evidence.h"
 
 #define TARGETS (MUSTER_TARGETS_MAX + 1) /* the scenario's, and the default one */
 
+/* An action that a leader has sent without a token. */
+struct bare_action {
+    uint64_t intent, term, process;
+};
+
 struct state {
     uint64_t highest[TARGETS]; /* epoch that the target has seen */
+    uint64_t term[TARGETS];    /* the latest that a sender of such an epoch has claimed to lead */
+    RING(struct bare_action, 16) bare;
 };
+
+/* musterd's local actions have no token by design. */
+HANDLER(on_sent, struct state, s)
+{
+    const struct muster_observed *o = muster_world_observed(w, r->process);
+    if (r->out_action.epoch == 0 && o->claims && o->epoch > 0 &&
+        !muster_system_of(muster_world_scenario(w))->handles_errors)
+        *RING_ADD(&s->bare) = (struct bare_action){r->tag, o->epoch, r->process};
+}
+
+static void judge_bare_action(const struct state *s, struct muster_world *w,
+                              const struct muster_record *r)
+{
+    const uint64_t target = r->target_started.target;
+    for (uint64_t i = 0; i < RING_KEPT(&s->bare); i++) {
+        const struct bare_action *a = RING_NEWEST(&s->bare, i);
+        if (a->process != r->process || a->intent != r->target_started.intent)
+            continue;
+        if (a->term < s->term[target])
+            muster_violated_with(w, EVIDENCE(STALE_EFFECT, .detail = "no_token"),
+                                 "target " U64 " started an action that %s sent without a token as "
+                                 "the leader of epoch " U64 ", after one of the leader of epoch "
+                                 U64 "; pass the token, or give an action that needs none its own "
+                                 "target: `targets: {NAME: {runs: ACTION}}`",
+                                 target, name_of(w, r), a->term,
+                                 s->term[target]);
+        return;
+    }
+}
 
 HANDLER(on_sealed, struct state, s)
 {
@@ -29,8 +66,16 @@ HANDLER(on_sealed, struct state, s)
 HANDLER(on_started, struct state, s)
 {
     uint64_t epoch = r->target_started.epoch, target = r->target_started.target;
-    if (epoch == 0 || target >= TARGETS)
+    if (target >= TARGETS)
         return;
+    if (epoch == 0) {
+        judge_bare_action(s, w, r);
+        return;
+    }
+    const struct muster_observed *sender = muster_world_observed(w, r->process);
+    if (sender->claims && sender->epoch > s->term[target] &&
+        !muster_system_of(muster_world_scenario(w))->handles_errors)
+        s->term[target] = sender->epoch;
     muster_judged(w);
     if (epoch < s->highest[target])
         muster_violated_with(w, EVIDENCE(STALE_EFFECT, .detail = "started"),
@@ -42,6 +87,7 @@ HANDLER(on_started, struct state, s)
 }
 
 static const struct muster_on on[] = {
+    {EFFECT(ACTION), on_sent},
     {EVENT(TARGET_STARTED), on_started},
     {EVENT(TARGET_SEALED), on_sealed},
     {0},
@@ -55,7 +101,8 @@ const struct muster_property muster_check_no_stale_effect = {
         "highest epoch seen, atomically with the action, and rejecting lower ones (Kleppmann "
         "2016; Chubby's sequencers, Burrows 2006; rule R14). Checked at each start, and at each "
         "seal against the epoch that the target remembers. A violation means that a target "
-        "ignores or forgets epochs, or that epochs do not increase. Declare a target that does "
+        "ignores or forgets epochs, or that epochs do not increase. A deposed leader's action "
+        "without a token is a violation, too. Declare a target that does "
         "not fence with `assumptions: {fencing_targets: false}`.",
     .assumes = MUSTER_ASSUME_FENCING,
     .by_default = true,
