@@ -36,6 +36,7 @@ sim_sources += files(
   'hosts/command/command_failed_tests.c',
   'hosts/command/test_totals.c',
   'hosts/command/forbidden_lines.c',
+  'hosts/command/pattern_lines.c',
   'hosts/command/shell_operator.c',
   'hosts/command/command_junit.c',
   'hosts/command/test_identity.c',

@@ -145,7 +145,7 @@ static const struct muster_doc *timeline_of(struct trials *x, enum trial trial,
 /* Null if the scenario does not resolve. */
 static const char *text_of(struct trials *x, enum trial trial)
 {
-    static const char *const dropped[] = {"expect", "timeline", "lenient", "strict", NULL};
+    static const char *const dropped[] = {"expect", "timeline", "lenient", "strict", "fuzz", NULL};
     struct muster_memory *m = &x->memory;
     struct muster_diagnostics *ignored = muster_memory_take(m, sizeof *ignored);
     struct muster_sources own = x->s->sources; /* it has every file, so none is added */
@@ -153,7 +153,11 @@ static const char *text_of(struct trials *x, enum trial trial)
     if (!whole)
         return NULL;
     struct muster_doc *root = muster_doc_without(whole, dropped, m);
+    struct muster_doc *fuzz = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     muster_doc_append_text(root, "lenient", "true", m);
+    /* This marks the faults as generated, so the system need not survive them (search_keys.h). */
+    muster_doc_append_text(fuzz, "until", "1ms", m);
+    muster_doc_append(root, "fuzz", fuzz, m);
     muster_doc_append(root, "timeline", timeline_of(x, trial, muster_doc_get(whole, "timeline")),
                       m);
     return muster_doc_yaml(root, m);
@@ -258,13 +262,13 @@ static void report_final(struct trials *x, uint32_t i)
                         "final check %u (%s) %s lost disks, and %s stopped servers%s",
                         i + 1, name_of(&x->s->finals[i], &x->memory), verbs[TRIAL_WIPE],
                         verbs[TRIAL_DOWN],
-                        is_suspect ? ", so it may be unable to fail; " OPT_OUT : "");
+                        is_suspect ? ", so muster has not seen it fail; " OPT_OUT : "");
 }
 
 static void doubt_history(struct muster_goals *notes, bool is_refuted)
 {
     muster_goals_remark(notes, MUSTER_GOAL_NOTE, is_refuted,
-                        "the history missed lost disks, so it may be unable to fail; a read of "
+                        "the history missed lost disks, so muster has not seen it fail; a read of "
                         "missing data must be `ok`, not `fail`; " OPT_OUT);
 }
 

@@ -17,6 +17,8 @@ const struct muster_field muster_finally_fields[] = {
     FIELD("timeout", TIME, "an attempt is killed, and has failed, after this time",
           INTO(muster_entry, exec.timeout), .least = 1, .most = TIME_MAX,
           .otherwise = "the longest of `within`, four times `duration`, and 2m"),
+    FIELD("expects_errors", BOOLEAN,
+          "exit code 0 counts even after HTTP 5xx or a shell's error message"),
     {0},
 };
 

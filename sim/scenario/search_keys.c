@@ -15,6 +15,14 @@ bool muster_recovery_applies(const struct muster_doc *root)
            muster_field_value(muster_field_value(root, "workload"), "clients");
 }
 
+/* Every input of every release says when its faults end. */
+bool muster_faults_are_generated(const struct muster_doc *root)
+{
+    return muster_doc_get(root, "lenient") &&
+           (muster_doc_get(root, "finding") ||
+            muster_doc_get(muster_doc_get(root, "fuzz"), "until"));
+}
+
 static bool has_option(const struct muster_sources *sources, const char *option)
 {
     const struct muster_source *s = sources->first;

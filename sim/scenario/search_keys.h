@@ -19,6 +19,9 @@ static inline const char *muster_search_option(bool is_strict)
 
 /* Whether `recovery` has anything to check in a scenario's document. */
 bool muster_recovery_applies(const struct muster_doc *root);
+/* Whether a search has written a scenario's document, as an input or a finding. Nobody has promised
+ * that the system survives its faults, and the search may have added `recovery`. */
+bool muster_faults_are_generated(const struct muster_doc *root);
 /* The document with the keys for the option among its sources, if any. It lives in *m. */
 const struct muster_doc *muster_search_keys_apply(const struct muster_doc *root,
                                                   const struct muster_sources *sources,

@@ -4,7 +4,6 @@
 
 #include "sim/world/faults_end.h"
 #include "sim/world/goals.h"
-#include "sim/world/mistakes.h"
 #include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
@@ -383,10 +382,9 @@ static bool judge(struct muster_world *w)
         x->waivers |= WAIVER_NO_MAJORITY;
         return true;
     }
-    if (!progress.is_observable)
-        (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
-                          "`tolerates` checks nothing here; report a leader, or add a workload on "
-                          "the other nodes", 0);
+    muster_fail_unless(w, progress.is_observable,
+                       "`tolerates` checks nothing here; report a leader, or add a workload on the "
+                       "other nodes");
     if (progress.lack ? !recovery_wait_is_overdue(w, w->faults_end) : progress.awaits_reads)
         return false;
     x->majority.was_demanded = progress.is_observable;

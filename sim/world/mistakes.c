@@ -134,9 +134,9 @@ static bool waits_for_data(struct muster_bytes command)
 void mistake_in_blocking(struct muster_world *w, const struct event *e)
 {
     if (!w->system->handles_errors && waits_for_data((struct muster_bytes){e->data, e->size}))
-        muster_remark(w, false,
-                      "a blocking Redis command returned nil at once; a model must poll, as with "
-                      "LPOP and sleep");
+        muster_warn_unless(w, false,
+                           "a blocking Redis command returned nil at once; a model must poll, as "
+                           "with LPOP and sleep");
 }
 
 void mistake_in_action(struct muster_world *w, uint32_t p, const struct muster_effect *e)

@@ -27,6 +27,11 @@ void muster_vacuity_add(const struct muster_arena *a, uint8_t *bits)
         __atomic_fetch_or(&bits[i], bits_of(w, i), __ATOMIC_RELAXED);
 }
 
+bool muster_vacuity_fails(uint8_t bits)
+{
+    return bits == MUSTER_VACUITY_UNMEASURED;
+}
+
 const char *muster_vacuity_warning(uint8_t bits)
 {
     if (bits & MUSTER_VACUITY_FIRST_ONLY)

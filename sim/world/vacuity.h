@@ -10,5 +10,7 @@
 void muster_vacuity_add(const struct muster_arena *a, uint8_t *bits);
 /* The warning for one such byte after all runs, as a static string; null: none. */
 const char *muster_vacuity_warning(uint8_t bits);
+/* Whether that is a failure, because the expectation has had nothing to judge in any run. */
+bool muster_vacuity_fails(uint8_t bits);
 
 #endif

@@ -128,6 +128,8 @@ VACUOUS = [
     (WRITES, "result: failed, action: write, count: 0", "counts nothing"),
     (lua("leading(true)", "expect_failure: one_leader"), "at: 9s, leader: none", "unchecked"),
 ]
+CANNOT_FAIL = {"never emits", "nothing was measured", "cannot fail", "no node",
+               "cannot be exceeded", "counts nothing"}
 
 
 class Expectations(Case):
@@ -155,7 +157,9 @@ class Expectations(Case):
     def test_vacuous_statements_are_reported(self):
         for scenario, statement, warning in VACUOUS:
             with self.subTest(statement):
-                self.assertRegex(self.check(scenario, statement), f"x.yaml.*warning: .*{warning}")
+                fails = warning in CANNOT_FAIL
+                self.assertRegex(self.check(scenario, statement, code=2 * fails),
+                                 warning if fails else f"x.yaml.*warning: .*{warning}")
                 self.check(scenario, statement, "--strict", code=2)
 
     def test_an_explicit_start_accepts_a_time_before_the_fault(self):

@@ -125,7 +125,7 @@ def test_a_read_that_fails_after_lost_disks_raises_no_doubt(project):
     new(project, IDLE, '--write', 'GET http://a:3000/put/$ID', '--read',
         'curl -fs a:3000/list | grep item', *SERVER)
     output = project.passes('fuzz', variant(project, fuzz={'faults': ['slow']}), '--runs', 1, '-v')
-    assert 'unable to fail' not in output and 'was not checked with lost disks' in output
+    assert 'not seen it fail' not in output and 'was not checked with lost disks' in output
 
 
 @pytest.mark.parametrize('sync, status', [('always', 0), ('everysec', 1)])
@@ -159,8 +159,8 @@ def test_a_campaign_finds_a_broken_action_at_once(project):
 
 def test_a_pass_names_the_actions_that_never_succeeded(project):
     new_drain(project, undrain='/opt/wrong-path')
-    output = project.passes('run', variant(project, timeline=[OUTAGE], recovery=False), '--strict')
-    assert re.findall("the action '(.*)' never succeeded", output) == ['undrain']
+    output = project.passes('run', variant(project, timeline=[OUTAGE], recovery=False))
+    assert re.findall("warning: the action '(.*)' never succeeded", output) == ['undrain']
 
 
 def test_a_campaign_passes_a_correct_deployment(project):

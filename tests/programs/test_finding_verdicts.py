@@ -128,13 +128,13 @@ class Edits(Campaign):
             self.edit("exec sleep infinity")
             self.assertIn("similar faults", self.rerun(0))
 
-    def test_a_deeper_bug_with_the_same_symptom_is_a_warning(self):
+    def test_a_deeper_bug_with_the_same_symptom_fails(self):
         finding = {"scenario": "x", "property": "service_runs", "search_runs": 16,
                    "message": "n1 exited with status 1 by itself"}
         self.scenario("cd /tmp; [ -e f -a ! -s f ] && exit 1; while echo >f; do nap 1; done",
                       finding=finding, duration="6s", disk={"model": "durable"},
                       timeline=[{"at": "1500ms", "crash": "n1", "for": "1s"}])
-        self.assertIn("another bug", self.play(2, "--strict", "-j1"))
+        self.assertIn("another bug", self.play(2, "-j1"))
 
     def test_edits_that_disable_a_finding_are_warnings(self):
         good = {"scenario": "x", "property": "service_runs", "message": "n1 exited"}

@@ -267,7 +267,7 @@ def test_commands_that_bypass_the_server(project):
                                    {'command': LIST.split()}])
 def test_a_server_without_requests_was_not_tested(project, command, ready):
     file = scenario(project, app={'ready': ready}, eventually=['services_recover'])
-    assert 'note: nothing was tested' in project.passes(*command, file, '--strict')
+    assert 'note: only start-up was tested' in project.passes(*command, file, '--strict')
 
 
 def test_a_request_or_a_check_is_a_test(project):

@@ -147,11 +147,12 @@ def test_an_id_of_the_node_stays(project):
     assert requests(project, file)[0].startswith('GET /mine ')
 
 
-@pytest.mark.parametrize('env, has_note', [({}, True), ({'KEY': 'k'}, False)])
-def test_a_key_that_is_sent_as_text_gets_a_note(project, env, has_note):
+@pytest.mark.parametrize('env, has_warning', [({}, True), ({'KEY': 'k'}, False)])
+def test_a_key_that_is_sent_as_text_gets_a_warning(project, env, has_warning):
     file = scenario(project, command(url='http://app:3000/$KEY'), OK,
                     groups={'client': {'idle': True, 'after': ['app'], 'env': env}})
-    assert ('sends $KEY as text' in project.passes('run', file, '--strict')) == has_note
+    assert ('sends $KEY as text' in project.exits([2 * has_warning], 'run', file, '--strict')
+            ) == has_warning
 
 
 @pytest.mark.parametrize('host, reaches', [('localhost', True), ('127.0.0.1', False)])

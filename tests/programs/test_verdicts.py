@@ -82,11 +82,14 @@ class Incarnations(VerdictCase):
         self.write("ulimit -c 0; trap 'kill -SEGV $$' TERM; sleep 99 & wait", timeline=[STOP])
         self.assertIn("while it was stopping", " ".join(self.play(1).split()))
         self.write(f"ulimit -c 0; {FIRST} && kill -ABRT $$; idle", RESTARTS)
-        self.warns("n1 died of SIGABRT")
+        self.assertIn("n1 died of SIGABRT", self.play(1))
 
-    def test_a_fatal_signal_in_a_child_warns(self):
+    def test_a_fatal_signal_in_a_child_fails(self):
         script = "ulimit -c 0; sh -c 'kill -SEGV $$'; idle"
         self.write(script, version=2)
+        self.assertRegex(self.play(1), "child process of n1 died of SIGSEGV.*child_crash: ignore")
+        self.write(script, {"child_crash": "warn"}, version=2)
+        self.play(0)
         self.warns("child process of n1 died of SIGSEGV")
         for version, keys in ((1, {}), (2, {"child_crash": "ignore"})):
             self.write(script, keys, version=version, always=["service_runs"])
@@ -330,7 +333,7 @@ class Assertions(VerdictCase):
             self.send(text)
             self.warns("stuck in a buffer")
         self.write(f"echo '{assertion(False)}'; idle")
-        self.warns("printed assertion")
+        self.assertIn("printed assertion", self.play(2))
 
     def test_those_of_a_readiness_command_count(self):
         self.write(f"echo '{assertion(False)}' >$ANTITHESIS_SDK_LOCAL_OUTPUT",

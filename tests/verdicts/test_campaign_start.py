@@ -47,7 +47,7 @@ def test_the_written_run_is_the_baseline(project, log, config, keys):
 
 def test_other_seeds_and_trials_follow_the_search(project, log):
     write(project, seeds='1..3', **BLIND)
-    assert 'unable to fail' in project.passes(*FUZZ)
+    assert 'not seen it fail' in project.passes(*FUZZ)
     assert purposes(log) == ['written'] + 2 * ['inputs'] + 2 * ['written'] + 2 * ['baseline']
 
 
@@ -89,12 +89,12 @@ def test_a_merge_repeats_the_notes_of_its_shards(project):
     write(project, **BLIND)
     for shard in 1, 2:
         project.passes(*FUZZ, '--shard', f'{shard}/2', '-o', f'shards/{shard}')
-    assert 'unable to fail' in project.passes('fuzz', 's.yaml', '--merge', 'shards', '--runs', 0)
+    assert 'not seen it fail' in project.passes('fuzz', 's.yaml', '--merge', 'shards', '--runs', 0)
 
 
 def test_the_checks_are_tried_when_the_time_is_up(project, log):
     write(project, **BLIND)
-    assert 'unable to fail' in project.passes('fuzz', 's.yaml', '--cpu-time', '2s', '-j1')
+    assert 'not seen it fail' in project.passes('fuzz', 's.yaml', '--cpu-time', '2s', '-j1')
     assert purposes(log)[-3:] == ['inputs', 'baseline', 'baseline']
 
 

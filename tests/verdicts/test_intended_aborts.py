@@ -31,11 +31,10 @@ def test_other_deaths_still_fail(project, death, value, failure):
     assert failure in project.fails('run', write(project, death, may_abort=value))
 
 
-@pytest.mark.parametrize('value, has_note', [('lease', True), ('lease|n > 0', False)])
-def test_an_excused_assertion_gets_a_note(project, value, has_note):
+def test_a_failed_assertion_needs_its_own_pattern(project):
     death = """echo lease; echo 'a: a.c:3: f: Assertion `n > 0'"' failed."; kill -ABRT $$"""
-    output = project.passes('run', '--strict', write(project, death, may_abort=value))
-    assert ('excused a failed assertion' in output) == has_note
+    assert 'for this assertion' in project.fails('run', write(project, death, may_abort='lease'))
+    project.passes('run', '--strict', write(project, death, may_abort='lease|n > 0'))
 
 
 def test_a_pause_between_the_line_and_the_abort_does_not_matter(project):

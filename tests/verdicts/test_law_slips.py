@@ -63,9 +63,9 @@ def test_each_final_check_is_tried(project):
              for line in output.replace('$(curl -s app)', '').splitlines() if 'final check' in line]
     assert lines == [
         'noticed lost disks, and noticed stopped servers',
-        'missed lost disks, and could not run with stopped servers, so it may be unable to fail',
+        'missed lost disks, and could not run with stopped servers, so muster has not seen it fail',
         'missed lost disks, and noticed stopped servers',
-        'missed lost disks, and missed stopped servers, so it may be unable to fail']
+        'missed lost disks, and missed stopped servers, so muster has not seen it fail']
 
 
 def test_trials_from_a_snapshot_equal_those_from_scratch(project, monkeypatch):
@@ -100,7 +100,7 @@ def test_a_trial_that_raises_no_doubt_is_only_in_the_reports(project):
 
 
 def test_trials_are_notes_and_can_be_turned_off(project):
-    assert noted(project, 'unable to fail', *FUZZ, service(project, final('true')))
+    assert noted(project, 'not seen it fail', *FUZZ, service(project, final('true')))
     assert not noted(project, 'final check', *FUZZ,
                      service(project, final('true'), {'fuzz': {'try_checks': False}}))
 
@@ -124,7 +124,8 @@ def test_a_history_must_notice_lost_disks(project, missing):
     project.write('client.pl', project.read('client.pl').replace(
         'print "ready', 'save("value", 12345) if -e "value"; print "ready'))
     project.write('s.yaml', project.read('s.yaml').replace('pause', 'stop'))
-    assert 'unable to fail' not in project.fails('fuzz', 's.yaml', '--runs', 12, '--shrink-time', 0)
+    said = project.fails('fuzz', 's.yaml', '--runs', 12, '--shrink-time', 0)
+    assert 'not seen it fail' not in said
 
 
 @pytest.mark.parametrize('pair', ['write-read-unsynced-item'], indirect=True)
@@ -135,24 +136,47 @@ def test_a_trial_waits_for_slow_final_reads(pair):
 
 # ---- evidence ----
 
-@pytest.mark.parametrize('command', [('run',), FUZZ])
-@pytest.mark.parametrize('env, text', [({'AGAIN': 500}, 'only server errors (HTTP 500)'),
-                                       ({'STATUS': 404}, 'HTTP 4xx'),
-                                       ({'STATUS': 308}, 'redirected')])
-def test_success_on_http_errors(project, command, env, text):
+@pytest.mark.parametrize('command, status, text', [
+    (('run',), 500, 'only server errors (HTTP 500)'), (('run',), 308, 'redirected'),
+    (('run',), 404, 'HTTP 4xx'), (FUZZ, 404, 'HTTP 4xx')])
+def test_success_on_http_errors(project, command, status, text):
+    said = project.exits([2], *command, service(project, app(env={'STATUS': status})))
+    assert text in ' '.join(said.split()) and 'expects_errors: true' in said
+    project.write('s.yaml', project.read('s.yaml').replace(
+        '"every"', '"expects_errors": true, "every"'))
+    project.passes(*command, '--strict', 's.yaml')
+
+
+@pytest.mark.slow
+def test_server_errors_must_end_with_the_faults(project):
     crash = {'timeline': [{'at': '2s', 'crash': 'app', 'for': '200ms'}]}
-    assert noted(project, text, *command, service(project, crash, app(env=env)))
-    assert not noted(project, 'HTTP', *command, service(project, crash))
+    said = project.exits([2], 'run', '--seed', 1, service(project, crash, app(env={'AGAIN': 500})))
+    assert 'recovery not met' in said and 'HTTP 500' in said
+    assert not noted(project, 'HTTP', 'run', service(project, crash))
 
 
 @pytest.mark.parametrize('slip, right, text', [
     (final('curl -s app:81 || true'), final('curl -s app || true'), 'connections were refused'),
-    (final('if [[ a = b ]]; then exit 1; fi'), final('[ a = a ]'), 'printed an error'),
     ({'workload': {'from': '2s'}, 'fuzz': {'until': '2s'}}, {'fuzz': {'until': '2s'}},
      'before `workload.from`')])
 def test_success_without_evidence(project, slip, right, text):
     assert text in project.passes(*FUZZ, service(project, slip))
     assert not noted(project, text, *FUZZ, service(project, right))
+
+
+@pytest.mark.parametrize('script, env, text', [
+    ('if [[ a = b ]]; then exit 1; fi', {}, 'printed an error'),
+    ('curl -s app', {'STATUS': 500}, 'only server errors')])
+def test_a_final_check_that_ignores_errors_fails(project, script, env, text):
+    check = final(script)
+
+    def write():
+        service(project, app(env=env), check)
+        return project.write('s.yaml', re.sub('workload: .*\n', '', project.read('s.yaml')))
+
+    assert text in project.exits([2], 'run', write())
+    check['finally'][0]['expects_errors'] = True
+    project.passes('run', '--strict', write())
 
 
 @pytest.mark.parametrize('pair', ['write-read-unsynced-list'], indirect=True)

@@ -15,7 +15,6 @@ FAILING = ['pytest-default', 'pytest-no-traceback', 'pytest-verbose-color', 'pyt
            'junit-java', 'jest-color', 'vitest', 'mocha', 'node-spec-nested', 'node-tap-nested']
 BROKEN = '--- FAIL: TestA (0s)\nFAIL\nFAIL\tx/a\t0.1s\n'
 NO_TEST = 'ran no test'
-DOUBT = 'may have run no test'
 
 
 def run(project, code, output, script='cat output', place='test', **config):
@@ -26,7 +25,8 @@ def run(project, code, output, script='cat output', place='test', **config):
     config |= {'check': command} if place == 'check' else {}
     project.write('s.yaml', {'version': 2, 'seeds': '1..2', 'duration': '5s', **keys,
                              'cluster': {'process': 'command', 'nodes': 1, 'config': config}})
-    return ' '.join(project.exits([code], 'run', 's.yaml', '--strict').split())
+    strict = ['--strict'] if code == 0 else []
+    return ' '.join(project.exits([code], 'run', 's.yaml', *strict).split())
 
 
 def ignoring(project, code, output, *names):
@@ -47,7 +47,7 @@ def test_each_runner_that_runs_nothing(project, sample):
     '1..1\nok 1 # skip\n'])
 def test_a_runner_that_says_why_it_ran_nothing(project, output):
     said = run(project, 2, output)
-    assert NO_TEST in said and DOUBT not in said
+    assert NO_TEST in said
 
 
 @pytest.mark.parametrize('place', ['test', 'finally', 'check'])
@@ -55,9 +55,9 @@ def test_a_runner_that_says_why_it_ran_nothing(project, output):
     'Tests: 57 ok, 0 failed, 57 total\n', 'Tests: 56 ok, 1 skipped, 57 total\n', '1..57\n',
     'OK (3 replicas tested)\n', '[INFO] No tests to run.\nAll 57 specs hold\n',
     'running 0 tests\ntest result: ok. 0 passed; 0 failed; 0 ignored\n57 scenarios (57 passed)\n'])
-def test_totals_that_may_be_misread_only_get_a_note(project, output, place):
+def test_totals_that_may_be_misread_pass(project, output, place):
     said = run(project, 0, output, place=place)
-    assert DOUBT in said and NO_TEST not in said
+    assert NO_TEST not in said
 
 
 def test_muster_test_passes_totals_that_may_be_misread(project):
@@ -76,13 +76,12 @@ def test_a_suite_of_ignored_tests_gets_a_note(project, passed, has_note):
     output = ('=== short test summary info ===\nFAILED test_t.py::test_a - assert 0\n'
               f'1 failed{passed} in 0.01s\n')
     said = ignoring(project, 0, output, 'test_t.py::test_a')
-    assert ('no test but its `ignored_tests`' in said) == has_note
+    assert ('count only its `ignored_tests`' in said) == has_note
 
 
-def test_muster_test_warns(project):
+def test_muster_test_fails_without_a_test(project):
     words = '--seed', 1, '--', 'echo', '1 skipped in 0.01s'
-    assert NO_TEST in project.passes('test', *words)
-    assert NO_TEST in project.exits([2], 'test', '--strict', *words)
+    assert NO_TEST in project.exits([2], 'test', *words)
 
 
 @pytest.mark.parametrize('output', [
@@ -90,7 +89,7 @@ def test_muster_test_warns(project):
     's.\nRan 1 test in 0.1s\n\nOK (skipped=1)\n', '1..1\nok 1 - sum\n',
     '1..57 are all present\n'])
 def test_other_successes_pass(project, output):
-    assert DOUBT not in run(project, 0, output)
+    assert NO_TEST not in run(project, 0, output)
 
 
 def test_one_run_with_a_test_is_enough(project):

@@ -11,8 +11,11 @@
 #include "sim/hosts/command/command_matches.h"
 #include "sim/runner/external_tool.h"
 #include "sim/scenario/fuzz_faults.h"
+#include "sim/scenario/idle_checks.h"
+#include "sim/scenario/search_keys.h"
 #include "sim/shared_machines.h"
 #include "sim/world/event_filter.h"
+#include "sim/world/event_names.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/private_traits.h"
 #include "sim/world/recovery_wait.h"
@@ -72,13 +75,19 @@ static bool has_property(const struct muster_scenario *s, const char *name)
 
 /* ---- properties ---- */
 
+static bool states_recovery(const struct rows *x)
+{
+    return !x->is_search && !x->is_finding && muster_doc_get(x->s->root, "recovery") &&
+           x->s->recovery == MUSTER_RECOVERY_REQUIRED && !muster_faults_are_generated(x->s->root);
+}
+
 /* Whether the user relies on a property, as opposed to a default one that may not apply. */
 static bool is_expected(const struct rows *x, uint32_t i)
 {
     const struct muster_property *p = x->s->properties[i].property;
     /* In a finding, the search wrote the key. */
     if (p == &muster_recovery_property && !x->s->properties[i].named)
-        return x->is_search || (!x->s->lenient && !x->is_finding);
+        return x->is_search || states_recovery(x) || (!x->s->lenient && !x->is_finding);
     if (!x->is_search)
         return false; /* each seed has failed or warned by itself */
     for (uint32_t k = 0; p == &muster_service_commands_succeed && k < x->s->entry_count; k++)
@@ -154,8 +163,9 @@ static void add_property(const struct rows *x, uint32_t i)
     if (p == &muster_recovery_property)
         c->entry = "end all faults, or list the nodes that must recover under `recovery`";
     c->warns &= x->is_search || !x->runs->has_failed;
-    /* Without these two, the other checks have had nothing to judge. */
-    const bool is_basic = p == &muster_finally_property || p == &muster_workload_runs;
+    /* The scenario relies on these even if it is lenient. */
+    const bool is_basic = p == &muster_finally_property || p == &muster_workload_runs ||
+                          (p == &muster_recovery_property && states_recovery(x));
     if (!is_exercised && (is_basic || (x->s->properties[i].named && !x->s->lenient && !in_any_run)))
         c->fails = MUSTER_CAUSE_UNEXERCISED;
 }
@@ -228,10 +238,17 @@ static void add_expectations(const struct rows *x)
     const struct muster_scenario *s = x->s;
     const enum muster_check_scope scope = x->runs->scope;
     for (uint32_t i = 0; i < s->expect_count && !x->runs->has_failed; i++) {
-        const char *text = muster_vacuity_warning(x->tally->deeds[s->entry_count + i]);
-        if (text)
-            point_at(add(x, MUSTER_CHECK_UNEXERCISED, "expect", "%s", text), s->expect[i].mark,
-                     s->expect[i].text);
+        char idle[MUSTER_IDLE_CHECK_SIZE];
+        const uint8_t bits = x->tally->deeds[s->entry_count + i];
+        const bool is_idle = muster_expectation_why_idle(s, &s->expect[i], idle);
+        const char *text = is_idle ? idle : muster_vacuity_warning(bits);
+        if (!text)
+            continue;
+        const bool fails = is_idle || muster_vacuity_fails(bits);
+        struct muster_check *c = add(x, MUSTER_CHECK_UNEXERCISED, "expect", "%s%s%s", text,
+                                     fails ? ": " : "", fails ? s->expect[i].text : "");
+        point_at(c, s->expect[i].mark, s->expect[i].text);
+        c->fails = fails ? MUSTER_CAUSE_UNEXERCISED : MUSTER_CAUSE_NONE;
     }
     if (s->expect_count == 0)
         return;
@@ -243,6 +260,22 @@ static void add_expectations(const struct rows *x)
         add(x, MUSTER_CHECK_UNEXERCISED, "expect",
             "`expect` is its only check, and runs with added faults drop it; write a property or "
             "`finally` instead");
+}
+
+/* The loader has warned of these. */
+static void add_impossible_events(const struct rows *x)
+{
+    const struct muster_doc *list = muster_doc_get(x->s->root, "never");
+    for (const struct muster_doc *one = muster_doc_child(list, 0); one; one = one->next) {
+        const uint16_t kind = scenario_event_kind(x->s, one->text);
+        if (kind == 0 || scenario_event_reaches_properties(x->s, kind))
+            continue;
+        struct muster_check *c =
+            add(x, MUSTER_CHECK_UNEXERCISED, "never",
+                "`never` cannot fail for '%s', which this process never emits", one->text);
+        c->fails = MUSTER_CAUSE_UNEXERCISED;
+        c->warns = false;
+    }
 }
 
 /* `sometimes` is a claim about the file's seeds. */
@@ -297,8 +330,8 @@ static void add_idle_servers(const struct rows *x)
     if (!x->runs->has_failed)
         add(x, MUSTER_CHECK_UNEXERCISED, "workload",
             "nothing was tested: `write` and `read` sent no request; if they use a program's "
-            "files, name its node under `clients`")
-            ->entry = "`muster docs durability` shows how";
+            "files, name its node under `clients`, as `muster docs durability` shows")
+            ->fails = MUSTER_CAUSE_UNEXERCISED;
 }
 
 /* A valid history means little if hardly anything has succeeded. */
@@ -513,6 +546,7 @@ void muster_checks_collect(struct muster_check_list *list, const struct muster_c
         else
             add_missing_call(&x, i);
     add_expectations(&x);
+    add_impossible_events(&x);
     add_must_reach(&x);
     add_goals(&x);
     add_operations(&x);

@@ -23,7 +23,7 @@ static const char *const tcp_models[] = {"ideal", "realistic", NULL};
 static const char *const resolvers[] = {"hosts", "dns", NULL};
 static const char *const slow_stops[] = {"fail", "warn", NULL};
 static const char *const kinds_of_damage[] = {"leaderless", "silent", "throwing", "flooding", NULL};
-static const char *const child_crashes[] = {"ignore", "warn", NULL};
+static const char *const child_crashes[] = {"ignore", "fail", "warn", NULL};
 static const char *const no_limit[] = {"any", NULL};
 static const char *const timings[] = {"real", "virtual", NULL};
 
@@ -162,7 +162,7 @@ static const struct muster_field fields[] = {
     FIELD("slow_stop", WORD, "whether that SIGKILL fails the run or causes a warning",
           INTO(muster_service_config, allows_slow_stop), .words = slow_stops, .usual = true),
     FIELD("child_crash", WORD,
-          "in virtual time: whether a child's fatal signal, or a thread's death, is reported",
+          "in virtual time: whether a child's fatal signal, or a thread's death, fails the run",
           INTO(muster_service_config, warns_of_children), .words = child_crashes, .usual = true),
     FIELD("may_stay", WORD, "in virtual time: the kinds of lasting damage that do not fail a run",
           .form = MUSTER_FIELD_LIST, .words = kinds_of_damage),

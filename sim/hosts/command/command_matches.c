@@ -4,6 +4,7 @@
 
 #include "config/yaml/fields.h"
 #include "sim/hosts/command/forbidden_lines.h"
+#include "sim/hosts/command/pattern.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/world/forbidden_events.h"
 #include "sim/world/goals.h"
@@ -146,6 +147,19 @@ static bool is_forbidden(const struct muster_scenario *s, uint32_t note)
     return muster_event_is_forbidden(s, (uint16_t)(MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM + note));
 }
 
+static void demand_one_line(struct muster_world *w, const struct muster_doc *pattern)
+{
+    struct muster_pattern compiled;
+    if (!muster_pattern_compile(&compiled, pattern->text))
+        muster_memory_short(); /* the loader has compiled it, too */
+    if (muster_pattern_spans_lines(&compiled))
+        muster_fail_unless(w, false,
+                           "the event '%s' is forbidden, but cannot occur: its pattern needs a "
+                           "line break, and each line is matched alone; match only one of them",
+                           pattern->key);
+    muster_pattern_free(&compiled);
+}
+
 void service_matches_declare(const struct service_matches *m, struct muster_world *w)
 {
     const char *const *names = w->scenario->process->note_names;
@@ -164,6 +178,8 @@ void service_matches_declare(const struct service_matches *m, struct muster_worl
             const struct muster_doc *pattern = muster_field_value(c->events, names[note]);
             if (pattern && has_note(seen, note))
                 note_if_unused(w, pattern);
+            else if (pattern && is_forbidden(w->scenario, note))
+                demand_one_line(w, pattern);
             /* A search drops `expect` and merges files, so the goal must count as reached. A
              * finding has the events of a whole scenario, but only the faults of one bug. */
             if (pattern)

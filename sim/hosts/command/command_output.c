@@ -315,12 +315,11 @@ int service_matcher_status(const struct service_matcher *m, int status,
     return muster_world_now(w) < muster_time_max(m->may_abort_until, delayed) ? 1 << 8 : status;
 }
 
-void service_matcher_note_excuse(const struct service_matcher *m, const struct service_crash *crash,
-                                 struct muster_world *w)
+bool service_matcher_has_other_assertion(const struct service_matcher *m,
+                                         const struct service_crash *crash)
 {
-    if (crash->is_assertion && m->abort_notice &&
-        !muster_pattern_first(m->abort_notice, crash->identity))
-        muster_remark(w, false, "`may_abort` excused a failed assertion: %s", crash->identity);
+    return crash->is_assertion && m->abort_notice &&
+           !muster_pattern_first(m->abort_notice, crash->identity);
 }
 
 static bool is_stuck(const struct service_stream *s, muster_time now)

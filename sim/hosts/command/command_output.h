@@ -60,11 +60,11 @@ void service_matcher_flush(struct service_matcher *m, muster_time now, service_f
  * that `may_abort` allows. */
 int service_matcher_status(const struct service_matcher *m, int status,
                            const struct muster_world *w);
-/* Call this if that has changed the status. A failed assertion that the pattern does not match may
- * be a bug, or the program's way to abort, so it gets a note. */
 struct service_crash;
-void service_matcher_note_excuse(const struct service_matcher *m, const struct service_crash *crash,
-                                 struct muster_world *w);
+/* Whether the program has aborted for a failed assertion that the pattern of `may_abort` does not
+ * match. The line that it has announced is then no excuse. */
+bool service_matcher_has_other_assertion(const struct service_matcher *m,
+                                         const struct service_crash *crash);
 
 /* A leader_elected or leader_lost note. */
 struct muster_record service_leader_record(bool leads, uint64_t term);

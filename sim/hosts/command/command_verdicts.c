@@ -10,6 +10,10 @@
 #include <stdio.h>
 #include <sys/wait.h>
 
+#define WRAPPER_TIME (100 * MUSTER_MILLISECOND) /* to exit with its child's status */
+
+enum child_crash { CHILD_CRASH_IGNORE, CHILD_CRASH_FAIL, CHILD_CRASH_WARN };
+
 void service_warn(struct muster_world *w, const char *format, ...)
 {
     char text[sizeof((struct muster_mistake *)0)->text];
@@ -49,16 +53,12 @@ void service_identify_fatal_signal(struct muster_world *w, const struct service_
 bool service_demand_tests(struct muster_world *w, const struct service_exit_quote *quote,
                           const char *subject)
 {
-    char text[sizeof((struct muster_goal *)0)->text];
     const struct test_counts counts = test_totals_sum(&quote->tests.totals);
     if (counts.reports == 0)
         return true;
-    (void)snprintf(text, sizeof text, "%s ran no test: all were skipped, or none was found",
-                   subject);
     if (counts.ran > 0 || counts.is_explained)
-        muster_pattern_goal(w, text, counts.ran > 0);
-    muster_remark(w, counts.ran > 0 || counts.is_explained,
-                  "%s may have run no test: it prints totals in which muster finds none", subject);
+        muster_fail_unless(w, counts.ran > 0, "%s ran no test: all were skipped, or none was found",
+                           subject);
     return counts.ran > 0 || !counts.is_explained;
 }
 
@@ -82,37 +82,37 @@ void service_incarnation_begin(struct service_incarnations *x, const struct must
     x->faults = count_faults(w);
 }
 
+static void fail_for_crash(struct muster_world *w, const struct muster_evidence *e,
+                           const char *identity, const char *text)
+{
+    const struct muster_property *expected = w->scenario->expect_failure;
+    if (expected && expected != &muster_service_runs && w->recovery) {
+        service_warn(w, "%s", text); /* the expected failure may yet come, and end the run */
+        recovery_wait_defer(w, &muster_service_runs, e, text);
+        return;
+    }
+    world_identify(w, &muster_service_runs, identity);
+    world_fail_with(w, MUSTER_CAUSE_VIOLATION, muster_service_runs.name, e, text,
+                    (struct muster_mark){0});
+}
+
 void service_judge_restart(struct muster_world *w, uint32_t node, int status,
                            const struct service_exit_quote *quote)
 {
-    const struct muster_scenario *s = w->scenario;
     const struct muster_service_config *config = muster_service_config_of(w, node);
-    const char *signal = service_fatal_signal(status);
-    /* A restart hides the crash from every other check. Searches write the key `recovery`. */
-    const bool fails =
-        s->recovery == MUSTER_RECOVERY_REQUIRED && muster_doc_get(s->root, "recovery");
-    char text[128 + sizeof quote->text];
+    const char *signal = service_fatal_signal(status), *name = muster_world_name(w, node);
+    char text[256 + sizeof quote->text];
     if (!signal)
         return;
-    const struct muster_evidence *e =
-        EVIDENCE(EXITED, .node = muster_world_name(w, node), .detail = "restarted",
-                 .status = &status, .quote = fails ? quote->words : NULL);
-    (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it%s",
-                   muster_world_name(w, node), signal, config->restart_after ? "_after" : "",
-                   fails ? quote->text : "");
-    if (strcmp(signal, "SIGABRT") == 0 && !config->may_abort.after)
-        muster_remark(w, false, "if a node aborts on purpose, write `may_abort: PATTERN` with the "
-                                "line that it prints first");
-    if (!fails) {
-        service_warn(w, "%s", text);
-    } else if (s->expect_failure && s->expect_failure != &muster_service_runs) {
-        service_warn(w, "%s", text); /* the expected failure may yet come, and end the run */
-        recovery_wait_defer(w, &muster_service_runs, e, text);
-    } else {
-        world_identify(w, &muster_service_runs, quote->crash.identity);
-        world_fail_with(w, MUSTER_CAUSE_VIOLATION, muster_service_runs.name, e, text,
-                        (struct muster_mark){0});
-    }
+    (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it%s%s", name, signal,
+                   config->restart_after ? "_after" : "", quote->text,
+                   strcmp(signal, "SIGABRT") != 0 ? ""
+                   : quote->crash.is_assertion
+                       ? "; if that is intended, write `may_abort: PATTERN` for this assertion"
+                       : "; if that is intended, write `may_abort: PATTERN` for its last line");
+    fail_for_crash(w,
+                   EVIDENCE(EXITED, .node = name, .detail = "restarted", .status = &status,
+                            .quote = quote->words), quote->crash.identity, text);
 }
 
 void service_incarnation_exit(struct service_incarnations *x, const struct muster_world *w,
@@ -130,12 +130,36 @@ void service_incarnation_exit(struct service_incarnations *x, const struct muste
     x->started = MUSTER_NEVER;
 }
 
-void service_child_exit(struct muster_world *w, uint32_t node, int status)
+void service_child_exit(struct service_incarnations *x, struct muster_world *w, uint32_t node,
+                        int status, const struct service_crash *crash)
 {
-    if (WIFSIGNALED(status) && service_is_fatal(status) &&
-        muster_service_config_of(w, node)->warns_of_children)
+    const struct muster_service_config *config = muster_service_config_of(w, node);
+    /* A test runner judges its own children, and a death test expects them to crash. */
+    const bool is_left_to_test = config->is_test && !muster_doc_get(config->keys, "child_crash");
+    if (!WIFSIGNALED(status) || !service_is_fatal(status) || is_left_to_test || x->child.due)
+        return;
+    if (config->warns_of_children == CHILD_CRASH_WARN)
         service_warn(w, "a child process of %s died of %s; to allow it: `child_crash: ignore`",
                      muster_world_name(w, node), service_fatal_signal(status));
+    if (config->warns_of_children != CHILD_CRASH_FAIL)
+        return;
+    x->child.due = w->now + WRAPPER_TIME;
+    x->child.status = status;
+    (void)snprintf(x->child.identity, sizeof x->child.identity, "%s", crash->identity);
+}
+
+void service_judge_child(struct service_incarnations *x, struct muster_world *w, uint32_t node)
+{
+    const char *name = muster_world_name(w, node);
+    char text[256];
+    if (!x->child.due)
+        return;
+    x->child.due = 0;
+    (void)snprintf(text, sizeof text,
+                   "a child process of %s died of %s; to allow it: `child_crash: ignore`", name,
+                   service_fatal_signal(x->child.status));
+    fail_for_crash(w, EVIDENCE(EXITED, .node = name, .detail = "child", .status = &x->child.status),
+                   x->child.identity, text);
 }
 
 bool service_is_in_crash_loop(const struct service_incarnations *x, const struct muster_world *w)

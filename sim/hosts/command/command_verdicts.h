@@ -37,12 +37,16 @@ void service_incarnation_begin(struct service_incarnations *x, const struct must
  * need not be reported here. */
 void service_incarnation_exit(struct service_incarnations *x, const struct muster_world *w,
                               int status, bool was_ready);
-/* Call this at such an exit, before the node goes down. After a fatal signal, it fails the run if
- * that demands `recovery`, and otherwise warns. status: from service_matcher_status. */
+/* Call this at such an exit, before the node goes down. After a fatal signal, it fails the run.
+ * status: from service_matcher_status. */
 void service_judge_restart(struct muster_world *w, uint32_t node, int status,
                            const struct service_exit_quote *quote);
-/* Another process of the program has ended: warn if it died of a fatal signal. */
-void service_child_exit(struct muster_world *w, uint32_t node, int status);
+/* Another process of the program has ended. If it died of a fatal signal, call service_judge_child
+ * at x->child.due. Until then, a wrapper script can pass the crash on as the node's own. */
+void service_child_exit(struct service_incarnations *x, struct muster_world *w, uint32_t node,
+                        int status, const struct service_crash *crash);
+/* Fail the run for that crash, if there was one. */
+void service_judge_child(struct service_incarnations *x, struct muster_world *w, uint32_t node);
 /* Whether the latest incarnation has clearly outlived the failed ones. */
 bool service_has_outlived_failures(const struct service_incarnations *x,
                                    const struct muster_world *w);
@@ -62,8 +66,8 @@ void service_identify(struct muster_world *w, const struct muster_property *p,
                       const struct service_exit_quote *quote, const char *how);
 /* A process has died of a fatal signal. Call this before its record violates no_fatal_signal. */
 void service_identify_fatal_signal(struct muster_world *w, const struct service_crash *crash);
-/* A check has succeeded. If it is a test runner, it gets a warning, or in doubt a note, unless it
- * runs a test in some run. subject: names it in that. False if it has certainly run none now. */
+/* A check has succeeded. If it is a test runner, the command fails unless it runs a test in some
+ * run. subject: names it in that message. False if it has certainly run none now. */
 bool service_demand_tests(struct muster_world *w, const struct service_exit_quote *quote,
                           const char *subject);
 

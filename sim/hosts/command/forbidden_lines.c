@@ -7,9 +7,8 @@
 #include "sim/world/forbidden_events.h"
 #include "sim/world/goals.h"
 
-#include <stdio.h>
-
 #define OWNER_SIZE 64
+#define LINE_SIZE  4096 /* the rest of a longer line in a file is not matched */
 
 struct foreign_pattern {
     struct foreign_pattern *next;
@@ -38,20 +37,57 @@ static const char *name_group(const struct muster_scenario *s, uint32_t group,
     return text;
 }
 
+bool forbidden_lines_apply(const struct muster_scenario *s, const struct muster_service_config *c)
+{
+    for (uint32_t note = 0; s->process->note_names[note]; note++)
+        if (forbidden_pattern(s, c, note))
+            return true;
+    return false;
+}
+
+static bool has_match(const char *pattern, FILE *in)
+{
+    struct muster_pattern compiled;
+    char line[LINE_SIZE];
+    size_t size = 0;
+    bool found = false;
+    if (!muster_pattern_compile(&compiled, pattern))
+        muster_memory_short(); /* the loader has compiled it, too */
+    for (int byte = '\n'; !found && byte != EOF && (byte = getc(in)) != 0;) {
+        if (byte == '\n' || byte == EOF) {
+            line[size] = 0;
+            found = size > 0 && muster_pattern_first(&compiled, line);
+            size = 0;
+        } else if (byte != '\r' && size + 1 < sizeof line) {
+            line[size++] = (char)byte;
+        }
+    }
+    muster_pattern_free(&compiled);
+    return found;
+}
+
+const char *forbidden_lines_find(const struct muster_scenario *s,
+                                 const struct muster_service_config *c, FILE *in)
+{
+    const off_t start = ftello(in);
+    for (uint32_t note = 0; s->process->note_names[note]; note++) {
+        const struct muster_doc *pattern = forbidden_pattern(s, c, note);
+        if (pattern && fseeko(in, start, SEEK_SET) == 0 && has_match(pattern->text, in))
+            return pattern->key;
+    }
+    return NULL;
+}
+
 static void note_silence(struct muster_world *w, const struct muster_service_config *c,
                          bool is_refuted)
 {
     const struct muster_scenario *s = muster_world_scenario(w);
     char owner[OWNER_SIZE];
-    for (uint32_t note = 0; s->process->note_names[note]; note++) {
-        if (forbidden_pattern(s, c, note)) {
-            muster_remark(w, is_refuted,
-                          "%s printed nothing, so its patterns under `never` saw no line; they "
-                          "read standard output and error, but no log file",
-                          name_group(s, c->group, owner));
-            return;
-        }
-    }
+    if (forbidden_lines_apply(s, c))
+        muster_remark(w, is_refuted,
+                      "%s printed nothing, so its patterns under `never` saw no line; they "
+                      "read standard output and error, but no log file",
+                      name_group(s, c->group, owner));
 }
 
 void forbidden_lines_expect(struct muster_world *w, const struct muster_service_config *config)

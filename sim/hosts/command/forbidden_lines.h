@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Notes about patterns of `events` that `never` forbids. Such a pattern is not expected to match,
- * so nothing else shows that it is in the wrong group, or that the program logs to a file. */
+/* Checks the patterns of `events` that `never` forbids. Such a pattern is not expected to match, so
+ * nothing else shows that it is in the wrong group, or that the program logs to a file. */
 #ifndef MUSTER_SIM_HOSTS_COMMAND_FORBIDDEN_LINES_H
 #define MUSTER_SIM_HOSTS_COMMAND_FORBIDDEN_LINES_H
 
 #include "sim/hosts/command/command_process.h"
+
+#include <stdio.h>
 
 /* Watches the lines of one incarnation of a node. Closed when zeroed. */
 struct forbidden_lines {
@@ -23,5 +25,11 @@ void forbidden_lines_read(struct forbidden_lines *f, const char *line);
 /* If a config has a forbidden pattern, note that its group prints nothing. A line of that group in
  * any run refutes the note. */
 void forbidden_lines_expect(struct muster_world *w, const struct muster_service_config *config);
+/* Whether a config has a forbidden pattern. */
+bool forbidden_lines_apply(const struct muster_scenario *s, const struct muster_service_config *c);
+/* The name of a forbidden event of the config that a line in the rest of a file matches. Null if
+ * there is none before the end, or before the first binary data. */
+const char *forbidden_lines_find(const struct muster_scenario *s,
+                                 const struct muster_service_config *c, FILE *in);
 
 #endif

@@ -39,6 +39,9 @@ struct muster_pattern {
 bool muster_pattern_compile(struct muster_pattern *p, const char *text);
 void muster_pattern_free(struct muster_pattern *p);
 
+/* Whether every match would need a line break, so that no single line has one. */
+bool muster_pattern_spans_lines(struct muster_pattern *p);
+
 /* Find the first match of a line, which must outlive the search. Sets p->group. */
 bool muster_pattern_first(struct muster_pattern *p, const char *line);
 /* After a match, find the next. An empty one ends the search. */

@@ -7,6 +7,7 @@
 #include "sim/hosts/native/native_deployment.h"
 
 #include "sim/runner/external_tool.h"
+#include "sim/world/event_filter.h"
 #include "sim/world/goals.h"
 #include "sim/world/recovery_wait.h"
 #include "trace/clue_topics.h"
@@ -130,9 +131,10 @@ static bool has_work(const struct native_run *run, const struct native_action *a
            (a->requests_failed || !repair_is_kept_down(run->world, a->subject));
 }
 
-static void judge(const struct native_run *run, const struct native_action *a)
+/* is_over: it can no longer help. A run that ends early has not given it that time. */
+static void judge(const struct native_run *run, const struct native_action *a, bool is_over)
 {
-    if (a->has_succeeded && (a->has_helped || a->can_help))
+    if (a->has_succeeded && (a->has_helped || (a->can_help && is_over)))
         muster_remark_shown(run->world, a->has_helped, NEVER_HELPED, a->name);
 }
 
@@ -144,7 +146,7 @@ void native_actions_review(struct native_run *run, bool is_disturbed)
         struct native_action *a = *at;
         a->has_helped |= !a->is_disturbed && has_helped(run, a);
         a->is_disturbed |= is_disturbed;
-        judge(run, a);
+        judge(run, a, a->is_disturbed);
         if (!a->is_running && (a->has_helped || a->is_disturbed))
             *at = a->next;
         else
@@ -191,7 +193,6 @@ static void begin(struct native_run *run, const struct native_action_line *line)
     a->can_help = !a->is_disturbed && has_work(run, a);
     x->runs = a;
     x->output[0] = 0;
-    muster_remark_shown(run->world, false, NEVER_SUCCEEDED, a->name);
 }
 
 /* Its subject, if there are several; null if there is none. */
@@ -206,6 +207,16 @@ static const struct native_node *find_stopped(const struct native_run *run,
     return stopped;
 }
 
+/* An expectation about an action may well be that it fails. */
+static void judge_result(const struct native_run *run, const char *name, bool has_succeeded)
+{
+    const struct muster_scenario *s = run->scenario;
+    bool is_expected = false;
+    for (const struct muster_expectation *x = s->expect; x < s->expect + s->expect_count; x++)
+        is_expected |= x->filter && x->filter->action && strcmp(x->filter->action, name) == 0;
+    muster_warn_unless(run->world, has_succeeded || is_expected, NEVER_SUCCEEDED, name);
+}
+
 /* Returns the service that it has tried to stop, or null. */
 static const struct native_node *end(struct native_run *run, const struct native_action_line *line)
 {
@@ -216,8 +227,7 @@ static const struct native_node *end(struct native_run *run, const struct native
     add_outcome(run, line, muster_result_text(line->result),
                 has_succeeded ? "" : run->deployment->output);
     run->deployment->output[0] = 0;
-    if (has_succeeded)
-        muster_remark_shown(run->world, true, NEVER_SUCCEEDED, line->name);
+    judge_result(run, line->name, has_succeeded);
     if (!a)
         return NULL;
     a->is_running = false;
@@ -239,19 +249,22 @@ void native_actions_take(struct native_node *daemon, const struct native_action_
     native_actions_review(run, false);
 }
 
-void native_actions_finish(struct native_run *run)
+void native_actions_finish(struct native_run *run, bool is_complete)
 {
     const struct native_deployment *x = run->deployment;
     if (!x)
         return;
     native_actions_review(run, false);
-    for (const struct native_action *a = x->runs; a; a = a->next)
+    for (const struct native_action *a = x->runs; a; a = a->next) {
+        judge(run, a, is_complete);
         if (a->is_running)
             add_outcome(run, &(struct native_action_line){.name = a->name, .subject = a->subject},
                         "no result", "");
+    }
     if (x->uses_systemctl)
-        muster_remark(run->world, false, "an action calls systemctl, and the simulation has no "
-                                         "systemd; put a script of that name on the daemon's PATH");
+        muster_warn_unless(run->world, false,
+                           "an action calls systemctl, and the simulation has no systemd; put a "
+                           "script of that name on the daemon's PATH");
     if (recovery_wait_has_had_fault(run->world) && (x->outcomes || x->has_actions))
         record_outcomes(run);
 }

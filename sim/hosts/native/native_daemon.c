@@ -196,9 +196,9 @@ static void take_line(struct native_node *n, const json_t *line)
         native_actions_review(n->run, false);
     } else if (strcmp(event, "probe_failed") == 0) {
         muster_goal(n->run->world, PROBE_GOAL, false);
-    } else if (kind == NOTE(PROGRAM_FAILED)) {
-        muster_remark(n->run->world, false, "the program of `while_leading` has ended by itself on "
-                                            "%s; `muster logs` shows its output", n->machine->name);
+    } else if (kind == NOTE(PROGRAM_STARTED) || kind == NOTE(PROGRAM_ENDED) ||
+               kind == NOTE(PROGRAM_FAILED)) {
+        native_singleton_take(n, kind, number_of(line, "code"));
     } else if (strcmp(event, "policy_work") == 0) {
         x->declares_work = true;
         (void)snprintf(x->work, sizeof x->work, "%s", text);

@@ -37,6 +37,7 @@ struct native_deployment {
     bool has_probe;             /* as opposed to a health file */
     char output[200];           /* of the latest command that has failed, until its action ends */
     muster_time faults_changed; /* when the timeline last began or ended an entry */
+    struct native_singleton *singleton; /* null: no daemon has started one */
     struct native_action *runs; /* the latest first, like the next */
     struct native_outcome *outcomes;
 };
@@ -56,6 +57,17 @@ void native_deployment_open(struct native_run *run);
 /* Whether the daemon of such a machine runs, and reports no trouble with its service. */
 bool native_machine_is_healthy(const struct native_machine *m);
 
+/* ---- native_singleton.c: the program of `while_leading`, on whichever machine it runs ---- */
+
+struct recovery_status;
+
+/* A daemon has logged a note about it. code: its exit code as in a shell, if it has ended. */
+void native_singleton_take(struct native_node *daemon, uint16_t kind, uint64_t code);
+bool native_singleton_is_in_crash_loop(const struct native_run *run);
+void native_singleton_check_recovery(const struct native_run *run, struct recovery_status *status);
+/* Fail a complete run in which it has never kept running, or loops without a fault. */
+void native_singleton_finish(struct native_run *run);
+
 /* ---- native_services.c ---- */
 
 void native_services_see(struct native_run *run, const struct muster_supervisor_event *e);
@@ -68,7 +80,8 @@ void native_actions_take(struct native_node *daemon, const struct native_action_
 /* Call this when health has changed. is_disturbed: a timeline entry begins or ends
  * instead, so no later improvement is due to an earlier action. */
 void native_actions_review(struct native_run *run, bool is_disturbed);
-void native_actions_finish(struct native_run *run);
+/* is_complete: the run has not ended early. */
+void native_actions_finish(struct native_run *run, bool is_complete);
 
 /* ---- native_repairs.c ---- */
 

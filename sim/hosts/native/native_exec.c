@@ -147,6 +147,8 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     struct broken_invariant broken;
     assert(e);
     struct native_worker *load = load_worker_of(n, e);
+    if (!problem)
+        problem = native_replies_judge(n->run, c);
     if (problem || load)
         native_test_reports_quote(n, c->program, &c->quote);
     if (problem)
@@ -172,8 +174,6 @@ static void conclude(struct native_node *n, struct native_command *c, const char
         record(n, MUSTER_EVENT_EXEC_SUCCEEDED, e, describe(n, e, command));
     }
     struct native_worker *worker = native_worker_of(n->run, e);
-    if (!problem && (worker || final_check_is(n->run->world, e)))
-        native_replies_note_success(n->run, c, describe(n, e, command));
     if (final_check_is(n->run->world, e)) {
         if (!problem)
             count_tests(n, c);

@@ -503,9 +503,9 @@ int native_http_start(struct native_node *n, const struct muster_doc *request,
     n->now.requests = r;
     fill_environment(&e, n, env);
     if (service_mentions_variable(request, "KEY") && !service_environment_get(&e, "KEY"))
-        muster_remark(n->run->world, false,
-                      "a request sends $KEY as text; only `write` and `read` get a key, if both "
-                      "use it. Use $ID, or set KEY in the node's `env`");
+        muster_warn_unless(n->run->world, false,
+                           "a request sends $KEY as text; only `write` and `read` get a key, if "
+                           "both use it. Use $ID, or set KEY in the node's `env`");
     if (load && request == load->write)
         r->item = TEXT(r, "%s", service_environment_get(&e, "ID"));
     const char *body = muster_request_body(request, &e.memory);

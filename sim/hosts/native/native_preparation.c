@@ -14,6 +14,7 @@
 
 #include <jansson.h>
 
+#define UNFINISHED "the faults kept `prepare` from ending, so nothing was tested; inject them later"
 #define POLL (100 * MUSTER_MILLISECOND)
 /* Each attempt costs real time, so pauses grow with the time already spent. */
 #define PAUSE_MIN     (250 * MUSTER_MILLISECOND)
@@ -396,7 +397,10 @@ void native_preparation_judge(struct native_run *run)
     const struct native_preparation *x = run->preparation;
     const struct muster_world *w = run->world;
     const enum preparation_stage stage = state_of(run)->stage;
-    if (w->failed || w->now < w->end || stage == PREPARATION_OVER || stage == PREPARATION_SETTLING)
+    const bool has_ended = stage == PREPARATION_OVER || stage == PREPARATION_SETTLING;
+    if (has_ended)
+        muster_fail_unless(run->world, true, UNFINISHED);
+    if (w->failed || w->now < w->end || has_ended)
         return;
     if (x->was_interrupted && x->problem && !find_unready(run)) {
         reject(run, TEXT(run, "a fault interrupted a step that may not be repeatable, and %s",
@@ -410,5 +414,5 @@ void native_preparation_judge(struct native_run *run)
     if (q && *(const bool *)q->data)
         reject(run, TEXT(run, "even without faults, %s", q->problem));
     else if (q && x->step && w->recovery->stage != RECOVERY_WAIT_NOT_RECOVERED)
-        service_warn(run->world, "the faults kept `prepare` from ending, so nothing was tested");
+        muster_fail_unless(run->world, false, UNFINISHED);
 }

@@ -7,6 +7,7 @@
 #include "sim/hosts/native/native_coverage.h"
 #include "sim/hosts/native/native_deployment.h"
 #include "sim/hosts/native/native_failpoints.h"
+#include "sim/hosts/native/native_log_files.h"
 #include "sim/hosts/native/native_preparation.h"
 #include "sim/hosts/native/native_replies.h"
 #include "sim/hosts/native/native_workload.h"
@@ -154,6 +155,17 @@ static void identify_crash(struct native_node *n, const struct muster_supervisor
         service_identify_fatal_signal(n->run->world, c);
 }
 
+static void child_ended(struct native_node *n, int status)
+{
+    if (!WIFSIGNALED(status) || !service_is_fatal(status) || native_disk_excuses(n, status))
+        return;
+    muster_outside_advance(n->run->world, native_now());
+    service_child_exit(&n->incarnations, n->run->world, n->index,
+                       service_matcher_status(&n->matcher, status, n->run->world),
+                       &n->now.quote.crash);
+    native_wake_at(n->run, 0);
+}
+
 void native_on_event(void *self, const struct muster_supervisor_event *e)
 {
     struct native_run *run = self;
@@ -176,6 +188,7 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     native_missing_see(run, e);
     native_services_see(run, e);
     native_replies_see(run, e);
+    native_log_files_see(run, e);
     native_preparation_see(run, e);
     native_items_see(run, e);
     if (e->kind == MUSTER_SV_EXITED)
@@ -200,8 +213,6 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     else if (e->kind == MUSTER_SV_EXITED && e->process.id == e->process.program)
         native_ended(run, e->node, e->process.program, e->process.status);
     else if (e->kind == MUSTER_SV_EXITED && e->process.program == run->node[e->node].now.program)
-        service_child_exit(run->world, (uint32_t)e->node,
-                           service_matcher_status(&run->node[e->node].matcher, e->process.status,
-                                                  run->world));
+        child_ended(&run->node[e->node], e->process.status);
     native_census_see(run, e);
 }

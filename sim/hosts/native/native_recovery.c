@@ -4,7 +4,9 @@
 
 #include "sim/hosts/command/command_recovery.h"
 #include "sim/hosts/native/native_daemon.h"
+#include "sim/hosts/native/native_deployment.h"
 #include "sim/hosts/native/native_preparation.h"
+#include "sim/scenario/search_keys.h"
 #include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
@@ -58,6 +60,7 @@ static bool is_worth_waiting_for(const struct native_node *n)
     if (service_checks_recovery(w->scenario) || recovery_wait_has_begun(w))
         return true;
     return n->run->saw_fault && (service_is_in_crash_loop(&n->incarnations, w) ||
+                                 native_singleton_is_in_crash_loop(n->run) ||
                                  (n->now.phase != NATIVE_DOWN && !n->now.is_ready));
 }
 
@@ -66,7 +69,7 @@ static bool is_inexcusable(const struct native_node *n, enum recovery_level leve
 {
     const struct muster_scenario *s = n->run->scenario;
     bool all_return = true;
-    if (s->lenient && s->recovery == MUSTER_RECOVERY_REQUIRED)
+    if (muster_faults_are_generated(s->root) && s->recovery == MUSTER_RECOVERY_REQUIRED)
         return false; /* the faults are generated, and nobody has promised to survive them */
     for (uint32_t p = 0; p < s->members; p++)
         all_return &= !recovery_wait_spares(n->run->world, p);
@@ -91,6 +94,7 @@ void native_check_recovery(void *self, uint32_t node, struct recovery_status *st
     if (n->now.phase != NATIVE_DOWN)
         check_readiness(n, status);
     status->is_inexcusable |= is_inexcusable(n, status->level);
+    native_singleton_check_recovery(n->run, status);
     if (!is_demanded)
         return;
     native_exec_check_recovery(n, status);

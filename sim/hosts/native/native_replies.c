@@ -2,22 +2,26 @@
 /* See native_replies.h. */
 #include "sim/hosts/native/native_replies.h"
 
+#include "sim/hosts/native/native_workload.h"
+#include "sim/runner/external_tool.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/supervisor/node_files.h"
-#include "sim/world/faults_end.h"
 #include "sim/world/goals.h"
+#include "sim/world/recovery_wait.h"
 
 #include <string.h>
 
 #define NOT_SERVED 400
+#define WAIVER     "; if that is intended, add `expects_errors: true` to it"
 
 /* The successes of one command, on all its nodes. */
 struct native_evidence {
     struct native_evidence *next;
-    const struct muster_doc *words;
+    const struct muster_doc *item;
     const char *name;
-    muster_time served_at, failed_at; /* the latest end with a status below 500, and without */
-    uint32_t last_error, lowest_status;
+    bool is_load;                         /* and no final check */
+    uint32_t lowest_status;               /* UINT32_MAX: it has had no reply */
     bool has_connected, has_run_cleanly; /* in at least one of them */
 };
 
@@ -78,51 +82,75 @@ void native_replies_see(struct native_run *run, const struct muster_supervisor_e
     }
 }
 
-void native_replies_note_success(struct native_run *run, const struct native_command *c,
-                                 const char *name)
+bool native_expects_errors(const struct muster_doc *item)
+{
+    const struct muster_doc *key = muster_doc_get(item, "expects_errors");
+    struct muster_diagnostics ignored = {0};
+    bool value = false;
+    return key && muster_doc_boolean(key, &value, &ignored) == 0 && value;
+}
+
+const struct muster_doc *native_workload_item(const struct native_run *run, uint32_t command)
+{
+    const struct muster_doc *workload = muster_doc_get(run->scenario->root, "workload");
+    return muster_doc_child(muster_doc_get(workload, "commands"), command);
+}
+
+static void add_success(struct native_run *run, const struct native_command *c,
+                        const struct muster_doc *item, bool is_load, uint32_t index)
 {
     struct native_evidence *x = run->evidence;
-    while (x && x->words != c->entry->exec.words)
+    while (x && x->item != item)
         x = x->next;
     if (!x) {
         x = muster_memory_take(&run->memory, sizeof *x);
-        *x = (struct native_evidence){run->evidence, c->entry->exec.words,
-                                      muster_memory_copy(&run->memory, name, strlen(name)),
-                                      .lowest_status = UINT32_MAX};
+        const char *kind = is_load ? "workload command" : "final check";
+        *x = (struct native_evidence){run->evidence, item,
+                                      muster_tool_format(&run->memory, "%s %u", kind, index + 1),
+                                      is_load, .lowest_status = UINT32_MAX};
         run->evidence = x;
     }
     x->has_connected |= c->has_sent || !c->was_refused;
     x->has_run_cleanly |= !c->has_script_error;
-    if (!c->status)
-        return;
-    if (c->status < x->lowest_status)
+    if (c->status && c->status < x->lowest_status)
         x->lowest_status = c->status;
-    if (c->status < 500) {
-        x->served_at = native_now();
-    } else {
-        x->failed_at = native_now();
-        x->last_error = c->status;
-    }
 }
 
+const char *native_replies_judge(struct native_run *run, const struct native_command *c)
+{
+    const struct native_worker *worker = native_worker_of(run, c->entry);
+    const bool is_load = worker && worker->role == WORKER_LOAD;
+    if (!is_load && !final_check_is(run->world, c->entry))
+        return NULL;
+    const uint32_t index = is_load ? worker->command : (uint32_t)(c->entry - run->scenario->finals);
+    const struct muster_doc *item =
+        is_load ? native_workload_item(run, index)
+                : muster_doc_child(muster_doc_get(run->scenario->root, "finally"), index);
+    if (!item || native_expects_errors(item))
+        return NULL;
+    if (c->status >= 500)
+        return muster_tool_format(&run->memory,
+                                  "exited with 0, but got only server errors (HTTP %u)" WAIVER,
+                                  c->status);
+    add_success(run, c, item, is_load, index);
+    return NULL;
+}
+
+/* A final check may well verify that a port is closed, or that an item is gone. */
 void native_replies_finish(struct native_run *run)
 {
-    const muster_time calm = world_undisturbed_since(run->world);
     for (const struct native_evidence *x = run->evidence; x; x = x->next) {
-        muster_remark(run->world, x->has_connected,
-                      "%s succeeded, but all its connections were refused; check its port",
-                      x->name);
-        muster_remark(run->world, x->has_run_cleanly,
-                      "%s succeeded, but always printed an error such as 'not found'; `muster "
-                      "logs` shows it", x->name);
-        if (x->failed_at > calm && x->served_at <= calm)
-            muster_remark(run->world, false,
-                          "%s succeeded, but got only server errors (HTTP %u)%s; make it fail on "
-                          "them, as `curl -f` does",
-                          x->name, x->last_error, run->saw_fault ? " after the last fault" : "");
-        if (x->lowest_status < 500)
-            muster_remark(run->world, x->lowest_status < 400,
-                          "%s succeeded, but all its requests were redirected or rejected (HTTP "
-                          "4xx); check its URL and credentials", x->name);
+        void (*const say)(struct muster_world *, bool, const char *, ...) =
+            x->is_load ? muster_fail_unless : muster_remark;
+        const char *waiver = x->is_load ? WAIVER : "";
+        say(run->world, x->has_connected,
+            "%s exited with 0, but all its connections were refused%s", x->name, waiver);
+        if (x->lowest_status != UINT32_MAX)
+            say(run->world, x->lowest_status < NOT_SERVED,
+                "%s exited with 0, but all its requests were redirected or rejected (HTTP 4xx)%s",
+                x->name, waiver);
+        muster_fail_unless(run->world, x->has_run_cleanly,
+                           "%s exited with 0, but always printed an error such as 'not found', "
+                           "which `muster logs` shows" WAIVER, x->name);
     }
 }

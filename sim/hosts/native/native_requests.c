@@ -98,6 +98,6 @@ void native_requests_finish(struct native_run *run)
         muster_goal(run->world, SERVICE_REQUEST_GOAL, run->saw_request);
     else if (has_server || run->saw_request)
         muster_remark(run->world, run->saw_request,
-                      "nothing was tested but start-up: no request reached a server, and the "
-                      "scenario has no checks; `muster docs durability` shows how to add them");
+                      "only start-up was tested: no request reached a server, and the scenario "
+                      "has no checks; `muster docs durability` shows how to add them");
 }

@@ -122,7 +122,7 @@ bool native_test_excuses(struct native_node *n, int status)
         /* Only a note, because some runners do not count the tests that pass. */
         const struct test_counts counts = test_totals_sum(&q->tests.totals);
         muster_remark(n->run->world, !is_explained || counts.ran > counts.failed,
-                      "%s may have run no test but its `ignored_tests`", n->name);
+                      "the totals of %s count only its `ignored_tests`", n->name);
         return is_explained;
     }
     service_text_append(q->text, sizeof q->text, "; failed test: ");

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/history/op_recorder.h"
+#include "sim/scenario/search_keys.h"
 #include "sim/world/faults_end.h"
 #include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
@@ -54,7 +55,7 @@ bool native_is_hung(const struct native_node *n)
 bool native_skips_readiness(const struct native_run *run)
 {
     const struct muster_scenario *s = run->scenario;
-    if (s->recovery == MUSTER_RECOVERY_REQUIRED && !s->lenient &&
+    if (s->recovery == MUSTER_RECOVERY_REQUIRED && !muster_faults_are_generated(s->root) &&
         run->world->recovery->stage == RECOVERY_WAIT_RULED_OUT)
         return false;
     return run->saw_fault && s->recovery != MUSTER_RECOVERY_UNSTATED;

@@ -322,8 +322,9 @@ static void ended(void *self, uint32_t p, int status)
         end_life(m);
     } else if (service_restarts_after(m->life.config, status)) {
         muster_outside_advance(s->run->world, run_now(s->run));
-        status = service_matcher_status(&m->matcher, status, s->run->world);
         service_crash_identify(&m->life.quote.crash, status, NULL);
+        if (!service_matcher_has_other_assertion(&m->matcher, &m->life.quote.crash))
+            status = service_matcher_status(&m->matcher, status, s->run->world);
         service_judge_restart(s->run->world, p, status, &m->life.quote);
         muster_outside_died(s->run->world, p);
         service_incarnation_exit(&m->incarnations, s->run->world, status, true);

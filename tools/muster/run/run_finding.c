@@ -117,17 +117,16 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
     } else if (n->problem[0]) {
         snprintf(text, sizeof text, "cannot search around this finding: %s", n->problem);
         muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "finding", text);
+    } else if (n->deeper > 0) {
+        muster_run_result_fail(&result, MUSTER_CAUSE_UNMET, "finding",
+                               "faults aimed at file operations still cause this failure, "
+                               "probably through another bug; fuzz the scenario again");
     } else {
         const struct muster_mark mark = muster_doc_get(e->scenario->root, "finding")->mark;
         /* No failure, because some properties only hear of violations. */
         if (n->is_unexercised && !n->is_out_of_reach)
             muster_warnings_put(&e->warnings, mark, "no run around this finding exercised",
                                 muster_finding_of(e->scenario->root).property);
-        if (n->deeper > 0)
-            muster_warnings_put(&e->warnings, mark,
-                                "faults aimed at file operations still cause this failure, "
-                                "probably through another bug; fuzz the scenario again",
-                                NULL);
         return;
     }
     request.needs_search = true;

@@ -146,7 +146,8 @@ int test_report_failure(struct test_search *x, const struct test_case *c,
 int test_report_strict(struct test_search *x, const struct muster_run_result *result,
                        struct muster_report_run *run)
 {
-    muster_inert_printf(stderr, "FAILED  %s  strict: %s\n", x->cases->name, result->text);
+    muster_inert_printf(stderr, "FAILED  %s  %s: %s\n", x->cases->name, result->property,
+                        result->text);
     (void)keep_failure(x, x->cases, result, NULL, run);
     return result->code;
 }

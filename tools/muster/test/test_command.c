@@ -119,9 +119,7 @@ static void print_pass(const struct test_search *x, muster_dur simulated)
     else if (fewest != UINT64_MAX)
         fprintf(stderr, "  %u of %u tests also ran alone, each with at least %" PRIu64 " %s\n",
                 alone, (unsigned)x->case_count - 1, fewest, fewest == 1 ? "seed" : "seeds");
-    if (x->news->ran_nothing)
-        fputs("  warning: " NO_TEST "\n", stderr);
-    else if (stalls == 0 && x->runs > 0)
+    if (stalls == 0 && x->runs > 0)
         fputs("  no thread was stalled, so this pass says little about races; stalls need several\n"
               "  threads that run Go, Java, Python, or C, C++ or Rust with debug information\n",
               stderr);
@@ -139,8 +137,6 @@ static bool fails_strictly(const struct test_search *x, struct muster_run_result
         why = "no thread was stalled, so a pass says little about races";
     if (first->mistakes.count > 0)
         why = muster_mistake_describe(&first->mistakes.at[0], text, sizeof text);
-    if (x->news->ran_nothing)
-        why = NO_TEST;
     if (why)
         muster_run_result_fail(first, MUSTER_CAUSE_UNMET, "strict", why);
     return why != NULL;
@@ -202,6 +198,10 @@ static int run_command(const struct muster_options *o, struct test_search *x)
         code = search(x, &result);
     else if (q->seed_first <= q->seed_last && code == TEST_EXIT_FAILED)
         search_other_tests(x, &result);
+    if (code == 0 && x->news->ran_nothing) {
+        muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "tests", NO_TEST);
+        code = test_report_strict(x, &result, &first);
+    }
     if (code == 0 && q->shared.strict && !muster_interrupted && fails_strictly(x, &result))
         code = test_report_strict(x, &result, &first);
     if (code == 0)
