@@ -216,7 +216,8 @@ class Summaries(Case):
         for lines, quote in [
                 ("  throw e;\nTypeError: x\n    at f (a.js:1)\n\nNode.js v20", "TypeError: x"),
                 ("panic: nil map\n\ngoroutine 1:\nmain.main()\n\ta.go:3", "panic: nil map"),
-                ("Traceback (most recent call last):\n  File a\nqueue.Empty\nbye", "queue.Empty"),
+                ("Traceback (most recent call last):\n  File a\nqueue.Empty\nbye",
+                 "queue.Empty; its last line: bye"),
                 ('Exception in thread "m" a.B\n\tat a.C', 'Exception in thread "m" a.B'),
                 ("thread 'm' panicked at a.rs:2:\nboom\nnote: run", "panicked at a.rs:2: boom")]:
             self.write(f"echo {shlex.quote(lines)}; exit 1")
