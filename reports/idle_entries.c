@@ -13,6 +13,8 @@ void muster_report_warnings(FILE *out, const struct muster_report_scenario *s, b
             continue; /* it was printed when the file was loaded */
         muster_inert_printf(out, "  %s:%" PRIu32 ":%" PRIu32 ": ", w->file, w->line, w->column);
         fputs(color ? "\033[33mwarning\033[0m" : "warning", out);
-        muster_inert_printf(out, ": %s\n    %s\n", w->text, w->entry);
+        muster_inert_printf(out, ": %s\n", w->text);
+        if (w->entry[0])
+            muster_inert_printf(out, "    %s\n", w->entry);
     }
 }

@@ -109,11 +109,15 @@ def test_a_repair_that_does_not_repair(project, change, message):
     ([ON_SUBJECT, ('restarts.yaml', 'poll_interval', 'dry_run_mode: true\npoll_interval')],
      NOT_REPAIRED + 'a rule of the config holds back its action'),
     ([ON_SUBJECT, ('restarts.yaml', URL, 'tcp: "127.0.0.1:8080"')],
-     'health takes more than a minute to show that a service hangs'),
-    ([ON_SUBJECT, ('restart.sh', KILL, 'systemctl restart app')], 'an action calls systemctl')])
+     'health takes more than a minute to show that a service hangs')])
 def test_a_repair_that_is_not_promised_is_not_judged(project, edits, note):
     restarts(project, *edits)
     assert note in run(project, 0, HANG)
+
+
+def test_systemctl_is_a_warning(project):
+    restarts(project, ON_SUBJECT, ('restart.sh', KILL, 'systemctl restart app'))
+    assert 'warning: an action calls systemctl' in run(project, 2, HANG)
 
 
 GREETS_ITS_PEERS = '''import _thread, os, socket, time
@@ -194,13 +198,24 @@ def test_drills_of_spared_services_are_not_run(project):
     assert 'not run The busiest service is killed (add n1 to `fuzz.nodes`)' in output
 
 
-@pytest.mark.parametrize('script, note', [
-    ('true', 'has succeeded, but never helped'), ('echo not allowed; exit 1', 'never succeeded')])
-def test_a_useless_action_is_named_with_an_input(project, script, note):
-    restarts(project, ('restart.sh', KILL, script))
+def test_a_useless_action_is_named_with_an_input(project):
+    restarts(project, ('restart.sh', KILL, 'true'))
     output, _ = fuzz(project, 0, 3, '--strict')
-    path = re.search(f"note: the action 'safe_mode' {note}[^;]*; see (\\S+)", output)[1]
+    note = "the action 'safe_mode' has succeeded, but never helped"
+    path = re.search(f"note: {note}[^;]*; see (\\S+)", output)[1]
     assert note in ' '.join(project.passes('run', path).split())
+
+
+def test_an_action_has_time_to_help_only_in_a_complete_run(project):
+    restarts(project, ('restart.sh', KILL, 'true'))
+    assert 'never helped' in run(project, 0, HANG)
+    ends_early = [{'event': 'action_ended', 'count': 0}]
+    assert 'never helped' not in run(project, 2, HANG, expect=ends_early)
+
+
+def test_an_action_that_always_fails_is_a_warning(project):
+    restarts(project, ('restart.sh', KILL, 'echo not allowed; exit 1'))
+    assert "warning: the action 'safe_mode' never succeeded" in run(project, 2, HANG)
 
 
 def test_an_action_that_no_fault_starts_has_drills_that_are_not_run(project):

@@ -73,7 +73,7 @@ class Recovery(FinalCase):
             with self.subTest(fault):
                 self.write(f"{AGAIN} || echo up; {IDLE}", READY, 2, recovery=True,
                            timeline=[CRASH, {"at": "1s", **fault}])
-                self.assertIn("`recovery` could not be checked", self.verdict(0))
+                self.assertIn("`recovery` could not be checked", self.verdict(2))
 
     @pytest.mark.ci
     def test_a_crash_loop_fails_but_not_one_that_ends(self):

@@ -32,7 +32,7 @@ MODEL = """return {step = function() return true end, generate = function() retu
     ("eventually", 1, {"recovery": True}, "the final put of n2 still fails"),
     ("recovers_when", 3, {"recovery": True}, None),
     ("recovers_when", 9, {"recovery": True}, "enough does not hold: 5 distinct writes"),
-    ("recovers_when", 9, {"recovery": True, "lenient": True,
+    ("recovers_when", 9, {"recovery": True, "lenient": True, "fuzz": {"until": "1s"},
                           "timeline": [{"at": "1s", "crash": "n2"}]}, None),
     ("recovers_when", 1, {}, None),
     ("recovers_when", 3, {}, None),

@@ -154,7 +154,7 @@ def test_mistakes(project, fault, tolerates, error):
 
 @pytest.mark.ci
 @pytest.mark.parametrize('order, code', [
-    ('rm /v/n3', 2), ('rm /v/n2', 0), ('[ ! -e /sold ] && : >/sold', 0), (None, 0)])
+    ('rm /v/n3', 2), ('rm /v/n2', 0), ('[ ! -e /sold ] && : >/sold', 0), (None, 2)])
 def test_commands(project, order, code):
     keys = {'version': 2, 'seeds': 1, 'duration': '5s', 'tolerates': 1,
             'cluster': {'process': 'command', 'nodes': 3, 'config': {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Slips that leave a check without effect get a note, which changes no exit code."""
+"""What may explain an idle check is a note, which changes no exit code."""
 import re
 
 import pytest
@@ -41,7 +41,7 @@ def test_a_group_may_have_its_own_pattern_for_the_event(project):
 
 
 @pytest.mark.parametrize('script, is_noted', [
-    ('echo index is corrupt >$HOME/log', True), ('echo up >&2', False), ('printf up', False),
+    ('echo index is fine >$HOME/log', True), ('echo up >&2', False), ('printf up', False),
     ('[ $MUSTER_SEED = 1 ] || echo up', False)])
 def test_a_forbidden_pattern_that_sees_no_line(project, script, is_noted):
     write(project, {'db': program(script) | FORBIDS, 'app': program('echo up')},

@@ -364,6 +364,7 @@ static void add_unrefuted(const struct rows *x, const struct muster_goal *g)
     if (x->is_finding && !x->is_search)
         return;
     struct muster_check *c = add(x, MUSTER_CHECK_UNEXERCISED, "checks", "%s", g->text);
+    c->entry = ""; /* the text has its remedy, and a warning without an entry is not printed */
     if (g->kind == MUSTER_GOAL_FAILURE && !x->runs->is_resumed)
         c->fails = MUSTER_CAUSE_UNEXERCISED;
 }

@@ -12,8 +12,6 @@
 
 #define WRAPPER_TIME (100 * MUSTER_MILLISECOND) /* to exit with its child's status */
 
-enum child_crash { CHILD_CRASH_IGNORE, CHILD_CRASH_FAIL, CHILD_CRASH_WARN };
-
 void service_warn(struct muster_world *w, const char *format, ...)
 {
     char text[sizeof((struct muster_mistake *)0)->text];

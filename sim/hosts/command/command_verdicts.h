@@ -12,6 +12,9 @@
 /* It names no node, so that it is reported once. */
 #define SERVICE_SLOW_STOP "a node was killed because it did not stop in time; raise `stop_timeout`"
 
+/* The values of `child_crash`, in `warns_of_children`. */
+enum child_crash { CHILD_CRASH_IGNORE, CHILD_CRASH_FAIL, CHILD_CRASH_WARN };
+
 /* The incarnations of one node so far. Empty when zeroed. */
 struct service_incarnations {
     muster_time started; /* the latest one; MUSTER_NEVER after it has exited by itself */

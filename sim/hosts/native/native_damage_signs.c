@@ -111,7 +111,7 @@ static bool may_stay(const struct muster_service_config *c, enum damage_kind kin
 {
     const struct muster_doc *list = muster_doc_get(c->keys, "may_stay");
     if (kind == SIGN_THREAD)
-        return !c->warns_of_children;
+        return c->warns_of_children != CHILD_CRASH_FAIL;
     for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next)
         if (strcmp(one->text, damage_kind_name(kind)) == 0)
             return true;
