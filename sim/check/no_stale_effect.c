@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a target starts no action with an epoch below one that it knows. */
 #include "sim/check/handlers.h"
+#include "sim/hosts.h"
 #include "sim/scenario.h"
-#include "sim/system.h"
 #include "sim/world.h"
 #include "trace/failure_evidence.h"
 
@@ -19,12 +19,16 @@ struct state {
     RING(struct bare_action, 16) bare;
 };
 
-/* musterd's local actions have no token by design. */
+/* To a C process such as musterd, epoch 0 means a local action, which needs no token. */
+static bool can_forget_tokens(const struct muster_world *w)
+{
+    return muster_world_host(w)->has_token;
+}
+
 HANDLER(on_sent, struct state, s)
 {
     const struct muster_observed *o = muster_world_observed(w, r->process);
-    if (r->out_action.epoch == 0 && o->claims && o->epoch > 0 &&
-        !muster_system_of(muster_world_scenario(w))->handles_errors)
+    if (r->out_action.epoch == 0 && o->claims && o->epoch > 0 && can_forget_tokens(w))
         *RING_ADD(&s->bare) = (struct bare_action){r->tag, o->epoch, r->process};
 }
 
@@ -73,8 +77,7 @@ HANDLER(on_started, struct state, s)
         return;
     }
     const struct muster_observed *sender = muster_world_observed(w, r->process);
-    if (sender->claims && sender->epoch > s->term[target] &&
-        !muster_system_of(muster_world_scenario(w))->handles_errors)
+    if (sender->claims && sender->epoch > s->term[target] && can_forget_tokens(w))
         s->term[target] = sender->epoch;
     muster_judged(w);
     if (epoch < s->highest[target])

@@ -283,7 +283,8 @@ class CrashPoints(DiskCase):
 
     @pytest.mark.ci
     def test_warnings_reach_the_reports_and_fail_strict(self):
-        self.write("[ -e /tmp/f ] && sh -c 'kill -SEGV $$'; : >/tmp/f; idle", version=2)
+        self.write("[ -e /tmp/f ] && sh -c 'kill -SEGV $$'; : >/tmp/f; idle",
+                   {"child_crash": "warn"}, version=2)
         reports = "--json", "r.json", "--junit", "r.xml"
         self.assertRegex(self.explore(0, *reports), r"exercised each check:.* recovery [1-9]")
         self.assertIn("SIGSEGV", (self.folder / "r.xml").read_text())

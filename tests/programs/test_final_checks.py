@@ -211,7 +211,8 @@ class Campaigns(FinalCase):
         self.assertIn("strict", ET.parse(self.folder / "f.xml").find(".//error").get("message"))
 
     def test_strict_saves_the_run_with_a_warning(self):
-        self.write(f"{AGAIN} && sh -c 'kill -SEGV $$'; {IDLE}", fuzz={"faults": ["crash"]})
+        self.write(f"{AGAIN} && sh -c 'kill -SEGV $$'; {IDLE}", {"child_crash": "warn"},
+                   fuzz={"faults": ["crash"]})
         self.assertIn("SIGSEGV", self.fuzz(0)[1]["warnings"][0]["text"])
         self.assertEqual(self.fuzz(2, "--strict")[1]["findings"][0]["property"], "strict")
         self.assertIn("SIGSEGV", self.muster(2, "run", "findings"))

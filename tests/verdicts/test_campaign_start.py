@@ -76,13 +76,11 @@ def test_a_baseline_still_demands_recovery(project, log):
     assert 'baseline' in purposes(log)
 
 
-def test_a_baseline_still_forbids_a_fatal_signal(project, log):
+def test_a_fatal_signal_fails_a_run_and_a_campaign_alike(project):
     crashes_once = '[ -e died ] || { : > died; kill -SEGV $$; }; exec sleep infinity'
     write(project, {'run': ['sh', '-c', crashes_once], 'restart_after': '100ms'}, workload=ITEMS)
-    project.passes('run', 's.yaml')
-    log.take()
+    assert 'SIGSEGV' in project.fails('run', 's.yaml')
     assert 'SIGSEGV' in project.fails(*FUZZ, '--fail-fast')
-    assert purposes(log)[:2] == ['written', 'baseline']
 
 
 def test_a_merge_repeats_the_notes_of_its_shards(project):

@@ -161,7 +161,8 @@ def test_commands(project, order, code):
                 'run': ['perl', '-e', 'open F, ">/v/$ENV{MUSTER_NODE}" while sleep 1'],
                 'mounts': {'/v': {'volume': 'v'}}}},
             'timeline': [{'at': '3900ms', **DOWN}]}
-    load = {'commands': [{'run': ['sh', '-c', order], 'every': '400ms', 'concurrency': 1}]}
+    load = {'commands': [{'run': ['sh', '-c', order], 'every': '400ms', 'concurrency': 1,
+                          'expects_errors': True}]}
     project.write('s.yaml', merged(keys, {'workload': load}) if order else keys)
     assert ('checks nothing' in project.exits([code], 'run', 's.yaml')) == (not order)
 

@@ -75,8 +75,11 @@ static bool has_property(const struct muster_scenario *s, const char *name)
 
 /* ---- properties ---- */
 
+/* Real time cannot check it, which is a limit of that mode, and only a warning. */
 static bool states_recovery(const struct rows *x)
 {
+    if (!(muster_host_of(x->s)->capabilities & MUSTER_HOST_VIRTUAL_TIME))
+        return false;
     return !x->is_search && !x->is_finding && muster_doc_get(x->s->root, "recovery") &&
            x->s->recovery == MUSTER_RECOVERY_REQUIRED && !muster_faults_are_generated(x->s->root);
 }
