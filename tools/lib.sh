@@ -10,7 +10,8 @@ root=$(dirname -- "$tools")
 # shellcheck disable=SC2034 # all are for the scripts that source this
 BUILD_PACKAGES="gcc libc6-dev meson ninja-build pkg-config libyaml-dev libjansson-dev \
 libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-dev \
-esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev libarchive-dev libdw-dev dpkg-dev"
+esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev libarchive-dev libdw-dev \
+libnghttp2-dev dpkg-dev"
 PYTEST_PACKAGES="python3-pytest python3-pytest-xdist python3-pytest-timeout python3-yaml \
 python3-jsonschema"
 SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools mount"

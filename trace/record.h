@@ -269,7 +269,8 @@ struct muster_action_label {
     const char *name, *subject;
 };
 
-#define MUSTER_CALL_SIZE 48
+#define MUSTER_CALL_SIZE      80
+#define MUSTER_CALL_POSITIONS 16
 
 struct muster_record {
     uint64_t number;   /* i: 1, 2, … without gaps */
@@ -314,6 +315,7 @@ struct muster_record {
     uint16_t process; /* index of the process, or MUSTER_NOBODY */
     uint16_t status;
     bool is_partial; /* net.sent: its call is known to need another write. Not hashed or traced. */
+    uint8_t position; /* of its `call` among those of that name in a burst, from 1. Likewise. */
     struct muster_bytes data; /* valid during the call that shows the record */
     /* Of a compiled program: "FUNCTION (FILE:LINE) < CALLER (FILE:LINE) < …", or null. Valid as
      * long as `data`. Not part of the run hash. */

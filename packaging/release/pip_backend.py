@@ -27,7 +27,7 @@ LIBRARIES = {"libyaml-dev": ["yaml-0.1"], "libjansson-dev": ["jansson"], "zlib1g
              "libuv1-dev": ["libuv"]}
 if sys.platform == "linux":
     LIBRARIES.update({"libarchive-dev": ["libarchive"], "libssl-dev": ["libcrypto"],
-                      "libdw-dev": ["libdw"]})
+                      "libdw-dev": ["libdw"], "libnghttp2-dev": ["libnghttp2"]})
 
 
 def check_dependencies() -> None:

@@ -17,6 +17,7 @@ BuildRequires:  pkgconfig(hiredis)
 BuildRequires:  pkgconfig(jansson)
 BuildRequires:  pkgconfig(libarchive)
 BuildRequires:  pkgconfig(libdw)
+BuildRequires:  pkgconfig(libnghttp2)
 BuildRequires:  pkgconfig(libcurl)
 BuildRequires:  pkgconfig(libmicrohttpd) >= 0.9.74
 BuildRequires:  pkgconfig(libuv) >= 1.41

@@ -4,6 +4,7 @@
 
 #include "sim/redis/call.h"
 #include "sim/world/action_labels.h"
+#include "sim/world/call_patterns.h"
 #include "sim/world/call_stack.h"
 #include "sim/world/mistakes.h"
 
@@ -77,27 +78,6 @@ static bool matches_either_path(const struct muster_world *w, const char *patter
            matches_path(w, pattern, r, r->file_renamed.old_length + strlen(" -> "), r->data.size);
 }
 
-static bool matches_call(const char *glob, const char *name)
-{
-    const char *star = NULL, *retry = name;
-    for (const char *at = glob; *name || *at;) {
-        const bool is_id = *at == '*' && at > glob && at[-1] == '/' && (!at[1] || at[1] == '/');
-        if (*at == '*' && !is_id) {
-            star = ++at;
-            retry = name;
-        } else if (*at == *name) {
-            at++;
-            name++;
-        } else if (star && *retry) {
-            at = star;
-            name = ++retry;
-        } else {
-            return false;
-        }
-    }
-    return true;
-}
-
 static bool matches_peer(struct muster_world *w, const struct muster_selected *wanted,
                          uint32_t peer)
 {
@@ -128,7 +108,7 @@ bool event_filter_matches(struct muster_world *w, const struct muster_event_filt
         return false;
     if (f->stack && !muster_stack_matches(f->stack, r->stack))
         return false;
-    if (f->calls && !(r->call && matches_call(f->calls, r->call)))
+    if (f->calls && !(r->call && call_pattern_matches(f->calls, r->call, r->position)))
         return false;
     if ((f->port || f->has_peer) && !muster_event_is_net(r->kind))
         return false;

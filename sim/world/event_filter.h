@@ -18,8 +18,7 @@ struct muster_event_filter {
     const char *place; /* the `function` or `line` of code.entered; see call_stack.h */
     const char *stack; /* a list of places; null: any */
     const char *action; /* null: any */
-    /* A glob for the name of a call. A `*` that is a whole segment of a path matches only a folded
-     * id, so that each name selects just itself. Null: any event, even one that begins no call. */
+    /* See call_patterns.h. Null: any event, even one that begins no call. */
     const char *calls;
     bool has_subject;
     struct muster_selector subject; /* of the action */

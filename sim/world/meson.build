@@ -6,6 +6,7 @@ sim_sources += files(
   'ask_property.c',
   'audience.c',
   'call_stack.c',
+  'call_patterns.c',
   'cause_traits.c',
   'change_luck.c',
   'check_tally.c',

@@ -220,7 +220,7 @@ def test_only_a_reply_is_an_effect(project, seconds, has_effect):
     ({'when': 'net.sent', 'reset': 'n1', 'reply': 'lost'}, "'reply' needs a call"),
     ({'at': '1s', 'calls': 'GET', 'crash': 'n1'}, "'calls' needs 'when: EVENT'"),
     ({'when': 'net.received', 'calls': 'GET', 'crash': 'n1'}, "'calls' applies only to net.sent"),
-    (fault('lost', 'x' * 48), 'no call has so long a name'),
+    (fault('lost', 'x' * 80), 'no call has so long a name'),
     (fault('late', 'GET'), 'lost, closed, half, complete, never'),
     (fault('lost', 'GET', silent=True), "remove 'silent'"),
     (fault('lost', 'GET', then='1s'), "remove 'then'"),

@@ -2,15 +2,18 @@
 /* See call_names.h. */
 #include "sim/hosts/native/call_names.h"
 
+#include "core/base/crc32c.h"
 #include "sim/coverage/word_class.h"
 #include "sim/redis/call.h"
 
 #include <ctype.h>
 
-#define KEYWORD_MAX  20 /* bytes */
-#define DIGEST_SHOWN 6  /* hexadecimal digits */
-#define SEGMENTS_MAX 4
+#define KEYWORD_MAX   20 /* bytes */
+#define DIGEST_SHOWN  6  /* hexadecimal digits */
 #define PATH_WORD_MAX 15 /* letters; a longer word may be a token */
+#define ACRONYM_MAX   4
+#define LONG_NAME     512 /* bytes that count towards the digest of a name that does not fit */
+#define HEAD_SHOWN    24  /* bytes of such a name before its digest */
 
 /* ---- words ---- */
 
@@ -29,20 +32,10 @@ static bool begins_with(struct muster_bytes data, const char *start)
     return data.size >= strlen(start) && memcmp(data.at, start, strlen(start)) == 0;
 }
 
-/* Whether a word, in any case, is in a list of upper-case words with a blank after each. */
-static bool is_listed(struct muster_bytes word, const char *list)
-{
-    for (const char *end; (end = strchr(list, ' ')); list = end + 1)
-        if ((size_t)(end - list) == word.size &&
-            strncasecmp(list, (const char *)word.at, word.size) == 0)
-            return true;
-    return false;
-}
-
 /* A word that does not fit is left out whole. */
 static void add_word(struct muster_text *name, struct muster_bytes word)
 {
-    if (word.size == 0 || name->length + 1 + word.size >= name->size)
+    if (word.size == 0 || name->length + 1 + word.size > CALL_NAME_MAX)
         return;
     muster_text_add(name, name->length > 0 ? " " : "");
     muster_text_add_bytes(name, word);
@@ -63,26 +56,100 @@ static bool add_keyword(struct muster_text *name, struct muster_bytes word)
     return true;
 }
 
-/* Whether it consists of words that are no data, joined by '_', '-' or '.'. */
-static bool is_fixed(struct muster_bytes text, bool in_path)
+static size_t count_while(struct muster_bytes text, int (*is)(int))
 {
-    for (size_t at = 0, size; at < text.size; at += size + 1) {
-        for (size = 0; at + size < text.size && !memchr("_-.", text.at[at + size], 3);)
-            size++;
-        if (size == 0)
+    size_t size = 0;
+    while (size < text.size && is(text.at[size]))
+        size++;
+    return size;
+}
+
+static bool is_fixed_word(struct muster_bytes word, bool in_path)
+{
+    const struct muster_word found = muster_word_at(word.at, word.size, in_path);
+    return found.class == MUSTER_WORD_FIXED && found.size == word.size &&
+           (!in_path || word.size <= PATH_WORD_MAX);
+}
+
+/* Such as "v2" or "v1beta1". */
+static bool is_version(struct muster_bytes word)
+{
+    if (!begins_with(call_take(&word, 1), "v"))
+        return false;
+    const size_t digits = call_take(&word, count_while(word, isdigit)).size;
+    const struct muster_bytes stage = call_take(&word, count_while(word, islower));
+    return digits >= 1 && digits <= 2 && word.size <= 1 &&
+           word.size == count_while(word, isdigit) && word_listed(stage, " ALPHA BETA ");
+}
+
+/* Its parts are words with a vowel, and at most one acronym, which random letters seldom are. */
+static bool is_camel_case(struct muster_bytes text)
+{
+    size_t acronyms = 0, letters = 0, words = 0;
+    while (text.size > 0) {
+        const size_t capitals = count_while(text, isupper);
+        if (capitals > 1 || (capitals == 1 && text.size == 1)) {
+            const struct muster_bytes rest = {text.at + capitals, text.size - capitals};
+            const size_t lower = count_while(rest, islower);
+            const bool is_plural = lower == 1 && rest.at[0] == 's';
+            const size_t size = is_plural ? capitals + 1 : capitals - (lower > 0);
+            if (++acronyms > 1 || call_take(&text, size).size > ACRONYM_MAX)
+                return false;
             continue;
-        const struct muster_word word = muster_word_at(text.at + at, size, in_path);
-        if (word.class != MUSTER_WORD_FIXED || word.size < size ||
-            (in_path && size > PATH_WORD_MAX))
+        }
+        struct muster_bytes rest = {text.at + capitals, text.size - capitals};
+        const struct muster_bytes word = call_take(&text, capitals + count_while(rest, islower));
+        size_t vowels = 0;
+        for (size_t i = 0; i < word.size; i++)
+            vowels += strchr("aeiouy", word.at[i] | 0x20) != NULL;
+        if (word.size < 2 || word.size > PATH_WORD_MAX || vowels == 0)
+            return false;
+        letters += word.size;
+        words++;
+    }
+    return words > 0 && 2 * letters >= 5 * words;
+}
+
+/* Takes the text up to the next '_', '-' or '.', which stays. */
+static struct muster_bytes take_part(struct muster_bytes *text)
+{
+    size_t size = 0;
+    while (size < text->size && !memchr("_-.", text->at[size], 3))
+        size++;
+    return call_take(text, size);
+}
+
+/* Whether it consists of words that are no data, joined by '_', '-' or '.'. */
+static bool is_fixed_segment(struct muster_bytes text)
+{
+    for (; text.size > 0; call_take(&text, 1)) {
+        const struct muster_bytes part = take_part(&text);
+        const bool is_mixed = count_while(part, islower) < part.size;
+        if (part.size > 0 && !is_fixed_word(part, true) && !is_version(part) &&
+            !(is_mixed && is_camel_case(part)))
             return false;
     }
     return true;
 }
 
-static void add_identifier(struct muster_text *name, struct muster_bytes word)
+/* A table or a function. Its parts may end in a version; a date or an id becomes "N". */
+static void add_identifier(struct muster_text *name, struct muster_bytes text)
 {
-    if (is_fixed(word, false))
-        add_word(name, word);
+    char shown[MUSTER_CALL_SIZE];
+    struct muster_text t = muster_text_in(shown, sizeof shown);
+    bool has_word = false;
+    while (text.size > 0) {
+        const struct muster_bytes part = take_part(&text);
+        struct muster_bytes rest = part;
+        const struct muster_bytes letters = call_take(&rest, count_while(rest, isalpha));
+        const bool is_shown = letters.size > 0 && is_fixed_word(letters, false) && rest.size <= 2 &&
+                              count_while(rest, isdigit) == rest.size;
+        has_word |= is_shown;
+        muster_text_add_bytes(&t, is_shown || part.size == 0 ? part : muster_text_bytes("N"));
+        muster_text_add_bytes(&t, call_take(&text, 1));
+    }
+    if (has_word)
+        add_word(name, muster_text_bytes(shown));
 }
 
 /* ---- Redis ---- */
@@ -126,20 +193,20 @@ bool call_name_redis_command(struct muster_text *name, struct muster_bytes data)
     const struct muster_bytes command = take_argument(&data);
     if (!add_keyword(name, command))
         return false;
-    if (is_first && is_listed(command, "MULTI "))
+    if (is_first && word_listed(command, "MULTI "))
         (void)call_name_redis_command(name, data);
-    if (count < 2 || name->length + 1 + DIGEST_SHOWN >= name->size)
+    if (count < 2 || name->length + 1 + DIGEST_SHOWN > CALL_NAME_MAX)
         return true;
     const struct muster_bytes second = take_argument(&data);
-    if (is_listed(command, "EVALSHA EVALSHA_RO ")) {
+    if (word_listed(command, "EVALSHA EVALSHA_RO ")) {
         add_digest(name, second);
-    } else if (is_listed(command, "EVAL EVAL_RO ") && second.size > 0) {
+    } else if (word_listed(command, "EVAL EVAL_RO ") && second.size > 0) {
         muster_sha1_hex(second, digest);
         add_digest(name, (struct muster_bytes){(const uint8_t *)digest, sizeof digest});
-    } else if (is_listed(command, "FCALL FCALL_RO ")) {
+    } else if (word_listed(command, "FCALL FCALL_RO ")) {
         add_identifier(name, second);
-    } else if (is_listed(command, "ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION MEMORY OBJECT PUBSUB "
-                                  "SCRIPT SENTINEL XGROUP XINFO ")) {
+    } else if (word_listed(command, "ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION MEMORY OBJECT "
+                                    "PUBSUB SCRIPT SENTINEL XGROUP XINFO ")) {
         (void)add_keyword(name, second);
     }
     return true;
@@ -147,57 +214,120 @@ bool call_name_redis_command(struct muster_text *name, struct muster_bytes data)
 
 /* ---- HTTP ---- */
 
-static bool is_version(struct muster_bytes segment)
+/* These name the operation even where a key or a secret could stand. */
+static bool is_operation(struct muster_bytes segment)
 {
-    return segment.size == 2 && segment.at[0] == 'v' && isdigit(segment.at[1]);
+    return word_listed(segment, "PUT RANGE DELETERANGE TXN COMPACTION CREATE RENEW DESTROY GET SET "
+                              "DELETE LIST INFO REVOKE REFRESH LOOKUP ROTATE ");
 }
 
-/* Whether all that follows this segment may be a secret. */
-static bool precedes_secret(struct muster_bytes segment)
+/* The name of a method or an operation, which only code chooses. */
+static bool is_symbol(struct muster_bytes text)
 {
-    static const char *const parts[] = {"token", "secret", "passw", "apikey", "api-key", "api_key",
-                                        "credential"};
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-        if (memmem(segment.at, segment.size, parts[i], strlen(parts[i])))
-            return true;
-    return is_listed(segment, "KEY KEYS KV SESSION SESSIONS RESET VERIFY CONFIRM INVITE HOOKS "
-                              "WEBHOOK WEBHOOKS ");
+    for (size_t i = 0; i < text.size; i++)
+        if (!is_word_byte(text.at[i]) && text.at[i] != '.')
+            return false;
+    return text.size > 0;
 }
 
-static void add_path(struct muster_text *name, struct muster_bytes path)
+static void add_path(struct muster_text *name, struct muster_bytes path, bool is_grpc)
 {
-    bool is_secret = false, goes_on = true;
-    for (int i = 0; goes_on && i < SEGMENTS_MAX && name->length + 2 < name->size; i++) {
-        struct muster_bytes segment;
-        goes_on = muster_text_split(&path, '/', &segment) && path.size > 0;
-        const bool is_shown = !is_secret && name->length + 1 + segment.size < name->size &&
-                              (is_version(segment) || is_fixed(segment, true));
+    bool is_data = false;
+    for (bool goes_on = true; goes_on;) {
+        struct muster_bytes segment, verb;
+        goes_on = muster_text_split(&path, '/', &verb) && path.size > 0;
+        (void)muster_text_split(&verb, ':', &segment); /* as in "/jobs/17:cancel" */
+        const bool is_shown = is_grpc   ? is_symbol(segment)
+                              : is_data ? is_operation(segment)
+                                        : is_fixed_segment(segment);
         muster_text_add(name, "/");
-        muster_text_add_bytes(name, is_shown ? segment : muster_text_bytes("*"));
-        is_secret |= precedes_secret(segment);
+        muster_text_add_bytes(name, is_shown && verb.size == 0 ? segment : muster_text_bytes("*"));
+        if (!goes_on && !is_data && verb.size > 0 && is_fixed_segment(verb) && is_symbol(verb)) {
+            muster_text_add(name, " ");
+            muster_text_add_bytes(name, verb);
+        }
+        is_data |= call_segment_precedes_data(segment);
     }
+}
+
+/* What follows the last separator of a value such as "DynamoDB_20120810.PutItem". */
+static struct muster_bytes last_symbol(struct muster_bytes value)
+{
+    while (value.size > 0 && !is_word_byte(value.at[value.size - 1]))
+        value.size--;
+    size_t size = 0;
+    while (size < value.size && is_word_byte(value.at[value.size - 1 - size]))
+        size++;
+    call_take(&value, value.size - size);
+    return value;
+}
+
+void call_http_take_field(struct call_http_request *r, struct muster_bytes name,
+                          struct muster_bytes value)
+{
+    if (muster_text_equal(name, ":method"))
+        r->method = value;
+    else if (muster_text_equal(name, ":path"))
+        r->target = value;
+    else if (word_listed(name, "CONTENT-TYPE "))
+        r->is_grpc = memmem(value.at, value.size, "application/grpc", strlen("application/grpc"));
+    else if (word_listed(name, "X-AMZ-TARGET SOAPACTION X-HTTP-METHOD-OVERRIDE "
+                             "X-APOLLO-OPERATION-NAME "))
+        r->operation = last_symbol(value);
+}
+
+/* Its start and its end say most, and a digest keeps it apart from others. */
+static void add_shortened(struct muster_text *name, const struct muster_text *whole)
+{
+    struct muster_bytes rest = {(const uint8_t *)whole->at, strlen(whole->at)};
+    if (rest.size > CALL_NAME_MAX) {
+        muster_text_add_bytes(name, (struct muster_bytes){rest.at, HEAD_SHOWN});
+        muster_text_add(name, "~");
+        muster_text_add_hex(name, muster_crc32c(0, rest.at, rest.size) >> 8, DIGEST_SHOWN);
+        muster_text_add(name, "~");
+        call_take(&rest, rest.size - (CALL_NAME_MAX - name->length));
+        call_take(&rest, rest.at[0] == '*');
+    }
+    muster_text_add_bytes(name, rest);
+}
+
+bool call_name_http(struct muster_text *name, const struct call_http_request *r)
+{
+    char text[LONG_NAME];
+    struct muster_text whole = muster_text_in(text, sizeof text);
+    struct muster_bytes query = r->target, path, before, operation = r->operation;
+    if (!add_keyword(&whole, r->method))
+        return false;
+    (void)muster_text_split(&query, '?', &path);
+    while (query.size > 0) {
+        (void)muster_text_split(&query, '&', &before);
+        operation = begins_with(before, "Action=") ? last_symbol(before) : operation;
+    }
+    const bool is_absolute = begins_with(path, "http://") || begins_with(path, "https://");
+    for (int i = 0; is_absolute && i < 3; i++) /* the host may have a login */
+        (void)muster_text_split(&path, '/', &before);
+    if (is_absolute || begins_with(call_take(&path, 1), "/")) {
+        muster_text_add(&whole, " ");
+        add_path(&whole, path, r->is_grpc);
+        muster_text_add(&whole, operation.size > 0 ? " " : "");
+        muster_text_add_bytes(&whole, operation);
+    }
+    add_shortened(name, &whole);
+    return true;
 }
 
 bool call_name_http_request(struct muster_text *name, struct muster_bytes data)
 {
-    struct muster_bytes line, method, target, before;
+    struct call_http_request r = {0};
+    struct muster_bytes line, field;
     const bool is_whole = muster_text_split(&data, '\n', &line);
-    (void)muster_text_split(&line, ' ', &method);
-    const bool has_target = muster_text_split(&line, ' ', &target) || !is_whole;
-    if (is_whole ? !begins_with(line, "HTTP/1.") : !begins_with(target, "/"))
+    (void)muster_text_split(&line, ' ', &r.method);
+    (void)muster_text_split(&line, ' ', &r.target);
+    if (is_whole ? !begins_with(line, "HTTP/1.") : !begins_with(r.target, "/"))
         return false;
-    if (!add_keyword(name, method))
-        return false;
-    (void)muster_text_split(&target, '?', &before);
-    target = before;
-    const bool is_absolute = begins_with(target, "http://") || begins_with(target, "https://");
-    for (int i = 0; is_absolute && i < 3; i++) /* the host may have a login */
-        (void)muster_text_split(&target, '/', &before);
-    if (has_target && (is_absolute || begins_with(call_take(&target, 1), "/"))) {
-        muster_text_add(name, " ");
-        add_path(name, target);
-    }
-    return true;
+    while (muster_text_split(&data, '\n', &line) && muster_text_split(&line, ':', &field))
+        call_http_take_field(&r, field, line);
+    return call_name_http(name, &r);
 }
 
 /* ---- SQL ---- */
@@ -253,7 +383,7 @@ static struct muster_bytes take_object(struct muster_bytes *sql)
         skip_any(sql, " \t\r\n\"`");
         const struct muster_bytes word = take_word(sql);
         skip_any(sql, "\"`");
-        if (!begins_with(*sql, ".") && !is_listed(word, "ONLY RECURSIVE IGNORE "))
+        if (!begins_with(*sql, ".") && !word_listed(word, "ONLY RECURSIVE IGNORE LOW_PRIORITY "))
             return word;
         skip_any(sql, ".");
     }
@@ -263,7 +393,7 @@ static struct muster_bytes take_object(struct muster_bytes *sql)
 static bool add_clause(struct muster_text *name, struct muster_bytes sql, const char *keywords)
 {
     for (struct muster_bytes word; (word = next_word(&sql)).size > 0;) {
-        if (!is_listed(word, keywords))
+        if (!word_listed(word, keywords))
             continue;
         const struct muster_bytes table = take_object(&sql);
         if (table.size == 0) /* a subquery */
@@ -285,7 +415,7 @@ static void add_function(struct muster_text *name, struct muster_bytes sql)
 void call_name_statement(struct muster_text *name, struct muster_bytes sql)
 {
     const struct muster_bytes verb = next_word(&sql);
-    if (!is_listed(verb, "SELECT INSERT UPDATE DELETE WITH BEGIN COMMIT ROLLBACK START END ABORT "
+    if (!word_listed(verb, "SELECT INSERT UPDATE DELETE WITH BEGIN COMMIT ROLLBACK START END ABORT "
                          "SAVEPOINT RELEASE SET RESET SHOW LISTEN UNLISTEN NOTIFY LOCK UNLOCK CALL "
                          "DO MERGE REPLACE UPSERT COPY TRUNCATE CREATE ALTER DROP GRANT REVOKE "
                          "PREPARE EXECUTE DEALLOCATE DECLARE FETCH CLOSE DISCARD VACUUM ANALYZE "
@@ -294,17 +424,18 @@ void call_name_statement(struct muster_text *name, struct muster_bytes sql)
         return;
     }
     (void)add_keyword(name, verb);
-    if (is_listed(verb, "SELECT DELETE ") && add_clause(name, sql, "FROM "))
+    if (word_listed(verb, "SELECT DELETE ") && add_clause(name, sql, "FROM "))
         return;
-    if (is_listed(verb, "SELECT CALL ")) {
+    if (word_listed(verb, "SELECT CALL ")) {
         add_function(name, sql);
-    } else if (is_listed(verb, "INSERT REPLACE MERGE UPSERT ")) {
+    } else if (word_listed(verb, "INSERT REPLACE MERGE UPSERT ")) {
         (void)add_clause(name, sql, "INTO ");
-    } else if (is_listed(verb, "UPDATE WITH COPY ")) {
+    } else if (word_listed(verb, "UPDATE WITH COPY ")) {
         add_identifier(name, take_object(&sql));
-    } else if (is_listed(verb, "CREATE ALTER DROP COMMIT ROLLBACK PREPARE ")) {
+    } else if (word_listed(verb, "CREATE ALTER DROP COMMIT ROLLBACK PREPARE ")) {
         const struct muster_bytes what = next_word(&sql);
-        if (is_listed(what, "TABLE INDEX USER ROLE SCHEMA DATABASE TYPE PREPARED TRANSACTION TO "))
+        if (word_listed(what,
+                        "TABLE INDEX USER ROLE SCHEMA DATABASE TYPE PREPARED TRANSACTION TO "))
             (void)add_keyword(name, what);
     }
 }
@@ -318,8 +449,8 @@ static bool is_verb(struct muster_bytes word)
     while (upper < word.size && word.at[upper] >= 'A' && word.at[upper] <= 'Z')
         upper++;
     if (upper == word.size && upper >= 2)
-        return is_fixed(word, true);
-    return is_listed(word, "GET GETS SET ADD REPLACE APPEND CAS INCR DECR DELETE DEL TOUCH PUT "
+        return is_fixed_word(word, true);
+    return word_listed(word, "GET GETS SET ADD REPLACE APPEND CAS INCR DECR DELETE DEL TOUCH PUT "
                            "READ WRITE RESERVE RELEASE LOCK UNLOCK WATCH PING PUB SUB STATS ");
 }
 

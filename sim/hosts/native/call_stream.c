@@ -4,6 +4,7 @@
 
 #include "config/yaml/memory.h"
 #include "sim/hosts/native/call_names.h"
+#include "sim/hosts/native/http2_calls.h"
 #include "sim/redis/server/resp.h"
 #include "sim/supervisor/net/http_stream.h"
 
@@ -12,7 +13,6 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#define PAUSE          (20 * (int64_t)MUSTER_MILLISECOND) /* between requests that get no reply */
 #define STATEMENTS_MAX 1024
 
 enum { TLS_CHANGE_CIPHER = 20, TLS_HANDSHAKE = 22, TLS_MAJOR = 3 };
@@ -29,6 +29,7 @@ struct call_stream {
     uint64_t arguments; /* of the current Redis command, whose lengths have yet to come */
     uint8_t head[16], head_size; /* the unfinished header of a message or argument */
     struct sv_http_stream http;
+    struct http2_calls *http2; /* null: it has another protocol */
     struct muster_buffer statements; /* struct statement, for those that are prepared */
     size_t replaced;                 /* how many of them have made way for a newer one */
     char prepared[MUSTER_CALL_SIZE]; /* the name of the one whose number MySQL is about to send */
@@ -98,7 +99,7 @@ static const char *statement_name(const struct call_stream *s, struct muster_byt
 static void name_preparation(struct muster_text *name, const char *statement)
 {
     muster_text_add(name, "PREPARE");
-    if (name->length + 1 + strlen(statement) >= name->size)
+    if (name->length + 1 + strlen(statement) > CALL_NAME_MAX)
         return;
     muster_text_add(name, " ");
     muster_text_add(name, statement);
@@ -296,7 +297,7 @@ static bool is_within_message(const struct call_stream *s)
 static struct muster_supervisor_request see_write(void **state, const void *bytes, size_t size,
                                                   int64_t now)
 {
-    const struct muster_bytes data = {bytes, size};
+    struct muster_bytes data = {bytes, size};
     struct muster_supervisor_request part = {0};
     struct muster_text name = muster_text_in(part.name, sizeof part.name);
     static_assert(sizeof part.name == MUSTER_CALL_SIZE, "records hold the same names");
@@ -309,7 +310,14 @@ static struct muster_supervisor_request see_write(void **state, const void *byte
         *state = memset(muster_memory_need(sizeof(struct call_stream)), 0,
                         sizeof(struct call_stream));
     struct call_stream *s = *state;
-    const bool begins = !is_within_message(s) && (!s->is_open || now - s->written_at >= PAUSE);
+    if (!s->has_written && !s->http2)
+        s->http2 = http2_calls_open(&data);
+    if (s->http2) {
+        part.is_partial = http2_calls_write(s->http2, &name, data, now);
+        muster_text_add(&name, name.length == 0 && data.size < size ? "HTTP/2 preface" : "");
+        return part;
+    }
+    const bool begins = !is_within_message(s) && (!s->is_open || now - s->written_at >= CALL_PAUSE);
     s->is_open &= !begins;
     if (s->protocol == CALLS_POSTGRES)
         follow_postgres(s, &name, data);
@@ -336,15 +344,33 @@ static void see_reply(void *state, const void *bytes, size_t size)
     struct call_stream *s = state;
     const uint8_t *data = bytes;
     s->is_open = false;
+    if (s->http2)
+        http2_calls_receive(s->http2, (struct muster_bytes){data, size});
     if (s->prepared[0] && size > MYSQL_HEAD + 4 && data[MYSQL_HEAD] == 0)
         keep_statement(s, (struct muster_bytes){data + MYSQL_HEAD + 1, 4}, s->prepared);
     s->prepared[0] = 0;
 }
 
-static void forget(void *state)
+static uint32_t latest(const void *state)
 {
-    free(((struct call_stream *)state)->statements.at);
-    free(state);
+    const struct call_stream *s = state;
+    return s->http2 ? http2_calls_latest(s->http2) : 0;
 }
 
-const struct muster_supervisor_request_reader call_stream_reader = {see_write, see_reply, forget};
+static bool is_reply(const void *state, uint32_t request, const void *data, size_t size)
+{
+    const struct call_stream *s = state;
+    return request == 0 ||
+           http2_calls_is_reply(s->http2, request, (struct muster_bytes){data, size});
+}
+
+static void forget(void *state)
+{
+    struct call_stream *s = state;
+    http2_calls_free(s->http2);
+    free(s->statements.at);
+    free(s);
+}
+
+const struct muster_supervisor_request_reader call_stream_reader = {see_write, latest, is_reply,
+                                                                    see_reply, forget};

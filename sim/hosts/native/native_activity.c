@@ -90,6 +90,8 @@ void native_record_activity(struct native_run *run, const struct muster_supervis
         request = e->net.request;
         muster_redact_call(run->scenario->redaction, request.name);
         r.call = request.name;
+        r.position = call_bursts_count(&run->node[e->node].bursts, r.call, e->net.peer_port,
+                                       (muster_time)e->time);
     }
     if (muster_event_is_net(r.kind))
         describe_net(run, e, &r);

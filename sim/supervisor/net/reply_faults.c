@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Spoils the reply to one request, as a proxy on the client's side of the connection would. The
- * reply is the first new data that the server sends once the request has reached it. */
+ * reply is the first new data that the server sends once the request has reached it, unless
+ * the request reader knows better. */
 #include "sim/supervisor/net/socket_state.h"
 
 #define TIME_TO_READ (20 * MILLISECOND) /* half of a reply */
@@ -73,13 +74,15 @@ bool sv_reply_fault_drops(struct sv_socket *s, const struct sv_packet *p, const 
 {
     struct sv_reply_fault *f = &s->tcp.fault;
     const bool is_new = p->sequence <= s->tcp.received && p->sequence + p->size > s->tcp.received;
-    if (f->stage == REPLY_AWAITED && is_new && p->acknowledged > f->offset) {
+    const size_t old = s->tcp.received - p->sequence;
+    if (f->stage == REPLY_AWAITED && is_new && p->acknowledged > f->offset &&
+        (!s->tcp.requests || sv.options.request_reader->is_reply(s->tcp.requests, f->request,
+                                                                 data + old, p->size - old))) {
         f->replied_at = sv_now();
         f->stage = f->how == MUSTER_SV_REPLY_COMPLETE ? REPLY_DELIVERED
                    : strikes(s)                       ? REPLY_HELD
                                                       : REPLY_UNSPOILED;
         if (f->stage == REPLY_HELD && f->how != MUSTER_SV_REPLY_NEVER) {
-            const size_t old = s->tcp.received - p->sequence;
             if (f->how != MUSTER_SV_REPLY_HALF)
                 sv_notify_packet(p, MUSTER_SV_LOST, NULL);
             cut_reply(s, data + old, p->size - old);
@@ -108,6 +111,8 @@ void muster_supervisor_spoil_reply(uint64_t connection, uint64_t offset,
         return;
     sv_event_cancel(&f->timer);
     *f = (struct sv_reply_fault){.stage = REPLY_AWAITED, .how = how, .tag = tag, .offset = offset};
+    if (s->tcp.requests)
+        f->request = sv.options.request_reader->latest(s->tcp.requests);
 }
 
 static void release(struct sv_socket *s)

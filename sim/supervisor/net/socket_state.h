@@ -90,6 +90,7 @@ struct sv_reply_fault {
     } stage;
     enum muster_supervisor_reply how;
     uint32_t tag;
+    uint32_t request; /* as the request reader knows it */
     bool holds_fin;
     uint64_t offset; /* of the request's last write */
     int64_t replied_at;

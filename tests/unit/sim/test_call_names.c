@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which writes of a client begin a call, and its name. */
 #include "core/base/text.h"
+#include "sim/hosts/native/call_bursts.h"
+#include "sim/hosts/native/call_names.h"
 #include "sim/hosts/native/call_stream.h"
 #include "tests/lib/unit_test.h"
 
@@ -114,14 +116,23 @@ TEST(http)
         {"/reset-password/hunter/now", "/reset-password/*/*"},
         {"/v1/kv/alice", "/v1/kv/*"},
         {"http://user:hunter@api/orders", "/orders"},
-        {"/one/two/three/four/five", "/one/two/three/four"},
-        {"/subscriptions/notifications/organizations/x", "/subscriptions/notifications/*/x"}};
+        {"/resetPassword/hunter", "/resetPassword/*"},
+        {"/share/xKqTzWpLmN", "/share/*"},
+        {"/v3/kv/put", "/v3/kv/put"},
+        {"/api/getOrder", "/api/getOrder"},
+        {"/api/ListURLsById", "/api/ListURLsById"},
+        {"/apis/v1beta1/events_v2/user1", "/apis/v1beta1/events_v2/*"},
+        {"/v1/jobs/17:cancel", "/v1/jobs/* cancel"},
+        {"/?Version=1&Action=SendMessage&Body=hunter", "/ SendMessage"},
+        {"/tenants/7/orders/17/pay", "/tenants/*/orders/*/pay"}};
     char line[128], name[64];
     for (size_t i = 0; i < ROWS(rows); i++) {
         (void)snprintf(line, sizeof line, "DELETE %s HTTP/1.1\r\n\r\n", rows[i][0]);
         (void)snprintf(name, sizeof name, "DELETE %s", rows[i][1]);
         expect(line, strlen(line), name, false);
     }
+    expect(BYTES("POST / HTTP/1.1\r\nx-amz-target: DynamoDB_20120810.PutItem\r\n\r\n"),
+           "POST / PutItem", false);
     expect(BYTES("POST /x HTTP/1.1\r\nContent-Length: 6\r\n\r\n"), "POST /x", true);
     reply(BYTES("HTTP/1.1 100 Continue\r\n\r\n"));
     expect(BYTES("GET /y"), "", false);
@@ -129,6 +140,101 @@ TEST(http)
     expect(BYTES("\x16\x03\x01\x00\x01\x01"), "TLS handshake", false);
     expect(BYTES("\x17\x03\x03\x00\x04SET "), "8-15 bytes", false);
     reconnect();
+}
+
+static struct muster_supervisor_request name_long_path(const char *middle)
+{
+    char line[256];
+    const int size = snprintf(line, sizeof line, "GET /subscriptions/organizations/%s/alerts/"
+                              "destinations/preferences/confirmations HTTP/1.1\r\n\r\n", middle);
+    return call_stream_reader.write(&stream, line, (size_t)size, now);
+}
+
+TEST(long_paths_stay_apart)
+{
+    const struct muster_supervisor_request a = name_long_path("users"), b = name_long_path("teams");
+    assert_string_not_equal(a.name, b.name);
+    assert_non_null(strstr(a.name, "/preferences/confirmations"));
+    assert_true(strlen(a.name) + CALL_POSITION_ROOM < MUSTER_CALL_SIZE);
+    reconnect();
+}
+
+enum { DATA, HEADERS, PING = 6, CONTINUATION = 9, END_STREAM = 1, END_HEADERS = 4, PADDED = 8 };
+
+static void put_frame(uint8_t type, uint8_t flags, uint8_t id, const char *body, size_t size)
+{
+    const uint8_t head[] = {0, 0, size, type, flags, 0, 0, 0, id};
+    append(head, sizeof head);
+    append(body, size);
+}
+
+/* Returns whether the frames so far have the reply to the latest call. */
+static bool reply_with_frames(void)
+{
+    const bool is_reply = call_stream_reader.is_reply(stream, call_stream_reader.latest(stream),
+                                                      message, message_size);
+    reply(message, message_size);
+    message_size = 0;
+    return is_reply;
+}
+
+TEST(http2)
+{
+    expect(BYTES("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), "HTTP/2 preface", false);
+    put_frame(PING, 0, 0, BYTES("12345678"));
+    expect_message("", false);
+    put_frame(HEADERS, PADDED, 1, BYTES("\x02\x83\x44\x0e/a.v1.KV/Put2x.."));
+    put_frame(CONTINUATION, END_HEADERS, 1, BYTES("\x5f\x10" "application/grpc"));
+    expect_message("POST /a.v1.KV/Put2x", true);
+    put_frame(DATA, 0, 1, BYTES("hunter"));
+    expect_message("", false);
+    put_frame(PING, 0, 0, BYTES("12345678"));
+    put_frame(HEADERS, END_HEADERS, 1, BYTES("\x88"));
+    assert_false(reply_with_frames());
+    put_frame(DATA, 0, 1, BYTES("x"));
+    assert_true(reply_with_frames());
+    put_frame(DATA, 0, 1, BYTES("another message"));
+    expect_message("POST /a.v1.KV/Put2x", false);
+    put_frame(HEADERS, END_HEADERS | END_STREAM, 3, BYTES("\x83\xbf\xbe")); /* from the table */
+    expect_message("POST /a.v1.KV/Put2x", false);
+    put_frame(DATA, 0, 1, BYTES("of the other stream"));
+    assert_false(reply_with_frames());
+    put_frame(HEADERS, END_HEADERS | END_STREAM, 3, BYTES("\x88"));
+    assert_true(reply_with_frames());
+    reconnect();
+}
+
+TEST(patterns)
+{
+    static const struct {
+        const char *pattern, *name;
+        bool matches;
+    } rows[] = {{"POST /orders/*", "POST /orders/*", true},
+                {"POST /orders/*", "POST /orders/search", false},
+                {"POST /api/*", "POST /api/chargeCard", true},
+                {"POST /api/* [2]", "POST /api/chargeCard", false},
+                {"POST /v3/kv/*", "POST /v3/kv/put", true},
+                {"POST /", "POST / PutItem", true},
+                {"GET /a/*/b/*", "GET /a/*/b/*/c", true},
+                {"GET /a/*", "GET /a/*/b", false},
+                {"INSERT INTO", "INSERT INTO events_v2", true},
+                {"INSERT INTO", "INSERT INTO events", false},
+                {"COMMIT [2]", "COMMIT", true},
+                {"COMMIT [1]", "COMMIT", false}};
+    for (size_t i = 0; i < ROWS(rows); i++)
+        assert_int_equal(call_pattern_matches(rows[i].pattern, rows[i].name, 2), rows[i].matches);
+}
+
+TEST(bursts)
+{
+    static const unsigned rows[][2] = {{1000, 1}, {1001, 2}, {1060, 3}, {2000, 1}, {2001, 2},
+                                       {2400, 1}, {2500, 1}, {2600, 1}, {2601, 2}, {2700, 1}};
+    struct call_bursts bursts = {0};
+    for (size_t i = 0; i < ROWS(rows); i++) {
+        const muster_time at = rows[i][0] * MUSTER_MILLISECOND;
+        (void)call_bursts_count(&bursts, "BEGIN", 1, at);
+        assert_int_equal(call_bursts_count(&bursts, "COMMIT", 1, at), rows[i][1]);
+    }
 }
 
 static void start_postgres(void)
@@ -150,7 +256,8 @@ TEST(statements)
         {"SELECT /* /* */ FROM hunter */ 1", "SELECT"},
         {"SELECT \"hunter\"", "SELECT"},
         {"SELECT pg_advisory_lock($1)", "SELECT pg_advisory_lock"},
-        {"DELETE FROM jobs_20270104", "DELETE FROM"},
+        {"DELETE FROM jobs_20270104", "DELETE FROM jobs_N"},
+        {"INSERT INTO oauth2_tokens_v2", "INSERT INTO oauth2_tokens_v2"},
         {"WITH RECURSIVE locked AS (SELECT 1) SELECT 2", "WITH locked"},
         {"CREATE USER hunter PASSWORD 'hunter'", "CREATE USER"},
         {"SET password = hunter", "SET"},
