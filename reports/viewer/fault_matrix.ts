@@ -6,10 +6,11 @@ import type { Matrix, MatrixCell, MatrixRow } from './report_data';
 /* Returns what opens the finding with this path, if the report has it. */
 export type FindingOpener = (path: string) => (() => void) | undefined;
 
-const KINDS = { nodes: 'Nodes', leader: 'Leader', service: 'Service', link: 'Links', call: 'Calls',
-    file: 'File operations' };
-const SIGNS = { passed: '✓', failed: '✕', not_run: '○', off: 'off' };
-const REASONS = { no_effect: 'The fault had no effect, or its inputs were not judged.',
+const KINDS = { deployment: 'Drills', action: 'Actions', nodes: 'Nodes', leader: 'Leader',
+    link: 'Links', call: 'Calls', file: 'File operations' };
+const SIGNS = { passed: '✓', failed: '✕', not_judged: '?', not_run: '○', off: 'off' };
+const REASONS: Partial<Record<string, string>> = {
+    no_effect: 'The fault had no effect, or its inputs were not judged.',
     other_shard: 'It belongs to another shard.' };
 const STEPS: Partial<Record<string, [down: number, right: number]>> = {
     ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
@@ -22,11 +23,12 @@ function words(name: string): string {
 function progress({ rows, done, total, rows_left_out, cpu_left_ns }: Matrix): string {
     const cells = rows.flatMap((row) => row.cells);
     const counts = Object.entries({
-        'of them earlier': cells.filter((cell) => cell.earlier).length,
         'failed': cells.filter((cell) => cell.state === 'failed').length,
+        'not judged': cells.filter((cell) => cell.state === 'not_judged').length,
         'without effect': cells.filter((cell) => cell.reason === 'no_effect').length,
         'in other shards': cells.filter((cell) => cell.reason === 'other_shard').length,
-        'rows did not fit': rows_left_out });
+        'rows did not fit': rows_left_out,
+        'tried only by earlier campaigns': cells.filter((cell) => cell.earlier).length });
     const seconds = Math.floor(cpu_left_ns / 1e9) + 1;
     const rest = seconds < 120 ? `${String(seconds)} s` : `${String(Math.round(seconds / 60))} min`;
     return `${String(done)} of ${String(total)} cells done`
@@ -58,10 +60,10 @@ function cellSign(row: MatrixRow, cell: MatrixCell, summary: string,
         : element('span', `cell ${state}`, SIGNS[state]);
     if (open) /* with the focus, the details could grow over the button before it is released */
         sign.addEventListener('mousedown', (event) => { event.preventDefault(); });
-    const outcome = [words(state), earlier && 'in an earlier campaign',
+    const outcome = [words(state), earlier && 'since an earlier campaign',
         input && `with input ${String(input)}`];
     const lines = [`${row.label}, ${column}: ${outcome.filter(Boolean).join(' ')}`, `${summary}.`,
-        reason && REASONS[reason], enable && `To turn it on: ${enable}`,
+        reason && (REASONS[reason] ?? `Why: ${reason}.`), enable && `To turn it on: ${enable}`,
         finding && `Finding: ${finding}`];
     return explained(sign, lines.filter(Boolean).join('\n'));
 }

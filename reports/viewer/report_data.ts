@@ -269,10 +269,10 @@ export interface MatrixRow {
 
 export interface MatrixCell {
     column: string;
-    state: 'passed' | 'failed' | 'not_run' | 'off';
+    state: 'passed' | 'failed' | 'not_judged' | 'not_run' | 'off';
     input?: number;
     earlier?: boolean;
-    reason?: 'no_effect' | 'other_shard';
+    reason?: string; /* `no_effect`, `other_shard`, or why a drill is not judged */
     enable?: string;
     finding?: string; /* the `path` of a ScenarioResult */
 }

@@ -128,11 +128,15 @@ static void write_stack(struct muster_file_site *site, const char *stack)
 }
 
 /* In a full table, a new site replaces the one that has been idle longest, as those of start-up. */
-static void add_site(struct muster_operations *all, struct muster_operation op, const char *stack)
+static void add_site(struct muster_operation_watch *x, struct muster_operation op,
+                     const char *stack)
 {
+    struct muster_operations *all = x->result;
     struct muster_file_site new = {.op = op}, *place = all->site;
     write_stack(&new, op.sample.kind == MUSTER_EVENT_FILE_WRITTEN ? NULL : stack);
     new.op.key = muster_crc32c(op.sample.site, new.stack, strlen(new.stack));
+    if (op.last >= x->from + (x->until - x->from) / 2)
+        all->late_sites += muster_key_set_add(&x->kinds, new.op.key);
     for (struct muster_file_site *s = all->site; s < all->site + all->site_count; s++) {
         if (s->op.key == new.op.key) {
             new.op.count += s->op.count;
@@ -149,8 +153,9 @@ static void add_site(struct muster_operations *all, struct muster_operation op, 
 /* ---- calls ---- */
 
 /* In a full table, a new kind replaces the one that has been idle longest. */
-static struct muster_call_kind *find_call(struct muster_operations *all, uint32_t key)
+static struct muster_call_kind *find_call(struct muster_operation_watch *x, uint32_t key)
 {
+    struct muster_operations *all = x->result;
     struct muster_call_kind *place = all->call;
     for (struct muster_call_kind *c = all->call; c < all->call + all->call_count; c++) {
         if (c->key == key)
@@ -159,8 +164,7 @@ static struct muster_call_kind *find_call(struct muster_operations *all, uint32_
     }
     if (all->call_count < MUSTER_CALL_KINDS)
         place = &all->call[all->call_count++];
-    else
-        all->calls_dropped++;
+    all->calls_seen += muster_key_set_add(&x->kinds, key);
     *place = (struct muster_call_kind){.key = key};
     return place;
 }
@@ -205,7 +209,7 @@ static void add_call(struct muster_operation_watch *x, const struct muster_recor
     const uint32_t ends =
         mix(x->kind_of[r->process], is_of_store ? MUSTER_PEER_STORE : x->kind_of[peer]);
     struct muster_call_kind *c =
-        find_call(x->result, muster_crc32c(mix(ends, port), r->call, strlen(r->call)));
+        find_call(x, muster_crc32c(mix(ends, port), r->call, strlen(r->call)));
     if (!c->name[0]) {
         (void)snprintf(c->name, sizeof c->name, "%s", r->call);
         c->first = r->time;
@@ -220,6 +224,7 @@ static void add_call(struct muster_operation_watch *x, const struct muster_recor
     if (r->time < x->from)
         return;
     c->count++;
+    c->at_position[muster_time_since(r->position, 1)]++;
     muster_member_set_add(&c->callers, r->process);
 }
 
@@ -370,7 +375,7 @@ void muster_operations_record(struct muster_operation_watch *x, const struct mus
     if (r->time >= x->until || !classify(x, &op, r) || r->time < x->from)
         return;
     if (!x->routine && op.family == MUSTER_FAMILY_FILE)
-        add_site(x->result, op, r->stack);
+        add_site(x, op, r->stack);
     if (x->routine && muster_features_has(x->routine, op.key))
         add_routine(x, op);
     else if (x->phase != MUSTER_BEFORE_FAULTS)
@@ -385,6 +390,7 @@ void muster_operations_restart(struct muster_operation_watch *x, muster_time fro
     x->result->programs = x->result->restarts = x->result->count = x->result->site_count = 0;
     for (uint32_t i = 0; i < x->result->call_count; i++) {
         x->result->call[i].count = 0;
+        memset(x->result->call[i].at_position, 0, sizeof x->result->call[i].at_position);
         x->result->call[i].callers = (struct muster_member_set){{0}};
     }
     memset(x->rows, 0, sizeof x->rows);

@@ -55,6 +55,20 @@ struct muster_file_site {
     char stack[MUSTER_TRIGGER_STACK_SIZE]; /* for a trigger; empty: not known */
 };
 
+/* Counts distinct hashes. Beyond a few thousand it misses some. Empty when zeroed. */
+struct muster_key_set {
+    uint64_t bits[512];
+};
+
+/* Returns whether it is new. */
+static inline bool muster_key_set_add(struct muster_key_set *s, uint32_t key)
+{
+    uint64_t *word = &s->bits[key / 64 % 512];
+    const bool is_new = !(*word >> key % 64 & 1);
+    *word |= UINT64_C(1) << key % 64;
+    return is_new;
+}
+
 /* The calls of one name, from one kind of node to a port of another kind or of their own. */
 struct muster_call_kind {
     char name[MUSTER_CALL_SIZE];
@@ -66,7 +80,7 @@ struct muster_call_kind {
     uint32_t key;
     muster_time first, last;
     /* In the period for faults: */
-    uint32_t count;
+    uint32_t count, at_position[MUSTER_CALL_POSITIONS]; /* by position in a burst, from 0 */
     struct muster_member_set callers;
 };
 
@@ -83,7 +97,8 @@ struct muster_operations {
         muster_time started; /* first after a fault; 0: never */
     } action[MUSTER_ACTIONS_MAX]; /* of daemons */
     uint32_t count, site_count, call_count, action_count;
-    uint32_t calls_dropped; /* kinds that did not fit */
+    /* Kinds, also those that did not fit; sites only once half of the period has passed. */
+    uint32_t calls_seen, late_sites;
     struct muster_operation at[MUSTER_FAMILIES * MUSTER_OPERATIONS_PER_FAMILY];
     struct muster_file_site site[MUSTER_OPERATIONS_PER_FAMILY]; /* only of the baseline */
     /* All of the baseline, start-up included. Of other runs, those after the first fault. */
@@ -102,6 +117,7 @@ struct muster_operation_watch {
     uint8_t phase;
     uint32_t rows[MUSTER_FAMILIES];
     uint16_t slot[MUSTER_OPERATION_SLOTS]; /* a hash table of 1 + index in the result */
+    struct muster_key_set kinds;
     muster_time instant;
     uint32_t trigger[MUSTER_OPERATION_MEMORY], trigger_count; /* that match in this microsecond */
     uint8_t previous[MUSTER_OPERATION_SLOTS]; /* the last record's kind, by hash of node and file */

@@ -33,7 +33,7 @@ const char *check_idle_reset(const struct aim *a, const struct muster_matrix_row
 
 const char *check_caller(const struct aim *a, const struct muster_matrix_row *row)
 {
-    if (row->is_load)
+    if (row->is_load || row->steps > 0)
         return COLUMN_UNSUITED;
     return muster_member_set_has(plan_members(a->f), row->node) ? NULL
                                                                 : "add the caller to `fuzz.nodes`";
@@ -69,11 +69,16 @@ static struct muster_plan_entry *await_call(const struct cell_turn *c, uint32_t 
     return e;
 }
 
+/* Each attempt at a handshake gets one step further. */
 static void break_reply(const struct cell_turn *c, uint32_t caller)
 {
-    struct muster_plan_entry *e = await_call(c, caller, 0);
-    c->a->p->count += e && ENTRY_SET(e, WORD("reset", plan_victim_name(c->a->f, caller)),
-                                     WORD("reply", c->column->how));
+    for (uint32_t i = 0; i == 0 || i < c->row->steps; i++) {
+        struct muster_plan_entry *e = await_call(c, caller, 0);
+        if (e && c->row->steps > 0)
+            memcpy(e->when.calls, c->a->f->matrix->step[c->row->first_step + i], MUSTER_CALL_SIZE);
+        c->a->p->count += e && ENTRY_SET(e, WORD("reset", plan_victim_name(c->a->f, caller)),
+                                         WORD("reply", c->column->how));
+    }
 }
 
 /* A pause has to outlast the peers' work, or their timeouts. */

@@ -37,6 +37,7 @@ struct muster_column {
     column_maker *add;
     const char *how; /* for a maker with several columns */
     bool loses_power; /* so the scenario must allow that variant of `crash` */
+    bool opens;              /* for a row that comes first */
     muster_fault_set others; /* kinds that will do in place of `fault` */
 };
 

@@ -214,6 +214,15 @@ static bool write_store(struct muster_plan_entry *e, const struct muster_plan *p
     }
 }
 
+/* Redlock exists for the outage of one master. */
+static bool draw_master(struct muster_plan_entry *e, const struct muster_plan *p,
+                        const struct muster_plan_frame *f, struct muster_random *r)
+{
+    const uint32_t masters = f->real_programs ? p->scenario->store.masters : 1;
+    return masters == 1 || one_in(r, 2) ||
+           ENTRY_ADD(e, FORMAT("master", "%u", (unsigned)muster_random_between(r, 1, masters)));
+}
+
 static bool write_disk(struct muster_plan_entry *e, const struct muster_plan *p,
                        const struct muster_plan_frame *f, struct muster_random *r)
 {
@@ -416,7 +425,7 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
         return write_target(e, p, r);
     default:
         if (strncmp(name, "store_", strlen("store_")) == 0)
-            return write_store(e, p, f, r);
+            return write_store(e, p, f, r) && draw_master(e, p, f, r);
         if (strncmp(name, "disk_", strlen("disk_")) == 0)
             return write_disk(e, p, f, r);
         return write_order(e, p, f, r);

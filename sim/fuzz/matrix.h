@@ -14,6 +14,7 @@
 
 #define MUSTER_MATRIX_ROWS  320
 #define MUSTER_MATRIX_CELLS 2048
+#define MUSTER_MATRIX_STEPS 96 /* of all handshakes */
 
 enum muster_row_kind {
     MUSTER_ROW_NONE,
@@ -50,6 +51,11 @@ struct muster_matrix_row {
     /* Its cells are less urgent: the node or disk of a dependency, or traffic that is not between
      * a program and its dependency. */
     bool is_secondary;
+    bool comes_first;    /* a routine call that changes something in a dependency */
+    bool is_repeat;      /* a call that is not the first of its name in a request */
+    bool is_minor;       /* a call that a driver makes by itself, or a repeated read */
+    uint8_t first_step, steps; /* a handshake's calls, in the matrix's `step`; else no steps */
+    uint8_t master;      /* the only one of Redis that fails, from 1; 0: all do */
     bool is_load;        /* `node` only runs commands */
     bool is_of_leader;   /* only the leader makes this call */
     bool has_connection; /* as opposed to datagrams */
@@ -83,6 +89,7 @@ enum muster_cell_tier {
     MUSTER_ROUTINE,
     MUSTER_SECONDARY,
     MUSTER_RARE,
+    MUSTER_LAST, /* a dependency's own recovery */
     MUSTER_TIERS,
 };
 
@@ -95,7 +102,8 @@ struct muster_matrix_cell {
     uint8_t pattern, state, tier, repeat;
     bool is_retry;    /* its fault has had no effect once */
     bool runs_alone;
-    bool is_earlier;  /* an earlier campaign has done it */
+    bool comes_first; /* while it is in the first tier, it precedes all but drills */
+    uint32_t tried_in; /* the latest campaign of its corpus that has finished it; 0: none */
     uint32_t symptom; /* of its failure: see muster_fuzz_add_failure */
     uint64_t input;   /* the number of its latest; 0: none */
     char enable[96];  /* if it is off: what to write or remove; if it is not judged: why */
@@ -107,11 +115,18 @@ struct muster_matrix {
     uint64_t baseline; /* a hash of that run, and of the checks */
     uint32_t shard, shards;
     struct muster_skipped skipped;
-    const struct muster_matrix *earlier; /* whose finished cells count; may be null */
+    /* The cells that it has tried run last. Its results count only if it has the same `baseline`,
+     * as an interrupted shard has. May be null. */
+    const struct muster_matrix *earlier;
 
     bool is_open;
     uint32_t row_count, cell_count;
+    uint32_t campaign; /* its number in its corpus, from 1 */
     uint32_t left_out; /* rows that did not fit */
+    struct muster_key_set misfits;
+    struct muster_member_set dependencies, sql_servers;
+    uint32_t step_count;
+    char step[MUSTER_MATRIX_STEPS][MUSTER_CALL_SIZE];
     uint64_t inputs;   /* that it has made */
     int64_t lead;      /* of those over its share: see schedule.c */
     uint32_t share;    /* of the latest turn that had any, in percent */
@@ -157,7 +172,7 @@ void muster_matrix_judge(struct muster_matrix *m, const struct muster_plan *p,
 
 struct muster_matrix_totals {
     uint32_t cells[MUSTER_CELL_STATES];
-    uint32_t earlier;     /* of those that have passed */
+    uint32_t earlier;     /* of those that are due: an earlier campaign has tried them */
     uint32_t inputs_left; /* an estimate for those that are due or running, without the search */
 };
 struct muster_matrix_totals muster_matrix_total(const struct muster_matrix *m);
@@ -172,5 +187,7 @@ void muster_matrix_write(FILE *out, const struct muster_matrix *m, uint32_t scen
 /* Add the cells of that scenario to a matrix that makes no more inputs, and set its `baseline`
  * unless it is open. Other lines are skipped, and so are the cells of unknown patterns. */
 void muster_matrix_read(struct muster_matrix *m, const char *text, uint32_t scenario);
+/* Make the cells of a matrix that was read from a corpus due. They only keep their turns. */
+void muster_matrix_keep_order_only(struct muster_matrix *m);
 
 #endif

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Stores the cells of a matrix: see matrix.h. A line has these fields, separated by tabs: "cell",
  * the scenario, the baseline's hash, the symptom, the state, the pattern, the kind of row, its
- * label, and how to turn the cell on. */
+ * label, how to turn the cell on, and the latest campaign that has tried it, which is optional. */
 #include "sim/fuzz/patterns.h"
 
 #include <inttypes.h>
 
-enum { TAG, SCENARIO, BASELINE, SYMPTOM, STATE, PATTERN, KIND, LABEL, ENABLE, FIELDS };
+enum { TAG, SCENARIO, BASELINE, SYMPTOM, STATE, PATTERN, KIND, LABEL, ENABLE, TRIED_IN, FIELDS };
 
 const char *const muster_row_kind_names[MUSTER_ROW_KINDS + 1] = {
     "", "deployment", "action", "nodes", "leader", "link", "call", "file", NULL};
@@ -26,13 +26,31 @@ const struct muster_matrix_cell *muster_matrix_find(const struct muster_matrix *
     return NULL;
 }
 
+/* A cell that has failed runs again at its usual turn, since the bug may be fixed. */
+static uint32_t find_latest_try(const struct muster_matrix *m, const struct muster_matrix_cell *c)
+{
+    if (c->state == MUSTER_CELL_FAILED)
+        return 0;
+    const bool is_finished = c->state >= MUSTER_CELL_NO_EFFECT && c->input > 0;
+    return is_finished ? m->campaign : c->tried_in;
+}
+
 void muster_matrix_write(FILE *out, const struct muster_matrix *m, uint32_t scenario)
 {
     for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++)
-        fprintf(out, "cell\t%" PRIu32 "\t%" PRIu64 "\t%" PRIu32 "\t%s\t%s\t%s\t%s\t%s\n", scenario,
-                m->baseline, c->symptom, state_names[c->repeat ? TO_REPEAT : c->state],
+        fprintf(out, "cell\t%u\t%" PRIu64 "\t%u\t%s\t%s\t%s\t%s\t%s\t%u\n", scenario, m->baseline,
+                c->symptom, state_names[c->repeat ? TO_REPEAT : c->state],
                 muster_patterns[c->pattern].name, muster_row_kind_names[m->row[c->row].kind],
-                m->row[c->row].label, c->enable);
+                m->row[c->row].label, c->enable, find_latest_try(m, c));
+}
+
+void muster_matrix_keep_order_only(struct muster_matrix *m)
+{
+    m->baseline = 0;
+    for (struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++)
+        if (c->state > MUSTER_CELL_OFF)
+            *c = (struct muster_matrix_cell){.row = c->row, .pattern = c->pattern,
+                                             .state = MUSTER_CELL_DUE, .tried_in = c->tried_in};
 }
 
 /* The index of the first name that equals the field; that of the final null if none does. */
@@ -44,17 +62,14 @@ static uint32_t find_name(const char *const *names, struct muster_bytes field)
     return i;
 }
 
-/* False unless the line has exactly that many. */
+/* False unless the line has that many. The last may be missing, and is then empty. */
 static bool split(const char *line, const char *end, struct muster_bytes field[static FIELDS])
 {
-    for (uint32_t i = 0; i < FIELDS; i++) {
-        const char *tab = memchr(line, '\t', (size_t)(end - line));
-        if ((tab == NULL) != (i == FIELDS - 1))
-            return false;
-        field[i] = (struct muster_bytes){(const uint8_t *)line, (size_t)((tab ? tab : end) - line)};
-        line = tab ? tab + 1 : end;
-    }
-    return true;
+    struct muster_bytes rest = {(const uint8_t *)line, (size_t)(end - line)};
+    uint32_t tabs = 0;
+    for (uint32_t i = 0; i < FIELDS; i++)
+        tabs += muster_text_split(&rest, '\t', &field[i]);
+    return tabs >= ENABLE && tabs < FIELDS;
 }
 
 static void add_cell(struct muster_matrix *m, const struct muster_matrix_row *row,
@@ -63,8 +78,11 @@ static void add_cell(struct muster_matrix *m, const struct muster_matrix_row *ro
     const struct muster_matrix_cell *known = muster_matrix_find(m, row->label, c.pattern);
     while (c.row < m->row_count && strcmp(m->row[c.row].label, row->label) != 0)
         c.row++;
-    if (known && known->state < c.state)
-        m->cell[known - m->cell] = c;
+    if (known) {
+        const uint32_t tried_in = (uint32_t)muster_time_max(known->tried_in, c.tried_in);
+        m->cell[known - m->cell] = known->state < c.state ? c : *known;
+        m->cell[known - m->cell].tried_in = tried_in;
+    }
     if (known || c.row == MUSTER_MATRIX_ROWS || m->cell_count == MUSTER_MATRIX_CELLS)
         return;
     if (c.row == m->row_count)
@@ -86,6 +104,9 @@ static void read_line(struct muster_matrix *m, const char *line, const char *end
     struct muster_matrix_cell c = {.state = state == TO_REPEAT ? MUSTER_CELL_PASSED : state,
                                    .repeat = state == TO_REPEAT ? MUSTER_REPEAT_DUE : 0,
                                    .symptom = (uint32_t)number[SYMPTOM]};
+    if (muster_text_parse_u64(field[TRIED_IN], &number[TRIED_IN]) != 0)
+        number[TRIED_IN] = c.state == MUSTER_CELL_PASSED || c.state == MUSTER_CELL_NO_EFFECT;
+    c.tried_in = (uint32_t)muster_time_min(number[TRIED_IN], INT32_MAX);
     while (c.pattern < muster_pattern_count &&
            !muster_text_equal(field[PATTERN], muster_patterns[c.pattern].name))
         c.pattern++;

@@ -7,6 +7,8 @@ sim_sources += files(
   'avoidance.c',
   'baseline.c',
   'call_columns.c',
+  'call_effects.c',
+  'call_rows.c',
   'deployment_patterns.c',
   'dns_faults.c',
   'draw.c',

@@ -131,9 +131,12 @@ static void take_away(const struct cell_turn *c, struct plan_period period, uint
     if (!e)
         return;
     if (is_store(c->row)) {
-        a->p->count += kills ? entry_draw_what(e, a->p, a->f, a->r)
-                             : entry_partition(e, plan_all_names(a->f).at,
-                                               (const char *const[]){"store", NULL});
+        const char *const side[] = {c->row->label, NULL};
+        a->p->count += !kills ? entry_partition(e, plan_all_names(a->f).at, side)
+                       : c->row->master > 0
+                           ? ENTRY_SET(e, WORD("store", "crash"),
+                                       FORMAT("master", "%u", c->row->master))
+                           : ENTRY_SET(e, WORD("store", "crash"));
         return;
     }
     const struct muster_member_set alike = plan_replicas(a->f, c->row->node);

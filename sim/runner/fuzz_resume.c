@@ -126,6 +126,8 @@ static void load_matrices(struct muster_fuzz *x)
     for (uint32_t i = 0; i < x->frame_count; i++) {
         matrix_path(x, i, path);
         add_cells(x, i, muster_tool_read(fopen(path, "re"), &m));
+        if (x->frames[i].stored_matrix)
+            muster_matrix_keep_order_only(x->frames[i].stored_matrix);
     }
     muster_memory_free(&m);
 }

@@ -74,7 +74,8 @@ def test_a_short_campaign_says_what_it_has_not_run_and_the_next_goes_on(project)
     output, drills = fuzz(project, 0, 2, '--corpus', 'corpus')
     assert list(drills.values()) == ['passed'] * 2 + ['not_run'] * 7
     assert 'not run The busiest machine loses power' in output
-    assert set(fuzz(project, 0, 11, '--corpus', 'corpus')[1].values()) == {'passed'}
+    drills = fuzz(project, 0, 2, '--corpus', 'corpus')[1]
+    assert list(drills.values())[:4] == ['not_run'] * 2 + ['passed'] * 2
 
 
 def test_a_repair_on_the_wrong_machine_is_found_and_its_fix_passes(project):

@@ -62,7 +62,7 @@ def test_a_correct_program_passes_every_cell(project):
     write(project, faults=None)
     output, report, matrix = fuzz(project, 0, 60, '--strict')
     assert matrix['done'] == matrix['total'] > 20 and matrix['cpu_left_ns'] == 0
-    assert f'fault matrix: {matrix["done"]} of {matrix["done"]} cells done (' in output
+    assert f'fault matrix: {matrix["done"]} of {matrix["done"]} cells done (off: ' in output
     assert {row['kind'] for row in matrix['rows']} == {'nodes', 'link', 'call'}
     inputs = {cell.get('input') for cell in matrix['cells'].values()}
     assert len(inputs - {None}) == matrix['done']  # in the end, each has run alone
@@ -98,10 +98,10 @@ def test_a_fault_does_not_hide_another_of_its_run(project, repeats_post, code, b
 def test_a_fault_without_effect_does_not_pass(project):
     """The only call comes before `fuzz.from`, and no fault may restart the caller."""
     write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
-                           'app': {'run': 'ask("db", "HELLO"); sleep 99', 'after': ['db']}},
+                           'app': {'run': 'ask("db", "JOIN"); sleep 99', 'after': ['db']}},
                  fuzz={'from': '2s', 'faults': ['reset']})
     output, _, matrix = fuzz(project, 0, 14)
-    cell = matrix['cells']['app → db:80 HELLO, the first', 'reply_lost']
+    cell = matrix['cells']['app → db:80 JOIN, the first', 'reply_lost']
     assert (cell['state'], cell['reason']) == ('not_run', 'no_effect')
     assert matrix['done'] < matrix['total'] and 'without effect' in output
 
@@ -158,14 +158,32 @@ def test_it_does_not_depend_on_the_jobs(project):
             [(cell['state'], cell.get('input')) for cell in three[2]['cells'].values()])
 
 
-def test_a_corpus_resumes_it_until_the_program_changes(project):
+def test_a_corpus_moves_cells_to_the_back_and_passes_none(project, tmp_path_factory):
+    write(project)
+    seen = []
+    for _ in range(3):
+        output, _, matrix = fuzz(project, 0, 2, '--corpus', 'c')
+        earlier = {key for key, cell in matrix['cells'].items() if cell.get('earlier')}
+        assert earlier == set().union(*seen) <= having(matrix, 'not_run')
+        assert ('tried only by earlier campaigns' in output) == bool(seen)
+        seen.append(having(matrix, 'passed'))
+        project.path = shutil.copytree(project.path, tmp_path_factory.mktemp('job') / 'checkout')
+    assert all(seen)
+
+
+def test_a_finished_matrix_runs_again_and_finds_a_new_bug(project):
+    write(project)
+    matrix = fuzz(project, 0, WHOLE + 10, '--corpus', 'c')[2]
+    assert matrix['done'] == matrix['total']
+    write(project, 'GET=half')
+    assert ('GET', 'half_reply') in having(fuzz(project, 1, WHOLE, '--corpus', 'c')[2], 'failed')
+
+
+def test_calls_that_change_something_come_first(project):
     write(project, faults=None)
-    first, second = (fuzz(project, 0, 5, '--corpus', 'c')[2] for _ in range(2))
-    assert {key for key, cell in second['cells'].items() if cell.get('earlier')} == \
-        having(first, 'passed') < having(second, 'passed')
-    project.write('redis_caller.pl', project.read('redis_caller.pl').replace('0.25', '0.3'))
-    output, _, third = fuzz(project, 0, 5, '--corpus', 'c')
-    assert 'begins again' in output and third['done'] == first['done']
+    output, report, matrix = fuzz(project, 0, 3)
+    assert report['first_inputs'] == ['reply_lost', 'caller_killed', 'reply_closed']
+    assert {label for label, _ in having(matrix, 'passed')} == {'SET'}
 
 
 @pytest.mark.slow
@@ -174,16 +192,6 @@ def test_rerunning_the_corpus_leaves_the_budget_to_new_cells(project):
     _, first, _ = fuzz(project, 0, WHOLE, '--corpus', 'c')
     third = f'{first["cpu_ns"] // 3_000_000}ms'
     assert fuzz(project, 0, WHOLE, '--corpus', 'c', '--cpu-time', third)[1]['runs'] > 1
-
-
-def test_a_new_check_begins_it_again_but_new_bounds_do_not(project):
-    write(project)
-    fuzz(project, 0, 3, '--corpus', 'c')
-    write(project, often=['no_reply'], faults=None)
-    assert 'begins again' not in fuzz(project, 0, 1, '--corpus', 'c')[0]
-    project.write('s.yaml', project.read('s.yaml') + 'finally: [{on: app, run: ["true"]}]\n')
-    output, _, matrix = fuzz(project, 0, 1, '--corpus', 'c')
-    assert 'begins again' in output and not any('earlier' in c for c in matrix['cells'].values())
 
 
 def test_shards_divide_it_and_the_merge_unites_it(project):
@@ -327,7 +335,8 @@ def test_a_finding_follows_a_renamed_call(project):
 def test_a_call_is_hit_on_whichever_node_makes_it(project):
     """The seed decides that, and the other workers never call."""
     worker = ('nap(3); srand; nap(rand); '
-              'ask("db", "LOCK $ENV{MUSTER_NODE}") =~ /$ENV{MUSTER_NODE}/ or sleep; '
+              '1 until ($_ = ask("db", "LOCK $ENV{MUSTER_NODE}")) =~ /\\n/; '
+              '/$ENV{MUSTER_NODE}/ or sleep; '
               'for (;; nap(0.5)) { ask("db", "RENEW it") }')
     write_groups(project, {'db': {'run': 'serve(sub { $owner //= $_[1] })', 'ready': {'port': 80}},
                            'worker': {'run': worker, 'nodes': 4, 'after': ['db']}},
@@ -335,3 +344,49 @@ def test_a_call_is_hit_on_whichever_node_makes_it(project):
     cells = fuzz(project, 0, WHOLE)[2]['cells']
     assert {cell['state'] for (label, _), cell in cells.items()
             if label.endswith('RENEW')} == {'passed', 'off'}
+
+
+# ---- what a cell hits ----
+
+def test_each_position_of_a_repeated_call_is_hit(project):
+    """The third of three equal calls is the one that must not be repeated."""
+    app = ('for (;; nap(0.5)) { for my $step (1 .. 3) { '
+           'ask("db", "PUT it") or $step == 3 && die "charged twice" } }')
+    write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
+                           'app': {'run': app, 'after': ['db']}}, fuzz={'faults': ['reset']})
+    cells = fuzz(project, 1, WHOLE)[2]['cells']
+    assert [cells[f'app → db:80 PUT [{n}]', 'reply_lost']['state'] for n in (1, 2, 3)] == [
+        'passed', 'passed', 'failed']
+
+
+def test_a_handshake_is_one_row_whose_cell_hits_each_step(project):
+    write(project, 'AUTH=lost')
+    project.write('redis_caller.pl', project.read('redis_caller.pl').replace(
+        "call('ECHO', 'hello')", "call('CLIENT', 'SETNAME', 'x') && call('AUTH', 'x')"))
+    _, _, matrix = fuzz(project, 1, WHOLE)
+    assert having(matrix, 'failed') == {('app → store:6379, the handshake', 'reply_lost')}
+    assert not any('CLIENT' in row['label'] for row in matrix['rows'])
+
+
+def test_one_master_fails_alone(project):
+    write(project, faults=['store_crash'])
+    project.write('s.yaml', project.read('s.yaml') + 'store: {masters: 3}\n')
+    matrix = fuzz(project, 0, 12)[2]
+    assert ('master.1', 'restart') in having(matrix, 'passed')
+    assert ('master.2', 'restart') in having(matrix, 'not_run')  # the client never calls it
+
+
+def test_rows_that_do_not_fit_are_counted(project):
+    app = ('for (;; nap(1)) { for my $name ("aa" .. "ho") { '
+           'open my $file, ">>", "x_$name.dat"; syswrite $file, 1 } }')
+    write_groups(project, {'app': {'run': app}})
+    matrix = fuzz(project, 0, 1)[2]
+    files = [row for row in matrix['rows'] if row['kind'] == 'file']
+    assert len(files) + matrix['rows_left_out'] >= 197 > len(files)
+
+
+def test_a_row_that_is_only_a_size_says_so(project):
+    app = 'for (;; nap(0.5)) { ask("db", "x y z") }'
+    write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
+                           'app': {'run': app, 'after': ['db']}})
+    assert '4-7 bytes (known only by size)' in fuzz(project, 0, 1, '-v')[0]

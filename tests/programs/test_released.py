@@ -277,14 +277,8 @@ class Release09(SinceRelease08, RealCase):
 
     @pytest.mark.ci
     def test_a_fault_matrix_resumes(self):
-        """It belongs to a baseline's hash, which depends on this machine's perl."""
         words = ["fuzz", "calls.yaml", "--runs", 1, "--shrink-time", 0, "-j1", "--corpus"]
-        self.muster(None, *words, "fresh")
-        [fresh] = self.folder.glob("fresh/matrix-*")
-        stored = self.folder / "calls-corpus" / fresh.name
-        stored.write_text(stored.read_text().replace(stored.read_text().split()[2],
-                                                     fresh.read_text().split()[2]))
-        self.assertIn("5 of them earlier", self.muster(None, *words, "calls-corpus"))
+        self.assertIn("5 tried only by earlier", self.muster(None, *words, "calls-corpus"))
 
 
 class Scenarios(RealCase):

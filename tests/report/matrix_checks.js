@@ -113,16 +113,16 @@ export const matrixChecks = {
             scenario: odd, done: 2, total: 4, rows_left_out: 5, cpu_left_ns: 170e9,
             rows: [{ column: 'restart', state: 'failed', finding: odd },
                 { column: 'pause', state: 'off', enable: odd },
-                { column: 'restart', state: 'passed', earlier: true },
+                { column: 'restart', state: 'not_run', earlier: true },
                 { column: 'restart', state: 'not_run', reason: 'no_effect' },
                 { column: 'restart', state: 'not_run', reason: 'other_shard' },
             ].map((cell) => ({ kind: 'nodes', label: odd, cells: [cell] })) }));
-        assert.equal(await textOf(page, '.matrix .why'), '2 of 4 cells done, 1 of them earlier, '
-            + '1 failed, 1 without effect, 1 in other shards, 5 rows did not fit; '
-            + 'the rest needs about 3 min of CPU time');
+        assert.equal(await textOf(page, '.matrix .why'), '2 of 4 cells done, '
+            + '1 failed, 1 without effect, 1 in other shards, 5 rows did not fit, '
+            + '1 tried only by earlier campaigns; the rest needs about 3 min of CPU time');
         assert.equal(await textOf(page, '.matrix tbody th'), '</script><img src=x>\\u202e\\u001b');
         await page.click('td .failed');
-        for (const text of [/Finding: <\/script><img/, /passed in an earlier campaign/,
+        for (const text of [/Finding: <\/script><img/, /not run since an earlier campaign/,
             /had no effect/, /another shard/]) {
             await shows(page, STATUS, text);
             await assertInert(page);

@@ -76,6 +76,18 @@ static void print_count(uint32_t count, const char *what)
         printf(", %" PRIu32 " %s", count, what);
 }
 
+static void print_columns_off(const struct muster_matrix *m)
+{
+    bool is_off[MUSTER_PATTERNS_MAX] = {false};
+    uint32_t count = 0;
+    for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++)
+        is_off[c->pattern] |= c->state == MUSTER_CELL_OFF;
+    for (uint32_t i = 0; i < muster_pattern_count; i++)
+        if (is_off[i])
+            printf("%s %s", count++ == 0 ? " (off:" : "", muster_patterns[i].name);
+    fputs(count > 0 ? ")" : "", stdout);
+}
+
 static void print_progress(const struct muster_fuzz *x, const char *name,
                            const struct muster_matrix *m)
 {
@@ -83,14 +95,13 @@ static void print_progress(const struct muster_fuzz *x, const char *name,
     const uint64_t seconds = p.cpu_left / MUSTER_SECOND + 1;
     muster_inert_printf(stdout, "%s: fault matrix: %" PRIu32 " of %" PRIu32 " cells done", name,
                         p.done, p.total);
-    print_count(p.totals.earlier, "of them earlier");
     print_count(p.totals.cells[MUSTER_CELL_FAILED], "failed");
     print_count(p.totals.cells[MUSTER_CELL_UNJUDGED], "not judged");
     print_count(p.totals.cells[MUSTER_CELL_NO_EFFECT], "without effect");
     print_count(p.totals.cells[MUSTER_CELL_ELSEWHERE], "in other shards");
     print_count(m->left_out, "rows did not fit");
-    if (p.totals.cells[MUSTER_CELL_OFF] > 0)
-        printf(" (%" PRIu32 " more off)", p.totals.cells[MUSTER_CELL_OFF]);
+    print_count(p.totals.earlier, "tried only by earlier campaigns");
+    print_columns_off(m);
     if (p.cpu_left > 0)
         printf("; the rest needs about %" PRIu64 " %s of CPU time",
                seconds < 120 ? seconds : (seconds + 30) / 60, seconds < 120 ? "s" : "min");
@@ -198,7 +209,7 @@ static json_t *cell_json(const struct muster_fuzz *x, uint32_t frame,
     muster_json_put_text(o, "state", states[cell->state].name);
     if (cell->state >= MUSTER_CELL_UNJUDGED && cell->input > 0)
         muster_json_put_integer(o, "input", cell->input);
-    if (cell->is_earlier)
+    if (cell->tried_in > 0 && cell->state == MUSTER_CELL_DUE)
         muster_json_put(o, "earlier", json_true());
     if (cell->state == MUSTER_CELL_NO_EFFECT)
         muster_json_put_text(o, "reason", "no_effect");
