@@ -26,8 +26,9 @@ bool muster_judge_may_abstain(const struct muster_input_traits *input,
            (input->is_stretched || input->has_burst || input->has_wipe);
 }
 
-bool muster_judge_fails_without_faults(const struct muster_input_traits *input,
-                                       const struct muster_run_result *result)
+/* Whether the failure is excusable (trace/reasons.h), and the control has it too. */
+static bool fails_without_faults(const struct muster_input_traits *input,
+                                 const struct muster_run_result *result)
 {
     static struct muster_shrink_outcome o;
     const struct muster_scenario *s = input->scenario;
@@ -79,7 +80,7 @@ static bool fails_by_length(const struct muster_input_traits *input,
                             const struct muster_run_result *r)
 {
     return input->is_generated && input->is_stretched && !input->gave_up_early &&
-           muster_judge_fails_without_faults(input, r);
+           fails_without_faults(input, r);
 }
 
 /* The host's control run has sent the same writes one after another, and missed some too. A list

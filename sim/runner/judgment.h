@@ -37,8 +37,5 @@ void muster_judge_input(const struct muster_input_traits *input, struct muster_r
 /* Whether a failure may turn out not to be judged, so that it must hide no other. */
 bool muster_judge_may_abstain(const struct muster_input_traits *input,
                               const struct muster_run_result *result);
-/* Whether the failure is excusable (trace/reasons.h), and the control has it too. */
-bool muster_judge_fails_without_faults(const struct muster_input_traits *input,
-                                       const struct muster_run_result *result);
 
 #endif

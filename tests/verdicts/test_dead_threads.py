@@ -86,6 +86,13 @@ def test_a_campaign_names_the_thread(project):
         'fuzz', 's.yaml', '--runs', 1, '--shrink-time', 0)
 
 
+def test_a_thread_that_retires_without_an_exception_passes(project):
+    project.write('beat.py', PYTHON.replace('LIMIT', '1').replace("raise KeyError('first')",
+                                                                  'return'))
+    write(project)
+    project.passes('run', 's.yaml', '--strict')
+
+
 def test_a_child_process_does_not_replace_a_thread(project):
     forks = PYTHON.replace('thread.join()', 'thread.join(); import os; os.fork()')
     project.write('beat.py', forks.replace('LIMIT', '1'))

@@ -112,7 +112,9 @@ def test_the_message_quotes_the_exception(project, trace, error):
     '$polls = 1 unless ask("db1", $polls ? "POLL" : "STREAM"); nap($polls ? 0.2 : 2)',
     '$broke = 1 unless ask("db1", "PING"); print "error: degraded\\n" if $broke; nap(1)',
     '$pause = ask("db1", "PING") ? 1 : 300; nap($pause)',
-], ids=['another server', 'polling', 'a new line', 'backoff'])
+    '$shrunk = 1 unless ask("db1", "QUERY"); ask("db1", "PING") unless $shrunk; nap(1)',
+    '$wary = 1 unless ask("db1", "PING"); ask("db1", "ITEM") if $wary; nap(1)',
+], ids=['another server', 'polling', 'a new line', 'backoff', 'one call less', 'a new call'])
 def test_another_way_of_working_passes(project, body):
     write(project, LOOP.format(body), [{'at': '5s', 'crash': 'db1', 'for': '3s'}], {'nodes': 2})
     project.passes('run', 's.yaml', '--strict')
