@@ -45,7 +45,10 @@ static enum call_effect effect_of(const struct builder *b, const struct muster_c
 static bool is_handshake(const struct builder *b, const struct muster_call_kind *call)
 {
     const enum call_effect effect = effect_of(b, call);
-    return effect == CALL_OPENS || (effect == CALL_MANAGES && !calls_is_routine(b, call));
+    const bool is_rare = call->count < ROUTINE_COUNT * muster_member_set_count(call->callers) &&
+                         strncmp(call->name, "PREPARE ", strlen("PREPARE ")) != 0;
+    return effect == CALL_OPENS ||
+           (effect == CALL_MANAGES && (is_rare || !calls_is_routine(b, call)));
 }
 
 struct muster_member_set calls_find_dependencies(const struct builder *b)
@@ -241,7 +244,9 @@ static void add_handshake(const struct builder *b, const struct muster_call_kind
         plan_format("%s:%u, the handshake", name_link(b, first).text, first->port);
     if (rows_have(m, label.text))
         return;
-    row.timing = calls_is_routine(b, first) && first->count > 1 ? MUSTER_RARELY : MUSTER_AT_START;
+    const bool recurs = calls_is_routine(b, first) &&
+                        first->count >= ROUTINE_COUNT * muster_member_set_count(first->callers);
+    row.timing = recurs ? MUSTER_RARELY : MUSTER_AT_START;
     row.first_step = (uint8_t)m->step_count;
     row.stays_open = false;
     FOR_EACH_CALL (c, b) {
