@@ -178,6 +178,8 @@ static struct muster_call_connection *connection_of(struct muster_operation_watc
 static void note_use(struct muster_operation_watch *x, const struct muster_record *r, uint16_t kind)
 {
     struct muster_call_connection *c = connection_of(x, r);
+    x->result->call[kind].all++;
+    x->result->call[kind].openings += c->number != r->connection;
     if (c->number != r->connection)
         *c = (struct muster_call_connection){r->connection, r->time, r->process};
     c->latest = kind;

@@ -76,6 +76,8 @@ struct muster_call_kind {
     uint16_t port;
     bool has_connection;
     bool gets_reply;
+    uint32_t openings; /* calls that were the first on their connection … */
+    uint32_t all;      /* … of so many, start-up included */
     uint32_t lasting; /* connections with such a call that were not closed at once */
     uint32_t key;
     muster_time first, last;

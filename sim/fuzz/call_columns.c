@@ -25,6 +25,17 @@ const char *check_no_reply(const struct aim *a, const struct muster_matrix_row *
     return column_if(row->gets_reply && !row->is_load);
 }
 
+/* A client needs a timeout for this much, even if a long call may rightly have none. */
+const char *check_silent_server(const struct aim *a, const struct muster_matrix_row *row)
+{
+    const struct muster_doc *fuzz = muster_doc_get(a->f->scenario->root, "fuzz");
+    if (!row->opens || check_no_reply(a, row) || (a->f->base->allowed & FAULT(NO_REPLY)))
+        return COLUMN_UNSUITED;
+    if (muster_fault_list_of(fuzz, "without").kinds & FAULT(NO_REPLY))
+        return "remove no_reply from `fuzz.without`";
+    return muster_doc_get(fuzz, "faults") ? "add no_reply to `fuzz.faults`" : NULL;
+}
+
 const char *check_idle_reset(const struct aim *a, const struct muster_matrix_row *row)
 {
     (void)a;
@@ -72,7 +83,7 @@ static struct muster_plan_entry *await_call(const struct cell_turn *c, uint32_t 
 /* Each attempt at a handshake gets one step further. */
 static void break_reply(const struct cell_turn *c, uint32_t caller)
 {
-    for (uint32_t i = 0; i == 0 || i < c->row->steps; i++) {
+    for (uint32_t i = 0; i == 0 || (i < c->row->steps && c->column->add == add_reply_fault); i++) {
         struct muster_plan_entry *e = await_call(c, caller, 0);
         if (e && c->row->steps > 0)
             memcpy(e->when.calls, c->a->f->matrix->step[c->row->first_step + i], MUSTER_CALL_SIZE);
@@ -106,6 +117,15 @@ static void for_callers(const struct cell_turn *c, void (*add)(const struct cell
 void add_reply_fault(const struct cell_turn *c)
 {
     for_callers(c, break_reply);
+}
+
+/* The kind of fault stays opt-in for all other inputs. */
+void add_silent_server(const struct cell_turn *c)
+{
+    const muster_fault_set allowed = c->a->p->allowed;
+    c->a->p->allowed |= FAULT(NO_REPLY);
+    for_callers(c, break_reply);
+    c->a->p->allowed = allowed;
 }
 
 void add_caller_fault(const struct cell_turn *c)

@@ -79,6 +79,7 @@ struct muster_matrix_row calls_row_of(const struct builder *b, const struct must
                                     .peer = call->peer,
                                     .port = call->port};
     row.is_secondary = row.is_load || is_among_replicas(b, call);
+    row.opens = call->all > 0 && call->openings == call->all;
     row.is_minor = effect_of(b, call) <= CALL_MANAGES;
     memcpy(row.call, call->name, sizeof row.call);
     return row;
@@ -268,6 +269,7 @@ void calls_add_first(const struct builder *b)
         struct muster_matrix_row row = calls_row_of(b, call);
         row.timing = MUSTER_AT_START;
         row.recurs = calls_is_routine(b, call);
+        row.opens = call->openings > 0 && !(row.opens && row.recurs); /* that has its own row */
         if (row.is_load || !is_relevant(b, call))
             continue;
         if (is_handshake(b, call))

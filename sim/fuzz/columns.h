@@ -55,8 +55,8 @@ column_check check_power_failure, check_all_killed, check_outage, check_pause, c
 column_maker add_power_failure, add_outage, add_downtime, add_disk_fault, add_leader_outage;
 /* call_columns.c */
 column_check check_reply, check_cut_reply, check_no_reply, check_idle_reset, check_caller,
-    check_caller_with_peers;
-column_maker add_reply_fault, add_caller_fault;
+    check_caller_with_peers, check_silent_server;
+column_maker add_reply_fault, add_silent_server, add_caller_fault;
 /* crash_sweep.c */
 column_check check_torn_xfs, check_torn_ext4, check_file_power_failure;
 column_maker add_file_crash;

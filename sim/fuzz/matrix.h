@@ -59,6 +59,7 @@ struct muster_matrix_row {
     bool is_load;        /* `node` only runs commands */
     bool is_of_leader;   /* only the leader makes this call */
     bool has_connection; /* as opposed to datagrams */
+    bool opens;          /* its calls are the first on their connections */
     bool gets_reply;     /* on its connection */
     bool stays_open;     /* that does, after the reply */
     bool is_http;

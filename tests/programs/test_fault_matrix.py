@@ -390,3 +390,16 @@ def test_a_row_that_is_only_a_size_says_so(project):
     write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
                            'app': {'run': app, 'after': ['db']}})
     assert '4-7 bytes (known only by size)' in fuzz(project, 0, 1, '-v')[0]
+
+
+@pytest.mark.parametrize('timeout, keys, state', [
+    (0, {}, 'failed'), (100, {}, 'passed'), (0, {'without': ['no_reply']}, 'off')])
+def test_a_server_that_never_answers_is_a_default_fault(project, timeout, keys, state):
+    app = 'for (;; nap(0.5)) { ask("db", "GET it") }'
+    write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
+                           'app': {'run': app, 'after': ['db']}},
+                 fuzz={'without': ['crash', 'partition', 'pause', 'reset_silent',
+                                   *keys.get('without', [])]})
+    project.write('p.pl', project.read('p.pl').replace("'qq', 1,", f"'qq', {timeout},"))
+    cells = fuzz(project, 2 if state == 'failed' else 0, 14)[2]['cells']
+    assert cells['app → db:80 GET', 'silent_server']['state'] == state

@@ -245,7 +245,7 @@ class FailedStarts(MachineCase):
     def test_a_probe_for_landlock_is_named_only_after_a_failure(self):
         probe = "perl -le 'syscall 444, 0, 0, 1; print $!'"
         self.assertEqual(self.lines(probe), ["Function not implemented"])
-        self.write(probe + "; perl -e 'syscall 241, 0; exit 1'")
+        self.write(probe + "; perl -e 'syscall 241, 0; sleep 6; exit 1'")
         self.assertRegex(self.play(1), r"landlock_create_ruleset failed.*\n.*call mq_unlink failed")
 
     def test_a_missing_interpreter_is_named(self):

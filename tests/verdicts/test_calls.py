@@ -180,7 +180,7 @@ def test_a_finding_says_that_its_call_is_gone(project, shrink_time):
                      ' '.join(project.passes('run', finding).split()))
 
 
-def test_no_reply_needs_the_opt_in(project):
+def test_no_reply_for_later_calls_needs_the_opt_in(project):
     counter(project, 'never')
     assert re.search(r"no_reply \(opt-in; list them under 'often' in 'fuzz'",
                      project.passes('fuzz', 's.yaml', '--left-out', '--runs', 1))

@@ -97,6 +97,11 @@ void native_check_recovery(void *self, uint32_t node, struct recovery_status *st
     native_singleton_check_recovery(n->run, status);
     if (!is_demanded)
         return;
+    /* Its timeout may be longer than `within`. If it never gives up, the other checks decide. */
+    const muster_time gives_up_by =
+        n->run->world->faults_end + recovery_wait_limit(n->run->scenario) / 12 * 11;
+    if (native_now() < gives_up_by && muster_supervisor_awaits_reply((int)node))
+        recovery_report(status, RECOVERY_UNCERTAIN, NULL, "%s still waits for a reply", n->name);
     native_exec_check_recovery(n, status);
     native_daemon_check_recovery(n, status);
     if (node + 1 == n->run->scenario->members) /* a node that is stuck is the better reason */

@@ -137,3 +137,12 @@ void muster_supervisor_release_replies(uint32_t tag)
             if (s->tcp.fault.how == MUSTER_SV_REPLY_NEVER && s->tcp.fault.tag == tag)
                 release(s);
 }
+
+bool muster_supervisor_awaits_reply(int node)
+{
+    const struct sv_socket *s;
+    TAILQ_FOREACH (s, &sv.nodes[node]->sockets, in_node)
+        if (s->tcp.fault.stage == REPLY_HELD && s->state == CONNECTED && !s->is_orphan)
+            return true;
+    return false;
+}
