@@ -78,7 +78,8 @@ test('pytest', python, args: ['-m', 'pytest', '-n4', '-m', 'not tooling and not 
 
 # By name: the suites, the script, and its arguments.
 tooling_tests = {
-  'lint-c': ['lint', '../tools/tidy', []],
+  'lint-c': [['lint', 'subset'], '../tools/tidy', '--latest'],
+  'lint-all-changed-c': ['slow', '../tools/tidy', []],
   'lint-changed-scripts': [['lint', 'subset'], '../tools/lint-scripts', '--changed'],
   'lint-scripts': ['slow', '../tools/lint-scripts', []],
   'report': ['browser', '../tools/test-report', []],
