@@ -8,7 +8,8 @@
 #include "sim/history/workload.h"
 #include "sim/world/call_patterns.h"
 
-#define FOR_EACH_CALL(c, b)                                                                        \
+/* Declares `c`. */
+#define FOR_EACH_CALL(b)                                                                           \
     for (const struct muster_call_kind *c = (b)->seen->call;                                       \
          c < (b)->seen->call + (b)->seen->call_count; c++)
 
@@ -55,7 +56,7 @@ struct muster_member_set calls_find_dependencies(const struct builder *b)
 {
     const struct muster_workload *load = b->a.f->scenario->workload;
     struct muster_member_set used = {{0}}, tested = {{0}};
-    FOR_EACH_CALL (c, b) {
+    FOR_EACH_CALL (b) {
         if (c->peer == MUSTER_PEER_STORE || is_among_replicas(b, c))
             continue;
         if (!calls_only_runs_commands(b->a.f, c->node) && !(load && load->is_client[c->node]))
@@ -114,9 +115,9 @@ static bool is_relevant(const struct builder *b, const struct muster_call_kind *
 static void add_links(const struct builder *b, bool of_routine)
 {
     bool has_dependency = false;
-    FOR_EACH_CALL (c, b)
+    FOR_EACH_CALL (b)
         has_dependency |= is_relevant(b, c) && !calls_row_of(b, c).is_secondary;
-    FOR_EACH_CALL (c, b) {
+    FOR_EACH_CALL (b) {
         struct muster_matrix_row row = calls_row_of(b, c);
         row.kind = MUSTER_ROW_LINK;
         row.recurs = of_routine;
@@ -129,7 +130,7 @@ static void add_links(const struct builder *b, bool of_routine)
 
 void calls_add_links(const struct builder *b)
 {
-    FOR_EACH_CALL (c, b)
+    FOR_EACH_CALL (b)
         if (c->peer != MUSTER_PEER_STORE && call_starts_sql(c->name))
             b->m->sql_servers =
                 muster_member_set_union(b->m->sql_servers, plan_kind_of(b->a.f, c->peer));
@@ -152,7 +153,7 @@ static uint32_t count_positions(const struct muster_call_kind *call)
 /* Whether its name, as a pattern, would select other calls too. */
 static bool is_ambiguous(const struct builder *b, const struct muster_call_kind *call)
 {
-    FOR_EACH_CALL (c, b)
+    FOR_EACH_CALL (b)
         if (c != call && shares_link(b, c, call) && call_pattern_matches(call->name, c->name, 1))
             return true;
     return false;
@@ -250,7 +251,7 @@ static void add_handshake(const struct builder *b, const struct muster_call_kind
     row.timing = recurs ? MUSTER_RARELY : MUSTER_AT_START;
     row.first_step = (uint8_t)m->step_count;
     row.stays_open = false;
-    FOR_EACH_CALL (c, b) {
+    FOR_EACH_CALL (b) {
         if (!shares_link(b, c, first) || !is_handshake(b, c))
             continue;
         row.gets_reply |= c->gets_reply;
@@ -265,16 +266,16 @@ static void add_handshake(const struct builder *b, const struct muster_call_kind
 
 void calls_add_first(const struct builder *b)
 {
-    FOR_EACH_CALL (call, b) {
-        struct muster_matrix_row row = calls_row_of(b, call);
+    FOR_EACH_CALL (b) {
+        struct muster_matrix_row row = calls_row_of(b, c);
         row.timing = MUSTER_AT_START;
-        row.recurs = calls_is_routine(b, call);
-        row.opens = call->openings > 0 && !(row.opens && row.recurs); /* that has its own row */
-        if (row.is_load || !is_relevant(b, call))
+        row.recurs = calls_is_routine(b, c);
+        row.opens = c->openings > 0 && !(row.opens && row.recurs); /* that has its own row */
+        if (row.is_load || !is_relevant(b, c))
             continue;
-        if (is_handshake(b, call))
-            add_handshake(b, call);
-        else if (!row.is_minor && rows_may_hit(b, call->node) && (!row.recurs || call->count > 1))
-            rows_add(b, row, plan_format("%s, the first", calls_label_of(b, call).text).text);
+        if (is_handshake(b, c))
+            add_handshake(b, c);
+        else if (!row.is_minor && rows_may_hit(b, c->node) && (!row.recurs || c->count > 1))
+            rows_add(b, row, plan_format("%s, the first", calls_label_of(b, c).text).text);
     }
 }

@@ -139,7 +139,7 @@ static void trim_fragment(struct http2_calls *x, const struct frame *f)
     if (f->type != NGHTTP2_HEADERS || size == 0)
         return;
     const bool is_padded = f->flags & NGHTTP2_FLAG_PADDED;
-    const size_t before = is_padded + (f->flags & NGHTTP2_FLAG_PRIORITY ? PRIORITY_SIZE : 0);
+    const size_t before = is_padded + ((f->flags & NGHTTP2_FLAG_PRIORITY) ? PRIORITY_SIZE : 0);
     const size_t kept = muster_time_since(size, before + (is_padded ? at[0] : 0));
     memmove(at, at + (kept > 0 ? before : 0), kept);
     x->block.used = x->frame_start + kept;
