@@ -255,6 +255,7 @@ static void take_turn(struct sv_thread *t)
 {
     sv_tsc_trap();
     sv.current = t;
+    t->process->open_paths.is_known = false;
     sv.shared->clock = t->node->clock;
     sv_mounts_enter(t->node);
     while (t->in_call || run_to_call(t)) {

@@ -2,6 +2,7 @@
 /* See copy_up_readers.h. */
 #include "sim/supervisor/fs/copy_up_readers.h"
 
+#include "core/base/crc32c.h"
 #include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/fs/open_files.h"
@@ -28,13 +29,29 @@ struct copy_up {
     enum sv_copy_kind kind;
     struct stat status; /* of `lower` */
     struct description *descriptions; /* scratch memory */
+    struct sv_open_paths *seen;       /* gets each path that is compared; may be null */
 };
+
+/* Sets the two bits of a path. Returns whether both were set before. */
+static bool add_path(struct sv_open_paths *paths, const char *real)
+{
+    const uint32_t hash = muster_crc32c(0, real, strlen(real));
+    bool has_both = true;
+    for (uint32_t shift = 0; shift < 32; shift += 16) {
+        const uint32_t bit = (hash >> shift) % (64 * COUNT(paths->bits));
+        has_both &= paths->bits[bit / 64] >> bit % 64 & 1;
+        paths->bits[bit / 64] |= UINT64_C(1) << bit % 64;
+    }
+    return has_both;
+}
 
 /* Whether this real path is the copied entry. If it is another hard link of a file that is about to
  * change, its reader will miss that, so this warns. */
 static bool is_copied(const struct copy_up *c, const char *real)
 {
     struct stat other;
+    if (c->seen)
+        (void)add_path(c->seen, real);
     if (strcmp(real, c->lower) == 0)
         return true;
     if (c->kind == COPY_FOR_WRITING && c->status.st_nlink > 1 && real[0] == '/' &&
@@ -158,6 +175,7 @@ static void find_mappings(const struct copy_up *c, const struct sv_thread *t)
 {
     const struct sv_mapping *all = sv_mappings(t);
     if (sv_maps_code(all, c->lower)) {
+        c->seen->is_known = false; /* its other mappings are not looked at */
         const char *name = sv_name_of_real(c->node, c->upper);
         if (c->kind == COPY_FOR_WRITING && strcmp(name, t->process->executable) != 0)
             sv_report_difference(DIFFERS_LOADED_LIBRARY);
@@ -207,6 +225,25 @@ static void move_process(struct copy_up *c, struct sv_thread *t)
     }
 }
 
+/* Reading /proc is slow, and the files of a process stay the same while it does not run. So each
+ * search records them, and one that cannot find the path is skipped. */
+static void search_process(struct copy_up *c, struct sv_thread *t)
+{
+    struct sv_process *p = t->process;
+    struct sv_open_paths known = p->open_paths;
+    if (c->kind == COPY_OF_DIRECTORY) {
+        move_process(c, t);
+        return;
+    }
+    if (known.is_known && c->status.st_nlink == 1 && !add_path(&known, c->lower))
+        return;
+    p->open_paths = (struct sv_open_paths){
+        .is_known = can_borrow(t) && !p->vforked_by && !(sv.current && sv.current->process == p)};
+    c->seen = &p->open_paths;
+    move_process(c, t);
+    c->seen = NULL;
+}
+
 /* A thread of the process, if possible one that can be borrowed; null if it has ended. */
 static struct sv_thread *agent_of(const struct sv_process *p)
 {
@@ -230,7 +267,7 @@ void sv_move_readers(struct sv_node *n, const char *lower, const char *upper,
         TAILQ_FOREACH (p, &n->processes, in_node) {
             struct sv_thread *t = agent_of(p);
             if (t && can_borrow(t) == (pass == 0))
-                move_process(&c, t);
+                search_process(&c, t);
         }
     }
     for (const struct description *d = c.descriptions; d; d = d->next) {
