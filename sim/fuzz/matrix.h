@@ -103,6 +103,7 @@ struct muster_matrix_cell {
     uint8_t pattern, state, tier, repeat;
     bool is_retry;    /* its fault has had no effect once */
     bool runs_alone;
+    bool is_costly;   /* its run was stopped for that, so it waits for all cheap cells */
     bool comes_first; /* while it is in the first tier, it precedes all but drills */
     uint32_t tried_in; /* the latest campaign of its corpus that has finished it; 0: none */
     uint32_t symptom; /* of its failure: see muster_fuzz_add_failure */
@@ -113,7 +114,7 @@ struct muster_matrix_cell {
 /* Empty when zeroed. */
 struct muster_matrix {
     /* Set before muster_matrix_open: */
-    uint64_t baseline; /* a hash of that run, and of the checks */
+    uint64_t baseline; /* the identity of the programs and their checks, in a shard */
     uint32_t shard, shards;
     struct muster_skipped skipped;
     /* The cells that it has tried run last. Its results count only if it has the same `baseline`,
@@ -164,6 +165,7 @@ void muster_demands_review(struct muster_unjudged_demands *ret, const struct mus
 struct muster_cell_result {
     uint64_t effective; /* see muster_plan_effective; 0 if the run has no verdict */
     bool has_failed;
+    bool is_too_costly; /* so the run was stopped */
     uint32_t symptom;
     const struct muster_unjudged_demands *unjudged; /* null only if `effective` is 0 */
 };
@@ -175,6 +177,8 @@ struct muster_matrix_totals {
     uint32_t cells[MUSTER_CELL_STATES];
     uint32_t earlier;     /* of those that are due: an earlier campaign has tried them */
     uint32_t inputs_left; /* an estimate for those that are due or running, without the search */
+    uint32_t costly_left; /* those of them that have been stopped before */
+    uint16_t left_of[MUSTER_PATTERNS_MAX]; /* the others, by pattern */
 };
 struct muster_matrix_totals muster_matrix_total(const struct muster_matrix *m);
 

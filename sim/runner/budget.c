@@ -10,6 +10,7 @@
 
 #define GRACE_MIN      (5 * MUSTER_SECOND)
 #define MEASURED_EVERY (200 * MUSTER_MILLISECOND)
+#define LATE_START     (2 * MUSTER_SECOND) /* a search may overrun so much into what follows it */
 #define FIRST_TIME     14 /* the fields utime, stime, cutime and cstime of /proc/PID/stat */
 #define LAST_TIME      17
 
@@ -76,9 +77,16 @@ static muster_dur cpu_of_tree(pid_t root)
     return ticks_of_tree(root) * (MUSTER_SECOND / (muster_dur)sysconf(_SC_CLK_TCK));
 }
 
+static muster_dur orphans_cpu;
+
 muster_dur muster_budget_own_cpu(void)
 {
-    return muster_time_max(muster_jobs_cpu(), cpu_of_tree(getpid()));
+    return muster_time_max(muster_jobs_cpu(), cpu_of_tree(getpid())) + orphans_cpu;
+}
+
+void muster_budget_keep_cpu(muster_dur before)
+{
+    orphans_cpu += muster_time_since(before, muster_budget_own_cpu());
 }
 
 static muster_dur measure_cpu(void)
@@ -88,7 +96,7 @@ static muster_dur measure_cpu(void)
         budget.owner_cpu = finished;
     else
         finished += budget.owner_cpu;
-    return muster_time_max(finished, cpu_of_tree(budget.owner));
+    return muster_time_max(finished, cpu_of_tree(budget.owner)) + orphans_cpu;
 }
 
 /* ---- one-time costs ---- */
@@ -138,6 +146,11 @@ static muster_dur spent(enum clock clock)
                       budget.start[clock]);
 }
 
+static muster_dur part_of(struct muster_expense work, enum clock clock)
+{
+    return clock == CPU ? work.cpu : work.time;
+}
+
 static muster_dur grace(enum clock clock)
 {
     return muster_time_max(budget.limit[clock] / 10, GRACE_MIN);
@@ -175,6 +188,31 @@ bool muster_budget_is_half_spent(void)
     for (enum clock clock = 0; clock < CLOCKS; clock++)
         if (budget.limit[clock] > 0 && spent(clock) >= budget.half[clock] + budget.in_search[clock])
             return true;
+    return muster_budget_overrun() > LATE_START;
+}
+
+muster_dur muster_budget_limit(void)
+{
+    muster_dur least = MUSTER_NEVER;
+    for (enum clock clock = 0; clock < CLOCKS; clock++)
+        if (budget.limit[clock] > 0)
+            least = muster_time_min(least, budget.limit[clock]);
+    return least;
+}
+
+bool muster_budget_affords(struct muster_expense work, uint32_t parts)
+{
+    for (enum clock clock = 0; clock < CLOCKS; clock++)
+        if (budget.limit[clock] > 0 && part_of(work, clock) > budget.limit[clock] / parts)
+            return false;
+    return true;
+}
+
+bool muster_budget_is_spent(void)
+{
+    for (enum clock clock = 0; clock < CLOCKS; clock++)
+        if (budget.limit[clock] > 0 && spent(clock) > budget.limit[clock])
+            return true;
     return false;
 }
 
@@ -198,9 +236,8 @@ void muster_budget_reserve(struct muster_expense divisible, struct muster_expens
 {
     for (enum clock clock = 0; clock < CLOCKS; clock++) {
         const muster_dur room = muster_time_since(budget.half[clock], budget.before_search[clock]);
-        const muster_dur first = clock == CPU ? divisible.cpu : divisible.time;
-        const muster_dur last = clock == CPU ? whole.cpu : whole.time;
-        budget.reserved[clock] = first < room ? first + last : room;
+        budget.reserved[clock] =
+            muster_time_min(part_of(divisible, clock), room) + part_of(whole, clock);
     }
 }
 

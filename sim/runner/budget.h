@@ -23,8 +23,11 @@ void muster_budget_set(muster_dur time, muster_dur cpu_time);
 /* Say if the command has exceeded its budget, and remove that. work: what could not be stopped. */
 void muster_budget_close(muster_message_sink say, const char *work);
 
-/* Like muster_jobs_cpu, but with the runs in progress. It is slow, and may drop after a kill. */
+/* Like muster_jobs_cpu, but with the runs in progress. It is slow. */
 muster_dur muster_budget_own_cpu(void);
+/* The kernel charges nobody for the children of a killed process. So call this after a kill, with
+ * the result of muster_budget_own_cpu from before it. */
+void muster_budget_keep_cpu(muster_dur before);
 
 /* A reading of both clocks, and what this process and its finished runs have spent since one.
  * Neither includes one-time costs. */
@@ -33,14 +36,22 @@ struct muster_expense muster_budget_since(struct muster_expense mark);
 /* In any process: the work since `mark` is free, as when it has filled a cache. */
 void muster_budget_exempt(struct muster_expense mark);
 
-/* The work before and after a search may begin until it has taken half of the first limits. */
+/* The work before and after a search may begin until it has taken half of the first limits, unless
+ * the search has clearly exceeded them. */
 bool muster_budget_is_half_spent(void);
 /* What is spent between these two belongs to the search. The last `begin` counts. */
 void muster_budget_begin_search(void);
 void muster_budget_end_search(void);
 /* Until the search ends, lower the limits for the work that follows it: `divisible`, as far as it
- * fits into that half, and then `whole`, if it can begin within it. Replaces an earlier call. */
+ * fits into that half, and then `whole`. Replaces an earlier call. */
 void muster_budget_reserve(struct muster_expense divisible, struct muster_expense whole);
+
+/* The lower of the limits, in ns; MUSTER_NEVER without any. */
+muster_dur muster_budget_limit(void);
+/* Whether some work takes at most one part in `parts` of each limit. */
+bool muster_budget_affords(struct muster_expense work, uint32_t parts);
+/* Whether a limit is exceeded, whatever is reserved. */
+bool muster_budget_is_spent(void);
 
 /* How far a limit is exceeded; 0 if none is. */
 muster_dur muster_budget_overrun(void);

@@ -7,7 +7,6 @@
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
 #include "sim/hosts.h"
-#include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/run_judge.h"
@@ -330,11 +329,10 @@ uint32_t muster_check_trials_count(const struct muster_check_tally *tally)
     return applies(tally) ? (uint32_t)!is_formed_by_command(s) + (s->final_count > 0) : 0;
 }
 
-void muster_check_trials_abandon(struct muster_check_tally *tally)
+void muster_check_trials_abandon(struct muster_check_tally *tally, const char *why)
 {
     if (muster_check_trials_count(tally) > 0)
-        muster_goals_remark(&tally->goals, MUSTER_GOAL_FACT, false,
-                            "the campaign was interrupted before it could try the checks");
+        muster_goals_remark(&tally->goals, MUSTER_GOAL_FACT, false, "%s", why);
 }
 
 enum muster_jobs_end muster_check_trials_run(struct muster_check_tally *tally,
@@ -349,10 +347,6 @@ enum muster_jobs_end muster_check_trials_run(struct muster_check_tally *tally,
     struct trials x = {s, &tally->goals,
                        {NULL, s->seed_first, MUSTER_FOR_BASELINE, .skipped = UINT32_MAX,
                         .snapshot.registry = registry, .say = say, .tick = tick, .cookie = tally}};
-    if (count > 0 && muster_budget_is_half_spent()) {
-        muster_goals_remark(x.notes, MUSTER_GOAL_FACT, false, "no time was left to try the checks");
-        return MUSTER_JOBS_DONE;
-    }
     /* Without a history, both trials are the same run until their faults. */
     const bool has_opened =
         count == TRIALS && !has_history(s) && muster_snapshots_open_quietly(registry, say);

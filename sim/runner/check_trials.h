@@ -16,8 +16,8 @@ uint32_t muster_check_trials_count(const struct muster_check_tally *tally);
 enum muster_jobs_end muster_check_trials_run(struct muster_check_tally *tally,
                                              const struct muster_registry *registry,
                                              muster_message_sink say, void (*tick)(void *tally));
-/* Note in the tally that an interrupt has prevented them. */
-void muster_check_trials_abandon(struct muster_check_tally *tally);
+/* Note in the tally why they have not run. */
+void muster_check_trials_abandon(struct muster_check_tally *tally, const char *why);
 /* A history that one shard has made fail can fail, so this withdraws another's note about it. */
 void muster_check_trials_see_finding(struct muster_check_tally *tally, const char *property);
 

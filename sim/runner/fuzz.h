@@ -34,6 +34,7 @@
 #define MUSTER_FUZZ_VARIANTS_MAX 5    /* of one finding */
 #define MUSTER_FUZZ_FOLDER_MAX   200  /* bytes of the path of the folder for findings */
 #define MUSTER_FUZZ_FIRST_INPUTS 40   /* whose patterns are reported */
+#define MUSTER_FUZZ_CHECKED_EVERY 64  /* one input in so many is run twice */
 #define MUSTER_FUZZ_FRESH_MAX    4096 /* new cells that one run can report */
 
 struct muster_fuzz_request {
@@ -59,6 +60,8 @@ struct muster_fuzz_request {
 /* How to run an input. */
 struct muster_fuzz_order {
     bool is_checked;       /* twice, for determinism */
+    bool may_test_snapshot; /* by running twice, if no input has done so yet */
+    uint32_t cost_max;     /* in baselines, after which it is postponed; 0: no limit */
     muster_time early_end; /* when it may end if all is well; 0: at its duration */
     /* Hashes of the symptoms of the frame's liveness findings, new or known, up to the first 0. A
      * run that shows one of them again need not wait for recovery in full. */
@@ -98,6 +101,10 @@ struct muster_fuzz_observations {
     struct muster_known_finding *hiding;  /* whose failure it has, besides that reported */
     bool needs_full_length;             /* its early end has given no verdict */
     muster_time stopped_at; /* by its cost */
+    bool is_postponed;      /* it was stopped at its `cost_max` */
+    bool was_repeated;      /* from scratch */
+    uint32_t starts;        /* of the nodes' programs */
+    muster_dur spent;       /* CPU time, with its snapshot, controls and repeats */
     bool is_flooded;        /* see flood_guard.h */
     /* Only if the frame adapts: */
     struct muster_features features;
@@ -121,6 +128,7 @@ struct muster_pattern_totals {
     uint64_t runs, failed;             /* known failures too */
     uint64_t faults, effective_faults; /* generated entries */
     uint64_t new_coverage;             /* points of any kind that its runs reached first */
+    muster_dur cpu;                    /* as `spent` */
 };
 
 struct muster_fuzz_baseline {
@@ -136,6 +144,7 @@ struct muster_fuzz_baseline {
     bool failed; /* and has yet to be repeated as an input, which reports it */
     uint64_t hash;
     struct muster_run_work work;
+    uint32_t starts;
     struct muster_plan *example[MUSTER_EXAMPLES_MAX]; /* for those of the tally; owned, or null */
 };
 
@@ -272,6 +281,7 @@ struct muster_fuzz {
     struct muster_tally tally;
     struct muster_features features;
     struct muster_fuzz_baseline *baselines; /* of each frame */
+    uint64_t *programs; /* their identities, or 0 for models; null unless this is a shard */
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];
     uint32_t finding_count, ways; /* ways: findings that differ after shrinking */
     uint32_t settled;             /* findings that have been shrunk */
@@ -289,6 +299,9 @@ struct muster_fuzz {
     muster_dur cpu_before; /* muster_jobs_cpu() at `started` */
     muster_dur run_cost;   /* in CPU time, from scratch: that of the slowest baseline */
     uint64_t runs, events, failed, invalid;
+    uint64_t postponed; /* inputs that were stopped for their cost; they are no runs */
+    muster_dur postponed_cpu;
+    uint64_t checked, repeated; /* inputs of real programs that were to run twice, and that have */
     struct muster_fuzz_unjudged unjudged[MUSTER_UNJUDGED_KINDS];
     uint64_t left_out;                       /* number of files that could not be used … */
     char left_out_first[512];                /* … and a message about the first */
@@ -313,6 +326,8 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
 /* fuzz_resume.c: add the checks in the state file of a shard to x->elsewhere, and its cells to the
  * frames' `stored_matrix`. */
 void muster_fuzz_add_checks(struct muster_fuzz *x, const char *path);
+/* The muster_program_identity of a frame in the state file of a shard; 0 if that has none. */
+uint64_t muster_fuzz_read_program(const struct muster_fuzz *x, uint32_t frame, const char *path);
 /* The matrix that says most about a frame: its own, or else the stored one. May be null. */
 const struct muster_matrix *muster_fuzz_matrix_of(const struct muster_plan_frame *f);
 /* The sum of those checks and the campaign's own, for a frame that has a tally. */
@@ -343,6 +358,14 @@ muster_time muster_fuzz_skip_setup(const struct muster_fuzz *x, uint32_t frame,
  * existing one may be. */
 muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input,
                                      muster_dur *ret_slack);
+
+/* fuzz_costs.c: decide whether a new plan runs twice, and what it may cost. */
+void muster_fuzz_limit_costs(struct muster_fuzz *x, uint32_t input);
+/* In a worker: whether the input has exceeded its `cost_max` with this much so far. */
+bool muster_fuzz_is_too_costly(const struct muster_fuzz *x, uint32_t input, uint32_t starts,
+                               struct muster_run_work work);
+/* In the parent: instead of merging such an input, let its cells wait for the cheap ones. */
+void muster_fuzz_postpone(struct muster_fuzz *x, uint32_t input);
 
 /* fuzz_early_end.c: the `early_end` of a new plan. */
 muster_time muster_fuzz_early_end(const struct muster_fuzz *x, uint32_t input);
@@ -393,7 +416,7 @@ struct muster_known_finding *muster_fuzz_simulate(struct muster_fuzz *x, uint32_
 /* In a worker of `run_written`: begin to observe a run as the baseline in slot 0. Returns the sink
  * for its records. A process observes one run at a time. */
 muster_record_sink muster_fuzz_watch_baseline(struct muster_fuzz *x, void **ret_cookie);
-/* That run has passed, and the baseline would have, too, so that need not run. */
+/* The baseline would have had the verdict of that run, so it need not run. */
 void muster_fuzz_accept_baseline(struct muster_fuzz *x, const struct muster_world *w);
 /* fuzz_window.c: keep the workers busy until all inputs have run and all findings are settled. */
 enum muster_jobs_end muster_fuzz_run_window(struct muster_fuzz *x);

@@ -6,10 +6,14 @@
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/external_tool.h"
+#include "sim/runner/program_identity.h"
 
 #include <errno.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <unistd.h>
+
+#define PROGRAM_LINE "program\t%" PRIu32 "\t" /* in a state file; the identity follows */
 
 struct muster_shard_state muster_fuzz_identity(const struct muster_fuzz *x)
 {
@@ -72,6 +76,17 @@ static void write_cells(FILE *out, const struct muster_fuzz *x, uint32_t frame)
         muster_matrix_write(out, m, matrix_key(x, frame));
 }
 
+uint64_t muster_fuzz_read_program(const struct muster_fuzz *x, uint32_t frame, const char *path)
+{
+    struct muster_memory m = {0};
+    const char *text = muster_tool_read(fopen(path, "re"), &m);
+    const char *label = muster_tool_format(&m, "\n" PROGRAM_LINE, matrix_key(x, frame));
+    const char *line = text ? strstr(muster_text_joined("\n", text, &m), label) : NULL;
+    const uint64_t identity = line ? strtoull(line + strlen(label), NULL, 10) : 0;
+    muster_memory_free(&m);
+    return identity;
+}
+
 void muster_fuzz_add_checks(struct muster_fuzz *x, const char *path)
 {
     struct muster_memory m = {0};
@@ -109,6 +124,9 @@ static bool write_state(const struct muster_fuzz *x, const char *path,
     }
     for (uint32_t i = 0; i < x->frame_count; i++)
         write_cells(out, x, i);
+    for (uint32_t i = 0; out && x->programs && i < x->frame_count; i++)
+        if (x->programs[i])
+            fprintf(out, PROGRAM_LINE "%" PRIu64 "\n", matrix_key(x, i), x->programs[i]);
     return muster_shard_state_commit(out, path, s);
 }
 
@@ -170,15 +188,40 @@ static void continue_attempt(struct muster_fuzz *x, const struct muster_shard_st
            saved->shard, saved->shards, saved->spent_runs, saved->spent_ns / MUSTER_SECOND);
 }
 
+static void identify_programs(struct muster_fuzz *x)
+{
+    if (x->frame_count == 0)
+        return;
+    x->programs = muster_memory_take(&x->frames[0].memory, x->frame_count * sizeof *x->programs);
+    for (uint32_t i = 0; i < x->frame_count; i++)
+        if (x->frames[i].real_programs)
+            x->programs[i] = muster_program_identity(x->frames[i].scenario);
+}
+
+/* A file without identities does not say. Its cells do not count then, but its runs do. */
+static bool has_other_program(const struct muster_fuzz *x, const char *path)
+{
+    for (uint32_t i = 0; i < x->frame_count; i++) {
+        const uint64_t saved = muster_fuzz_read_program(x, i, path);
+        if (saved && saved != x->programs[i])
+            return true;
+    }
+    return false;
+}
+
 static void resume_shard(struct muster_fuzz *x)
 {
     char path[PATH_MAX];
     struct muster_shard_state saved;
     x->resumed = muster_fuzz_identity(x);
     muster_shard_state_path(x->request.out, &x->resumed, path);
+    identify_programs(x);
     if (!muster_shard_state_read(path, &saved)) {
         if (access(path, F_OK) == 0)
             x->say("'%s' is damaged, so this shard gets its whole budget again", path);
+    } else if (has_other_program(x, path)) {
+        if (!saved.finished)
+            x->say("the programs or their checks have changed, so this shard begins again");
     } else if (!saved.finished && saved.scenarios == x->resumed.scenarios &&
                saved.limits == x->resumed.limits) {
         continue_attempt(x, &saved);

@@ -39,7 +39,8 @@ const struct muster_property muster_guards[MUSTER_GUARDS] = {
          "One seed in twenty (with --check-determinism every one) is run twice, at another address "
          "and in memory filled with other bytes. If the hashes differ, something other than the "
          "scenario and the seed had an effect: an address, uninitialized memory, a clock, a static "
-         "variable. The first record that differs is shown.",
+         "variable. The first record that differs is shown. Real programs run twice on seeds 20, "
+         "40 and so on, and whenever they fail.",
      .class = MUSTER_SAFETY,
      .by_default = true},
 };

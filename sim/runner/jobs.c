@@ -2,6 +2,7 @@
 /* A pool of forked workers. Each reads ranges of seeds from its socket and writes back results. */
 #include "config/yaml/memory_shortage.h"
 #include "sim/runner/jobs.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/host_capacity.h"
 #include "sim/runner/scrambled_messages.h"
 #include "sim/runner/snapshots.h"
@@ -318,9 +319,11 @@ static void abandon_unwanted(struct pool *p)
         if (!w->busy || !p->jobs->abandons(p->jobs->cookie, &w->left))
             continue;
         const pid_t pid = w->pid;
+        const muster_dur before = muster_budget_own_cpu();
         kill(pid, SIGTERM);
         dismiss(w);
         muster_snapshots_abandon(pid);
+        muster_budget_keep_cpu(before);
         w->busy = false;
     }
 }

@@ -5,6 +5,7 @@
 #include "core/base/crc32c.h"
 #include "sim/control.h"
 #include "sim/hosts.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_costs.h"
@@ -228,6 +229,13 @@ static void make_keys(const struct muster_world *w, const struct muster_question
                                   muster_crc32c(0, q->data, q->size));
 }
 
+/* A sign is no failure yet, so it belongs to the search. Only new inputs have a baseline. */
+static bool is_too_late(const struct muster_run_order *order, const struct muster_question *q)
+{
+    return q->topic >= MUSTER_ASK_SIGNS_USUAL && order->purpose == MUSTER_FOR_INPUT &&
+           order->baseline.time > 0 && muster_budget_is_spent();
+}
+
 static void answer(struct muster_world *w, struct muster_question *q, enum muster_purpose purpose,
                    struct controls *controls)
 {
@@ -254,6 +262,12 @@ static void answer(struct muster_world *w, struct muster_question *q, enum muste
     muster_subprocess_unshare(reply, size);
 }
 
+static void give_up(struct muster_question *q)
+{
+    q->answer = MUSTER_UNFINISHED;
+    (void)snprintf(q->problem, sizeof q->problem, "the time of the campaign was up");
+}
+
 static void suspect(const struct muster_run_order *order)
 {
     if (order->stage)
@@ -272,6 +286,8 @@ static bool settle_questions(const struct muster_run_order *order, struct muster
             suspect(order);
         if (end.is_cut_short || order->skipped >> q->topic & 1)
             q->answer = MUSTER_SKIPPED;
+        else if (is_too_late(order, q))
+            give_up(q);
         else
             answer(w, q, order->purpose, controls);
         has_presumed |= q->answer == MUSTER_SKIPPED && !is_only_a_sign;

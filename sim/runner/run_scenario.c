@@ -173,6 +173,12 @@ bool muster_runner_confirms(const struct muster_scenario *s)
     return !(muster_host_of(s)->capabilities & MUSTER_HOST_REPLAY);
 }
 
+/* Real programs mostly get one seed, whose cost a repeat would double. */
+bool muster_runner_is_due(const struct muster_scenario *s, uint64_t seed)
+{
+    return seed % CHECKED_EVERY == (muster_runner_confirms(s) ? 0 : 1);
+}
+
 /* ---- the run ---- */
 
 /* The receivers of a run's records. */
@@ -237,8 +243,8 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     audience.runner = r;
     audience.flushes = trace && (muster_host_of(s)->open || r->may_crash);
     audience.watch.seen = r->coverage;
-    const bool is_checked =
-        r->check_all || (seed % CHECKED_EVERY == 1 && !r->checks_only_failures);
+    const bool is_checked = r->check_all || (r->keeps_passes && muster_runner_confirms(s)) ||
+                            (muster_runner_is_due(s, seed) && !r->checks_only_failures);
     audience.log = !r->check_none && (is_checked || muster_runner_confirms(s)) ? &r->log : NULL;
     muster_run_log_begin(&r->log, 1);
     memset(result, 0, sizeof *result);

@@ -119,6 +119,10 @@ void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario 
 /* Whether every failure is repeated so, because real programs may depend on more than the seed. */
 bool muster_runner_confirms(const struct muster_scenario *s);
 
+/* Whether a seed is repeated so even if it passes: 1, 21, … of a model, and 20, 40, … of real
+ * programs. */
+bool muster_runner_is_due(const struct muster_scenario *s, uint64_t seed);
+
 /* The machine's monotonic clock in ns, for measuring speed. */
 muster_time muster_runner_now(void);
 

@@ -28,12 +28,16 @@ bool muster_snapshots_open_quietly(const struct muster_registry *registry, muste
 void muster_snapshots_close(void);
 /* Print why scenarios have begun to run from scratch. Closing does so, too. */
 void muster_snapshots_report(void);
-/* End the run that a keeper does for a worker that has been ended, and with it the keeper. */
+/* End the run that a keeper does for a worker that has been ended, and with it the keeper.
+ * Returns when that has died. */
 void muster_snapshots_abandon(pid_t worker);
 /* The CPU time of the keepers in ns; 0 in other processes, and once they are closed. */
 muster_dur muster_snapshots_cpu(void);
 
 /* ---- in a worker ---- */
+
+/* The CPU time that keepers have spent on the jobs of this process, in ns. */
+muster_dur muster_snapshots_borrowed_cpu(void);
 
 struct muster_snapshot_job {
     const struct muster_scenario *scenario; /* null: it runs from scratch */

@@ -91,6 +91,21 @@ static bool passes_as_baseline(const struct seeds *x, const struct muster_run_re
            !x->saw_fatal_signal && !(searched->strict && result->mistakes.count > 0);
 }
 
+/* A baseline has no expectations and is lenient, but any other check would fail it, too. */
+static bool fails_as_baseline(const struct seeds *x, const struct muster_run_result *result)
+{
+    return x->campaign && !x->request->is_known && !x->run->scenario->expect_failure &&
+           !result->hung &&
+           (result->cause == MUSTER_CAUSE_VIOLATION || result->cause == MUSTER_CAUSE_UNMET);
+}
+
+/* The first input repeats such a failure. One that prevents the search has no input. */
+static void spare_repeat(void *cookie, const struct muster_run_result *result)
+{
+    struct seeds *x = cookie;
+    x->runner.known_hash = fails_as_baseline(x, result) && !result->cannot_start ? result->hash : 0;
+}
+
 static void run_observed(struct seeds *x, const struct muster_scenario *s, uint64_t seed,
                          struct muster_run_result *result)
 {
@@ -98,7 +113,7 @@ static void run_observed(struct seeds *x, const struct muster_scenario *s, uint6
         x->observer = muster_fuzz_watch_baseline(x->campaign, &x->observer_cookie);
     muster_runner_run(&x->runner, s, seed, NULL, result);
     x->observer = NULL;
-    if (x->campaign && passes_as_baseline(x, result))
+    if (x->campaign && (passes_as_baseline(x, result) || fails_as_baseline(x, result)))
         muster_fuzz_accept_baseline(x->campaign, (const void *)x->runner.first.base);
 }
 
@@ -135,6 +150,7 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
     x->samples_jobs = seed == x->first && muster_service_is_virtual(x->run->scenario);
     x->runner.watch = x->samples_jobs || x->campaign ? on_record : NULL;
     x->runner.watch_cookie = x;
+    x->runner.on_failure = spare_repeat;
     run_observed(x, x->run->scenario, seed, result);
     if (x->samples_jobs && x->job_count > 0)
         muster_goals_remark(&x->run->tally->goals, MUSTER_GOAL_FACT, false,

@@ -30,6 +30,7 @@ struct muster_written_run {
      * failure yet, because added faults may exercise it. */
     struct muster_run_result failure;
     struct muster_mistakes mistakes;
+    bool is_unconfirmed;        /* the first input of a campaign is to repeat that failure */
     bool lacks_seeds;           /* not all of the scenario's have run */
     uint64_t started;           /* seeds */
     struct muster_expense cost; /* of muster_written_run_first */

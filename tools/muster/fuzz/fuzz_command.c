@@ -249,6 +249,9 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     }
     if (x->failed == 0 && !c->quiet)
         muster_fuzz_print_untried(c);
+    if (x->failed == 0 && !c->quiet && x->runs > 0 && x->repeated == 0 &&
+        muster_fuzz_has_real_programs(x))
+        puts("determinism was not checked: no time was left to run an input twice");
     if (!c->quiet && (c->verbose || !muster_fuzz_has_first_failure(x)))
         muster_fuzz_print_matrices(c);
     if (c->verbose) {

@@ -29,18 +29,39 @@ struct progress {
     muster_dur cpu_left;       /* 0: nothing is due, or it is not known */
 };
 
-/* The search keeps its share of the inputs meanwhile. */
+/* Patterns differ in cost, so each has its own mean once it has run. A stopped input has only shown
+ * a part of its cost, which is taken for half. */
+static muster_dur estimate_rest(const struct muster_fuzz *x, const struct muster_matrix *m,
+                                const struct muster_matrix_totals *totals)
+{
+    muster_dur spent = 0, rest = 0;
+    uint64_t runs = 0;
+    for (uint32_t i = 0; i < MUSTER_PATTERNS_MAX; i++) {
+        spent += x->patterns[i].cpu;
+        runs += x->patterns[i].runs;
+    }
+    if (m->share == 0 || runs == 0)
+        return 0;
+    const muster_dur mean = spent / runs;
+    for (uint32_t i = 0; i < MUSTER_PATTERNS_MAX; i++) {
+        const struct muster_pattern_totals *own = &x->patterns[i];
+        rest += totals->left_of[i] * (own->runs > 0 ? own->cpu / own->runs : mean);
+    }
+    if (x->postponed > 0)
+        rest += x->postponed_cpu / x->postponed * 2 * totals->costly_left;
+    /* The search and the other scenarios keep their share of the inputs meanwhile. */
+    const uint64_t inputs = (uint64_t)totals->inputs_left * 100 / m->share * x->frame_count;
+    return rest + muster_time_since(inputs, totals->inputs_left) * mean;
+}
+
 static struct progress progress_of(const struct muster_fuzz *x, const struct muster_matrix *m)
 {
     struct progress p = {muster_matrix_total(m)};
     const uint32_t *cells = p.totals.cells;
-    const struct muster_run_cost inputs = muster_cost_of(MUSTER_FOR_INPUT);
     p.done = cells[MUSTER_CELL_PASSED] + cells[MUSTER_CELL_FAILED];
     p.due = cells[MUSTER_CELL_DUE] + cells[MUSTER_CELL_RUNNING];
     p.total = m->cell_count - cells[MUSTER_CELL_OFF];
-    if (m->share > 0 && inputs.runs > 0)
-        p.cpu_left = inputs.cpu / inputs.runs * p.totals.inputs_left * 100 / m->share *
-                     x->frame_count;
+    p.cpu_left = estimate_rest(x, m, &p.totals);
     return p;
 }
 

@@ -96,27 +96,52 @@ static void judge_lost_findings(struct muster_fuzz_command *c, const char *state
 
 /* A copy of a directory has done no more runs. */
 static void add_shard(struct muster_fuzz_command *c, const char *path,
-                      const struct muster_shard_state *s)
+                      const struct muster_shard_state *s, bool adds_checks)
 {
     judge_lost_findings(c, path, s);
     for (size_t i = 0; i < c->shard_count; i++)
         if (compare(&c->shards[i], s) == 0)
             return;
     c->shards[c->shard_count++] = *s;
-    muster_fuzz_add_checks(&c->campaign, path);
+    if (adds_checks)
+        muster_fuzz_add_checks(&c->campaign, path);
+}
+
+/* The sum of the passes of two programs would say nothing about either. first: for each frame, the
+ * earliest file that has named its program. */
+static bool has_same_programs(struct muster_fuzz_command *c, const char *path, const char **first)
+{
+    const struct muster_fuzz *x = &c->campaign;
+    for (uint32_t i = 0; i < x->frame_count; i++) {
+        const uint64_t own = muster_fuzz_read_program(x, i, path);
+        if (own && !first[i])
+            first[i] = path;
+        if (!own || own == muster_fuzz_read_program(x, i, first[i]))
+            continue;
+        muster_fuzz_fail(c,
+                         "'%s' and '%s' have tested different versions of %s or its programs; run "
+                         "all shards on the same files",
+                         first[i], path, x->frames[i].name);
+        return false;
+    }
+    return true;
 }
 
 static void read_states(struct muster_fuzz_command *c)
 {
+    const char **first = muster_memory_need((c->campaign.frame_count + 1) * sizeof *first);
+    memset(first, 0, c->campaign.frame_count * sizeof *first);
     c->shards = muster_memory_need((c->shard_files.count + 1) * sizeof *c->shards);
     for (size_t i = 0; i < c->shard_files.count; i++) {
         struct muster_shard_state s;
         if (muster_shard_state_read(c->shard_files.at[i], &s))
-            add_shard(c, c->shard_files.at[i], &s);
+            add_shard(c, c->shard_files.at[i], &s,
+                      has_same_programs(c, c->shard_files.at[i], first));
         else
             muster_fuzz_fail(c, "'%s' is damaged, so its runs are not counted",
                              c->shard_files.at[i]);
     }
+    free(first);
     qsort(c->shards, c->shard_count, sizeof *c->shards, compare);
 }
 

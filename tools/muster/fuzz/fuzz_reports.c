@@ -171,6 +171,8 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     muster_fuzz_write_patterns(root, x);
     put_known(root, x);
     muster_json_put(root, "search", muster_fuzz_search_json(c));
+    muster_json_put_integer(root, "repeated", x->repeated);
+    muster_json_put_integer(root, "postponed", x->postponed);
     muster_json_put_integer(root, "stopped", x->unjudged[MUSTER_UNJUDGED_FLOOD].count);
     put_excused(root, x);
     muster_fuzz_write_costs(root);

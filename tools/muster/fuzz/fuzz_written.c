@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #define SEEDS_MAX 65536 /* in an estimate; no budget has time for more */
+#define TRIALS_SHARE 4  /* the trials of all scenarios get at most the budget divided by this */
 
 static bool is_known(void *campaign, const struct muster_scenario *s,
                      const struct muster_run_result *failure)
@@ -58,6 +59,23 @@ static bool awaits_seeds(const struct muster_written_run *written)
     return written->cost.time > 0 && written->lacks_seeds && written->failure.code == 0;
 }
 
+/* In a trial the programs start twice. */
+static struct muster_expense cost_of_trials(const struct muster_written_run *w)
+{
+    const uint64_t count = w->failure.code != 0 ? 0 : muster_check_trials_count(w->tally);
+    return (struct muster_expense){count * w->cost.time / 2 * 3, count * w->cost.cpu / 2 * 3};
+}
+
+/* Add the trials of a scenario to those of earlier ones, if their share allows that. */
+static bool add_trials(struct muster_expense *all, const struct muster_written_run *w)
+{
+    const struct muster_expense own = cost_of_trials(w);
+    const struct muster_expense sum = {all->time + own.time, all->cpu + own.cpu};
+    const bool fits = muster_budget_affords(sum, TRIALS_SHARE);
+    *all = fits ? sum : *all;
+    return fits;
+}
+
 /* ---- before the search ---- */
 
 void muster_fuzz_reserve_time(const struct muster_fuzz_command *c, bool has_finding)
@@ -71,13 +89,10 @@ void muster_fuzz_reserve_time(const struct muster_fuzz_command *c, bool has_find
         const uint64_t left = awaits_seeds(w) && !(has_finding && r->stops_at_first)
                                   ? muster_time_min(s->seed_last - s->seed_first, SEEDS_MAX)
                                   : 0;
-        const uint64_t count =
-            has_finding || w->failure.code != 0 ? 0 : muster_check_trials_count(w->tally);
         seeds.time += (left + jobs - 1) / jobs * w->cost.time;
         seeds.cpu += left * w->cost.cpu;
-        /* In a trial the programs start twice. */
-        trials.time += count * w->cost.time / 2 * 3;
-        trials.cpu += count * w->cost.cpu / 2 * 3;
+        if (!has_finding && w->tally)
+            (void)add_trials(&trials, w);
     }
     muster_budget_reserve(seeds, trials);
 }
@@ -91,6 +106,10 @@ static enum muster_jobs_end run_first(struct muster_fuzz *x, uint32_t frame)
     const struct muster_written_request request = request_of(c, i);
     const enum muster_jobs_end end =
         muster_written_run_first(&c->written[i], &request, x->learns ? x : NULL);
+    c->written[i].is_unconfirmed =
+        x->learns && x->seen[0].is_written_baseline && c->written[i].failure.code != 0;
+    if (c->written[i].is_unconfirmed)
+        x->results[0] = c->written[i].failure;
     announce_failure(c, i);
     muster_budget_begin_search();
     muster_fuzz_reserve_time(c, false);
@@ -136,14 +155,51 @@ static void show_trials(void *tally)
                                 ((const struct muster_check_tally *)tally)->scenario->name);
 }
 
+/* The search has left time for those that fit into their share. */
+static enum muster_jobs_end try_checks(struct muster_fuzz_command *c, uint32_t i,
+                                       struct muster_expense *all)
+{
+    struct muster_check_tally *tally = c->written[i].tally;
+    if (add_trials(all, &c->written[i]))
+        return muster_check_trials_run(tally, c->campaign.registry, c->campaign.say,
+                                       c->quiet ? NULL : show_trials);
+    muster_check_trials_abandon(tally, "no time was left to try the checks");
+    return MUSTER_JOBS_DONE;
+}
+
+/* The first input should have failed as the written run did, and so confirmed that. */
+static enum muster_jobs_end confirm_failure(struct muster_fuzz_command *c, uint32_t i)
+{
+    const struct muster_written_request request = request_of(c, i);
+    c->written[i].failure = (struct muster_run_result){0};
+    c->written[i].started = 0;
+    return muster_written_run_first(&c->written[i], &request, NULL);
+}
+
+static enum muster_jobs_end confirm_failures(struct muster_fuzz_command *c)
+{
+    enum muster_jobs_end end = MUSTER_JOBS_DONE;
+    for (uint32_t i = 0; i < c->suite.count && end == MUSTER_JOBS_DONE; i++) {
+        const struct muster_run_result first = c->written[i].failure;
+        if (!c->written[i].is_unconfirmed)
+            continue;
+        end = confirm_failure(c, i);
+        if (c->written[i].failure.code == 0) /* a failure is never withdrawn */
+            c->written[i].failure = first;
+    }
+    return end;
+}
+
 enum muster_jobs_end muster_fuzz_finish_checks(struct muster_fuzz_command *c,
                                                enum muster_jobs_end end)
 {
     const struct muster_fuzz *x = &c->campaign;
-    void (*const tick)(void *tally) = c->quiet ? NULL : show_trials;
+    struct muster_expense trials = {0};
     muster_budget_end_search();
     if (!x->run_written || muster_fuzz_has_first_failure(x))
         return end;
+    if (end == MUSTER_JOBS_DONE && x->failed == 0)
+        end = confirm_failures(c);
     for (uint32_t i = 0; i < c->suite.count && end == MUSTER_JOBS_DONE; i++)
         if (awaits_seeds(&c->written[i]))
             end = run_rest(c, i);
@@ -152,10 +208,11 @@ enum muster_jobs_end muster_fuzz_finish_checks(struct muster_fuzz_command *c,
         if (c->written[i].failure.code != 0)
             continue;
         if (end == MUSTER_JOBS_DONE)
-            end = muster_check_trials_run(tally, x->registry, x->say, tick);
+            end = try_checks(c, i, &trials);
         muster_search_progress_clear();
         if (end == MUSTER_JOBS_INTERRUPTED)
-            muster_check_trials_abandon(tally);
+            muster_check_trials_abandon(
+                tally, "the campaign was interrupted before it could try the checks");
     }
     return end;
 }

@@ -218,6 +218,24 @@ static void print_story(const struct run *x, uint32_t i)
     free(story);
 }
 
+/* A pass of real programs has happened all the same, but another run of its seed could differ. */
+static void note_unrepeated(const struct run *x, uint32_t i)
+{
+    const struct muster_scenario *s = x->suite.at[i].scenario;
+    const struct muster_report_scenario *seeds = &x->scenarios[i];
+    if (!s || !x->tallies[i] || seeds->real_traces || !muster_runner_confirms(s) ||
+        x->request.check_all || x->request.verbose || x->request.shared.html)
+        return;
+    for (uint64_t k = 0; k <= seeds->seed_last - seeds->seed_first; k++)
+        if (muster_runner_is_due(s, seeds->seed_first + k))
+            return;
+    struct muster_report_total total;
+    muster_report_sum(seeds, &total);
+    if (total.code == MUSTER_REPORT_PASSED && total.runs > 0)
+        muster_goals_remark(&x->tallies[i]->goals, MUSTER_GOAL_FACT, false,
+                            "no seed ran twice; '--check-determinism' shows that they repeat");
+}
+
 /* With --strict, a scenario with warnings has failed. */
 static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list *checks)
 {
@@ -232,6 +250,7 @@ static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list 
         muster_finding_warn_of_variables(e);
         muster_all_seeds_check_binary(&x->scenarios[i], e->scenario, &e->warnings, request);
     }
+    note_unrepeated(x, i);
     muster_all_seeds_check(&x->scenarios[i], runs, checks, &e->warnings, request);
     x->scenarios[i].dropped = muster_checks_off(checks, &x->check_names);
     x->scenarios[i].notes = muster_checks_notes(checks, &x->check_names);

@@ -1,0 +1,168 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What a command simulates for real programs, and what it leaves out to stay within its limit."""
+import json
+import os
+import re
+import shutil
+import subprocess
+
+import pytest
+
+from run_log import RunLog
+
+pytestmark = pytest.mark.ci
+
+FUZZ = ('fuzz', 's.yaml', '--shrink-time', 0, '-j1')
+ITEMS = {'write': 'echo $ID >> items', 'read': 'touch items; cat items', 'clients': ['n1'],
+         'from': '1s'}
+PAUSES = {'faults': ['pause'], 'try_checks': False}
+# The shell counts for a few tenths of a second, as a framework would to import its modules.
+SLOW = 'i=0; while [ $i -lt 200000 ]; do i=$((i+1)); done; '
+
+
+@pytest.fixture
+def log(tmp_path, monkeypatch):
+    return RunLog(tmp_path / 'runs.log', monkeypatch)
+
+
+def write(project, config=None, **keys):
+    project.write('s.yaml', {
+        'version': 2, 'duration': '4s', 'fuzz': PAUSES, **keys,
+        'cluster': {'process': 'command', 'nodes': 1,
+                    'config': {'run': ['sleep', 'infinity'], **(config or {})}}})
+
+
+def purposes(log):
+    return [run.purpose for run in log.take()]
+
+
+# ---- repeats ----
+
+def test_a_pass_runs_once_and_says_so(project, log):
+    write(project)
+    assert 'no seed ran twice' in project.passes('run', 's.yaml')
+    assert purposes(log) == ['written']
+
+
+@pytest.mark.parametrize('options', [('--check-determinism',), ('--seed', 20)])
+def test_a_pass_can_be_repeated(project, log, options):
+    write(project)
+    assert 'no seed ran twice' not in project.passes('run', 's.yaml', *options)
+    assert purposes(log) == ['written', 'repeats']
+
+
+def test_a_failure_is_repeated(project, log):
+    write(project, {'run': ['false']})
+    project.exits([1, 2], 'run', 's.yaml')
+    assert purposes(log) == ['written', 'repeats']
+
+
+def test_a_scenario_that_fails_as_written_runs_once_more(project, log):
+    write(project, **{'finally': [{'on': 'n1', 'run': ['false']}]})
+    assert 'fails without added faults' in project.fails(*FUZZ, '--fail-fast')
+    assert purposes(log) == ['written', 'inputs']
+
+
+@pytest.mark.parametrize('runs, repeated', [(3, 3), (10, 8)])
+def test_the_first_inputs_do_not_wait_for_a_repeat(project, log, runs, repeated):
+    write(project, workload=ITEMS)
+    assert 'determinism' not in project.passes(*FUZZ, '--runs', runs)
+    seen = [one for one in purposes(log) if one != 'controls']
+    assert seen.count('repeats') == 1 and seen.index('repeats') == 1 + repeated
+
+
+def test_a_short_budget_goes_to_inputs(project, log):
+    write(project, {'run': ['sh', '-c', SLOW + 'exec sleep infinity']}, workload=ITEMS,
+          fuzz={'faults': ['pause']})
+    said = project.passes(*FUZZ, '--cpu-time', '500ms')
+    assert 'determinism was not checked' in said and 'no time was left to try the checks' in said
+    assert set(purposes(log)) == {'written', 'inputs'}
+
+
+# ---- costly inputs ----
+
+def test_a_restart_loop_waits_for_the_cheap_cells(project):
+    """After any restart, the program keeps exiting until the run's faults are over."""
+    loops = ('[ -e up ] && [ $(($(date +%s) - $(cat up))) -lt 40 ] && exit 1; date +%s > up; sync; '
+             'exec sleep infinity')
+    write(project, {'run': ['sh', '-c', SLOW + loops], 'restart_after': '500ms'}, duration='60s',
+          fuzz={'faults': ['crash', 'pause'], 'try_checks': False})
+    said = project.exits([0, 1, 2], *FUZZ, '--cpu-time', '3s', '--json', 'out.json')
+    assert 'such cells wait until the others are done' in said
+    assert json.loads(project.read('out.json'))['postponed'] > 0
+
+
+# ---- shards ----
+
+def run_shard(project, number):
+    project.passes(*FUZZ, '--runs', 1, '--shard', f'{number}/2', '-o', f'out/{number}')
+
+
+def merge(project, code):
+    return project.exits([code], 'fuzz', 's.yaml', '--runs', 0, '--merge', 'out')
+
+
+@pytest.mark.parametrize('name', ['serve.sh', 'tools/repair.sh', 'lib/libstore.so.1', 'app.conf'])
+def test_a_merge_refuses_shards_of_different_programs(project, name):
+    (project.path / name).parent.mkdir(exist_ok=True)
+    project.write('serve.sh', 'exec sleep infinity\n')
+    project.write(name, 'exec sleep infinity\n')
+    write(project, {'run': ['sh', 'serve.sh', 'app.conf']}, workload=ITEMS)
+    run_shard(project, 1)
+    project.write('notes.txt', 'This is no code.')
+    run_shard(project, 2)
+    merge(project, 0)
+    project.write(name, 'exec sleep infinity # version 2\n')
+    run_shard(project, 2)
+    assert 'have tested different versions of s' in merge(project, 2)
+
+
+def test_shards_from_other_directories_are_merged(project, tmp_path_factory):
+    elsewhere = type(project)(tmp_path_factory.mktemp('another-workspace'))
+    for one in project, elsewhere:
+        one.write('serve.sh', f'# installed in {one.path.resolve()}\nexec sleep infinity\n')
+        write(one, {'run': ['sh', 'serve.sh']}, workload=ITEMS)
+    run_shard(project, 1)
+    elsewhere.passes(*FUZZ, '--runs', 1, '--shard', '2/2', '-o', 'out/2', '--strict')
+    shutil.copytree(elsewhere.path / 'out/2', project.path / 'out/2')
+    assert 'program\t' in project.read('out/2/shard-2-of-2.txt')
+    assert 'merged 2 shards' in merge(project, 0)
+
+
+# ---- project files ----
+
+OPENER = '''for (1 .. shift) { fork or sleep 99 }
+select undef, undef, undef, 0.1;
+open my $file, "+<", "data/$_" or die for 1 .. shift;
+sleep 99;
+'''
+
+
+def count_reads(project, sleepers, files):
+    """The read calls of muster and all its descendants."""
+    write(project, {'run': ['perl', 'open.pl', str(sleepers), str(files)]}, duration='1s')
+    io = subprocess.check_output(['sh', '-ec', '"$0" run s.yaml; cat /proc/$$/io', project.program],
+                                 cwd=project.path, text=True)
+    return int(re.search(r'syscr: (\d+)', io)[1])
+
+
+@pytest.mark.skipif(not os.path.exists('/proc/self/io'), reason='needs I/O accounting')
+def test_sleeping_processes_add_no_cost_to_a_first_write(project):
+    project.write('open.pl', OPENER)
+    (project.path / 'data').mkdir()
+    for number in range(1, 101):
+        project.write(f'data/{number}', 'x')
+    alone, crowded = (count_reads(project, n, 100) - count_reads(project, n, 0) for n in (0, 12))
+    assert 0 < crowded < 2 * alone
+
+
+def test_a_reader_that_was_searched_before_it_opened_a_file_sees_the_write(project):
+    project.write('first', 'old')
+    project.write('second', 'old')
+    project.write('read.sh', '''
+        (sleep 0.2; echo new > first; sleep 0.4; echo new > second) &
+        sleep 0.4; exec 3< second; sleep 0.4; read text <&3
+        [ "$text" = new ] && exec sleep infinity
+    ''')
+    write(project, {'run': ['sh', 'read.sh']})
+    project.passes('run', 's.yaml')
