@@ -42,12 +42,25 @@ static struct muster_chunk *chunk_new(size_t size)
     return c;
 }
 
+/* Unlike memset, calloc does not make the pages resident that are never used. */
+static void *take_large(struct muster_memory *m, size_t size)
+{
+    struct muster_chunk *c = calloc(1, sizeof *c + size);
+    if (!c)
+        muster_memory_short();
+    *c = (struct muster_chunk){.older = m->newest, .size = size, .used = size};
+    m->newest = c;
+    return c->room;
+}
+
 void *muster_memory_take(struct muster_memory *m, size_t size)
 {
     size = (size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
+    if (size > CHUNK_SIZE)
+        return take_large(m, size);
     struct muster_chunk *c = m->newest;
     if (!c || c->size - c->used < size) {
-        c = chunk_new(size > CHUNK_SIZE ? size : CHUNK_SIZE);
+        c = chunk_new(CHUNK_SIZE);
         c->older = m->newest;
         m->newest = c;
     }
