@@ -13,6 +13,7 @@
 #define LATE_START     (2 * MUSTER_SECOND) /* a search may overrun so much into what follows it */
 #define FIRST_TIME     14 /* the fields utime, stime, cutime and cstime of /proc/PID/stat */
 #define LAST_TIME      17
+#define RESIDENT_PAGES 24
 
 enum clock { REAL, CPU, CLOCKS };
 
@@ -42,39 +43,51 @@ static char *read_line(const char *path)
     return NULL;
 }
 
-static uint64_t ticks_of_process(long pid)
+struct usage {
+    uint64_t ticks, most_pages;
+};
+
+static void add_process(struct usage *sum, long pid)
 {
     char path[64];
-    uint64_t ticks = 0;
     (void)snprintf(path, sizeof path, "/proc/%ld/stat", pid);
     char *line = read_line(path);
     const char *at = line ? strrchr(line, ')') : NULL; /* the end of the second field */
-    for (int field = 3; at && field <= LAST_TIME; field++) {
+    for (int field = 3; at && field <= RESIDENT_PAGES; field++) {
         at = strchr(at + 1, ' ');
-        if (at && field >= FIRST_TIME)
-            ticks += strtoull(at, NULL, 10);
+        if (at && field >= FIRST_TIME && field <= LAST_TIME)
+            sum->ticks += strtoull(at, NULL, 10);
+        if (at && field == RESIDENT_PAGES)
+            sum->most_pages = muster_time_max(sum->most_pages, strtoull(at, NULL, 10));
     }
     free(line);
-    return ticks;
 }
 
 /* A parent is read first, so a child that it reaps meanwhile is not counted twice. The child of
  * another thread than the main one counts once it has ended. */
-static uint64_t ticks_of_tree(long pid)
+static void add_tree(struct usage *sum, long pid)
 {
     char path[96];
-    uint64_t ticks = ticks_of_process(pid);
+    add_process(sum, pid);
     (void)snprintf(path, sizeof path, "/proc/%ld/task/%ld/children", pid, pid);
     char *children = read_line(path), *rest = children;
     for (long child; rest && (child = strtol(rest, &rest, 10)) > 0;)
-        ticks += ticks_of_tree(child);
+        add_tree(sum, child);
     free(children);
-    return ticks;
 }
 
 static muster_dur cpu_of_tree(pid_t root)
 {
-    return ticks_of_tree(root) * (MUSTER_SECOND / (muster_dur)sysconf(_SC_CLK_TCK));
+    struct usage sum = {0};
+    add_tree(&sum, root);
+    return sum.ticks * (MUSTER_SECOND / (muster_dur)sysconf(_SC_CLK_TCK));
+}
+
+uint64_t muster_budget_largest_process(void)
+{
+    struct usage sum = {0};
+    add_tree(&sum, getpid());
+    return sum.most_pages * (uint64_t)sysconf(_SC_PAGESIZE);
 }
 
 static muster_dur orphans_cpu;

@@ -29,6 +29,9 @@ muster_dur muster_budget_own_cpu(void);
  * the result of muster_budget_own_cpu from before it. */
 void muster_budget_keep_cpu(muster_dur before);
 
+/* The resident size in bytes of the largest process below this one; 0 without /proc. */
+uint64_t muster_budget_largest_process(void);
+
 /* A reading of both clocks, and what this process and its finished runs have spent since one.
  * Neither includes one-time costs. */
 struct muster_expense muster_budget_mark(void);

@@ -115,6 +115,7 @@ struct muster_fuzz_observations {
     struct muster_reached_lines lines;
     struct muster_run_profile profile;   /* only for a baseline of real programs */
     bool is_written_baseline;            /* see muster_fuzz_accept_baseline */
+    bool has_branched;                   /* that run has begun at a snapshot */
 };
 
 /* The inputs that were not judged for one reason. All are saved. */
@@ -133,7 +134,9 @@ struct muster_pattern_totals {
 
 struct muster_fuzz_baseline {
     struct muster_baseline observed;
-    struct muster_guide *guide; /* for real programs; else null */
+    /* For real programs; else null. It is in shared memory, because each start of a program forks,
+     * which copies the page tables of all else. Workers only read what the baseline has set. */
+    struct muster_guide *guide;
     struct muster_avoidance avoidance;
     struct muster_run_profile profile;
     struct harmless_signs harmless;
@@ -281,6 +284,7 @@ struct muster_fuzz {
     struct muster_tally tally;
     struct muster_features features;
     struct muster_fuzz_baseline *baselines; /* of each frame */
+    struct muster_fuzz_lessons *lessons; /* in shared memory; null: there is no first keeper */
     uint64_t *programs; /* their identities, or 0 for models; null unless this is a shard */
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];
     uint32_t finding_count, ways; /* ways: findings that differ after shrinking */
@@ -358,6 +362,22 @@ muster_time muster_fuzz_skip_setup(const struct muster_fuzz *x, uint32_t frame,
  * existing one may be. */
 muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input,
                                      muster_dur *ret_slack);
+
+/* fuzz_first_start.c: before the written run, start a keeper for it if its inputs could use the
+ * snapshot. That sets `lessons`, and snapshots are open then. */
+void muster_fuzz_open_first_start(struct muster_fuzz *x);
+/* After the baseline, tell that keeper what it has shown. */
+void muster_fuzz_share_lessons(const struct muster_fuzz *x);
+void muster_fuzz_close_first_start(struct muster_fuzz *x);
+/* Whether the written run is the same if it resumes a start of the baseline. */
+bool muster_fuzz_can_start_as_baseline(const struct muster_scenario *written,
+                                       const struct muster_scenario *baseline);
+/* For the `lead` of the written run's job (snapshots.h). This observes the start as the baseline,
+ * and the run must then pass its further records to `start->watch`. */
+muster_time muster_fuzz_lead_first_start(struct muster_fuzz *x, struct muster_shared_start *start,
+                                         bool *ret_is_private);
+/* In a branch of that keeper, before an input runs. */
+void muster_fuzz_take_lessons(struct muster_fuzz *x);
 
 /* fuzz_costs.c: decide whether a new plan runs twice, and what it may cost. */
 void muster_fuzz_limit_costs(struct muster_fuzz *x, uint32_t input);

@@ -4,6 +4,7 @@
  * Such an input begins with the seed of an earlier one, and `luck` gives it its own seed when
  * start-up is over, or at its first fault. So it is an ordinary scenario, whether or not a snapshot
  * is used. Start-ups in turn share their `setup`, after which they get their seeds likewise. */
+#include "sim/runner/budget.h"
 #include "sim/runner/fuzz.h"
 #include "sim/runner/host_capacity.h"
 #include "sim/runner/snapshots.h"
@@ -48,7 +49,8 @@ uint64_t muster_fuzz_run_memory(const struct muster_fuzz *x)
     uint64_t nodes = 0;
     for (const struct muster_plan_frame *f = x->frames; f < x->frames + x->frame_count; f++)
         nodes = muster_time_max(nodes, f->real_programs ? f->members : 0);
-    return WORKER_MEMORY + nodes * muster_largest_child_memory();
+    const uint64_t frozen = x->lessons ? muster_budget_largest_process() : 0;
+    return WORKER_MEMORY + nodes * muster_time_max(muster_largest_child_memory(), frozen);
 }
 
 bool muster_fuzz_open_snapshots(const struct muster_fuzz *x, uint64_t memory)
@@ -136,6 +138,14 @@ muster_time muster_fuzz_skip_setup(const struct muster_fuzz *x, uint32_t frame,
     return at > f->base->calm / 4 * 3 || plan_sets(f, "from") || x->target ? 0 : at;
 }
 
+/* Whether an input starts as the written run has, which may have left a snapshot. */
+static bool continues_written_run(const struct muster_plan *p, const struct muster_plan_frame *f)
+{
+    const muster_time prepared = f->baseline->first_start.faults_from;
+    return f->scenario->steps && prepared > 0 && p->change_count > 0 &&
+           p->change[0].at >= prepared && p->first_seed == f->scenario->seed_first;
+}
+
 /* Move the start-up seed of an input to the end of `setup`. */
 static void share_setup(struct muster_fuzz *x, uint32_t input)
 {
@@ -144,7 +154,7 @@ static void share_setup(struct muster_fuzz *x, uint32_t input)
     const muster_time at = end_of_shared_setup(f, &x->baselines[x->frame_of[input]].profile);
     struct muster_plan *p = &x->plans[input];
     const uint64_t start_seed = muster_plan_first_seed(p);
-    if (at == 0 || undisturbed_until(p, f) < at)
+    if (at == 0 || undisturbed_until(p, f) < at || continues_written_run(p, f))
         return;
     const bool shares_start = p->change_count > 0 && p->change[0].at > at;
     p->change[1] = p->change[0];

@@ -19,6 +19,7 @@ runner_sources = files(
   'fuzz_examples.c',
   'fuzz_files.c',
   'fuzz_findings.c',
+  'fuzz_first_start.c',
   'fuzz_hidden.c',
   'fuzz_inputs.c',
   'fuzz_resume.c',

@@ -254,16 +254,17 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
         return;
     muster_time before = muster_runner_now();
     bool heard = trace || r->is_watched || r->coverage || audience.log;
-    const struct muster_run_order order = {s, seed, &r->first, .poison = POISON_FIRST,
+    struct muster_arena *arena = r->start ? r->start->arena : &r->first;
+    const struct muster_run_order order = {s, seed, arena, r->start, POISON_FIRST,
                                            .sink = heard ? on_record : NULL, .cookie = &audience,
                                            .purpose = r->purpose};
     const bool ran = muster_run_seed(&order, &v, result);
     if (ran)
-        result->unreached = muster_unreached(&r->first, s, &v);
+        result->unreached = muster_unreached(arena, s, &v);
     if (ran && r->coverage) /* other workers share it */
-        muster_coverage_add_tried(r->coverage, muster_coverage_tried(&r->first, s));
+        muster_coverage_add_tried(r->coverage, muster_coverage_tried(arena, s));
     if (ran && r->tally)
-        muster_check_tally_add(r->tally, &r->first);
+        muster_check_tally_add(r->tally, arena);
     if (trace)
         report_trace(muster_trace_close(audience.writer, &v), trace, result);
     result->wall = muster_runner_now() - before;

@@ -68,6 +68,7 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
 
 struct muster_runner {
     struct muster_arena first, second; /* at different addresses, which must not matter */
+    struct muster_shared_start *start; /* of the first run, in place of `first`; may be null */
     bool check_all;                    /* run every seed twice, not only every 20th */
     bool check_none;                   /* run none twice, even if it fails */
     bool checks_only_failures;         /* run no seed twice that passes */

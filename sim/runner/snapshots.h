@@ -7,6 +7,7 @@
  *
  * If a scenario changes its start-up seed after `setup`, the keeper's own snapshot is of that time.
  * A branch of it runs on, becomes the later snapshot, and serves requests until one needs another.
+ * A snapshot that a `lead` has chosen is such a base, too.
  *
  * snapshots.h and jobs.h are one mechanism. */
 #ifndef MUSTER_SIM_RUNNER_SNAPSHOTS_H
@@ -23,6 +24,8 @@
  * or MUSTER_SNAPSHOTS is "off". */
 bool muster_snapshots_open(uint32_t workers, const struct muster_registry *registry,
                            muster_message_sink say);
+/* Likewise, but only one. A later muster_snapshots_open adds the others, and returns true. */
+bool muster_snapshots_open_first(const struct muster_registry *registry, muster_message_sink say);
 /* Likewise, for a few experiments in a row. Only MUSTER_SNAPSHOTS=check prints anything. */
 bool muster_snapshots_open_quietly(const struct muster_registry *registry, muster_message_sink say);
 void muster_snapshots_close(void);
@@ -61,6 +64,10 @@ struct muster_snapshot_job {
     void (*repeats)(void *data, const void *from_snapshot);
     /* Turns the loaded text into `scenario`, in the keeper. Null: they are the same. */
     void (*adapt)(const void *data, struct muster_scenario *s, struct muster_memory *m);
+    /* Instead of `until`, for a snapshot whose time only the run shows. Runs the new world in the
+     * keeper until it knows that time, and returns it; 0: there is none. It may declare that no
+     * other job can use the snapshot. The scenario must have no timeline. May be null. */
+    muster_time (*lead)(void *data, struct muster_shared_start *start, bool *ret_is_private);
     uint64_t variant; /* equal for jobs whose `adapt` makes the same change to the start; 0: none */
 };
 

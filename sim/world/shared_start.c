@@ -84,7 +84,10 @@ static void keep_record(void *cookie, const struct muster_world *w, const struct
 {
     struct muster_shared_start *x = cookie;
     struct shared_record *kept = muster_memory_take(&x->memory, sizeof *kept + r->data.size);
-    (void)w;
+    if (x->watch) {
+        x->watch(x->watch_cookie, w, r);
+        x->watched++;
+    }
     kept->record = *r;
     if (r->data.size > 0)
         kept->record.data.at = memcpy(kept->data, r->data.at, r->data.size);
@@ -154,6 +157,7 @@ static void replace_scenario(struct muster_shared_start *x, const struct muster_
     }
     to->events_max = s->events_max;
     to->lenient = s->lenient;
+    to->strict = s->strict;
     to->is_impatient = s->is_impatient;
     to->name = s->name;
     to->path = s->path;
@@ -180,6 +184,7 @@ static struct muster_world *resume(struct muster_shared_start *x, const struct m
     for (const struct muster_queue_entry *e = events; e < events + count; e++)
         world_push(w, e->time, e->order >> (MUSTER_QUEUE_SLOT_BITS + MUSTER_QUEUE_SEQUENCE_BITS),
                    muster_queue_slot(*e));
+    x->watch = NULL;
     muster_world_sink(w, sink, cookie);
     w->host->resume(w->outside);
     const struct shared_record *records = x->records;

@@ -20,6 +20,10 @@ struct muster_shared_start {
     struct muster_workload *workload; /* likewise; may be null */
     struct muster_memory memory;
     struct shared_record *records, **end; /* of the run so far */
+    /* Sees each record as it occurs, until the world first resumes. May be null. */
+    muster_record_sink watch;
+    void *watch_cookie;
+    uint64_t watched; /* records */
 };
 
 /* Runs with equal keys are equal before `until`. 0: this one cannot share that much. */

@@ -36,6 +36,15 @@ def purposes(log):
     return [run.purpose for run in log.take()]
 
 
+def reads_of(project, *words):
+    """The read calls of a command that passes, and of all its descendants."""
+    if not os.path.exists('/proc/self/io'):
+        pytest.skip('the kernel does not count read calls')
+    io = subprocess.check_output(['sh', '-ec', '"$0" "$@"; cat /proc/$$/io', project.program,
+                                  *map(str, words)], cwd=project.path, text=True)
+    return int(re.search(r'syscr: (\d+)', io)[1])
+
+
 # ---- repeats ----
 
 def test_a_pass_runs_once_and_says_so(project, log):
@@ -139,14 +148,10 @@ sleep 99;
 
 
 def count_reads(project, sleepers, files):
-    """The read calls of muster and all its descendants."""
     write(project, {'run': ['perl', 'open.pl', str(sleepers), str(files)]}, duration='1s')
-    io = subprocess.check_output(['sh', '-ec', '"$0" run s.yaml; cat /proc/$$/io', project.program],
-                                 cwd=project.path, text=True)
-    return int(re.search(r'syscr: (\d+)', io)[1])
+    return reads_of(project, 'run', 's.yaml')
 
 
-@pytest.mark.skipif(not os.path.exists('/proc/self/io'), reason='needs I/O accounting')
 def test_sleeping_processes_add_no_cost_to_a_first_write(project):
     project.write('open.pl', OPENER)
     (project.path / 'data').mkdir()
@@ -166,3 +171,36 @@ def test_a_reader_that_was_searched_before_it_opened_a_file_sees_the_write(proje
     ''')
     write(project, {'run': ['sh', 'read.sh']})
     project.passes('run', 's.yaml')
+
+
+# ---- one start ----
+
+SETUP_READS = 100_000
+
+
+def write_prepared(project, write_item='echo $ID >> items; sync', **keys):
+    write(project, {'setup': ['sleep', '0.3']}, prepare=[{'on': 'n1', 'run': ['true']}],
+          workload={'write': write_item, 'read': 'touch items; cat items', 'clients': ['n1']},
+          **{'duration': '6s', 'fuzz': {'faults': ['pause', 'crash'], 'try_checks': False}, **keys})
+
+
+def test_inputs_begin_at_the_snapshot_of_the_written_run(project):
+    """The setup makes far more read calls than all else, so those show how often it has run."""
+    write_prepared(project, fuzz=PAUSES, duration='12s')
+    project.write('s.yaml', project.read('s.yaml').replace(
+        '["sleep", "0.3"]', '["perl", "setup.pl"]'))
+    project.write('setup.pl', f'open F, $0; sysread F, $x, 1 for 1 .. {SETUP_READS};')
+    # The written run, and the repeat of the last input.
+    assert reads_of(project, *FUZZ, '--runs', 3) // SETUP_READS == 2
+
+
+@pytest.mark.parametrize('write_item, code', [('echo $ID >> items; sync', 0),
+                                              ('echo $ID >> items', 1), ('true', 1)])
+def test_that_snapshot_changes_no_run(project, log, monkeypatch, write_item, code):
+    write_prepared(project, write_item)
+    seen = []
+    for setting in '', 'off':
+        monkeypatch.setenv('MUSTER_SNAPSHOTS', setting)
+        project.exits([code] if write_item != 'true' else [1, 2], *FUZZ, '--runs', 4, '--fail-fast')
+        seen.append([run for run in log.take() if run.purpose in ('written', 'inputs')])
+    assert seen[0] == seen[1]

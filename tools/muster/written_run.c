@@ -5,12 +5,14 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/hosts/command/crash_identity.h"
 #include "sim/runner/fuzz.h"
+#include "sim/runner/snapshots.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/redaction.h"
 #include "tools/muster/options.h"
 #include "tools/muster/search_progress.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define SAMPLES 3
@@ -25,6 +27,7 @@ struct seeds {
     /* In a worker: */
     muster_record_sink observer; /* of the campaign; may be null */
     void *observer_cookie;
+    uint64_t observed; /* records that are replayed, and that it has seen already */
     bool samples_jobs, saw_fatal_signal;
     uint32_t job_count;
     char jobs[160];
@@ -78,7 +81,9 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     if (r->kind == MUSTER_EVENT_PROCESS_EXITED &&
         service_fatal_signal((int)r->process_exited.signal))
         x->saw_fatal_signal = true;
-    if (x->observer)
+    if (x->observed > 0)
+        x->observed--;
+    else if (x->observer)
         x->observer(x->observer_cookie, w, r);
 }
 
@@ -103,18 +108,26 @@ static bool fails_as_baseline(const struct seeds *x, const struct muster_run_res
 static void spare_repeat(void *cookie, const struct muster_run_result *result)
 {
     struct seeds *x = cookie;
-    x->runner.known_hash = fails_as_baseline(x, result) && !result->cannot_start ? result->hash : 0;
+    if (fails_as_baseline(x, result) && !result->cannot_start)
+        x->runner.known_hash = result->hash;
 }
 
 static void run_observed(struct seeds *x, const struct muster_scenario *s, uint64_t seed,
                          struct muster_run_result *result)
 {
-    if (x->campaign)
+    const struct muster_shared_start *start = x->runner.start;
+    const void *world = start ? start->arena->base : x->runner.first.base;
+    if (start) {
+        x->observer = start->watch;
+        x->observer_cookie = start->watch_cookie;
+        x->observed = start->watched;
+    } else if (x->campaign) {
         x->observer = muster_fuzz_watch_baseline(x->campaign, &x->observer_cookie);
+    }
     muster_runner_run(&x->runner, s, seed, NULL, result);
     x->observer = NULL;
     if (x->campaign && (passes_as_baseline(x, result) || fails_as_baseline(x, result)))
-        muster_fuzz_accept_baseline(x->campaign, (const void *)x->runner.first.base);
+        muster_fuzz_accept_baseline(x->campaign, world);
 }
 
 /* An entry that finds nothing to act on ends its run, which could hide a later failure. */
@@ -144,9 +157,8 @@ static bool is_known(struct seeds *x, const struct muster_run_result *failure)
     return searched.code != 0 && r->is_known(r->cookie, r->scenario, &searched);
 }
 
-static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
+static void judge_seed(struct seeds *x, uint64_t seed, struct muster_run_result *result)
 {
-    struct seeds *x = cookie;
     x->samples_jobs = seed == x->first && muster_service_is_virtual(x->run->scenario);
     x->runner.watch = x->samples_jobs || x->campaign ? on_record : NULL;
     x->runner.watch_cookie = x;
@@ -155,10 +167,91 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
     if (x->samples_jobs && x->job_count > 0)
         muster_goals_remark(&x->run->tally->goals, MUSTER_GOAL_FACT, false,
                             "`acts` captured %s; a repeated job must have the same name", x->jobs);
+    if (x->runner.start)
+        return;
     if (result->cause == MUSTER_CAUSE_UNEXERCISED || result->cause == MUSTER_CAUSE_TIMELINE)
         run_leniently(x, seed, result);
     if (result->code != 0 && x->request->is_known && is_known(x, result))
         *result = (struct muster_run_result){.seed = seed};
+}
+
+/* ---- from a snapshot, which the campaign keeps ---- */
+
+/* The keeper was forked before the jobs began, so it needs copies. */
+struct first_run {
+    struct seeds seeds;
+    struct muster_written_request request;
+    struct muster_run_result result;
+};
+
+static muster_time lead(void *data, struct muster_shared_start *start, bool *ret_is_private)
+{
+    const struct first_run *x = data;
+    return muster_fuzz_lead_first_start(x->seeds.campaign, start, ret_is_private);
+}
+
+static void run_first(void *data, const char *text, struct muster_shared_start *start)
+{
+    struct first_run *x = data;
+    struct seeds seeds = x->seeds;
+    (void)text;
+    seeds.request = &x->request;
+    seeds.runner.start = start;
+    seeds.runner.check_none = start;
+    judge_seed(&seeds, seeds.first, &x->result);
+    free(seeds.runner.log.bytes);
+}
+
+static bool needs_repeat(const void *data)
+{
+    const struct first_run *x = data;
+    return x->result.code != 0 &&
+           (!fails_as_baseline(&x->seeds, &x->result) || x->result.cannot_start);
+}
+
+static void repeats(void *data, const void *from_snapshot)
+{
+    struct first_run *x = data;
+    x->seeds.runner.known_hash = ((const struct first_run *)from_snapshot)->result.hash;
+    x->seeds.runner.purpose = MUSTER_FOR_REPEAT;
+}
+
+/* What has needed a repeat may have run leniently since, so its hash may differ. */
+static bool agrees(void *data, const void *from_snapshot)
+{
+    const struct first_run *x = data, *other = from_snapshot;
+    return x->result.hash == other->result.hash || needs_repeat(other);
+}
+
+/* False if the campaign has no use for that. */
+static bool leave_snapshot(struct seeds *x, struct muster_run_result *result)
+{
+    static char room[MUSTER_PLAN_TEXT_MAX];
+    if (!x->campaign || !x->campaign->lessons)
+        return false;
+    const char *text = muster_fuzz_text_of(x->campaign, 0, room);
+    struct muster_scenario *baseline =
+        muster_scenario_of_text("plan.yaml", text, x->request->registry, NULL);
+    const bool fits = baseline && baseline->seed_first == x->first &&
+                      muster_fuzz_can_start_as_baseline(x->run->scenario, baseline);
+    struct first_run data = {*x, *x->request, *result};
+    const struct muster_snapshot_job job = {baseline, text, x->first, .run = run_first,
+                                            .data = &data, .size = sizeof data,
+                                            .needs_repeat = needs_repeat, .agrees = agrees,
+                                            .purpose = MUSTER_FOR_SEED, .is_costly = true,
+                                            .repeats = repeats, .lead = lead};
+    if (fits) {
+        x->campaign->seen[0].has_branched = muster_snapshots_run(&job);
+        *result = data.result;
+    }
+    muster_scenario_free(baseline);
+    return fits;
+}
+
+static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
+{
+    if (!leave_snapshot(cookie, result))
+        judge_seed(cookie, seed, result);
 }
 
 /* ---- in the parent ---- */

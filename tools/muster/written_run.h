@@ -31,6 +31,7 @@ struct muster_written_run {
     struct muster_run_result failure;
     struct muster_mistakes mistakes;
     bool is_unconfirmed;        /* the first input of a campaign is to repeat that failure */
+    bool has_branched;          /* it has failed from a snapshot, which may be to blame */
     bool lacks_seeds;           /* not all of the scenario's have run */
     uint64_t started;           /* seeds */
     struct muster_expense cost; /* of muster_written_run_first */

@@ -108,6 +108,7 @@ static enum muster_jobs_end run_first(struct muster_fuzz *x, uint32_t frame)
         muster_written_run_first(&c->written[i], &request, x->learns ? x : NULL);
     c->written[i].is_unconfirmed =
         x->learns && x->seen[0].is_written_baseline && c->written[i].failure.code != 0;
+    c->written[i].has_branched = x->learns && x->seen[0].has_branched;
     if (c->written[i].is_unconfirmed)
         x->results[0] = c->written[i].failure;
     announce_failure(c, i);
@@ -184,7 +185,7 @@ static enum muster_jobs_end confirm_failures(struct muster_fuzz_command *c)
         if (!c->written[i].is_unconfirmed)
             continue;
         end = confirm_failure(c, i);
-        if (c->written[i].failure.code == 0) /* a failure is never withdrawn */
+        if (c->written[i].failure.code == 0 && !c->written[i].has_branched)
             c->written[i].failure = first;
     }
     return end;
