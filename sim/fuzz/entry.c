@@ -348,14 +348,19 @@ static bool write_order(struct muster_plan_entry *e, const struct muster_plan *p
     }
 }
 
-/* The aim at one node is ignored if that has no proxy. */
+/* `proxied` may list a node that `fuzz.nodes` spares. The aim at one node is ignored if that has no
+ * proxy. */
 static bool write_answer(struct muster_plan_entry *e, const struct muster_plan_frame *f,
                          struct muster_random *r)
 {
     static const char *const errors[] = {"504", "504", "503", "429"};
-    struct muster_member_set nodes =
-        muster_member_set_common(muster_proxied_nodes(f->scenario), f->scenario->fuzz.named);
-    if (muster_member_set_count(muster_member_set_common(nodes, plan_members(f))) > 0)
+    const struct muster_member_set named = f->scenario->fuzz.named;
+    const bool is_aimed =
+        muster_member_set_count(muster_member_set_without(named, f->bounds.named)) > 0;
+    struct muster_member_set nodes = muster_proxied_nodes(f->scenario);
+    if (!plan_sets(f, "proxied"))
+        nodes = muster_member_set_common(nodes, named);
+    if (is_aimed && muster_member_set_count(muster_member_set_common(nodes, plan_members(f))) > 0)
         nodes = muster_member_set_common(nodes, plan_members(f));
     if (muster_member_set_count(nodes) == 0)
         return false;

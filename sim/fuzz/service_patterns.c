@@ -4,6 +4,7 @@
 #include "sim/fuzz/services.h"
 
 #include "sim/history/workload.h"
+#include "sim/scenario/fuzz_faults.h"
 
 #define STORE MUSTER_PEER_STORE
 
@@ -76,12 +77,17 @@ static uint32_t fault_of_store(uint32_t fault)
     }
 }
 
+/* A node that `fuzz.nodes` spares keeps its state, but not its connections to the others. */
+static bool may_hit_link(const struct aim *a, struct dependency d)
+{
+    return may_hit(a, d.client) || (may_hit(a, d.server) && !plan_sends_load(a->f, d.client));
+}
+
 static bool can_cut(const struct aim *a, struct dependency d)
 {
-    const bool may_name_both = may_hit(a, d.client) && may_hit(a, d.server);
     if (d.server == STORE)
-        return may_name_both;
-    return d.is_known && (may_name_both || muster_member_set_count(plan_members(a->f)) == 1) &&
+        return may_hit(a, d.client);
+    return d.is_known && (may_hit_link(a, d) || muster_member_set_count(plan_members(a->f)) == 1) &&
            !muster_member_set_has(plan_same_address(a->f, d.client), d.server);
 }
 
@@ -94,7 +100,7 @@ static bool write_fault(const struct aim *a, struct muster_plan_entry *e, struct
     if (d.server == STORE)
         return entry_draw_what(e, a->p, a->f, a->r);
     /* A power failure would add damaged files, which other inputs test. */
-    return may_hit(a, d.server) &&
+    return (may_hit(a, d.server) || (e->fault == MUSTER_FAULT_RESET && may_hit(a, d.client))) &&
            ENTRY_SET(e, WORD(muster_fault_names[e->fault], server[0]),
                      WORD("disk", e->fault == MUSTER_FAULT_CRASH ? "cached" : NULL));
 }
@@ -402,7 +408,8 @@ const char *check_stream(const struct aim *a, const struct muster_matrix_row *ro
 
 const char *check_http(const struct aim *a, const struct muster_matrix_row *row)
 {
-    return column_if(row->is_http && row->peer != STORE && may_hit(a, row->peer));
+    (void)a;
+    return column_if(row->is_http && row->peer != STORE);
 }
 
 static bool write_short_reads(const struct aim *a, struct muster_plan_entry *e, struct dependency d)
@@ -429,11 +436,12 @@ void add_proxy_errors(const struct cell_turn *c)
 {
     static const char *const errors[] = {"503", "504", "429"};
     const struct aim *a = c->a;
+    const struct muster_member_set servers = muster_member_set_common(
+        plan_kind_of(a->f, c->row->peer), muster_proxied_nodes(a->f->scenario));
     for (uint32_t i = 0; i < sizeof errors / sizeof *errors; i++) {
         struct muster_plan_entry *e = plan_next_entry(
             a->p, a->f, MUSTER_FAULT_ANSWER, column_part_of_load(a, 1 + 6 * i, 6 + 6 * i), a->r);
-        a->p->count += e && ENTRY_SET(e, NODES("answer", a->f, plan_replicas(a->f, c->row->peer)),
-                                      WORD("error", errors[i]));
+        a->p->count += e && ENTRY_SET(e, NODES("answer", a->f, servers), WORD("error", errors[i]));
     }
 }
 
@@ -448,8 +456,8 @@ static const char *check_stretch(const struct aim *a, bool suits)
 
 const char *check_reconnection(const struct aim *a, const struct muster_matrix_row *row)
 {
-    const char *obstacle =
-        check_stretch(a, !row->is_load && row->has_connection && may_hit(a, row->peer));
+    const char *obstacle = check_stretch(
+        a, !row->is_load && row->has_connection && may_hit_link(a, dependency_of(row)));
     return obstacle ? obstacle : column_if(plan_cheap_stretch(a->f) > 0);
 }
 
@@ -474,14 +482,20 @@ void add_burst_cell(const struct cell_turn *c)
     add_bursts(c->a, dependency_of(c->row), 0);
 }
 
+static const char *check_long_absence(const struct aim *a, const struct muster_matrix_row *row)
+{
+    return check_stretch(a, !(row->is_load && row->is_secondary));
+}
+
 const char *check_long_outage(const struct aim *a, const struct muster_matrix_row *row)
 {
-    return check_stretch(a, !(row->is_load && row->is_secondary) && may_hit(a, row->peer));
+    const char *obstacle = check_long_absence(a, row);
+    return obstacle || may_hit(a, row->peer) ? obstacle : "add the server to `fuzz.nodes`";
 }
 
 const char *check_long_partition(const struct aim *a, const struct muster_matrix_row *row)
 {
-    return can_cut(a, dependency_of(row)) ? check_long_outage(a, row) : COLUMN_UNSUITED;
+    return can_cut(a, dependency_of(row)) ? check_long_absence(a, row) : COLUMN_UNSUITED;
 }
 
 /* Programs without any link may still share a lease, in a file. */

@@ -21,8 +21,10 @@ const struct muster_field muster_fuzz_fields[] = {
     FIELD("often", TEXT,
           "fault kinds that any plan may use; with `surroundings`, also musterd's fault patterns",
           .form = MUSTER_FIELD_LIST),
-    FIELD("nodes", TEXT, "which nodes or groups may be hit", .form = MUSTER_FIELD_LIST,
-          .otherwise = "all"),
+    FIELD("nodes", TEXT,
+          "which nodes or groups may be hit; any other keeps its state, but its connections to "
+          "these still break",
+          .form = MUSTER_FIELD_LIST, .otherwise = "all"),
     FIELD("proxied", TEXT,
           "programs, by node or group, whose HTTP requests may get the errors of `answer`",
           .form = MUSTER_FIELD_LIST, .example = "[n1]"),
