@@ -61,7 +61,6 @@ static uint32_t choose_key(struct muster_world *w, struct history_client *c,
         return c->key + 1;
     const bool audits = c->key >= keys;
     c->key = audits ? 0 : c->joins > 0 && !final ? c->joins - 1 : c->key;
-    c->joins = 0;
     c->target = audits ? key_rotation_unaudited(w->recorder)
                        : key_rotation_choose(w, c->key, *f == MUSTER_F_WRITE);
     assert(c->target || w->failed);
