@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Other values for the config of a scenario's processes, laid over what its files say.
+/* Other values for a scenario's parameters or its processes' config, laid over what its files say.
  *
  * Each change is a source of its own, named "--with …". So complaints name it, and a trace, which
  * has all sources in it, can be replayed. */
@@ -7,6 +7,7 @@
 
 #include "config/node/include.h"
 #include "config/yaml/secrets.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/scenario/group_changes.h"
 
 #include <stdio.h>
@@ -113,6 +114,65 @@ bool muster_scenario_change_config(const char *change, struct muster_sources *so
 
 /* ---- from sources to the scenario ---- */
 
+static bool is_change(const struct muster_source *s)
+{
+    return strncmp(s->path, PREFIX, sizeof PREFIX - 1) == 0;
+}
+
+/* Set those keys of `values` that are among the scenario's parameters. */
+static const struct muster_doc *set_declared(const struct muster_doc *root,
+                                             const struct muster_doc *values,
+                                             struct muster_memory *m)
+{
+    for (const struct muster_doc *one = muster_doc_child(values, 0); one; one = one->next) {
+        const struct muster_doc *all = muster_doc_get(root, "parameters");
+        if (one->key && muster_doc_get(all, one->key))
+            root = muster_doc_with(root, "parameters", muster_doc_with(all, one->key, one, m), m);
+    }
+    return root;
+}
+
+const struct muster_doc *change_parameters(const struct muster_doc *root,
+                                           const struct muster_sources *sources,
+                                           struct muster_memory *m)
+{
+    if (!muster_doc_get(root, "parameters"))
+        return root;
+    struct muster_diagnostics *unheard = muster_memory_take(m, sizeof *unheard);
+    for (const struct muster_source *s = sources->first; s; s = s->next) {
+        struct muster_document doc;
+        if (!is_change(s))
+            continue;
+        if (muster_document_parse_raw(&doc, s, unheard) == 0 && doc.root) {
+            root = set_declared(root, doc.root, m);
+            root = set_declared(root, muster_doc_get(doc.root, "parameters"), m);
+        }
+        muster_document_free(&doc);
+    }
+    return root;
+}
+
+/* The rest of a change, after change_parameters. A name that `cluster.config` also has stays. */
+static const struct muster_doc *without_parameters(struct loader *l, const struct muster_doc *root,
+                                                   const struct muster_doc *change)
+{
+    const struct muster_doc *declared = muster_doc_get(root, "parameters");
+    const struct muster_doc *config = muster_doc_get(muster_doc_get(root, "cluster"), "config");
+    const struct muster_doc *named = muster_doc_get(change, "parameters");
+    if (!declared || declared->kind != MUSTER_NODE_MAPPING)
+        return change;
+    const char **names = muster_memory_take(&l->memory, (declared->children + 1) * sizeof *names);
+    size_t count = 0;
+    for (const struct muster_doc *one = declared->first; one; one = one->next) {
+        names[count++] = one->key;
+        if (!muster_doc_get(config, one->key))
+            change = muster_doc_with(change, one->key, NULL, &l->memory);
+    }
+    if (named && muster_doc_expect(named, MUSTER_NODE_MAPPING, "parameters by name", l->d) == 0)
+        muster_doc_keys(named, names, l->d);
+    return muster_doc_with(change, "parameters", NULL, &l->memory);
+}
+
 /* {cluster: {config: CHANGE}}, where the places of what is there already stay as they are: files
  * that a config includes are looked for beside the file that names them. */
 static const struct muster_doc *lay_over(struct loader *l, const struct muster_doc *root,
@@ -151,7 +211,7 @@ const struct muster_doc *apply_changes(struct loader *l, const struct muster_doc
 {
     for (const struct muster_source *s = sources->first; s; s = s->next) {
         struct muster_document doc;
-        if (strncmp(s->path, PREFIX, sizeof PREFIX - 1) != 0)
+        if (!is_change(s))
             continue;
         if (has_cluster(s)) {
             root = exchange_cluster(l, root, s);
@@ -165,7 +225,9 @@ const struct muster_doc *apply_changes(struct loader *l, const struct muster_doc
             continue;
         if (muster_doc_get(doc.root, "include"))
             COMPLAIN(l, doc.root->mark, "what '--with' names includes no other file");
-        root = lay_over(l, root, doc.root);
+        const struct muster_doc *rest = without_parameters(l, root, doc.root);
+        if (rest->first)
+            root = lay_over(l, root, rest);
     }
     return root;
 }

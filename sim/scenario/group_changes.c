@@ -5,6 +5,7 @@
 #include "config/node/include.h"
 #include "config/yaml/fields.h"
 #include "sim/hosts.h"
+#include "sim/scenario/document_parts.h"
 
 static bool is_mapping(const struct muster_doc *node)
 {
@@ -29,6 +30,20 @@ const struct muster_doc *muster_group_keys(const struct muster_scenario *s, uint
     const char *name = s->groups[group].name;
     return name ? muster_doc_get(muster_doc_get(cluster, "groups"), name)
                 : muster_doc_get(cluster, "config");
+}
+
+const struct muster_doc *muster_group_with_env(const struct muster_doc *cluster, const char *name,
+                                               struct muster_memory *m,
+                                               struct muster_diagnostics *d)
+{
+    const struct muster_doc *group = muster_doc_get(muster_doc_get(cluster, "groups"), name);
+    const struct muster_doc *shared = muster_doc_get(muster_doc_get(cluster, "config"), "env");
+    const struct muster_doc *own = muster_doc_get(group, "env");
+    if (!is_mapping(group) || !is_mapping(shared) || !muster_cluster_has_only_groups(cluster) ||
+        (own && !is_mapping(own)))
+        return group;
+    return muster_doc_with(group, "env", own ? muster_doc_merge(shared, own, NULL, m, d) : shared,
+                           m);
 }
 
 static void check_names(const struct muster_doc *groups, const struct muster_doc *named,

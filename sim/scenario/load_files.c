@@ -71,7 +71,7 @@ static bool prepare_file(struct muster_reading *r, const struct muster_doc **roo
 }
 
 const struct muster_doc *read_merged(struct loader *l, const char *path,
-                                     struct muster_sources *sources)
+                                     struct muster_sources *sources, bool takes_changes)
 {
     struct muster_memory scratch = {0};
     struct muster_diagnostics *unheard = muster_memory_take(&scratch, sizeof *unheard);
@@ -87,7 +87,8 @@ const struct muster_doc *read_merged(struct loader *l, const char *path,
     /* Errors of this pass are found again by the next one. */
     const struct muster_doc *root = muster_read_file(&r, path);
     bool done = root && !r.varies && unheard->count == 0;
-    r.env = root ? variables(root, &r) : NULL;
+    if (root)
+        r.env = variables(takes_changes ? change_parameters(root, sources, &first) : root, &r);
     r.d = l->d;
     r.memory = &l->memory;
     r.raw = false;
@@ -98,6 +99,8 @@ const struct muster_doc *read_merged(struct loader *l, const char *path,
         muster_memory_join(&l->memory, &first);
     else
         root = muster_read_file(&r, path);
+    if (root && takes_changes)
+        root = change_parameters(root, sources, &l->memory);
     l->sources = sources;
     l->env = root ? variables(root, &r) : NULL; /* as r.env, but it outlives the first pass */
     muster_memory_free(&first);
@@ -108,7 +111,7 @@ const struct muster_doc *read_merged(struct loader *l, const char *path,
 const struct muster_doc *read_files(struct loader *l, const char *path,
                                     struct muster_sources *sources)
 {
-    const struct muster_doc *root = read_merged(l, path, sources);
+    const struct muster_doc *root = read_merged(l, path, sources, true);
     if (!root)
         return NULL;
     check_variables(l, root, "env");

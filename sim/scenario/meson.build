@@ -7,6 +7,7 @@ sim_sources += files(
   'config_choices.c',
   'control.c',
   'credentials.c',
+  'declared_redis.c',
   'document_parts.c',
   'entry_trigger.c',
   'exchange_cluster.c',

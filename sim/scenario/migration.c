@@ -4,6 +4,7 @@
 
 #include "config/node/old_keys.h"
 #include "config/yaml/fields.h"
+#include "sim/scenario/declared_redis.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/fuzz_faults.h"
@@ -11,6 +12,8 @@
 #include "sim/system.h"
 
 #include <string.h>
+
+#define FORMAT_OF_0_9 4 /* of a finding */
 
 static const struct muster_old_key old_keys[] = {
     {"defends", "description"},
@@ -181,6 +184,48 @@ static const struct muster_doc *state_version_1(struct migration *x, const struc
     return x->has_other_configs ? state_restarts(x, root) : root;
 }
 
+/* ---- findings up to 0.9.0 ---- */
+
+/* A declared Redis did not keep the variables of the simulated one from a program. */
+static const struct muster_doc *state_store_variables(const struct migration *x,
+                                                      const struct muster_doc *keys)
+{
+    static const char *const variables[][2] = {{"REDIS_URL", "$(REDIS_URL)"},
+                                               {"REDIS_URLS", "$(REDIS_URLS)"},
+                                               {"REDIS_HOST", "$(REDIS_HOST)"},
+                                               {"REDIS_PORT", "$(REDIS_PORT)"}};
+    const struct muster_doc *env = part(x, keys, "env", MUSTER_NODE_MAPPING);
+    for (size_t i = 0; i < sizeof variables / sizeof *variables; i++)
+        if (muster_program_gets_store_variable(keys, variables[i][0], false))
+            env = with_default(x, env, variables[i][0], variables[i][1]);
+    return env->first ? with(x, keys, "env", env) : keys;
+}
+
+/* Groups did not get the `env` of `config`. */
+static const struct muster_doc *state_old_finding(struct muster_memory *m,
+                                                  const struct muster_doc *root)
+{
+    const struct muster_doc *finding = muster_field_value(root, "finding");
+    if (!finding || muster_finding_of(root).format > FORMAT_OF_0_9 ||
+        !muster_doc_runs_programs(root))
+        return root;
+    const struct migration x = {m, finding->key_mark};
+    const struct muster_doc *cluster = muster_doc_get(root, "cluster");
+    const struct muster_doc *config = muster_field_value(cluster, "config");
+    const struct muster_doc *groups = muster_field_value(cluster, "groups");
+    const bool has_redis = muster_cluster_declares_redis(cluster);
+    if (config && muster_cluster_has_only_groups(cluster))
+        cluster = with(&x, cluster, "config", with(&x, config, "env", NULL));
+    else if (config && has_redis)
+        cluster = with(&x, cluster, "config", state_store_variables(&x, config));
+    if (has_redis && is_mapping(groups)) {
+        for (const struct muster_doc *one = groups->first; one; one = one->next)
+            groups = with(&x, groups, one->key, state_store_variables(&x, one));
+        cluster = with(&x, cluster, "groups", groups);
+    }
+    return with(&x, root, "cluster", cluster);
+}
+
 /* ---- the entry points ---- */
 
 const struct muster_doc *muster_migrate_file(const struct muster_doc *root, struct muster_memory *m,
@@ -200,6 +245,7 @@ const struct muster_doc *muster_migrate_scenario(const struct muster_doc *root,
     if (version < 1 || version > MUSTER_SCENARIO_VERSION)
         muster_refuse(d, node->mark,
                       "version %.20s is not known; this muster reads versions 1 and 2", node->text);
+    root = state_old_finding(m, root);
     if (version != 1)
         return root;
     struct migration x = {m, node->key_mark};

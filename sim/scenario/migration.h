@@ -18,6 +18,7 @@ const struct muster_doc *muster_migrate_file(const struct muster_doc *root, stru
                                              struct muster_diagnostics *d);
 
 /* State the defaults of version 1 in a scenario, after its includes and options have been merged.
+ * In a finding of an earlier release, also state the variables that its programs had.
  * An unknown version is an error in *d. */
 const struct muster_doc *muster_migrate_scenario(const struct muster_doc *root,
                                                  struct muster_memory *m,

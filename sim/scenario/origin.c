@@ -58,7 +58,7 @@ static struct origin read_origin(const char *path, struct muster_sources *source
     const uint32_t errors = d->errors;
     uint32_t sum = 0;
     l->d = d;
-    const struct muster_doc *written = read_merged(l, path, sources);
+    const struct muster_doc *written = read_merged(l, path, sources, false);
     if (written) {
         const struct muster_doc *config =
             muster_doc_get(muster_doc_get(written, "cluster"), "config");
@@ -295,6 +295,21 @@ static uint32_t copy_files(struct muster_sources *to, const struct muster_source
     return files;
 }
 
+const struct muster_doc *muster_changed_parameters(const struct muster_doc *root,
+                                                   const struct muster_doc *origin,
+                                                   struct muster_memory *m)
+{
+    const struct muster_doc *changed = NULL;
+    for (const struct muster_doc *one = muster_doc_child(muster_doc_get(root, "parameters"), 0);
+         one; one = one->next) {
+        const struct muster_doc *usual =
+            muster_doc_get(muster_doc_get(origin, "parameters"), one->key);
+        if (usual && !muster_doc_equals(one, usual))
+            changed = muster_doc_with(changed, one->key, one, m);
+    }
+    return changed;
+}
+
 const char *muster_origin_of(const struct muster_scenario *s, const struct muster_doc **ret_root,
                              const struct muster_doc **ret_variables, struct muster_memory *m)
 {
@@ -302,6 +317,11 @@ const char *muster_origin_of(const struct muster_scenario *s, const struct muste
     struct origin o;
     (void)copy_files(&files, &s->sources);
     const char *path = find_origin(s->path, &files, &o, m);
+    const struct muster_doc *changed = muster_changed_parameters(s->root, o.root, m);
+    if (changed) {
+        const char *text = muster_doc_yaml(muster_doc_with(NULL, "parameters", changed, m), m);
+        muster_source_add(&files, MUSTER_SOURCE_WITH "parameters", text, strlen(text));
+    }
     *ret_variables = o.root;
     *ret_root =
         path ? muster_scenario_resolve(o.name, &files, m, &(struct muster_diagnostics){0}) : NULL;

@@ -16,9 +16,16 @@ extern const struct muster_field muster_origin_fields[];
 
 struct muster_scenario;
 
+/* A mapping in *m of the parameters that have another value in `root` than in `origin`, which may
+ * be null. Null if there are none. */
+const struct muster_doc *muster_changed_parameters(const struct muster_doc *root,
+                                                   const struct muster_doc *origin,
+                                                   struct muster_memory *m);
+
 /* The real path of the file that the user wrote: that of s or, if s is a finding, of its scenario.
- * Null if there is none. *ret_root is its resolved document without the options of s, and
- * *ret_variables one that still has its variables. All live in *m; the marks are invalid. */
+ * Null if there is none. *ret_root is its resolved document with the parameters of s, but none of
+ * its other options. *ret_variables is one that still has its own variables. All live in *m; the
+ * marks are invalid. */
 const char *muster_origin_of(const struct muster_scenario *s, const struct muster_doc **ret_root,
                              const struct muster_doc **ret_variables, struct muster_memory *m);
 

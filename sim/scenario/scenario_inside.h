@@ -68,7 +68,7 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
                                     struct muster_sources *sources);
 /* Its steps: merge includes and substitute variables; apply and remove `origin`; read templates. */
 const struct muster_doc *read_merged(struct loader *l, const char *path,
-                                     struct muster_sources *sources);
+                                     struct muster_sources *sources, bool takes_changes);
 const struct muster_doc *follow_origin(struct loader *l, const struct muster_doc *root);
 const struct muster_doc *embed_files(struct loader *l, const struct muster_doc *root);
 
@@ -77,7 +77,11 @@ const struct muster_doc *embed_files(struct loader *l, const struct muster_doc *
 bool process_is_replaced(const struct muster_sources *sources);
 const struct muster_doc *drop_replaced_script(struct loader *l, const struct muster_doc *root);
 
-/* change_config.c: the scenario with the changes among its sources; complains. */
+/* change_config.c: the scenario with the changes among its sources. The first function sets its
+ * parameters, in *m. The second applies all else, and complains of errors in either. */
+const struct muster_doc *change_parameters(const struct muster_doc *root,
+                                           const struct muster_sources *sources,
+                                           struct muster_memory *m);
 const struct muster_doc *apply_changes(struct loader *l, const struct muster_doc *root,
                                        const struct muster_sources *sources);
 /* exchange_cluster.c: whether a source of `--with` has a `cluster`; the scenario with that one. */

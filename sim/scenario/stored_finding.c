@@ -148,6 +148,7 @@ static const struct muster_doc *with_script_file(const struct muster_doc *root,
 /* Null if the result would depend on this machine. */
 static const struct muster_doc *short_form(const struct muster_doc *root,
                                            const struct muster_doc *base, const char *included,
+                                           const struct muster_doc *parameters,
                                            struct muster_memory *m)
 {
     struct difference x = {muster_doc_collection(MUSTER_NODE_SEQUENCE, m),
@@ -160,6 +161,8 @@ static const struct muster_doc *short_form(const struct muster_doc *root,
     struct muster_doc *all = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     muster_doc_append(all, "version", muster_doc_get(root, "version"), m);
     muster_doc_append(all, "include", muster_doc_scalar(included, false, m), m);
+    if (parameters)
+        muster_doc_append(all, "parameters", parameters, m);
     own = with_in(own, "finding", "without", x.without->first ? x.without : NULL, m);
     for (const struct muster_doc *one = own->first; one; one = one->next)
         muster_doc_append(all, one->key, one, m);
@@ -190,7 +193,8 @@ const char *muster_finding_store(const struct muster_finding_draft *draft, struc
                 path ? muster_doc_scalar(muster_project_path(path, m), false, m) : NULL, m);
     if (path && !draft->is_copy)
         brief = short_form(with_script_file(root, draft, m), base,
-                           muster_path_from(draft->file, path, m), m);
+                           muster_path_from(draft->file, path, m),
+                           muster_changed_parameters(draft->origin->root, variables, m), m);
     if (brief)
         brief = secrets_hide(brief, root, variables, draft->origin, m);
     const char *text = brief ? rewrite(brief, draft->text, m) : NULL;

@@ -33,7 +33,8 @@ struct muster_shared_options {
 
 #define MUSTER_CHANGE_OPTIONS(remark)                                                              \
     {"--with", "KEY=VALUE",                                                                        \
-     "override a config key; --with FILE overrides several, or the process and its config" remark, \
+     "override a parameter or a config key; --with FILE overrides several, or the process and "    \
+     "its config" remark,                                                                          \
      MUSTER_SHARED(TEXTS, changes), .parse = muster_parse_change, .path = MUSTER_PATH_INPUT},      \
     {"--process", "FILE.lua", "run this script instead of the process that a scenario names",      \
      MUSTER_SHARED(TEXT, process), .path = MUSTER_PATH_INPUT}

@@ -8,6 +8,7 @@
 #include "sim/hosts/command/command_daemon.h"
 #include "sim/hosts/command/command_lifecycle.h"
 #include "sim/hosts/command/command_variables.h"
+#include "sim/scenario/group_changes.h"
 #include "sim/shared_machines.h"
 #include "sim/world.h"
 
@@ -177,7 +178,7 @@ static const struct muster_doc *overridden(const struct muster_doc *group, const
 }
 
 /* Make the list of all configs, each with its keys still unread. */
-static void list_configs(struct muster_scenario *s, const struct muster_doc *groups,
+static void list_configs(struct muster_scenario *s, const struct muster_doc *cluster,
                          struct muster_memory *memory, struct muster_diagnostics *d)
 {
     struct muster_service_config *first = s->config;
@@ -189,7 +190,8 @@ static void list_configs(struct muster_scenario *s, const struct muster_doc *gro
         first->all[variant]->group = s->group_count;
         first->all[variant]->variant = variant;
         for (uint32_t g = 0; g < s->group_count; g++) {
-            const struct muster_doc *keys = muster_doc_get(groups, s->groups[g].name);
+            const struct muster_doc *keys =
+                muster_group_with_env(cluster, s->groups[g].name, memory, d);
             if (variant > 0)
                 keys = overridden(keys, s->config_names[variant], memory, d);
             if (!keys)
@@ -237,7 +239,7 @@ void muster_service_configure(struct muster_scenario *s, const struct muster_doc
     const uint32_t errors = d->errors;
     memcpy(names, muster_process_command.note_names, BUILT_IN * sizeof *names);
     first->properties = muster_service_properties;
-    list_configs(s, groups, memory, d);
+    list_configs(s, cluster, memory, d);
     for (uint32_t i = 0; (c = first->all[i]); i++) {
         const bool repeats_errors = !c->keys || (c->variant > 0 && d->errors > errors);
         c->keys = c->keys ? c->keys : &refused;

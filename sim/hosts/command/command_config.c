@@ -140,7 +140,9 @@ static const struct muster_field fields[] = {
     FIELD("aliases", MAPPING, "… or for all nodes", .form = MUSTER_FIELD_LIST,
           .fields = alias_fields),
     FIELD("events", TEXT, "patterns, by the event that they emit", .form = MUSTER_FIELD_BY_NAME),
-    FIELD("env", ANY, "environment variables: a value, or values by node name and `default`",
+    FIELD("env", ANY,
+          "environment variables: a value, or values by node name and `default`; if all nodes are "
+          "in groups, those of `config` go to every group",
           .form = MUSTER_FIELD_BY_NAME),
     FIELD("leads", MAPPING, "how a node shows that it leads", .fields = leads_fields,
           WITHIN(muster_service_config), .example = "{output: became leader, until: lost}"),
