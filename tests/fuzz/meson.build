@@ -23,6 +23,7 @@ fuzz_targets = {
   'message_type': sim_dep,
   'pattern': sim_dep,
   'payload_label': reports_dep,
+  'procfile': schema_dep,
   'policy_records': core_dep,
   'raft_line': [lua_dep, declare_dependency(include_directories: root_inc,
     compile_args: '-DPARSER_PATH="@0@"'.format(raft_parser))],

@@ -144,9 +144,6 @@ const char *compose_text(struct compose *c, const char *text);
 const char *compose_plain_text(struct compose *c, const char *text);
 /* Join a scenario's text with what follows it, so that a final "$" escapes no reference. */
 const char *compose_join(struct compose *c, const char *text, const char *next);
-
-/* ---- compose_env_file.c ---- */
-
 /* Call compose_consider_outside() for each variable in the text of a .env file. */
 void compose_consider_env_file(struct compose *c, const char *text);
 

@@ -239,6 +239,8 @@ char *compose_convert(struct compose *c)
     /* Load generators would inherit these keys. */
     const char *pace =
         c->loads->first ? "" : TEXT(c, "  every: 500ms..1500ms\n  until: %lds\n", until);
+    if (client && !muster_new_uses_keys(c->client))
+        pace = TEXT(c, MUSTER_NEW_OVERLAP "%s", pace);
     if (client && c->client.init[0])
         muster_new_prepare_section(c->out, c->client, client, client, 0);
     if (client)

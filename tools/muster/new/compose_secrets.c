@@ -4,6 +4,7 @@
 #include "tools/muster/new/compose.h"
 
 #include "sim/scenario/credentials.h"
+#include "tools/muster/new/env_file.h"
 #include "tools/muster/new/outside_values.h"
 
 #include <ctype.h>
@@ -475,4 +476,12 @@ const char *compose_plain_text(struct compose *c, const char *text)
             s->is_used = true;
     }
     return TEXT(c, "%s%s", done, rest);
+}
+
+void compose_consider_env_file(struct compose *c, const char *text)
+{
+    for (const struct muster_env_variable *v = muster_env_file_parse(text, &c->memory); v;
+         v = v->next)
+        compose_consider_outside(c, v->name,
+                                 v->is_quoted ? v->value : compose_unescape(c, v->value));
 }

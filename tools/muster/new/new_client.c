@@ -139,6 +139,8 @@ const struct muster_doc *muster_new_client_env(struct muster_new_client client,
     add_placeholders(env, client.read, m);
     for (const char *const *step = client.init; *step; step++)
         add_placeholders(env, *step, m);
+    for (const char *const *check = client.check; *check; check++)
+        add_placeholders(env, *check, m);
     return env;
 }
 
@@ -216,6 +218,8 @@ void muster_new_client_lint(struct muster_new_client client)
             muster_options_say("note: '--init' has a pipe, of which only the last command can make "
                                "the step fail and be retried");
     }
+    for (const char *const *check = client.check; *check; check++)
+        lint_text("--check", *check, &m);
     for (const struct muster_doc *one = muster_new_client_env(client, &m)->first; one;
          one = one->next)
         muster_options_say("warning: $%s gets a placeholder under the client's `env`, because no "

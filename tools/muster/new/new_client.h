@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The commands of `muster new --init --write --read`. */
+/* The commands of `muster new --init --write --read --check`. */
 #ifndef MUSTER_TOOLS_MUSTER_NEW_NEW_CLIENT_H
 #define MUSTER_TOOLS_MUSTER_NEW_NEW_CLIENT_H
 
@@ -9,6 +9,7 @@
 struct muster_new_client {
     const char *write, *read; /* shell command lines or valid requests; both or neither is null */
     const char *const *init;  /* likewise, the set-up steps; ends with null */
+    const char *const *check; /* likewise, the final checks */
     bool is_local; /* it shares the server's network */
     bool consumes; /* `read` takes the ids out of a queue */
 };

@@ -28,11 +28,7 @@ static const char head[] = "# %s\n"
                            "%s"
                            "version: 2\n"
                            "seeds: %s\n"
-                           "duration: %us\n"
-                           "cluster:\n"
-                           "  process: command\n"
-                           "  groups:\n"
-                           "    app:\n";
+                           "duration: %us\n";
 
 static const char worker_keys[] =
     "      nodes: [app1, app2, app3]\n"
@@ -242,6 +238,31 @@ static struct muster_doc *find_scripts(const char *const *patterns, char *const 
     return list;
 }
 
+const struct muster_doc *draft_word_list(struct program_draft *d, char *const *command)
+{
+    struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, &d->memory);
+    for (char *const *word = command; *word; word++)
+        muster_doc_append(list, NULL, muster_doc_scalar(*word, true, &d->memory), &d->memory);
+    return list;
+}
+
+/* Those of `--check`. If there is no check at all, the scripts that look like one. */
+static const struct muster_doc *final_checks(struct program_draft *d, const char *node)
+{
+    struct muster_memory *m = &d->memory;
+    struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    for (const char *const *text = d->client.check; *text; text++) {
+        struct muster_doc *item = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+        const struct muster_doc *run = muster_new_command(*text, d->client.is_local, m);
+        muster_doc_append_text(item, "on", node, m);
+        muster_doc_append(item, "run", run->text ? draft_word_list(d, draft_words(d, *text)) : run,
+                          m);
+        muster_doc_append_text(item, "within", "1m", m); /* for work in the background */
+        muster_doc_append(list, NULL, item, m);
+    }
+    return list->first || d->client.write ? list : find_scripts(check_scripts, d->command, node, m);
+}
+
 static void write_worker_tests(FILE *out, struct program_draft *d)
 {
     fputs("    tests:  # runs the load and the final checks\n      idle: true\n", out);
@@ -249,7 +270,7 @@ static void write_worker_tests(FILE *out, struct program_draft *d)
     if (d->client.init[0])
         muster_new_prepare_section(out, d->client, "tests", "tests", 0);
     muster_new_test_sections(out, find_scripts(load_scripts, d->command, "tests", &d->memory),
-                             find_scripts(check_scripts, d->command, "tests", &d->memory), "tests");
+                             final_checks(d, "tests"), "tests");
     fprintf(out, worker_faults, draft_database_list(d));
 }
 
@@ -270,7 +291,7 @@ static const struct muster_doc *default_request(struct program_draft *d)
                                        : words;
     muster_doc_append_text(item, "on", "client", m);
     muster_doc_append(item, "run", run, m);
-    muster_doc_append_text(item, "concurrency", "1", m);
+    muster_doc_append_text(item, "concurrency", "2", m);
     muster_doc_append_text(item, "timeout", "2s", m);
     return item;
 }
@@ -334,42 +355,64 @@ static void write_server_tests(FILE *out, struct program_draft *d)
     if (d->client.write) {
         const char *keys = d->timeout ? TEXT(d, "  timeout: %us  # of each command\n", d->timeout)
                                       : "";
+        /* A cluster has several clients anyway. Commands that send nothing may share files. */
+        if (d->nodes <= 1 && d->listener.port && !muster_new_uses_keys(d->client))
+            keys = TEXT(d, MUSTER_NEW_OVERLAP "%s", keys);
         muster_new_durability_sections(out, d->client, node, keys,
-                                       d->reads_early ? early_reads(d, node) : NULL, NULL);
+                                       d->reads_early ? early_reads(d, node) : NULL,
+                                       final_checks(d, sender));
     } else {
         struct muster_doc *loads = find_scripts(load_scripts, d->command, "client", &d->memory);
         if (!loads->first && d->listener.port)
             muster_doc_append(loads, NULL, default_request(d), &d->memory);
-        muster_new_test_sections(
-            out, loads, find_scripts(check_scripts, d->command, "client", &d->memory), "client");
+        muster_new_test_sections(out, loads, final_checks(d, "client"), "client");
     }
-    fprintf(out, "fuzz: {nodes: [app%s]%s}\n", draft_database_list(d),
-            d->proxy == DRAFT_PROXIED ? ", proxied: [app]" : "");
+    const char *proxied = TEXT(d, "%s%s", d->proxy == DRAFT_PROXIED ? ", app" : "",
+                               draft_process_list(d, DRAFT_STUBS));
+    fprintf(out, "fuzz: {nodes: [app%s%s]%s}\n", draft_process_list(d, DRAFT_OWN),
+            draft_database_list(d),
+            proxied[0] ? TEXT(d, ", proxied: [%s]", proxied + strlen(", ")) : "");
     if (d->proxy == DRAFT_PROXY_REJECTS_ALL)
         fputs("timeline: [{when: prepare.works, answer: app, error: 503}]\n", out);
     if (d->nodes >= 3)
         fputs("tolerates: {app: minority}  # the others must go on without those\n", out);
 }
 
+void draft_write_ready(FILE *out, struct muster_listener listener)
+{
+    if (listener.port)
+        fprintf(out, "      ready: {port: %u%s}\n", listener.port,
+                listener.is_loopback ? ", loopback: true" : "");
+}
+
 static void write_groups(FILE *out, struct program_draft *d)
 {
-    struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, &d->memory);
-    for (char *const *word = d->command; *word; word++)
-        muster_doc_append(run, NULL, muster_doc_scalar(*word, true, &d->memory), &d->memory);
+    const char *after =
+        TEXT(d, "%s%s", draft_database_list(d), draft_process_list(d, DRAFT_BEFORE_APP));
+    draft_write_placeholders(out, d);
+    fputs("cluster:\n  process: command\n", out);
+    draft_write_shared_env(out, d);
+    fputs("  groups:\n    app:\n", out);
     if (d->nodes > 1)
         fprintf(out, "      nodes: %u\n", d->nodes);
-    muster_new_write_key(out, "      ", "run", run);
-    muster_new_directory_key(out, d->path);
+    muster_new_write_key(out, "      ", "run", draft_word_list(d, d->command));
+    if (d->processes > 0)
+        draft_write_process_keys(out, d, 0);
+    else
+        muster_new_directory_key(out, d->path);
     if (d->nodes > 1)
         fputs(cluster_keys, out);
     if (d->shape == DRAFT_WORKER)
         fprintf(out, worker_keys, d->needs_pghost ? "" : worker_env);
-    if (d->listener.port)
-        fprintf(out, "      ready: {port: %u%s}\n", d->listener.port,
-                d->listener.is_loopback ? ", loopback: true" : "");
+    draft_write_ready(out, d->listener);
     if (d->restarts)
         fputs("      restart_after: 1s  # as in production, if it exits without its database\n",
               out);
+    if (after[0])
+        fprintf(out, "      after: [%s]\n", after + strlen(", "));
+    if (d->needs_pghost && d->processes == 0)
+        fputs("      env: {PGHOST: postgres}  # nodes share no Unix sockets\n", out);
+    draft_write_processes(out, d);
     draft_write_databases(out, d);
     for (uint32_t i = 0; d->has_stand_ins && i < d->unknowns; i++)
         if (d->unknown[i].port == 0)
@@ -387,8 +430,10 @@ char *draft_text(struct program_draft *d)
         fprintf(out, head, "Runs a cluster and its clients in virtual time.", d->comments, "1",
                 start_seconds(d) + CLUSTER_SECONDS);
     else if (d->shape == DRAFT_SERVER)
-        fprintf(out, head, "Runs a server and a client in virtual time.", d->comments, "1",
-                start_seconds(d) + SERVER_SECONDS);
+        fprintf(out, head,
+                d->processes > 0 ? "Runs the processes of a Procfile and a client in virtual time."
+                                 : "Runs a server and a client in virtual time.",
+                d->comments, "1", start_seconds(d) + SERVER_SECONDS);
     else
         fprintf(out, head,
                 "Runs three copies of a program in virtual time. Each finds Redis at $REDIS_URL.",

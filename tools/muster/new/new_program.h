@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The first scenario of a program, for `muster new -- PROGRAM`. */
+/* The first scenario of a program, for `muster new -- PROGRAM`, or of a Procfile. */
 #ifndef MUSTER_TOOLS_MUSTER_NEW_NEW_PROGRAM_H
 #define MUSTER_TOOLS_MUSTER_NEW_NEW_PROGRAM_H
 
@@ -10,6 +10,7 @@
 #include <stdio.h>
 
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
+#define MUSTER_NEW_OVERLAP "  overlap: true  # two clients write at the same time\n"
 
 /* The text to store at `path` for a null-terminated command, which is to run in the current
  * directory, on so many nodes (0: it is no cluster).
@@ -17,6 +18,11 @@
  * error. The caller frees the text. It is null, after an error, if it would not load. */
 char *muster_new_program(const char *path, char *const *command, struct muster_new_client client,
                          uint32_t nodes, const struct muster_registry *registry);
+/* Likewise for the processes of a Procfile, of which the null-terminated `stubs` stand for third
+ * parties. Returns 0 and sets *ret_text, or returns an exit code after a message. */
+int muster_new_procfile(const char *path, const char *procfile, const char *const *stubs,
+                        struct muster_new_client client, const struct muster_registry *registry,
+                        char **ret_text);
 /* Write "key: value" as YAML, with each line after `indent`. */
 void muster_new_write_key(FILE *out, const char *indent, const char *key,
                           const struct muster_doc *value);

@@ -86,7 +86,9 @@ const char *draft_describe_database(struct program_draft *d, enum draft_database
         return TEXT(d, "%s. Install %s, uncomment the group '%s', and list it under app's `after`",
                     need, kinds[which].server, kinds[which].group);
     return TEXT(d, "%s, which the group '%s' provides%s", need, kinds[which].group,
-                which == DRAFT_REDIS ? "" : ". It starts empty; app's `setup` can create tables");
+                which == DRAFT_REDIS || d->release
+                    ? ""
+                    : ". It starts empty; app's `setup` can create tables");
 }
 
 /* ---- writing ---- */
@@ -105,9 +107,13 @@ static const char *postgres_keys(struct program_draft *d, const struct draft_gro
                 "      initdb -U %s -A trust -E UTF8 --no-locale --no-sync\n"
                 "      echo 'host all all all trust' >$PGDATA/pg_hba.conf\n"
                 "%s"
+                "      # From version 14 on, a restart need not sync each file.\n"
+                "      sed -i -E 's/^#(recovery_init_sync_method).*/\\1 = syncfs/' "
+                "$PGDATA/postgresql.conf\n"
                 "  # A power failure can leave an empty lock file, which would prevent a start.\n"
                 "  run: [sh, -c, 'rm -f $PGDATA/postmaster.pid; exec postgres -h \"*\" -k \"\"\n"
-                "        --shared_buffers=16MB --dynamic_shared_memory_type=mmap']\n"
+                "        --shared_buffers=16MB --dynamic_shared_memory_type=mmap "
+                "--max_files_per_process=64']\n"
                 "  stop_signal: SIGINT\n"
                 "  ready: {output: ready to accept connections}\n",
                 directory > 0 ? TEXT(d, ", PATH: '%.*s:$(PATH)'", directory - 1, server) : "",
@@ -164,11 +170,6 @@ static const char *address_key(struct program_draft *d, enum draft_database whic
 
 void draft_write_databases(FILE *out, struct program_draft *d)
 {
-    const char *list = draft_database_list(d);
-    if (list[0])
-        fprintf(out, "      after: [%s]\n", list + strlen(", "));
-    if (d->needs_pghost)
-        fputs("      env: {PGHOST: postgres}  # nodes share no Unix sockets\n", out);
     for (enum draft_database i = DRAFT_POSTGRES; i < DRAFT_DATABASES; i++) {
         if (!d->database[i].host)
             continue;

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What `muster new` has learned about a program, from which it writes the scenario. new_program.c,
- * program_draft.h, program_survey.c and program_databases.c are one mechanism. Strings live in
- * `memory`. */
+ * program_draft.h, program_survey.c, program_databases.c, program_procfile.c and
+ * program_processes.c are one mechanism. Strings live in `memory`. */
 #ifndef MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
 #define MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
 
 #include "sim/runner/external_tool.h"
 #include "tools/muster/new/new_program.h"
+#include "tools/muster/new/procfile.h"
 #include "tools/muster/new/trial_run.h"
 
 #define TEXT(d, ...) muster_tool_format(&(d)->memory, __VA_ARGS__)
@@ -16,6 +17,17 @@
 enum draft_shape { DRAFT_ALONE /* one copy, for a first look */, DRAFT_WORKER, DRAFT_SERVER };
 enum draft_request { DRAFT_HTTP_SUCCESS, DRAFT_HTTP_ANY, DRAFT_EMPTY_LINE };
 enum draft_database { DRAFT_POSTGRES, DRAFT_MYSQL, DRAFT_REDIS, DRAFT_DATABASES };
+enum draft_choice { DRAFT_BEFORE_APP, DRAFT_STUBS /* that listen */, DRAFT_OWN /* the others */ };
+
+_Static_assert(MUSTER_PROCFILE_MAX <= TRIAL_NODES_MAX, "a trial observes every process");
+
+struct draft_process {
+    const char *group; /* of the first one, which is `app`: an alias, or null */
+    char *const *command;
+    uint16_t offered_port;           /* in $PORT */
+    struct muster_listener listener; /* port 0: none is known. The first has the draft's. */
+    bool is_stub;                    /* of a third party */
+};
 
 struct program_draft {
     const char *path;
@@ -48,17 +60,33 @@ struct program_draft {
     uint32_t unknowns;
     bool has_stand_ins; /* idle nodes with those names, to learn which port the program wants */
     const char *comments; /* lines for the top of the file */
+    /* Only with a Procfile: */
+    struct draft_process process[MUSTER_PROCFILE_MAX];
+    uint32_t processes;
+    char *const *release;                  /* null: none */
+    const char *directory;                 /* of the processes, from the scenario; null: its own */
+    const struct muster_doc *env;          /* of all groups; may be null */
+    const struct muster_doc *placeholders; /* those of `env` that are not the real values */
+    bool shares_network;                   /* because a process listens only on localhost */
 };
 
 /* ---- new_program.c ---- */
 
 /* The scenario, which the caller frees. */
 char *draft_text(struct program_draft *d);
+/* A null-terminated command as a list. */
+const struct muster_doc *draft_word_list(struct program_draft *d, char *const *command);
+/* Write a group's `ready`, if the listener has a port. */
+void draft_write_ready(FILE *out, struct muster_listener listener);
 
 /* ---- program_survey.c ---- */
 
 /* Set `listener` and `ready` from the port that clients most likely use, if the trial saw any. */
 void draft_choose_listener(struct program_draft *d, const struct trial *t);
+/* The number in "--port 80", "--port=80" or "0.0.0.0:80"; 0: there is none. */
+long draft_find_port(char *const *command);
+/* text: null for none. */
+void draft_note(const struct program_draft *d, const char *text);
 /* Print a warning, and add it to `comments`, because the user has something to do in the file. */
 void draft_warn(struct program_draft *d, const char *text);
 /* A sentence about a trial that has run out of CPU time. */
@@ -79,9 +107,31 @@ bool draft_learn_logins(struct program_draft *d, const struct trial *t);
 const char *draft_database_list(struct program_draft *d);
 /* A sentence for the user, or null if it is not needed. */
 const char *draft_describe_database(struct program_draft *d, enum draft_database which);
-/* Write the last keys of the program's group, and then the groups of its databases. */
+/* Write their groups. */
 void draft_write_databases(FILE *out, struct program_draft *d);
 /* The path of an installed program, or null. */
 const char *draft_find_program(struct program_draft *d, const char *name);
+
+/* ---- program_procfile.c ---- */
+
+/* Set `command` and the fields for a Procfile. stubs: names of its processes; ends with null.
+ * Returns 0, or an exit code after a message. */
+int draft_read_procfile(struct program_draft *d, const char *path, const char *const *stubs);
+
+/* ---- program_processes.c ---- */
+
+/* The null-terminated command that runs a command line, through a shell only if it needs one. */
+char *const *draft_words(struct program_draft *d, const char *line);
+/* Take their ports, and the servers that a platform would give them. Returns whether any is new. */
+bool draft_learn_processes(struct program_draft *d, const struct trial *t);
+/* Some of the groups after the first, each after ", ". */
+const char *draft_process_list(struct program_draft *d, enum draft_choice which);
+/* Write the scenario's `env`, and the cluster's `config`, if they have any variables. */
+void draft_write_placeholders(FILE *out, const struct program_draft *d);
+void draft_write_shared_env(FILE *out, const struct program_draft *d);
+/* Write those keys of a process that a single program lacks. */
+void draft_write_process_keys(FILE *out, struct program_draft *d, uint32_t index);
+/* Write the groups after the first. */
+void draft_write_processes(FILE *out, struct program_draft *d);
 
 #endif

@@ -5,6 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/mentioned_variables.h"
+#include "tools/muster/options.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -27,8 +28,9 @@ struct survey {
 static void try_draft(struct survey *x, struct trial *ret)
 {
     char *text = draft_text(&x->draft);
-    const struct trial_goal goal = {x->draft.shape == DRAFT_ALONE,
-                                    muster_new_find_port(x->draft.client)};
+    const struct trial_goal goal = {
+        x->draft.shape == DRAFT_ALONE, muster_new_find_port(x->draft.client),
+        .others = x->draft.processes > 0 ? x->draft.processes - 1 : 0, x->draft.shares_network};
     muster_trial_run(x->draft.path, text, x->registry, goal, ret);
     free(text);
 }
@@ -82,20 +84,27 @@ static bool learn_dependencies(struct survey *x)
     }
     if (t->misses_mysql_socket)
         has_changed |= draft_add_database(d, "localhost", MYSQL_PORT);
+    has_changed |= draft_learn_processes(d, t);
     return (d->unknowns > unknowns && learn_remote_ports(x)) || has_changed;
+}
+
+/* A whole service is costly to start. Once it runs, the trial with its client learns the rest. */
+static bool has_started(const struct survey *x)
+{
+    return x->draft.processes > 0 && x->draft.shape == DRAFT_ALONE && !x->trial.failure[0] &&
+           x->trial.listeners > 0;
 }
 
 static void settle(struct survey *x)
 {
     do
         try_draft(x, &x->trial);
-    while (!x->trial.is_slow && learn_dependencies(x));
+    while (!x->trial.is_slow && learn_dependencies(x) && !has_started(x));
 }
 
 /* ---- its port ---- */
 
-/* The number in "--port 80", "--port=80" or "0.0.0.0:80"; 0: there is none. */
-static long find_port(char *const *command)
+long draft_find_port(char *const *command)
 {
     static const char *const prefixes[] = {"--port=", "0.0.0.0:", "[::]:", NULL};
     for (; *command; command++) {
@@ -150,10 +159,12 @@ static void choose_shape(struct program_draft *d, const struct trial *t)
         d->listener = (struct muster_listener){wanted}; /* it has not come so far */
         d->ready = 0;
     } else if ((t->failure[0] || t->is_slow) && t->listeners == 0) {
-        d->listener.port = (uint16_t)find_port(d->command);
+        d->listener.port = (uint16_t)draft_find_port(d->command);
     }
     const bool is_cluster = d->nodes > 1;
-    d->shape = d->listener.port || d->client.write || is_cluster ? DRAFT_SERVER : DRAFT_WORKER;
+    d->shape = d->listener.port || d->client.write || is_cluster || d->processes > 0
+                   ? DRAFT_SERVER
+                   : DRAFT_WORKER;
     d->client.is_local =
         !is_cluster && (d->listener.is_loopback || muster_new_find_localhost(d->client));
 }
@@ -286,6 +297,9 @@ static void try_proxy(struct survey *x)
     if (!x->trial.has_written || !x->trial.prepared || !x->trial.http_status ||
         d->client.is_local || x->trial.is_slow)
         return;
+    d->proxy = DRAFT_PROXIED;
+    if (muster_new_request(d->client.write, &d->memory).request) /* muster checks the status */
+        return;
     d->proxy = DRAFT_PROXY_REJECTS_ALL;
     try_draft(x, &t);
     d->proxy = t.has_written ? DRAFT_PROXY_IS_IGNORED : t.is_slow ? DRAFT_NO_PROXY : DRAFT_PROXIED;
@@ -293,7 +307,7 @@ static void try_proxy(struct survey *x)
 
 /* ---- telling the user ---- */
 
-static void note(const struct program_draft *d, const char *text)
+void draft_note(const struct program_draft *d, const char *text)
 {
     if (text)
         muster_inert_printf(stderr, "%s: note: %s\n", d->path, text);
@@ -346,25 +360,26 @@ static void offer_connected_client(struct program_draft *d, const struct trial *
     if (!d->client.write || !d->listener.port || d->client.consumes || t->operations == 0 ||
         t->commands_cpu <= t->programs_cpu / 2 || t->commands_cpu / t->operations < SLOW_COMMAND)
         return;
-    note(d, TEXT(d, "starting `write` and `read` is most of a run: %" PRIu64 " ms of CPU time for "
-                    "each operation. A client that stays connected starts once. `muster new "
-                    "--example client .` writes one to adapt; then run a file beside this one "
-                    "that has:\n"
-                    "    include: %s\n"
-                    "    cluster: {groups: {client: {idle: false, run: [python3, "
-                    "client/client.py, '%s:%u']}}}\n"
-                    "    workload: {write: null, read: null, %s}",
-                 t->commands_cpu / t->operations / MUSTER_MILLISECOND,
-                 strcmp(d->path, "-") == 0 ? "FILE" : muster_path_name(d->path),
-                 d->client.is_local || d->nodes > 1 ? "localhost" : "app", d->listener.port,
-                 muster_new_uses_keys(d->client) ? "operations: {read: 1, write: 1}"
-                                                 : "within: null"));
+    draft_note(
+        d, TEXT(d, "starting `write` and `read` is most of a run: %" PRIu64 " ms of CPU time for "
+                   "each operation. A client that stays connected starts once. `muster new "
+                   "--example client .` writes one to adapt; then run a file beside this one "
+                   "that has:\n"
+                   "    include: %s\n"
+                   "    cluster: {groups: {client: {idle: false, run: [python3, "
+                   "client/client.py, '%s:%u']}}}\n"
+                   "    workload: {write: null, read: null, %s}",
+                t->commands_cpu / t->operations / MUSTER_MILLISECOND,
+                strcmp(d->path, "-") == 0 ? "FILE" : muster_path_name(d->path),
+                d->client.is_local || d->nodes > 1 ? "localhost" : "app", d->listener.port,
+                muster_new_uses_keys(d->client) ? "operations: {read: 1, write: 1}"
+                                                : "within: null"));
 }
 
 static void report_dependencies(struct program_draft *d, const struct trial *t)
 {
     for (enum draft_database i = DRAFT_POSTGRES; i < DRAFT_DATABASES; i++)
-        note(d, draft_describe_database(d, i));
+        draft_note(d, draft_describe_database(d, i));
     for (uint32_t i = 0; i < t->misses; i++) {
         if (t->is_slow && t->missed[i].port) /* that server may just not have started yet */
             continue;
@@ -376,9 +391,10 @@ static void report_dependencies(struct program_draft *d, const struct trial *t)
                           : t->missed[i].port ? TEXT(d, "network: %s", a->host)
                                               : TEXT(d, "aliases: [%s]", a->host);
         draft_warn(d,
-                   TEXT(d, "app tries to reach %s%s, which is not in the simulation. If it needs "
+                   TEXT(d, "%s tries to reach %s%s, which is not in the simulation. If it needs "
                            "that server, add a group: `other: {run: [PROGRAM], %s}`",
-                        a->host, a->port ? TEXT(d, ":%u", a->port) : "", key));
+                        d->processes > 1 ? "a process" : "app", a->host,
+                        a->port ? TEXT(d, ":%u", a->port) : "", key));
     }
     if (t->misses_postgres_socket || t->misses_mysql_socket)
         draft_warn(d,
@@ -389,30 +405,37 @@ static void report_dependencies(struct program_draft *d, const struct trial *t)
 static void report(struct program_draft *d, const struct trial *t)
 {
     if (d->ready > 0 && !d->listener.port)
-        note(d, "the commands do not use the network, so they run on app's own node");
+        draft_note(d, "the commands do not use the network, so they run on app's own node");
     else if (d->ready > 0)
-        note(d, TEXT(d, "app listens on port %u after %" PRIu64 " ms", d->listener.port,
-                     d->ready / MUSTER_MILLISECOND));
+        draft_note(
+            d, TEXT(d, "app listens on port %u after %" PRIu64 " ms", d->listener.port,
+                    d->ready / MUSTER_MILLISECOND));
     else if (t->is_slow && !d->listener.port)
         draft_warn(d, "app had not opened a TCP port when the trial run was stopped. If it is a "
                       "server, name its port in '--write', as in app:8000, or allow more time");
     else if (!t->failure[0] && !t->is_slow)
-        note(d, d->shape == DRAFT_WORKER
-                    ? "app opens no TCP port, so the scenario runs three copies as workers"
-                : d->client.write ? "app opens no TCP port, so the commands run on its own node"
-                                  : "app opens no TCP port, so it gets no requests");
+        draft_note(
+            d, d->shape == DRAFT_WORKER
+                   ? "app opens no TCP port, so the scenario runs three copies as workers"
+               : d->client.write ? "app opens no TCP port, so the commands run on its own node"
+                                 : "app opens no TCP port, so it gets no requests");
     if (t->prepared)
-        note(d, TEXT(d, "it is prepared after %.1f s: %s", (double)t->prepared / MUSTER_SECOND,
-                     t->waited_for));
+        draft_note(
+            d, TEXT(d, "it is prepared after %.1f s: %s", (double)t->prepared / MUSTER_SECOND,
+                    t->waited_for));
     if (d->client.consumes)
-        note(d, "`read` takes the ids away, so the model is `queue`");
+        draft_note(d, "`read` takes the ids away, so the model is `queue`");
     if (d->listener.is_ipv6_only)
         draft_warn(d,
                    "app listens only on IPv6, which `ready.port` cannot probe; make it listen on "
                    "0.0.0.0");
     else if (d->client.is_local && d->listener.port)
-        note(d, "the client connects over localhost, where there are no network faults. For those, "
-                "make app serve other hosts on 0.0.0.0, and address it as 'app'");
+        draft_note(
+            d, "the client connects over localhost, where there are no network faults. For those, "
+               "make app serve other hosts on 0.0.0.0, and address it as 'app'");
+    if (d->shares_network)
+        draft_note(d, "a process listens only on localhost, so all share one address, and there "
+                      "are no network faults between them. For those, make it listen on 0.0.0.0");
     report_dependencies(d, t);
     if (d->proxy == DRAFT_PROXY_IS_IGNORED)
         draft_warn(d,
@@ -421,42 +444,62 @@ static void report(struct program_draft *d, const struct trial *t)
     if (t->is_slow)
         draft_warn(d, draft_describe_stop(d, t));
     else if (t->cpu >= COSTLY_RUN)
-        note(d, TEXT(d, "a run takes %" PRIu64 " s of CPU time, so a campaign of a minute tries "
-                        "few faults; give `muster fuzz` more --cpu-time", t->cpu / MUSTER_SECOND));
+        draft_note(
+            d, TEXT(d, "a run takes %" PRIu64 " s of CPU time, so a campaign of a minute tries "
+                       "few faults; give `muster fuzz` more --cpu-time", t->cpu / MUSTER_SECOND));
     offer_connected_client(d, t);
     if (t->failure[0])
         draft_warn(d, TEXT(d, "the scenario does not pass yet: %s", t->failure));
     if (t->failure[0] && !t->ready)
-        note(d, "the program must stay in the foreground, and gets your shell's variables only if "
-                "you set them under `env`");
+        draft_note(
+            d, "the program must stay in the foreground, and gets your shell's variables only if "
+               "you set them under `env`");
     if (d->shape == DRAFT_SERVER && !d->client.write)
-        note(d, "to check that acknowledged data survives faults, add --write and --read");
+        draft_note(d, "to check that acknowledged data survives faults, add --write and --read");
+}
+
+/* Returns the text, as muster_new_program does. */
+static char *survey(struct survey *x)
+{
+    struct program_draft *d = &x->draft;
+    settle(x);
+    choose_shape(d, &x->trial);
+    if (d->shape == DRAFT_SERVER && !x->trial.failure[0] && !x->trial.is_slow) {
+        d->reads_early = reads_list(d);
+        fit_client(x);
+        if (d->nodes <= 1)
+            move_client_to_server(x);
+        wait_for_preparation(x);
+        fit_read(x);
+    }
+    if (d->listener.port && x->trial.ready)
+        d->ready = x->trial.ready;
+    d->prepared = x->trial.prepared;
+    fit_timeout(d, &x->trial);
+    if (d->nodes <= 1)
+        try_proxy(x);
+    report(d, &x->trial);
+    d->restarts = draft_database_list(d)[0] || x->trial.uses_store || d->processes > 0;
+    return draft_keep_if_valid(d, draft_text(d), x->registry);
 }
 
 char *muster_new_program(const char *path, char *const *command, struct muster_new_client client,
                          uint32_t nodes, const struct muster_registry *registry)
 {
     struct survey x = {{path, command, client, nodes, .comments = ""}, registry};
-    struct program_draft *d = &x.draft;
-    settle(&x);
-    choose_shape(d, &x.trial);
-    if (d->shape == DRAFT_SERVER && !x.trial.failure[0] && !x.trial.is_slow) {
-        d->reads_early = reads_list(d);
-        fit_client(&x);
-        if (nodes <= 1)
-            move_client_to_server(&x);
-        wait_for_preparation(&x);
-        fit_read(&x);
-    }
-    if (d->listener.port && x.trial.ready)
-        d->ready = x.trial.ready;
-    d->prepared = x.trial.prepared;
-    fit_timeout(d, &x.trial);
-    if (nodes <= 1)
-        try_proxy(&x);
-    report(d, &x.trial);
-    d->restarts = draft_database_list(d)[0] || x.trial.uses_store;
-    char *text = draft_keep_if_valid(d, draft_text(d), registry);
-    muster_memory_free(&d->memory);
+    char *text = survey(&x);
+    muster_memory_free(&x.draft.memory);
     return text;
+}
+
+int muster_new_procfile(const char *path, const char *procfile, const char *const *stubs,
+                        struct muster_new_client client, const struct muster_registry *registry,
+                        char **ret_text)
+{
+    struct survey x = {{path, NULL, client, .comments = ""}, registry};
+    int code = draft_read_procfile(&x.draft, procfile, stubs);
+    if (code == 0 && !(*ret_text = survey(&x)))
+        code = MUSTER_EXIT_INVALID;
+    muster_memory_free(&x.draft.memory);
+    return code;
 }

@@ -24,6 +24,7 @@
 #define REPORTS       6                         /* of progress, within that time */
 #define MEASURE_EVERY (50 * MUSTER_MILLISECOND) /* of real time, because measuring is slow */
 #define EPMD_PORT     4369                      /* Erlang starts that helper before any server */
+#define EPHEMERAL_MIN 32768                     /* such a port differs in the next run */
 #define PAYLOAD_MAX   512
 #define OBSERVED      0 /* the node */
 
@@ -33,8 +34,9 @@ struct observer {
     bool is_done;
     muster_time measured_at; /* in real time */
     muster_dur reported_at;  /* in CPU time */
-    muster_time invoked[MUSTER_MEMBERS_MAX]; /* the latest operation of each client node */
+    muster_time invoked[MUSTER_MEMBERS_MAX]; /* the latest operation of each client */
     muster_time fired;       /* the latest fault */
+    muster_time others_changed;
     muster_dur ended;        /* the CPU time of all processes that have ended */
 };
 
@@ -167,12 +169,13 @@ static void see_operation(struct observer *x, const struct muster_record *r, con
 {
     struct trial *t = &x->trial;
     const bool reads = strstr(data, "\"read\"");
+    muster_time *invoked = &x->invoked[r->op_invoke.client % MUSTER_MEMBERS_MAX]; /* of any op_… */
     if (r->kind == MUSTER_EVENT_OP_INVOKE) {
         t->operations++;
-        x->invoked[r->process] = r->time;
+        *invoked = r->time;
     } else if (r->kind == MUSTER_EVENT_OP_OK) {
-        t->has_written |= !reads && x->invoked[r->process] >= x->fired;
-        t->slowest[reads] = muster_time_max(t->slowest[reads], r->time - x->invoked[r->process]);
+        t->has_written |= !reads && *invoked >= x->fired;
+        t->slowest[reads] = muster_time_max(t->slowest[reads], r->time - *invoked);
     } else if (r->kind == MUSTER_EVENT_OP_INFO) {
         t->has_timed_out |= strstr(data, "`workload.timeout`") != NULL;
     }
@@ -184,6 +187,28 @@ static bool is_node(const struct muster_scenario *s, const char *name)
         if (strcmp(s->names[node], name) == 0)
             return true;
     return false;
+}
+
+/* Take a record of one of the observed nodes. */
+static void see_needs(struct observer *x, const struct muster_scenario *s,
+                      const struct muster_record *r, const char *data)
+{
+    struct trial *t = &x->trial;
+    char name[TRIAL_NAME_SIZE];
+    if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_NET_OPENED) {
+        const uint64_t peer = r->net_refused.peer;
+        const bool is_local = x->goal.shares_network ? peer <= x->goal.others : peer == r->process;
+        t->uses_store |= peer >= s->members && r->net_refused.peer_port == REDIS_PORT;
+        if (peer < s->members && r->net_refused.peer_port != 0) /* 0 stands for a lookup */
+            note_attempt(t, is_local ? "localhost" : s->names[peer], r->net_refused.peer_port,
+                         r->kind == MUSTER_EVENT_NET_REFUSED);
+    } else if (r->kind == MUSTER_EVENT_DNS_LOOKUP && take_name(name, data, " A: ")) {
+        note_attempt(t, name, 0, r->dns_lookup.addresses == 0);
+    } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED) {
+        t->misses_postgres_socket |= strstr(data, "on socket") && strstr(data, ".s.PGSQL.5432");
+        t->misses_mysql_socket |= strstr(data, "server through socket") != NULL;
+        t->names_database_url |= strstr(data, "DATABASE_URL") != NULL;
+    }
 }
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
@@ -216,26 +241,13 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         see_probe(t, data);
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED && !t->config_error[0])
         see_config_error(t, data);
-    if (r->process != OBSERVED) {
-        if (r->kind == MUSTER_EVENT_DNS_LOOKUP && r->dns_lookup.addresses == 0 &&
-            take_name(name, data, " A: ") && !is_node(s, name))
-            memcpy(t->unknown_host, name, sizeof name);
-        return;
-    }
-    if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_NET_OPENED) {
-        const uint64_t peer = r->net_refused.peer;
-        t->uses_store |= peer >= s->members && r->net_refused.peer_port == REDIS_PORT;
-        if (peer < s->members && r->net_refused.peer_port != 0) /* 0 stands for a lookup */
-            note_attempt(t, peer == OBSERVED ? "localhost" : s->names[peer],
-                         r->net_refused.peer_port, r->kind == MUSTER_EVENT_NET_REFUSED);
-    } else if (r->kind == MUSTER_EVENT_DNS_LOOKUP && take_name(name, data, " A: ")) {
-        note_attempt(t, name, 0, r->dns_lookup.addresses == 0);
-    } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_READY && t->ready == 0) {
+    if (r->process == OBSERVED && r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_READY && !t->ready)
         t->ready = r->time;
-    } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED) {
-        t->misses_postgres_socket |= strstr(data, "on socket") && strstr(data, ".s.PGSQL.5432");
-        t->misses_mysql_socket |= strstr(data, "server through socket") != NULL;
-    }
+    if (r->process <= ((struct observer *)cookie)->goal.others)
+        see_needs(cookie, s, r, data);
+    else if (r->kind == MUSTER_EVENT_DNS_LOOKUP && r->dns_lookup.addresses == 0 &&
+             take_name(name, data, " A: ") && !is_node(s, name))
+        memcpy(t->unknown_host, name, sizeof name);
 }
 
 /* Listeners that have closed are dropped: some programs only try whether a port is free. Returns
@@ -259,6 +271,22 @@ static muster_time update_listeners(struct trial *t, muster_time now)
     return n > 0 ? latest : now;
 }
 
+/* Returns when the latest of them has changed. */
+static muster_time update_others(struct observer *x, muster_time now)
+{
+    for (uint32_t node = 1; node <= x->goal.others; node++) {
+        struct muster_listener l, *lowest = &x->trial.other[node];
+        for (size_t at = 0; get_listener((int)node, at, &l); at++) {
+            if (l.port == EPMD_PORT || l.port >= EPHEMERAL_MIN || l.is_ipv6_only ||
+                (lowest->port != 0 && lowest->port <= l.port))
+                continue;
+            *lowest = l;
+            x->others_changed = now;
+        }
+    }
+    return x->others_changed;
+}
+
 static bool has_port(const struct trial *t, uint16_t port)
 {
     for (uint32_t i = 0; i < t->listeners; i++)
@@ -271,9 +299,12 @@ static bool has_seen_enough(void *cookie, muster_time now)
 {
     struct observer *x = cookie;
     x->trial.reached = now;
-    if (now % STEP == 0)
-        x->is_done = update_listeners(&x->trial, now) + LISTENER_WAIT <= now &&
-                     x->goal.only_starts && (!x->goal.port || has_port(&x->trial, x->goal.port));
+    if (now % STEP == 0) {
+        const muster_time latest =
+            muster_time_max(update_listeners(&x->trial, now), update_others(x, now));
+        x->is_done = latest + LISTENER_WAIT <= now && x->goal.only_starts &&
+                     (!x->goal.port || has_port(&x->trial, x->goal.port));
+    }
     x->is_done |= x->goal.only_prepares && x->trial.prepared > 0;
     return x->is_done || is_out_of_time(x);
 }

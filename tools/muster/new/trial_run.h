@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs a draft of a scenario once, and observes its first node. */
+/* Runs a draft of a scenario once, and observes its first node, or its first few. */
 #ifndef MUSTER_TOOLS_MUSTER_NEW_TRIAL_RUN_H
 #define MUSTER_TOOLS_MUSTER_NEW_TRIAL_RUN_H
 
@@ -8,6 +8,7 @@
 
 #define TRIAL_LIST_MAX  16 /* later items of a list are dropped */
 #define TRIAL_NAME_SIZE 128
+#define TRIAL_NODES_MAX 32
 
 #define POSTGRES_PORT 5432
 #define MYSQL_PORT    3306
@@ -29,10 +30,11 @@ struct trial {
         struct muster_listener socket;
         muster_time since;
     } listener[TRIAL_LIST_MAX];
+    struct muster_listener other[TRIAL_NODES_MAX]; /* by node, from 1: its lowest port, or 0 */
     struct trial_address {
         char host[TRIAL_NAME_SIZE]; /* "localhost", a node, or a name that does not resolve */
         uint16_t port;              /* 0 for such a name */
-    } missed[TRIAL_LIST_MAX];       /* what the node has failed to reach */
+    } missed[TRIAL_LIST_MAX];       /* what those nodes have failed to reach */
     uint32_t listeners, misses;
     char unknown_host[TRIAL_NAME_SIZE]; /* the last name that another node could not resolve */
     bool has_written;     /* a write of any node was acknowledged, since the last fault */
@@ -46,6 +48,7 @@ struct trial {
     char config_error[200]; /* the first that a daemon has printed; empty: none */
     unsigned http_status; /* of its last response; 0: it has sent none */
     bool misses_postgres_socket, misses_mysql_socket; /* as its output says */
+    bool names_database_url;                          /* its output has DATABASE_URL */
     char postgres_user[TRIAL_NAME_SIZE], postgres_database[TRIAL_NAME_SIZE];
     char mysql_database[TRIAL_NAME_SIZE]; /* that the server did not know */
 };
@@ -60,6 +63,8 @@ struct trial_goal {
     bool only_starts; /* stop once the node has listeners, and has opened no more for a while */
     uint16_t port;    /* that must be among them; 0: any */
     bool only_prepares; /* stop at the end of the preparation */
+    uint32_t others;     /* the nodes after the first whose listeners and attempts count, too */
+    bool shares_network; /* they have the first one's localhost */
 };
 
 /* Run `text` as if it were stored at `path`, as an experiment, and set *ret. A long trial prints

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads the variables of a project's .env. */
-#include "tools/muster/new/compose.h"
+/* See env_file.h. */
+#include "tools/muster/new/env_file.h"
 
 #include <ctype.h>
+#include <string.h>
 
 /* Decode a quoted value in place; it may span lines. Returns what follows it. */
 static char *unquote(char *value)
@@ -20,13 +21,14 @@ static char *unquote(char *value)
     return at + (*at != 0);
 }
 
-void compose_consider_env_file(struct compose *c, const char *text)
+const struct muster_env_variable *muster_env_file_parse(const char *text, struct muster_memory *m)
 {
-    for (char *at = TEXT(c, "%s", text); at;) {
+    const struct muster_env_variable *first = NULL, **link = &first;
+    for (char *at = muster_memory_copy(m, text, strlen(text)); at;) {
         at += strspn(at, " \t");
         at += strncmp(at, "export ", strlen("export ")) == 0 ? strlen("export ") : 0;
         at += strspn(at, " \t");
-        const char *name = TEXT(c, "%.*s", (int)strcspn(at, "=:# \t\r\n"), at);
+        const char *name = muster_memory_copy(m, at, strcspn(at, "=:# \t\r\n"));
         at += strlen(name);
         at += strspn(at, " \t");
         if (*at != '=' && *at != ':') {
@@ -34,9 +36,12 @@ void compose_consider_env_file(struct compose *c, const char *text)
             continue;
         }
         char *value = at += 1 + strspn(at + 1, " \t");
-        if (*value == '"' || *value == '\'') {
+        struct muster_env_variable *v = muster_memory_take(m, sizeof *v);
+        *v = (struct muster_env_variable){NULL, name, value, *value == '"' || *value == '\''};
+        *link = v;
+        link = &v->next;
+        if (v->is_quoted) {
             at = unquote(value);
-            compose_consider_outside(c, name, value);
             continue;
         }
         char *end = strstr(strsep(&at, "\r\n"), " #");
@@ -44,6 +49,6 @@ void compose_consider_env_file(struct compose *c, const char *text)
         while (end > value && isblank((unsigned char)end[-1]))
             end--;
         *end = 0;
-        compose_consider_outside(c, name, compose_unescape(c, value));
     }
+    return first;
 }

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the variables of a project's .env. */
+#ifndef MUSTER_TOOLS_MUSTER_NEW_ENV_FILE_H
+#define MUSTER_TOOLS_MUSTER_NEW_ENV_FILE_H
+
+#include "config/yaml/memory.h"
+
+#include <stdbool.h>
+
+struct muster_env_variable {
+    const struct muster_env_variable *next;
+    const char *name;  /* as it is written, so it may be empty or invalid */
+    const char *value; /* decoded if it had quotes; references to variables stay */
+    bool is_quoted;
+};
+
+/* The assignments in the text, in order, in *m; null if there are none. Other lines are skipped. */
+const struct muster_env_variable *muster_env_file_parse(const char *text, struct muster_memory *m);
+
+#endif

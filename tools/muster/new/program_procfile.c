@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Fills a draft from a Procfile and the .env beside it. */
+#include "tools/muster/new/program_draft.h"
+
+#include "config/yaml/inert_text.h"
+#include "config/yaml/path_beside.h"
+#include "config/yaml/saved_text.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/scenario/relocate.h"
+#include "tools/muster/new/env_file.h"
+#include "tools/muster/new/outside_values.h"
+#include "tools/muster/options.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FIRST_PORT     5000 /* as in foreman and honcho */
+#define PORT_STEP      100
+#define PLACEHOLDER    "placeholder"
+#define VARIABLE_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
+
+static int refuse_unreadable(const char *path)
+{
+    const bool is_wide = errno == EILSEQ;
+    muster_options_say("cannot read '%s': %s", path,
+                       is_wide ? MUSTER_SAVED_TEXT_WIDE : strerror(errno));
+    return is_wide ? MUSTER_EXIT_INVALID : MUSTER_EXIT_IO;
+}
+
+/* ---- .env ---- */
+
+/* A URL keeps a harmless host and port, so that the trials still find the server that it names.
+ * The generated Redis would refuse a login. */
+static const char *placeholder_for(struct program_draft *d, const char *value, const char *hosts)
+{
+    const int scheme = (int)muster_new_scheme_size(value);
+    const char *login_end = strrchr(value, '@');
+    const char *host = login_end ? login_end + 1 : value + scheme;
+    const int size = (int)strcspn(host, "/?#");
+    if (scheme == 0 || size == 0 || strcspn(value, "?#") < (size_t)(host - value) ||
+        !muster_new_is_harmless("", TEXT(d, "%.*s%.*s", scheme, value, size, host), hosts))
+        return muster_new_placeholder(value, PLACEHOLDER, &d->memory);
+    const bool is_redis = strncmp(value, "redis", strlen("redis")) == 0;
+    return TEXT(d, "%.*s%s%.*s%s", scheme, value,
+                login_end && !is_redis ? PLACEHOLDER ":" PLACEHOLDER "@" : "", size, host,
+                host[size] && !is_redis ? "/" PLACEHOLDER : "");
+}
+
+static void set_variable(struct program_draft *d, const struct muster_env_variable *v,
+                         const char *hosts)
+{
+    struct muster_memory *m = &d->memory;
+    const bool is_copied = muster_new_is_harmless(v->name, v->value, hosts);
+    const struct muster_doc *value =
+        muster_doc_scalar(is_copied ? v->value : placeholder_for(d, v->value, hosts), true, m);
+    d->env = muster_doc_with(d->env, v->name, value, m);
+    d->placeholders = muster_doc_with(d->placeholders, v->name, is_copied ? NULL : value, m);
+}
+
+static int read_env(struct program_draft *d, const char *path, const struct muster_procfile *p)
+{
+    const char *text = muster_tool_read(fopen(path, "re"), &d->memory);
+    const char *hosts = " app postgres mysql redis ", *names = "";
+    bool has_bad_name = false;
+    if (!text) /* a Python environment may have that name */
+        return errno == ENOENT || errno == EISDIR ? 0 : refuse_unreadable(path);
+    for (uint32_t i = 0; i < p->count; i++)
+        hosts = TEXT(d, "%s%s ", hosts, p->line[i].name);
+    for (const struct muster_env_variable *v = muster_env_file_parse(text, &d->memory); v;
+         v = v->next) {
+        if (!v->name[0] || v->name[strspn(v->name, VARIABLE_CHARS)] ||
+            isdigit((unsigned char)v->name[0]))
+            has_bad_name = true;
+        else
+            set_variable(d, v, hosts);
+    }
+    if (has_bad_name) /* which is not quoted, because it may be a line of a key */
+        draft_warn(d, TEXT(d, "%s has a line whose name is not of letters, digits and '_', which "
+                              "is left out; put a value of several lines in quotes", path));
+    for (const struct muster_doc *one = muster_doc_child(d->placeholders, 0); one; one = one->next)
+        names = TEXT(d, "%s, %s", names, one->key);
+    if (names[0])
+        draft_note(d, TEXT(d, "these values of %s may be credentials, so they get placeholders: "
+                              "%s. %s", path, names + strlen(", "),
+                           muster_new_placeholder_advice(d->path, &d->memory)));
+    return 0;
+}
+
+/* ---- processes ---- */
+
+static bool is_taken(const struct program_draft *d, const char *name)
+{
+    static const char *const reserved[] = {
+        "app", "client", "postgres", "mysql", "redis", "store", "localhost", "nodes", "all", "any",
+        "leader", "follower", "followers", "minority", "majority", "busiest", "standby", NULL};
+    for (const char *const *word = reserved; *word; word++)
+        if (strcasecmp(name, *word) == 0)
+            return true;
+    for (uint32_t i = 0; i < d->processes; i++)
+        if (d->process[i].group && strcasecmp(name, d->process[i].group) == 0)
+            return true;
+    return false;
+}
+
+static void add_process(struct program_draft *d, const struct muster_procfile_line *line,
+                        bool is_stub)
+{
+    const bool is_main = d->processes == 0;
+    const char *name = isalpha((unsigned char)line->name[0]) ? line->name
+                                                             : TEXT(d, "process-%s", line->name);
+    while (is_taken(d, name) && !is_main)
+        name = TEXT(d, "%s-process", name);
+    if (strcmp(is_main ? "app" : name, line->name) != 0)
+        draft_note(d, TEXT(d, "the process '%s' is the group '%s'", line->name,
+                           is_main ? "app" : name));
+    d->process[d->processes] = (struct draft_process){
+        is_taken(d, name) ? NULL : name, draft_words(d, line->command), .is_stub = is_stub};
+    d->processes++;
+}
+
+/* A Procfile for development may start the database, with its files in the project. */
+static bool replaces_database(struct program_draft *d, const struct muster_procfile_line *line)
+{
+    static const struct {
+        const char *program;
+        uint16_t port;
+    } servers[] = {{"postgres", POSTGRES_PORT},
+                   {"mysqld", MYSQL_PORT},
+                   {"mariadbd", MYSQL_PORT},
+                   {"redis-server", REDIS_PORT}};
+    const char *program =
+        muster_path_name(TEXT(d, "%.*s", (int)strcspn(line->command, " \t"), line->command));
+    for (size_t i = 0; i < sizeof servers / sizeof *servers; i++) {
+        if (strcmp(program, servers[i].program) != 0)
+            continue;
+        (void)draft_add_database(d, "localhost", servers[i].port);
+        draft_note(d, TEXT(d, "the process '%s' is replaced by a server that starts empty and "
+                              "syncs each commit, at port %u", line->name, servers[i].port));
+        return true;
+    }
+    return false;
+}
+
+static bool check_stubs(const struct muster_procfile *p, const char *path, const char *const *stubs)
+{
+    for (; *stubs; stubs++) {
+        uint32_t i = 0;
+        while (i < p->count && strcmp(p->line[i].name, *stubs) != 0)
+            i++;
+        if (i == p->count || strcmp(*stubs, "release") == 0) {
+            muster_options_say("'--stub' needs a process of '%s', which '%s' is not", path, *stubs);
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The main process is `web`, or else the first one. Returns false if there is none. */
+static bool add_processes(struct program_draft *d, const struct muster_procfile *p,
+                          const char *const *stubs)
+{
+    const struct muster_procfile_line *kept[MUSTER_PROCFILE_MAX], *chosen = NULL;
+    uint32_t count = 0;
+    for (const struct muster_procfile_line *line = p->line; line < p->line + p->count; line++) {
+        if (strcmp(line->name, "release") == 0) {
+            d->release = draft_words(d, line->command);
+        } else if (!replaces_database(d, line)) {
+            kept[count++] = line;
+            if (!muster_word_is_one_of(line->name, stubs) &&
+                (!chosen || strcmp(line->name, "web") == 0))
+                chosen = line;
+        }
+    }
+    if (!chosen)
+        return false;
+    add_process(d, chosen, false);
+    for (uint32_t i = 0; i < count; i++)
+        if (kept[i] != chosen)
+            add_process(d, kept[i], muster_word_is_one_of(kept[i]->name, stubs));
+    d->command = d->process[0].command;
+    return true;
+}
+
+/* The requests say best where the main process should listen. */
+static void assign_ports(struct program_draft *d)
+{
+    const struct muster_doc *given = muster_doc_get(d->env, "PORT");
+    unsigned long first = muster_new_find_port(d->client);
+    if (first == 0 && given)
+        first = strtoul(given->text, NULL, 10);
+    if (first == 0 || first > UINT16_MAX)
+        first = FIRST_PORT;
+    for (uint32_t i = 0; i < d->processes; i++) {
+        const unsigned long port = first + (unsigned long)i * PORT_STEP;
+        d->process[i].offered_port = (uint16_t)(port <= UINT16_MAX ? port : FIRST_PORT + i);
+    }
+    d->env = muster_doc_with(d->env, "PORT", NULL, &d->memory);
+}
+
+int draft_read_procfile(struct program_draft *d, const char *path, const char *const *stubs)
+{
+    struct muster_memory *m = &d->memory;
+    char directory[PATH_MAX];
+    const char *text = muster_tool_read(fopen(path, "re"), m);
+    if (!text || !realpath(muster_path_beside(m, path, "."), directory))
+        return refuse_unreadable(path);
+    const struct muster_procfile p = muster_procfile_parse(text, m);
+    if (p.error) {
+        muster_inert_printf(stderr, "%s:%u: error: %s\n", path, p.error_line, p.error);
+        return MUSTER_EXIT_INVALID;
+    }
+    if (!check_stubs(&p, path, stubs))
+        return MUSTER_EXIT_USAGE;
+    if (!add_processes(d, &p, stubs)) {
+        muster_inert_printf(stderr, "%s: error: it has no process to test; add a line such as "
+                                    "`web: ./server`\n", path);
+        return MUSTER_EXIT_INVALID;
+    }
+    if (strchr(path, '/') || strchr(d->path, '/'))
+        d->directory = muster_path_from(d->path, directory, m);
+    const int code = read_env(d, muster_path_beside(m, path, ".env"), &p);
+    assign_ports(d);
+    return code;
+}
