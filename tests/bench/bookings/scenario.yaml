@@ -1,4 +1,4 @@
-# Build the program first: see README.md.
+# The program must be on the PATH: see README.md.
 version: 2
 seeds: 1
 duration: 10s
@@ -6,9 +6,9 @@ parameters: {bug: none}
 cluster:
   process: command
   groups:
-    seats: {run: [./bookings, seats], ready: {port: 9000}, env: &env {BUG: '${bug}'}}
-    ledger: {run: [./bookings, ledger], ready: {port: 9000}, env: *env}
-    gateway: {run: [./bookings, gateway], ready: {port: 8000}, env: *env, after: [seats, ledger]}
+    seats: {run: [bookings, seats], ready: {port: 9000}, env: &env {BUG: '${bug}'}}
+    ledger: {run: [bookings, ledger], ready: {port: 9000}, env: *env}
+    gateway: {run: [bookings, gateway], ready: {port: 8000}, env: *env, after: [seats, ledger]}
     client: {idle: true, after: [gateway]}
 prepare: true
 workload:
