@@ -339,6 +339,14 @@ static bool awaits_requests(struct muster_world *w, bool precedes_finals)
     return waits;
 }
 
+/* A server may acknowledge the writes after the last fault, and keep none of them. */
+static bool awaits_reads(struct muster_world *w)
+{
+    const struct request_wait *x = &w->recovery->request_wait;
+    return w->recorder && x->ended > 0 && !x->precedes_finals &&
+           w->now < x->ended + recovery_wait_limit(w->scenario) && muster_workload_reads_again(w);
+}
+
 /* Final checks may need the effect of a request. So may a final read, if an empty store refuses it.
  * is_read: the final operations have succeeded. */
 static bool finals_need_load(const struct muster_world *w, bool is_read)
@@ -423,7 +431,7 @@ static bool awaits_progress(struct muster_world *w)
     x->last_step = x->last_step ? x->last_step : w->now;
     const bool must_work = x->stage == RECOVERY_WAIT_PASSED && !recovery_wait_excuse(w);
     const bool loops = must_work && !w->scenario->is_trial && awaits_end_of_loops(w);
-    const bool awaits = (must_work && awaits_requests(w, false)) || loops;
+    const bool awaits = (must_work && (awaits_requests(w, false) || awaits_reads(w))) || loops;
     bool waits = false;
     for (struct recovery_condition *c = x->conditions; c; c = c->next) {
         if ((c->is_recovery && x->is_demanded) ||

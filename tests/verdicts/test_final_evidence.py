@@ -116,3 +116,26 @@ def test_a_control_that_cannot_finish_excuses_no_degraded_service(project):
                    'sub refuses { $restarted && ++$n % 2 ? 500 : 0 }', COMMAND,
           timeline=restart('2s'))
     assert '`may_fail: true`' in ' '.join(project.exits([2], 'run', 's.yaml').split())
+
+
+LIST = {**ITEMS, 'read': {'url': 'app:80/list/all'}}
+
+
+def write_list_server(project, code, workload, page=999):
+    write(project, code, workload, timeline=restart('7800ms'))
+    project.write('server.pl', SERVER.replace('$verb eq "add" ||', '$verb ne "get" ||').replace(
+        '? $id :', f'? ($verb eq "list" ? join "\\n", (sort keys %item)[0 .. {page}] : $id) :'))
+
+
+@pytest.mark.parametrize('workload', [ITEMS, LIST], ids=['by id', 'list'])
+@pytest.mark.parametrize('is_broken', [0, 1])
+def test_the_writes_after_the_last_fault_are_read_back(project, workload, is_broken):
+    write_list_server(project, f'sub keeps {{ !({is_broken} && $restarted) }}', workload)
+    assert ('no_lost_items' in project.exits([is_broken], 'run', 's.yaml')) == is_broken
+
+
+def test_they_may_overfill_a_page(project):
+    write_list_server(project, '', LIST)
+    writes = project.passes('logs', 's.yaml').count('| add ')
+    write_list_server(project, '', LIST, writes - 5)
+    project.passes('run', 's.yaml')

@@ -53,6 +53,7 @@ struct native_item_client {
     uint32_t retries, refusals; /* of that item; the latter were answers such as status 429 */
     uint32_t server;            /* 1 + the node to which it has sent; 0: none; or SEVERAL_SERVERS */
     struct read_progress earlier;
+    uint32_t read_before; /* the `known` of a read that found all after the faults; 0: none has */
     /* A read by $ID divides the items into shares, and begins with its node's own. */
     uint32_t shares, own_share, shares_done;
     uint32_t position; /* how many acknowledged items it has passed for the current share */
