@@ -55,7 +55,7 @@ enum muster_excusable {
     X(NO_PROGRESS, "no_progress", IF_UNMET, false)                                                 \
     X(NOT_REPAIRED, "not_repaired", IF_UNMET, false)                                               \
     X(UNPREPARED, "unprepared", IF_UNMET, false)                                                   \
-    X(LASTING_DAMAGE, "lasting_damage", IF_UNMET, false) /* detail: which kind */                  \
+    X(LASTING_DAMAGE, "lasting_damage", NEVER, false) /* it has its own controls */                \
     X(BROKEN_INVARIANT, "broken_invariant", NEVER, false) /* a workload command says so */         \
     X(NEVER_WORKS, "never_works", IF_UNMET, false) /* a service or a load, without faults */       \
     X(CANNOT_JUDGE, "cannot_judge", NEVER, false) /* a check cannot run, or cannot fail */         \

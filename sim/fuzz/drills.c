@@ -80,6 +80,7 @@ struct plan_scalar column_drill_obstacle(const struct aim *a, const struct muste
 void muster_demands_review(struct muster_unjudged_demands *ret, const struct muster_world *w)
 {
     const char *repair = repair_why_unjudged(w), *progress = majority_why_unjudged(w);
+    ret->has_hang = repair_was_excused(w);
     (void)snprintf(ret->repair, sizeof ret->repair, "%s", repair ? repair : "");
     (void)snprintf(ret->progress, sizeof ret->progress, "%s", progress ? progress : "");
 }
@@ -90,6 +91,10 @@ const char *column_why_unjudged(const struct muster_column *column, const struct
 {
     if (column->check == check_standby_hangs)
         return unjudged->repair;
+    /* The daemons keep their leader while a service hangs, so that shows nothing. */
+    if (column->fault == MUSTER_FAULT_PAUSE && column->rows == MUSTER_ROW_DEPLOYMENT &&
+        unjudged->has_hang && !p->scenario->workload)
+        return "it was not repaired, and no workload shows whether the others take over";
     for (uint32_t i = 0; i < p->count && column->rows == MUSTER_ROW_DEPLOYMENT; i++)
         if (p->entry[i].cell && entry_value(&p->entry[i], "until_progress"))
             return unjudged->progress;

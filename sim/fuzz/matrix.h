@@ -159,6 +159,7 @@ bool muster_matrix_generate(const struct muster_strategy_turn *t, struct muster_
 /* Why a run has not judged what a drill may demand; empty if it has. */
 struct muster_unjudged_demands {
     char repair[96], progress[96];
+    bool has_hang; /* a service beside a daemon still had one when it was judged */
 };
 void muster_demands_review(struct muster_unjudged_demands *ret, const struct muster_world *w);
 

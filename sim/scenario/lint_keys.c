@@ -40,7 +40,7 @@ static const struct unused_key {
     {"network.datagram", WRITTEN_CORE, ONLY_REDIS},
     {"timeline.*.command", CORE, "on musterd; use a verb such as 'trigger'"},
     {"store.lag", NO_REPLICAS, "without 'replicas'"},
-    {"program.leads.grace", NO_STALE_HOLDER, "without 'always: [no_stale_holder]'"},
+    {"program.leads.grace", NO_STALE_HOLDER, "without 'overlap', or 'always: [no_stale_holder]'"},
     {"program.check_timeout", NO_CHECK, "without 'check'"},
     {"program.speed", VIRTUAL, "on programs in virtual time"},
     {"disk.file_kib", VIRTUAL, "on programs in virtual time"},
@@ -67,7 +67,7 @@ static uint32_t circumstances_of(const struct muster_scenario *s, const struct m
     const uint32_t common = s->store.replicas == 0 ? NO_REPLICAS : 0;
     if (host->group_keys)
         return common | (host->capabilities & MUSTER_HOST_VIRTUAL_TIME ? VIRTUAL : REAL) |
-               (checks(s, "no_stale_holder") ? 0 : NO_STALE_HOLDER) |
+               (checks(s, "no_stale_holder") || checks(s, "brief_overlap") ? 0 : NO_STALE_HOLDER) |
                (muster_field_value(config, "check") ? 0 : NO_CHECK);
     if (muster_system_of(s) == muster_default_system)
         return CORE | (s->lenient ? 0 : WRITTEN_CORE | common);

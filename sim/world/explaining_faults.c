@@ -11,7 +11,8 @@
 /* By machine, which is named by its first node. */
 struct calls {
     struct muster_member_set callees;
-    bool is_known; /* it has called a node or Redis */
+    bool is_known;   /* it has called a node or Redis */
+    bool uses_store; /* the simulated Redis */
 };
 
 size_t explaining_faults_size(const struct muster_world *w)
@@ -24,10 +25,12 @@ void explaining_faults_see(void *state, const struct muster_world *w, const stru
     const struct muster_scenario *s = w->scenario;
     const bool is_call = (r->kind == MUSTER_EVENT_NET_OPENED && !r->net_opened.accepted) ||
                          (r->kind == MUSTER_EVENT_NET_SENT && r->connection == 0);
-    if (!is_call || r->process >= s->members)
+    if (!is_call || r->process >= s->members ||
+        (r->net_sent.peer >= s->members && r->connection == 0)) /* the simulated name server */
         return;
     struct calls *calls = (struct calls *)state + muster_machine_of(s, r->process);
     calls->is_known = true;
+    calls->uses_store |= r->net_sent.peer >= s->members;
     if (r->net_sent.peer < s->members)
         muster_member_set_add(&calls->callees, muster_machine_of(s, (uint32_t)r->net_sent.peer));
 }
@@ -142,7 +145,14 @@ bool explaining_faults_exist(const void *state, const struct muster_world *w, ui
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (was_in_effect(w, i, since) && touches(w, &s->timeline[i], &w->entry[i], &x))
             return true;
-    const uint32_t all = (UINT32_C(1) << s->store.masters) - 1;
+    uint32_t all = 0;
+    for (uint32_t p = 0; p < s->members; p++) {
+        const struct calls *calls = (const struct calls *)state + p;
+        const bool is_party = p == holder || p == successor;
+        if (muster_member_set_has(x.machines, p) &&
+            (calls->uses_store || (is_party && !calls->is_known)))
+            all = (UINT32_C(1) << s->store.masters) - 1;
+    }
     return 2 * (uint32_t)__builtin_popcount(x.masters & all) > s->store.masters;
 }
 

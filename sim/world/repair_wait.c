@@ -61,6 +61,11 @@ void repair_note_outcome(struct muster_world *w, const char *excuse)
         (void)snprintf(x->excuse, sizeof x->excuse, "%s", excuse);
 }
 
+bool repair_was_excused(const struct muster_world *w)
+{
+    return w->recovery && w->recovery->repair.excuse[0];
+}
+
 const char *repair_why_unjudged(const struct muster_world *w)
 {
     const struct repair_wait *x = w->recovery ? &w->recovery->repair : NULL;

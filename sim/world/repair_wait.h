@@ -37,5 +37,6 @@ bool repair_is_awaited(struct muster_world *w);
 void repair_note_outcome(struct muster_world *w, const char *excuse);
 /* For a finished run: null if it has seen every hang repaired, or else why it has not. */
 const char *repair_why_unjudged(const struct muster_world *w);
+bool repair_was_excused(const struct muster_world *w); /* a service hangs, and none is owed */
 
 #endif

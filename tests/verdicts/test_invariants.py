@@ -132,3 +132,12 @@ def test_a_campaign(project, keys, code):
     findings = json.loads(project.read('r.json'))['findings']
     assert [each['reason'] for each in findings] == ['broken_invariant'] * code
     assert code or "`invariants: ['t.py::test_once']`" in ' '.join(said.split())
+
+
+def test_a_runner_reports_its_failures_at_a_timeout(project):
+    report = ('=== FAILURES ===\n___ test_charged_once ___\nE   AssertionError: twice\n'
+              'a.py:3: AssertionError\n=== 1 failed in 1.00s ===\n')
+    (project.path / 'output').write_text(report)
+    write(project, f'[ -e /ran ] || {{ : >/ran; trap "cat output; exit 2" INT; sleep 9 & wait; }}; '
+          f'{PASSES}', invariants=['assertions'], timeout='1s')
+    assert 'test_charged_once' in run(project, 1)

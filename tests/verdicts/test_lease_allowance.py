@@ -12,6 +12,8 @@ my $starts = load('starts') + 1;
 save('starts', $starts);
 nap(0.5);
 ask('lock', 'renew');
+my $redis = Socket::pack_sockaddr_in($ENV{REDIS_PORT}, Socket::inet_aton($ENV{REDIS_HOST}));
+connect new_socket(), $redis;
 if ($ENV{MUSTER_NODE} eq 'app1') { nap(2.5); print "got\n"; nap(2 + shift); print "lost\n" }
 else { nap($starts > 1 ? 0.4 : 4.5); print "got\n" }
 idle();
@@ -47,7 +49,7 @@ def brief(at='4s', **keys):
     ids=['none', 'bystander', 'bystander cut off', 'successor', 'before the term', 'one master'])
 def test_a_lock_that_is_granted_twice_fails(project, timeline):
     said = project.fails('run', write(project, 1, timeline, store={'masters': 3}))
-    assert 'no fault explains' in said and 'grace' in said
+    assert 'no fault explains' in said and 'grace: 2000ms' in said
 
 
 @pytest.mark.parametrize('timeline', [
@@ -62,7 +64,14 @@ def test_a_fault_explains_the_overlap(project, timeline):
     project.passes('run', write(project, 1, timeline, store={'masters': 3}))
 
 
+def test_a_fault_of_a_redis_that_nobody_uses_explains_nothing(project):
+    file = write(project, 1, [brief(store='crash')])
+    project.passes('run', file)
+    project.write('holder.pl', HOLDER.replace('connect new_socket', '# '))
+    project.fails('run', file)
+
+
 def test_a_handover_may_show_late(project):
     project.passes('run', write(project, 0.2))
-    project.passes('run', write(project, 1, leads={'grace': '1500ms'}))
+    project.passes('run', write(project, 1, leads={'grace': '1500ms'}), '--strict')
     project.fails('run', write(project, 1.8, leads={'grace': '1500ms'}))

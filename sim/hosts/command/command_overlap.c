@@ -113,8 +113,9 @@ static bool judge_overlap(struct overlaps *x, struct muster_world *w, uint32_t p
         muster_violated_with(w, EVIDENCE(TWO_LEADERS, .detail = "unexplained"),
                              "%s and its successor %s have both led for %" PRIu64 " ms, and no "
                              "fault explains why %s has lost its lease%s. If it only reports a "
-                             "release late, allow that with `leads: {grace: 2s}`", holder,
-                             successor, ms, holder, doubt);
+                             "release late, allow that with `leads: {grace: %" PRIu64 "ms}`",
+                             holder, successor, ms, holder, doubt,
+                             limit_of(w, p) / MUSTER_MILLISECOND);
     else
         return true;
     return false;

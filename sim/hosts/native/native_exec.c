@@ -16,12 +16,14 @@
 #include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
+#include <signal.h>
 #include <sys/wait.h>
 
 #define SHOWN_SIZE 80 /* of a command in a message; the entry's own record has more */
 
 #define LINES_KEPT    (sizeof((struct native_command *)0)->line_hash / sizeof(uint32_t))
 #define LINE_COMPARED 256 /* bytes */
+#define TIME_TO_REPORT MUSTER_SECOND
 
 /* An entry without words runs the program of an idle node. */
 static struct muster_service_command command_of(const struct native_node *n,
@@ -275,9 +277,15 @@ void native_exec_tick(struct native_node *n)
             start(n, c);
         if (!c->entry || !c->entry->exec.timeout)
             continue;
-        const muster_time deadline = c->started + c->entry->exec.timeout;
+        const muster_time deadline =
+            c->started + c->entry->exec.timeout + (c->is_interrupted ? TIME_TO_REPORT : 0);
+        const struct native_worker *load = load_worker_of(n, c->entry);
         if (native_now() < deadline) {
             native_wake_at(n->run, deadline);
+        } else if (load && !c->is_interrupted && native_invariants_count_assertions(load)) {
+            c->is_interrupted = true; /* a runner then reports the tests that have failed so far */
+            muster_supervisor_signal((int)n->index, c->program, SIGINT);
+            native_wake_at(n->run, deadline + TIME_TO_REPORT);
         } else {
             native_command_kill(n, c->program);
             conclude(n, c, "timed out", NULL);
@@ -335,8 +343,12 @@ void native_exec_ended(struct native_node *n, int program, int status)
         service_warn(n->run->world, "%s could not be executed; check its path",
                      describe(n, c->entry, command));
     }
-    if (c)
+    if (c && c->is_interrupted) {
+        native_command_kill(n, c->program);
+        conclude(n, c, "timed out", NULL);
+    } else if (c) {
         conclude(n, c, status == 0 ? NULL : native_command_end(program, status, how), &status);
+    }
 }
 
 void native_exec_finish(struct native_node *n)

@@ -34,6 +34,11 @@ static bool counts_assertions(const struct muster_doc *item)
     return item;
 }
 
+bool native_invariants_count_assertions(const struct native_worker *x)
+{
+    return counts_assertions(first_invariant(x));
+}
+
 /* ---- names ---- */
 
 static bool is_in_word(char c)

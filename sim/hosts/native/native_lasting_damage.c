@@ -12,6 +12,7 @@
 #include "sim/control.h"
 #include "sim/runner/external_tool.h"
 #include "sim/world/faults_end.h"
+#include "sim/world/goals.h"
 #include "sim/world/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
@@ -49,7 +50,7 @@ static bool is_restored(const struct native_run *run)
 {
     const struct muster_world *w = run->world;
     for (const struct native_node *n = run->node; n < run->node + run->scenario->members; n++)
-        if (n->config->is_test || recovery_wait_spares(w, n->index) ||
+        if (recovery_wait_spares(w, n->index) ||
             w->process[n->index].removed || (n->now.phase == NATIVE_DOWN && !n->now.restart_at))
             return false;
     return recovery_wait_has_recovered(w) && !world_is_disturbed(w) &&
@@ -61,11 +62,20 @@ void native_lasting_damage_finish(struct native_run *run)
     const struct muster_scenario *s = run->scenario;
     const struct muster_world *w = run->world;
     if (w->failed || w->now < w->end || s->is_trial || s->luck_count > 0 ||
-        !muster_has_faults(s) || !is_restored(run))
+        !muster_has_faults(s) || !w->recovery || s->recovery == MUSTER_RECOVERY_WAIVED)
         return;
+    for (uint32_t p = 0; p < s->members; p++)
+        if (run->node[p].config->is_test)
+            return;
     native_census_take(run);
     run->damage = muster_memory_take(&run->memory, sizeof *run->damage);
     damage_signs_find(run, w->recovery->harmless, &run->damage->signs);
+    const bool is_judged = is_restored(run);
+    if (is_judged || run->damage->signs.count > 0)
+        muster_remark(run->world, is_judged,
+                      "lasting damage was not judged, because a node or link stays changed");
+    if (!is_judged)
+        run->damage->signs.count = 0;
 }
 
 /* ---- in the other runs ---- */
@@ -225,7 +235,7 @@ static const char *describe(struct native_run *run, const struct damage_sign *si
         return muster_tool_format(m, "%s still sends %s %" PRIu64 " times a second", name,
                                   sign->subject, sign->level * MUSTER_SECOND / CENSUS_WINDOW);
     case SIGN_LEADERLESS:
-        return "still no node leads";
+        return muster_tool_format(m, "still no node leads in the election of %s", name);
     case SIGN_SILENT:
         break;
     }

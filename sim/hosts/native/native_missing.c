@@ -72,7 +72,10 @@ static bool explains(const struct native_node *n, const struct muster_evidence *
         return false;
     if (e->reason == MUSTER_REASON_EXITED || e->reason == MUSTER_REASON_CRASH_LOOP)
         return n->missing.has_ended_program;
+    if (e->reason == MUSTER_REASON_NOT_READY)
+        return n->missing.feature[0] && !n->was_ready && !n->run->saw_fault;
     const bool is_of_command = e->reason == MUSTER_REASON_COMMAND_FAILED ||
+                               e->reason == MUSTER_REASON_BROKEN_INVARIANT ||
                                e->reason == MUSTER_REASON_UNPREPARED;
     return is_of_command && n->missing.has_ended_command;
 }

@@ -97,6 +97,7 @@ struct broken_invariant {
 /* These three are for a worker of the role WORKER_LOAD, and its current command. */
 void native_invariants_start(struct native_run *run, struct native_worker *x,
                              struct native_command *c);
+bool native_invariants_count_assertions(const struct native_worker *x);
 void native_invariants_printed(const struct native_worker *x, const char *line);
 /* The command has ended, and its quote has its reports. status: null if it was killed. Returns
  * whether it has broken an invariant, and then fills in *ret. Other failed assertions get a note.
