@@ -3,7 +3,9 @@
  * Its last findings may take a tenth more, or five seconds if that is longer.
  *
  * A command has one budget, which the processes that it forks share. Each duration is that of the
- * clock, real or CPU, that is nearer its limit. */
+ * clock, real or CPU, that is nearer its limit.
+ *
+ * Workers and their runs consult it, so budget.h and jobs.h are one mechanism. */
 #ifndef MUSTER_SIM_RUNNER_BUDGET_H
 #define MUSTER_SIM_RUNNER_BUDGET_H
 

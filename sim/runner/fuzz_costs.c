@@ -50,6 +50,8 @@ static uint32_t cost_limit(const struct muster_fuzz *x, uint32_t input)
     const muster_dur limit = muster_budget_limit();
     if (limit == MUSTER_NEVER || x->target || !has_cheap_cell(x->frames[x->frame_of[input]].matrix))
         return 0;
+    if (x->entered == 0 && limit / 3 < COST_MIN * x->run_cost)
+        return 0; /* no other input might get a turn */
     const uint64_t baselines = limit / INPUT_SHARE / (x->run_cost + 1);
     return (uint32_t)muster_time_min(muster_time_max(baselines, COST_MIN), UINT16_MAX);
 }

@@ -4,13 +4,13 @@
 
 #include "sim/scenario/document_parts.h"
 #include "core/base/crc32c.h"
-#include "sim/hosts/command/child.h"
 #include "sim/runner/external_tool.h"
 #include "sim/world/scenario_hash.h"
 
 #include <dirent.h>
 #include <fcntl.h>
 #include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -96,13 +96,25 @@ static uint64_t hash_directory(struct project *x, const char *root)
     return strcmp(root, "/") == 0 ? 0 : hash_tree(root, root);
 }
 
+/* Null if no directory of PATH has it. */
+static const char *find_program(struct project *x, const char *name)
+{
+    for (const char *at = getenv("PATH"); at && *at;) {
+        const size_t size = strcspn(at, ":");
+        const char *path = muster_tool_format(&x->memory, "%.*s/%s", (int)size, at, name);
+        if (at[0] == '/' && access(path, X_OK) == 0)
+            return path;
+        at += size + (at[size] == ':');
+    }
+    return NULL;
+}
+
 /* Of the host's files only code counts, because its settings and devices are not the program's. */
 static uint32_t hash_named(struct project *x, const char *word, bool is_program, const char *root)
 {
-    char found[PATH_MAX];
     struct stat status;
-    const bool is_in_path = is_program && !strchr(word, '/') && find_in_path(word, found);
-    const char *path = is_in_path       ? found
+    const char *found = is_program && !strchr(word, '/') ? find_program(x, word) : NULL;
+    const char *path = found            ? found
                        : word[0] == '/' ? word
                                         : muster_tool_format(&x->memory, "%s/%s", root, word);
     if (stat(path, &status) != 0 || !S_ISREG(status.st_mode) ||

@@ -20,7 +20,9 @@ def test_a_run_in_progress_is_stopped(project):
     """Only runs with several pauses are slow, and the first input is not among them."""
     write(project, 'while ($n < 2) { $t = time; sleep 1; $n++ if time - $t > 2 } ' + ENDLESS,
           fuzz={'faults': ['pause']})
-    assert 'the time was up during input' in project.passes('fuzz', 's.yaml', '--cpu-time', '2s')
+    said = project.passes('fuzz', 's.yaml', '--cpu-time', '2s', '--json', 'out.json')
+    assert 'the time was up during input' in said
+    assert json.loads(project.read('out.json'))['cpu_ns'] > 2e9  # with the run that was killed
 
 
 @pytest.mark.ci

@@ -182,5 +182,5 @@ class Secrets(RealCase):
         self.write("echo $PW >>/out/app.conf; echo $PW $(wc -l /out/app.conf); sleep 99",
                    {"env": {"PW": "ENV_LEAK"}, "mounts": {"/out": {"host": ".", "writable": True}}},
                    version=2)
-        self.assertIn("first differing system call", self.play(3))
+        self.assertIn("first differing system call", self.play(3, "--check-determinism"))
         self.assertEqual(self.leaks(), set())

@@ -104,7 +104,7 @@ def test_a_restart_loop_waits_for_the_cheap_cells(project):
 # ---- shards ----
 
 def run_shard(project, number):
-    project.passes(*FUZZ, '--runs', 1, '--shard', f'{number}/2', '-o', f'out/{number}')
+    return project.passes(*FUZZ, '--runs', 1, '--shard', f'{number}/2', '-o', f'out/{number}')
 
 
 def merge(project, code):
@@ -124,6 +124,19 @@ def test_a_merge_refuses_shards_of_different_programs(project, name):
     project.write(name, 'exec sleep infinity # version 2\n')
     run_shard(project, 2)
     assert 'have tested different versions of s' in merge(project, 2)
+
+
+@pytest.mark.parametrize('has_changed', [False, True])
+def test_an_interrupted_shard_keeps_its_cells_only_for_the_same_program(project, has_changed):
+    project.write('serve.sh', 'exec sleep infinity\n')
+    write(project, {'run': ['sh', 'serve.sh']}, workload=ITEMS)
+    run_shard(project, 1)
+    state = project.read('out/1/shard-1-of-2.txt')
+    assert '\tpassed\t' in state
+    project.write('out/1/shard-1-of-2.txt', re.sub(r'(?m)^(finished\W+)1', r'\g<1>0', state))
+    project.write('serve.sh', 'exec sleep infinity' + ' # version 2' * has_changed + '\n')
+    said = run_shard(project, 1)
+    assert ('begins again' in said, 'resumes after' in said) == (has_changed, not has_changed)
 
 
 def test_shards_from_other_directories_are_merged(project, tmp_path_factory):
@@ -178,17 +191,15 @@ def test_a_reader_that_was_searched_before_it_opened_a_file_sees_the_write(proje
 SETUP_READS = 100_000
 
 
-def write_prepared(project, write_item='echo $ID >> items; sync', **keys):
-    write(project, {'setup': ['sleep', '0.3']}, prepare=[{'on': 'n1', 'run': ['true']}],
+def write_prepared(project, write_item='echo $ID >> items; sync', setup=('sleep', '0.3'), **keys):
+    write(project, {'setup': list(setup)}, prepare=[{'on': 'n1', 'run': ['true']}],
           workload={'write': write_item, 'read': 'touch items; cat items', 'clients': ['n1']},
           **{'duration': '6s', 'fuzz': {'faults': ['pause', 'crash'], 'try_checks': False}, **keys})
 
 
 def test_inputs_begin_at_the_snapshot_of_the_written_run(project):
     """The setup makes far more read calls than all else, so those show how often it has run."""
-    write_prepared(project, fuzz=PAUSES, duration='12s')
-    project.write('s.yaml', project.read('s.yaml').replace(
-        '["sleep", "0.3"]', '["perl", "setup.pl"]'))
+    write_prepared(project, setup=['perl', 'setup.pl'], fuzz=PAUSES, duration='12s')
     project.write('setup.pl', f'open F, $0; sysread F, $x, 1 for 1 .. {SETUP_READS};')
     # The written run, and the repeat of the last input.
     assert reads_of(project, *FUZZ, '--runs', 3) // SETUP_READS == 2

@@ -2,7 +2,6 @@
 /* See copy_up_readers.h. */
 #include "sim/supervisor/fs/copy_up_readers.h"
 
-#include "core/base/crc32c.h"
 #include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/fs/open_files.h"
@@ -35,10 +34,10 @@ struct copy_up {
 /* Sets the two bits of a path. Returns whether both were set before. */
 static bool add_path(struct sv_open_paths *paths, const char *real)
 {
-    const uint32_t hash = muster_crc32c(0, real, strlen(real));
+    const uint64_t hash = sv_hash(0, real, strlen(real));
     bool has_both = true;
-    for (uint32_t shift = 0; shift < 32; shift += 16) {
-        const uint32_t bit = (hash >> shift) % (64 * COUNT(paths->bits));
+    for (uint32_t shift = 0; shift < 64; shift += 32) {
+        const uint64_t bit = (hash >> shift) % (64 * COUNT(paths->bits));
         has_both &= paths->bits[bit / 64] >> bit % 64 & 1;
         paths->bits[bit / 64] |= UINT64_C(1) << bit % 64;
     }
