@@ -33,8 +33,8 @@ def test_with_spares_the_servers_of_config(project):
 
 
 def test_config_without_nodes_gets_a_warning(project):
-    write(project, {'a': group()}, {'env': {'MODE': 'good'}})
-    assert "'env' has no effect here" in project.passes('run', 's.yaml')
+    write(project, {'a': group()}, {'restart_after': '1s'})
+    assert "'restart_after' has no effect here" in project.passes('run', 's.yaml')
 
 
 @pytest.mark.parametrize('is_named', [False, True])
