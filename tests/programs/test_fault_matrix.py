@@ -403,3 +403,12 @@ def test_a_server_that_never_answers_is_a_default_fault(project, timeout, keys, 
     project.write('p.pl', project.read('p.pl').replace("'qq', 1,", f"'qq', {timeout},"))
     cells = fuzz(project, 2 if state == 'failed' else 0, 14)[2]['cells']
     assert cells['app → db:80 GET', 'silent_server']['state'] == state
+
+
+def test_a_written_run_that_leaves_the_snapshot_gives_its_rows(project):
+    write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
+                           'client': {'run': 'sleep', 'after': ['db']}}, prepare=True,
+                 workload={'commands': [
+                     {'on': 'client', 'run': ['perl', 'p.pl', 'ask("db", "PUT it") or die']}]})
+    assert ('client → db:80 PUT', 'reply_lost') in {
+        (label.removesuffix(' [1]'), column) for label, column in fuzz(project, 0, 1)[2]['cells']}
