@@ -139,7 +139,9 @@ def test_dense_load_gets_the_same_outage(project, every):
 
 
 def test_busy_cluster_with_load_pays_for_one_stopped_run(project):
-    write(project, 1, {'concurrency': 1}, groups={'busy': ticker(0.001)}, duration='2s')
+    """A run goes on until a dozen requests have followed its last fault, so they are frequent."""
+    write(project, 1, {'concurrency': 1, 'every': '100ms'}, groups={'busy': ticker(0.001)},
+          duration='2s')
     assert 'too busy' in project.passes(*fuzz(22))
     assert report(project)['simulated_ns'] < 75 * 10**9
 
