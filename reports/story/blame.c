@@ -5,6 +5,7 @@
 #include "reports/story/suspect_files.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
+#include "sim/runner/snapshots.h"
 #include "sim/scenario/spared_files.h"
 #include "sim/shrink/symptom.h"
 
@@ -14,6 +15,7 @@ struct search {
     struct muster_scenario scenario;
     const struct muster_trace *trace;
     muster_message_sink say;
+    struct muster_blame_text text;
     struct muster_memory memory;
     struct muster_damaged_files files;
     uint32_t *group, groups; /* by file: those of one name form a group, numbered by their rank */
@@ -56,7 +58,10 @@ static bool fails_if_spared(struct search *x, enum spare how, uint32_t groups)
         muster_memory_take(&x->memory, x->files.count * sizeof *spared.listed),
         .spares_listed = how == ONLY_THESE, .after = x->after};
     const struct muster_experiment e = {&x->scenario, x->trace->seed, MUSTER_FOR_REPORT,
-                                        .options.spared = &spared, .say = x->say};
+                                        .options.spared = &spared,
+                                        .snapshot = {x->text.text, x->text.registry,
+                                                     muster_snapshots_time_for(&x->scenario)},
+                                        .say = x->say};
     struct muster_run_result result = {0};
     char symptom[MUSTER_SYMPTOM_SIZE];
     x->is_over |= x->cost > x->left || x->cost >= muster_budget_left();
@@ -178,14 +183,16 @@ static struct muster_blame find_blame(struct search *x)
     return blame;
 }
 
-void muster_blame_files(const struct muster_scenario *s, const struct muster_trace *t,
-                        muster_dur cost, muster_dur limit, muster_message_sink say)
+void muster_blame_files(const struct muster_scenario *s, struct muster_blame_text text,
+                        const struct muster_trace *t, muster_dur cost, muster_dur limit,
+                        muster_message_sink say)
 {
-    struct search x = {*s, t, say, .cost = cost, .left = limit};
+    struct search x = {*s, t, say, text, .cost = cost, .left = limit};
     struct muster_blame blame = {0};
     if (!t->property || !t->text || limit == 0 || cost > limit / USUAL_RUNS ||
         muster_blame_recall(t, &blame))
         return;
+    x.text.text = s->expect_failure ? NULL : text.text;
     x.scenario.expect_failure = NULL;
     x.files = muster_damaged_files_of(t, MUSTER_NEVER, &x.memory);
     find_groups(&x);

@@ -10,10 +10,19 @@
 #include "sim/runner/outcome.h"
 #include "sim/trace/trace.h"
 
+struct muster_registry;
+
+/* Lets the runs begin at a snapshot, if those are open (sim/runner/snapshots.h). May be zeroed. */
+struct muster_blame_text {
+    const char *text; /* loads as the scenario, without any other file */
+    const struct muster_registry *registry;
+};
+
 /* t: the whole trace of a run of *s. cost: of such a run; 0: unknown. limit: for all of them. Both
  * are CPU time in ns. The summaries of this command then show the result, if there is one
  * (reports/story/suspect_files.h). No jobs of this process may be running. */
-void muster_blame_files(const struct muster_scenario *s, const struct muster_trace *t,
-                        muster_dur cost, muster_dur limit, muster_message_sink say);
+void muster_blame_files(const struct muster_scenario *s, struct muster_blame_text text,
+                        const struct muster_trace *t, muster_dur cost, muster_dur limit,
+                        muster_message_sink say);
 
 #endif

@@ -5,5 +5,6 @@ sim_sources += files(
   'event_order.c',
   'operation_kinds.c',
   'reached_lines.c',
+  'setup_progress.c',
   'word_class.c',
 )

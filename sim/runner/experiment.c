@@ -5,6 +5,7 @@
 #include "sim/control.h"
 #include "sim/history/history_properties.h"
 #include "sim/runner/snapshots.h"
+#include "sim/scenario/spared_files.h"
 #include "sim/scenario/stored_finding.h"
 #include "sim/world/scenario_hash.h"
 
@@ -15,11 +16,16 @@
 #include <sys/prctl.h>
 #endif
 
+#define SPARED_MAX 16384 /* bytes */
+
 /* In shared memory. A run from a snapshot works on a copy. */
 struct job {
     struct muster_experiment experiment;
     struct muster_run_result result;
     bool has_ended;
+    /* For a keeper: the files of `options.spared`, each as its node and its name with a null. */
+    struct muster_spared_files spared;
+    char spared_list[SPARED_MAX];
     _Alignas(max_align_t) char data[]; /* the observer's */
 };
 
@@ -46,15 +52,49 @@ static void make_trial(struct muster_scenario *s, enum muster_trial trial, struc
     s->is_trial = true;
 }
 
-static void apply_options(const void *job, struct muster_scenario *s, struct muster_memory *m)
+/* False if they do not fit. */
+static bool pack_spared(struct job *job)
 {
-    const struct muster_experiment_options *o = &((const struct job *)job)->experiment.options;
+    const struct muster_spared_files *x = job->experiment.options.spared;
+    char *to = job->spared_list;
+    for (const struct muster_node_file *one = x->listed; one < x->listed + x->count; one++) {
+        if (sizeof one->node + strlen(one->name) >= (size_t)(job->spared_list + SPARED_MAX - to))
+            return false;
+        memcpy(to, &one->node, sizeof one->node);
+        to = stpcpy(to + sizeof one->node, one->name) + 1;
+    }
+    job->spared = *x;
+    return true;
+}
+
+static const struct muster_spared_files *unpack_spared(const struct job *job,
+                                                       struct muster_memory *m)
+{
+    struct muster_spared_files *x = muster_memory_take(m, sizeof *x);
+    const char *from = job->spared_list;
+    *x = job->spared;
+    x->listed = muster_memory_take(m, (x->count + 1) * sizeof *x->listed);
+    for (struct muster_node_file *one = x->listed; one < x->listed + x->count; one++) {
+        memcpy(&one->node, from, sizeof one->node);
+        from += sizeof one->node;
+        one->name = muster_memory_copy(m, from, strlen(from));
+        from += strlen(from) + 1;
+    }
+    return x;
+}
+
+static void apply_options(const void *data, struct muster_scenario *s, struct muster_memory *m)
+{
+    const struct job *job = data;
+    const struct muster_experiment_options *o = &job->experiment.options;
     if (o->without_faults)
         *s = muster_without_faults(s, m);
     if (o->trial != MUSTER_NO_TRIAL)
         make_trial(s, o->trial, m);
+    if (o->change)
+        o->change(job->data, s, m);
     if (o->spared)
-        s->spared = o->spared;
+        s->spared = job->spared.listed ? unpack_spared(job, m) : o->spared;
 }
 
 /* ---- in the child ---- */
@@ -97,7 +137,8 @@ static void run_job(struct job *job)
 {
     const struct muster_experiment *e = &job->experiment;
     const size_t size = sizeof *job + e->observer.size;
-    const bool fits = e->snapshot.text && !e->options.spared && size <= MUSTER_SNAPSHOT_JOB_MAX;
+    const bool fits = e->snapshot.text && size <= MUSTER_SNAPSHOT_JOB_MAX &&
+                      (!e->options.spared || pack_spared(job));
     struct muster_memory m = {0};
     struct muster_scenario s = *e->scenario;
     apply_options(job, &s, &m);

@@ -22,6 +22,9 @@ struct muster_experiment_options {
     bool without_faults; /* and without checks: see muster_without_faults */
     enum muster_trial trial;
     const struct muster_spared_files *spared; /* sim/scenario/spared_files.h; may be null */
+    /* Makes any other change, given the observer's data. It may only change the timeline, and is
+     * called in each process that needs the scenario. May be null. */
+    void (*change)(const void *data, struct muster_scenario *s, struct muster_memory *m);
 };
 
 /* Its functions run in the child, on a copy of `data`. That is copied back afterwards, even if the
@@ -44,7 +47,7 @@ struct muster_experiment {
     struct muster_observer observer;
 
     /* While snapshots are open (snapshots.h), a run with a `text` starts from one that is taken at
-     * `at`, unless it spares files or its observer's data exceeds MUSTER_SNAPSHOT_JOB_MAX. That
+     * `at`, unless its observer's data or its list of spared files is too large. That
      * data may then only point to what existed when they were opened. */
     struct {
         const char *text; /* that loads as `scenario`, without any other file; may be null */

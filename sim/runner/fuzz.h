@@ -366,6 +366,10 @@ muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input
 /* fuzz_first_start.c: before the written run, start a keeper for it if its inputs could use the
  * snapshot. That sets `lessons`, and snapshots are open then. */
 void muster_fuzz_open_first_start(struct muster_fuzz *x);
+/* The time of that snapshot, from what the baseline has shown so far; 0: there is none. */
+muster_time muster_fuzz_first_snapshot(const struct muster_scenario *s,
+                                       const struct muster_first_start *start,
+                                       const struct muster_run_profile *profile);
 /* After the baseline, tell that keeper what it has shown. */
 void muster_fuzz_share_lessons(const struct muster_fuzz *x);
 void muster_fuzz_close_first_start(struct muster_fuzz *x);

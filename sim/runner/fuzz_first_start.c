@@ -2,8 +2,8 @@
 /* Lets the written run of a scenario leave the snapshot for its inputs.
  *
  * A keeper starts the baseline, whose world the inputs can share, and freezes it when `prepare` is
- * done. The written run goes on from there. That keeper was forked before the campaign had learned
- * anything, so the runs of its inputs take that from shared memory. */
+ * done, or else each `setup`. The written run goes on from there. That keeper was forked before the
+ * campaign had learned anything, so the runs of its inputs take that from shared memory. */
 #include "sim/runner/fuzz.h"
 
 #include "sim/hosts.h"
@@ -18,14 +18,21 @@ struct muster_fuzz_lessons {
     muster_dur run_cost;
 };
 
+muster_time muster_fuzz_first_snapshot(const struct muster_scenario *s,
+                                       const struct muster_first_start *start,
+                                       const struct muster_run_profile *profile)
+{
+    return s->steps ? start->faults_from : profile->setups.done;
+}
+
 /* ---- in the parent ---- */
 
 void muster_fuzz_open_first_start(struct muster_fuzz *x)
 {
     const struct muster_plan_frame *f = &x->frames[0];
     if (x->frame_count > 1 || x->lessons || !muster_host_of(f->scenario)->freeze ||
-        f->bounds.surroundings || f->bounds.choice_count > 0 || !f->scenario->steps ||
-        f->scenario->entry_count > 0)
+        f->bounds.surroundings || f->bounds.choice_count > 0 || f->scenario->entry_count > 0 ||
+        (!f->scenario->steps && muster_setup_count(f->scenario) == 0))
         return;
     x->lessons = muster_subprocess_share(sizeof *x->lessons);
     if (x->lessons && !muster_snapshots_open_first(x->registry, x->say))
@@ -73,12 +80,15 @@ muster_time muster_fuzz_lead_first_start(struct muster_fuzz *x, struct muster_sh
                                          bool *ret_is_private)
 {
     const struct muster_first_start *seen = &x->seen[0].observed.first_start;
+    const struct muster_run_profile *profile = &x->seen[0].profile;
+    const struct muster_scenario *s = &start->scenario;
     start->watch = muster_fuzz_watch_baseline(x, &start->watch_cookie);
-    for (muster_time until = SLICE; seen->ended == 0; until += SLICE)
+    for (muster_time until = SLICE; (s->steps ? seen->ended : profile->setups.done) == 0;
+         until += SLICE)
         if (!muster_world_run(start->world, until))
             return 0;
     *ret_is_private = x->seen[0].has_lines && x->seen[0].lines.count > 0;
-    return seen->faults_from;
+    return muster_fuzz_first_snapshot(s, seen, profile);
 }
 
 void muster_fuzz_take_lessons(struct muster_fuzz *x)

@@ -95,6 +95,19 @@ static muster_time undisturbed_until(const struct muster_plan *p, const struct m
     return until / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
 }
 
+/* If an input starts as the written run has, the time at which that may have left a snapshot.
+ * Otherwise 0. */
+static muster_time end_of_written_start(const struct muster_fuzz *x, uint32_t input)
+{
+    const struct muster_plan_frame *f = &x->frames[x->frame_of[input]];
+    const struct muster_plan *p = &x->plans[input];
+    const muster_time at = muster_fuzz_first_snapshot(f->scenario, &f->baseline->first_start,
+                                                      &x->baselines[x->frame_of[input]].profile);
+    return p->change_count > 0 && p->change[0].at >= at && p->first_seed == f->scenario->seed_first
+               ? at
+               : 0;
+}
+
 muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input,
                                      muster_dur *ret_slack)
 {
@@ -107,7 +120,7 @@ muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input
     const muster_time early =
         muster_run_profile_best_snapshot(&x->baselines[x->frame_of[input]].profile, p->first, late);
     const uint32_t own = p->change_count > 0 && p->change[0].is_start_up;
-    const muster_time set_up = own ? p->change[0].at : 0;
+    const muster_time set_up = own ? p->change[0].at : end_of_written_start(x, input);
     const muster_time reseeded = p->change_count > own ? p->change[own].at
                                  : p->keeps_seed       ? late
                                                        : set_up;
@@ -138,14 +151,6 @@ muster_time muster_fuzz_skip_setup(const struct muster_fuzz *x, uint32_t frame,
     return at > f->base->calm / 4 * 3 || plan_sets(f, "from") || x->target ? 0 : at;
 }
 
-/* Whether an input starts as the written run has, which may have left a snapshot. */
-static bool continues_written_run(const struct muster_plan *p, const struct muster_plan_frame *f)
-{
-    const muster_time prepared = f->baseline->first_start.faults_from;
-    return f->scenario->steps && prepared > 0 && p->change_count > 0 &&
-           p->change[0].at >= prepared && p->first_seed == f->scenario->seed_first;
-}
-
 /* Move the start-up seed of an input to the end of `setup`. */
 static void share_setup(struct muster_fuzz *x, uint32_t input)
 {
@@ -154,7 +159,7 @@ static void share_setup(struct muster_fuzz *x, uint32_t input)
     const muster_time at = end_of_shared_setup(f, &x->baselines[x->frame_of[input]].profile);
     struct muster_plan *p = &x->plans[input];
     const uint64_t start_seed = muster_plan_first_seed(p);
-    if (at == 0 || undisturbed_until(p, f) < at || continues_written_run(p, f))
+    if (at == 0 || undisturbed_until(p, f) < at || end_of_written_start(x, input) > 0)
         return;
     const bool shares_start = p->change_count > 0 && p->change[0].at > at;
     p->change[1] = p->change[0];

@@ -5,6 +5,7 @@ runner_sources = files(
   'budget.c',
   'changed_files.c',
   'check_trials.c',
+  'control_run.c',
   'crash_points.c',
   'crash_site.c',
   'differing_call.c',

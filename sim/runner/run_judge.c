@@ -4,9 +4,9 @@
 
 #include "core/base/crc32c.h"
 #include "sim/control.h"
-#include "sim/hosts.h"
 #include "sim/runner/budget.h"
-#include "sim/runner/experiment.h"
+#include "sim/runner/control_run.h"
+#include "sim/runner/jobs.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_costs.h"
 #include "sim/runner/run_key.h"
@@ -114,13 +114,6 @@ struct controls {
     struct muster_simulation at[2 * MUSTER_TOPICS];
 };
 
-struct reply {
-    struct muster_simulation run; /* zero if there was none */
-    enum muster_answer answer;
-    char problem[sizeof((struct muster_question *)0)->problem];
-    char data[];
-};
-
 /* Whether the run passes with its checks, and without a shortcut or a question of its own. */
 static bool passes(struct muster_world *w)
 {
@@ -129,53 +122,40 @@ static bool passes(struct muster_world *w)
     return !asks && !w->failed && !(w->recovery && w->recovery->gave_up_early);
 }
 
-/* The data of a control run's observer. */
-struct inquiry {
-    struct muster_question *question; /* null: the run only shows whether its scenario passes */
-    struct reply *reply;              /* in shared memory */
-};
-
-static void find_answer(void *data, struct muster_run_order *order,
-                        struct muster_run_result *unused)
+bool muster_judge_answer(const struct muster_run_order *order, struct muster_verdict *v)
 {
-    const struct muster_host *host = muster_host_of(order->scenario);
-    struct muster_question *q = order->question = ((struct inquiry *)data)->question;
-    struct reply *reply = ((struct inquiry *)data)->reply;
-    (void)unused;
-    if (host->log_calls) { /* these watch the asking run */
-        host->log_calls(NULL);
-        host->log_files(NULL);
-        host->collect(NULL);
-    }
+    struct muster_question *q = order->question;
     struct muster_world *w = muster_run_execute(order, NULL).world;
     if (!w || (q && muster_world_answer(w, q) == MUSTER_CAUSE_MACHINE))
-        return;
+        return false;
     if (!q && passes(w))
         muster_judge_remember_pass(order->scenario, order->seed, &w->verdict);
-    reply->run = muster_costs_describe(order, &w->verdict);
-    if (!q)
-        return;
-    memcpy(reply->data, q->data, q->size);
-    memcpy(reply->problem, q->problem, sizeof reply->problem);
-    reply->answer = q->answer;
+    *v = w->verdict;
+    return true;
 }
 
-/* Run *s to answer *q; if that is null, to remember whether it passes. */
-static void simulate(const struct muster_world *asker, const struct muster_scenario *s,
-                     struct muster_question *q, enum muster_purpose purpose, struct reply *reply,
+static void simulate(const struct muster_run_order *asker, const struct muster_scenario *s,
+                     struct muster_question *q, struct muster_control_reply *reply,
                      struct controls *controls)
 {
-    const muster_dur before = muster_jobs_cpu();
-    struct inquiry x = {q, reply};
-    const struct muster_experiment e = {s, asker->first_seed, MUSTER_FOR_CONTROL,
-                                        .observer = {NULL, &x, sizeof x, find_answer}};
-    reply->run = (struct muster_simulation){0};
-    (void)muster_experiment_run(&e, NULL);
+    muster_control_run(asker, s, q, reply);
     if (reply->run.purpose == MUSTER_FOR_CONTROL)
         controls->at[controls->count++] = reply->run;
-    const int64_t cpu = (int64_t)muster_time_since(muster_jobs_cpu(), before);
-    muster_costs_add_cpu(MUSTER_FOR_CONTROL, cpu);
-    muster_costs_add_cpu(purpose, -cpu);
+}
+
+static uint64_t key_of_distrust(const struct muster_scenario *s)
+{
+    return muster_hash_mix(muster_shared_start_family(s), "distrust", 0);
+}
+
+void muster_judge_distrust(const struct muster_scenario *s)
+{
+    muster_cache_add(key_of_distrust(s), &(bool){true}, sizeof(bool));
+}
+
+static bool is_distrusted(const struct muster_scenario *s)
+{
+    return muster_cache_find(key_of_distrust(s), &(bool){false}, sizeof(bool));
 }
 
 static bool checks_for_lost_items(const struct muster_world *w)
@@ -197,17 +177,18 @@ static bool is_known_to_pass(const struct muster_scenario *s, uint64_t seed)
 /* Checks only end a run or prolong it. So one that passes them has lost no item, which zeroed data
  * say. Such a run may be the baseline, and the shrinker needs that of an input in any case. */
 static bool answer_by_pass(const struct muster_world *w, const struct muster_question *q,
-                           enum muster_purpose purpose, struct reply *reply,
+                           const struct muster_run_order *order, struct muster_control_reply *reply,
                            struct controls *controls)
 {
-    if (q->topic != MUSTER_ASK_LOST_ITEMS || !checks_for_lost_items(w))
+    if (q->topic != MUSTER_ASK_LOST_ITEMS || !checks_for_lost_items(w) ||
+        is_distrusted(w->scenario))
         return false;
     struct muster_scenario checked = q->scenario;
     checked.property_count = w->scenario->property_count;
     checked.final_count = w->scenario->final_count;
     checked.sources.sealed = true; /* real programs depend only on the resolved document */
-    if (purpose == MUSTER_FOR_INPUT && !is_known_to_pass(&checked, w->first_seed))
-        simulate(w, &checked, NULL, purpose, reply, controls);
+    if (order->purpose == MUSTER_FOR_INPUT && !is_known_to_pass(&checked, w->first_seed))
+        simulate(order, &checked, NULL, reply, controls);
     if (!is_known_to_pass(&checked, w->first_seed))
         return false;
     reply->answer = MUSTER_ANSWERED;
@@ -224,8 +205,9 @@ static void make_keys(const struct muster_world *w, const struct muster_question
     keys[0] = muster_run_key(s, w->first_seed);
     keys[1] = muster_hash_mix(muster_hash_document(asker, muster_doc_get(s->root, "workload")), "",
                               s->duration);
+    const uint64_t kind = 4 * q->topic + 2 * is_distrusted(s) + s->is_impatient;
     for (int i = 0; i < 2; i++)
-        keys[i] = muster_hash_mix(muster_hash_mix(keys[i], "", 2 * q->topic + s->is_impatient), "",
+        keys[i] = muster_hash_mix(muster_hash_mix(keys[i], "", kind), "",
                                   muster_crc32c(0, q->data, q->size));
 }
 
@@ -236,18 +218,18 @@ static bool is_too_late(const struct muster_run_order *order, const struct muste
            order->baseline.time > 0 && muster_budget_is_spent();
 }
 
-static void answer(struct muster_world *w, struct muster_question *q, enum muster_purpose purpose,
-                   struct controls *controls)
+static void answer(struct muster_world *w, struct muster_question *q,
+                   const struct muster_run_order *order, struct controls *controls)
 {
-    const size_t size = sizeof(struct reply) + q->size;
-    struct reply *reply = muster_subprocess_share(size);
+    const size_t size = sizeof(struct muster_control_reply) + q->size;
+    struct muster_control_reply *reply = muster_subprocess_share(size);
     uint64_t keys[2];
     if (!reply)
         muster_memory_short();
     make_keys(w, q, keys);
     if (!muster_cache_find(keys[0], reply, size) && !muster_cache_find(keys[1], reply, size) &&
-        !answer_by_pass(w, q, purpose, reply, controls))
-        simulate(w, &q->scenario, q, purpose, reply, controls);
+        !answer_by_pass(w, q, order, reply, controls))
+        simulate(order, &q->scenario, q, reply, controls);
     q->answer = reply->answer == MUSTER_OPEN ? MUSTER_SKIPPED : reply->answer;
     if (reply->answer == MUSTER_OPEN) {
         world_fail(w, MUSTER_CAUSE_MACHINE, "machine",
@@ -289,7 +271,7 @@ static bool settle_questions(const struct muster_run_order *order, struct muster
         else if (is_too_late(order, q))
             give_up(q);
         else
-            answer(w, q, order->purpose, controls);
+            answer(w, q, order, controls);
         has_presumed |= q->answer == MUSTER_SKIPPED && !is_only_a_sign;
     }
     return has_presumed || (w->recovery && w->recovery->gave_up_early);

@@ -23,6 +23,10 @@ void muster_judge_open(void);
 struct muster_run_end muster_judge_run(const struct muster_run_order *order,
                                        struct muster_verdict *v);
 
+/* Carry out the order of a control (control_run.h): answer its question, or without one remember
+ * whether it passes. False, and *v is not set, if the machine could not complete the run. */
+bool muster_judge_answer(const struct muster_run_order *order, struct muster_verdict *v);
+
 /* Whether the outcome of a try is known already. s: the try, loaded. Fills *o, except for what
  * loading has set. */
 bool muster_judge_recall(const struct muster_scenario *s, const struct muster_shrink_try *t,
@@ -30,6 +34,9 @@ bool muster_judge_recall(const struct muster_scenario *s, const struct muster_sh
 /* Record that a run of *s would pass, because the same simulation has ended with *v. */
 void muster_judge_remember_pass(const struct muster_scenario *s, uint64_t seed,
                                 const struct muster_verdict *v);
+/* Forget the answers to questions about these programs, because a snapshot of them has gone wrong.
+ */
+void muster_judge_distrust(const struct muster_scenario *s);
 /* The outcome of a scenario without the faults that a search has added to the timeline `own`,
  * which may be null. It is recalled, or else simulated from scratch. *o is as in `recall`. */
 void muster_judge_control(const struct muster_scenario *s, const struct muster_doc *own,

@@ -9,13 +9,13 @@
 #include "sim/world/scenario_hash.h"
 
 /* These have no effect on a run, or only through the sections and fields that are hashed. */
-static bool is_left_out(const struct muster_doc *section)
+static bool is_left_out(const char *section)
 {
     static const char *const names[] = {
         "name",    "description",    "tags",     "seeds",   "finding", "must_reach", "timeline",
         "lenient", "expect_failure", "duration", "include", "env",     "parameters", "fuzz"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-        if (strcmp(section->key, names[i]) == 0)
+        if (strcmp(section, names[i]) == 0)
             return true;
     return false;
 }
@@ -27,23 +27,9 @@ static uint64_t hash_spared(uint64_t hash, const struct muster_spared_files *x)
     return muster_hash_mix(hash, x->spares_listed ? "only" : "except", x->after);
 }
 
-/* A sum, because the shrinker sorts the sections and the keys of `cluster`. */
-static uint64_t hash_sections(const struct muster_doc *root)
-{
-    uint64_t sum = 0;
-    for (const struct muster_doc *section = root->first; section; section = section->next) {
-        if (strcmp(section->key, "cluster") == 0)
-            for (const struct muster_doc *one = section->first; one; one = one->next)
-                sum += muster_hash_document(1, one);
-        else if (!is_left_out(section))
-            sum += muster_hash_document(0, section);
-    }
-    return sum;
-}
-
 uint64_t muster_run_key(const struct muster_scenario *s, uint64_t seed)
 {
-    const uint64_t fields[] = {hash_sections(s->root),
+    const uint64_t fields[] = {muster_hash_sections(s->root, is_left_out),
                                s->duration,
                                s->workload ? s->workload->until : 0,
                                s->expect_count,

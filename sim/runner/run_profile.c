@@ -32,6 +32,7 @@ void muster_run_profile_record(struct muster_run_profile *p, const struct muster
             p->spent[i] = now - p->began;
     if (!p->is_set_up && r->kind == MUSTER_EVENT_PROCESS_STARTED && r->process_started.parent == 0)
         note_start(p, w->scenario, r);
+    muster_setup_record(&p->setups, w->scenario, r);
     p->has_host_checks |= w->recovery && w->recovery->awaits_host;
     const bool has_words = r->kind >= MUSTER_EVENT_NOTE || muster_event_is_file(r->kind);
     const uint32_t feature = r->kind + (has_words ? muster_wording_of(r->data) : 0);

@@ -5,6 +5,7 @@
 #define MUSTER_SIM_RUNNER_RUN_PROFILE_H
 
 #include "sim/coverage/event_order.h"
+#include "sim/coverage/setup_progress.h"
 
 #define MUSTER_PROFILE_STEPS 24
 
@@ -19,6 +20,7 @@ struct muster_run_profile {
     struct muster_features seen;
     struct muster_member_set has_started;
     bool is_set_up;
+    struct muster_setup_progress setups;
 };
 
 /* Take any record into account. */

@@ -2,7 +2,7 @@
 /* See shrink_snapshots.h. */
 #include "sim/runner/shrink_snapshots.h"
 
-#include "sim/luck.h"
+#include "sim/control.h"
 #include "sim/runner/run_judge.h"
 #include "sim/runner/snapshots.h"
 #include "sim/scenario/finding_key.h"
@@ -14,10 +14,16 @@
 struct try_job {
     const struct muster_registry *registry;
     struct muster_shrink_try try;
-    struct muster_shrink_outcome outcome; /* from a snapshot */
+    struct muster_shrink_outcome outcome; /* of the last run */
     /* From scratch. That outcome is in shared memory, to survive a crash of the worker. */
     struct muster_run_order order;
 };
+
+static void remove_faults(const void *data, struct muster_scenario *s, struct muster_memory *m)
+{
+    if (((const struct try_job *)data)->try.is_control)
+        *s = muster_without_added_faults(s, muster_finding_own_entries(s->root, m), m);
+}
 
 static void run_try(void *data, const char *text, struct muster_shared_start *start)
 {
@@ -25,13 +31,17 @@ static void run_try(void *data, const char *text, struct muster_shared_start *st
     struct muster_run_order order = job->order;
     if (start) {
         job->try.text = text;
-        order.scenario = muster_shrink_load(&job->try, job->registry, &job->outcome);
+        struct muster_scenario *s = muster_shrink_load(&job->try, job->registry, &job->outcome);
+        assert(s);
+        remove_faults(job, s, &start->memory);
+        order.scenario = s;
         order.arena = start->arena;
         order.start = start;
         order.outcome = &job->outcome;
     }
-    assert(order.scenario);
     (void)muster_judge_run(&order, &(struct muster_verdict){0});
+    if (!start) /* it may be the repeat of a run from a snapshot */
+        job->outcome = *order.outcome;
 }
 
 /* Only for MUSTER_SNAPSHOTS=check; the result of shrinking is confirmed from scratch anyway. */
@@ -42,21 +52,9 @@ static bool agrees(void *data, const void *from_snapshot)
     return a->failed_at == b->failed_at && a->events == b->events && strcmp(a->text, b->text) == 0;
 }
 
-/* Somewhat before the first fault, which later tries may round down. 0: there is none. */
-static muster_time end_of_start(const struct muster_scenario *s)
-{
-    muster_time first = MUSTER_NEVER;
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        if (s->timeline[i].at > 0)
-            first = muster_time_min(first, s->timeline[i].at);
-    const uint32_t own = s->change_count > 1 && s->changes[0].is_start_up;
-    if (s->change_count > 0 && s->changes[own].at <= first)
-        return s->changes[own].at;
-    return first == MUSTER_NEVER ? 0 : first - first / 4;
-}
-
 static void simulate(struct muster_shrink_pool *p, const struct muster_shrink_try *t,
-                     const struct muster_scenario *s, struct muster_shrink_outcome *o)
+                     const struct muster_scenario *s, muster_time until,
+                     struct muster_shrink_outcome *o)
 {
     static struct try_job data;
     data = (struct try_job){
@@ -66,18 +64,22 @@ static void simulate(struct muster_shrink_pool *p, const struct muster_shrink_tr
                   .skipped = (t->skips_signs ? MUSTER_TOPIC(SIGNS_USUAL) : 0) |
                              (t->skips_controls ? MUSTER_TOPIC(LOST_ITEMS) : 0),
                   .outcome = o}};
-    /* A failure rate must hold for fresh start-ups. */
-    const struct muster_snapshot_job job = {p->uses_snapshots && !p->is_sampling ? s : NULL,
+    if (t->is_control)
+        data.order = (struct muster_run_order){s, t->seed, &p->arena, .purpose = MUSTER_FOR_CONTROL,
+                                               .outcome = o};
+    const bool shares_start = p->uses_snapshots && (!p->is_sampling || t->shares_setup);
+    const struct muster_snapshot_job job = {shares_start ? s : NULL,
                                             .text = t->text,
                                             .seed = t->seed,
-                                            .until = end_of_start(s),
-                                            .slack = end_of_start(s) / 2,
+                                            .until = until,
+                                            .slack = until / 2,
                                             .run = run_try,
                                             .data = &data,
                                             .size = sizeof data,
                                             .agrees = agrees,
                                             .is_costly = true,
-                                            .purpose = data.order.purpose};
+                                            .purpose = data.order.purpose,
+                                            .adapt = remove_faults};
     if (muster_snapshots_run(&job))
         *o = data.outcome;
 }
@@ -89,10 +91,17 @@ void muster_shrink_run_in_pool(struct muster_shrink_pool *p, const struct muster
     struct muster_scenario *s = muster_shrink_load(t, p->registry, o);
     /* Programs are shrunk without snapshots once an outcome from one has proved wrong. */
     const bool trusts_cache = s && (p->uses_snapshots || !muster_runner_confirms(s));
-    if (s && t->is_control)
-        muster_judge_control(s, muster_finding_own_entries(s->root, &m), t->seed, &p->arena, o);
-    else if (s && !(trusts_cache && muster_judge_recall(s, t, o)))
-        simulate(p, t, s, o);
+    if (s) {
+        struct muster_scenario run = *s;
+        if (t->is_control)
+            run = muster_without_added_faults(s, muster_finding_own_entries(s->root, &m), &m);
+        const struct muster_shrink_try plain = {.seed = t->seed};
+        const bool is_known = t->is_control ? muster_judge_recall(&run, &plain, o)
+                                            : trusts_cache && muster_judge_recall(s, t, o);
+        const bool changes_checks = run.expect_failure != s->expect_failure;
+        if (!is_known)
+            simulate(p, t, &run, changes_checks ? 0 : muster_snapshots_time_for(s), o);
+    }
     muster_memory_free(&m);
     muster_scenario_free(s);
 }

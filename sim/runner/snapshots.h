@@ -9,6 +9,8 @@
  * A branch of it runs on, becomes the later snapshot, and serves requests until one needs another.
  * A snapshot that a `lead` has chosen is such a base, too.
  *
+ * A keeper is busy while its run asks for a control, so controls have keepers of their own.
+ *
  * snapshots.h and jobs.h are one mechanism. */
 #ifndef MUSTER_SIM_RUNNER_SNAPSHOTS_H
 #define MUSTER_SIM_RUNNER_SNAPSHOTS_H
@@ -24,7 +26,8 @@
  * or MUSTER_SNAPSHOTS is "off". */
 bool muster_snapshots_open(uint32_t workers, const struct muster_registry *registry,
                            muster_message_sink say);
-/* Likewise, but only one. A later muster_snapshots_open adds the others, and returns true. */
+/* Likewise, but only one, and those for controls. A later muster_snapshots_open adds the others,
+ * and returns true. */
 bool muster_snapshots_open_first(const struct muster_registry *registry, muster_message_sink say);
 /* Likewise, for a few experiments in a row. Only MUSTER_SNAPSHOTS=check prints anything. */
 bool muster_snapshots_open_quietly(const struct muster_registry *registry, muster_message_sink say);
@@ -41,6 +44,12 @@ muster_dur muster_snapshots_cpu(void);
 
 /* The CPU time that keepers have spent on the jobs of this process, in ns. */
 muster_dur muster_snapshots_borrowed_cpu(void);
+
+/* With which they were opened. Only while they are open. */
+const struct muster_registry *muster_snapshots_registry(void);
+/* A time for the snapshot of a finding: where it changes its seed, or somewhat before its first
+ * fault, which a shrinker may round down. 0: there is none. */
+muster_time muster_snapshots_time_for(const struct muster_scenario *s);
 
 struct muster_snapshot_job {
     const struct muster_scenario *scenario; /* null: it runs from scratch */

@@ -63,16 +63,18 @@ void muster_rate_describe(const struct muster_shrink_rate *r,
                           char text[static MUSTER_RATE_TEXT_SIZE])
 {
     const size_t size = MUSTER_RATE_TEXT_SIZE;
+    const char *start = r->shares_setup ? " after the same setup" : "";
     if (r->seeds == 0)
         text[0] = 0;
     else if (r->runs == 0)
         snprintf(text, size, "failure rate not measured in time; `muster shrink` measures it");
     else if (r->failed == 0)
         snprintf(text, size,
-                 "0 of %u fresh seeds fail: too rare for a regression test; any edit may hide it",
-                 (unsigned)r->runs);
+                 "0 of %u fresh seeds fail%s: too rare for a regression test; any edit may hide it",
+                 (unsigned)r->runs, start);
     else
-        snprintf(text, size, "%u of %u fresh seeds fail%s", (unsigned)r->failed, (unsigned)r->runs,
+        snprintf(text, size, "%u of %u fresh seeds fail%s%s", (unsigned)r->failed,
+                 (unsigned)r->runs, start,
                  muster_rate_of(r->failed, r->runs).percent < CONFIDENCE
                      ? ": too rare for a regression test"
                      : "");

@@ -4,8 +4,10 @@
 #include "sim/shrink/one_try.h"
 
 #include "sim/control.h"
+#include "sim/coverage/setup_progress.h"
 #include "sim/hosts.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/scenario/group_changes.h"
 #include "sim/shrink/recent_events.h"
 #include "sim/shrink/symptom.h"
 #include "sim/shrink/users_code.h"
@@ -32,6 +34,7 @@ struct muster_try_observer {
     muster_time fired_at;
     struct recent_events *recent; /* null: no real programs run */
     uint64_t *fired_record;       /* by entry: the number of its first firing */
+    struct muster_setup_progress setups;
 };
 
 /* ---- limits ---- */
@@ -112,6 +115,7 @@ void muster_try_record(void *observer, const struct muster_world *w, const struc
     muster_signature_record(&x->signature, r);
     if (x->recent)
         shrink_recent_add(x->recent, muster_world_scenario(w), r);
+    muster_setup_record(&x->setups, x->scenario, r);
     o->cut += r->kind == MUSTER_EVENT_PARTITION;
     o->cut -= r->kind == MUSTER_EVENT_HEAL && o->cut > 0;
     if (r->kind == MUSTER_EVENT_THREAD_STALLED)
@@ -217,6 +221,18 @@ static bool knows_limits(const struct muster_scenario *s, const struct muster_pr
     return muster_system_of(s)->bounded_liveness && muster_system_of(s)->shrink_constraints;
 }
 
+/* Replicas divide their roles by what they have drawn when they started. */
+static bool may_have_replicas(const struct muster_scenario *s)
+{
+    for (uint32_t node = 1; node < s->members; node++) {
+        const uint32_t group = muster_group_of(s, node);
+        if (group == muster_group_of(s, node - 1) &&
+            muster_doc_get(muster_group_keys(s, group), "run"))
+            return true;
+    }
+    return muster_setup_count(s) > 2;
+}
+
 static void copy_verdict(const struct muster_try_observer *x, struct muster_world *w,
                          const struct muster_verdict v)
 {
@@ -248,6 +264,7 @@ static void copy_verdict(const struct muster_try_observer *x, struct muster_worl
     o->has_hung |= v.code == MUSTER_RUN_UNMET && v.evidence.reason == MUSTER_REASON_LASTING_DAMAGE;
     o->hits_first_start = world_preparation(w).is_disturbed;
     o->prepared = world_preparation(w).ended;
+    o->set_up = x->setups.done > 0 && !may_have_replicas(s) ? x->setups.done : 0;
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
     if (v.mark.source && v.cause == MUSTER_CAUSE_EXPECTATION) {
         o->expectation = find_expectation(s, v.mark);

@@ -3,7 +3,10 @@
  *
  * Any edit to a program changes what each seed does, so the scenario must fail on many seeds. If
  * the smallest one does not, variants of it and the stages before it are compared on other seeds.
- * Unless the winner fails on nearly all, its rate is then measured on yet other seeds. */
+ * Unless the winner fails on nearly all, its rate is then measured on yet other seeds.
+ *
+ * A `setup` may cost more than the rest of a run. So the other seeds may take over when it is done,
+ * and the rate then says so. */
 #include "sim/shrink/search_inside.h"
 
 #include "config/yaml/document_write.h"
@@ -27,6 +30,7 @@
 struct sample {
     uint32_t runs, failed;
     uint64_t seed[MEASURED]; /* that failed */
+    bool shares_setup;
 };
 
 static bool fails_alike(const void *cookie, const struct muster_shrink_outcome *o)
@@ -62,6 +66,53 @@ static const struct muster_doc *delayed(const struct muster_doc *root, muster_du
                     with_key(cluster, "start", muster_doc_of_duration(delay, m), m), m);
 }
 
+/* The time from which fresh seeds decide; 0: from the start, as they must if a fault hits that. */
+static muster_time end_of_shared_setup(const struct search *s)
+{
+    for (uint32_t i = 0; i < shrink_items(s) && i < MUSTER_SHRINK_ITEMS_MAX; i++)
+        if (s->outcome.item[i].at < s->outcome.set_up)
+            return 0;
+    return s->outcome.set_up;
+}
+
+static const struct muster_doc *reseeded(const struct muster_doc *root, muster_time at,
+                                         uint64_t seed, struct muster_memory *m)
+{
+    struct muster_doc *schedule = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    struct muster_doc *change = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    muster_doc_append(change, "at", muster_doc_of_duration(at, m), m);
+    muster_doc_append(change, "seed", muster_doc_of_number(seed, m), m);
+    muster_doc_append_text(change, "startup", "true", m);
+    muster_doc_append(schedule, NULL, change, m);
+    return with_key(root, "schedule", schedule, m);
+}
+
+static bool is_movable(const struct search *s, const struct muster_doc *item)
+{
+    return shrink_may_edit(s, item) && !shrink_waits(item) && shrink_duration_of(item, "at") > 0;
+}
+
+/* In place of `delayed`, which would change the shared start: the faults come earlier, but not
+ * before `least`. */
+static const struct muster_doc *hastened(const struct search *s, const struct muster_doc *root,
+                                         muster_dur by, muster_time least, struct muster_memory *m)
+{
+    const struct muster_doc *timeline = muster_doc_get(root, "timeline");
+    if (!timeline)
+        return root;
+    struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    for (const struct muster_doc *one = timeline->first; one; one = one->next)
+        if (is_movable(s, one))
+            by = muster_time_min(by, muster_time_since(shrink_duration_of(one, "at"), least));
+    for (const struct muster_doc *one = timeline->first; one; one = one->next) {
+        const muster_time at = muster_time_since(shrink_duration_of(one, "at"), by);
+        muster_doc_append(
+            list, NULL,
+            is_movable(s, one) ? with_key(one, "at", muster_doc_of_duration(at, m), m) : one, m);
+    }
+    return with_key(root, "timeline", list, m);
+}
+
 /* A sample is complete once it has so many runs, or so many that failed or passed. */
 struct sample_size {
     uint32_t runs, failed, passed;
@@ -83,25 +134,33 @@ static bool add_batch(struct search *s, const struct muster_doc *root, struct sa
     struct muster_memory m = {0};
     struct muster_shrink_try tries[BATCH];
     bool hits[BATCH];
+    uint64_t seeds[BATCH];
+    const muster_time set_up = end_of_shared_setup(s);
+    x->shares_setup |= set_up > 0;
     root = with_key(root, "lenient", muster_doc_scalar("true", false, &m), &m); /* as the result */
     for (uint32_t i = 0; i < count; i++) {
         const uint64_t offset = (uint64_t)(x->runs + i + 1) * (is_final ? 1 : SEED_STRIDE);
         const muster_dur delay = is_final ? 0 : (x->runs + i) % BATCH * START_DELAY;
-        const char *text = text_of(delayed(root, delay, &m), &m);
+        seeds[i] = (s->best.try.seed + offset) % MUSTER_INTEGER_MAX;
+        const char *text = text_of(
+            set_up > 0 ? reseeded(hastened(s, root, delay, set_up, &m), set_up, seeds[i], &m)
+                       : delayed(root, delay, &m),
+            &m);
         tries[i] = (struct muster_shrink_try){
             .text = text,
             .size = strlen(text),
-            .seed = (s->best.try.seed + offset) % MUSTER_INTEGER_MAX,
+            .seed = set_up > 0 ? s->best.try.seed : seeds[i],
             .events_max = s->goal.events_max,
             .limits = s->goal.limits,
             .is_impatient = s->goal.is_impatient,
-            .skips_controls = s->goal.skips_controls};
+            .skips_controls = s->goal.skips_controls,
+            .shares_setup = set_up > 0};
     }
     const uint32_t ran =
         ops->sample(ops->cookie, tries, count, fails_alike, &s->goal, quota, is_final, hits);
     for (uint32_t i = 0; i < ran; i++)
         if (hits[i])
-            x->seed[x->failed++] = tries[i].seed;
+            x->seed[x->failed++] = seeds[i];
     x->runs += ran;
     s->stats.runs += ran;
     muster_memory_free(&m);
@@ -391,6 +450,10 @@ static void conclude(struct search *s, const struct sample *x)
 {
     excuse_idle_entries(s);
     s->rate = muster_rate_limit(muster_rate_of(x->failed, x->runs), s->outcome.work);
+    s->rate.shares_setup = x->shares_setup && s->rate.runs > 0;
+    /* The sample had one file system, which only every other seed gets. */
+    if (s->rate.shares_setup && (s->outcome.limits & MUSTER_SHRINK_POWER))
+        s->rate.seeds = 2 * s->rate.seeds - 1;
 }
 
 /* Give the caller the result without a rate. Returns whether the caller wants one. */

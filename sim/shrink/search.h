@@ -121,6 +121,7 @@ struct muster_shrink_outcome {
     uint64_t hash;   /* of the run */
     bool hits_first_start; /* a fault came before the end of `prepare` */
     muster_time prepared;  /* that end; 0: there was none */
+    muster_time set_up;    /* when all setups were done, if fresh seeds may share them; else 0 */
     uint64_t work;   /* records and waits of real programs: a cost that no machine changes */
     struct muster_evidence evidence;
 };
@@ -137,6 +138,7 @@ struct muster_shrink_try {
     bool skips_signs;  /* of lasting damage, because another failure is sought */
     bool is_control;     /* it runs without the faults that are not among `finding.own_entries` */
     bool skips_controls; /* it has a control of its own, so lost items need no other */
+    bool shares_setup;   /* in a sample: its fresh seed is in its `schedule` */
 };
 
 /* Load and run a try in the arena, which is reset before. If the code under test crashes, so does
@@ -212,6 +214,7 @@ struct muster_shrink_rate {
     uint32_t failed, runs; /* on seeds that played no part in finding it */
     uint32_t seeds;        /* that the result lists */
     uint32_t percent;      /* probability that one of so many fresh seeds fails; at most 99 */
+    bool shares_setup;     /* the fresh seeds took over when the setups were done */
 };
 
 struct muster_shrink_result {

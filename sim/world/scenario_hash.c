@@ -5,6 +5,7 @@
 #include "sim/world/named_random.h"
 
 #include <assert.h>
+#include <string.h>
 
 uint64_t muster_hash_mix(uint64_t hash, const char *text, uint64_t number)
 {
@@ -21,6 +22,19 @@ uint64_t muster_hash_document(uint64_t hash, const struct muster_doc *node)
     for (const struct muster_doc *child = node->first; child; child = child->next)
         hash = muster_hash_document(hash, child);
     return hash;
+}
+
+uint64_t muster_hash_sections(const struct muster_doc *root, bool (*is_left_out)(const char *key))
+{
+    uint64_t sum = 0;
+    for (const struct muster_doc *section = root->first; section; section = section->next) {
+        if (strcmp(section->key, "cluster") == 0)
+            for (const struct muster_doc *one = section->first; one; one = one->next)
+                sum += muster_hash_document(1, one);
+        else if (!is_left_out(section->key))
+            sum += muster_hash_document(0, section);
+    }
+    return sum;
 }
 
 const struct muster_doc *muster_entry_item(const struct muster_scenario *s,

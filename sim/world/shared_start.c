@@ -62,9 +62,7 @@ uint64_t muster_shared_start_key(const struct muster_scenario *s, uint64_t seed,
     if (s->expect_count > 0) /* for their default times */
         key = muster_hash_mix(key, "", s->duration);
     key = mix_load(key, s, until);
-    for (const struct muster_doc *section = s->root->first; section; section = section->next)
-        if (!is_replaced(section->key))
-            key = muster_hash_document(key, section);
+    key = muster_hash_mix(key, "", muster_hash_sections(s->root, is_replaced));
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (s->timeline[i].at < until)
             key = muster_hash_entry(key, s, i);
@@ -153,9 +151,11 @@ static void replace_scenario(struct muster_shared_start *x, const struct muster_
     to->finals = s->finals; /* their timeouts depend on the duration */
     if (s->workload) {
         x->workload->until = s->workload->until;
+        x->workload->settle = s->workload->settle;
         x->workload->stretch = s->workload->stretch;
     }
     to->events_max = s->events_max;
+    to->spared = s->spared;
     to->lenient = s->lenient;
     to->strict = s->strict;
     to->is_impatient = s->is_impatient;

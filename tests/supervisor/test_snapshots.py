@@ -147,7 +147,8 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
                                             'cat ~/made; rm ~/made; sleep 99']}, faults=['crash'])
         self.assertGreaterEqual(self.matching(FUZZ + '20'), 18)
         self.write({'setup': setup, **REWRITE}, faults=['crash'])
-        self.sh(f'muster {FUZZ}6 -o out', 1)
+        # The inputs of the first seeds would continue the written run instead.
+        self.sh(f'muster {FUZZ}6 --seeds 17..22 -o out', 1)
         self.sh('grep -q "startup: true" out/*.yaml')
         self.assertIn('status 7', self.sh('muster run out/*.yaml', 1))
 

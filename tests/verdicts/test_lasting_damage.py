@@ -160,3 +160,22 @@ def test_a_campaign_does_not_confirm_a_harmless_sign_for_each_input(project):
     write_damage(project, 'silent', 100, timeline=[], fuzz={'faults': ['crash'], 'nodes': ['db']})
     report = fuzz(project, '--runs', 60, '-j1')
     assert report['failed'] == 0 and 0 < report['costs']['controls']['runs'] < 20
+
+
+@pytest.mark.slow
+def test_the_runs_that_confirm_a_sign_share_a_start(project, monkeypatch):
+    """The written run, the three controls together, and the repeat start once each."""
+    project.write('host/starts', '')
+    (project.path / 'host/starts').chmod(0o666)
+    db = {'setup': ['perl', '-e', '`echo >>/host/starts`; for (1..4e7) {}'],
+          'mounts': {'/host': {'host': str(project.path / 'host'), 'writable': True}}}
+    keys = {'timeline': [], 'seeds': 1, 'recovery': True,
+            'fuzz': {'from': '2s', 'faults': ['crash'], 'nodes': ['db']}}
+    options = '--runs', 4, '--fail-fast', '--shrink-time', 0, '-j1'
+    write_damage(project, 'silent', 1e9, db=db, **keys)
+    report = fuzz(project, *options)
+    assert report['failed'] == 1 and report['costs']['controls']['runs'] >= 3
+    assert project.read('host/starts').count('\n') == 3
+    write_damage(project, 'silent', 1e9, db={'setup': ['true']}, **keys)
+    monkeypatch.setenv('MUSTER_SNAPSHOTS', 'check')
+    assert 'ran differently' not in project.fails('fuzz', 's.yaml', *options, '-o', 'checked')

@@ -75,7 +75,8 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
             strcmp(trace->property, s->expect_failure->name) == 0)
             muster_inert_printf(out, "    the expected failure: %s\n\n", trace->text);
         const struct muster_run_cost seeds = muster_cost_of(MUSTER_FOR_SEED);
-        muster_blame_files(s, trace, seeds.cpu / muster_time_max(seeds.runs, 1), blame_time,
+        muster_blame_files(s, (struct muster_blame_text){0}, trace,
+                           seeds.cpu / muster_time_max(seeds.runs, 1), blame_time,
                            muster_options_say);
         muster_clues_print(out, trace);
         muster_story_print(out, story, look);

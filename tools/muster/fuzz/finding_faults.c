@@ -5,7 +5,11 @@
 #include "config/yaml/inert_text.h"
 #include "sim/history/workload.h"
 #include "sim/runner/budget.h"
+#include "sim/runner/experiment.h"
+#include "sim/runner/snapshots.h"
+#include "sim/runner/watchdog.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/scenario/stored_finding.h"
 #include "sim/world/virtual_disk.h"
 
 #define SHOWN_MAX 4
@@ -93,26 +97,57 @@ static bool exclude(struct muster_entry *e, struct muster_fault_list excluded,
            (e->verb == MUSTER_DO_CRASH && e->crash.disk != before.crash.disk);
 }
 
-bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fault_list faults)
+/* Likewise, for all entries that the fuzzer has added. */
+static bool exclude_all(struct muster_scenario *s, struct muster_fault_list faults,
+                        struct muster_memory *m)
 {
-    struct muster_scenario *s = muster_budget_left() > 0 ? muster_finding_load(file) : NULL;
-    struct muster_run_result result = {0};
-    if (!s)
-        return false;
-    const struct muster_doc *own = muster_finding_own_entries(s->root, file->memory);
-    struct muster_entry *entries =
-        muster_memory_take(file->memory, s->entry_count * sizeof *entries);
-    struct muster_scenario without = *s;
+    const struct muster_doc *own = muster_finding_own_entries(s->root, m);
+    struct muster_entry *entries = muster_memory_take(m, s->entry_count * sizeof *entries);
     bool differs = false;
-    without.timeline = entries;
     for (uint32_t i = 0; i < s->entry_count; i++) {
         entries[i] = s->timeline[i];
         if (!is_own(&entries[i], own))
             differs |= exclude(&entries[i], faults, s);
     }
-    const bool has_run =
-        differs && muster_run_alone(&without, file->failure.seed, &file->failure, file->say, NULL,
-                                    NULL, &result) == MUSTER_JOBS_DONE;
+    s->timeline = entries;
+    return differs;
+}
+
+struct exclusion {
+    struct muster_fault_list faults;
+    bool has_hung; /* the finding */
+};
+
+static void change(const void *data, struct muster_scenario *s, struct muster_memory *m)
+{
+    (void)exclude_all(s, ((const struct exclusion *)data)->faults, m);
+}
+
+static void run_changed(void *data, struct muster_run_order *order,
+                        struct muster_run_result *result)
+{
+    if (((const struct exclusion *)data)->has_hung)
+        muster_watchdog_shorten();
+    (void)muster_run_seed(order, &(struct muster_verdict){0}, result);
+}
+
+bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fault_list faults)
+{
+    struct muster_scenario *s =
+        muster_budget_left() > 0
+            ? muster_scenario_of_text(file->path, file->text, file->registry, NULL)
+            : NULL;
+    struct muster_run_result result = {0};
+    if (!s)
+        return false;
+    struct muster_scenario without = *s;
+    struct exclusion x = {faults, file->failure.hung};
+    const struct muster_experiment e = {
+        s, file->failure.seed, MUSTER_FOR_REPORT, .options.change = change,
+        .observer = {NULL, &x, sizeof x, run_changed},
+        .snapshot = {file->text, file->registry, muster_snapshots_time_for(s)}, .say = file->say};
+    const bool has_run = exclude_all(&without, faults, file->memory) &&
+                         muster_experiment_run(&e, &result) == MUSTER_JOBS_DONE;
     muster_scenario_free(s);
     return has_run && result.code == MUSTER_REPORT_PASSED;
 }

@@ -10,6 +10,7 @@
 #include "sim/runner/outside_state.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/search_keys.h"
+#include "sim/scenario/stored_finding.h"
 #include "sim/shrink/failure_rate.h"
 #include "reports/story/blame.h"
 #include "tools/muster/failure.h"
@@ -40,6 +41,17 @@ static void keep_clues(struct muster_fuzz_finding *f, const struct muster_trace 
         memcpy(f->clues + size, "…\n", sizeof "…\n");
 }
 
+/* The text needs no other file, unlike the stored one, so its experiments can use a snapshot. */
+static void blame_files(const struct muster_fuzz *x, const struct muster_finding_file *file,
+                        const struct muster_trace *t)
+{
+    struct muster_scenario *s = muster_scenario_of_text(file->path, file->text, x->registry, NULL);
+    if (s)
+        muster_blame_files(s, (struct muster_blame_text){file->text, x->registry}, t, x->run_cost,
+                           muster_fuzz_time_for_blame(x), x->say);
+    muster_scenario_free(s);
+}
+
 /* The trace beside a finding may be cut, and the clues are at its end. */
 static void examine(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
                     const struct muster_finding_file *file)
@@ -56,7 +68,7 @@ static void examine(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
     else if (s && !f->is_trace_lost && x->frames[f->frame].real_programs)
         t = muster_repeat_trace(s, file->failure.seed, MUSTER_NEVER);
     if (t) {
-        muster_blame_files(s, t, x->run_cost, muster_fuzz_time_for_blame(x), x->say);
+        blame_files(x, file, t);
         const bool is_cut = saving != MUSTER_TRACE_SAVED;
         keep_clues(f, t,
                    &(struct muster_run_source){x->program, is_cut ? file->path : path,

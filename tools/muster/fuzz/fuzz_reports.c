@@ -119,7 +119,10 @@ static void put_finding(json_t *findings, const struct muster_fuzz *x,
         muster_json_put_integer(rate, "failed", f->rate.failed);
         muster_json_put_integer(rate, "runs", f->rate.runs);
         muster_json_put_integer(rate, "seeds", f->rate.seeds);
-        muster_json_put_integer(rate, "percent", f->rate.percent);
+        if (f->rate.shares_setup) /* the chance for seeds with their own setups is not measured */
+            muster_json_put(rate, "same_setup", json_true());
+        else
+            muster_json_put_integer(rate, "percent", f->rate.percent);
     }
     muster_failure_free(failure);
 }
