@@ -19,17 +19,22 @@ const char *check_cut_reply(const struct aim *a, const struct muster_matrix_row 
     return column_if(row->gets_reply && !row->is_load && !row->recurs);
 }
 
+/* Without the opt-in, `silent_server` is this fault for the first call on a connection. */
+static bool has_silent_server(const struct aim *a, const struct muster_matrix_row *row)
+{
+    return row->opens && !(a->f->base->allowed & FAULT(NO_REPLY));
+}
+
 const char *check_no_reply(const struct aim *a, const struct muster_matrix_row *row)
 {
-    (void)a;
-    return column_if(row->gets_reply && !row->is_load);
+    return column_if(row->gets_reply && !row->is_load && !has_silent_server(a, row));
 }
 
 /* A client needs a timeout for this much, even if a long call may rightly have none. */
 const char *check_silent_server(const struct aim *a, const struct muster_matrix_row *row)
 {
     const struct muster_doc *fuzz = muster_doc_get(a->f->scenario->root, "fuzz");
-    if (!row->opens || check_no_reply(a, row) || (a->f->base->allowed & FAULT(NO_REPLY)))
+    if (!row->gets_reply || row->is_load || !has_silent_server(a, row))
         return COLUMN_UNSUITED;
     if (muster_fault_list_of(fuzz, "without").kinds & FAULT(NO_REPLY))
         return "remove no_reply from `fuzz.without`";

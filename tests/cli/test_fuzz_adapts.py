@@ -86,7 +86,7 @@ class Adapts(ScriptCase):
             self.find(100, code=code)
         self.write("x.yaml", "version: 2\nduration: 60s\n"
                              "fuzz: {from: 0s, until: 1s, faults: [pause]}\n")
-        self.assertNotIn("never took effect", self.find(5, code=0))
+        self.assertNotIn("never took effect", self.find(5, "-v", 0))
 
     def test_a_fault_outlasts_a_timeout_that_never_fired(self):
         script = ('while me == "n1" do send("n2", "beat") sleep(1000) end '
@@ -162,8 +162,8 @@ class Adapts(ScriptCase):
         self.model('local rare = event "rare"' + PINGS, "fuzz: {faults: [pause, crash, slow]}",
                    "timeline: [{at: 1s, crash: leader, optional: true}]")
         self.assertIn("x: never took effect: crash slow\nx: never seen: rare\n",
-                      self.find(1, code=0))
-        self.assertNotIn("never took effect", self.find(40, code=0))
+                      self.find(1, "-v", 0))
+        self.assertNotIn("never took effect", self.find(40, "-v", 0))
         self.find(1, "--coverage c.json", 0)
         untried = self.said("run x.yaml --coverage c.json").split("never tried:")[1].split()
         self.assertEqual({"crash", "switchover"} & set(untried), {"crash"})

@@ -120,10 +120,10 @@ class FaultModel(ScriptCase):
         self.assertIn("entries 4 -> 2", self.said("shrink x.yaml -j1 -o small.yaml"))
         self.assertNotIn("wall", self.read("small.yaml"))
 
-    def test_a_pass_prints_only_the_checks_the_untried_faults_and_the_verdict(self):
+    def test_a_pass_prints_only_the_checks_what_is_left_and_the_verdict(self):
         self.model(PASSES + GOSSIP, "fuzz: {faults: [pause, crash], count: 1}")
-        self.assertRegex(self.fuzz(0, 1), r"\Ax: checked: p\nx: never took effect: \w+\n"
-                                          r"1 run, .* simulated in .*: 0 failed\n\Z")
+        self.assertRegex(self.fuzz(0, 1), r"\Ax: checked: p\nx: 1 of 2 kinds of fault took effect;"
+                                          r".*\n1 run, .* simulated in .*: 0 failed\n\Z")
         self.assertRegex(self.fuzz(0, 20, "--json r.json"),
                          r"\Ax: checked: p\n20 runs, .* simulated in .*: 0 failed\n\Z")
         report = json.loads(self.read("r.json"))

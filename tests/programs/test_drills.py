@@ -62,7 +62,7 @@ def fuzz(project, code, runs, *words):
 
 def test_drills_come_first_and_a_correct_repair_passes_them(project):
     restarts(project, ON_SUBJECT)
-    output, drills = fuzz(project, 0, 11, '--strict')
+    output, drills = fuzz(project, 0, 11, '--strict', '-v')
     assert set(drills.values()) == {'passed'} and len(drills) == 9
     assert 'passed The busiest machine fails as the action safe_mode ends' in output
     assert 'note:' not in output and not project.glob('findings/**/*.yaml')
@@ -73,7 +73,7 @@ def test_a_short_campaign_says_what_it_has_not_run_and_the_next_goes_on(project)
     restarts(project, ON_SUBJECT)
     output, drills = fuzz(project, 0, 2, '--corpus', 'corpus')
     assert list(drills.values()) == ['passed'] * 2 + ['not_run'] * 7
-    assert 'not run The busiest machine loses power' in output
+    assert re.search(r'drills: 2 of \d+ passed', output) and 'loses power' not in output
     drills = fuzz(project, 0, 2, '--corpus', 'corpus')[1]
     assert list(drills.values())[:4] == ['not_run'] * 2 + ['passed'] * 2
 

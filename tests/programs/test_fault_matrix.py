@@ -106,6 +106,13 @@ def test_a_fault_without_effect_does_not_pass(project):
     assert matrix['done'] < matrix['total'] and 'without effect' in output
 
 
+def test_a_short_pass_ends_in_a_few_lines(project):
+    write(project, faults=None)
+    assert re.fullmatch(r's: checked: .*\n(determinism was not .*\n)?'
+                        r's: fault matrix: .*; the rest needs about .*\n2 runs, .*: 0 failed\n',
+                        re.sub(r'(?m)^(muster: |[\d.]+ s: ).*\n', '', fuzz(project, 0, 2)[0]))
+
+
 def test_an_unfinished_matrix_says_what_is_left(project):
     write(project, faults=None)
     output, _, matrix = fuzz(project, 0, 2, '--strict', '-v')
@@ -401,8 +408,9 @@ def test_a_server_that_never_answers_is_a_default_fault(project, timeout, keys, 
                  fuzz={'without': ['crash', 'partition', 'pause', 'reset_silent',
                                    *keys.get('without', [])]})
     project.write('p.pl', project.read('p.pl').replace("'qq', 1,", f"'qq', {timeout},"))
-    cells = fuzz(project, 2 if state == 'failed' else 0, 14)[2]['cells']
-    assert cells['app → db:80 GET', 'silent_server']['state'] == state
+    output, _, matrix = fuzz(project, 2 if state == 'failed' else 0, 14)
+    assert matrix['cells']['app → db:80 GET', 'silent_server']['state'] == state
+    assert ('no_reply except on new connections' in output) == (state != 'off')
 
 
 def test_a_written_run_that_leaves_the_snapshot_gives_its_rows(project):

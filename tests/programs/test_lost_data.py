@@ -200,8 +200,8 @@ def test_a_campaign_and_its_merged_shards_count_operations(project):
     file = scenario(project, KEYS, fuzz={'nodes': ['app']})
     counts = []
     for shard in 1, 2:
-        output = project.passes('fuzz', file, '--runs', 4, '--shard', f'{shard}/2', '-j1',
+        output = project.passes('fuzz', file, '--runs', 4, '--shard', f'{shard}/2', '-j1', '-v',
                                 '--corpus', f'shards/{shard}/corpus', '-o', f'shards/{shard}/out')
         counts += re.search(r'(\d+) to (\d+) operations succeeded per run', output).groups()
-    merged = project.passes('fuzz', file, '--runs', 0, '-j1', '--merge', 'shards')
+    merged = project.passes('fuzz', file, '--runs', 0, '-j1', '--merge', 'shards', '-v')
     assert f'{min(map(int, counts))} to {max(map(int, counts))} operations succeeded' in merged

@@ -77,8 +77,8 @@ class EarlyInputs(SearchCase):
     def test_the_first_round_tries_every_kind_of_fault(self):
         self.write(perl("use Fcntl qw(O_CREAT O_WRONLY O_SYNC); sysopen F, 'f', "
                         "O_CREAT | O_WRONLY | O_SYNC; nap 0.1 while syswrite F, 1"), duration="6s")
-        self.assertRegex(self.fuzz(0, 2), r"(?s)never took effect.*stall")
-        self.assertNotIn("never took effect", self.fuzz(0, 20))  # with the matrix
+        self.assertRegex(self.fuzz(0, 2, "-v"), r"(?s)never took effect.*stall")
+        self.assertNotIn("never took effect", self.fuzz(0, 20, "-v"))  # with the matrix
 
     def test_the_sweep_reaches_each_kind_of_node_before_it_changes_the_fault(self):
         script = """always("spared", function(e)

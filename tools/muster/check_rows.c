@@ -346,10 +346,11 @@ static void add_operations(const struct rows *x)
     const uint32_t fewest = x->tally->fewest_operations - 1, most = x->tally->most_operations - 1;
     const char *from = fewest < most ? muster_tool_format(&x->list->memory, "%u to ", fewest) : "";
     const bool is_enough = most >= OPERATIONS_MIN;
-    add(x, MUSTER_CHECK_NOTE, "operations", "%s%u operation%s succeeded%s%s", from, most,
+    struct muster_check *c = add(
+        x, MUSTER_CHECK_NOTE, "operations", "%s%u operation%s succeeded%s%s", from, most,
         fewest == 1 && most == 1 ? "" : "s", x->runs->count > 1 || x->is_search ? " per run" : "",
-        is_enough ? "" : ", too few to test much; send them more often, or raise `duration`")
-        ->is_fact = is_enough;
+        is_enough ? "" : ", too few to test much; send them more often, or raise `duration`");
+    c->is_fact = c->is_detail = is_enough;
 }
 
 /* The path of an input that shows a note; "" if there is none. */

@@ -87,7 +87,7 @@ def test_a_campaign_passes_the_example_and_fails_it_without_its_check(example):
     example.passes('new', '--daemon', 'reporter.yaml', '--embedded', '--', './reporter')
     example.write('scenario.yaml', example.read('scenario.yaml').replace('# acts:', f'{ACTS} #'))
     assert 'passed     The busiest machine is cut off' in example.passes(
-        'fuzz', 'scenario.yaml', '--runs', 20)
+        'fuzz', 'scenario.yaml', '--runs', 20, '-v')
     source = (EXAMPLE / 'reporter.c').read_text()
     example.write('careless.c', source.replace(' && muster_instance_epoch(member) == epoch', ''))
     example.compile('careless.c', 'reporter', f'-I{ROOT}', str(BUILD / 'tools/libmusterd.a'),

@@ -124,8 +124,8 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
 /* Print how to exclude the debatable faults of a finding that has a file. */
 void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);
 
-/* fuzz_untried.c: for each scenario, print the faults that never had an effect and the events that
- * never happened. */
+/* fuzz_untried.c: for each scenario, print how many faults never had an effect (which, if the
+ * command is verbose), and the events that never happened. */
 void muster_fuzz_print_untried(const struct muster_fuzz_command *c);
 
 /* fuzz_frames.c: create the frames of plans: from the scenarios on the command line, else from

@@ -97,15 +97,25 @@ static void print_count(uint32_t count, const char *what)
         printf(", %" PRIu32 " %s", count, what);
 }
 
+static bool is_column(uint32_t pattern, const char *name)
+{
+    return strcmp(muster_patterns[pattern].name, name) == 0;
+}
+
+/* The default column `silent_server` has the same fault as `no_reply`, for a new connection. */
 static void print_columns_off(const struct muster_matrix *m)
 {
-    bool is_off[MUSTER_PATTERNS_MAX] = {false};
+    bool is_off[MUSTER_PATTERNS_MAX] = {false}, has_silent_server = false;
     uint32_t count = 0;
-    for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++)
+    for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++) {
         is_off[c->pattern] |= c->state == MUSTER_CELL_OFF;
+        has_silent_server |= c->state != MUSTER_CELL_OFF && is_column(c->pattern, "silent_server");
+    }
     for (uint32_t i = 0; i < muster_pattern_count; i++)
         if (is_off[i])
-            printf("%s %s", count++ == 0 ? " (off:" : "", muster_patterns[i].name);
+            printf("%s %s%s", count++ == 0 ? " (off:" : ",", muster_patterns[i].name,
+                   has_silent_server && is_column(i, "no_reply") ? " except on new connections"
+                                                                 : "");
     fputs(count > 0 ? ")" : "", stdout);
 }
 
@@ -192,16 +202,24 @@ static void print_drill(const struct muster_fuzz *x, uint32_t frame, const struc
                         detail[0] ? " (" : "", detail, detail[0] ? ")" : "");
 }
 
-static void print_drills(const struct muster_fuzz *x, uint32_t frame, const struct muster_matrix *m)
+/* A drill that has passed, or has had no turn, needs no attention. */
+static void print_drills(const struct muster_fuzz_command *c, uint32_t frame,
+                         const struct muster_matrix *m)
 {
-    uint32_t count = 0;
-    for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++) {
-        if (!muster_row_has_drills(m->row[c->row].kind))
-            continue;
-        if (count++ == 0)
-            muster_inert_printf(stdout, "%s: drills:\n", x->frames[frame].name);
-        print_drill(x, frame, m, c);
+    const struct muster_matrix_cell *const end = m->cell + m->cell_count;
+    unsigned count = 0, passed = 0;
+    for (const struct muster_matrix_cell *cell = m->cell; cell < end; cell++) {
+        const bool is_drill = muster_row_has_drills(m->row[cell->row].kind);
+        count += is_drill;
+        passed += is_drill && cell->state == MUSTER_CELL_PASSED;
     }
+    if (count > 0)
+        muster_inert_printf(stdout, "%s: drills: %u of %u passed\n",
+                            c->campaign.frames[frame].name, passed, count);
+    for (const struct muster_matrix_cell *cell = m->cell; cell < end; cell++)
+        if (muster_row_has_drills(m->row[cell->row].kind) &&
+            (c->verbose || (cell->state >= MUSTER_CELL_OFF && cell->state != MUSTER_CELL_PASSED)))
+            print_drill(&c->campaign, frame, m, cell);
 }
 
 void muster_fuzz_print_matrices(const struct muster_fuzz_command *c)
@@ -211,7 +229,7 @@ void muster_fuzz_print_matrices(const struct muster_fuzz_command *c)
         const struct muster_matrix *m = find_matrix(c, frame);
         if (!m)
             continue;
-        print_drills(x, frame, m);
+        print_drills(c, frame, m);
         print_progress(x, x->frames[frame].name, m);
         for (uint32_t kind = 0; c->verbose && kind < MUSTER_ROW_KINDS; kind++)
             for (uint32_t row = 0; row < m->row_count; row++)
