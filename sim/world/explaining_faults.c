@@ -2,6 +2,7 @@
 /* See explaining_faults.h. */
 #include "sim/world/explaining_faults.h"
 
+#include "sim/crash_modes.h"
 #include "sim/shared_machines.h"
 #include "sim/verb.h"
 #include "sim/world/faults_end.h"
@@ -53,8 +54,22 @@ static struct muster_member_set find_dependencies(const struct calls *calls,
     return found;
 }
 
+/* The other machines that call one of these. A client that hangs can hold up the rest, as with a
+ * row that it has locked. */
+static struct muster_member_set find_rivals(const struct calls *calls,
+                                            const struct muster_scenario *s,
+                                            struct muster_member_set machines)
+{
+    struct muster_member_set found = {{0}};
+    for (uint32_t p = 0; p < s->members; p++)
+        for (uint32_t q = 0; q < s->members && !muster_member_set_has(machines, p); q++)
+            if (muster_member_set_has(machines, q) && muster_member_set_has(calls[p].callees, q))
+                muster_member_set_add(&found, p);
+    return found;
+}
+
 struct reach {
-    struct muster_member_set machines;
+    struct muster_member_set machines, rivals; /* the first includes the second */
     uint32_t bystander; /* the successor's machine, if the holder does not depend on it */
     uint32_t masters;   /* a bit for each that a fault has touched */
 };
@@ -86,15 +101,19 @@ static bool touches_links(const struct muster_world *w, const struct entry_state
     return false;
 }
 
-/* A successor that starts again must take the lease like any other node. */
+/* A successor that starts again must take the lease like any other node. A rival whose
+ * connections are closed holds nothing up. */
 static bool touches_nodes(const struct muster_world *w, const struct muster_entry *e,
                           const struct entry_state *state, const struct reach *x)
 {
-    const bool ends_program = e->verb == MUSTER_DO_CRASH || e->verb == MUSTER_DO_STOP ||
-                              e->verb == MUSTER_DO_RESTART;
+    const bool ends_program =
+        e->verb == MUSTER_DO_CRASH || e->verb == MUSTER_DO_STOP || e->verb == MUSTER_DO_RESTART;
+    const bool closes =
+        ends_program && (e->verb != MUSTER_DO_CRASH || e->crash.disk == MUSTER_DISK_CACHED);
     for (uint32_t i = 0; i < state->count; i++)
         if (has_endpoint(w, x, state->found[i]) &&
-            !(ends_program && state->found[i] == x->bystander))
+            !(ends_program && state->found[i] == x->bystander) &&
+            !(closes && muster_member_set_has(x->rivals, state->found[i])))
             return true;
     return false;
 }
@@ -139,7 +158,10 @@ bool explaining_faults_exist(const void *state, const struct muster_world *w, ui
 {
     const struct muster_scenario *s = w->scenario;
     const struct muster_member_set own = find_dependencies(state, s, holder);
-    struct reach x = {muster_member_set_union(own, find_dependencies(state, s, successor)),
+    const struct muster_member_set both =
+        muster_member_set_union(own, find_dependencies(state, s, successor));
+    const struct muster_member_set rivals = find_rivals(state, s, both);
+    struct reach x = {muster_member_set_union(both, rivals), rivals,
                       muster_member_set_has(own, muster_machine_of(s, successor)) ? MUSTER_ANY
                                                                                   : successor};
     for (uint32_t i = 0; i < s->entry_count; i++)
@@ -149,8 +171,7 @@ bool explaining_faults_exist(const void *state, const struct muster_world *w, ui
     for (uint32_t p = 0; p < s->members; p++) {
         const struct calls *calls = (const struct calls *)state + p;
         const bool is_party = p == holder || p == successor;
-        if (muster_member_set_has(x.machines, p) &&
-            (calls->uses_store || (is_party && !calls->is_known)))
+        if (muster_member_set_has(both, p) && (calls->uses_store || (is_party && !calls->is_known)))
             all = (UINT32_C(1) << s->store.masters) - 1;
     }
     return 2 * (uint32_t)__builtin_popcount(x.masters & all) > s->store.masters;

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Tells whether a fault can explain that a node has lost a lease without noticing. It can if it has
  * touched that holder, has delayed its successor, or has touched what either depends on: the nodes
- * that it calls, directly or through others, or a majority of the simulated Redis masters. Where it
- * is not known whom a fault touches, or whom a node calls, the answer is yes. */
+ * that it calls, directly or through others, or a majority of the simulated Redis masters. So can
+ * a fault that leaves another client of those nodes hanging. Where it is not known whom a fault
+ * touches, or whom a node calls, the answer is yes. */
 #ifndef MUSTER_SIM_WORLD_EXPLAINING_FAULTS_H
 #define MUSTER_SIM_WORLD_EXPLAINING_FAULTS_H
 

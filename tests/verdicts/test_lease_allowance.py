@@ -29,7 +29,9 @@ def write(project, overlap, timeline=(), leads=None, **keys):
 
     leads = {'output': 'got', 'until': 'lost', 'overlap': '2s'} | (leads or {})
     groups = {'app': {'nodes': 2, 'run': ['perl', 'holder.pl', str(overlap)], 'leads': leads},
-              'lock': server('ask("disk", "x")'), 'disk': server('1'), 'other': server('1')}
+              'lock': server('ask("disk", "x")'), 'disk': server('1'), 'other': server('1'),
+              'rival': {'run': ['perl', '-e',
+                                'require "./Pair.pm"; nap(1); ask("disk", 1); idle()']}}
     return project.write('s.yaml', {'version': 2, 'seeds': 1, 'duration': '8s',
                                     'timeline': list(timeline),
                                     'cluster': {'process': 'command', 'groups': groups}} | keys)
@@ -44,9 +46,11 @@ def brief(at='4s', **keys):
     [brief(pause='other')],
     [brief(partition=[['other'], ['app1', 'app2', 'lock']])],
     [brief(crash='app2')],
+    [brief(crash='rival', disk='cached')],
     [brief(at='700ms', pause='lock')],
     [brief(store='crash', master=1)]],
-    ids=['none', 'bystander', 'bystander cut off', 'successor', 'before the term', 'one master'])
+    ids=['none', 'bystander', 'bystander cut off', 'successor', 'killed rival', 'before the term',
+         'one master'])
 def test_a_lock_that_is_granted_twice_fails(project, timeline):
     said = project.fails('run', write(project, 1, timeline, store={'masters': 3}))
     assert 'no fault explains' in said and 'grace: 2000ms' in said
@@ -57,9 +61,10 @@ def test_a_lock_that_is_granted_twice_fails(project, timeline):
     [brief(pause='app2')],
     [brief(crash='lock')],
     [brief(pause='disk')],
+    [brief(pause='rival')],
     [brief(partition=[['app1'], ['lock']])],
     [brief(store='crash', master=1), brief(store='crash', master=3)]],
-    ids=['holder', 'late successor', 'server', 'its server', 'link', 'two masters'])
+    ids=['holder', 'late successor', 'server', 'its server', 'rival', 'link', 'two masters'])
 def test_a_fault_explains_the_overlap(project, timeline):
     project.passes('run', write(project, 1, timeline, store={'masters': 3}))
 
