@@ -44,7 +44,6 @@ struct clues {
     size_t count[TOPICS];
     const char *footer[TOPICS]; /* follows its sentences; may be null */
     muster_time until; /* later records cannot show a cause */
-    bool has_read;     /* of a missing item */
 };
 
 /* Records come latest first. Returns the subject if this is its latest failure, or else null. */
@@ -76,14 +75,6 @@ static void see_sentence(struct clues *x, enum topic topic, uint32_t node, const
     struct subject *s = count(x, topic, node, sentence, false);
     if (s)
         s->sentence = sentence;
-}
-
-/* Only the latest read that has missed an item is shown. */
-static void see_read(struct clues *x, const struct muster_record *r)
-{
-    if (!x->has_read && strcmp(x->trace->property, "no_lost_items") == 0)
-        see_sentence(x, ITEM, 0, data_after(x, r, MUSTER_CLUE_ITEM));
-    x->has_read = true;
 }
 
 static void see_waits(struct clues *x)
@@ -169,6 +160,7 @@ static void read_trace(struct clues *x)
     muster_kinds_add(&kinds, MUSTER_EVENT_NET_OPENED);
     muster_kinds_add(&kinds, MUSTER_EVENT_DNS_LOOKUP);
     muster_kinds_add(&kinds, MUSTER_EVENT_OBSTACLE);
+    const struct muster_record *first_miss = NULL; /* the read that the failure names */
     for (size_t i = t->count; (i = muster_trace_find_back(t, &kinds, i)) != MUSTER_NO_RECORD;) {
         const struct muster_record *r = muster_trace_at(t, i);
         if (r->process >= t->name_count || (r->time > x->until && r->kind != MUSTER_EVENT_OBSTACLE))
@@ -178,7 +170,7 @@ static void read_trace(struct clues *x)
         else if (r->kind == MUSTER_EVENT_DNS_LOOKUP && r->data.size > 0)
             see_lookup(x, r);
         else if (muster_record_is_clue(r, MUSTER_CLUE_ITEM))
-            see_read(x, r);
+            first_miss = r;
         else if (muster_record_is_clue(r, MUSTER_CLUE_THREAD))
             see_sentence(x, THREADS, r->process, data_after(x, r, MUSTER_CLUE_THREAD));
         else if (muster_record_is_clue(r, MUSTER_CLUE_ACTION))
@@ -188,6 +180,8 @@ static void read_trace(struct clues *x)
         else if (muster_record_is_clue(r, MUSTER_CLUE_DEPENDENCY))
             see_sentence(x, DEPENDENCY, r->process, data_after(x, r, MUSTER_CLUE_DEPENDENCY));
     }
+    if (first_miss && strcmp(t->property, "no_lost_items") == 0)
+        see_sentence(x, ITEM, 0, data_after(x, first_miss, MUSTER_CLUE_ITEM));
 }
 
 /* Returns whether the failure is a hang. */
