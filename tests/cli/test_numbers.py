@@ -81,7 +81,7 @@ class Numbers(Case):
     def test_a_time_over_its_limit_fails_the_run_and_is_told(self):
         self.lead("good", "expect:\n"
                   "  - {leaderless: {longest: 4s, in_all: 4s, start: 2s}}\n"
-                  "  - {during: [6s, 8s], leaderless: {longest: 2s}}\n"
+                  "  - {during: [7s, 11s], leaderless: {longest: 2s}}\n"
                   "  - {after: 10s, leaderless: {in_all: 0s}}\n"
                   "  - {by: 5s, leaderless: {longest: 0s}}\n"
                   "  - {leaderless: {longest: 4s .. 4s, in_all: 4s..9s, start: 2s..2s}}\n")

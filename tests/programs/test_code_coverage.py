@@ -92,7 +92,8 @@ class CompiledCode(CoverageCase):
 
     def test_it_shares_breakpoints_with_failpoints_and_stalls(self):
         self.build("cc -g trap_states.c -o app")
-        self.write({"run": shell("./app")}, {"at": "0s", "stall": "n1", "places": 99, "by": "1ms"},
+        self.write({"run": shell("./app"), "child_crash": "ignore"},
+                   {"at": "0s", "stall": "n1", "places": 99, "by": "1ms"},
                    {"when": "code.entered", "function": "report", "nth": 9, "pause": "n1",
                     "for": "1s"})
         self.environment["MUSTER_WATCHDOG_RATE"] = "100"

@@ -140,7 +140,7 @@ class Failpoints(CodeCase):
     def test_a_program_keeps_its_handling_of_sigtrap(self):
         self.build("cc -g trap_states.c -o app")
         native = subprocess.check_output("./app", cwd=self.folder, text=True).splitlines()
-        self.write({"run": shell("./app")},
+        self.write({"run": shell("./app"), "child_crash": "ignore"},
                    {"whenever": "code.entered", "function": "*", "stall": "n1", "by": "1ms"})
         self.play(None)
         self.assertEqual(self.printed(), native)

@@ -167,7 +167,7 @@ def test_a_node_reads_the_share_of_one_that_is_down(project):
     file = scenario(project, ITEMS, clients=2, recovery=['app', 'client1'],
                     timeline=[{'at': '6s', 'crash': 'client2'}])
     done = operations(project, file)
-    [read] = [op for op in done if op.get('final')]
+    read = next(op for op in done if op.get('final'))
     added = {op['value'] for op in done if op['f'] == 'add' and op['ended'] < read['began']}
     assert set(read['value']) == added and len(added) >= 16
 

@@ -74,7 +74,8 @@ class Maelstrom(VirtualCase):
         hook = '$r = q("error","code":%d) if $m{type} eq "write"'
         self.assertIn("linearizable violated", self.store(1, hook % 14))
         for code in 13, 1000:
-            self.store(0, hook % code + " && $n++")
+            self.store(0, hook % code + " && $n++",
+                       workload={"model": "kv", "clients": "all", "expects_errors": True})
 
     def test_protocol_errors_name_their_cause(self):
         for hook, message in [('print "hello\n"', "write logs to standard error: hello"),

@@ -53,7 +53,7 @@ class ServerNeeds(MachineCase):
 
     def test_setting_the_clock_is_not_permitted(self):
         self.write([*PYTHON, "-c", "import time; time.clock_settime(time.CLOCK_MONOTONIC, 1)"])
-        self.assertIn("PermissionError", self.play(1))
+        self.assertIn("it failed with 'Operation not permitted'", self.play(70))
 
     def test_the_stack_has_a_fixed_room_for_the_kernels_auxiliary_vector(self):
         self.python("""

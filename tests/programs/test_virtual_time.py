@@ -261,7 +261,7 @@ class Nodes(VirtualCase):
 
     def test_faults_between_groups(self):
         groups = {"groups": {"db": {"nodes": 2, "run": SERVER, "ready": {"port": 6379}}}}
-        script = 'sleep 2; connect db2; receive; echo "$reply"; receive; echo end'
+        script = 'sleep 2; REDIS_PORT=6379 connect db2; receive; echo "$reply"; receive; echo end'
         hello = (4, "hello")
         for fault, lines in (
                 ({"crash": "db", "disk": "cached"}, [hello, (9, "end")]),

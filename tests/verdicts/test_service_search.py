@@ -252,7 +252,10 @@ def test_stretch_has_few_requests_and_restarts(project):
 @pytest.mark.slow
 def test_snapshots_and_corpus_serve_inputs_that_change_the_load(project, monkeypatch):
     monkeypatch.setenv('MUSTER_SNAPSHOTS', 'check')
-    write(project, {'app': perl(LIST)}, workload=ITEMS, fuzz={'from': '1s'},
+    # The corpus keeps a long outage, because only that makes the server print its line.
+    server = LIST.replace('{', '{ warn "long silence\\n" if $last && time - $last > 60;'
+                               '$last = time;', 1)
+    write(project, {'app': perl(server)}, workload=ITEMS, fuzz={'from': '1s'},
           **{'finally': [{'on': 'client', **perl('exit !ask("app", "list")')}]})
     assert re.search(r'(1[0-3]) runs started from a snapshot; \1 match',
                      project.passes(*fuzz(12, '--corpus', 'corpus')))
