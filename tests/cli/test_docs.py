@@ -141,7 +141,7 @@ class Figures(unittest.TestCase):
 class ReferencePages(unittest.TestCase):
     def test_they_are_what_the_program_prints(self):
         programs = os.path.dirname(PROGRAMS["muster"])
-        for page in ("config-keys", "scenario-keys", "properties", "cli"):
+        for page in ("config-keys", "scenario-keys", "properties", "fault-kinds", "cli"):
             with self.subTest(page):
                 if page == "cli" and not os.path.exists(os.path.join(programs, "musterctl")):
                     self.skipTest("the daemon's programs are not built")

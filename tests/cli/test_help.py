@@ -156,7 +156,7 @@ class Usage(Case):
         self.wrong("replay", says="no trace given")
         self.wrong("diff", "one", says="missing operand: TRACE TRACE")
         self.wrong("diff", "one", "two", "three", says="one operand too many: 'three'")
-        self.wrong("explain", says="missing operand: PROPERTY")
+        self.wrong("explain", says="missing operand: PROPERTY|FAULT")
         self.wrong("replay", "t", "--from", "soon", says="invalid value 'soon' for '--from'")
 
     def test_a_folder_without_scenarios(self):
@@ -195,7 +195,7 @@ class Tables(Case):
         for name in ("no_crash", "no_livelock", "determinism"):
             self.assertIn(name + " (safety, checked in every run)",
                           self.run_("explain", name).stdout)
-        self.assertIn("unknown property 'silense', did you mean 'silence'?",
+        self.assertIn("unknown property or fault 'silense', did you mean 'silence'?",
                       self.run_("explain", "silense", code=64).stderr)
 
     @pytest.mark.ci

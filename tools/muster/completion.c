@@ -24,7 +24,7 @@ static enum operand operand_of(const struct muster_command *c)
 {
     if (c->operands[0] == 0)
         return OPERAND_NONE;
-    if (strcmp(c->operands, "PROPERTY") == 0)
+    if (strcmp(c->operands, "PROPERTY|FAULT") == 0)
         return OPERAND_PROPERTY;
     return islower((unsigned char)c->operands[0]) ? OPERAND_WORDS : OPERAND_FILES;
 }
@@ -88,7 +88,8 @@ static void write_bash_command(const struct muster_command *c)
         write_words(c->operands);
         printf("'\n");
     } else if (operand_of(c) == OPERAND_PROPERTY) {
-        printf("        words=$(\"${COMP_WORDS[0]}\" list --properties | cut -d ' ' -f 1)\n");
+        printf(
+            "        words=$(\"${COMP_WORDS[0]}\" list --properties --faults | cut -d ' ' -f 1)\n");
     }
     printf("        case $before in\n");
     write_patterns(c, true, "return");
@@ -145,7 +146,9 @@ static void write_zsh_command(const struct muster_command *c)
     if (operand_of(c) == OPERAND_FILES)
         printf(" \\\n            '*:file:_files'");
     if (operand_of(c) == OPERAND_PROPERTY)
-        printf(" \\\n            \"1:property:($($program list --properties | cut -d ' ' -f 1))\"");
+        printf(
+            " \\\n            \"1:name:"
+               "($($program list --properties --faults | cut -d ' ' -f 1))\"");
     if (operand_of(c) == OPERAND_WORDS) {
         printf(" \\\n            '1:word:(");
         write_words(c->operands);
@@ -209,7 +212,7 @@ static void write_fish(const char *program, const char *function)
             write_words(c->operands);
             putchar('\'');
         } else if (operand_of(c) == OPERAND_PROPERTY) {
-            printf(" -a \"(%s list --properties | string split -f 1 ' ')\"", program);
+            printf(" -a \"(%s list --properties --faults | string split -f 1 ' ')\"", program);
         }
         if (operand_of(c) != OPERAND_FILES)
             putchar('\n');

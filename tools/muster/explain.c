@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster explain` prints what a property demands, why, and which assumptions it makes. */
+/* `muster explain` prints what a property demands, why, and which assumptions it makes, or what a
+ * kind of fault does. */
+#include "config/yaml/memory.h"
 #include "reports/report.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/guards.h"
+#include "tools/muster/fault_guide.h"
 #include "tools/muster/options.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #define WIDTH 78
@@ -60,24 +62,43 @@ static void explain(const struct muster_property *p, const char *when)
     print_assumptions(p->assumes);
 }
 
+static void explain_fault(const struct muster_fault_guide *f)
+{
+    printf("%s (fault)\n\n", f->name);
+    print_wrapped(f->meaning);
+    printf("\nin a timeline\n  - {%s%s}\n\nadded by the fuzzer ('muster docs fault-kinds' has the "
+           "legend)\n  to programs: %s\n  to musterd: %s\n",
+           strncmp(f->entry, "when:", 5) == 0 ? "" : "at: 5s, ", f->entry, f->for_programs,
+           f->for_musterd);
+}
+
 static int report_unknown(const struct muster_registry *registry, const char *name)
 {
-    size_t n = 0;
-    while (registry->properties[n])
+    size_t n = MUSTER_GUARDS;
+    for (const struct muster_property *const *p = registry->properties; *p; p++)
         n++;
-    const char **names = calloc(n + MUSTER_GUARDS + 1, sizeof *names);
-    for (size_t i = 0; names && i < n; i++)
-        names[i] = registry->properties[i]->name;
-    for (size_t i = 0; names && i < MUSTER_GUARDS; i++)
-        names[n + i] = muster_guards[i].name;
-    const char *near = names ? muster_suggest(name, names) : NULL;
+    for (const struct muster_property *const *p = muster_service_properties; *p; p++)
+        n++;
+    for (const struct muster_fault_guide *f = muster_fault_guide; f->name; f++)
+        n++;
+    struct muster_memory m = {0};
+    const char **names = muster_memory_take(&m, (n + 1) * sizeof *names), **next = names;
+    for (const struct muster_property *const *p = registry->properties; *p; p++)
+        *next++ = (*p)->name;
+    for (const struct muster_property *const *p = muster_service_properties; *p; p++)
+        *next++ = (*p)->name;
+    for (size_t i = 0; i < MUSTER_GUARDS; i++)
+        *next++ = muster_guards[i].name;
+    for (const struct muster_fault_guide *f = muster_fault_guide; f->name; f++)
+        *next++ = f->name;
+    const char *near = muster_suggest(name, names);
     if (near)
-        muster_options_say("unknown property '%s', did you mean '%s'?", name, near);
+        muster_options_say("unknown property or fault '%s', did you mean '%s'?", name, near);
     else
-        muster_options_say("unknown property '%s'; 'muster list --properties' lists the built-in "
-                           "ones, and a scenario's own are in its script",
+        muster_options_say("unknown property or fault '%s'; 'muster list --properties --faults' "
+                           "lists the built-in ones, and a scenario's own are in its script",
                            name);
-    free(names);
+    muster_memory_free(&m);
     return MUSTER_EXIT_USAGE;
 }
 
@@ -107,13 +128,19 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
             return 0;
         }
     }
+    for (const struct muster_fault_guide *f = muster_fault_guide; f->name; f++) {
+        if (strcmp(f->name, name) == 0) {
+            explain_fault(f);
+            return 0;
+        }
+    }
     return report_unknown(registry, name);
 }
 
 const struct muster_command muster_command_explain = {
     .name = "explain",
-    .operands = "PROPERTY",
-    .summary = "explain what a property requires and why",
+    .operands = "PROPERTY|FAULT",
+    .summary = "explain what a property requires and why, or what a fault does",
     .options = options,
     .run = run,
 };

@@ -65,9 +65,13 @@ static void print_help(void)
            "test distributed systems on a simulated clock, network and disk\n");
     if (find_command("test"))
         printf("\nstart with the guide, which 'muster docs README' lists, or:\n"
-               "  1. describe your service   muster new -- ./server\n"
-               "  2. break it                muster fuzz scenario.yaml\n"
-               "  3. keep the finding in CI  muster run findings\n");
+               "  1. describe your service, with a request that writes and one that reads\n"
+               "       muster new --write 'POST http://app:8000/$ID' \\\n"
+               "                  --read 'GET http://app:8000/' -- ./server\n"
+               "  2. look for faults that make it lose a write\n"
+               "       muster fuzz scenario.yaml\n"
+               "  3. keep the findings as regression tests\n"
+               "       muster run findings\n");
     for (size_t i = 0; i < GROUPS; i++) {
         printf("\n%s:\n", groups[i].title);
         for (const char *const *name = groups[i].names; *name; name++)
