@@ -24,8 +24,19 @@
 #define TEXT(x, ...) muster_tool_format((x)->memory, __VA_ARGS__)
 
 enum topic {
-    START, ITEM, CAUSE, DEPENDENCY, THREADS, ACTIONS, DAMAGE, STOPPED, WAITS, ERRORS, REFUSALS,
-    LOOKUPS, TOPICS
+    START,
+    ITEM,
+    CAUSE,
+    DEPENDENCY,
+    THREADS,
+    ACTIONS,
+    DAMAGE,
+    STOPPED,
+    WAITS,
+    ERRORS,
+    REFUSALS,
+    LOOKUPS,
+    TOPICS
 };
 
 /* A file, port or host name, as one node has met it. */
@@ -43,7 +54,7 @@ struct clues {
     struct subject subject[TOPICS][SUBJECTS_MAX];
     size_t count[TOPICS];
     const char *footer[TOPICS]; /* follows its sentences; may be null */
-    muster_time until; /* later records cannot show a cause */
+    muster_time until;          /* later records cannot show a cause */
 };
 
 /* Records come latest first. Returns the subject if this is its latest failure, or else null. */
@@ -110,9 +121,10 @@ static void see_damage(struct clues *x)
                          TEXT(x, "%s: on %s, %s", is_confirmed ? "cause" : "unconfirmed suspect",
                               x->trace->names[f->node], f->text));
     if (x->count[CAUSE] > 0)
-        x->footer[CAUSE] = named.count == 1
-            ? "the run fails like this if only that file is damaged, and not if it survives"
-            : "the run fails like this if only those files are damaged, and not if they survive";
+        x->footer[CAUSE] =
+            named.count == 1
+                ? "the run fails like this if only that file is damaged, and not if it survives"
+                : "the run fails like this if only those files are damaged, and not if they survive";
     if (x->count[DAMAGE] > 0 && state == MUSTER_BLAME_UNFINISHED)
         x->footer[DAMAGE] = "`muster shrink` tests suspects by experiment, if its time allows";
 }
@@ -160,7 +172,7 @@ static void read_trace(struct clues *x)
     muster_kinds_add(&kinds, MUSTER_EVENT_NET_OPENED);
     muster_kinds_add(&kinds, MUSTER_EVENT_DNS_LOOKUP);
     muster_kinds_add(&kinds, MUSTER_EVENT_OBSTACLE);
-    const struct muster_record *first_miss = NULL; /* the read that the failure names */
+    size_t first_miss = MUSTER_NO_RECORD; /* the read that the failure names */
     for (size_t i = t->count; (i = muster_trace_find_back(t, &kinds, i)) != MUSTER_NO_RECORD;) {
         const struct muster_record *r = muster_trace_at(t, i);
         if (r->process >= t->name_count || (r->time > x->until && r->kind != MUSTER_EVENT_OBSTACLE))
@@ -170,7 +182,7 @@ static void read_trace(struct clues *x)
         else if (r->kind == MUSTER_EVENT_DNS_LOOKUP && r->data.size > 0)
             see_lookup(x, r);
         else if (muster_record_is_clue(r, MUSTER_CLUE_ITEM))
-            first_miss = r;
+            first_miss = i;
         else if (muster_record_is_clue(r, MUSTER_CLUE_THREAD))
             see_sentence(x, THREADS, r->process, data_after(x, r, MUSTER_CLUE_THREAD));
         else if (muster_record_is_clue(r, MUSTER_CLUE_ACTION))
@@ -180,8 +192,8 @@ static void read_trace(struct clues *x)
         else if (muster_record_is_clue(r, MUSTER_CLUE_DEPENDENCY))
             see_sentence(x, DEPENDENCY, r->process, data_after(x, r, MUSTER_CLUE_DEPENDENCY));
     }
-    if (first_miss && strcmp(t->property, "no_lost_items") == 0)
-        see_sentence(x, ITEM, 0, data_after(x, first_miss, MUSTER_CLUE_ITEM));
+    if (first_miss != MUSTER_NO_RECORD && strcmp(t->property, "no_lost_items") == 0)
+        see_sentence(x, ITEM, 0, data_after(x, muster_trace_at(t, first_miss), MUSTER_CLUE_ITEM));
 }
 
 /* Returns whether the failure is a hang. */
@@ -211,10 +223,10 @@ static bool collect(struct clues *x)
 static const char **add_topic(struct clues *x, enum topic topic, const char **next)
 {
     static const char *const plurals[TOPICS] = {
-        [ITEM] = "such reads",        [CAUSE] = "such files",     [DEPENDENCY] = "such exits",
-        [THREADS] = "dead threads",   [DAMAGE] = "damaged files", [STOPPED] = "stopped calls",
-        [WAITS] = "silent peers",     [ERRORS] = "repeated errors",
-        [REFUSALS] = "refused ports", [LOOKUPS] = "failed lookups"};
+        [ITEM] = "such reads",       [CAUSE] = "such files",       [DEPENDENCY] = "such exits",
+        [THREADS] = "dead threads",  [DAMAGE] = "damaged files",   [STOPPED] = "stopped calls",
+        [WAITS] = "silent peers",    [ERRORS] = "repeated errors", [REFUSALS] = "refused ports",
+        [LOOKUPS] = "failed lookups"};
     size_t left = topic == ACTIONS || topic == CAUSE ? LISTED_MAX : SHOWN_MAX;
     for (struct subject *s = x->subject[topic]; s < x->subject[topic] + x->count[topic]; s++) {
         if (!s->sentence)
@@ -236,9 +248,9 @@ static const char **add_topic(struct clues *x, enum topic topic, const char **ne
 const char *const *muster_clues_find(const struct muster_trace *t, struct muster_memory *m)
 {
     /* Most power failures damage files that no program misses, and that explain no hang. */
-    static const enum topic order_of_hang[TOPICS] = {
-        START, CAUSE, DEPENDENCY, THREADS, ITEM,     ACTIONS,
-        WAITS, STOPPED, ERRORS,   DAMAGE,  REFUSALS, LOOKUPS};
+    static const enum topic order_of_hang[TOPICS] = {START,  CAUSE,   DEPENDENCY, THREADS,
+                                                     ITEM,   ACTIONS, WAITS,      STOPPED,
+                                                     ERRORS, DAMAGE,  REFUSALS,   LOOKUPS};
     const char **all = muster_memory_take(m, (TOPICS * (LISTED_MAX + 2) + 1) * sizeof *all);
     const char **next = all;
     if (!t->property)

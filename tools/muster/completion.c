@@ -146,8 +146,7 @@ static void write_zsh_command(const struct muster_command *c)
     if (operand_of(c) == OPERAND_FILES)
         printf(" \\\n            '*:file:_files'");
     if (operand_of(c) == OPERAND_PROPERTY)
-        printf(
-            " \\\n            \"1:name:"
+        printf(" \\\n            \"1:name:"
                "($($program list --properties --faults | cut -d ' ' -f 1))\"");
     if (operand_of(c) == OPERAND_WORDS) {
         printf(" \\\n            '1:word:(");
