@@ -17,9 +17,10 @@ struct connection {
     uint64_t id, peer, port;
     uint32_t node;
     muster_time opened;
-    muster_time asked; /* its last request, if nothing has come back since; else 0 */
-    bool was_answered; /* ever; a stream may have only one direction */
-    const char *loss;  /* how it was lost without notice, or null */
+    muster_time asked;       /* its last request, if nothing has come back since; else 0 */
+    muster_time first_asked; /* the first of those requests */
+    bool was_answered;       /* ever; a stream may have only one direction */
+    const char *loss;        /* how it was lost without notice, or null */
 };
 
 struct scan {
@@ -35,8 +36,9 @@ static void see_traffic(struct scan *x, const struct muster_record *r)
         if (r->net_opened.accepted)
             return;
         struct connection *c = muster_memory_take(x->memory, sizeof *c);
-        *c = (struct connection){x->open, r->connection, r->net_opened.peer,
-                                 r->net_opened.peer_port, r->process, r->time};
+        *c = (struct connection){
+            x->open,    r->connection, r->net_opened.peer, r->net_opened.peer_port,
+            r->process, r->time};
         x->open = c;
         return;
     }
@@ -47,6 +49,8 @@ static void see_traffic(struct scan *x, const struct muster_record *r)
     if (!c)
         return;
     if (r->kind == MUSTER_EVENT_NET_SENT) {
+        if (!c->asked)
+            c->first_asked = r->time;
         if (!c->asked || !c->loss) /* on a live connection, earlier data may have needed no reply */
             c->asked = r->time;
     } else if (r->kind == MUSTER_EVENT_NET_RECEIVED) {
@@ -112,10 +116,10 @@ static struct muster_open_wait *describe(const struct muster_trace *t, const str
     wait->peer = muster_tool_format(m, "%s:%" PRIu64,
                                     c->peer < t->members ? t->names[c->peer] : "store", c->port);
     if (c->asked)
-        wait->sentence = muster_tool_format(m, "%s has had no reply from %s since %s%s%s", name,
-                                            wait->peer, muster_clue_time(c->asked, m),
-                                            c->loss ? ", on a connection " : "",
-                                            c->loss ? c->loss : "");
+        wait->sentence =
+            muster_tool_format(m, "%s has had no reply from %s since %s%s%s", name, wait->peer,
+                               muster_clue_time(c->first_asked, m),
+                               c->loss ? ", on a connection " : "", c->loss ? c->loss : "");
     else
         wait->sentence = muster_tool_format(m, "%s still holds a connection to %s %s", name,
                                             wait->peer, c->loss);
