@@ -2,10 +2,11 @@
 /* Bytes as printable text: see printable.h. */
 #include "reports/printable.h"
 
+#include "config/yaml/color_codes.h"
 #include "config/yaml/inert_text.h"
 #include "trace/plain_bytes.h"
 
-void muster_printable_add(struct muster_text *t, struct muster_bytes bytes, char other)
+static void add_plain(struct muster_text *t, struct muster_bytes bytes, char other)
 {
     if (!muster_text_is_cut(t)) {
         const size_t space = t->size - 1 - t->length;
@@ -23,6 +24,19 @@ void muster_printable_add(struct muster_text *t, struct muster_bytes bytes, char
         to[size] = 0;
     }
     t->length += bytes.size;
+}
+
+void muster_printable_add(struct muster_text *t, struct muster_bytes bytes, char other)
+{
+    for (size_t i = 0; i < bytes.size;) {
+        const size_t color = muster_color_length(bytes.at + i, bytes.size - i);
+        if (color > 0) {
+            add_plain(t, (struct muster_bytes){bytes.at, i}, other);
+            bytes = (struct muster_bytes){bytes.at + i + color, bytes.size - i - color};
+        }
+        i = color > 0 ? 0 : i + 1;
+    }
+    add_plain(t, bytes, other);
 }
 
 void muster_printable_add_integer(struct muster_text *t, int64_t value)

@@ -5,7 +5,8 @@
 
 #include "core/base/text.h"
 
-/* Append bytes to a text, with `other` for each that is not printable UTF-8. */
+/* Append bytes to a text, without color codes, and with `other` for each that is not printable
+ * UTF-8. */
 void muster_printable_add(struct muster_text *t, struct muster_bytes bytes, char other);
 /* Append a number in decimal, with its sign. */
 void muster_printable_add_integer(struct muster_text *t, int64_t value);

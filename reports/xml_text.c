@@ -2,13 +2,19 @@
 /* See xml_text.h. */
 #include "reports/xml_text.h"
 
+#include "config/yaml/color_codes.h"
 #include "config/yaml/inert_text.h"
 
 #include <string.h>
 
 void muster_xml_text(FILE *out, const char *text, bool attribute)
 {
-    for (const char *at = text; *at;) {
+    for (const char *at = text, *const end = text + strlen(text); at < end;) {
+        const size_t color = muster_color_length(at, (size_t)(end - at));
+        if (color > 0) {
+            at += color;
+            continue;
+        }
         const size_t n = *at == '\t' || *at == '\n' ? 1 : muster_inert_length(at, strnlen(at, 4));
         if (*at == '&')
             fputs("&amp;", out);

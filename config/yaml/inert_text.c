@@ -2,6 +2,7 @@
 /* Inert user text: see inert_text.h. */
 #include "config/yaml/inert_text.h"
 
+#include "config/yaml/color_codes.h"
 #include "config/yaml/memory.h"
 #include "config/yaml/utf8.h"
 
@@ -44,7 +45,8 @@ void muster_inert_vprintf(FILE *out, const char *format, va_list ap)
         size = vasprintf(&text, format, ap);
     if (size < 0)
         muster_memory_short();
-    const char *const end = text + size, *pending = text;
+    /* This comes first, because the text around a color could join into a CI command. */
+    const char *const end = text + muster_colors_remove(text, (size_t)size), *pending = text;
     bool leading = true; /* runners skip Unicode spaces, so only ASCII ends the indentation */
     for (const char *at = text; at < end;) {
         size_t length =

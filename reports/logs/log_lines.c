@@ -57,16 +57,12 @@ void muster_log_print_time(FILE *out, muster_time time)
             time / MUSTER_MILLISECOND % 1000);
 }
 
-/* Colors are removed first, because the text around one could join into a CI command. */
 static void print_output(FILE *out, const char *node, char mark, struct muster_bytes line)
 {
     const size_t size = sizeof "\\x00" * (line.size + 1);
     struct muster_text text = muster_text_in(muster_memory_need(size), size);
     for (size_t i = 0; i < line.size; i++) {
-        const size_t color = muster_log_color_length(line.at + i, line.size - i);
-        if (color > 0)
-            i += color - 1;
-        else if (line.at[i] == 0 || line.at[i] == '\n')
+        if (line.at[i] == 0 || line.at[i] == '\n')
             muster_text_add(&text, line.at[i] ? "\\x0a" : "\\x00");
         else
             muster_text_add_bytes(&text, (struct muster_bytes){line.at + i, 1});

@@ -2,6 +2,7 @@
 /* See wording.h. */
 #include "reports/logs/wording.h"
 
+#include "config/yaml/color_codes.h"
 #include "core/base/text.h"
 #include "sim/coverage/word_class.h"
 #include "trace/inline_xxhash.h"
@@ -10,16 +11,6 @@
 #include <ctype.h>
 
 #define WORDS_MAX 24
-
-size_t muster_log_color_length(const uint8_t *text, size_t size)
-{
-    size_t n = 2;
-    if (size < 3 || text[0] != '\033' || text[1] != '[')
-        return 0;
-    while (n < size && text[n] >= '0' && text[n] <= ';')
-        n++;
-    return n < size && text[n] == 'm' ? n + 1 : 0;
-}
 
 static bool is_variable(struct muster_bytes word, const char *const *nodes, uint32_t count)
 {
@@ -45,7 +36,7 @@ uint64_t muster_line_wording(struct muster_bytes line, const char *const *nodes,
     uint64_t hash = 0;
     for (size_t at = 0, words = 0; at < line.size && words < WORDS_MAX;) {
         struct muster_bytes word = {line.at + at, 0};
-        const size_t color = muster_log_color_length(word.at, line.size - at);
+        const size_t color = muster_color_length(word.at, line.size - at);
         while (at + word.size < line.size && is_word_byte(word.at[word.size]))
             word.size++;
         at += word.size > 0 ? word.size : color > 0 ? color : 1;

@@ -12,9 +12,6 @@
 /* The kind of a line of output, in a run of real programs. */
 #define MUSTER_LOG_LINE (MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED)
 
-/* The bytes of the color code that a text begins with, or 0. */
-size_t muster_log_color_length(const uint8_t *text, size_t size);
-
 #define MUSTER_WORDINGS_SLOTS (1 << 16)
 
 /* A set of wordings; empty when zeroed. It has no pointers, so processes can share it. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Makes the story of a trace out of its parts. */
 #include "reports/story/teller.h"
+#include "config/yaml/color_codes.h"
 #include "config/yaml/inert_text.h"
 
 #include <stdarg.h>
@@ -20,6 +21,7 @@ const char *tell(struct teller *t, const char *format, ...)
     va_start(ap, format);
     vsnprintf(room, sizeof room, format, ap);
     va_end(ap);
+    (void)muster_colors_remove(room, strlen(room));
     muster_inert_comment(room);
     return muster_memory_copy(t->memory, room, strlen(room));
 }

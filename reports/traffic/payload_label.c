@@ -2,6 +2,7 @@
 /* See payload_label.h. Each labeler returns false if the payload is not of its protocol. */
 #include "reports/traffic/payload_label.h"
 
+#include "config/yaml/color_codes.h"
 #include "config/yaml/inert_text.h"
 
 #include <assert.h>
@@ -100,8 +101,9 @@ static void add_printable(struct muster_text *t, struct muster_bytes data)
                 gap = " ";
             }
         }
-        take(&data, 1);
-        gap = t->length > before ? "·" : " ";
+        const size_t color = muster_color_length(data.at, data.size);
+        take(&data, color > 0 ? color : 1);
+        gap = color > 0 ? gap : t->length > before ? "·" : " ";
     }
 }
 

@@ -2,6 +2,7 @@
 /* See view_tables.h. */
 #include "reports/viewer_data/view_tables.h"
 
+#include "config/yaml/color_codes.h"
 #include "config/yaml/inert_text.h"
 #include "reports/logs/log_lines.h"
 #include "reports/traffic/deliveries.h"
@@ -40,7 +41,7 @@ static void put_string(FILE *out, struct muster_bytes text, bool is_log)
     fputs(",\"", out);
     for (size_t i = 0, step; i < text.size; i += step > 0 ? step : 1) {
         const uint8_t *at = text.at + i;
-        if (is_log && (step = muster_log_color_length(at, text.size - i)) > 0)
+        if (is_log && (step = muster_color_length(at, text.size - i)) > 0)
             continue;
         step = muster_inert_length((const char *)at, text.size - i);
         if (step > 1 || (is_log && *at == '/'))
