@@ -29,7 +29,7 @@ jobs:
         run: |
           apt-get update && apt-get upgrade -y
           apt-get install -y --no-install-recommends git ca-certificates
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - name: Compare the tag with the version
         if: github.ref_type == 'tag'
@@ -41,7 +41,7 @@ jobs:
           tools/release build-release
           tools/test-release build-release
           tools/package --test-only build-release
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release-${{ runner.arch }}
           path: build-release
@@ -53,7 +53,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: {path: artifacts, pattern: release-*}
       - name: Create a draft release
         env:

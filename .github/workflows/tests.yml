@@ -36,10 +36,10 @@ jobs:
       options: --privileged --init # tests mount file systems, and leave orphans to reap
     steps:
       - run: apt-get update && apt-get upgrade -y && apt-get install -y git ca-certificates bzip2 ccache
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {persist-credentials: false, fetch-depth: 0} # tests read earlier releases
       - run: chown -R root .
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             ~/.cache/ccache
@@ -49,13 +49,13 @@ jobs:
             build-${{ matrix.parts }}-
             build-
       - if: matrix.parts == 'release'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
       - env:
           PARTS: ${{ matrix.parts }}
           CCACHE_MAXSIZE: 500M
         run: echo "$PARTS" | xargs .ci/run
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ strategy.job-index }}
           path: build/meson-logs

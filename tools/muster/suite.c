@@ -42,7 +42,7 @@ static bool selects_any(const struct muster_suite *s, const char *tag, const cha
 {
     const struct muster_suite_request one = {.tags = {tag}, .names = {name}};
     for (const struct muster_suite_entry *e = s->at; e < s->at + s->count; e++)
-        if (has_wanted_name(e->path, e->name, &one) &&
+        if (has_wanted_name(e->path, e->scenario ? e->scenario->name : NULL, &one) &&
             (!e->scenario || has_wanted_tag(e->scenario, &one)))
             return true;
     muster_options_say("warning: the %s '%s' selects no scenario", tag ? "tag" : "name",
@@ -117,19 +117,19 @@ static char *make_trace_name(const struct muster_suite *s, const char *name)
         if (!strchr("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-", *c) ||
             (c == base && (*c == '.' || *c == '-')))
             *c = '_';
-    for (uint32_t copy = 2, i = 0; base && i < s->count;) {
-        if (!s->at[i].trace_name || strcmp(s->at[i].trace_name, base) != 0) {
+    char *unique = base ? strdup(base) : NULL;
+    for (uint32_t copy = 2, i = 0; unique && i < s->count;) {
+        if (!s->at[i].trace_name || strcmp(s->at[i].trace_name, unique) != 0) {
             i++;
             continue;
         }
-        free(base);
-        if (asprintf(&base, "%s.%u", name, (unsigned)copy++) < 0)
-            return NULL;
-        for (char *c = base; *c; c++)
-            *c = *c == '/' ? '_' : *c;
+        free(unique);
+        if (asprintf(&unique, "%s.%u", base, (unsigned)copy++) < 0)
+            unique = NULL;
         i = 0;
     }
-    return base;
+    free(base);
+    return unique;
 }
 
 /* A script that replaces another is loaded as if it stood beside the scenario; complaints are to
@@ -285,6 +285,24 @@ static void load_item(struct muster_suite *s, struct muster_suite_item item, con
     e->seed_count = item.seed_count;
 }
 
+/* CI services keep only one test of a name, and `muster new` gives every scenario the same. */
+static void tell_namesakes_apart(struct muster_suite *s)
+{
+    for (struct muster_suite_entry *e = s->at; e < s->at + s->count; e++) {
+        bool has_namesake = false;
+        for (const struct muster_suite_entry *k = s->at; e->name && k < s->at + s->count; k++)
+            has_namesake |= k->scenario && strcmp(k->scenario->name, e->scenario->name) == 0 &&
+                            strcmp(k->path, e->path) != 0;
+        char *name;
+        if (!has_namesake)
+            continue;
+        if (asprintf(&name, "%s%s", e->path, e->name + strlen(e->scenario->name)) < 0)
+            muster_memory_short();
+        free(e->name);
+        e->name = name;
+    }
+}
+
 static void free_entries(struct muster_suite *s)
 {
     for (uint32_t i = 0; i < s->count; i++) {
@@ -326,6 +344,7 @@ void muster_suite_load(struct muster_suite *s, const struct muster_suite_request
             load_item(s, item, item.change, request);
         }
     }
+    tell_namesakes_apart(s);
 }
 
 void muster_suite_free(struct muster_suite *s)

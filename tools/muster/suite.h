@@ -26,7 +26,7 @@ struct muster_suite_entry {
     uint32_t problem_count;
     bool unreadable; /* … and whether the file could not be read */
     struct muster_warnings warnings;
-    char *name;            /* of the scenario, and what was changed in its config */
+    char *name; /* of the scenario (its path if another has that name), and what was changed */
     const char *change;    /* as in the request; null: nothing */
     const char *process;   /* the same */
     const uint64_t *seeds; /* of its item; count 0: none are chosen */

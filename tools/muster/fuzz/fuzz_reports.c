@@ -235,6 +235,15 @@ static void add_error(struct rows *rows, int code, const char *problem)
                                                    : "the campaign had an error; see its output"};
 }
 
+/* Unlike a frame's own name, this tells namesakes and the values of `--with` apart. */
+static const char *name_of(const struct muster_fuzz_command *c, uint32_t frame)
+{
+    for (uint32_t i = 0; i < c->suite.count; i++)
+        if (c->suite.at[i].name && c->suite.at[i].scenario == c->campaign.frames[frame].scenario)
+            return c->suite.at[i].name;
+    return c->campaign.frames[frame].name;
+}
+
 /* Give the last row the notes of a scenario. */
 static void add_notes(struct rows *rows, const struct muster_fuzz_command *c, uint32_t frame)
 {
@@ -253,8 +262,11 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
         const struct muster_fuzz_finding *f = &x->findings[i];
         if (!is_distinct(f))
             continue;
+        const bool is_of_frame =
+            f->frame < x->frame_count && strcmp(f->scenario, x->frames[f->frame].name) == 0;
+        const char *name = is_of_frame ? name_of(c, f->frame) : f->scenario; /* a stored input's */
         explained = muster_more_severe(explained, f->code);
-        add_row(rows, f->scenario, f->property, f->path[0] ? f->path : f->aside,
+        add_row(rows, name, f->property, f->path[0] ? f->path : f->aside,
                 f->count, (struct muster_report_run){
                     .seed = f->seed, .code = f->code, .done = true, .failure = failure_of(x, f)});
         name_case(rows, id_of_finding(f));
@@ -271,7 +283,7 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
         const struct muster_fuzz_unjudged *e = &x->unjudged[i];
         if (e->count == 0)
             continue;
-        add_row(rows, x->frames[e->frame].name, "excused", e->path, e->count,
+        add_row(rows, name_of(c, e->frame), "excused", e->path, e->count,
                 (struct muster_report_run){.seed = x->request.first});
         rows->at[rows->count - 1].case_name = muster_unjudged_kinds[i].name;
     }
@@ -280,7 +292,7 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
         if (t->failed > 0)
             continue;
         const struct muster_report_run run = {.seed = x->request.first, .done = t->exercised};
-        add_row(rows, x->frames[i].name, "fuzzing", "", t->runs, run);
+        add_row(rows, name_of(c, i), "fuzzing", "", t->runs, run);
         add_notes(rows, c, i);
     }
     if (code != explained)
