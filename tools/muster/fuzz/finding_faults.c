@@ -78,22 +78,43 @@ uint32_t muster_fuzz_added_variants(const struct muster_finding_file *file)
     return variants;
 }
 
+/* A finding needs such a fault only if a milder one, which a campaign would still add, does not do.
+ * Returns false for the other faults. */
+static bool make_milder(struct muster_entry *e)
+{
+    const muster_fault_set kind = muster_fault_only(muster_fault_of(e));
+    if (!(kind & MUSTER_FAULTS_WITH_MILDER))
+        return false;
+    if (e->verb == MUSTER_DO_CRASH) {
+        e->crash.disk = MUSTER_DISK_KEPT;
+        return true;
+    }
+    if (e->verb == MUSTER_DO_RESET)
+        e->reset.reply = MUSTER_REPLY_LOST;
+    else
+        e->store.fault = MUSTER_STORE_RESET;
+    e->lasts = 0;
+    return true;
+}
+
 /* Returns whether that has changed what the entry does. */
 static bool exclude(struct muster_entry *e, struct muster_fault_list excluded,
                     const struct muster_scenario *s)
 {
     const struct muster_entry before = *e;
     e->optional = true;
-    if ((excluded.kinds & muster_fault_only(muster_fault_of(e))) ||
+    if (((excluded.kinds & muster_fault_only(muster_fault_of(e))) && !make_milder(e)) ||
         ((excluded.variants & MUSTER_VARIANT_BURST) && is_burst(e)))
         e->at = s->duration + 1; /* it never fires, and the others keep their numbers */
     if (excluded.variants & MUSTER_VARIANT_LONG_OUTAGE)
         e->lasts = muster_time_min(e->lasts, muster_fuzz_ordinary_length(s));
-    if ((excluded.variants & MUSTER_CRASH_POWER_LOSS) && muster_fault_of(e) == MUSTER_FAULT_CRASH)
+    if ((excluded.variants & MUSTER_CRASH_POWER_LOSS) && e->verb == MUSTER_DO_CRASH &&
+        e->crash.disk != MUSTER_DISK_GONE)
         e->crash.disk = MUSTER_DISK_CACHED;
     if (excluded.variants & MUSTER_CRASH_NEW_ADDRESS)
         e->new_address = false;
     return e->at != before.at || e->lasts != before.lasts || e->new_address != before.new_address ||
+           muster_fault_of(e) != muster_fault_of(&before) ||
            (e->verb == MUSTER_DO_CRASH && e->crash.disk != before.crash.disk);
 }
 

@@ -115,6 +115,10 @@ void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_f
 muster_dur muster_fuzz_ordinary_length(const struct muster_scenario *s);
 /* MUSTER_VARIANT_* for the bursts and long outages that a saved finding adds to its scenario. */
 uint32_t muster_fuzz_added_variants(const struct muster_finding_file *file);
+/* Without these, an ordinary crash or a broken connection still takes their place. */
+#define MUSTER_FAULTS_WITH_MILDER                                                                  \
+    (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(NO_REPLY) | FAULT(STORE_CRASH) |                \
+     FAULT(STORE_FAILOVER) | FAULT(STORE_RESTORE))
 /* Whether a saved finding passes without these faults. False if there is no time for that run. */
 bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fault_list faults);
 

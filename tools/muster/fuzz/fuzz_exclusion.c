@@ -10,7 +10,8 @@
     (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(TWIN) | FAULT(CLOCK_STEP) | FAULT(CLOCK_WALL) | \
      FAULT(CLOCK_STORE) | FAULT(STORE_FLUSHALL) | FAULT(STORE_EVICT) | FAULT(STORE_RESTORE) |      \
      FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE) | FAULT(DISK_ROT) | FAULT(DISK_LOST) |            \
-     FAULT(DISK_RESTORE))
+     FAULT(DISK_RESTORE) | FAULT(NO_REPLY))
+#define CRASHES (FAULT(CRASH) | FAULT(CRASH_TORN) | FAULT(CRASH_LOST))
 
 /* Among the variants: there was no time to run the finding without its burst or long outage. */
 #define UNTESTED (1U << 31)
@@ -21,6 +22,8 @@ static uint32_t find_variants(const struct muster_fuzz *x, const struct muster_f
     struct muster_sources sources = {0};
     struct muster_scenario *s = muster_scenario_load(f->path, &sources, x->registry, &unheard);
     uint32_t variants = s ? muster_crash_variants_used(s) : 0;
+    if (f->faults & ~f->debatable.kinds & FAULT(CRASH_TORN))
+        variants |= MUSTER_CRASH_POWER_LOSS;
     const bool has_files = x->turns[f->frame].uses_disk;
     /* Suggest kills instead of power failures only if they differ, and are allowed. */
     if (!s || s->disk_model == MUSTER_MODEL_DURABLE || !has_files ||
@@ -60,11 +63,12 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
         return;
     const bool forgets = frame->scenario->store.persistence != MUSTER_PERSIST_ALWAYS;
     const muster_fault_set kinds = f->faults & (DEBATABLE | (forgets ? FAULT(STORE_CRASH) : 0));
-    const uint32_t variants =
-        (f->faults & FAULT(CRASH)) ? find_variants(x, f) & frame->crash_variants : 0;
+    /* The shrinker has tried a crash that is not torn, but no other milder fault. */
+    const bool is_evident = is_minimal && (!(f->faults & MUSTER_FAULTS_WITH_MILDER & ~CRASHES) ||
+                                           muster_budget_left() == 0);
     for (muster_fault_set left = kinds; left; left &= left - 1) {
         const struct muster_fault_list one = {.kinds = muster_fault_only(muster_fault_first(left))};
-        if ((is_minimal && one.kinds == f->faults) || muster_fuzz_needs(file, one))
+        if ((is_evident && one.kinds == f->faults) || muster_fuzz_needs(file, one))
             f->debatable.kinds |= one.kinds;
     }
     /* One wipe can stand in for another, in this finding and in the next campaign. */
@@ -72,6 +76,8 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
     if ((f->debatable.kinds & wipes.kinds) ||
         (muster_fault_set_size(wipes.kinds) > 1 && muster_fuzz_needs(file, wipes)))
         f->debatable.kinds |= MUSTER_STORE_WIPES & frame->base->possible;
+    const uint32_t variants =
+        (f->faults & CRASHES) ? find_variants(x, f) & frame->crash_variants : 0;
     for (uint32_t bit = 1; bit <= variants; bit <<= 1)
         if ((variants & bit) && muster_fuzz_needs(file, (struct muster_fault_list){0, bit}))
             f->debatable.variants |= bit;
