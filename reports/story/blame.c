@@ -23,7 +23,8 @@ struct search {
     char symptom[MUSTER_SYMPTOM_SIZE];
     muster_dur cost, left;
     muster_time after; /* all files survive later crashes; 0: no such time */
-    bool has_passed;   /* the latest run */
+    enum muster_spared_part part;
+    bool has_passed; /* the latest run */
     bool is_over; /* a run was left out or had no verdict, so no result holds */
 };
 
@@ -56,7 +57,7 @@ static bool fails_if_spared(struct search *x, enum spare how, uint32_t groups)
 {
     struct muster_spared_files spared = {
         muster_memory_take(&x->memory, x->files.count * sizeof *spared.listed),
-        .spares_listed = how == ONLY_THESE, .after = x->after};
+        .spares_listed = how == ONLY_THESE, .after = x->after, .part = x->part};
     const struct muster_experiment e = {&x->scenario, x->trace->seed, MUSTER_FOR_REPORT,
                                         .options.spared = &spared,
                                         .snapshot = {x->text.text, x->text.registry,
@@ -160,6 +161,34 @@ static muster_time drop_needless_crashes(struct search *x)
     return last;
 }
 
+/* must_pass: another failure does not count, because the run passes without any damage. */
+static bool helps(struct search *x, enum muster_spared_part part, bool must_pass)
+{
+    x->part = part;
+    const bool fails = fails_if_spared(x, ALL_OTHERS, 0);
+    x->part = MUSTER_SPARE_NO_PART;
+    return must_pass ? x->has_passed : !fails;
+}
+
+/* A lost name hides what has become of the content, and an earlier file may be back under that
+ * name. So only experiments tell which sync is missing then. */
+static uint32_t find_missing_syncs(struct search *x, bool must_pass)
+{
+    bool lost_content = false, lost_name = false;
+    for (uint32_t i = 0; i < x->files.count; i++) {
+        lost_content |= x->is_needed[i] && x->files.at[i].of_content;
+        lost_name |= x->is_needed[i] && x->files.at[i].of_name;
+    }
+    if (!lost_name)
+        return MUSTER_SYNC_OF_FILE;
+    const uint32_t syncs = lost_content && helps(x, MUSTER_SPARE_CONTENTS, must_pass)
+                               ? MUSTER_SYNC_OF_FILE
+                           : helps(x, MUSTER_SPARE_NAMES, must_pass)
+                               ? MUSTER_SYNC_OF_DIRECTORY
+                               : MUSTER_SYNC_OF_FILE | MUSTER_SYNC_OF_DIRECTORY;
+    return x->is_over ? 0 : syncs;
+}
+
 /* A file that survives can hide the failure behind another, as a stale lock file does. So the
  * experiments prove something only if one passes: that with all files spared, or with the needed
  * ones. If other damage is enough too, those are no cause, but they are the best suspects. */
@@ -174,8 +203,10 @@ static struct muster_blame find_blame(struct search *x)
     is_enough &= passes_without_damage || (goes_away && x->has_passed);
     if (!is_enough || !goes_away)
         blame.state = x->is_over ? MUSTER_BLAME_UNFINISHED : MUSTER_BLAME_INCONCLUSIVE;
-    if (is_enough && goes_away)
+    if (is_enough && goes_away) {
+        blame.syncs = find_missing_syncs(x, passes_without_damage);
         drop_needless_nodes(x);
+    }
     blame.until = is_enough ? drop_needless_crashes(x) : 0;
     for (uint32_t i = 0; is_enough && i < x->files.count && blame.count < MUSTER_BLAMED_MAX; i++)
         if (x->is_needed[i])

@@ -3,7 +3,8 @@
  * needs, by repeating the run with some of them spared (sim/scenario/spared_files.h).
  *
  * Files are to blame if the run fails in the same way when only they are damaged, and does not when
- * only they survive. It must also pass if they survive, or if all files do. */
+ * only they survive. It must also pass if they survive, or if all files do. Further runs spare
+ * only contents or only names, to tell whether the file or its directory lacks a sync. */
 #ifndef MUSTER_REPORTS_STORY_BLAME_H
 #define MUSTER_REPORTS_STORY_BLAME_H
 

@@ -3,9 +3,11 @@
 #include "reports/story/clues.h"
 
 #include "config/yaml/inert_text.h"
+#include "reports/story/id_trail.h"
 #include "reports/story/impossible_read.h"
 #include "reports/story/lasting_errors.h"
 #include "reports/story/lost_item.h"
+#include "reports/story/missing_sync.h"
 #include "reports/story/open_waits.h"
 #include "reports/story/stopped_calls.h"
 #include "reports/story/suspect_files.h"
@@ -18,7 +20,7 @@
 #include <string.h>
 
 #define SHOWN_MAX    3   /* of each topic */
-#define LISTED_MAX   9   /* but of actions and causes, which have no more */
+#define LISTED_MAX   9   /* but of actions, causes and fixes, which have no more */
 #define SUBJECTS_MAX 512 /* of each topic; the latest ones are kept */
 
 #define TEXT(x, ...) muster_tool_format((x)->memory, __VA_ARGS__)
@@ -27,6 +29,7 @@ enum topic {
     START,
     ITEM,
     CAUSE,
+    FIX,
     DEPENDENCY,
     THREADS,
     ACTIONS,
@@ -115,16 +118,19 @@ static void see_damage(struct clues *x)
     const struct muster_damaged_files named =
         muster_damaged_files_named(x->trace, x->memory, &state);
     const bool is_confirmed = state == MUSTER_BLAME_CONFIRMED;
-    for (const struct muster_damaged_file *f = named.at; f < named.at + named.count; f++)
+    for (const struct muster_damaged_file *f = named.at; f < named.at + named.count; f++) {
+        const char *fix = is_confirmed ? muster_missing_sync(x->trace, f, x->memory) : NULL;
+        if (fix)
+            see_sentence(x, FIX, 0, fix);
         if (is_confirmed || !exited || f->node == exited->node)
             see_sentence(x, is_confirmed ? CAUSE : DAMAGE, f->node,
                          TEXT(x, "%s: on %s, %s", is_confirmed ? "cause" : "unconfirmed suspect",
                               x->trace->names[f->node], f->text));
+    }
     if (x->count[CAUSE] > 0)
-        x->footer[CAUSE] =
-            named.count == 1
-                ? "the run fails like this if only that file is damaged, and not if it survives"
-                : "the run fails like this if only those files are damaged, and not if they survive";
+        x->footer[CAUSE] = named.count == 1
+            ? "the run fails like this if only that file is damaged, and not if it survives"
+            : "the run fails like this if only those files are damaged, and not if they survive";
     if (x->count[DAMAGE] > 0 && state == MUSTER_BLAME_UNFINISHED)
         x->footer[DAMAGE] = "`muster shrink` tests suspects by experiment, if its time allows";
 }
@@ -202,8 +208,7 @@ static bool collect(struct clues *x)
     const struct muster_trace *t = x->trace;
     const bool is_hang = muster_stored_failure_of(t->property).cause == MUSTER_CAUSE_UNMET;
     const char *const of_items[] = {muster_missed_write(t, x->memory),
-                                    muster_lost_item_acknowledgment(t, x->memory),
-                                    muster_lost_item_last_seen(t, x->memory)};
+                                    muster_lost_item_acknowledgment(t, x->memory)};
     x->until = muster_time_of_failure(t);
     for (size_t i = 0; i < sizeof of_items / sizeof *of_items; i++)
         if (of_items[i])
@@ -227,7 +232,7 @@ static const char **add_topic(struct clues *x, enum topic topic, const char **ne
         [THREADS] = "dead threads",  [DAMAGE] = "damaged files",   [STOPPED] = "stopped calls",
         [WAITS] = "silent peers",    [ERRORS] = "repeated errors", [REFUSALS] = "refused ports",
         [LOOKUPS] = "failed lookups"};
-    size_t left = topic == ACTIONS || topic == CAUSE ? LISTED_MAX : SHOWN_MAX;
+    size_t left = topic == ACTIONS || topic == CAUSE || topic == FIX ? LISTED_MAX : SHOWN_MAX;
     for (struct subject *s = x->subject[topic]; s < x->subject[topic] + x->count[topic]; s++) {
         if (!s->sentence)
             continue;
@@ -248,10 +253,11 @@ static const char **add_topic(struct clues *x, enum topic topic, const char **ne
 const char *const *muster_clues_find(const struct muster_trace *t, struct muster_memory *m)
 {
     /* Most power failures damage files that no program misses, and that explain no hang. */
-    static const enum topic order_of_hang[TOPICS] = {START,  CAUSE,   DEPENDENCY, THREADS,
-                                                     ITEM,   ACTIONS, WAITS,      STOPPED,
-                                                     ERRORS, DAMAGE,  REFUSALS,   LOOKUPS};
-    const char **all = muster_memory_take(m, (TOPICS * (LISTED_MAX + 2) + 1) * sizeof *all);
+    static const enum topic order_of_hang[TOPICS] = {
+        START, CAUSE,   FIX,    DEPENDENCY, THREADS,  ITEM,   ACTIONS,
+        WAITS, STOPPED, ERRORS, DAMAGE,     REFUSALS, LOOKUPS};
+    const char **all =
+        muster_memory_take(m, (TOPICS * (LISTED_MAX + 2) + MUSTER_TRAIL_LINES + 1) * sizeof *all);
     const char **next = all;
     if (!t->property)
         return all;
@@ -261,6 +267,8 @@ const char *const *muster_clues_find(const struct muster_trace *t, struct muster
     const bool is_hang = collect(x);
     for (enum topic place = START; place < TOPICS; place++)
         next = add_topic(x, is_hang ? order_of_hang[place] : place, next);
+    for (const char *const *line = muster_id_trail(t, m); *line; line++)
+        *next++ = *line;
     return all;
 }
 

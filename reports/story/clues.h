@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The likely causes of a program's failure, which summaries show first: a missing dependency, dead
- * threads, a lost item, damaged files, peers that do not reply, refused connections, and failed
- * lookups. Repetitions are folded, and a port or name that worked afterwards is left out. */
+ * threads, a lost item, damaged files, peers that do not reply, refused connections, failed
+ * lookups, and the way of an id. Repetitions are folded, and a port or name that worked afterwards
+ * is left out. */
 #ifndef MUSTER_REPORTS_STORY_CLUES_H
 #define MUSTER_REPORTS_STORY_CLUES_H
 

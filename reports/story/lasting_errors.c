@@ -3,30 +3,25 @@
 #include "reports/story/lasting_errors.h"
 
 #include "reports/logs/log_lines.h"
+#include "sim/hosts/command/command_excerpt.h"
+#include "sim/hosts/command/stack_trace.h"
 #include "sim/runner/external_tool.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <string.h>
 
-#define LINE_SIZE   240 /* bytes that are compared and quoted */
+#define READ_SIZE   8192 /* bytes of a line, which may hold a whole stack trace */
+#define LINE_SIZE   240  /* bytes that are compared and quoted */
 #define REPEATS_MIN 3
 #define DIGITS      "0123456789"
 
 struct last_error {
     char line[LINE_SIZE];
-    bool is_cut;
-    uint64_t repeats; /* since the last fault; 0 if it also came before the first */
+    uint64_t repeats; /* since the last fault */
+    bool is_usual;    /* it also came before the first */
+    struct stack_trace_reader reader;
+    bool in_traceback;
 };
-
-static void copy_line(const struct muster_record *r, char line[static LINE_SIZE])
-{
-    size_t size = r->data.size < LINE_SIZE ? r->data.size : LINE_SIZE - 1;
-    while (size > 0 && size < r->data.size && (r->data.at[size] & 0xc0) == 0x80)
-        size--; /* to the start of a UTF-8 character */
-    memcpy(line, r->data.at, size);
-    line[size] = 0;
-}
 
 /* An indented line is a part of a stack trace. */
 static bool is_error(const char *line)
@@ -45,29 +40,45 @@ static bool differ_only_in_numbers(const char *a, const char *b)
     }
 }
 
-static void read_trace(const struct muster_trace *t, struct last_error *errors)
+/* The error that a line reports, or "". That of a Python traceback is its exception. */
+static void read_error(struct last_error *e, const char *line, char error[static LINE_SIZE])
 {
-    const struct muster_kinds lines = muster_kinds_of(MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED);
+    const bool ends_trace = stack_trace_read(&e->reader, line);
+    e->in_traceback |= strstr(line, "Traceback (most") != NULL;
+    error[0] = 0;
+    if (!e->in_traceback || ends_trace)
+        service_text_append(error, LINE_SIZE, e->in_traceback ? e->reader.error : line);
+    if (!e->in_traceback && !is_error(error))
+        error[0] = 0;
+    e->in_traceback &= !ends_trace;
+}
+
+/* The first pass finds each node's last error, and the second counts those like it. */
+static void read_trace(const struct muster_trace *t, struct last_error *errors, bool counts,
+                       struct muster_memory *m)
+{
+    const struct muster_kinds lines = muster_kinds_of(MUSTER_LOG_LINE);
     struct muster_kinds faults = muster_kinds_of(MUSTER_EVENT_FIRED);
     muster_kinds_add(&faults, MUSTER_EVENT_ENDED);
     const size_t last = muster_trace_find_back(t, &faults, t->count);
     if (last == MUSTER_NO_RECORD)
         return;
     const size_t first = muster_trace_find(t, &faults, 0);
-    assert(first <= last);
-    for (size_t i = t->count; (i = muster_trace_find_back(t, &lines, i)) != MUSTER_NO_RECORD;) {
+    char *line = muster_memory_take(m, READ_SIZE), error[LINE_SIZE];
+    for (size_t i = counts ? 0 : last; (i = muster_trace_find(t, &lines, i)) != MUSTER_NO_RECORD;
+         i++) {
         const struct muster_record *r = muster_trace_at(t, i);
-        char line[LINE_SIZE];
         if (r->process >= t->members || r->data.size == 0 || (i > first && i < last))
             continue;
         struct last_error *e = &errors[r->process];
-        copy_line(r, line);
-        if (!e->line[0] && is_error(line)) {
-            copy_line(r, e->line);
-            e->is_cut = r->data.size >= LINE_SIZE;
+        (void)snprintf(line, READ_SIZE, "%.*s", (int)r->data.size, (const char *)r->data.at);
+        read_error(e, line, error);
+        if (error[0] && !counts) {
+            memcpy(e->line, error, sizeof error);
+        } else if (error[0] && differ_only_in_numbers(e->line, error)) {
+            e->repeats += i > last;
+            e->is_usual |= i < first;
         }
-        if (e->line[0] && differ_only_in_numbers(e->line, line))
-            e->repeats = i > last ? e->repeats + 1 : 0;
     }
 }
 
@@ -75,14 +86,14 @@ const char *const *muster_lasting_errors(const struct muster_trace *t, struct mu
 {
     struct last_error *errors = muster_memory_take(m, t->members * sizeof *errors);
     const char **sentences = muster_memory_take(m, t->members * sizeof *sentences);
-    if (muster_process_has_logs(t->process))
-        read_trace(t, errors);
+    for (int pass = 0; pass < 2 && muster_process_has_logs(t->process); pass++)
+        read_trace(t, errors, pass == 1, m);
     for (uint32_t node = 0; node < t->members; node++) {
         const struct last_error *e = &errors[node];
-        if (e->repeats >= REPEATS_MIN && !strstr(t->evidence.quote, e->line))
+        if (e->repeats >= REPEATS_MIN && !e->is_usual && !strstr(t->evidence.quote, e->line))
             sentences[node] = muster_tool_format(
-                m, "since the last fault, %s has printed %" PRIu64 " lines like: %s%s",
-                t->names[node], e->repeats, e->line, e->is_cut ? "…" : "");
+                m, "since the last fault, %s has printed %" PRIu64 " lines like: %s",
+                t->names[node], e->repeats, e->line);
     }
     return sentences;
 }

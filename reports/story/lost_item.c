@@ -2,7 +2,6 @@
 /* See lost_item.h. */
 #include "reports/story/lost_item.h"
 
-#include "reports/logs/log_lines.h"
 #include "reports/printable.h"
 #include "reports/story/clue_time.h"
 #include "sim/history/workload.h"
@@ -11,7 +10,7 @@
 
 #include <string.h>
 
-#define CONTEXT 70 /* bytes on each side of the id */
+#define REPLY_SHOWN 70 /* bytes */
 
 /* The value of the lost item as JSON, or null. */
 static const char *find_value(const struct muster_trace *t)
@@ -35,48 +34,12 @@ static bool contains(const struct muster_record *r, const char *text)
     return r->data.size > 0 && memmem(r->data.at, r->data.size, text, strlen(text));
 }
 
-/* Their requests and errors would mention the id, too. */
-static size_t find_first_read(const struct muster_trace *t)
+static const char *excerpt(const struct muster_record *r, struct muster_memory *m)
 {
-    const struct muster_kinds invocations = muster_kinds_of(MUSTER_EVENT_OP_INVOKE);
-    for (size_t i = 0; (i = muster_trace_find(t, &invocations, i)) != MUSTER_NO_RECORD; i++)
-        if (contains(muster_trace_at(t, i), "\"read\""))
-            return i;
-    return t->count;
-}
-
-static const char *excerpt(const struct muster_record *r, const char *id, struct muster_memory *m)
-{
-    const size_t at = (size_t)((const uint8_t *)memmem(r->data.at, r->data.size, id, strlen(id)) -
-                               r->data.at);
-    const size_t from = at > CONTEXT ? at - CONTEXT : 0;
-    const size_t end = (size_t)muster_time_min(at + strlen(id) + CONTEXT, r->data.size);
-    struct muster_text text = muster_text_in(muster_memory_take(m, end - from + 1), end - from + 1);
-    muster_printable_add(&text, (struct muster_bytes){r->data.at + from, end - from}, ' ');
-    return muster_tool_format(m, "%s%s%s", from > 0 ? "…" : "", text.at,
-                              end < r->data.size ? "…" : "");
-}
-
-const char *muster_lost_item_last_seen(const struct muster_trace *t, struct muster_memory *m)
-{
-    const char *id = muster_process_has_logs(t->process) ? find_id(t, m) : NULL;
-    struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED);
-    muster_kinds_add(&kinds, MUSTER_EVENT_NET_SENT);
-    for (size_t i = id ? find_first_read(t) : 0;
-         id && (i = muster_trace_find_back(t, &kinds, i)) != MUSTER_NO_RECORD;) {
-        const struct muster_record *r = muster_trace_at(t, i);
-        if (r->process >= t->members || !contains(r, id))
-            continue;
-        const uint64_t peer = r->net_sent.peer;
-        const char *how = r->kind != MUSTER_EVENT_NET_SENT
-                              ? "printed"
-                              : muster_tool_format(m, "sent to %s",
-                                                   peer < t->members ? t->names[peer] : "store");
-        return muster_tool_format(m, "%s was last seen at %s, when %s %s: %s", id,
-                                  muster_clue_time(r->time, m), t->names[r->process], how,
-                                  excerpt(r, id, m));
-    }
-    return NULL;
+    const size_t size = (size_t)muster_time_min(REPLY_SHOWN, r->data.size);
+    struct muster_text text = muster_text_in(muster_memory_take(m, size + 1), size + 1);
+    muster_printable_add(&text, (struct muster_bytes){r->data.at, size}, ' ');
+    return muster_tool_format(m, "%s%s", text.at, size < r->data.size ? "…" : "");
 }
 
 /* A client may read several replies, and send on several connections. The one to show is the first
@@ -96,7 +59,7 @@ static const char *find_reply(const struct muster_trace *t, const char *id, size
     while ((i = muster_trace_find(t, &sent, i + 1)) < end) {
         const struct muster_record *r = muster_trace_at(t, i);
         if (r->connection == connection && r->process != client && r->process < t->members)
-            return muster_tool_format(m, "%s replied: %s", t->names[r->process], excerpt(r, "", m));
+            return muster_tool_format(m, "%s replied: %s", t->names[r->process], excerpt(r, m));
     }
     return NULL;
 }

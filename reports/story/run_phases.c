@@ -10,6 +10,11 @@
 const char *const muster_run_phase_names[MUSTER_RUN_PHASES] = {"start-up", "faults", "recovery",
                                                                "final checks"};
 
+bool is_final_operation(const struct muster_record *r)
+{
+    return r->data.size > 0 && memmem(r->data.at, r->data.size, FINAL_FLAG, strlen(FINAL_FLAG));
+}
+
 /* Final reads are retried during recovery, so only one that succeeds shows that it is over. */
 static muster_time find_final_checks(const struct teller *t, muster_time from)
 {
@@ -17,9 +22,7 @@ static muster_time find_final_checks(const struct teller *t, muster_time from)
     muster_kinds_add(&kinds, MUSTER_EVENT_OP_OK);
     for (size_t i = 0; (i = muster_trace_find(t->trace, &kinds, i)) != MUSTER_NO_RECORD; i++) {
         const struct muster_record *r = muster_trace_at(t->trace, i);
-        if (r->time >= from && r->data.size > 0 &&
-            (r->kind == MUSTER_EVENT_FINAL_STARTED ||
-             memmem(r->data.at, r->data.size, FINAL_FLAG, strlen(FINAL_FLAG))))
+        if (r->time >= from && (r->kind == MUSTER_EVENT_FINAL_STARTED || is_final_operation(r)))
             return r->time;
     }
     return MUSTER_NEVER;

@@ -3,6 +3,7 @@
 #include "reports/story/stopped_calls.h"
 
 #include "reports/story/clue_time.h"
+#include "reports/story/teller.h"
 #include "sim/runner/external_tool.h"
 
 #include <ctype.h>
@@ -16,15 +17,18 @@
 
 /* Of one name, from one node. */
 struct call {
-    uint32_t node, count;
+    uint32_t node;
     char name[MUSTER_CALL_SIZE];
     muster_time first, last;
+    uint32_t count;     /* before the first fault, since restarts repeat the calls of a start */
+    muster_time before; /* the last of those */
 };
 
 struct calls {
     struct call at[CALLS_MAX];
     uint32_t count;
     muster_time first_fault, calm; /* 0: there was none */
+    muster_time load; /* its last request, apart from final reads */
     muster_time end;
 };
 
@@ -42,7 +46,10 @@ static void add(struct calls *x, const struct muster_record *r)
         x->at[x->count++] = (struct call){r->process, .first = r->time};
         (void)snprintf(c->name, sizeof c->name, "%s", r->call);
     }
-    c->count += c->count == 0 || r->time >= c->last + BURST;
+    if (x->first_fault == 0) {
+        c->count += c->count == 0 || r->time >= c->last + BURST;
+        c->before = r->time;
+    }
     c->last = r->time;
 }
 
@@ -51,13 +58,17 @@ static void read_trace(const struct muster_trace *t, struct calls *x)
     struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_NET_SENT);
     muster_kinds_add(&kinds, MUSTER_EVENT_FIRED);
     muster_kinds_add(&kinds, MUSTER_EVENT_ENDED);
+    muster_kinds_add(&kinds, MUSTER_EVENT_OP_INVOKE);
+    muster_kinds_add(&kinds, MUSTER_EVENT_WORKLOAD_STARTED);
     for (size_t i = 0; (i = muster_trace_find(t, &kinds, i)) != MUSTER_NO_RECORD; i++) {
         const struct muster_record *r = muster_trace_at(t, i);
         if (r->kind == MUSTER_EVENT_NET_SENT && r->process < t->members) {
             add(x, r);
-        } else if (r->kind != MUSTER_EVENT_NET_SENT) {
+        } else if (r->kind == MUSTER_EVENT_FIRED || r->kind == MUSTER_EVENT_ENDED) {
             x->first_fault = x->first_fault ? x->first_fault : r->time;
             x->calm = r->time;
+        } else if (r->kind != MUSTER_EVENT_NET_SENT && !is_final_operation(r)) {
+            x->load = r->time;
         }
     }
     x->end = t->failed_at;
@@ -65,11 +76,11 @@ static void read_trace(const struct muster_trace *t, struct calls *x)
 
 static muster_dur period_of(const struct call *c)
 {
-    return (c->last - c->first) / (c->count - 1);
+    return (c->before - c->first) / (c->count - 1);
 }
 
-/* It must have lasted until the faults, unlike a call of start-up, and have ended with them, unlike
- * one of the load. A call that another node still makes has moved, as with a change of leader. */
+/* It must have lasted until the faults, unlike a call of start-up, and have ended with them, but
+ * not with the load. A call that another node still makes has moved, as after a failover. */
 static bool has_stopped(const struct calls *x, const struct call *c)
 {
     if (c->count < REGULAR)
@@ -79,7 +90,9 @@ static bool has_stopped(const struct calls *x, const struct call *c)
         if (other->last > muster_time_max(x->calm, c->last) + gap &&
             strcmp(other->name, c->name) == 0)
             return false;
-    return c->last + gap >= x->first_fault && c->last <= x->calm + gap &&
+    if (x->load > 0 && x->load + gap >= x->first_fault && c->last + gap >= x->load)
+        return false;
+    return c->before + gap >= x->first_fault && c->last <= x->calm + gap &&
            x->end >= muster_time_max(x->calm, c->last) + muster_time_max(gap, MUSTER_SECOND);
 }
 

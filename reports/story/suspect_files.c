@@ -71,6 +71,18 @@ struct muster_damaged_file *muster_damaged_files_find(struct muster_damaged_file
     return NULL;
 }
 
+/* A failed sync or a flipped bit is no missing sync. */
+static void add_missing_sync(struct muster_damaged_file *f, const char *text)
+{
+    const char *rest = strrchr(text, '`');
+    const char **kind = strstr(rest, "its directory was not synced") ? &f->of_name
+                        : strstr(rest, " synced;")                   ? &f->of_content
+                                                                     : NULL;
+    if (kind && !*kind)
+        *kind = text;
+    f->was_renamed |= strstr(text, "` was renamed ") != NULL;
+}
+
 /* Records come latest first. A trace of 0.8.0 has one clue for each node, without times. */
 static void add(struct muster_damaged_files *all, const struct muster_record *r, muster_time until,
                 struct muster_memory *m)
@@ -89,10 +101,12 @@ static void add(struct muster_damaged_files *all, const struct muster_record *r,
     if (!f.name || f.damaged > until)
         return;
     struct muster_damaged_file *same = muster_damaged_files_find(*all, &f);
-    if (!same && all->count < FILES_MAX)
-        all->at[all->count++] = f;
-    else if (same && same->damaged == 0)
-        same->damaged = f.damaged;
+    if (!same && all->count == FILES_MAX)
+        return;
+    if (!same)
+        *(same = &all->at[all->count++]) = f;
+    same->damaged = same->damaged ? same->damaged : f.damaged;
+    add_missing_sync(same, f.text);
 }
 
 static int compare(const void *left, const void *right)
@@ -154,7 +168,10 @@ struct muster_damaged_files muster_damaged_files_named(const struct muster_trace
             continue;
         muster_member_set_add(&nodes, all.at[i].node);
         const struct muster_damaged_file *f = muster_damaged_files_find(needed, &all.at[i]);
-        named.at[named.count++] = f ? *f : all.at[i];
+        struct muster_damaged_file *shown = &named.at[named.count++];
+        *shown = f ? *f : all.at[i];
+        const char *text = blame.syncs == MUSTER_SYNC_OF_FILE ? shown->of_content : shown->of_name;
+        shown->text = blame.syncs && text ? text : shown->text;
     }
     *ret_state = blame.state;
     return named;

@@ -13,6 +13,9 @@ struct muster_damaged_file {
     uint32_t node;
     const char *name; /* as `text` quotes it; of a rename, the new name */
     const char *text; /* what has happened to it */
+    /* The latest such texts about a missing sync of the file, and of its directory; or null. */
+    const char *of_content, *of_name;
+    bool was_renamed;
     muster_time damaged;
     uint64_t opened;    /* higher if its node has read it more recently; 0: not since then */
     int rank;           /* the higher, the likelier it is the cause */
@@ -31,6 +34,8 @@ struct muster_damaged_files muster_damaged_files_of(const struct muster_trace *t
 struct muster_damaged_file *muster_damaged_files_find(struct muster_damaged_files all,
                                                       const struct muster_damaged_file *f);
 
+enum { MUSTER_SYNC_OF_FILE = 1, MUSTER_SYNC_OF_DIRECTORY = 2 };
+
 /* What the experiments have shown. */
 struct muster_blame {
     enum muster_blame_state {
@@ -41,6 +46,7 @@ struct muster_blame {
     uint32_t count;                   /* of files whose damage alone is enough for the failure */
     uint32_t file[MUSTER_BLAMED_MAX]; /* indexes in that list, ascending */
     muster_time until;                /* their later damage is not needed; 0: unknown */
+    uint32_t syncs;                   /* MUSTER_SYNC_OF_* that those files lack; 0: unknown */
 };
 /* Keep it for all processes of this command, and for every trace of the same run. */
 void muster_blame_remember(const struct muster_trace *t, const struct muster_blame *blame);

@@ -134,6 +134,8 @@ void append_activity(struct teller *t, struct muster_text *text, const struct mu
 void add_spans(struct teller *t);
 /* run_phases.c: after follow_records. */
 void find_phases(struct teller *t);
+/* r: the record of an operation's beginning or end. */
+bool is_final_operation(const struct muster_record *r);
 /* decision_records.c: go through the decisions of a run in order, without repetitions. The next one
  * is the index of a record from `from` on, or MUSTER_NO_RECORD. */
 struct decisions {

@@ -19,6 +19,11 @@ struct muster_spared_files {
     uint32_t count;
     bool spares_listed; /* false: it spares all other files */
     muster_time after;  /* all files survive later power failures; 0: there is no such time */
+    enum muster_spared_part {
+        MUSTER_SPARE_NO_PART,
+        MUSTER_SPARE_CONTENTS, /* of all files, as if each write had been synced … */
+        MUSTER_SPARE_NAMES,    /* … or each directory after a change */
+    } part;
 };
 
 static inline bool muster_file_is_spared(const struct muster_spared_files *x, uint32_t node,

@@ -99,7 +99,7 @@ def test_the_summary_follows_a_lost_item(project, read, printed):
     file = write(project, ITEMS | {'read': {'url': read}}, 'forgets=1', timeline=RESTART)
     output = flat(project.exits([1], 'run', file))
     item = re.search(r'such as "(\w+)"', output)[1]
-    assert re.search(rf'{item} was last seen at [01]\.\d+ s, when app sent .*{item}', output)
+    assert re.search(rf'the way of {item}: [01]\.\d+ s client → app: .*{item}', output)
     assert re.search(rf'{item} was acknowledged at \S+ s by HTTP status 200: stored', output)
     assert re.search(printed, output) and '`reply`' not in output
 
