@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The admin API of musterd (docs/reference/admin-api.md): HTTP on a Unix socket, and on TCP if
+/* The admin API of musterd (docs/musterd/musterctl.md): HTTP on a Unix socket, and on TCP if
  * asked for.
  *
  * Clients are served by a thread of their own (http_server.h), which reads and checks a request and

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Known differences from Linux that do not make a call fail. Each has a row in
- * docs/reference/limitations.md. For calls that do fail, see sv_unsupported. */
+ * docs/reference/limits.md. For calls that do fail, see sv_unsupported. */
 #ifndef MUSTER_SIM_SUPERVISOR_DIFFERENCES_H
 #define MUSTER_SIM_SUPERVISOR_DIFFERENCES_H
 

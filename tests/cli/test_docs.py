@@ -51,9 +51,9 @@ class Guarantees(unittest.TestCase):
 
 
 class YamlExamples(Case):
-    def lint(self, page, first, head=""):
-        """The page's first example, saved as `first`, is valid, alone and beneath each other."""
-        base, *others = re.findall(r"^```yaml\n(.*?)^```", read(page), re.M | re.S)
+    def lint(self, pages, first, head=""):
+        """The pages' first example, saved as `first`, is valid, alone and beneath each other."""
+        base, *others = re.findall(r"^```yaml\n(.*?)^```", "".join(map(read, pages)), re.M | re.S)
         self.write(first, base)
         self.assertTrue(others)
         for text in ["", *others]:
@@ -64,10 +64,11 @@ class YamlExamples(Case):
             self.assertEqual(done.returncode, 0, text + done.stdout + done.stderr)
 
     def test_scenarios(self):
-        self.lint("docs/reference/scenarios.md", "failover.yaml")
+        self.lint(["docs/reference/scenarios.md"], "failover.yaml")
 
     def test_recovery(self):
-        self.lint("docs/musterd/recovery.md", "member.yaml", "node: n1\n")
+        self.lint(["docs/musterd/recovery.md", "docs/musterd/anomalies.md"], "member.yaml",
+                  "node: n1\n")
 
 
 def source_files():

@@ -8,19 +8,6 @@ import re
 from common import Case
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASED_PAGES = """
-README admin-api architecture astraguard-migration benchmarks c-api c-libraries c-state-machines
-campaigns ci cli comparing-settings compose config-keys configuration configuring-programs
-consensus containers crash-model crash-recovery cron debuggers debugging deployment
-distributed-fuzzing dns failpoints final-checks findings fuzzer fuzzing glossary guarantees health
-health-rules histories how-simulation-works html-report images incident-replay installation
-known-software lease-protocol limitations limits line-coverage log lua-api lua-models
-model-checking monitoring musterctl node-machine program-events program-workloads programs
-properties quick-start real-time recovery recovery-rules redis redis-fault-injection releasing
-results scenario-keys scenario-semantics scenarios secrets singleton-services supervisor
-test-strategy test-suites testing-musterd trace-format transactions tutorial unmodified-programs
-upgrading
-""".split()
 
 
 class Embedded(Case):
@@ -64,7 +51,6 @@ class Embedded(Case):
     def test_every_page_has_its_own_name(self):
         names = [line.split()[0] for line in self.muster("docs").splitlines()]
         self.assertIn("CHANGELOG", names)
-        self.assertEqual(set(RELEASED_PAGES) - set(names), set())
         self.assertCountEqual(names, set(names))
         self.assertLessEqual({page.stem for page in ROOT.glob("docs/**/*.md")}, set(names))
 

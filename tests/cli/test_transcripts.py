@@ -15,7 +15,8 @@ from image_case import python_image
 from installed_prefix import install
 from transcripts import differences, steps_of
 
-PAGES = {page.stem: page for page in [ROOT / 'README.md', *ROOT.glob('docs/*/*.md')]}
+PAGES = {page.stem: page for page in [ROOT / 'README.md', *ROOT.glob('docs/*/*.md'),
+                                      ROOT / 'docs/troubleshooting.md']}
 CI, SLOW = pytest.mark.ci, pytest.mark.slow
 NATIVE, DAEMON = pytest.mark.needs('muster-native'), pytest.mark.needs('musterd')
 PLAIN = pytest.mark.uninstrumented('b_sanitize', 'b_coverage')
@@ -103,10 +104,9 @@ ROWS = [
     row('find-races', SLOW, NATIVE),
     row('test-containers', SLOW, NATIVE, setup=container_engine, programs=['curl']),
     row('upgrade-a-server', CI, NATIVE, setup=redis_server, programs=['redis-check-rdb']),
-    row('troubleshoot', CI, NATIVE, programs=['curl']),
+    row('troubleshooting', CI, NATIVE, programs=['curl']),
     row('test-an-s3-client', SLOW, NATIVE, setup=minio, programs=['curl']),
     row('use-a-mac', CI, NATIVE),
-    row('trigger-a-fault', CI, NATIVE),
     row('aim-a-fault', CI, NATIVE, programs=['curl']),
     row('crash-recovery', CI, NATIVE),
     row('report-a-bug-upstream', CI, NATIVE),
@@ -121,8 +121,7 @@ ROWS = [
     row('measure-coverage', SLOW, NATIVE),
     row('cover-your-config', CI),
     row('ci'),
-    row('fuzz-every-night', CI),
-    row('distributed-fuzzing'),
+    row('fuzz-in-ci', CI),
     row('c-libraries', SLOW, PLAIN, pytest.mark.needs('libraft'), setup=libraries),
     row('c-state-machines', CI, PLAIN, setup=libraries),
 ]

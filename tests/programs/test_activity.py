@@ -174,9 +174,9 @@ class Properties(ActivityCase):
         return self.play(code)
 
     def test_the_documented_property_catches_a_missing_sync(self):
-        page = os.path.join(os.path.dirname(__file__), "../../docs/reference/program-events.md")
+        page = os.path.join(os.path.dirname(__file__), "../../docs/reference/lua-api.md")
         with open(page, encoding="utf-8") as file:
-            script = re.search(r"(?s)```lua\n(.*?)```", file.read())[1]
+            script = re.search(r"(?s)```lua\n(local dirty.*?)```", file.read())[1]
         member = 'cd "$MUSTER_STATE"; echo 1 >a.tmp; %s mv a.tmp a; idle'
         self.check(0, script, member % "sync a.tmp;")
         self.assertIn("a.tmp was renamed before", self.check(1, script, member % ""))

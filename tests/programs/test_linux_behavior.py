@@ -236,7 +236,7 @@ class Differences(MachineCase):
 
     def test_the_manual_lists_each(self):
         texts = re.findall(r'] = {"(.*?)"', (ROOT / "sim/supervisor/differences.c").read_text())
-        page = (ROOT / "docs/reference/limitations.md").read_text().replace("`", "").lower()
+        page = (ROOT / "docs/reference/limits.md").read_text().replace("`", "").lower()
         self.assertTrue(texts)
         self.assertEqual([text for text in texts if text.lower() not in page], [])
 

@@ -54,7 +54,8 @@ class Schema(RealCase):
         texts = [(path, path.read_text()) for path in ROOT.glob("examples/**/*.yaml")
                  if "node_modules" not in path.parts]
         for page in [ROOT / "README.md", *ROOT.glob("docs/guide/*"), *ROOT.glob("docs/how-to/*"),
-                     *ROOT.glob("docs/reference/*")]:
+                     *ROOT.glob("docs/reference/*"), ROOT / "docs/troubleshooting.md",
+                     ROOT / "docs/musterd/simulated-members.md"]:
             texts += [(page, text)
                       for text in re.findall(r"(?s)```yaml\n(.*?)```", page.read_text())]
         scenarios = [(path, text) for path, text in texts

@@ -333,7 +333,7 @@ static void add_idle_servers(const struct rows *x)
     if (!x->runs->has_failed)
         add(x, MUSTER_CHECK_UNEXERCISED, "workload",
             "nothing was tested: `write` and `read` sent no request; if they use a program's "
-            "files, name its node under `clients`, as `muster docs durability` shows")
+            "files, name its node under `clients`, as `muster docs workloads` shows")
             ->fails = MUSTER_CAUSE_UNEXERCISED;
 }
 

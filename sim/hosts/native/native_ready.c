@@ -86,7 +86,7 @@ static void on_change(struct native_http *x)
     else if (error == ECONNREFUSED && !n->config->ready.is_loopback && listens_on_loopback(n))
         conclude(n, "was refused", "localhost",
                  "the program listens only on localhost; make it listen on "
-                 "0.0.0.0, or see `muster docs durability`");
+                 "0.0.0.0, or see `muster docs muster-new`");
     else
         conclude(n, "got no answer", "no_answer", error ? strerror(error) : "");
 }

@@ -99,5 +99,5 @@ void native_requests_finish(struct native_run *run)
     else if (has_server || run->saw_request)
         muster_remark(run->world, run->saw_request,
                       "only start-up was tested: no request reached a server, and the scenario "
-                      "has no checks; `muster docs durability` shows how to add them");
+                      "has no checks; `muster docs workloads` shows how to add them");
 }

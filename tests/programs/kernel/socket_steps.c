@@ -55,7 +55,7 @@ static void socket_step(int fd)
     switch (below(14)) {
     case 0: case 1: CALL(send, fd, "hello", ONE_OF(0, 1, 5, 5), 0); break;
     case 2: case 3: receive(fd); break;
-    case 4: /* for unconnected TCP sockets, see docs/reference/limitations.md */
+    case 4: /* for unconnected TCP sockets, see docs/reference/limits.md */
         if (address_of(fd).any.sa_family == AF_UNIX || getpeername(fd, &a.any, &a.size) == 0)
             CALL(shutdown, fd, ONE_OF(SHUT_RD, SHUT_WR, SHUT_WR, SHUT_RDWR, 9));
         break;
