@@ -4,7 +4,7 @@ info:
   version: "1"
   description: >-
     Inspect and control one member of a musterd cluster. Later versions may add
-    paths and fields, but keep existing ones. See reference/admin-api.md.
+    paths and fields, but keep existing ones. See musterd/musterctl.md.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: http://127.0.0.1:8008
