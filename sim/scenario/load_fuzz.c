@@ -45,8 +45,8 @@ const struct muster_field muster_fuzz_fields[] = {
     FIELD("until", TIME,
           "latest end of a fault; one musterd node may stay down",
           INTO(muster_fuzz_bounds, until), .least = 1,
-          .otherwise = "two thirds of `duration`; for musterd, in time to check liveness, but at "
-                       "least half"),
+          .otherwise = "two thirds of `duration`; with `prepare`, 4s before its end; for musterd, "
+                       "in time to check liveness, but at least half"),
     FIELD("surroundings", BOOLEAN,
           "network, clocks, disk and assumptions are sampled, too, except with `daemons`",
           INTO(muster_fuzz_bounds, surroundings)),
