@@ -130,6 +130,14 @@ class Links(unittest.TestCase):
         self.assertEqual({page for page in self.pages if page.startswith("docs/")} - listed, set())
 
 
+class Troubleshooting(unittest.TestCase):
+    def test_it_has_every_reason_of_a_failure(self):
+        reasons = re.findall(r'X\(\w+, "(\w+)"', read("trace/reasons.h"))
+        page = read("docs/troubleshooting.md")
+        self.assertIn("lost_items", reasons)
+        self.assertEqual([reason for reason in reasons if f"`{reason}`" not in page], [])
+
+
 class Figures(unittest.TestCase):
     def test_they_name_releases_and_not_builds(self):
         """Commits belong in the READMEs under tests/bench."""
