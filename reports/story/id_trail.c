@@ -289,15 +289,17 @@ static bool follow_any(struct trail *x, const char *words, const char *wanted)
 }
 
 /* A job's name is certainly an id. If it is a number, the line that reported it has its noun. */
-static bool follow_job(struct trail *x, const char *job)
+static bool follow_job(struct trail *x, uint64_t record)
 {
-    const struct muster_kinds lines = muster_kinds_of(MUSTER_LOG_LINE);
+    if (record == 0 || record > x->trace->count)
+        return false;
+    read_data(x, muster_trace_at(x->trace, record - 1));
+    const char *job = muster_memory_copy(x->memory, x->text, strlen(x->text));
     if (job[strspn(job, "0123456789")])
         return follow(x, (struct muster_named_id){job});
-    const size_t i = muster_trace_find_back(x->trace, &lines, x->trace->evidence.record[0]);
-    if (i == MUSTER_NO_RECORD)
-        return false;
-    read_data(x, muster_trace_at(x->trace, i));
+    while (record > 1 && muster_trace_at(x->trace, record - 1)->kind != MUSTER_LOG_LINE)
+        record--;
+    read_data(x, muster_trace_at(x->trace, record - 1));
     return follow_any(x, muster_memory_copy(x->memory, x->text, strlen(x->text)), job);
 }
 
@@ -305,7 +307,7 @@ static bool follow_named_id(struct trail *x)
 {
     const struct muster_evidence *e = &x->trace->evidence;
     if (e->reason == MUSTER_REASON_JOB_REPEATED)
-        return follow_job(x, e->subject);
+        return follow_job(x, e->record[0]);
     if (e->reason == MUSTER_REASON_LOST_ITEMS)
         return follow_any(x, e->subject, NULL);
     if (e->reason == MUSTER_REASON_ANOMALY) {

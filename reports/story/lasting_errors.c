@@ -68,7 +68,8 @@ static void read_trace(const struct muster_trace *t, struct last_error *errors, 
     for (size_t i = counts ? 0 : last; (i = muster_trace_find(t, &lines, i)) != MUSTER_NO_RECORD;
          i++) {
         const struct muster_record *r = muster_trace_at(t, i);
-        if (r->process >= t->members || r->data.size == 0 || (i > first && i < last))
+        if (r->kind != MUSTER_LOG_LINE || r->process >= t->members || r->data.size == 0 ||
+            (i > first && i < last))
             continue;
         struct last_error *e = &errors[r->process];
         (void)snprintf(line, READ_SIZE, "%.*s", (int)r->data.size, (const char *)r->data.at);

@@ -110,6 +110,11 @@ WORKER = """for (;; nap(0.2)) { my ($id) = ask('queue', 'take') =~ /order (\\S+)
 SHOP = "for (1..3) { ask('queue', 'put order ' . sprintf '%s', $_); nap(1) } idle();"
 
 
+def way_of(name, said):
+    lines = re.search(f'the way of {name}:\n((?: +\\d\\S+ s  .*\n)+)', said)[1]
+    return re.findall(r' s  (.*)', lines)
+
+
 def write_orders(project, form, complaint):
     check = '($id) = split " ", ask("queue", "open") or exit; die "%s\\n"' % complaint
     write(project, {'queue': QUEUE, 'worker': WORKER, 'shop': SHOP.replace('%s', form)},
@@ -122,9 +127,8 @@ def write_orders(project, form, complaint):
 def test_an_id_in_a_check_is_followed_to_its_fault(project, form, name):
     write_orders(project, form, 'after 300s, n1 has left order $id open')
     for said in project.fails('run', 's.yaml'), campaign(project):
-        way = re.search(f'the way of {name}:\n((?: +\\d\\S+ s  .*\n)+)', said)[1]
         id_ = name.split()[-1]
-        assert re.findall(r' s  (.*)', way) == [
+        assert way_of(name, said) == [
             f'shop → queue: put order {id_}', f'queue → worker: order {id_}',
             f'worker | working on order {id_}', '-- worker crashes, until 1.600 s']
 
@@ -133,6 +137,19 @@ def test_an_id_in_a_check_is_followed_to_its_fault(project, form, name):
 def test_other_words_are_not_followed(project, complaint):
     write_orders(project, '%d', complaint)
     assert 'the way of' not in project.fails('run', 's.yaml')
+
+
+@pytest.mark.parametrize('job, name', [('resize', 'resize'), ('7', 'job 7')])
+def test_a_repeated_job_is_followed(project, job, name):
+    write(project, {'db': 'serve(sub { print "did @_\\n"; 1 })',
+                    'app': f"nap(1); ask('db', 'job {job}') or ask('db', 'job {job}'); idle();"},
+          always=['no_job_twice'],
+          timeline=[{'when': 'net.sent', 'of': 'app', 'calls': '*', 'reset': 'app',
+                     'reply': 'lost'}])
+    project.write('s.yaml', project.read('s.yaml').replace(
+        '"ready": {', '"acts": {"output": "did job (.*)"}, "ready": {'))
+    assert [line[:8] for line in way_of(name, project.fails('run', 's.yaml'))] == [
+        'app → db', '-- the r', 'db | did', 'app → db', 'db | did']
 
 
 def test_a_long_way_keeps_its_fault_and_the_retry(project):

@@ -78,7 +78,9 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
         muster_blame_files(s, (struct muster_blame_text){0}, trace,
                            seeds.cpu / muster_time_max(seeds.runs, 1), blame_time,
                            muster_options_say);
+        const long before_clues = ftell(out);
         muster_clues_print(out, trace);
+        fputs(ftell(out) > before_clues ? "\n" : "", out);
         muster_story_print(out, story, look);
         if (!muster_clues_blame_dependency(trace))
             muster_disk_damage_print(out, trace);
