@@ -246,6 +246,19 @@ static const char *why_nobody_leads(struct teller *t)
                 is_quiet ? " No election has started since it expired." : "");
 }
 
+/* Nobody else can lead until the lease of a lost leader has expired, which leaves no record. */
+static void add_expiry_step(struct teller *t)
+{
+    const struct leadership *x = t->lead_count > 0 ? &t->lead[t->lead_count - 1] : NULL;
+    if (!x || !outlasts_leader(t, x) || x->ends > t->story->ended)
+        return;
+    size_t before = t->trace->count - 1;
+    while (time_of_record(t, before) > x->ends)
+        before--;
+    const char *words = tell(t, "the lease of %s expires", member_name(t, x->process));
+    add_step(t, before, words, "")->unrecorded_at = x->ends;
+}
+
 /* ---- everything else ---- */
 
 /* A fault or a new leader. */
@@ -444,6 +457,8 @@ static void explain_failure(struct teller *t)
     bool told = false; /* the steps end with the failure */
     s->title = failure_title(t, &e);
     s->why = e.reason == MUSTER_REASON_NO_LEADER ? why_nobody_leads(t) : t->trace->text;
+    if (e.reason == MUSTER_REASON_NO_LEADER)
+        add_expiry_step(t);
     if (e.reason == MUSTER_REASON_WRONG_DECISION)
         explain_decision(t);
     if (e.reason == MUSTER_REASON_ACTION_COUNT)
@@ -505,7 +520,7 @@ void explain_run(struct teller *t)
     for (uint32_t i = 0; i < s->step_count; i++) {
         struct muster_told told;
         muster_story_told(s, s->step[i].record, &told);
-        s->step[i].lane = told.lane;
+        s->step[i].lane = s->step[i].unrecorded_at ? MUSTER_LANE_STORE : told.lane;
         s->step[i].is_evidence |= s->step[i].hot && !is_call_hash(t, s->step[i].record);
     }
 }

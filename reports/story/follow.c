@@ -8,6 +8,7 @@
 #include "core/flat.h"
 #include "core/health/health.h"
 #include "reports/story/teller.h"
+#include "sim/crash_modes.h"
 
 #include <string.h>
 
@@ -152,6 +153,7 @@ static void on_elected(struct scan *f, const struct muster_record *r)
                              .to = MUSTER_NEVER,
                              .ends = lease_end(f, r),
                              .renewed = r->time,
+                             .last_renewal = r->number - 1,
                              .lost = NONE};
     x->length = x->ends != MUSTER_NEVER && x->ends > x->from ? x->ends - x->from : 0;
     f->member[r->process].lead = f->t->lead_count - 1;
@@ -175,6 +177,7 @@ static void follow_renewals(struct scan *f, size_t before)
         struct leadership *x = &f->t->lead[f->member[r.process].lead];
         x->ends = lease_end(f, &r);
         x->renewed = r.time;
+        x->last_renewal = i;
         waits[r.process] = false;
         waiting--;
     }
@@ -214,6 +217,14 @@ static void on_gone(struct scan *f, const struct muster_record *r, const char *w
     end_lead(f, r->process, r->time, r->number - 1);
     m->down = open_span(f, MUSTER_SPAN_DOWN, MUSTER_LANE_OF_MEMBER(r->process), r, words);
     f->t->up_since[r->process] = MUSTER_NEVER;
+}
+
+static void on_crashed(struct scan *f, const struct muster_record *r)
+{
+    on_gone(f, r, "crashed");
+    if (muster_trace_has_programs(f->t->trace) && r->crash.disk != MUSTER_DISK_CACHED)
+        f->t->story->span[f->member[r->process].down].more =
+            r->crash.disk == MUSTER_DISK_GONE ? "the disk is lost" : "a power failure";
 }
 
 static void on_stall(struct scan *f, const struct muster_record *r)
@@ -403,6 +414,7 @@ static void on_note(struct scan *f, const struct muster_record *r)
     case MUSTER_NOTE_ACQUIRED:
     case MUSTER_NOTE_RELEASED:
     case MUSTER_NOTE_ZOMBIE_RELEASED:
+    case MUSTER_NOTE_PREDECESSOR_RELEASED:
         on_named(f, r);
         break;
     case MUSTER_NOTE_ACTION_PREPARED:
@@ -440,7 +452,7 @@ static void on_world_event(struct scan *f, const struct muster_record *r)
         break;
     case MUSTER_EVENT_CRASH:
         if (m)
-            on_gone(f, r, "crashed");
+            on_crashed(f, r);
         break;
     case MUSTER_EVENT_PAUSE:
         if (m)

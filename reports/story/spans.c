@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The lanes of a story, and what is drawn on them once the whole run is known. */
+#include "core/flat.h"
 #include "reports/printable.h"
 #include "reports/story/teller.h"
 #include "sim/world/call_stack.h"
@@ -141,6 +142,43 @@ static void add_leaders(struct teller *t)
                  "nobody leads");
 }
 
+/* The leadership that a leader record was acquired for; null if it was never confirmed. */
+static const struct leadership *lead_of(const struct teller *t, const struct muster_span *span)
+{
+    const uint32_t holder = muster_trace_at(t->trace, span->record)->process;
+    for (const struct leadership *x = t->lead; x < t->lead + t->lead_count; x++)
+        if (x->process == holder && x->record > span->record && x->from <= span->to)
+            return x;
+    return NULL;
+}
+
+static bool renews_record(const struct teller *t, const struct muster_record *r, uint32_t holder)
+{
+    if (r->kind != MUSTER_EVENT_EXECUTED || r->process != holder || r->cause == 0)
+        return false;
+    const struct muster_bytes command = muster_trace_at(t->trace, r->cause - 1)->data;
+    return muster_text_equal(muster_flat_first(command), "EVALSHA") &&
+           memmem(command.at, command.size, ":leader", strlen(":leader"));
+}
+
+/* The store says nothing when the leader record expires. That is when the lease ends, unless the
+ * holder has renewed the record since then without a majority. */
+static void expire_leader_record(const struct teller *t, struct muster_span *span)
+{
+    const struct leadership *x = lead_of(t, span);
+    const muster_dur length = x ? x->length : t->lead_count > 0 ? t->lead[0].length : 0;
+    muster_time ends = x ? x->ends : span->from + length;
+    if (length == 0 || ends >= span->to)
+        return;
+    for (size_t i = x ? x->last_renewal : NONE;
+         i < t->trace->count && time_of_record(t, i) < muster_time_min(ends, x->to); i++) {
+        const struct muster_record r = *muster_trace_at(t->trace, i);
+        if (renews_record(t, &r, x->process))
+            ends = muster_time_max(ends, r.time + length);
+    }
+    span->to = muster_time_min(ends, span->to);
+}
+
 static bool is_same_refusal(const struct refusal *a, const struct refusal *b)
 {
     return a->process == b->process && a->action == b->action && a->subject == b->subject &&
@@ -194,6 +232,9 @@ void add_spans(struct teller *t)
     name_lanes(t);
     add_faults(t);
     add_leaders(t);
+    for (size_t i = 0; i < t->story->span_count; i++)
+        if (t->story->span[i].kind == MUSTER_SPAN_STORE_KNOWS)
+            expire_leader_record(t, &t->story->span[i]);
     if (t->job_count + t->refusal_count > 0)
         add_actions(t);
 }

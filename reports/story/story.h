@@ -66,6 +66,7 @@ struct muster_lane {
 /* One of the few events that explain the run. */
 struct muster_step {
     size_t record;
+    muster_time unrecorded_at; /* when it happened after that record, without its own; else 0 */
     uint32_t lane;
     const char *words, *more; /* more: may be empty */
     bool hot;                 /* here it went wrong */
@@ -151,6 +152,7 @@ void muster_story_message(const struct muster_story *s, const struct muster_reco
 /* Whether the run has any phase after its start-up, and when a phase that it has ends. */
 bool muster_story_has_phases(const struct muster_story *s);
 muster_time muster_story_phase_end(const struct muster_story *s, enum muster_run_phase phase);
+muster_time muster_step_time(const struct muster_story *s, const struct muster_step *step);
 void muster_story_free(struct muster_story *s);
 
 #endif

@@ -356,7 +356,7 @@ static void print_steps(const struct canvas *c)
     const struct muster_story *s = c->story;
     for (uint32_t i = 0; i < s->step_count; i++) {
         const struct muster_step *x = &s->step[i];
-        muster_dur at = muster_trace_at(s->trace, x->record)->time - s->began;
+        muster_dur at = muster_step_time(s, x) - s->began;
         if (muster_trace_has_programs(s->trace)) /* round down, as their logs do */
             at -= at % MUSTER_MILLISECOND;
         const char *begin = c->color && x->hot ? "\033[31m" : "", *end = *begin ? "\033[0m" : "";

@@ -101,6 +101,11 @@ struct muster_story *muster_story_tell(const struct muster_trace *trace)
     return s;
 }
 
+muster_time muster_step_time(const struct muster_story *s, const struct muster_step *step)
+{
+    return step->unrecorded_at ? step->unrecorded_at : time_of_record(s->teller, step->record);
+}
+
 void muster_story_free(struct muster_story *s)
 {
     if (!s)

@@ -29,6 +29,7 @@ struct leadership {
     muster_time to;      /* when it gave the lead up, crashed, or its lease ran out */
     muster_time ends;    /* the end of its lease; MUSTER_NEVER: it leads until it says otherwise */
     muster_time renewed; /* when the lease last became longer */
+    size_t last_renewal; /* the record of that */
     size_t lost;         /* the record that ended it; NONE: none did */
     muster_dur length;   /* of the lease when it began; 0: it has none */
 };
