@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the parts of a report: see report_file.h. */
+#include "reports/printed_text.h"
 #include "reports/report_file.h"
 #include "config/yaml/path_beside.h"
 #include "reports/html_report.h"
@@ -140,6 +141,7 @@ int muster_report_file_close(struct muster_report_file *f, const struct muster_r
     FILE *out = muster_html_begin(f->html);
     if (suite)
         muster_json_put(f->index, "causes", causes);
+    muster_json_put(f->index, "printed", muster_printed_json());
     fputc('{', out);
     muster_json_print(out, f->index, JSON_COMPACT | JSON_EMBED, 0);
     if (suite) {

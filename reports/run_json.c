@@ -125,13 +125,14 @@ static void put_steps(json_t *run, const struct muster_story *s,
                       const struct muster_record_choice *choice)
 {
     json_t *steps = muster_json_put(run, "steps", json_array());
+    muster_json_put_integer(run, "steps_left_out", s->steps_left_out + s->recovery_left_out);
     for (uint32_t i = 0; i < s->step_count; i++) {
         const struct muster_step *step = &s->step[i];
         json_t *o = add_object(steps);
-        put_place(o, place_of(choice, step->record));
+        put_place(o, step->unrecorded_at ? -1 : place_of(choice, step->record));
         muster_json_put_integer(o, "lane", step->lane);
         muster_json_put(o, "hot", json_boolean(step->hot));
-        muster_json_put_integer(o, "time", muster_trace_at(s->trace, step->record)->time);
+        muster_json_put_integer(o, "time", muster_step_time(s, step));
         muster_json_put_if_any(o, "words", step->words);
         muster_json_put_if_any(o, "more", step->more);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Shortens paths: see shown_path.h. */
 #include "reports/shown_path.h"
+#include "config/yaml/memory.h"
 
 #include <jansson.h>
 #include <limits.h>
@@ -93,11 +94,39 @@ static size_t path_length(const char *text, size_t size, char quote, char path[s
     return 0;
 }
 
+static struct kept_path {
+    struct kept_path *next;
+    char path[];
+} *kept_paths;
+
+void muster_shown_text_keep(const char *path)
+{
+    if (path[0] != '/')
+        return;
+    struct kept_path *one = muster_memory_need(sizeof *one + strlen(path) + 1);
+    memcpy(one->path, path, strlen(path) + 1);
+    one->next = kept_paths;
+    kept_paths = one;
+}
+
+static bool is_kept(const char *path)
+{
+    for (const struct kept_path *one = kept_paths; one; one = one->next) {
+        const size_t size = strlen(one->path);
+        if (strncmp(path, one->path, size) == 0 &&
+            (path[size] == 0 || path[size] == '/' || path[size - 1] == '/'))
+            return true;
+    }
+    return false;
+}
+
 /* The length of what is not shown of a path, in the text that it was read from. */
 static size_t hidden_length(const char *text, const char *path)
 {
     const char *shown = muster_shown_path(path);
     size_t length = 0;
+    if (shown != below_here(path) && is_kept(path))
+        return 0;
     for (const char *at = path; at < shown; at++)
         while (*at == '/' && text[length++] != '/')
             continue;

@@ -12,5 +12,8 @@ const char *muster_shown_path(const char *path);
 
 /* Shorten every absolute path in a text that exists on this machine. Returns the new size. */
 size_t muster_shown_text(char *text, size_t size);
+/* Exempt a path that commands need, and all below it: outside the current folder they stay whole.
+ * The path is copied. */
+void muster_shown_text_keep(const char *path);
 
 #endif

@@ -72,7 +72,7 @@ static void put_log_row(const struct tables *t, const struct muster_record *r)
 
 static void put_file_row(const struct tables *t, const struct muster_record *r)
 {
-    put_word(t->out, muster_event_type(r->kind)->name + strlen("file."));
+    put_word(t->out, strchr(muster_event_type(r->kind)->name, '.') + 1);
     put_string(t->out, r->data, false);
     if (r->kind == MUSTER_EVENT_FILE_WRITTEN || r->kind == MUSTER_EVENT_FILE_TRUNCATED)
         fprintf(t->out, ",%" PRIu64, r->file_written.size);
@@ -113,11 +113,12 @@ static struct muster_kinds kinds_between(uint16_t first, uint16_t last)
     return kinds;
 }
 
+/* It has the kinds from `first` to `last`, and `extra`. */
 static void put_table(const struct tables *t, const char *name, uint16_t first, uint16_t last,
+                      uint16_t extra,
                       void (*put_row)(const struct tables *t, const struct muster_record *r))
 {
     struct muster_kinds kinds = kinds_between(first, last);
-    const uint16_t extra = muster_event_is_net(first) ? MUSTER_EVENT_NET_HALF_CLOSED : first;
     size_t all = 0, rows = 0;
     muster_kinds_add(&kinds, extra);
     fprintf(t->out, ",\"%s\":{\"rows\":[", name);
@@ -231,9 +232,11 @@ void muster_view_tables_write(FILE *out, const struct muster_story *s,
     }
     muster_deliveries_resolve(&t.deliveries, t.trace);
     fprintf(out, ",\"programs\":{\"payload_limit\":%zu", payload_limit(c));
-    put_table(&t, "logs", MUSTER_LOG_LINE, MUSTER_LOG_LINE, put_log_row);
-    put_table(&t, "network", MUSTER_EVENT_NET_OPENED, MUSTER_EVENT_NET_LOST, put_network_row);
-    put_table(&t, "files", MUSTER_EVENT_FILE_CREATED, MUSTER_EVENT_FILE_REMOVED, put_file_row);
+    put_table(&t, "logs", MUSTER_LOG_LINE, MUSTER_LOG_LINE, MUSTER_LOG_LINE, put_log_row);
+    put_table(&t, "network", MUSTER_EVENT_NET_OPENED, MUSTER_EVENT_NET_LOST,
+              MUSTER_EVENT_NET_HALF_CLOSED, put_network_row);
+    put_table(&t, "files", MUSTER_EVENT_FILE_CREATED, MUSTER_EVENT_FILE_REMOVED,
+              MUSTER_EVENT_DISK_DAMAGED, put_file_row);
     fputc('}', out);
     free(t.deliveries.at);
 }

@@ -121,6 +121,35 @@ class Html(Case):
                              "muster " + shown)
             os.remove(self.path(trace))
 
+    def printed(self):
+        """The lines that r.html has of its command's output."""
+        printed = json.loads(self.parts("r.html")["report"])["printed"]
+        texts = [printed["messages"], *printed["scenarios"], printed["summary"]]
+        return "".join(texts).splitlines()
+
+    def test_every_command_gives_the_report_its_lines(self):
+        self.write("lock.lua", "sleep(5) leading(true) sleep(99999)\n")
+        self.write("idle.lua", "sleep(99999)\n")
+        for name in ("lock", "idle"):
+            self.write(f"{name}.yaml", "version: 2\nseeds: 1..5\nduration: 3s\n"
+                       f"cluster: {{process: {name}.lua, nodes: 2}}\nalways: [one_leader]\n"
+                       "timeline: [{at: 1s, heal: true}]\n")
+        self.write("wrong.yaml", "version: 2\ndurration: 3s\n")
+        for words in ("run lock.yaml idle.yaml wrong.yaml --coverage c.json --stats",
+                      "run idle.yaml --with a=1 --with a=2", "fuzz lock.yaml --runs 3",
+                      "fuzz idle.yaml --runs 3", "explore lock.yaml", "explore idle.yaml"):
+            done = subprocess.run([PROGRAMS["muster"], *words.split(), "--html", "r.html"],
+                                  cwd=self.dir, capture_output=True, text=True, check=False)
+            said = (done.stdout + done.stderr).replace(PROGRAMS["muster"], "muster")
+            lines = [line for line in said.splitlines() if not re.match(r"[\d.]+ s: ", line)]
+            self.assertGreater(len(lines), 2, words)
+            self.assertCountEqual(self.printed(), lines, words)
+
+    def test_a_quiet_command_has_a_full_report(self):
+        done = self.run_("run", "calm.yaml", "--quiet", "--html", "r.html")
+        self.assertEqual(done.stdout, "")
+        self.assertRegex("\n".join(self.printed()), r"passed +calm(.|\n)*1 passed, 0 failed")
+
     def test_paths_of_the_machine_stay_out(self):
         self.run_("run", self.path("calm.yaml"), self.path("speak.yaml"), "--html", "r.html",
                   code=1)

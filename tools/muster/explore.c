@@ -2,6 +2,7 @@
 /* `muster explore` tries every run of a scenario within a bound. */
 #include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
+#include "reports/printed_text.h"
 #include "reports/report.h"
 #include "sim/explore/state_digest.h"
 #include "sim/explore/symmetry.h"
@@ -56,12 +57,18 @@ struct explorer {
 
 /* ---- input ---- */
 
+static void print_diagnostics(const struct explorer *x)
+{
+    muster_diagnostics_print(x->d, stderr);
+    muster_printed_diagnostics(x->d);
+}
+
 static struct muster_scenario *load_text(struct explorer *x, const char *path, const char *text)
 {
     struct muster_sources sources = {.sealed = true};
     muster_source_add(&sources, path, text, strlen(text));
     struct muster_scenario *s = muster_scenario_load(path, &sources, x->registry, x->d);
-    muster_diagnostics_print(x->d, stderr);
+    print_diagnostics(x);
     *x->d = (struct muster_diagnostics){.count = 0};
     muster_sources_free(&sources);
     return s;
@@ -124,7 +131,7 @@ static int open_program(struct explorer *x)
     struct muster_sources sources = {0};
     x->scenario = load_input(x, muster_search_option(x->options.shared.strict), &sources);
     if (!x->scenario)
-        muster_diagnostics_print(x->d, stderr);
+        print_diagnostics(x);
     muster_sources_free(&sources);
     return x->scenario ? 0 : MUSTER_EXIT_INVALID;
 }
@@ -146,7 +153,7 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
     if (s && x->options.shared.strict)
         muster_scenario_lint(s, x->d);
     muster_warnings_add(&x->results.warnings, x->d);
-    muster_diagnostics_print(x->d, stderr);
+    print_diagnostics(x);
     int code = x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
     *x->d = (struct muster_diagnostics){.count = 0};
     muster_sources_free(&sources);
@@ -317,7 +324,7 @@ static void suggest_drawing(struct explorer *x)
     if (x->terminal)
         fputs("\r\033[K", stderr);
     printf("this may take hours or more: sample it with '--runs 100000', or lower '--until'\n");
-    fflush(stdout);
+    muster_printed_flush(stdout);
 }
 
 static void print_estimate(FILE *out, const struct muster_exploration *search)
@@ -340,7 +347,7 @@ static void show_progress(const struct explorer *x)
     if (x->options.draws == 0)
         print_estimate(out, &x->search);
     fputs(x->terminal ? "\033[?7h" : "\n", out);
-    fflush(out);
+    muster_printed_flush(out);
 }
 
 static void finish_line(const struct explorer *x, enum muster_explore_end end)
@@ -351,7 +358,7 @@ static void finish_line(const struct explorer *x, enum muster_explore_end end)
     if (end == MUSTER_EXPLORE_PAUSED && x->options.draws == 0)
         print_estimate(stdout, &x->search);
     printf("\n");
-    fflush(stdout);
+    muster_printed_flush(stdout);
 }
 
 static void print_table_note(const struct explorer *x)
@@ -383,7 +390,7 @@ static int report_exhausted(const struct explorer *x)
     const struct muster_exploration_totals *t = &x->search.totals;
     char wall[32];
     if (t->states_before == 0) {
-        fflush(stdout);
+        muster_printed_flush(stdout);
         muster_options_say("nothing happens between '--from' and '--until'; widen the window");
         return MUSTER_EXIT_USAGE;
     }
@@ -512,7 +519,7 @@ static int run_rounds(struct explorer *x)
         return MUSTER_EXIT_INTERNAL;
     muster_catch_interrupts();
     print_bound(x);
-    fflush(stdout);
+    muster_printed_flush(stdout);
     while (end == MUSTER_EXPLORE_DONE && x->search.totals.faults <= x->options.faults) {
         end = run_round(x, deadline, states);
         finish_line(x, end);
@@ -562,6 +569,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     x.d = muster_memory_take(&x.memory, sizeof *x.d);
     x.results.shared = &x.options.shared;
     x.results.reserved_output = muster_results_reserve_output(&x.options.shared);
+    muster_printed_begin(stdout, MUSTER_PRINTED_SUMMARY, true); /* until it concludes */
     code = open_scenario(&x, o);
     if (code == 0)
         code = muster_outputs_spare(o, x.model ? x.model : x.scenario);

@@ -3,6 +3,7 @@
 #include "tools/muster/explore_crashes.h"
 
 #include "config/yaml/inert_text.h"
+#include "reports/printed_text.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/crash_points.h"
 #include "sim/shrink/known_finding.h"
@@ -32,6 +33,7 @@ static void show_progress(void *cookie, const struct muster_crash_totals *t)
 {
     struct crash_explorer *x = cookie;
     const bool is_terminal = isatty(STDERR_FILENO);
+    muster_printed_flush(stdout);
     if (is_terminal || muster_runner_now() - x->shown_at >= 10 * MUSTER_SECOND) {
         x->shown_at = muster_runner_now();
         fprintf(stderr, "%u of %u crash points tried, %u failed%c", t->done, t->points, t->failed,

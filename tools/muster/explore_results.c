@@ -5,6 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "reports/json_text.h"
+#include "reports/printed_text.h"
 #include "sim/world/merge_mistakes.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/paths.h"
@@ -210,6 +211,7 @@ int muster_explore_conclude(struct muster_explore_results *x,
         muster_inert_printf(stdout, "FAILED  strict: %s\n", x->warnings.at[0].text);
         code = MUSTER_REPORT_UNMET;
     }
+    muster_printed_end();
     muster_results_release_output(x->reserved_output);
     FILE *out = json ? muster_output_open(json) : NULL;
     if (out)

@@ -60,13 +60,15 @@ static char *make_command(const struct muster_trace *t)
         return NULL;
     char *process = join_options(t, MUSTER_SOURCE_PROCESS),
          *change = join_options(t, MUSTER_SOURCE_WITH);
+    muster_shown_text_keep(t->scenario);
+    muster_shown_text_keep(process ? process : "");
+    muster_shown_text_keep(change ? change : "");
     const struct muster_failure_request request = {
-        .path = muster_shown_path(t->scenario),
+        .path = t->scenario,
         .program = "muster",
         .time = muster_time_option_of(&t->sources),
-        .process = process ? muster_shown_path(process) : NULL,
-        .change =
-            change && !muster_scenario_is_assignment(change) ? muster_shown_path(change) : change,
+        .process = process,
+        .change = change,
     };
     char *command = muster_failure_command(&request, t->seed, false);
     free(process);

@@ -2,6 +2,8 @@
 /* See shared_options.h. */
 #include "tools/muster/shared_options.h"
 
+#include "reports/printed_text.h"
+#include "reports/shown_path.h"
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/output_checks.h"
 #include "tools/muster/suite.h"
@@ -98,12 +100,25 @@ bool muster_reports_take_output(const struct muster_shared_options *shared)
     return count_standard(shared) > 0;
 }
 
+void muster_shared_options_keep_output(const struct muster_options *o,
+                                       const struct muster_shared_options *shared)
+{
+    if (!shared->html)
+        return;
+    muster_printed_keep();
+    for (int i = 1; i < o->argc; i++) {
+        const char *value = o->argv[i][0] == '-' ? strchr(o->argv[i], '=') : NULL;
+        muster_shown_text_keep(value ? value + 1 : o->argv[i]);
+    }
+}
+
 int muster_shared_options_start(const struct muster_options *o,
                                 const struct muster_shared_options *shared)
 {
     struct muster_options rest = muster_options_again(o);
     if (count_standard(shared) > 1)
         return muster_options_usage(o, "only one of '--junit', '--json' and '--html' can be '-'");
+    muster_shared_options_keep_output(o, shared);
     int code = shared->process ? check_script(shared->process) : 0;
     if (code == 0)
         code = muster_outputs_check(o);

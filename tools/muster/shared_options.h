@@ -86,5 +86,9 @@ int muster_shared_options_start(const struct muster_options *o,
 
 /* Whether a report goes to standard output. Text for people then goes to standard error. */
 bool muster_reports_take_output(const struct muster_shared_options *shared);
+/* With --html, keep from now on what the command prints, and the paths on its command line, for
+ * the report. muster_shared_options_start does that too. */
+void muster_shared_options_keep_output(const struct muster_options *o,
+                                       const struct muster_shared_options *shared);
 
 #endif

@@ -2,6 +2,7 @@
 /* Loads scenarios and prints their errors. */
 #include "config/yaml/path_beside.h"
 #include "config/yaml/secrets.h"
+#include "reports/printed_text.h"
 #include "reports/report.h"
 #include "sim/hosts.h"
 #include "sim/runner/watchdog.h"
@@ -253,6 +254,7 @@ static void load_one(struct muster_suite *s, const struct muster_suite_item *ite
     muster_warnings_drop_repeats(d, &s->said);
     if (!request->hushed || !scenario)
         muster_diagnostics_print(d, stderr);
+    muster_printed_diagnostics(d);
     if (!scenario) {
         s->at[s->count++] = (struct muster_suite_entry){.path = path,
                                                         .problem = first_problem(d),

@@ -158,7 +158,6 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
     if (sum.runs == 0 && runs.is_complete && would_pass)
         muster_fuzz_fail(c, "%s got no run; raise '--runs' or '--time'", s->name);
     runs.is_complete &= sum.runs > 0;
-    c->checks[frame].is_brief = !c->verbose;
     const struct muster_check *failed = muster_checks_judge(&c->checks[frame], &runs, &c->warnings);
     if (failed)
         muster_fuzz_fail(c, "%s%s: %s", s->name, muster_cause_traits(failed->fails).note,
@@ -227,9 +226,12 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
 
 void muster_fuzz_print_checks(const struct muster_fuzz_command *c)
 {
-    for (uint32_t i = 0; i < count_scenarios(c); i++)
-        if (c->campaign.turns[i].runs + c->campaign.elsewhere[i].runs > 0)
-            muster_checks_print(stdout, &c->checks[i], c->campaign.frames[i].scenario->name);
+    for (uint32_t i = 0; i < count_scenarios(c); i++) {
+        if (c->campaign.turns[i].runs + c->campaign.elsewhere[i].runs == 0)
+            continue;
+        c->checks[i].is_brief = !c->verbose;
+        muster_checks_print(stdout, &c->checks[i], c->campaign.frames[i].scenario->name);
+    }
 }
 
 void muster_fuzz_write_checks(json_t *object, const struct muster_fuzz_command *c)

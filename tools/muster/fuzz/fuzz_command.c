@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "reports/coverage_report.h"
+#include "reports/printed_text.h"
 #include "reports/story/clues.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/budget.h"
@@ -227,18 +228,15 @@ static void print_known(const struct muster_fuzz *x)
     }
 }
 
-static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end end)
+/* Print why a campaign fails apart from its findings. False if nothing was fuzzed. */
+static bool judge(struct muster_fuzz_command *c, enum muster_jobs_end end)
 {
-    struct muster_fuzz *x = &c->campaign;
-    char wall[32], simulated[32];
-    muster_dur took = muster_runner_now() - x->started;
-    muster_report_duration(took, wall, sizeof wall);
-    muster_search_progress_clear();
+    const struct muster_fuzz *x = &c->campaign;
     if (x->problem[0]) {
         muster_inert_printf(stdout, "FAILED  %s\n", x->problem);
         muster_fuzz_print_start_clues(c);
         puts("nothing was fuzzed; `muster run` shows more");
-        return;
+        return false;
     }
     if (end == MUSTER_JOBS_DONE && !c->lists_left_out &&
         x->runs + x->resumed.runs + x->known_count + c->merge.count + c->shard_files.count == 0)
@@ -247,6 +245,14 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
                                                    : "the time was up before the first run");
     muster_fuzz_judge_shards(c);
     muster_fuzz_judge(c, end == MUSTER_JOBS_DONE);
+    return true;
+}
+
+static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end end, muster_dur took)
+{
+    struct muster_fuzz *x = &c->campaign;
+    char wall[32], simulated[32];
+    muster_report_duration(took, wall, sizeof wall);
     print_findings(x);
     if (!c->quiet) {
         print_known(x);
@@ -290,6 +296,35 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     putchar('\n');
     if (x->invalid > 0)
         printf("%" PRIu64 " inputs were not valid scenarios\n", x->invalid);
+}
+
+/* The HTML report has both lengths of the summary, whichever the terminal gets. They are printed
+ * from a copy, because the totals of shards replace those of the command on the way. */
+static void keep_summary(const struct muster_fuzz_command *c, enum muster_jobs_end end,
+                         muster_dur took, enum muster_printed_part part)
+{
+    if (!muster_printed_begin(stdout, part, false))
+        return;
+    struct muster_fuzz_command *copy = memcpy(muster_memory_need(sizeof *c), c, sizeof *c);
+    copy->quiet = false;
+    copy->verbose = part == MUSTER_PRINTED_VERBOSE;
+    print_summary(copy, end, took);
+    free(copy);
+    muster_printed_end();
+}
+
+static void conclude(struct muster_fuzz_command *c, enum muster_jobs_end end)
+{
+    const muster_dur took = muster_runner_now() - c->campaign.started;
+    muster_search_progress_clear();
+    muster_printed_begin(stdout, MUSTER_PRINTED_SUMMARY, true);
+    const bool has_fuzzed = judge(c, end);
+    muster_printed_end();
+    if (!has_fuzzed)
+        return;
+    keep_summary(c, end, took, MUSTER_PRINTED_SUMMARY);
+    keep_summary(c, end, took, MUSTER_PRINTED_VERBOSE);
+    print_summary(c, end, took);
 }
 
 /* ---- before and after ---- */
@@ -393,9 +428,12 @@ static int prepare(const struct muster_options *o, struct muster_fuzz_command *c
                                                  .hushed = c->quiet && !c->shared.strict,
                                                  .time = c->shared.clock,
                                                  .search = muster_search_option(c->shared.strict)};
+    muster_shared_options_keep_output(o, &c->shared);
     if (c->suite.paths.count > 0)
         muster_suite_load(&c->suite, &request);
+    muster_printed_begin(stdout, MUSTER_PRINTED_SUMMARY, true);
     int code = c->suite.code ? c->suite.code : muster_fuzz_make_frames(c);
+    muster_printed_end();
     if (code == 0)
         code = load_known(c);
     return code ? code : prepare_outputs(o, c);
@@ -424,7 +462,7 @@ static int run_campaign(struct muster_fuzz_command *c)
     if (c->coverage) /* before the summary, whose reader may have gone */
         x->code = muster_more_severe(x->code,
                                      muster_coverage_save(c->coverage, &x->coverage, c->rules));
-    print_summary(c, end);
+    conclude(c, end);
     if (end == MUSTER_JOBS_DONE)
         muster_fuzz_save_position(x, true);
     if (end == MUSTER_JOBS_FAILED)

@@ -2,6 +2,7 @@
 /* `muster run` runs scenarios with their seeds in workers, and reports them in their order. */
 #include "reports/comparison.h"
 #include "reports/coverage_report.h"
+#include "reports/printed_text.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/jobs.h"
 #include "sim/scenario/finding_key.h"
@@ -205,17 +206,14 @@ static void delete_empty_traces(const struct run *x, uint32_t i)
     }
 }
 
-/* Print what happened in the first run of a scenario, which has passed. */
-static void print_story(const struct run *x, uint32_t i)
+/* What happened in the first run of a scenario, which has passed. From the heap; may be null. */
+static char *tell_pass(const struct run *x, uint32_t i)
 {
     const struct muster_story_look look = {.width = muster_story_width(x->out), .color = x->color};
     const uint64_t seed = x->scenarios[i].seed_first;
-    char *story = x->scenarios[i].real_traces
-                      ? muster_real_story(&x->scenarios[i], seed, &look)
-                      : muster_repeat_story(x->suite.at[i].scenario, seed, NULL, &look, NULL);
-    if (story)
-        fprintf(x->out, "  seed %" PRIu64 "\n\n%s\n", seed, story);
-    free(story);
+    return x->scenarios[i].real_traces
+               ? muster_real_story(&x->scenarios[i], seed, &look)
+               : muster_repeat_story(x->suite.at[i].scenario, seed, NULL, &look, NULL);
 }
 
 /* A pass of real programs has happened all the same, but another run of its seed could differ. */
@@ -261,6 +259,32 @@ static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list 
         muster_all_seeds_check_strict(&x->scenarios[i], &e->warnings, request);
 }
 
+/* story: of a pass; may be null. */
+static void print_results(const struct run *x, uint32_t i, const struct muster_check_list *checks,
+                          const char *story)
+{
+    const struct muster_report_scenario *s = &x->scenarios[i];
+    struct muster_report_total total;
+    muster_report_sum(s, &total);
+    if (s->not_played || total.runs > 0 || !s->runs)
+        muster_report_line(x->out, s, x->name_width, x->color);
+    if (total.runs == 0 && s->runs)
+        return;
+    muster_finding_print(x->out, &x->searches[i]);
+    if (total.code == MUSTER_REPORT_PASSED)
+        muster_finding_print_release(x->out, x->suite.at[i].scenario);
+    muster_report_warnings(x->out, s, x->color);
+    if (x->request.stats)
+        muster_report_numbers(x->out, s);
+    if (total.code == MUSTER_REPORT_PASSED)
+        muster_checks_print(x->out, checks, NULL);
+    else
+        muster_checks_print_beside_failure(x->out, checks);
+    muster_report_failures(x->out, s, x->color);
+    if (story)
+        fprintf(x->out, "  seed %" PRIu64 "\n\n%s\n", s->seed_first, story);
+}
+
 static void print_scenario(struct run *x, uint32_t i)
 {
     const struct muster_report_scenario *s = &x->scenarios[i];
@@ -272,33 +296,28 @@ static void print_scenario(struct run *x, uint32_t i)
     check_all_seeds(x, i, &checks);
     delete_empty_traces(x, i);
     muster_report_sum(s, &total);
+    const bool has_passed = total.code == MUSTER_REPORT_PASSED;
+    const bool is_shown = !x->request.quiet || !has_passed;
+    char *story =
+        is_shown && x->request.verbose && has_passed && total.runs > 0 ? tell_pass(x, i) : NULL;
     muster_progress_clear(&x->progress);
-    if (s->not_played && !x->request.quiet)
-        muster_report_line(x->out, s, x->name_width, x->color);
-    if ((total.runs > 0 || !s->runs) && (!x->request.quiet || total.code != MUSTER_REPORT_PASSED)) {
-        muster_report_line(x->out, s, x->name_width, x->color);
-        muster_finding_print(x->out, &x->searches[i]);
-        if (total.code == MUSTER_REPORT_PASSED)
-            muster_finding_print_release(x->out, x->suite.at[i].scenario);
-        muster_report_warnings(x->out, s, x->color);
-        if (x->request.stats)
-            muster_report_numbers(x->out, s);
-        if (total.code == MUSTER_REPORT_PASSED)
-            muster_checks_print(x->out, &checks, NULL);
-        else
-            muster_checks_print_beside_failure(x->out, &checks);
-        muster_report_failures(x->out, s, x->color);
-        if (x->request.verbose && total.code == MUSTER_REPORT_PASSED)
-            print_story(x, i);
-        if (x->request.shared.github)
-            muster_report_github(x->out, s);
-        fflush(x->out);
-    }
+    if (is_shown)
+        print_results(x, i, &checks, story);
+    if (is_shown && x->request.shared.github && (total.runs > 0 || !s->runs))
+        muster_report_github(x->out, s);
+    fflush(x->out);
+    if (muster_printed_begin(x->out, MUSTER_PRINTED_SCENARIO + i, false))
+        print_results(x, i, &checks, story);
+    muster_printed_end();
+    free(story);
     muster_checks_free(&checks);
     x->unread = !muster_run_writes_files(&x->request) && muster_reader_has_gone();
     x->code = muster_more_severe(x->code, total.code);
-    if (x->request.shared.changes[1])
+    if (x->request.shared.changes[1]) {
+        muster_printed_begin(x->out, MUSTER_PRINTED_SUMMARY, true);
         muster_report_compare(x->out, x->scenarios, x->suite.count, i);
+        muster_printed_end();
+    }
 }
 
 static bool needs_search(const struct run *x, uint32_t i)
@@ -412,17 +431,29 @@ static int write_reports(const struct run *x, const struct muster_report_suite *
     return muster_more_severe(code, files->html ? write_html(x, report) : 0);
 }
 
-/* Print and write the coverage, with that of earlier commands. */
-static int report_coverage(struct run *x)
+/* Add the coverage of earlier commands, and write the sum as Cobertura XML. */
+static int sum_coverage(struct run *x)
 {
     const char *path = x->request.coverage;
     const int error = path ? muster_coverage_load(path, NULL, x->rules) : 0;
     muster_config_coverage_explain(x->rules);
-    if (path && !x->request.quiet)
-        muster_run_print_coverage(x->out, x->coverage, &x->suite);
-    if (!x->request.quiet)
-        muster_config_coverage_print(x->out, x->rules);
     return muster_more_severe(error, muster_cobertura_write(x->request.cobertura, x->rules));
+}
+
+static void print_totals(const struct run *x, const struct muster_report_suite *report,
+                         enum muster_jobs_end end, bool is_quiet)
+{
+    if (end == MUSTER_JOBS_INTERRUPTED) {
+        muster_progress_print_unfinished(&x->progress, x->out);
+        fprintf(x->out, "interrupted after %" PRIu64 " of %" PRIu64 " runs\n", x->progress.done,
+                x->progress.total);
+    }
+    if (!is_quiet || end == MUSTER_JOBS_INTERRUPTED)
+        muster_report_summary(x->out, report, x->color);
+    if (x->request.coverage && !is_quiet)
+        muster_run_print_coverage(x->out, x->coverage, &x->suite);
+    if (x->rules && !is_quiet)
+        muster_config_coverage_print(x->out, x->rules);
 }
 
 static int run_suite(struct run *x)
@@ -465,14 +496,11 @@ static int run_suite(struct run *x)
         x->code = MUSTER_EXIT_INTERNAL;
     else if (!x->request.shared.changes[1] && !x->request.shared.real && !x->request.shared.clock)
         muster_failed_update(&report); /* a comparison, or another clock, may well fail */
-    if (end == MUSTER_JOBS_INTERRUPTED) {
-        muster_progress_print_unfinished(&x->progress, x->out);
-        fprintf(x->out, "interrupted after %" PRIu64 " of %" PRIu64 " runs\n", x->progress.done,
-                x->progress.total);
-    }
-    if (!x->request.quiet || end == MUSTER_JOBS_INTERRUPTED)
-        muster_report_summary(x->out, &report, x->color);
-    int error = x->rules ? report_coverage(x) : 0;
+    int error = x->rules ? sum_coverage(x) : 0;
+    print_totals(x, &report, end, x->request.quiet);
+    if (muster_printed_begin(x->out, MUSTER_PRINTED_SUMMARY, false))
+        print_totals(x, &report, end, false);
+    muster_printed_end();
     x->code = muster_more_severe(x->code, write_reports(x, &report));
     if (x->coverage && !error)
         error = muster_coverage_save(x->request.coverage, x->coverage, x->rules);

@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "reports/printed_text.h"
 #include "reports/story/clues.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/external_tool.h"
@@ -135,19 +136,23 @@ static void print_clues(const struct test_search *x, const struct muster_doc *ro
 int test_report_failure(struct test_search *x, const struct test_case *c,
                         const struct muster_run_result *result, struct muster_report_run *run)
 {
+    muster_printed_begin(stderr, MUSTER_PRINTED_SUMMARY, true);
     print_verdict(has_verdict(result) ? "FAILED" : "NO VERDICT", c, result->seed, result->text);
     if (has_verdict(result))
         print_clues(x, test_scenario(x, c, result->seed, &x->memory),
                     test_start_seed(x, c, result->seed));
     muster_inert_printf(stderr, "  reproduce: %s\n", keep_failure(x, c, result, NULL, run));
+    muster_printed_end();
     return has_verdict(result) ? TEST_EXIT_FAILED : TEST_EXIT_NO_VERDICT;
 }
 
 int test_report_strict(struct test_search *x, const struct muster_run_result *result,
                        struct muster_report_run *run)
 {
+    muster_printed_begin(stderr, MUSTER_PRINTED_SUMMARY, true);
     muster_inert_printf(stderr, "FAILED  %s  %s: %s\n", x->cases->name, result->property,
                         result->text);
+    muster_printed_end();
     (void)keep_failure(x, x->cases, result, NULL, run);
     return result->code;
 }
@@ -247,9 +252,11 @@ static void show(struct test_search *x, const struct test_case *c, struct muster
     assert(s); /* it has run */
     if (!muster_interrupted)
         test_show_output(x, s, f->failure.seed);
+    muster_printed_begin(stderr, MUSTER_PRINTED_SUMMARY, true);
     print_verdict("FLAKY", c, c->failure->seed, f->failure.text);
     print_clues(x, s->root, f->failure.seed);
     print_stalls(s, &f->shrunk, &x->memory);
+    muster_printed_end();
     if (x->request.shared.html && !muster_interrupted) {
         snprintf(c->failure->trace, sizeof c->failure->trace, "%s",
                  muster_finding_trace_path(f->path, f->memory));
@@ -257,8 +264,10 @@ static void show(struct test_search *x, const struct test_case *c, struct muster
             c->failure->trace[0] = 0;
     }
     f->variables = test_needed_variables(x, s, &f->failure);
+    muster_printed_begin(stderr, MUSTER_PRINTED_SUMMARY, true);
     for (const struct muster_doc *name = f->variables->first; name; name = name->next)
         muster_inert_printf(stderr, "  needs the variable %s\n", name->text);
+    muster_printed_end();
     muster_scenario_free(s);
 }
 

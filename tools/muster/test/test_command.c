@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "reports/printed_text.h"
 #include "sim/runner/budget.h"
 #include "sim/world/merge_mistakes.h"
 #include "tools/muster/failure.h"
@@ -204,8 +205,10 @@ static int run_command(const struct muster_options *o, struct test_search *x)
     }
     if (code == 0 && q->shared.strict && !muster_interrupted && fails_strictly(x, &result))
         code = test_report_strict(x, &result, &first);
+    muster_printed_begin(stderr, MUSTER_PRINTED_SUMMARY, true);
     if (code == 0)
         print_pass(x, result.simulated);
+    muster_printed_end();
     code = muster_more_severe(code, test_files_save(x));
     code = muster_more_severe(code, write_results(x, &first, muster_runner_now() - before));
     return code == 0 && muster_interrupted ? MUSTER_EXIT_INTERRUPTED : code;
