@@ -3,7 +3,7 @@
  * in the same order. */
 import { HEADLINE, type Run } from './run_index';
 
-const EVENTS_MAX = 1500; /* of each run: the table has their product */
+export const EVENTS_MAX = 1500; /* of each run: the table has their product */
 
 export interface Pair {
     left: number; /* index of a record; -1: only the other run has this event */
@@ -11,7 +11,7 @@ export interface Pair {
 }
 
 /* What an event is, without how long something took, which always differs. */
-function essence(words: string): string {
+export function essence(words: string): string {
     return words.replace(/\d+(\.\d+)? ?(ns|µs|ms|s|min)\b/g, '~');
 }
 
@@ -43,7 +43,8 @@ export function alignRuns(left: Run, right: Run): Pair[] {
     for (let i = 0, k = 0; i < a.length || k < b.length;) {
         if (i < a.length && k < b.length && first[i] === second[k])
             pairs.push({ left: a[i++], right: b[k++] });
-        else if (k === b.length || (i < a.length && common[i + 1][k] >= common[i][k + 1]))
+        else if (k === b.length || (i < a.length
+            && (common[i + 1][k] - common[i][k + 1] || right.time[b[k]] - left.time[a[i]]) >= 0))
             pairs.push({ left: a[i++], right: -1 });
         else
             pairs.push({ left: -1, right: b[k++] });

@@ -11,10 +11,10 @@ const MESSAGE_ROOM = 10; /* pixels; with less for each message, even spacing doe
 
 export class Chart {
     spacesEvenly = false; /* when few enough messages are in view */
+    unfolded = false; /* quiet nodes of a large cluster have their own lanes */
     scale = new Scale(0, 1, 0, 1);
     private readonly pen: Pen;
     private layout: Layout | null = null;
-    private unfolded = false;
     private spots: Spot[] = [];
 
     constructor(readonly canvas: HTMLCanvasElement, private readonly scene: Scene) {
@@ -45,10 +45,12 @@ export class Chart {
         const messages = this.spacesEvenly ? run.messagesBetween(from, to) : [];
         if (!messages.length || messages.length * MESSAGE_ROOM > right - left)
             return new Scale(from, to, left, right);
+        const faults = run.faultsBetween(from, to).flatMap((span) => [span.from, span.to]);
         const times = messages.flatMap(({ sent, ended }) => [sent, ended])
-            .concat(run.steps.map((step) => step.time), from, to)
+            .concat(run.steps.map((step) => step.time), faults, from, to)
             .filter((time) => time >= from && time <= to);
-        return new EvenScale([...new Set(times)].sort((a, b) => a - b), left, right);
+        return new EvenScale([...new Set(times)].sort((a, b) => a - b), new Set(faults), left,
+                             right);
     }
 
     draw(): void {
@@ -76,9 +78,13 @@ export class Chart {
         return best;
     }
 
-    unfold(): void {
-        this.unfolded = true;
-        this.place();
-        this.draw();
+    /* Undefined on the axis, and on the row that quiet nodes share. */
+    laneAt(y: number): number | undefined {
+        const row = this.layout?.rows.find(({ top, height }) => y >= top && y < top + height);
+        return row?.lanes.length === 1 ? row.lanes[0].id : undefined;
+    }
+
+    get isFolded(): boolean {
+        return this.layout?.rows.some((row) => row.kind === 'folded') ?? false;
     }
 }

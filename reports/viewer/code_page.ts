@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Coverage of the user's program: what needed a fault and what never ran, and annotated source. */
-import { link, type Address } from './address';
-import { button, element } from './element';
+import { link, type Address, type View } from './address';
+import { button, element, expand } from './element';
 import { unpack } from './report_data';
+import { count as counted } from './scenario_state';
 
 type Reach = 0 | 1 | 2; /* an index in KINDS */
 
@@ -25,7 +26,7 @@ const GENERATED = /\.pb\.|_pb2/;
 const GO_OWNER = /^[\w-]+\.[\w.-]+\/[^/@]+(?=.*\.go$)/; /* of an import path */
 
 let loaded: CoveredFile[] | undefined;
-const choice = { text: '', withForeign: false }; /* kept while a file is open */
+let listAddress: Address = {}; /* the filters of the list, for the way back from a file */
 
 function foreignFiles(files: CoveredFile[]): Set<CoveredFile> {
     const owners = files.filter((file) => file.functions.some(([, , name]) => name === 'main.main'))
@@ -35,10 +36,6 @@ function foreignFiles(files: CoveredFile[]): Set<CoveredFile> {
         return GENERATED.test(path)
             || (owner ? !owners.includes(owner) : DEPENDENCY.some((one) => one.test(path)));
     }));
-}
-
-function counted(number: number, unit: string): string {
-    return `${number.toLocaleString('en')} ${unit}${number === 1 ? '' : 's'}`;
 }
 
 /* Lines by reach; functions if there are no lines. */
@@ -78,8 +75,8 @@ function appendSome<T>(parent: HTMLElement, items: T[], count: number,
                        show: (item: T) => HTMLElement): HTMLElement {
     parent.append(...items.slice(0, count).map(show));
     const more = button('code-more', () => {
-        more.remove();
-        appendSome(parent, items.slice(count), 10 * count, show);
+        const rest = appendSome(element('div'), items.slice(count), 10 * count, show);
+        expand(more, [...rest.children] as HTMLElement[]);
     }, `${String(items.length - count)} more`);
     if (items.length > count)
         parent.append(more);
@@ -130,19 +127,22 @@ function column(files: CoveredFile[], reach: Reach): HTMLElement {
             itemList(file, reach, ITEMS_LISTED)));
 }
 
-function listPage(files: CoveredFile[], hasRuns: boolean): HTMLElement {
+function listPage(files: CoveredFile[], hasRuns: boolean, view: View): HTMLElement {
     const foreign = foreignFiles(files);
     const facts = element('div');
     const columns = element('div', 'code-columns');
     const filter = Object.assign(element('input', 'tool'), {
-        type: 'search', placeholder: 'File or function', ariaLabel: 'Filter', value: choice.text });
+        type: 'search', placeholder: 'File or function', ariaLabel: 'Filter',
+        value: view.get('filter') });
     const box = Object.assign(element('input'), {
-        type: 'checkbox', checked: choice.withForeign || foreign.size === files.length });
+        type: 'checkbox', checked: view.has('foreign') || foreign.size === files.length });
     const label = element('label', '', box,
                           ` Dependencies and generated code (${counted(foreign.size, 'file')})`);
     const update = () => {
-        Object.assign(choice, { text: filter.value, withForeign: box.checked });
-        const matches = (text: string) => text.toLowerCase().includes(choice.text.toLowerCase());
+        listAddress = { ...filter.value && { filter: filter.value },
+            ...box.checked && { foreign: '1' } };
+        view.set({ filter: '', foreign: '', ...listAddress });
+        const matches = (text: string) => text.toLowerCase().includes(filter.value.toLowerCase());
         const shown = files.filter((file) => (box.checked || !foreign.has(file))
             && (matches(file.path) || file.functions.some(([, , name]) => matches(name))));
         facts.replaceChildren(...summary(shown));
@@ -177,7 +177,7 @@ function filePage(file: CoveredFile, line: number): HTMLElement {
         ? 'This program has no line information; build it with -g.'
         : 'The source is missing or over 4 MiB. Run “muster report lcov.info” in its checkout.';
     return element('div', 'code',
-        element('header', '', anchor('back', { code: '' }, '‹ Code coverage'),
+        element('header', '', anchor('back', { code: '', ...listAddress }, '‹ Code coverage'),
                 element('h1', '', file.path), ...summary([file])),
         element('div', 'code-columns', ...ORDER.map((reach) => element('section', KINDS[reach].name,
             heading([file], reach), itemList(file, reach, 2 * ITEMS_LISTED)))),
@@ -193,13 +193,14 @@ export function codeLink(): HTMLElement {
     return anchor('back code-link', { code: '' }, 'Code coverage ›');
 }
 
-export async function openCodePage(place: HTMLElement, address: Address, hasRuns: boolean,
-                                   signal: AbortSignal): Promise<void> {
+export async function openCodePage(place: HTMLElement, view: View,
+                                   hasRuns: boolean): Promise<void> {
     loaded ??= JSON.parse(await unpack('code')) as CoveredFile[];
-    if (signal.aborted)
+    if (view.signal.aborted)
         return;
-    const file = loaded.find(({ path }) => path === address.code);
-    place.replaceChildren(file ? filePage(file, Number(address.line)) : listPage(loaded, hasRuns));
+    const file = loaded.find(({ path }) => path === view.get('code'));
+    place.replaceChildren(file ? filePage(file, view.number('line') ?? 0)
+        : listPage(loaded, hasRuns, view));
     scrollTo(0, 0);
     place.querySelector('.code-chosen')?.scrollIntoView({ block: 'center' });
 }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Two runs side by side. Events that both have stand beside each other; the first one that only one
  * of them has is marked. */
-import { link } from './address';
-import { alignRuns, firstDifference, type Pair } from './align_runs';
+import { link, type View } from './address';
+import { alignRuns, essence, EVENTS_MAX, firstDifference, type Pair } from './align_runs';
 import { Chart } from './chart';
-import { element } from './element';
+import { button, element, expand } from './element';
 import { runName } from './report_data';
 import type { Run } from './run_index';
 import type { Scene } from './scene';
@@ -28,25 +28,26 @@ function cell(side: Side, record: number, className: string): HTMLElement {
 }
 
 /* The line that stands for equal events that are not shown. */
-function foldedLine(lines: HTMLElement[]): HTMLElement {
+function foldedLine(lines: HTMLElement[], opened: () => void): HTMLElement {
     const cell = element('td', 'folded');
     cell.colSpan = 2;
     const line = element('tr', '', cell);
-    const open = element('button', 'more', `${String(lines.length)} events are the same`);
-    open.addEventListener('click', () => { line.replaceWith(...lines); });
-    cell.append(open);
+    cell.append(button('more', () => { expand(line, lines); opened(); },
+                       `${String(lines.length)} events are the same`));
     return line;
 }
 
-function differencesTable(left: Side, right: Side, pairs: Pair[]): HTMLElement {
+function differencesTable(left: Side, right: Side, pairs: Pair[], view: View): HTMLElement {
     const first = firstDifference(pairs);
     const differs = pairs.map((pair) => pair.left < 0 || pair.right < 0);
     const isNear = (i: number) => differs.slice(Math.max(0, i - SAME_SHOWN), i + SAME_SHOWN + 1)
         .some(Boolean);
     const body = element('tbody');
     let same: HTMLElement[] = [];
-    const flush = () => {
-        body.append(...same.length > SAME_SHOWN ? [foldedLine(same)] : same);
+    const flush = (end: number) => {
+        const name = String(end);
+        body.append(...same.length > SAME_SHOWN && !view.isOpen(name)
+            ? [foldedLine(same, () => { view.setOpen(name, true); })] : same);
         same = [];
     };
     pairs.forEach((pair, i) => {
@@ -56,10 +57,10 @@ function differencesTable(left: Side, right: Side, pairs: Pair[]): HTMLElement {
             same.push(line);
             return;
         }
-        flush();
+        flush(i);
         body.append(line);
     });
-    flush();
+    flush(pairs.length);
     const head = element('tr');
     for (const { run } of [left, right])
         head.append(element('th', '', runName(run.data)));
@@ -74,10 +75,10 @@ class SmallRun {
     constructor(side: Side, end: number, different: number) {
         const window = new TimeWindow(end, () => undefined);
         const scene: Scene = { run: side.run, window, chosen: -1, pointed: different, found: [],
-            instant: -1, choose: () => undefined };
+            instant: -1, moment: null, choose: () => undefined };
         this.chart = new Chart(element('canvas', 'chart'), scene);
         const { data } = side.run;
-        const title = element('a', data.mood, data.title);
+        const title = element('a', data.mood, `${runName(data)}: ${data.title}`);
         title.href = link({ run: String(side.index) });
         this.root = element('section', 'small-run', element('h2', '', title), this.chart.canvas);
     }
@@ -89,42 +90,66 @@ class SmallRun {
     }
 }
 
+/* The records of a run that say the same as these words. */
+function occurrences({ run }: Side, words: string): number[] {
+    const wanted = essence(words);
+    const matches = run.data.records.texts.map((text) => essence(text) === wanted);
+    return run.data.records.words.flatMap((text, record) => matches[text] ? [record] : []);
+}
+
+/* What each run does next where they part; -1: nothing. */
+function nextEvents(pairs: Pair[]): Pair {
+    const first = firstDifference(pairs);
+    const rest = first < 0 ? [] : pairs.slice(first);
+    return { left: rest.find((pair) => pair.left >= 0)?.left ?? -1,
+        right: rest.find((pair) => pair.right >= 0)?.right ?? -1 };
+}
+
 function describeDifference(left: Side, right: Side, pairs: Pair[]): string {
     const first = firstDifference(pairs);
     if (first < 0)
-        return 'Both did the same.';
-    const pair = pairs[first];
-    const [side, other, record] = pair.left >= 0 ? [left, right, pair.left]
-        : [right, left, pair.right];
-    const time = side.run.timeText(side.run.time[record], 20e9);
-    return `They differ first at ${time}: “${side.run.words(record)}” happened only in `
-        + `${runName(side.run.data)}, not in ${runName(other.run.data)}.`;
+        return pairs.length < EVENTS_MAX ? 'Both have the same main events, in the same order.'
+            : `Their first ${String(EVENTS_MAX)} main events are the same; no more were compared.`;
+    const next = nextEvents(pairs);
+    const timeOf = ({ run }: Side, record: number) => record < 0 ? Infinity : run.time[record];
+    const [side, other, record] = timeOf(left, next.left) <= timeOf(right, next.right)
+        ? [left, right, next.left] : [right, left, next.right];
+    const at = ({ run }: Side, i: number) => run.timeText(run.time[i], 2e9);
+    const words = side.run.words(record);
+    const earlier = occurrences(side, words).filter((one) => one < record).length;
+    const counterpart = occurrences(other, words).at(earlier);
+    const [name, otherName] = [runName(side.run.data), runName(other.run.data)];
+    const rest = counterpart !== undefined
+        ? `in ${name}. In ${otherName}, that comes at ${at(other, counterpart)}, in another order`
+        : earlier ? `more often in ${name} than in ${otherName}`
+            : `only in ${name}, not in ${otherName}`;
+    return `They differ first at ${at(side, record)}: “${words}” happens ${rest}.`;
 }
 
 export class ComparePage {
     readonly root = element('div', 'compare');
     private readonly small: SmallRun[];
 
-    constructor(left: Side, right: Side, signal: AbortSignal) {
+    constructor(left: Side, right: Side, view: View) {
+        const { signal } = view;
         const pairs = alignRuns(left.run, right.run);
-        const first = firstDifference(pairs);
+        const next = nextEvents(pairs);
         const back = element('a', 'back', '‹ All runs');
-        back.href = link({});
+        back.href = link({ all: '' });
         const end = Math.max(left.run.shown, right.run.shown) * 1.02;
-        this.small = [new SmallRun(left, end, first < 0 ? -1 : pairs[first].left),
-            new SmallRun(right, end, first < 0 ? -1 : pairs[first].right)];
+        this.small = [new SmallRun(left, end, next.left), new SmallRun(right, end, next.right)];
         this.root.append(
             element('header', '', back, element('h1', '', 'Two runs side by side'),
                     element('p', 'why', describeDifference(left, right, pairs))),
             element('div', 'small-runs', ...this.small.map((one) => one.root)),
-            differencesTable(left, right, pairs));
-        const draw = () => { this.draw(); };
+            differencesTable(left, right, pairs, view));
+        const draw = () => { this.open(); };
         watchTheme(draw, signal);
         addEventListener('resize', draw, { signal });
     }
 
     /* Draw the charts. The page must be in the document. */
-    draw(): void {
+    open(): void {
         for (const one of this.small)
             one.draw();
     }

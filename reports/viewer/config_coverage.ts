@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules of musterd's config: a table for each file, with those that never took effect first. */
+import type { View } from './address';
 import { element } from './element';
 import type { ConfigRule } from './report_data';
 
@@ -21,16 +22,16 @@ export function coveredShare(rules: ConfigRule[]): string {
     return `${String(covered)} of ${String(rules.length)} rules took effect`;
 }
 
-export function configFiles(all: ConfigRule[]): HTMLElement[] {
-    return [...new Set(all.map((rule) => rule.file))].map((file) => {
+export function configFiles(all: ConfigRule[], view: View): HTMLElement[] {
+    return [...new Set(all.map((rule) => rule.file))].map((file, i) => {
         const rules = all.filter((rule) => rule.file === file);
         const covered = rules.filter((rule) => rule.covered_by);
         const part = element('div', 'config-file',
                              element('h3', '', `${file}: ${coveredShare(rules)}`),
                              ruleTable(rules.filter((rule) => !rule.covered_by)));
         if (covered.length)
-            part.append(element('details', '', element('summary', '', 'Covered rules'),
-                                ruleTable(covered)));
+            part.append(view.keepOpen(`config-${String(i)}`, element('details', '',
+                element('summary', '', 'Covered rules'), ruleTable(covered))));
         return part;
     });
 }

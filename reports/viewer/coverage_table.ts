@@ -17,7 +17,7 @@ function rulesByRole(fault: Coverage[string]): Map<string, Set<string>> {
     return roles;
 }
 
-export function coverageTable(coverage: Coverage): HTMLElement {
+export function coverageTable(coverage: Coverage): HTMLElement[] {
     const faults = Object.entries(coverage).map(([name, fault]) => ({ name,
         roles: rulesByRole(fault) }));
     const roles = [...new Set(faults.flatMap((fault) => [...fault.roles.keys()]))];
@@ -40,5 +40,8 @@ export function coverageTable(coverage: Coverage): HTMLElement {
         }
         body.append(line);
     }
-    return element('table', 'coverage', element('thead', '', head), body);
+    return [element('p', 'faint', 'Each number counts the rules that fired during or after the '
+        + 'fault, and “·” means none. Faults that were never tried have no row: the terminal '
+        + 'output above lists them.'),
+    element('table', 'coverage', element('thead', '', head), body)];
 }

@@ -1,43 +1,36 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The panel beside the list: the chosen event with what led to it; or, if none is chosen, what
  * failed, why that matters, and how to run it again. */
-import { button, element } from './element';
-import { eventRow } from './event_row';
+import { button, element, expand, prose } from './element';
+import { eventRow, eventWords } from './event_row';
 import { legend } from './legend';
 import { payloadPreview, transferFacts } from './message_details';
 import type { Run } from './run_index';
-import type { Scene } from './scene';
+import type { Moment, Scene } from './scene';
 import { settingsList } from './settings_list';
 import { stateTable } from './state_table';
+import { command } from './terminal_text';
 import { durationText } from './time_text';
 
 const CAUSES_SHOWN = 10;
 const EFFECTS_SHOWN = 8;
-const KEYS = '← → move · + − zoom · ↑ ↓ next event · 1–9 steps · F failure · 0 whole run · '
-    + 'C its cause · / search · Esc';
+const KEYS = [['← →', 'move the view'], ['+ −', 'zoom'], ['0', 'show the whole run'],
+    ['F', 'go to the failure'], ['1–9', 'go to a step'], ['↑ ↓', 'select the previous or next row'],
+    ['C', 'select its cause'], ['N', 'show the next node at the selected time'],
+    [', .', 'show that node earlier or later'], ['/', 'search'], ['Esc', 'clear the selection']];
 
 function section(heading: string, ...content: (Node | string)[]): HTMLElement {
     return element('section', '', element('h2', '', heading), ...content);
 }
 
-/* A text in which code stands in backquotes. */
-function prose(className: string, text: string): HTMLElement {
-    return element('p', className, ...text.split('`').map((part, i) =>
-        i % 2 ? element('code', '', part) : part));
-}
-
 /* Rows of events, of which the rest appears on a click. */
 function rows(scene: Scene, records: number[], shown: number): HTMLElement {
-    const list = element('div', 'chain');
-    const add = (some: number[]) => {
-        list.append(...some.map((record) => eventRow(scene, record, 1e7)));
-    };
-    add(records.slice(0, shown));
+    const part = (from: number, to: number) =>
+        records.slice(from, to).map((record) => eventRow(scene, record, 1e7));
+    const list = element('div', 'chain', ...part(0, shown));
     if (records.length > shown) {
-        const more = button('more', () => {
-            more.remove();
-            add(records.slice(shown, shown + 500));
-        }, `${String(records.length - shown)} more`);
+        const more = button('more', () => { expand(more, part(shown, shown + 500)); },
+                            `${String(records.length - shown)} more`);
         list.append(more);
     }
     return list;
@@ -74,7 +67,7 @@ async function callStack(run: Run, record: number): Promise<HTMLElement | null> 
 }
 
 function activeFaults(run: Run, time: number): HTMLElement[] {
-    return run.spansOf(run.lanes[0].id).between(time, time).filter((span) => span.to > span.from)
+    return run.faultsBetween(time, time).filter((span) => span.to > span.from)
         .map((span) => element('p', 'active', `Active fault: ${span.words ?? ''}`));
 }
 
@@ -89,7 +82,8 @@ function headingAndBody(run: Run, record: number): HTMLElement[] {
         return [element('h3', '', `Output of ${run.nodeOf(record)}`),
             section(run.data.unusual?.includes(record)
                 ? 'A fault-free run prints no such line' : '', element('pre', '', line[1]))];
-    return [element('h3', '', run.words(record)), lateSection('Message', contents(run, record)),
+    return [element('h3', '', ...eventWords(run, record)),
+        lateSection('Message', contents(run, record)),
         lateSection('Call stack', callStack(run, record))];
 }
 
@@ -123,6 +117,27 @@ function describeEvent(scene: Scene, record: number): HTMLElement[] {
     return parts;
 }
 
+/* A lane at a time: what lasts there, the state of the nodes, and the lane's last events. */
+function describeMoment(scene: Scene, { lane, time }: Moment): HTMLElement[] {
+    const { run } = scene;
+    const { name = '', kind } = run.lanes.find(({ id }) => id === lane) ?? {};
+    const at = (when: number) => run.timeText(when, 1e9);
+    const spans = run.spansOf(lane).between(time, time)
+        .filter((span) => span.what !== 'fault' && (span.to > time || span.to >= run.ended))
+        .map(({ what, words = what, more, from }) => element('p', 'state',
+            `${what === 'store_knows' ? 'leader record: ' : ''}${words}${more ? ` (${more})` : ''}`
+                + `, since ${at(from)}`));
+    const last = Array.from(run.between(0, time, 1).filter((one) => run.lane[one] === lane)
+        .subarray(-EFFECTS_SHOWN));
+    return [button('close', () => { scene.choose(-1); }, 'Close'),
+        element('h3', '', `${name} at ${at(time)}`),
+        element('p', 'faint', time > run.ended ? `The run ended at ${at(run.ended)}.` : ''),
+        ...spans, ...activeFaults(run, time),
+        ...kind === 'member' && time >= run.time[0]
+            ? [lateSection('Node state', stateTable(run, run.recordAt(time), lane))] : [],
+        ...last.length ? [section('Last events here', rows(scene, last, EFFECTS_SHOWN))] : []];
+}
+
 function describeRun(run: Run): HTMLElement[] {
     const { data } = run;
     const parts = [];
@@ -132,22 +147,23 @@ function describeRun(run: Run): HTMLElement[] {
             + `The report has ${run.count.toLocaleString('en')}: all near the steps and the end, `
             + 'but only the main ones where the overview strip is hatched.')));
     if (data.property && data.rule)
-        parts.push(section(`The rule: ${data.property}`, prose('', data.rule),
-                           ...data.explain ? [prose('faint', data.explain)] : []));
+        parts.push(section(`The rule: ${data.property}`, element('p', '', ...prose(data.rule)),
+                           element('p', 'faint', ...prose(data.explain ?? ''))));
     if (data.text)
         parts.push(section('Failure message', element('pre', '', data.text)));
+    if (data.command)
+        parts.push(section('Reproduce', command(data.command)));
     const signs = legend(run);
     if (signs.childElementCount)
         parts.push(section('Legend', signs));
-    if (data.command)
-        parts.push(section('Reproduce', element('pre', '', data.command)));
     const settings = settingsList(data.settings ?? {}, data.default_settings);
     if (settings)
         parts.push(section('Settings', settings));
     if (data.programs)
         parts.push(section('Before you share this report', element('p', 'faint',
             'It has logs and network payloads, which can contain secrets.')));
-    parts.push(section('Keys', element('p', 'faint keys', KEYS)));
+    parts.push(section('Keys', element('dl', 'keys', ...KEYS.flatMap(([keys, action]) =>
+        [element('dt', '', keys), element('dd', '', action)]))));
     return parts;
 }
 
@@ -156,13 +172,16 @@ export class Details {
 
     constructor(private readonly scene: Scene) {
         this.root.setAttribute('aria-live', 'polite');
+        this.root.tabIndex = -1;
     }
 
     update(): void {
-        const { chosen, run } = this.scene;
-        this.root.classList.toggle('chosen', chosen >= 0);
+        const { chosen, moment, run } = this.scene;
+        if (this.root.contains(document.activeElement))
+            this.root.focus({ preventScroll: true });
+        this.root.classList.toggle('chosen', chosen >= 0 || moment !== null);
         this.root.replaceChildren(...chosen >= 0 ? describeEvent(this.scene, chosen)
-            : describeRun(run));
+            : moment ? describeMoment(this.scene, moment) : describeRun(run));
         this.root.scrollTop = 0;
     }
 }

@@ -130,6 +130,18 @@ function drawChosen(picture: Picture): void {
     pen.dot('found', ...here, 4);
 }
 
+function drawInstant({ pen, scale, scene: { run, instant, moment }, layout }: Picture): void {
+    if (!moment && (instant < 0 || !(run.data.programs ?? run.traffic.length)))
+        return;
+    const x = scale.x(moment?.time ?? run.time[instant]);
+    const y = moment && heightOf(layout, moment.lane);
+    pen.fill('lead', x - 1, 0, 2, layout.height);
+    if (y !== null) {
+        pen.dot('paper', x, y, 7);
+        pen.dot('lead', x, y, 5);
+    }
+}
+
 function drawFound({ pen, scale, scene }: Picture): void {
     if (scene.found.length > FOUND_MAX)
         return;
@@ -202,8 +214,7 @@ export function drawMarks(picture: Picture): void {
     if (events.length <= EVENTS_MAX)
         drawEvents(picture, events);
     drawOperations(picture);
-    if (scene.instant >= 0 && (run.data.programs || run.traffic.length))
-        pen.fill('lead', scale.x(run.time[scene.instant]) - 1, 0, 2, picture.layout.height);
+    drawInstant(picture);
     drawEnd(picture);
     if (scene.pointed >= 0)
         pen.fill('found', scale.x(run.time[scene.pointed]) - 1, AXIS_HEIGHT, 2,

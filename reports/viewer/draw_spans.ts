@@ -221,13 +221,15 @@ export function drawSpans(pen: Pen, scale: Scale, row: Row, spans: Span[], spots
             const numbered = run.steps.some((step) => step.record === span.record
                 && row.lanes[0].id === step.lane);
             const box = { x, width, row, room, middle: row.top + row.height / 2,
-                begins: scale.x(span.from) >= scale.left, indent: numbered ? STEP_ROOM : PAD };
+                begins: scale.x(span.from) >= scale.left,
+                indent: numbered ? STEP_ROOM + Math.max(0, scale.left + 9 - x) : PAD };
             drawn(pen, box, span);
             const top = row.tracks.has(span)
                 ? row.top + 4 + (row.tracks.get(span) ?? 0) * TRACK_HEIGHT : row.top + 4;
             spots.push({ x, width: Math.max(width, 8), y: top,
                 height: row.tracks.has(span) ? TRACK_HEIGHT : row.height - 8,
-                record: span.record ?? -1,
+                /* A click on a node's state asks for that time, not for its beginning. */
+                record: row.tracks.has(span) ? span.record ?? -1 : -1,
                 words: [span.words, span.more].filter(Boolean).join(', ') });
         }
     }

@@ -26,6 +26,20 @@ export function button(className: string, press: () => void,
     return b;
 }
 
+/* A text in which code stands in backquotes. One that has no partner stays as it is. */
+export function prose(text: string): (Node | string)[] {
+    return text.split(/`([^`]+)`/).map((part, i) => i % 2 ? element('code', '', part) : part);
+}
+
+/* Replace a part of the page. If it has the focus, the first new link or button gets that. */
+export function expand(old: HTMLElement, parts: HTMLElement[]): void {
+    const hadFocus = old.contains(document.activeElement);
+    const [first] = parts;
+    old.replaceWith(...parts);
+    if (hadFocus)
+        (first.querySelector<HTMLElement>('a, button') ?? first).focus({ preventScroll: true });
+}
+
 /* A shape of a small drawing. */
 export function shape(tag: string, attributes: Record<string, string | number>,
                       ...content: Node[]): SVGElement {

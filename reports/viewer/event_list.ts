@@ -3,6 +3,7 @@
  * rows on the screen exist, so that a list of 100,000 scrolls as well as one of ten. */
 import { element } from './element';
 import { eventRow } from './event_row';
+import { placeRows, rowList } from './row_list';
 import { firstIndex, HEADLINE } from './run_index';
 import type { Scene } from './scene';
 
@@ -14,19 +15,17 @@ const WHAT = ['Every message in view', 'Events in view', 'Main events in view',
 export class EventList {
     readonly root = element('section', 'events');
     private readonly heading = element('h2');
-    private readonly scroller = element('div', 'scroller');
     private readonly rows = element('div', 'rows');
+    private readonly scroller = rowList('Events', this.rows, () => { this.drawRows(); });
     private records = new Int32Array();
     private rowHeight = 26;
     private shown = '';
-    private isNew: boolean; /* the list of a failed run opens at the instant */
+    private followed: number; /* the instant that the list was last scrolled to */
 
     constructor(private readonly scene: Scene) {
-        this.isNew = scene.run.failedAt !== null;
+        this.followed = scene.run.failedAt === null ? scene.instant : -1; /* a pass opens on top */
         this.root.setAttribute('aria-label', 'Events in view');
-        this.scroller.append(this.rows);
         this.root.append(this.heading, this.scroller);
-        this.scroller.addEventListener('scroll', () => { this.drawRows(); }, { passive: true });
         this.rows.addEventListener('pointerover', (event) => { this.point(event.target); });
         this.rows.addEventListener('pointerleave', () => { this.point(null); });
     }
@@ -36,34 +35,45 @@ export class EventList {
 
     /* List what is in view now. */
     update(): void {
-        const { run, window } = this.scene;
+        const { run, window, instant } = this.scene;
+        const before = this.records;
         let least = 0;
         while (least < HEADLINE && run.between(window.from, window.to, least).length > ENOUGH)
             least++;
         this.records = run.between(window.from, window.to, least) as Int32Array<ArrayBuffer>;
+        const hasChanged = before.length > 0
+            && (before[0] !== this.records[0] || before.length !== this.records.length);
         this.heading.textContent = `${WHAT[least]} (${this.records.length.toLocaleString('en')})`;
+        if (!this.root.isConnected)
+            return;
         this.rowHeight = parseFloat(getComputedStyle(this.scroller).getPropertyValue('--row'));
         this.rows.style.height = `${String(this.records.length * this.rowHeight)}px`;
-        this.reveal(this.scene.chosen < 0 && this.isNew ? this.scene.instant : this.scene.chosen);
-        this.isNew = false;
+        /* New rows are above the instant when the view has grown, and gone when it has shrunk. */
+        const time = run.time[instant];
+        if (instant !== this.followed || (hasChanged && time >= window.from && time <= window.to))
+            this.reveal();
+        this.followed = instant;
         this.shown = '';
         this.drawRows();
     }
 
-    /* The next or previous event of the list, counted from the chosen one; -1: none. */
+    /* The next or previous event of the list, counted from the instant; -1: none. */
     neighbour(by: 1 | -1): number {
         const { chosen } = this.scene;
-        const at = this.records.findIndex((record) => record >= chosen);
-        if (chosen < 0 || at < 0)
-            return this.records.length ? this.records[by > 0 ? 0 : this.records.length - 1] : -1;
-        const next = by > 0 && this.records[at] !== chosen ? at : at + by;
-        return this.records[next] ?? -1;
+        const now = this.rowAtInstant();
+        if (chosen < 0 && !this.rows.querySelector('.now')) /* begin with the rows on the screen */
+            return this.records[Math.ceil(this.scroller.scrollTop / this.rowHeight)] ?? -1;
+        const isOnRow = chosen >= 0 && this.records[now] === chosen;
+        const isLast = chosen < 0 && now === this.records.length - 1;
+        return this.records[by > 0 && !isLast ? now + 1 : now - Number(isOnRow)] ?? -1;
     }
 
-    private reveal(record: number): void {
-        const at = firstIndex(this.records.length, (i) => this.records[i] > record) - 1;
-        if (at < 0 || (!this.isNew && this.records[at] !== record))
-            return;
+    private rowAtInstant(): number {
+        return firstIndex(this.records.length, (i) => this.records[i] > this.scene.instant) - 1;
+    }
+
+    private reveal(): void {
+        const at = Math.max(0, this.rowAtInstant());
         const top = at * this.rowHeight;
         const { scrollTop, clientHeight } = this.scroller;
         if (top < scrollTop || top > scrollTop + clientHeight - this.rowHeight)
@@ -80,12 +90,11 @@ export class EventList {
             return;
         this.shown = now;
         const { span } = this.scene.window;
-        this.rows.replaceChildren(...Array.from(this.records.subarray(first, last), (record, i) => {
+        placeRows(this.rows, Array.from(this.records.subarray(first, last), (record) => {
             const row = eventRow(this.scene, record, span);
-            row.style.top = `${String((first + i) * this.rowHeight)}px`;
             row.dataset.record = String(record);
             return row;
-        }));
+        }), first, this.rowHeight, this.rowAtInstant());
     }
 
     private point(target: EventTarget | null): void {

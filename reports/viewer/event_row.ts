@@ -1,9 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One event as a line of text: its time, its words, and the number of the step if it is one. */
-import { button, element } from './element';
+import { button, element, prose } from './element';
+import type { Run } from './run_index';
 import type { Scene } from './scene';
 
 const WEIGHTS = ['traffic', 'minor', '', 'headline'];
+
+export function eventWords(run: Run, record: number): (Node | string)[] {
+    return run.isDamage(record) ? prose(run.words(record)) : [run.words(record)];
+}
 
 /* span: how much time the list covers; it decides how exact the times are. */
 export function eventRow(scene: Scene, record: number, span: number): HTMLButtonElement {
@@ -15,7 +20,7 @@ export function eventRow(scene: Scene, record: number, span: number): HTMLButton
                        element('time', '', run.timeText(run.time[record], span)));
     if (step >= 0)
         row.append(element('span', 'number', String(step + 1)));
-    row.append(element('span', 'words', run.words(record)));
+    row.append(element('span', 'words', ...eventWords(run, record)));
     row.title = run.words(record);
     row.setAttribute('aria-pressed', String(scene.chosen === record));
     return row;

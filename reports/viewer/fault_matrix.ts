@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The fault matrix of a scenario: how far the campaign got, and a table for each kind of row. */
+import type { View } from './address';
 import { button, element } from './element';
 import type { Matrix, MatrixCell, MatrixRow } from './report_data';
 
-/* Returns what opens the finding with this path, if the report has it. */
-export type FindingOpener = (path: string) => (() => void) | undefined;
+/* Returns what opens the finding with this path, if the report has it. cell: its key. */
+export type FindingOpener = (path: string, cell: string) => (() => void) | undefined;
 
 const KINDS = { deployment: 'Drills', action: 'Actions', nodes: 'Nodes', leader: 'Leader',
     link: 'Links', call: 'Calls', file: 'File operations' };
@@ -17,23 +18,6 @@ const STEPS: Partial<Record<string, [down: number, right: number]>> = {
 
 function words(name: string): string {
     return name.replace(/_/g, ' ');
-}
-
-/* As in the campaign's summary. */
-function progress({ rows, done, total, rows_left_out, cpu_left_ns }: Matrix): string {
-    const cells = rows.flatMap((row) => row.cells);
-    const counts = Object.entries({
-        'failed': cells.filter((cell) => cell.state === 'failed').length,
-        'not judged': cells.filter((cell) => cell.state === 'not_judged').length,
-        'without effect': cells.filter((cell) => cell.reason === 'no_effect').length,
-        'in other shards': cells.filter((cell) => cell.reason === 'other_shard').length,
-        'rows did not fit': rows_left_out,
-        'tried only by earlier campaigns': cells.filter((cell) => cell.earlier).length });
-    const seconds = Math.floor(cpu_left_ns / 1e9) + 1;
-    const rest = seconds < 120 ? `${String(seconds)} s` : `${String(Math.round(seconds / 60))} min`;
-    return `${String(done)} of ${String(total)} cells done`
-        + counts.map(([what, count]) => count ? `, ${String(count)} ${what}` : '').join('')
-        + (cpu_left_ns ? `; the rest needs about ${rest} of CPU time` : '');
 }
 
 function legend(): HTMLElement {
@@ -52,12 +36,13 @@ function explained(part: HTMLElement, text: string): HTMLElement {
     return part;
 }
 
-function cellSign(row: MatrixRow, cell: MatrixCell, summary: string,
+function cellSign(row: MatrixRow, cell: MatrixCell, summary: string, key: string,
                   opener: FindingOpener): HTMLElement {
     const { column, state, input, earlier, reason, enable, finding } = cell;
-    const open = finding ? opener(finding) : undefined;
+    const open = finding ? opener(finding, key) : undefined;
     const sign = open ? button(`cell ${state}`, open, SIGNS[state])
         : element('span', `cell ${state}`, SIGNS[state]);
+    sign.dataset.cell = key;
     if (open) /* with the focus, the details could grow over the button before it is released */
         sign.addEventListener('mousedown', (event) => { event.preventDefault(); });
     const outcome = [words(state), earlier && 'since an earlier campaign',
@@ -84,16 +69,18 @@ function moveFocus(table: HTMLTableElement, event: KeyboardEvent): void {
     to?.focus();
 }
 
-function kindTable(matrix: Matrix, heading: string, rows: MatrixRow[],
+function kindTable(matrix: Matrix, index: number, heading: string, rows: MatrixRow[],
                    opener: FindingOpener): HTMLElement {
     const used = new Set(rows.flatMap((row) => row.cells.map((cell) => cell.column)));
     const columns = matrix.columns.filter(({ name }) => used.has(name));
     const names = columns.map(({ name, summary }) =>
         explained(element('span', '', words(name)), `${name}\n${summary}.`));
+    const keyOf = (row: MatrixRow, cell: MatrixCell) =>
+        [index, matrix.rows.indexOf(row), row.cells.indexOf(cell)].join();
     const line = (row: MatrixRow) => element('tr', '', element('th', '', row.label),
         ...columns.map(({ name, summary }) => element('td', '',
             ...row.cells.filter((cell) => cell.column === name)
-                .map((cell) => cellSign(row, cell, summary, opener)))));
+                .map((cell) => cellSign(row, cell, summary, keyOf(row, cell), opener)))));
     const table = element('table', '',
         element('thead', '', element('tr', '', element('th', '', heading),
                                      ...names.map((name) => element('th', '', name)))),
@@ -110,21 +97,30 @@ function kindTable(matrix: Matrix, heading: string, rows: MatrixRow[],
     return table;
 }
 
-export function matrixSection(matrix: Matrix, opener: FindingOpener): HTMLElement {
+export function matrixSection(matrix: Matrix, index: number, opener: FindingOpener,
+                              view: View): HTMLElement {
+    const progress = `${String(matrix.done)} of ${String(matrix.total)} cells done`;
     const status = element('p', '', 'Select a cell or a column for its details; the arrow keys move'
         + ' within a table. A failed cell opens its finding.');
     status.setAttribute('role', 'status');
     const section = element('section', 'matrix',
                             element('h2', '', `Fault matrix of ${matrix.scenario}`),
-                            element('p', 'why', progress(matrix)), legend());
+                            element('p', 'why', progress), legend());
     for (const [kind, heading] of Object.entries(KINDS)) {
         const rows = matrix.rows.filter((row) => row.kind === kind);
         if (rows.length)
-            section.append(kindTable(matrix, heading, rows, opener));
+            section.append(kindTable(matrix, index, heading, rows, opener));
     }
     section.append(status);
     section.addEventListener('focusin', ({ target }) => {
         status.textContent = (target as HTMLElement).title;
+        view.set({ cell: (target as HTMLElement).dataset.cell ?? '' });
     });
     return section;
+}
+
+/* Select the cell that the view names. The page must be in the document. */
+export function restoreCell(view: View): void {
+    document.querySelector<HTMLElement>(`[data-cell="${CSS.escape(view.get('cell'))}"]`)
+        ?.focus({ preventScroll: scrollY > 0 });
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The client operations as bars, one row per client. Only the order of their beginnings and ends
  * matters for linearizability, so that is all the horizontal position shows. */
+import type { View } from './address';
 import { cycleDiagram } from './cycle_diagram';
 import { button, element } from './element';
 import type { Operation } from './report_data';
@@ -26,15 +27,18 @@ export class HistoryView {
     private showsConflict: boolean;
     private shown = '';
 
-    constructor(private readonly scene: Scene) {
+    constructor(private readonly scene: Scene, view: View) {
         const { operations } = scene.run.data.history;
-        this.showsConflict = operations.some((op) => op.blame);
+        const hasConflict = operations.some((op) => op.blame);
+        const label = () => this.showsConflict ? 'Show all in view' : 'Show the conflict';
+        this.showsConflict = hasConflict && !view.isOpen('history');
         const toggle = button('more', () => {
             this.showsConflict = !this.showsConflict;
-            toggle.textContent = this.showsConflict ? 'Show all in view' : 'Show the conflict';
+            view.setOpen('history', !this.showsConflict);
+            toggle.textContent = label();
             this.update();
-        }, 'Show all in view');
-        toggle.hidden = !this.showsConflict;
+        }, label());
+        toggle.hidden = !hasConflict;
         this.root.hidden = !operations.length;
         this.root.append(element('h2', '', this.heading, toggle), ...cycleDiagram(scene), this.grid,
                          ...this.lostItems());

@@ -9,8 +9,16 @@ export interface KeyActions {
     failure: () => void;
     whole: () => void;
     cause: () => void;
+    lane: () => void;
+    shift: (share: number) => void;
     search: () => void;
     leave: () => void;
+}
+
+/* Fields take all keys, and texts that scroll take the arrows. */
+function needsKey({ target, key }: KeyboardEvent): boolean {
+    return target instanceof Element && (target.matches('input, select')
+        || (key.startsWith('Arrow') && target.matches('.terminal, pre')));
 }
 
 /* Listen until the signal aborts. */
@@ -26,6 +34,9 @@ export function listenToKeys(actions: KeyActions, signal: AbortSignal): void {
         '0': actions.whole,
         'f': actions.failure,
         'c': actions.cause,
+        'n': actions.lane,
+        ',': () => { actions.shift(-0.02); },
+        '.': () => { actions.shift(0.02); },
         '/': actions.search,
         'Escape': actions.leave,
     };
@@ -33,7 +44,7 @@ export function listenToKeys(actions: KeyActions, signal: AbortSignal): void {
         keys[String(number)] = () => { actions.step(number); };
     addEventListener('keydown', (event) => {
         const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-        if (event.ctrlKey || event.metaKey || event.altKey || !(key in keys))
+        if (event.ctrlKey || event.metaKey || event.altKey || !(key in keys) || needsKey(event))
             return;
         event.preventDefault();
         keys[key]();

@@ -13,7 +13,7 @@ export class Pointer {
     private moved = 0;
 
     constructor(private readonly chart: Chart, private readonly scroller: HTMLElement,
-                private readonly scene: Scene) {
+                private readonly scene: Scene, private readonly unfold: () => void) {
         const { canvas } = chart;
         this.tip.hidden = true;
         canvas.addEventListener('wheel', (event) => { this.wheel(event); }, { passive: false });
@@ -100,17 +100,17 @@ export class Pointer {
         const { x, y } = this.place(event);
         const spot = this.chart.spotAt(x, y);
         if (spot?.unfold)
-            this.chart.unfold();
+            this.unfold();
         else if (spot && spot.record >= 0 && spot.words)
             this.scene.choose(spot.record);
         else
-            this.scene.seek?.(this.timeAt(event));
+            this.scene.seek?.(this.timeAt(event), this.chart.laneAt(y));
     }
 
     private showTip(event: PointerEvent, now: { x: number; y: number }): void {
         const spot = event.pointerType === 'mouse' ? this.chart.spotAt(now.x, now.y) : null;
         this.tip.hidden = !spot?.words;
-        this.chart.canvas.style.cursor = spot && (spot.record >= 0 || spot.unfold) ? 'pointer' : '';
+        this.chart.canvas.style.cursor = spot ? 'pointer' : '';
         if (!spot?.words)
             return;
         this.tip.textContent = spot.words;

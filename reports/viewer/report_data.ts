@@ -26,7 +26,7 @@ export interface Span {
 
 /* One of the few events that explain what happened. */
 export interface Step {
-    record: number;
+    record: number; /* -1: it has left none */
     time: number;
     lane: number;
     words: string;
@@ -129,6 +129,7 @@ export interface RunData extends RunHead {
     default_settings?: string; /* likewise */
     spans: Span[];
     steps: Step[];
+    steps_left_out: number; /* further faults, elections, actions and decisions */
     unusual?: number[]; /* the records of log lines whose wording a fault-free run never prints */
     messages: Message[];
     history: { all: number; operations: Operation[]; cycle?: Dependency[] };
@@ -173,6 +174,8 @@ export interface ScenarioResult {
     defends?: string;
     nodes: number;
     not_run: number;
+    not_played?: string; /* why it was skipped */
+    dropped?: string[]; /* checks that are off */
     notes?: string[];
     warnings?: { text: string; file: string; line: number }[];
     runs: SeedResult[];
@@ -185,8 +188,18 @@ export interface Cause {
     seeds: number[];
 }
 
+/* What the command has printed, as without --quiet: see reports/printed_text.h. */
+export interface Printed {
+    scenarios: string[]; /* by index in the suite; the last ones may be missing */
+    summary?: string;
+    verbose?: string;
+    messages?: string; /* on standard error */
+    lacks_messages?: boolean; /* there were too many */
+}
+
 export interface ReportData {
     muster: string;
+    printed: Printed;
     runs: RunHead[];
     suite?: ScenarioResult[];
     causes?: Cause[];
@@ -255,8 +268,6 @@ export interface Matrix {
     scenario: string;
     done: number;
     total: number;
-    rows_left_out: number;
-    cpu_left_ns: number; /* 0: nothing is due, or it is not known */
     columns: { name: string; summary: string }[];
     rows: MatrixRow[];
 }

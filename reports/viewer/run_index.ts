@@ -67,6 +67,7 @@ export class Run {
     private unpacked: Promise<Payloads> | null = null;
     private readonly spans = new Map<number, SpanList>();
     private readonly atLeast: Int32Array[]; /* for each weight: the records that have it or more */
+    private damage: Set<number> | null = null;
     private effectStart: Int32Array | null = null;
     private effectOf: Int32Array | null = null;
     private trace: Promise<string> | null = null;
@@ -83,7 +84,12 @@ export class Run {
         this.cause = Int32Array.from(records.cause);
         this.lanes = data.lanes;
         this.members = data.lanes.filter((lane) => lane.kind === 'member');
-        this.steps = data.steps.map((step) => ({ ...step, time: step.time - began }));
+        this.steps = data.steps.map((step) => {
+            const crash = data.spans.find(({ what, record = -1 }) =>
+                what === 'down' && step.record >= 0 && this.cause[record] === step.record);
+            return { ...step, time: step.time - began,
+                more: [crash?.more, step.more].filter(Boolean).join(', ') };
+        });
         this.ended = data.ended - began;
         this.shown = Math.max(data.shown - began, this.ended, 1);
         this.failedAt = data.failed ? data.failed.time - began : null;
@@ -148,6 +154,13 @@ export class Run {
         return this.lostItems.has(i) ? `${words} · later lost` : words;
     }
 
+    /* Whether its words name files in backquotes. Those of other records may be a program's. */
+    isDamage(i: number): boolean {
+        this.damage ??= new Set(this.data.programs?.files.rows
+            .filter((row) => row[1] === 'damaged').map((row) => row[0]));
+        return this.damage.has(i);
+    }
+
     /* The records from..to of at least this weight: a part of a sorted list, not copied. */
     between(from: number, to: number, least: number): Int32Array {
         const list = this.atLeast[least];
@@ -175,6 +188,10 @@ export class Run {
     decisive(): number {
         return this.steps.filter((step) => step.hot && step.record >= 0).at(-1)?.record
             ?? this.recordAt(this.failedAt ?? this.ended);
+    }
+
+    faultsBetween(from: number, to: number): Span[] {
+        return this.spansOf(this.lanes[0].id).between(from, to);
     }
 
     /* The last fault that began before a time. */

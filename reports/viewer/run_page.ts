@@ -1,22 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The page of one run: the verdict, the steps, the chart, and events as text. */
-import { go, link, viewWriter, type Address } from './address';
+import { go, link, type View } from './address';
 import { Chart } from './chart';
 import { Details } from './details';
-import { button, element } from './element';
+import { button, element, prose } from './element';
 import { EventList } from './event_list';
 import { HistoryView } from './history_view';
 import { listenToKeys } from './keyboard';
 import { LatencyPlot } from './latency_plot';
 import { Overview } from './overview';
 import { Pointer } from './pointer';
-import { runName, type RunHead } from './report_data';
+import { runName } from './report_data';
+import type { RunContext } from './run_context';
 import type { Run } from './run_index';
 import { runTables } from './run_tables';
-import { EvenScale, type Scene } from './scene';
+import { count } from './scenario_state';
+import { EvenScale, type Moment, type Scene } from './scene';
 import { Search } from './search';
 import { TabPanel, type Tab } from './tab_panel';
 import { TableView } from './table_view';
+import { terminalText } from './terminal_text';
 import { watchTheme } from './theme';
 import { durationText } from './time_text';
 import { TimeWindow } from './time_window';
@@ -45,17 +48,17 @@ export class RunPage {
     private readonly history: HistoryView;
     private readonly latency: LatencyPlot;
     private readonly panel: TabPanel;
-    private readonly noteView: (view: Address) => void;
+    private readonly even = button('tool', () => { this.space(!this.chart.spacesEvenly); },
+                                   'Space messages evenly');
+    private readonly allNodes = button('tool', () => { this.unfold(); }, 'All nodes');
     private frame = 0;
     private listTimer = 0;
 
-    /* others: all runs of the report; empty: it has only this one. */
-    constructor(private readonly run: Run, private readonly address: Address,
-                private readonly others: RunHead[], signal: AbortSignal) {
-        this.noteView = viewWriter(signal);
+    constructor(private readonly run: Run, private readonly view: View,
+                private readonly context: RunContext) {
         const window = new TimeWindow(run.shown * 1.02, () => { this.redraw(); });
         this.scene = { run, window, chosen: -1, pointed: -1, found: [], instant: run.decisive(),
-            seek: (time) => { this.seek(time); },
+            moment: null, seek: (time, lane) => { this.seek(time, lane); },
             choose: (record, reveal) => { this.choose(record, reveal); } };
         this.chart = new Chart(element('canvas', 'chart'), this.scene);
         this.overview = new Overview(element('canvas', 'overview'), this.scene,
@@ -64,8 +67,8 @@ export class RunPage {
         this.list.onPoint = () => { this.redraw(); };
         this.details = new Details(this.scene);
         this.search = new Search(this.scene, () => { this.redraw(); });
-        this.history = new HistoryView(this.scene);
-        this.chart.spacesEvenly = true;
+        this.history = new HistoryView(this.scene, view);
+        this.chart.unfolded = view.isOpen('nodes');
         this.latency = new LatencyPlot(this.scene, () => this.chart.scale);
         this.panel = new TabPanel(this.tabs(), () => { this.redraw(); });
         if (run.data.programs)
@@ -73,26 +76,56 @@ export class RunPage {
         else if (run.messages.length + run.data.history.all > 0)
             this.root.classList.add('protocol');
         this.build();
-        this.listen(signal);
+        this.listen(view.signal);
     }
 
     /* Show what the address asks for. The page must be in the document. */
     open(): void {
-        const { from, to, event, find, at, tab } = this.address;
+        const { view, run, scene } = this;
+        const [from, to, at, event, lane, time] = ['from', 'to', 'at', 'event', 'lane', 'time']
+            .map((key) => view.number(key));
+        const tab = view.get('tab') || this.firstTab();
         this.chart.place();
-        if (!this.showHang())
+        const isHang = this.showHang();
+        if (!isHang)
             this.showStory();
         this.chart.place(); /* now that the scale is known */
-        if (from && to)
-            this.scene.window.show(Number(from), Number(to));
-        if (find)
-            void this.search.find(find);
-        if (at)
-            this.scene.instant = Math.max(0, this.run.withNumber(Number(at)));
-        this.choose(event ? this.run.withNumber(Number(event)) : -1);
+        this.allNodes.hidden = !this.chart.isFolded;
+        /* What matters in a hang is how long nothing happens. */
+        this.space(view.has('even') ? view.get('even') === '1' : !isHang);
+        if (from !== undefined && to !== undefined && from < to)
+            scene.window.show(from, to);
+        if (view.get('find'))
+            void this.search.find(view.get('find'));
+        if (at !== undefined)
+            scene.instant = Math.max(0, run.withNumber(at));
+        if (time !== undefined && run.lanes.some(({ id }) => id === lane))
+            this.select(time, lane);
+        else
+            this.choose(event === undefined ? -1 : run.withNumber(event));
         this.draw(); /* gives the chart its height, and the panel the rest */
-        this.panel.open(tab || this.firstTab());
+        this.panel.open(tab);
         this.updateTexts();
+    }
+
+    private space(evenly: boolean): void {
+        this.chart.spacesEvenly = evenly;
+        this.even.ariaPressed = String(evenly);
+        this.redraw();
+    }
+
+    private unfold(): void {
+        this.chart.canvas.focus({ preventScroll: true });
+        this.chart.unfolded = this.allNodes.hidden = true;
+        this.view.setOpen('nodes', true);
+        this.chart.place();
+        this.redraw();
+    }
+
+    private openTerminal(): void {
+        this.panel.open('Terminal');
+        this.panel.current.view.root.focus();
+        this.redraw();
     }
 
     private updateTexts(): void {
@@ -106,10 +139,12 @@ export class RunPage {
         const { programs, history } = this.run.data;
         const events = { name: 'Events', view: this.list };
         const tabs = runTables(this.run).map((table): Tab => ({ name: table.name,
-            count: table.records.length, view: new TableView(this.scene, table) }));
+            count: table.records.length, view: new TableView(this.scene, table, this.view) }));
         if (programs && history.all)
             tabs.push({ name: 'History', count: history.all, view: this.history });
-        return programs ? [...tabs, events] : [events, ...tabs];
+        const { printed } = this.context;
+        return [...programs ? [...tabs, events] : [events, ...tabs], ...printed
+            ? [{ name: 'Terminal', view: { root: terminalText(printed), update: () => 0 } }] : []];
     }
 
     private firstTab(): string {
@@ -121,14 +156,19 @@ export class RunPage {
 
     private build(): void {
         const { data } = this.run;
+        const { notices, reservations, others } = this.context;
         const title = element('h1', '', data.title);
         const phases = data.phases.map(({ name, from, to }) =>
             to > from ? `${name} (${durationText(to - from)})` : name);
-        const facts = [runName(data), data.property ?? '', phases.join(' → ')];
-        const header = element('header', data.mood, title, element('p', 'why', data.why ?? ''),
-                               ...(data.clues ?? []).map((clue) => element('p', 'clue', clue)),
-                               element('p', 'faint', facts.filter(Boolean).join(' · ')));
-        if (this.others.length)
+        const facts = [runName(data), data.property ?? '', phases.join(' → '),
+            data.steps_left_out && `${count(data.steps_left_out, 'further step')} not listed`];
+        const header = element('header', data.mood, title,
+            element('p', 'why', ...prose(data.why ?? '')),
+            ...(data.clues ?? []).map((clue) => element('p', 'clue', ...prose(clue))),
+            ...notices.map((notice) => element('p', 'clue notice', ...prose(notice))),
+            element('p', 'faint', facts.filter(Boolean).join(' · '), ...reservations ? [' · ',
+                button('reservations', () => { this.openTerminal(); }, reservations)] : []));
+        if (others.length)
             header.prepend(this.ways());
         const { canvas } = this.chart;
         canvas.tabIndex = 0;
@@ -137,7 +177,7 @@ export class RunPage {
             ...this.run.steps.map((step) => step.words)].join('. '));
         this.overview.canvas.setAttribute('aria-hidden', 'true');
         const scroller = element('div', 'lanes', canvas);
-        const pointer = new Pointer(this.chart, scroller, this.scene);
+        const pointer = new Pointer(this.chart, scroller, this.scene, () => { this.unfold(); });
         const timeline = element('div', 'timeline', this.tools(), this.overview.canvas,
                                  this.latency.root, scroller);
         this.root.append(header, this.steps(), data.programs ? '' : this.history.root, timeline,
@@ -149,10 +189,10 @@ export class RunPage {
         const back = element('a', 'back', '‹ All runs');
         back.href = link({ all: '' });
         const ways = element('nav', '', back);
-        const here = Number(this.address.run || 0);
+        const { index: here, others } = this.context;
         const choice = element('select', 'tool', element('option', '', 'Compare with …'));
         choice.setAttribute('aria-label', 'Compare with another run');
-        this.others.forEach((run, i) => {
+        others.forEach((run, i) => {
             if (i === here)
                 return;
             const one = element('option', '', `${runName(run)}: ${run.title}`);
@@ -162,7 +202,7 @@ export class RunPage {
         choice.addEventListener('change', () => {
             go({ compare: `${String(here)},${choice.value}` });
         });
-        if (this.others.length > 1)
+        if (others.length > 1)
             ways.append(choice);
         return ways;
     }
@@ -192,16 +232,11 @@ export class RunPage {
         const farther = button('tool', () => { this.zoom(2); }, '−');
         nearer.setAttribute('aria-label', 'Zoom in');
         farther.setAttribute('aria-label', 'Zoom out');
-        const even = button('tool', () => {
-            this.chart.spacesEvenly = !this.chart.spacesEvenly;
-            even.setAttribute('aria-pressed', String(this.chart.spacesEvenly));
-            this.redraw();
-        }, 'Space messages evenly');
-        even.setAttribute('aria-pressed', 'true');
-        even.hidden = !this.run.messages.length;
+        this.even.hidden = !this.run.messages.length;
         if (this.run.data.programs && this.run.messages.length)
             tools.append(button('tool', () => { this.showMessages(); }, 'Zoom to messages'));
-        tools.append(nearer, farther, even, element('span', 'hint'), this.search.root);
+        tools.append(nearer, farther, this.even, this.allNodes, element('span', 'hint'),
+                     this.search.root);
         return tools;
     }
 
@@ -223,6 +258,8 @@ export class RunPage {
                 if (cause >= 0)
                     this.choose(cause, true);
             },
+            lane: () => { this.moveMoment(1, 0); },
+            shift: (share) => { this.moveMoment(0, share); },
             search: () => { this.search.input.focus(); },
             leave: () => { this.choose(-1); },
         }, signal);
@@ -331,6 +368,7 @@ export class RunPage {
             && failed - step.time > 1e5);
         const before = near.length ? failed - near[0].time : Math.min(10e9, failed / 4);
         this.scene.instant = this.run.decisive();
+        this.choose(-1);
         this.scene.window.glide(...this.stepsOfPrograms() ?? this.lastExchange()
             ?? [failed - before * 1.4, failed + before * 0.5]);
     }
@@ -340,17 +378,35 @@ export class RunPage {
             return;
         const step = this.run.steps[number - 1];
         this.scene.window.reveal(step.time);
-        this.choose(step.record);
+        if (step.record >= 0)
+            this.choose(step.record);
+        else
+            this.seek(step.time, step.lane);
     }
 
-    private seek(time: number): void {
-        this.scene.instant = this.run.recordAt(time);
+    private seek(time: number, lane?: number): void {
         this.scene.window.reveal(time);
-        this.choose(-1);
+        this.select(time, lane);
     }
 
-    private choose(record: number, reveal = false): void {
+    private select(wanted: number, lane?: number): void {
+        const time = Math.max(0, Math.min(this.scene.window.end, wanted));
+        this.scene.instant = this.run.recordAt(time);
+        this.choose(-1, false, lane === undefined ? null : { lane, time });
+    }
+
+    /* The keyboard's click on a lane: go on by some nodes, and by a share of the time in view. */
+    private moveMoment(nodes: number, share: number): void {
+        const { moment, instant, window } = this.scene;
+        const lanes = this.run.lanes.filter(({ kind }) => kind === 'member' || kind === 'store');
+        const now = lanes.findIndex(({ id }) => id === moment?.lane);
+        const lane = now < 0 ? this.run.members.at(0) : lanes[(now + nodes) % lanes.length];
+        this.seek((moment?.time ?? this.run.time[instant]) + share * window.span, lane?.id);
+    }
+
+    private choose(record: number, reveal = false, moment: Moment | null = null): void {
         this.scene.chosen = record;
+        this.scene.moment = moment;
         if (record >= 0)
             this.scene.instant = record;
         this.root.querySelectorAll('.steps button').forEach((step, i) => {
@@ -371,7 +427,7 @@ export class RunPage {
     }
 
     private draw(): void {
-        const { window, chosen } = this.scene;
+        const { window, chosen, moment } = this.scene;
         this.chart.draw();
         this.overview.draw();
         this.latency.draw();
@@ -379,15 +435,11 @@ export class RunPage {
         if (hint)
             hint.textContent = `${durationText(window.span)} in view`
                 + (this.chart.scale instanceof EvenScale ? ', not to scale' : '');
-        const view: Address = { ...this.address, from: window.from.toFixed(0),
-            to: window.to.toFixed(0), tab: this.panel.current.name,
-            at: String(this.run.numberOf(this.scene.instant)) };
-        delete view.event;
-        delete view.find;
-        if (chosen >= 0)
-            view.event = String(this.run.numberOf(chosen));
-        if (this.search.input.value)
-            view.find = this.search.input.value;
-        this.noteView(view);
+        this.view.set({ from: window.from.toFixed(0), to: window.to.toFixed(0),
+            tab: this.panel.current.name, at: String(this.run.numberOf(this.scene.instant)),
+            event: chosen < 0 ? '' : String(this.run.numberOf(chosen)),
+            lane: moment ? String(moment.lane) : '', time: moment?.time.toFixed(0) ?? '',
+            even: this.even.hidden ? '' : String(Number(this.chart.spacesEvenly)),
+            find: this.search.input.value });
     }
 }

@@ -20,6 +20,7 @@ export class Search {
     readonly input = element('input');
     readonly root: HTMLElement;
     private readonly status = element('span', 'found');
+    private sought = ''; /* the text that `scene.found` belongs to */
     private at = -1;
     private timer = 0;
 
@@ -29,8 +30,9 @@ export class Search {
         this.input.setAttribute('aria-label', 'Search events');
         this.status.setAttribute('role', 'status');
         this.root = element('span', 'search', this.status, this.input);
-        this.root.append(button('tool', () => { this.next(-1); }, '‹'),
-                         button('tool', () => { this.next(1); }, '›'));
+        for (const [by, sign, name] of [[-1, '‹', 'Previous'], [1, '›', 'Next']] as const)
+            this.root.append(Object.assign(button('tool', () => { void this.next(by); }, sign),
+                                           { ariaLabel: `${name} match` }));
         this.input.addEventListener('input', () => {
             clearTimeout(this.timer);
             this.timer = setTimeout(() => { void this.find(this.input.value); }, PAUSE_MS);
@@ -42,7 +44,7 @@ export class Search {
         const wanted = text.trim().toLowerCase();
         if (this.input.value !== text)
             this.input.value = text;
-        this.at = -1;
+        [this.at, this.sought] = [-1, ''];
         this.scene.found = wanted ? searchWords(this.scene.run, wanted) : [];
         let where = '';
         if (wanted && !this.scene.found.length) {
@@ -52,13 +54,17 @@ export class Search {
             this.scene.found = found;
             where = this.scene.found.length ? ' in the trace' : '';
         }
+        this.sought = text;
         this.status.textContent = wanted
             ? `${this.scene.found.length.toLocaleString('en')} found${where}` : '';
         this.changed();
     }
 
     /* Go to the next or previous event that was found. */
-    next(by: 1 | -1): void {
+    private async next(by: 1 | -1): Promise<void> {
+        clearTimeout(this.timer);
+        if (this.sought !== this.input.value)
+            await this.find(this.input.value);
         const { found } = this.scene;
         if (!found.length)
             return;
@@ -72,10 +78,7 @@ export class Search {
     private async press(event: KeyboardEvent): Promise<void> {
         event.stopPropagation();
         if (event.key === 'Enter') {
-            clearTimeout(this.timer);
-            if (!this.scene.found.length)
-                await this.find(this.input.value);
-            this.next(event.shiftKey ? -1 : 1);
+            await this.next(event.shiftKey ? -1 : 1);
         } else if (event.key === 'Escape') {
             this.input.blur();
             await this.find('');

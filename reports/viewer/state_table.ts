@@ -33,8 +33,10 @@ function breakable(value: string): (Node | string)[] {
     return value.split(',').flatMap((part, i) => i ? [',', element('wbr'), part] : [part]);
 }
 
-/* Null if the run has no states, as with real programs. */
-export async function stateTable(run: Run, record: number): Promise<HTMLElement | null> {
+/* Null if the run has no states, as with real programs. selected: a lane that is looked at some
+ * time after the record, whose changes are then not marked. */
+export async function stateTable(run: Run, record: number,
+                                 selected?: number): Promise<HTMLElement | null> {
     const changes = await changesOf(run);
     if (!changes.some((change) => change[2]))
         return null;
@@ -44,14 +46,17 @@ export async function stateTable(run: Run, record: number): Promise<HTMLElement 
         return element('p', 'faint', `Known only for records ${String(first)} to ${String(last)}.`);
     const cause = run.cause[record];
     const isEffect = run.time[cause] === run.time[record] && run.lane[cause] === run.lane[record];
-    const step = isEffect ? run.numberOf(cause) : number;
-    const nodes = run.members.flatMap((lane, i) => i < NODES_SHOWN || lane.id === run.lane[record]
+    const step = selected !== undefined ? number + 1 : isEffect ? run.numberOf(cause) : number;
+    const own = selected ?? run.lane[record];
+    const nodes = run.members.flatMap((lane, i) => i < NODES_SHOWN || lane.id === own
         ? [{ lane, now: stateOf(changes, i, number), old: stateOf(changes, i, step - 1) }] : []);
     const table = element('table', 'states', element('tr', '', element('th'),
-        ...nodes.map(({ lane, now }) => element('th', '', lane.name, now ? '' : ' (down)'))));
+        ...nodes.map(({ lane, now }) =>
+            element('th', lane.id === own ? 'own' : '', lane.name, now ? '' : ' (down)'))));
     const names = [...new Set(nodes.flatMap(({ now }) => [...now?.keys() ?? []]))];
-    const states = nodes.flatMap(({ now, old }) => now ? [now, old ?? now] : []);
-    const common = names.filter((name) => states.every((s) => s.get(name) === states[0].get(name)));
+    const states = nodes.flatMap(({ now, old }) => [now, old ?? now]);
+    const common = names.filter((name) =>
+        states.every((s) => s && s.get(name) === states[0]?.get(name)));
     for (const name of names.filter((one) => !common.includes(one)))
         table.append(element('tr', '', element('th', '', name), ...nodes.map(({ now, old }) => {
             const [value, before] = [now?.get(name) ?? '', old?.get(name) ?? ''];
@@ -60,13 +65,13 @@ export async function stateTable(run: Run, record: number): Promise<HTMLElement 
                 : element('td', 'changed', element('del', '', ...breakable(before)), ' ',
                           ...breakable(value));
         })));
+    const hidden = run.members.length - nodes.length;
     for (const name of common) {
-        const cell = element('td', '', element('small', '', 'all: '),
-                             ...breakable(states[0].get(name) ?? ''));
+        const cell = element('td', '', element('small', '', hidden ? 'these: ' : 'all: '),
+                             ...breakable(states[0]?.get(name) ?? ''));
         cell.colSpan = nodes.length;
         table.append(element('tr', '', element('th', '', name), cell));
     }
-    const hidden = run.members.length - nodes.length;
     return element('div', 'wide', table,
                    hidden ? `For the other ${String(hidden)} nodes, select their events.` : '');
 }

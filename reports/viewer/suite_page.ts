@@ -1,28 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The first page of a report of several runs: what failed and why, then each scenario. */
-import { go, link } from './address';
+import { go, link, type View } from './address';
 import { faultTable, growthPlot } from './campaign_search';
 import { configFiles, coveredShare } from './config_coverage';
 import { coverageTable } from './coverage_table';
-import { element } from './element';
+import { element, prose } from './element';
 import { matrixSection, type FindingOpener } from './fault_matrix';
-import { runName, type Cause, type ReportData, type RunHead, type ScenarioResult,
-    type SeedResult } from './report_data';
+import { runName, type Cause, type ReportData, type RunHead,
+    type ScenarioResult } from './report_data';
+import { count, hasFailed, isFailed, reservations } from './scenario_state';
 import { seedStrip } from './small_charts';
 import { numbersTable, numberText, numberWords, seriesChart, seriesOf } from './suite_numbers';
+import { command, quoted, terminalText } from './terminal_text';
 import { durationText } from './time_text';
 
 const SHOWN_FIRST = ['leaderless_longest_ns', 'leaderless_ns']; /* of the numbers */
-const FAILURES_LISTED = 12;
 const FILTERED_FROM = 12; /* scenarios; fewer are seen at once */
-
-function isFailed(run: SeedResult): boolean {
-    return run.verdict !== 'passed' && run.expected_failure !== true;
-}
-
-function count(number: number, one: string): string {
-    return `${number.toLocaleString('en')} ${one}${number === 1 ? '' : 's'}`;
-}
 
 function openRun(index: number, className: string, ...content: (Node | string)[]): HTMLElement {
     const a = element('a', className, ...content);
@@ -31,7 +24,7 @@ function openRun(index: number, className: string, ...content: (Node | string)[]
 }
 
 function clues(run: RunHead): HTMLElement[] {
-    return (run.clues ?? []).map((clue) => element('span', 'clue', clue));
+    return (run.clues ?? []).map((clue) => element('span', 'clue', ...prose(clue)));
 }
 
 function causeCard(report: ReportData, cause: Cause): HTMLElement {
@@ -39,44 +32,43 @@ function causeCard(report: ReportData, cause: Cause): HTMLElement {
     const run = report.runs[cause.run];
     const share = report.campaign ? scenario?.defends ?? ''
         : `${String(cause.seeds.length)} of ${count(scenario?.runs.length ?? 0, 'seed')}`;
+    const failure = run.mood === 'bad' ? undefined /* the run shows nothing wrong by itself */
+        : scenario?.runs.find(({ seed }) => seed === cause.seeds[0]);
     return openRun(cause.run, 'card bad', element('span', 'share', share),
-                   element('b', '', run.topic ?? run.title),
+                   element('b', '', failure ? `Failed: ${failure.property ?? ''}`
+                       : run.topic ?? run.title),
                    element('span', 'faint', run.scenario),
-                   element('span', '', run.why ?? ''), ...clues(run),
+                   element('span', '', ...prose(failure?.text ?? run.why ?? '')), ...clues(run),
                    element('span', 'open', `Open seed ${String(run.seed ?? 0)} ›`));
 }
 
 function runCard(run: RunHead, index: number): HTMLElement {
     return openRun(index, `card ${run.mood}`, element('b', '', run.title),
                    element('span', 'faint', runName(run)),
-                   element('span', '', run.why ?? ''), ...clues(run));
+                   element('span', '', ...prose(run.why ?? '')), ...clues(run));
 }
 
 /* The command that makes a report of a scenario, with the options that it had. */
 function commandOf(scenario: ScenarioResult): string {
-    return ['muster run', scenario.path,
+    return ['muster', 'run', scenario.path,
             ...scenario.process ? ['--process', scenario.process] : [],
-            ...scenario.with ? ['--with', scenario.with] : [], '--html report.html'].join(' ');
+            ...scenario.with ? ['--with', scenario.with] : [],
+            '--html', 'report.html'].map(quoted).join(' ');
 }
 
-function messages({ warnings = [], notes = [] }: ScenarioResult): HTMLElement[] {
-    const warned = warnings.map(({ text, file, line }) => element(
-        'p', 'warning', text, ' ',
-        element('span', 'faint', line ? `${file}:${String(line)}` : file)));
-    return [...warned, ...notes.map((text) => element('p', 'warning', `Note: ${text}`))];
-}
-
-/* What a scenario's line opens: numbers, warnings, and each failure with its command. */
-function scenarioBody(report: ReportData, index: number): HTMLElement {
-    const scenario = report.suite?.[index];
+/* What a scenario's line opens: its runs, its lines from the terminal, and its numbers. */
+function scenarioBody(report: ReportData, scenario: ScenarioResult, index: number): HTMLElement {
     const body = element('div', 'body');
-    if (!scenario)
-        return body;
+    const printed = report.printed.scenarios.at(index) ?? '';
     if (scenario.defends && !report.campaign)
         body.append(element('p', 'faint', scenario.defends));
     if (scenario.error)
-        body.append(element('p', 'warning', scenario.error));
-    body.append(...messages(scenario));
+        body.append(element('p', 'warning', ...prose(scenario.error)));
+    /* Those from loading the file are not among its lines. */
+    for (const { text, file, line } of printed ? scenario.warnings ?? [] : [])
+        if (!printed.includes(text))
+            body.append(element('p', 'warning', ...prose(text), ' ',
+                                element('span', 'faint', line ? `${file}:${String(line)}` : file)));
     const links = element('p', 'links');
     report.runs.forEach((run, i) => {
         if (run.of === index)
@@ -86,18 +78,15 @@ function scenarioBody(report: ReportData, index: number): HTMLElement {
         body.append(links);
     else if (!scenario.error && scenario.path)
         body.append(element('p', 'faint', 'No run of it is in this report. To look at one:'),
-                    element('pre', '', commandOf(scenario)));
-    const numbers = numbersTable(scenario);
-    if (numbers)
-        body.append(numbers);
-    const failed = scenario.runs.filter(isFailed);
-    for (const run of failed.slice(0, FAILURES_LISTED))
-        body.append(element('p', 'failure', element('b', '', `Seed ${String(run.seed)} `),
-                            `${run.property ?? ''}: ${run.text ?? ''}`));
-    if (failed.length > FAILURES_LISTED)
-        body.append(element('p', 'faint', `and ${String(failed.length - FAILURES_LISTED)} more`));
-    if (failed.length)
-        body.append(element('pre', '', failed[0].reproduce ?? ''));
+                    command(commandOf(scenario)));
+    const failed = scenario.runs.find(isFailed);
+    if (printed)
+        body.append(terminalText(printed));
+    else if (failed)
+        body.append(element('p', 'failure', ...prose(failed.text ?? '')));
+    if (failed?.reproduce)
+        body.append(command(failed.reproduce));
+    body.append(element('div', 'wide', numbersTable(scenario) ?? ''));
     return body;
 }
 
@@ -107,12 +96,26 @@ function firstRun(report: ReportData, scenario: number): HTMLElement {
     return index < 0 ? element('span') : openRun(index, 'open', 'Open ›');
 }
 
-function scenarioLine(report: ReportData, scenario: ScenarioResult, index: number): HTMLElement {
+function outcome(report: ReportData, scenario: ScenarioResult): string {
+    const { error, not_played, not_run, runs, defends } = scenario;
+    const bad = runs.filter(isFailed).length;
+    if (error !== undefined || not_played !== undefined)
+        return error ? 'cannot run' : 'skipped';
+    if (report.campaign)
+        return defends ?? '';
+    return [bad ? `${String(bad)} of ${count(runs.length, 'seed')} failed`
+        : runs.length && count(runs.length, 'seed'),
+    not_run && `${count(not_run, 'seed')} not run`, reservations(scenario)]
+        .filter(Boolean).join(', ');
+}
+
+function scenarioLine(report: ReportData, scenario: ScenarioResult, index: number,
+                      view: View): HTMLElement {
     const failed = scenario.runs.map(isFailed);
-    const bad = failed.filter(Boolean).length;
-    const state = scenario.error ?? bad ? 'bad' : scenario.warnings?.length ? 'warned' : 'good';
-    const share = scenario.error ? 'cannot run' : report.campaign ? scenario.defends ?? '' : bad
-        ? `${String(bad)} of ${String(failed.length)} seeds failed` : count(failed.length, 'seed');
+    const bad = failed.includes(true);
+    const state = hasFailed(scenario) ? 'bad'
+        : scenario.not_run || scenario.warnings?.length ? 'warned' : 'good';
+    const share = outcome(report, scenario);
     const summary = element('summary', '', element('span', `mark ${state}`),
                             element('b', '', scenario.name), element('span', 'faint', share),
                             bad && !report.campaign ? seedStrip(failed, share)
@@ -122,28 +125,34 @@ function scenarioLine(report: ReportData, scenario: ScenarioResult, index: numbe
                    element('span', 'faint', shown
                        ? `${numberWords(shown.name)} ${numberText(shown.name, shown.worst)}` : ''),
                    firstRun(report, index));
-    const line = element('details', 'scenario', summary);
+    const line = view.keepOpen(String(index), element('details', 'scenario', summary));
+    const fill = () => {
+        if (line.open && line.childElementCount === 1)
+            line.append(scenarioBody(report, scenario, index));
+    };
     line.id = `scenario-${String(index)}`;
-    line.addEventListener('toggle', () => {
-        if (line.childElementCount === 1)
-            line.append(scenarioBody(report, index));
-    });
-    line.open = Boolean(report.campaign && scenario.notes?.length);
+    line.addEventListener('toggle', fill);
+    fill();
     return line;
 }
 
 function suiteHeader(suite: ScenarioResult[]): HTMLElement {
     const runs = suite.flatMap((scenario) => scenario.runs);
-    const bad = suite.filter((one) => one.error !== undefined || one.runs.some(isFailed)).length;
-    const title = bad ? `${String(bad)} of ${count(suite.length, 'scenario')} failed`
-        : suite.length === 1 ? 'The scenario passed'
-            : `All ${String(suite.length)} scenarios passed`;
+    const bad = suite.filter(hasFailed).length;
+    const unfinished = suite.filter((one) => one.not_run > 0).length;
+    const all = count(suite.length, 'scenario');
+    const title = bad ? `${String(bad)} of ${all} failed`
+        : unfinished ? `${String(unfinished)} of ${all} did not run in full`
+            : suite.length === 1 ? 'The scenario passed' : `All ${all} passed`;
     const simulated = runs.reduce((sum, run) => sum + run.simulated_ns, 0);
     const missing = suite.reduce((sum, one) => sum + one.not_run, 0);
-    const facts = `${count(runs.length, 'run')}, ${durationText(simulated)} of simulated time`;
-    return element('header', bad ? 'bad' : 'good', element('h1', '', title),
-                   element('p', 'why', facts
-                       + (missing ? `; ${count(missing, 'run')} did not take place` : '')));
+    const reserved = suite.filter(reservations).length;
+    const facts = [count(runs.length, 'run')
+        + (simulated ? `, ${durationText(simulated)} of simulated time` : ''),
+    missing && `${count(missing, 'run')} did not take place`,
+    reserved && `${count(reserved, 'scenario')} with warnings, notes or checks that are off`];
+    return element('header', bad ? 'bad' : unfinished ? '' : 'good', element('h1', '', title),
+                   element('p', 'why', facts.filter(Boolean).join('; ')));
 }
 
 function campaignHeader(suite: ScenarioResult[], runs: number, simulated: number): HTMLElement {
@@ -162,10 +171,10 @@ function section(heading: string, className: string, items: Node[]): HTMLElement
 }
 
 /* All scenarios, those that failed first, and a field that leaves only some of them. */
-function scenarioList(report: ReportData, suite: ScenarioResult[]): HTMLElement {
-    const lines = suite.map((scenario, i) => ({ line: scenarioLine(report, scenario, i),
+function scenarioList(report: ReportData, suite: ScenarioResult[], view: View): HTMLElement {
+    const lines = suite.map((scenario, i) => ({ line: scenarioLine(report, scenario, i, view),
         text: `${scenario.name} ${scenario.path} ${scenario.defends ?? ''}`.toLowerCase(),
-        failed: scenario.error !== undefined || scenario.runs.some(isFailed) }));
+        failed: hasFailed(scenario) }));
     const list = section('Scenarios', 'scenarios', [...lines.filter((one) => one.failed),
         ...lines.filter((one) => !one.failed)].map((one) => one.line));
     if (suite.length > FILTERED_FROM) {
@@ -173,11 +182,14 @@ function scenarioList(report: ReportData, suite: ScenarioResult[]): HTMLElement 
         filter.type = 'search';
         filter.placeholder = 'Only those with …';
         filter.setAttribute('aria-label', 'Filter scenarios');
-        filter.addEventListener('input', () => {
+        const apply = () => {
             const wanted = filter.value.trim().toLowerCase();
             for (const { line, text } of lines)
                 line.hidden = !text.includes(wanted);
-        });
+        };
+        view.keepValue('filter', filter);
+        filter.addEventListener('input', apply);
+        apply();
         list.querySelector('h2')?.append(filter);
     }
     return list;
@@ -185,11 +197,11 @@ function scenarioList(report: ReportData, suite: ScenarioResult[]): HTMLElement 
 
 /* A finding opens at its run. One without a run, such as a known one, opens at its line. */
 function findingOpener({ suite = [], runs }: ReportData): FindingOpener {
-    return (path) => {
+    return (path, cell) => {
         const index = suite.findIndex((scenario) => scenario.path === path);
         const run = runs.findIndex((one) => one.of === index);
         if (run >= 0)
-            return () => { go({ run: String(run) }); };
+            return () => { go({ run: String(run), cell }); };
         return index < 0 ? undefined : () => {
             const line = document.getElementById(`scenario-${String(index)}`) as HTMLDetailsElement;
             line.hidden = false;
@@ -199,7 +211,16 @@ function findingOpener({ suite = [], runs }: ReportData): FindingOpener {
     };
 }
 
-export function suitePage(report: ReportData): HTMLElement {
+/* The closing lines of the command say what a pass leaves out, so they are always in view. */
+function printedSection({ printed }: ReportData, view: View): HTMLElement[] {
+    const { summary = '', verbose, messages = '', lacks_messages } = printed;
+    const text = messages + (lacks_messages ? '… and more messages\n' : '') + summary;
+    const more = verbose ? [view.keepOpen('verbose', element('details', 'verbose',
+        element('summary', '', 'The longer summary of --verbose'), terminalText(verbose)))] : [];
+    return text ? [section('Terminal output', 'printed', [terminalText(text), ...more])] : [];
+}
+
+export function suitePage(report: ReportData, view: View): HTMLElement {
     const { suite, causes = [], runs, campaign } = report;
     if (!suite)
         return element('div', 'suite',
@@ -211,8 +232,9 @@ export function suitePage(report: ReportData): HTMLElement {
         page.append(section('Why they failed', 'cards',
             [...causes].sort((a, b) => b.seeds.length - a.seeds.length)
                 .map((cause) => causeCard(report, cause))));
-    page.append(scenarioList(report, suite), ...(report.search?.matrices ?? [])
-        .map((matrix) => matrixSection(matrix, findingOpener(report))));
+    page.append(...printedSection(report, view), scenarioList(report, suite, view),
+        ...(report.search?.matrices ?? [])
+            .map((matrix, index) => matrixSection(matrix, index, findingOpener(report), view)));
     if (report.search?.faults.length)
         page.append(section(report.search.still_growing ? 'Coverage was still growing'
             : report.search.leveled_off ? 'Coverage had leveled off'
@@ -220,9 +242,9 @@ export function suitePage(report: ReportData): HTMLElement {
         section('Faults', 'wide', [faultTable(report.search)]));
     if (report.config)
         page.append(section(`Config coverage: ${coveredShare(report.config)}`, 'wide',
-                            configFiles(report.config)));
+                            configFiles(report.config, view)));
     if (report.coverage && Object.keys(report.coverage).length)
         page.append(section('Rules that fired, by fault and role', 'wide',
-                            [coverageTable(report.coverage)]));
+                            coverageTable(report.coverage)));
     return page;
 }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A searchable table of the whole run that follows the selected instant. Only the rows on the
  * screen exist. */
-import { button, element } from './element';
+import type { View } from './address';
+import { button, element, prose } from './element';
+import { placeRows, rowList } from './row_list';
 import { firstIndex } from './run_index';
 import type { Scene } from './scene';
 
@@ -69,34 +71,40 @@ export class TableView {
     private readonly node = element('select', 'tool', new Option('All nodes', ''));
     private readonly status = element('span', 'faint');
     private readonly rows = element('div', 'rows');
-    private readonly scroller = element('div', 'scroller', this.rows);
+    private readonly scroller: HTMLElement;
+    private readonly key: string; /* in the view */
     private shown: Shown[] | null = null;
-    private onlyNotable = false;
+    private onlyNotable: boolean;
     private followed = -1;
     private drawn = '';
 
-    constructor(private readonly scene: Scene, private readonly table: Table) {
+    constructor(private readonly scene: Scene, private readonly table: Table,
+                private readonly view: View) {
+        this.key = table.name.toLowerCase();
+        this.onlyNotable = view.has(`${this.key}-only`) && table.notable !== '';
+        this.scroller = rowList(table.name, this.rows, () => { this.drawRows(); });
         const head = element('div', 'line head', element('time', '', 'Time'), element('i'),
             ...table.columns.map((name) => element('span', name.toLowerCase(), name)));
-        this.root = element('section', `table ${table.name.toLowerCase()}`, head, this.scroller);
+        this.root = element('section', `table ${this.key}`, head, this.scroller);
         if (table.omitted)
             this.root.append(element('p', 'omitted', table.omitted));
         this.input.type = 'search';
-        this.input.placeholder = this.input.ariaLabel = `Filter ${table.name.toLowerCase()}`;
+        this.input.placeholder = this.input.ariaLabel = `Filter ${this.key}`;
         this.node.ariaLabel = 'Node';
         this.node.append(...scene.run.members.map(({ name, id }) => new Option(name, String(id))));
+        view.keepValue(`${this.key}-filter`, this.input);
+        view.keepValue(`${this.key}-node`, this.node);
         const notable = button('tool', () => {
             this.onlyNotable = !this.onlyNotable;
             notable.ariaPressed = String(this.onlyNotable);
+            view.set({ [`${this.key}-only`]: this.onlyNotable ? '1' : '' });
             void this.filter();
         }, table.notable);
+        notable.ariaPressed = String(this.onlyNotable);
         notable.hidden = !table.notable;
         this.status.role = 'status';
         this.tools.append(this.status, notable, this.node, this.input);
         this.tools.addEventListener('input', () => { void this.filter(); });
-        for (const field of [this.input, this.node] as HTMLElement[])
-            field.addEventListener('keydown', (event) => { event.stopPropagation(); });
-        this.scroller.addEventListener('scroll', () => { this.drawRows(); }, { passive: true });
     }
 
     /* isFresh: the table has just become visible, or its rows have changed. */
@@ -130,8 +138,10 @@ export class TableView {
     }
 
     private unfold(row?: Shown): void {
-        if (row && this.shown)
-            this.setRows(this.shown.flatMap((one) => one === row ? one.folded ?? one : one));
+        if (!row || !this.shown)
+            return;
+        this.view.setOpen(String(row.record), true);
+        this.setRows(this.shown.flatMap((one) => one === row ? one.folded ?? one : one));
     }
 
     private pastCount(): number {
@@ -160,7 +170,8 @@ export class TableView {
         const rows = found.concat(run.landmarks().map((record) => ({ record, index: -1 })))
             .sort((a, b) => a.record - b.record)
             .filter((one, i, all) => one.record !== all[i - 1]?.record);
-        this.setRows(table.pattern && !terms.length ? fold(rows, table.pattern) : rows);
+        this.setRows(!table.pattern || terms.length ? rows : fold(rows, table.pattern)
+            .flatMap((one) => this.view.isOpen(String(one.record)) ? one.folded ?? one : one));
         this.update(true);
     }
 
@@ -176,8 +187,10 @@ export class TableView {
         const row = index < 0 ? null : this.table.row(index);
         const step = run.steps.findIndex((one) => one.record === record);
         const cells = row?.cells.map((text, i) =>
-            element('span', this.table.columns[i].toLowerCase(), text));
-        const words = step < 0 ? run.words(record) : run.steps[step].words;
+            element('span', this.table.columns[i].toLowerCase(),
+                    ...run.isDamage(record) ? prose(text) : [text]));
+        const words = step < 0 ? run.words(record)
+            : [run.steps[step].words, run.steps[step].more].filter(Boolean).join(': ');
         const line = button(`line ${row ? `entry ${row.marks}` : 'landmark'}`,
             () => { this.scene.choose(record, true); },
             element('time', '', run.timeText(run.time[record], 1e8)),
@@ -198,12 +211,8 @@ export class TableView {
         if (state === this.drawn || !this.shown)
             return;
         this.drawn = state;
-        const past = this.pastCount();
-        this.rows.replaceChildren(...this.shown.slice(first, last).map((row, i) => {
-            const line = row.folded ? this.foldLine(row, row.folded.length) : this.line(row);
-            line.style.top = `${String((first + i) * ROW_HEIGHT)}px`;
-            line.classList.toggle('now', first + i + 1 === past);
-            return line;
-        }));
+        placeRows(this.rows, this.shown.slice(first, last).map((row) =>
+            row.folded ? this.foldLine(row, row.folded.length) : this.line(row)),
+        first, ROW_HEIGHT, this.pastCount() - 1);
     }
 }

@@ -23,8 +23,21 @@ function setTheme(isDark: boolean): void {
         changed();
 }
 
+/* Store the reader's choice if one is given, and return it. Some viewers forbid all storage. */
+function storedTheme(choice?: string): string | null {
+    try {
+        if (choice)
+            localStorage.setItem('muster-theme', choice);
+        return localStorage.getItem('muster-theme');
+    } catch {
+        return null;
+    }
+}
+
 export function toggleTheme(): void {
-    setTheme(document.documentElement.dataset.theme !== 'dark');
+    const isDark = document.documentElement.dataset.theme !== 'dark';
+    storedTheme(isDark === dark.matches ? 'system' : isDark ? 'dark' : 'light');
+    setTheme(isDark);
 }
 
 /* Call `changed` after every change of the colours, until the signal aborts. */
@@ -34,6 +47,10 @@ export function watchTheme(changed: () => void, signal: AbortSignal): void {
 }
 
 export function startTheme(): void {
-    setTheme(dark.matches);
-    dark.addEventListener('change', () => { setTheme(dark.matches); });
+    const apply = () => {
+        const stored = storedTheme();
+        setTheme(stored === 'dark' || (stored !== 'light' && dark.matches));
+    };
+    apply();
+    dark.addEventListener('change', apply);
 }

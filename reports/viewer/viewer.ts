@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Begins here: unpacks the report and opens the page that the address names. */
-import { readAddress } from './address';
+import { link, View } from './address';
 import { codeLink, hasCodePage, openCodePage } from './code_page';
 import { ComparePage } from './compare_page';
 import { button, element } from './element';
+import { restoreCell } from './fault_matrix';
 import { readLines, readReport, readRun, type ReportData } from './report_data';
+import { runContext } from './run_context';
 import { Run } from './run_index';
 import { RunPage } from './run_page';
+import { hasFailed } from './scenario_state';
 import { suitePage } from './suite_page';
 import { startTheme, toggleTheme } from './theme';
 
@@ -23,42 +26,57 @@ async function runAt(index: number): Promise<Run> {
 /* Only one run was made, or one scenario failed, in one way, and there is no fault matrix. */
 function isAboutOneRun({ runs, suite = [], search, config }: ReportData): boolean {
     return runs.length === 1 && suite.length === 1 && !search?.matrices?.length && !config
-        && (suite[0].runs.length === 1 || runs[0].mood === 'bad');
+        && (hasFailed(suite[0]) ? runs[0].mood === 'bad'
+            : suite[0].runs.length === 1 && suite[0].not_run === 0);
 }
 
 function hasRuns({ runs, suite }: ReportData): boolean {
     return runs.length > 0 || suite !== undefined;
 }
 
+function missingRun(report: ReportData, wanted: string): HTMLElement {
+    const back = element('a', 'back', '‹ First page');
+    back.href = link({});
+    return element('header', '', back, element('h1', '', 'This report has no such run'),
+        element('p', 'why', `The link asks for “${wanted}”. The runs are numbered from 0, and `
+            + `there are ${String(report.runs.length)}. The link may belong to another report.`));
+}
+
+/* wanted: the number of one run, or of two to compare. */
+async function openRuns(report: ReportData, place: HTMLElement, view: View,
+                        wanted: string[]): Promise<void> {
+    if (!wanted.every((one) => /^\d+$/.test(one) && Number(one) < report.runs.length)) {
+        place.replaceChildren(missingRun(report, wanted.join()));
+        return;
+    }
+    const sides = await Promise.all(wanted.map(Number).map(async (index) =>
+        ({ index, run: await runAt(index) })));
+    if (view.signal.aborted)
+        return;
+    const [{ index, run }] = sides;
+    const opened = sides.length > 1 ? new ComparePage(sides[0], sides[1], view)
+        : new RunPage(run, view, runContext(report, index, view));
+    place.replaceChildren(opened.root);
+    scrollTo(0, 0);
+    opened.open();
+}
+
 async function openPage(report: ReportData, place: HTMLElement): Promise<void> {
     page.abort();
     page = new AbortController();
-    const { signal } = page;
-    const address = readAddress();
+    const view = new View(page.signal);
     const several = report.runs.length !== 1 || report.suite !== undefined;
-    const isCode = hasCodePage() && ('code' in address || !hasRuns(report));
+    const isCode = hasCodePage() && (view.has('code') || !hasRuns(report));
     if (isCode) {
-        await openCodePage(place, address, hasRuns(report), signal);
-    } else if (several && 'compare' in address) {
-        const [left, right] = address.compare.split(',').map(Number);
-        const runs = [await runAt(left), await runAt(right)];
-        if (signal.aborted)
-            return;
-        const view = new ComparePage({ run: runs[0], index: left }, { run: runs[1], index: right },
-                                     signal);
-        place.replaceChildren(view.root);
-        view.draw();
-    } else if (several && !('run' in address) && ('all' in address || !isAboutOneRun(report))) {
-        place.replaceChildren(suitePage(report));
+        await openCodePage(place, view, hasRuns(report));
+    } else if (view.has('compare')) {
+        await openRuns(report, place, view, view.get('compare').split(','));
+    } else if (several && !view.has('run') && (view.has('all') || !isAboutOneRun(report))) {
+        place.replaceChildren(suitePage(report, view));
         scrollTo(0, suiteScroll);
+        restoreCell(view);
     } else {
-        const run = await runAt(Number(address.run || 0));
-        if (signal.aborted)
-            return;
-        const view = new RunPage(run, address, several ? report.runs : [], signal);
-        place.replaceChildren(view.root);
-        scrollTo(0, 0);
-        view.open();
+        await openRuns(report, place, view, [view.get('run') || '0']);
     }
     if (hasCodePage() && !isCode)
         place.querySelector('header')?.append(codeLink());

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { assertInert, shows, textOf, waitFor } from './report_pages.js';
+import { assertInert, assertSays, shows, textOf, waitFor } from './report_pages.js';
 
 /* The client calls the server every second. If it is fragile, it exits when a reply is lost. */
 const PROGRAM = String.raw`$SIG{PIPE} = "IGNORE";
@@ -66,15 +66,18 @@ export const matrixChecks = {
         const [matrix] = campaign(reports, 'fragile').search.matrices;
         const page = await reports.open('fragile.html');
         await assertDrawn(page, matrix);
-        await shows(page, '.matrix .why', /^\d+ of \d+ cells done, \d+ failed/);
+        await assertSays(page, reports.printed['fragile.html']);
         await page.click('td .failed');
         await shows(page, '.run header', /client exited with status 3/);
+        await shows(page, '.notice', /The cell “.+” failed with the same finding.*other faults/);
         await page.goBack();
         await page.waitForSelector('.matrix');
         await page.focus('td .failed');
         await shows(page, STATUS, /failed with input \d+\n.*\nFinding: fragile\/service_runs/);
         await page.keyboard.press('Enter');
         await page.waitForSelector('.run');
+        await page.goBack();
+        await page.waitForSelector('.cell.failed:focus');
         assert.deepEqual(page.errors, []);
     },
 
@@ -90,8 +93,11 @@ export const matrixChecks = {
         const [matrix] = campaign(reports, 'sturdy').search.matrices;
         const page = await reports.open('sturdy.html');
         await assertDrawn(page, matrix);
-        assert.match(await textOf(page, '.matrix .why'), new RegExp(
-            `^${matrix.done} of ${matrix.total} cells done.*; the rest needs about \\d+ s of CPU`));
+        await assertSays(page, reports.printed['sturdy.html']);
+        await page.click('.verbose summary');
+        await shows(page, '.verbose', /runs that exercised each check[^]*not run: /);
+        assert.equal(await textOf(page, '.matrix .why'),
+                     `${matrix.done} of ${matrix.total} cells done`);
         assert.equal(await page.$('.matrix button'), null);
         await page.click('td .off[title*=no_reply]');
         await shows(page, STATUS, /no_reply: off\n.*\nTo turn it on: fuzz: {often: \[no_reply]}$/);
@@ -110,16 +116,13 @@ export const matrixChecks = {
     async 'matrix: labels stay text, and every reason is told'(reports) {
         const odd = '</script><img src=x>\u202e\x1b';
         const page = await openChanged(reports, (matrix) => Object.assign(matrix, {
-            scenario: odd, done: 2, total: 4, rows_left_out: 5, cpu_left_ns: 170e9,
+            scenario: odd, done: 2, total: 4,
             rows: [{ column: 'restart', state: 'failed', finding: odd },
                 { column: 'pause', state: 'off', enable: odd },
                 { column: 'restart', state: 'not_run', earlier: true },
                 { column: 'restart', state: 'not_run', reason: 'no_effect' },
                 { column: 'restart', state: 'not_run', reason: 'other_shard' },
             ].map((cell) => ({ kind: 'nodes', label: odd, cells: [cell] })) }));
-        assert.equal(await textOf(page, '.matrix .why'), '2 of 4 cells done, '
-            + '1 failed, 1 without effect, 1 in other shards, 5 rows did not fit, '
-            + '1 tried only by earlier campaigns; the rest needs about 3 min of CPU time');
         assert.equal(await textOf(page, '.matrix tbody th'), '</script><img src=x>\\u202e\\u001b');
         await page.click('td .failed');
         for (const text of [/Finding: <\/script><img/, /not run since an earlier campaign/,

@@ -126,6 +126,7 @@ export const programChecks = {
         reports.run('run', 'lost.yaml', '--html', 'lost.html');
         const page = await reports.open('lost.html');
         await shows(page, 'header .clue', /on n1, .*<img src=x>/);
+        assert.match(await textOf(page, 'header .clue code'), /^[^`]*<img src=x>$/);
         await page.click('.back');
         await shows(page, '.card .clue', /<img src=x>/);
         await assertInert(page);
@@ -178,7 +179,7 @@ export const programChecks = {
         await assertInert(page);
         await page.click('[name=Files]');
         await filter(page, 'renamed', 1);
-        await shows(page, '.entry', /state\/<img src=x>.* -> .*done/);
+        await shows(page, '.entry', /<img src=x>.* -> done/);
         await assertInert(page);
         await page.click('[name=Network]');
         await filter(page, 'sesame', 1);

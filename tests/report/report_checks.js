@@ -332,6 +332,7 @@ end`);
         const after = await look();
         assert.notEqual(before[0], after[0]);
         assert.notEqual(before[1], after[1], 'the chart keeps its colours');
+        await page.click('.theme'); /* later pages would remember it */
     },
 
     async 'a file that was cut off says so'(reports) {

@@ -2,9 +2,9 @@
 /* Makes reports, opens them in a headless Chromium, and reads what they show. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import puppeteer from 'puppeteer-core';
 
@@ -13,6 +13,7 @@ export class Reports {
         this.muster = muster;
         this.folder = mkdtempSync(join(tmpdir(), 'muster-report-'));
         this.pages = [];
+        this.printed = {}; /* by the name of a report */
     }
 
     async start() {
@@ -27,17 +28,32 @@ export class Reports {
 
     /* Write a file into the folder, and return its path. */
     write(name, text) {
+        mkdirSync(dirname(join(this.folder, name)), { recursive: true });
         writeFileSync(join(this.folder, name), text);
         return join(this.folder, name);
     }
 
     /* Run muster in the folder. Returns its exit code. */
     run(...words) {
-        const { status, stderr } = spawnSync(this.muster, words,
-                                             { cwd: this.folder, encoding: 'utf8' });
+        const { status, stdout, stderr } = spawnSync(this.muster, words,
+                                                     { cwd: this.folder, encoding: 'utf8' });
         if (status === null || status > 2)
             throw new Error(`muster ${words.join(' ')}: exit ${status}: ${stderr}`);
+        /* A report shortens the path of the program, and has no lines of progress. */
+        this.printed[words[words.indexOf('--html') + 1]] = (stdout + stderr)
+            .replaceAll(this.muster, 'muster').replaceAll(`${this.folder}/`, '')
+            .replace(/^[\d.]+ s: .*\n/gm, '');
         return status;
+    }
+
+    /* Write the files and make a report, unless a check has done so. Returns what was printed. */
+    once(name, files, ...words) {
+        if (!(name in this.printed)) {
+            for (const [path, text] of Object.entries(files))
+                this.write(path, text);
+            this.run(...words, '--html', name);
+        }
+        return this.printed[name];
     }
 
     /* All data of a report, unpacked, by the names of its parts. */
@@ -91,6 +107,20 @@ export async function shows(page, selector, pattern) {
     await waitFor(page, (where, source) =>
         new RegExp(source).test(document.querySelector(where)?.innerText), selector, pattern.source)
         .catch(async () => { assert.match(await textOf(page, selector), pattern); });
+}
+
+export async function press(page, ...keys) {
+    for (const key of keys)
+        await page.keyboard.press(key);
+}
+
+/* Every line that a command has printed is visible in the page. */
+export async function assertSays(page, printed) {
+    const lines = printed.split('\n').filter((line) => line.trim());
+    assert.ok(lines.length > 2, printed);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    const shown = await textOf(page, 'main');
+    assert.deepEqual(lines.filter((line) => !shown.includes(line.trim())), []);
 }
 
 export async function assertInert(page) {

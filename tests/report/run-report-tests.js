@@ -8,6 +8,7 @@ import { programChecks } from './program_checks.js';
 import { checks, prepare } from './report_checks.js';
 import { Reports } from './report_pages.js';
 import { siteChecks } from './site_checks.js';
+import { viewChecks } from './view_checks.js';
 
 const [program, ...wanted] = process.argv.slice(2);
 
@@ -28,7 +29,8 @@ let [passed, failed] = [0, 0];
 try {
     await reports.start();
     prepare(reports);
-    const all = { ...tools, ...checks, ...programChecks, ...matrixChecks, ...siteChecks };
+    const all = { ...tools, ...checks, ...programChecks, ...matrixChecks, ...viewChecks,
+        ...siteChecks };
     for (const [name, check] of Object.entries(all)) {
         if (wanted.length && !wanted.some((word) => name.includes(word)))
             continue;
