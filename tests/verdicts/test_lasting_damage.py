@@ -155,6 +155,14 @@ def test_a_finding_fails_by_itself_and_passes_on_the_fix(project, kind):
     project.passes('fuzz', 's.yaml', '--runs', 8)
 
 
+def test_a_load_that_begins_with_the_faults_needs_no_control(project):
+    write(project, 'nap(2); $gap = 1 / (12 + rand 30); while (1) { ask("db", "PING"); nap($gap) }',
+          [], duration='6s', fuzz={'faults': ['pause'], 'from': '1s', 'until': '2s',
+                                   'length': '10ms..100ms'})
+    report = fuzz(project, '--runs', 20, '-j1')
+    assert report['failed'] == 0 and report['costs']['controls']['runs'] == 0
+
+
 @pytest.mark.slow
 def test_a_campaign_does_not_confirm_a_harmless_sign_for_each_input(project):
     write_damage(project, 'silent', 100, timeline=[], fuzz={'faults': ['crash'], 'nodes': ['db']})

@@ -10,8 +10,9 @@
 #define PERIOD_MAX    (200 * MUSTER_SECOND) /* of what is regular: a third of the wait */
 #define TRACES_END    (15 * MUSTER_SECOND)  /* without a trace, and four of its gaps */
 #define FLOOD_MIN     20                    /* calls in a window */
-#define FLOOD_FACTOR  50 /* correct programs have reached 12, and known floods 128 */
-#define FLOOD_SUSPECT 10 /* times the rate before the faults, which includes start-up */
+#define FLOOD_FACTOR  50         /* correct programs have reached 12, and known floods 128 */
+#define FLOOD_SUSPECT 10         /* times the rate before the faults, which includes start-up */
+#define USUAL_RATE    UINT32_MAX /* a variant whose "age" is the number of calls in a window */
 
 const char *damage_kind_name(enum damage_kind kind)
 {
@@ -59,9 +60,9 @@ static struct census_pulse leadership(const struct native_run *run, const struct
     struct census_pulse all = {0};
     for (uint32_t p = 0; p < run->scenario->members; p++)
         if (are_rivals(run, node, p))
-            all = (struct census_pulse){
-                muster_time_max(all.last, c->node[p].led.last),
-                muster_time_max(all.longest_gap, c->node[p].led.longest_gap)};
+            all =
+                (struct census_pulse){muster_time_max(all.last, c->node[p].led.last),
+                                      muster_time_max(all.longest_gap, c->node[p].led.longest_gap)};
     return all;
 }
 
@@ -71,8 +72,8 @@ static uint32_t count_senders(const struct native_run *run, const struct census 
 {
     uint32_t count = 0;
     for (uint32_t p = 0; p < run->scenario->members; p++)
-        count += are_alike(run, node, p) &&
-                 !is_overdue(c->node[p].sent, muster_time_min(until, c->now));
+        count +=
+            are_alike(run, node, p) && !is_overdue(c->node[p].sent, muster_time_min(until, c->now));
     return count;
 }
 
@@ -131,11 +132,18 @@ static bool is_watched(const struct native_node *n, enum damage_kind kind)
 }
 
 /* variant: tells apart the signs of one kind and program. */
+static uint32_t key_of(const struct native_run *run, const struct damage_sign *sign,
+                       uint32_t variant)
+{
+    const uint32_t parts[] = {sign->kind, run->node[sign->node].config->group, sign->habit,
+                              variant};
+    return muster_crc32c(0, parts, sizeof parts);
+}
+
 static void add(struct search *x, struct damage_sign sign, uint32_t variant)
 {
     const struct native_node *n = &x->run->node[sign.node];
-    const uint32_t parts[] = {sign.kind, n->config->group, sign.habit, variant};
-    sign.key = muster_crc32c(0, parts, sizeof parts);
+    sign.key = key_of(x->run, &sign, variant);
     sign.since = muster_time_max(sign.since, muster_world_calm_since(x->run->world));
     const struct harmless_sign seen = {sign.key,
                                        muster_time_since(x->run->census->now, sign.since)};
@@ -169,7 +177,8 @@ static void find_flood(struct search *x, const struct census_habit *h)
 {
     const struct census *c = x->run->census;
     struct damage_sign sign = {SIGN_FLOODING, h->node, h->name, census_recent_calls(c, h)};
-    if (sign.level < FLOOD_MIN ||
+    const struct harmless_sign rate = {key_of(x->run, &sign, USUAL_RATE), sign.level};
+    if (sign.level < FLOOD_MIN || harmless_signs_cover(x->harmless, rate) ||
         !exceeds(sign.level, FLOOD_SUSPECT,
                  busiest(x->run, c, h->node, h->name).count_before_faults, c->before_faults))
         return;
@@ -226,8 +235,8 @@ bool damage_sign_has_cleared(const struct native_run *run, const struct damage_s
         return c->node[sign->node].threads >= sign->level;
     case SIGN_THROWING: {
         const muster_dur gap = h ? muster_time_max(h->gaps[0], h->gaps[1]) : 0;
-        return !h || c->now - h->last >
-                         muster_time_min(muster_time_max(4 * gap, TRACES_END), PERIOD_MAX);
+        return !h ||
+               c->now - h->last > muster_time_min(muster_time_max(4 * gap, TRACES_END), PERIOD_MAX);
     }
     case SIGN_FLOODING:
         return !h || census_recent_calls(c, h) < muster_time_max(FLOOD_MIN, sign->level / 10) / 2;
@@ -259,4 +268,18 @@ bool damage_sign_is_usual(const struct native_run *run, const struct damage_sign
                    count_senders(run, seen, sign->node, until);
     }
     return true;
+}
+
+void damage_signs_learn_rates(const struct native_run *run, const struct census *control,
+                              struct harmless_signs *harmless)
+{
+    const uint64_t windows = control->now / CENSUS_WINDOW + 1;
+    for (const struct census_habit *h = control->habit; h < control->habit + control->habit_count;
+         h++) {
+        const struct damage_sign sign = {SIGN_FLOODING, h->node, h->name};
+        const uint64_t most = FLOOD_SUSPECT * h->count / windows;
+        if (h->is_call && most >= 2 * FLOOD_MIN)
+            harmless_signs_add(harmless,
+                               (struct harmless_sign){key_of(run, &sign, USUAL_RATE), most});
+    }
 }

@@ -42,6 +42,10 @@ bool damage_sign_has_cleared(const struct native_run *run, const struct damage_s
 bool damage_sign_is_usual(const struct native_run *run, const struct damage_sign *sign,
                           const struct census *seen, const struct census *control,
                           muster_time until);
+/* Add the rates of the frequent calls in a run without faults to *harmless, which may be null. A
+ * run whose load begins with its faults has no usual rates of its own. */
+void damage_signs_learn_rates(const struct native_run *run, const struct census *control,
+                              struct harmless_signs *harmless);
 /* When the workload stops, after which a server may have nothing to send; or MUSTER_NEVER. */
 muster_time damage_end_of_load(const struct muster_scenario *s);
 

@@ -61,13 +61,18 @@ void native_lasting_damage_finish(struct native_run *run)
 {
     const struct muster_scenario *s = run->scenario;
     const struct muster_world *w = run->world;
-    if (w->failed || w->now < w->end || s->is_trial || s->luck_count > 0 ||
-        !muster_has_faults(s) || !w->recovery || s->recovery == MUSTER_RECOVERY_WAIVED)
+    if (w->failed || w->now < w->end || s->is_trial || s->luck_count > 0 || !w->recovery ||
+        s->recovery == MUSTER_RECOVERY_WAIVED)
         return;
     for (uint32_t p = 0; p < s->members; p++)
         if (run->node[p].config->is_test)
             return;
     native_census_take(run);
+    if (!muster_has_faults(s)) {
+        if (s->fuzz.choice_count == 0) /* other values may have other rates */
+            damage_signs_learn_rates(run, run->census, w->recovery->harmless);
+        return;
+    }
     run->damage = muster_memory_take(&run->memory, sizeof *run->damage);
     damage_signs_find(run, w->recovery->harmless, &run->damage->signs);
     const bool is_judged = is_restored(run);
