@@ -134,7 +134,7 @@ static bool add_batch(struct search *s, const struct muster_doc *root, struct sa
     struct muster_memory m = {0};
     struct muster_shrink_try tries[BATCH];
     bool hits[BATCH];
-    uint64_t seeds[BATCH];
+    uint64_t seeds[BATCH] = {0};
     const muster_time set_up = end_of_shared_setup(s);
     x->shares_setup |= set_up > 0;
     root = with_key(root, "lenient", muster_doc_scalar("true", false, &m), &m); /* as the result */

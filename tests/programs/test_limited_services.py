@@ -51,6 +51,14 @@ def test_first_inputs_pass(services, name):
     services.passes(*campaign(name, 4))
 
 
+@pytest.mark.ci
+def test_the_wait_for_recovery_meets_every_phase_of_a_regular_refusal(services):
+    """After this restart, a client may send no write before the first compaction."""
+    services.write('s.yaml', 'include: compaction.yaml\nseeds: 21..31\n'
+                             'timeline: [{at: 9700ms, for: 300ms, crash: app}]\n')
+    services.passes('run', 's.yaml')
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize('name', [name for name in NAMES if name not in LIMITS])
 def test_campaign_passes(services, name):
