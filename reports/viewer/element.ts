@@ -31,6 +31,12 @@ export function prose(text: string): (Node | string)[] {
     return text.split(/`([^`]+)`/).map((part, i) => i % 2 ? element('code', '', part) : part);
 }
 
+/* The likely causes of a failure. Indented ones quote calls and log lines. */
+export function clueLines(clues: string[] = []): HTMLElement[] {
+    return clues.map((clue) => clue.startsWith(' ') ? element('p', 'clue quoted', clue.trimStart())
+        : element('p', 'clue', ...prose(clue)));
+}
+
 /* Replace a part of the page. If it has the focus, the first new link or button gets that. */
 export function expand(old: HTMLElement, parts: HTMLElement[]): void {
     const hadFocus = old.contains(document.activeElement);

@@ -3,7 +3,7 @@
 import { go, link, type View } from './address';
 import { Chart } from './chart';
 import { Details } from './details';
-import { button, element, prose } from './element';
+import { button, clueLines, element, prose } from './element';
 import { EventList } from './event_list';
 import { HistoryView } from './history_view';
 import { listenToKeys } from './keyboard';
@@ -164,7 +164,7 @@ export class RunPage {
             data.steps_left_out && `${count(data.steps_left_out, 'further step')} not listed`];
         const header = element('header', data.mood, title,
             element('p', 'why', ...prose(data.why ?? '')),
-            ...(data.clues ?? []).map((clue) => element('p', 'clue', ...prose(clue))),
+            ...clueLines(data.clues),
             ...notices.map((notice) => element('p', 'clue notice', ...prose(notice))),
             element('p', 'faint', facts.filter(Boolean).join(' · '), ...reservations ? [' · ',
                 button('reservations', () => { this.openTerminal(); }, reservations)] : []));

@@ -4,7 +4,7 @@ import { go, link, type View } from './address';
 import { faultTable, growthPlot } from './campaign_search';
 import { configFiles, coveredShare } from './config_coverage';
 import { coverageTable } from './coverage_table';
-import { element, prose } from './element';
+import { clueLines, element, prose } from './element';
 import { matrixSection, type FindingOpener } from './fault_matrix';
 import { runName, type Cause, type ReportData, type RunHead,
     type ScenarioResult } from './report_data';
@@ -23,10 +23,6 @@ function openRun(index: number, className: string, ...content: (Node | string)[]
     return a;
 }
 
-function clues(run: RunHead): HTMLElement[] {
-    return (run.clues ?? []).map((clue) => element('span', 'clue', ...prose(clue)));
-}
-
 function causeCard(report: ReportData, cause: Cause): HTMLElement {
     const scenario = report.suite?.[cause.scenario];
     const run = report.runs[cause.run];
@@ -38,14 +34,15 @@ function causeCard(report: ReportData, cause: Cause): HTMLElement {
                    element('b', '', failure ? `Failed: ${failure.property ?? ''}`
                        : run.topic ?? run.title),
                    element('span', 'faint', run.scenario),
-                   element('span', '', ...prose(failure?.text ?? run.why ?? '')), ...clues(run),
+                   element('span', '', ...prose(failure?.text ?? run.why ?? '')),
+                   ...clueLines(run.clues),
                    element('span', 'open', `Open seed ${String(run.seed ?? 0)} ›`));
 }
 
 function runCard(run: RunHead, index: number): HTMLElement {
     return openRun(index, `card ${run.mood}`, element('b', '', run.title),
                    element('span', 'faint', runName(run)),
-                   element('span', '', ...prose(run.why ?? '')), ...clues(run));
+                   element('span', '', ...prose(run.why ?? '')), ...clueLines(run.clues));
 }
 
 /* The command that makes a report of a scenario, with the options that it had. */

@@ -145,9 +145,12 @@ export const programChecks = {
         await page.click('.code-link');
         await shows(page, '.no-fault .code-items', /^main$/);
         await shows(page, '.never .code-items', /^unused$/);
+        await page.type('.code-tools input', 'repair');
         await page.click('.after-fault .code-items a');
         await shows(page, '.code-chosen.after-fault', /repair.*"\/usr\/bin\/env <\/script><img/);
         await assertInert(page);
+        await page.goBack();
+        await waitFor(page, () => document.querySelector('.code-tools input')?.value === 'repair');
         const phone = await reports.open('code/index.html', { width: 400, touch: true });
         await shows(phone, '.why', /66% of 3 lines/);
         assert.ok(await phone.evaluate(() => document.documentElement.scrollWidth <= 400));
