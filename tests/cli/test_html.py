@@ -127,6 +127,7 @@ class Html(Case):
         texts = [printed["messages"], *printed["scenarios"], printed["summary"]]
         return "".join(texts).splitlines()
 
+    @pytest.mark.ci
     def test_every_command_gives_the_report_its_lines(self):
         self.write("lock.lua", "sleep(5) leading(true) sleep(99999)\n")
         self.write("idle.lua", "sleep(99999)\n")
@@ -137,12 +138,14 @@ class Html(Case):
         self.write("wrong.yaml", "version: 2\ndurration: 3s\n")
         for words in ("run lock.yaml idle.yaml wrong.yaml --coverage c.json --stats",
                       "run idle.yaml --with a=1 --with a=2", "fuzz lock.yaml --runs 3",
-                      "fuzz idle.yaml --runs 3", "explore lock.yaml", "explore idle.yaml"):
-            done = subprocess.run([PROGRAMS["muster"], *words.split(), "--html", "r.html"],
+                      "fuzz idle.yaml --runs 3", "explore lock.yaml", "explore idle.yaml",
+                      "test --seeds 1..2 -- true", "test --seeds 1..2 -- false"):
+            command, *rest = words.split()
+            done = subprocess.run([PROGRAMS["muster"], command, "--html", "r.html", *rest],
                                   cwd=self.dir, capture_output=True, text=True, check=False)
             said = (done.stdout + done.stderr).replace(PROGRAMS["muster"], "muster")
             lines = [line for line in said.splitlines() if not re.match(r"[\d.]+ s: ", line)]
-            self.assertGreater(len(lines), 2, words)
+            self.assertGreater(len(lines), 1, words)
             self.assertCountEqual(self.printed(), lines, words)
 
     def test_a_quiet_command_has_a_full_report(self):

@@ -309,7 +309,9 @@ int test_explain(struct test_search *x, struct test_case *c)
     }
     show(x, c, &file);
     const bool is_saved = save(x, &file);
+    muster_printed_begin(stderr, MUSTER_PRINTED_SUMMARY, true);
     muster_inert_printf(stderr, "  reproduce: %s\n",
                         keep_failure(x, c, c->failure, is_saved ? file.path : NULL, run));
+    muster_printed_end();
     return TEST_EXIT_FAILED;
 }

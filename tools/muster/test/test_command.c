@@ -79,12 +79,14 @@ static int search(struct test_search *x, const struct muster_run_result *first)
 static void search_other_tests(struct test_search *x, struct muster_run_result *first)
 {
     const bool can_go_on = x->news->is_explained || test_has_cases(x);
+    muster_printed_begin(stderr, MUSTER_PRINTED_SUMMARY, true);
     if (can_go_on && !x->request.keeps_going)
         fputs("  to search the other tests for races, pass --keep-going\n", stderr);
     if (!can_go_on && x->request.keeps_going)
         fputs("  cannot keep going: the command did not end with a report of failed tests, and\n"
               "  totals that count no other failure\n",
               stderr);
+    muster_printed_end();
     if (!can_go_on || !x->request.keeps_going)
         return;
     for (const struct muster_doc *name = muster_doc_child(x->ignored, 0); name; name = name->next)
