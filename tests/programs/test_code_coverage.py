@@ -106,7 +106,7 @@ class CompiledCode(CoverageCase):
     def test_gcov_agrees_and_genhtml_reads_it(self):
         self.build("cc -g --coverage -D_exit=exit trap_states.c -o counted && ./counted >log && "
                    "gcov -jt counted-trap_states >gcov.json && cc -g trap_states.c -o app")
-        self.write({"run": shell("./app")})
+        self.write({"run": shell("./app"), "child_crash": "ignore"})
         self.play(0, *COVER)
         ours = self.reached()["trap_states.c"]
         lines = json.loads((self.folder / "gcov.json").read_text())["files"][0]["lines"]
