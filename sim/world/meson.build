@@ -36,6 +36,7 @@ sim_sources += files(
   'layers.c',
   'majority_wait.c',
   'repair_wait.c',
+  'request_sources.c',
   'request_wait.c',
   'requests.c',
   'resume_judging.c',
