@@ -6,6 +6,7 @@
 #include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "core/base/text.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/shrink/failure_rate.h"
 #include "sim/trace/stored_failure.h"
@@ -333,8 +334,14 @@ static bool is_loaded(const void *goal, const struct muster_shrink_outcome *o)
 static void relocate(char *to, size_t room, const char *from, const char *output)
 {
     const char *at = strstr(from, MUSTER_SHRINK_PATH ":");
-    snprintf(to, room, "%.*s%s%s", at ? (int)(at - from) : 0, from, at ? output : "",
-             at ? at + strlen(MUSTER_SHRINK_PATH) : from);
+    struct muster_text text = muster_text_in(to, room);
+    if (at) {
+        size_t before = (size_t)(at - from);
+        muster_text_add_bytes(&text, (struct muster_bytes){(const uint8_t *)from, before});
+        muster_text_add(&text, output);
+        from = at + strlen(MUSTER_SHRINK_PATH);
+    }
+    muster_text_add(&text, from);
 }
 
 /* A verdict may name a line of the script in the scenario. Run the file as it was written, with its
