@@ -226,7 +226,8 @@ static void add_call(struct muster_operation_watch *x, const struct muster_recor
     if (r->time < x->from)
         return;
     c->count++;
-    c->at_position[muster_time_since(r->position, 1)]++;
+    if (r->position > 0)
+        c->at_position[r->position - 1]++;
     muster_member_set_add(&c->callers, r->process);
 }
 

@@ -11,7 +11,7 @@
 
 #define CALL_POSITION_ROOM (sizeof " [16]" - 1) /* that every name leaves in MUSTER_CALL_SIZE */
 
-/* position: that of the call in its burst, from 1. */
+/* position: that of the call in its burst, from 1; 0: it has none. */
 bool call_pattern_matches(const char *pattern, const char *name, uint32_t position);
 /* Whether the rest of a path, after this segment, may be a key or a secret. */
 bool call_segment_precedes_data(struct muster_bytes segment);

@@ -366,6 +366,19 @@ def test_each_position_of_a_repeated_call_is_hit(project):
         'passed', 'passed', 'failed']
 
 
+@pytest.mark.parametrize('retry', ['step', 'request'])
+@pytest.mark.parametrize('is_buggy', [True, False], ids=['buggy', 'fixed'])
+def test_a_retry_is_not_taken_for_the_next_position(project, retry, is_buggy):
+    """The first input breaks both calls, and the first of them in every request."""
+    app = (f'request: for (;; nap(1)) {{ step: for my $step (1, 2) {{ ask("db", "PUT it") and next;'
+           f'$step == 2 && {is_buggy:d} && die "charged twice"; redo {retry} }} }}')
+    write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
+                           'app': {'run': app, 'after': ['db']}}, fuzz={'faults': ['reset']})
+    cells = fuzz(project, int(is_buggy), 6)[2]['cells']
+    assert (cells['app → db:80 PUT [2]', 'reply_lost']['state'] == 'passed') != is_buggy
+    fuzz(project, int(is_buggy), 1)
+
+
 def test_a_handshake_is_one_row_whose_cell_hits_each_step(project):
     write(project, 'AUTH=lost')
     project.write('redis_caller.pl', project.read('redis_caller.pl').replace(

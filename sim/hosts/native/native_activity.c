@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/world/event_filter.h"
+#include "sim/world/faults_end.h"
 #include "sim/world/redaction.h"
 
 #include <string.h>
@@ -91,7 +92,7 @@ void native_record_activity(struct native_run *run, const struct muster_supervis
         muster_redact_call(run->scenario->redaction, request.name);
         r.call = request.name;
         r.position = call_bursts_count(&run->node[e->node].bursts, r.call, e->net.peer_port,
-                                       (muster_time)e->time);
+                                       (muster_time)e->time, world_faults_changed_at(run->world));
     }
     if (muster_event_is_net(r.kind))
         describe_net(run, e, &r);

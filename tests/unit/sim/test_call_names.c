@@ -232,8 +232,8 @@ TEST(bursts)
     struct call_bursts bursts = {0};
     for (size_t i = 0; i < ROWS(rows); i++) {
         const muster_time at = rows[i][0] * MUSTER_MILLISECOND;
-        (void)call_bursts_count(&bursts, "BEGIN", 1, at);
-        assert_int_equal(call_bursts_count(&bursts, "COMMIT", 1, at), rows[i][1]);
+        (void)call_bursts_count(&bursts, "BEGIN", 1, at, 0);
+        assert_int_equal(call_bursts_count(&bursts, "COMMIT", 1, at, 0), rows[i][1]);
     }
 }
 
