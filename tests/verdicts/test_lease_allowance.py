@@ -76,6 +76,11 @@ def test_a_fault_of_a_redis_that_nobody_uses_explains_nothing(project):
     project.fails('run', file)
 
 
+def test_only_a_wrong_clock_explains_the_overlap(project):
+    project.passes('run', write(project, 1, clocks={'app1': {'drift': '300ppm'}}))
+    project.fails('run', write(project, 1, clocks={'date': '2030-01-01T00:00:00Z'}))
+
+
 def test_a_handover_may_show_late(project):
     project.passes('run', write(project, 0.2))
     project.passes('run', write(project, 1, leads={'grace': '1500ms'}), '--strict')

@@ -82,12 +82,20 @@ static void excuse_slowdowns(struct overlaps *x, const struct muster_world *w)
     }
 }
 
+static bool has_wrong_clock(const struct muster_scenario *s)
+{
+    for (const struct muster_clock_config *c = s->clock; c < s->clock + s->members; c++)
+        if (c->offset != 0 || c->drift_ppm != 0 || c->wall_offset != 0)
+            return true;
+    return false;
+}
+
 /* For an overlap that no fault explains. Wrong clocks and a lossy network are endless faults. */
 static muster_dur handover_of(const struct muster_world *w, uint32_t p)
 {
     const muster_dur grace = muster_service_config_of(w, p)->leads.grace;
     const muster_dur round_trip = explaining_faults_round_trip(w);
-    if (round_trip == MUSTER_NEVER || muster_doc_get(muster_world_scenario(w)->root, "clocks"))
+    if (round_trip == MUSTER_NEVER || has_wrong_clock(muster_world_scenario(w)))
         return MUSTER_NEVER;
     return (grace > 0 ? grace : HANDOVER) + round_trip;
 }
