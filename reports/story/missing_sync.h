@@ -6,7 +6,7 @@
 #include "reports/story/suspect_files.h"
 
 /* f: one of muster_damaged_files_named for the trace. Returns a sentence in *m, with user text, or
- * null if no experiment has shown that a sync of it helps. */
+ * null if no experiment has shown that unsynced data is to blame. */
 const char *muster_missing_sync(const struct muster_trace *t, const struct muster_damaged_file *f,
                                 struct muster_memory *m);
 

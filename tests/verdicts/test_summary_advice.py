@@ -88,6 +88,19 @@ def test_a_new_directory_needs_a_sync_of_its_parent(project):
     project.passes('run', 's.yaml')
 
 
+@pytest.mark.parametrize('store', ["write_file('state', 'hello'); sync_file('state')",
+                                   "save('state', 'hello')"], ids=['in place', 'renamed'])
+def test_no_sync_is_advised_for_a_crash_that_precedes_it(project, store):
+    write(project, {'app': f"""die "empty\\n" if -z 'state'; save('state', 'old');
+        for (;; nap(0.3)) {{ {store}; print "stored\\n" }}"""},
+          timeline=[{'after': '1s', 'when': 'file.written', 'of': 'app', 'crash': 'app',
+                     'for': '1s', 'disk': 'torn', 'keeps': 'metadata'}], disk={'model': 'xfs'})
+    if 'save' in store:
+        project.passes('run', 's.yaml')
+    else:
+        assert 'fix: no sync helps' in project.fails('run', 's.yaml')
+
+
 def test_a_failed_sync_is_no_missing_sync(project):
     write(project, {'app': """die "lost\\n" if -e 'f' && read_file('f') ne 'x' x 40000;
         write_file('f', ''); sync_file('.'); nap(1); write_file('f', 'x' x 40000);
