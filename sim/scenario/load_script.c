@@ -155,9 +155,9 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
     const struct muster_source *file = muster_source_open_text(sources, path, d, process->mark);
     if (!file)
         return root;
-    const struct muster_doc_edit name = {process,
-                                         muster_doc_scalar(script_process_name(process->text),
-                                                           false, m)};
+    struct muster_doc *kind = muster_doc_scalar(script_process_name(process->text), false, m);
+    kind->mark = process->mark;
+    const struct muster_doc_edit name = {process, kind};
     struct muster_doc *with = (struct muster_doc *)(uintptr_t)muster_doc_copy(cluster, &name, 1, m);
     const char *text = muster_source_tidy_text(file, m);
     muster_doc_append(with, "script", muster_doc_scalar(text, true, m), m);

@@ -69,3 +69,10 @@ class MissedEvents(RealCase):
             self.assertIn("hit a node's setup", self.strict(2, config=config, timeline=[entry]))
         for keys in {"after": "1s"}, {"optional": True}:
             self.strict(0, config=config, timeline=[{**crash, **keys}])
+
+
+def test_a_warning_about_a_model_names_its_place(project):
+    project.write('m.lua', 'function start() end\nalways("p", function(e) '
+                  'return e.event ~= "crash", "seen" end, {event = "restart"})')
+    project.write('s.yaml', 'version: 2\nduration: 1s\ncluster: {process: m.lua, nodes: 1}\n')
+    assert "s.yaml:3:20: warning: a property tests for 'crash'" in project.passes('run', 's.yaml')
