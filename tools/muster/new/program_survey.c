@@ -373,7 +373,7 @@ static void offer_connected_client(struct program_draft *d, const struct trial *
                 strcmp(d->path, "-") == 0 ? "FILE" : muster_path_name(d->path),
                 d->client.is_local || d->nodes > 1 ? "localhost" : "app", d->listener.port,
                 muster_new_uses_keys(d->client) ? "operations: {read: 1, write: 1}"
-                                                : "within: null"));
+                                                : "within: null, overlap: null"));
 }
 
 static void report_dependencies(struct program_draft *d, const struct trial *t)
