@@ -3,6 +3,7 @@
 import glob
 import os
 import re
+import shutil
 
 import pytest
 import yaml
@@ -150,6 +151,68 @@ def test_the_env_file_gives_no_credential_away(project):
     assert printed(project, 'real.yaml')['app'].startswith('debug real ')
 
 
+KEY = 'sk_live_Zq81XwPlm44Tt'
+
+
+def assert_no_leak(project, output, kept=('.env', 'real.yaml')):
+    assert 'Zq81X' not in output
+    for path in project.path.rglob('*'):
+        assert not path.is_file() or path.name in kept or b'Zq81X' not in path.read_bytes(), path
+
+
+@pytest.mark.parametrize('directory, is_link', [('.', False), ('app', True)])
+def test_nodes_load_an_env_file_with_their_own_values(project, directory, is_link):
+    def show(path):
+        return f'. {path}; echo "got $PAY $low $short $MODE $TEXT $PORT."'
+    real = project.write('shared/.env' if is_link else '.env',
+                         f'PAY={KEY}\nlow={KEY}\nshort=eu\nMODE=debug\nTEXT="a \\$b"\nPORT=4000\n')
+    real.chmod(0o400)
+    project.write(f'{directory}/Procfile', f'web: {show("./.env")}; sleep 999\n'
+                  f'side: {show("./.env")}; sleep 999\nrelease: ! grep sk_live .env\n')
+    if is_link:
+        (project.path / 'app/.env').symlink_to('../shared/.env')
+    output = project.passes('new', '--procfile', f'{directory}/Procfile',
+                            '--check', show(f'{directory}/.env'))
+    assert 'warning' not in output
+    line = 'placeholder placeholder eu debug placeholder '
+    assert printed(project, 'scenario.yaml') == {
+        'app': line + '4000', 'side': line + '4100', 'client': line + '4000'}
+    project.write('real.yaml', {
+        'include': 'scenario.yaml', 'env': {'PAY': 'one', 'low': 'two', 'TEXT': 'x $y'},
+        'timeline': [{'at': '5s', 'crash': 'side', 'for': '1s', 'disk': 'lost'},
+                     {'at': '5s', 'crash': 'app', 'for': '1s'}]})
+    log = project.passes('logs', 'real.yaml', '--with', 'env.MODE=fast')
+    assert log.count('got one two eu fast x $y 4') == 5
+    assert_no_leak(project, output + log)
+    assert KEY in real.read_text()
+
+
+@pytest.mark.parametrize('path', ['scenario.yaml', 'tests/scenario.yaml'])
+def test_a_program_keeps_its_env_file_but_no_output_has_it(project, path):
+    project.write('tests/marker', '')
+    project.write('.env', f'PAY={KEY}\n')
+    output = project.passes('new', path, '--', 'sh', '-c',
+                            '. ./.env; echo "refusing $PAY of $(echo $PAY | wc -c)"; exit 1')
+    assert 'of 22' in output
+    output += project.exits([1], 'run', path, '--trace-dir', 't', '--json', 'j.json')
+    assert output.count('of 22') > 1
+    assert_no_leak(project, output)
+
+
+def test_a_program_that_ignores_the_env_file_runs_without_it(project):
+    env = project.write('.env', f'PAY={KEY}\n')
+    project.passes('new', '--', 'sleep', '999')
+    env.unlink()
+    project.passes('run', 'scenario.yaml')
+
+
+def test_malformed_env_lines_are_named_by_number(project):
+    project.write('.env', f'# a\nA="x\ny" # b\n\nBROKEN {KEY}\na-b=1\nB="{KEY}\nC=7\n')
+    output, keys = new(project, 'web: sleep 999')
+    assert 'lines 5, 6, 7,' in output and list(keys['cluster']['config']['env']) == ['A', 'C']
+    assert_no_leak(project, output)
+
+
 def test_a_process_on_loopback_is_still_reached(project):
     output, _ = new(project, 'web: perl shop.pl bank\n'
                              'bank: HOST=127.0.0.1 PORT=9000 perl shop.pl bank\n'
@@ -182,6 +245,57 @@ def test_a_service_that_wants_a_database_url_gets_a_postgresql(project):
                              'web: perl shop.pl bank\n')
     assert 'warning' not in output
     assert printed(project, 'scenario.yaml') == {'app': 'syncfs'}
+
+
+@pytest.mark.parametrize('line, port, options', [
+    ('redis-server', 6379, ''),
+    ('exec redis-server --dir d --save 60 1 --port ${NONE:-6380}', 6380, '--port 6380 --save 60 1'),
+    ('redis-server a.conf --appendfsync $SYNC >log', 7000,
+     '--port 7000 --save "" --appendonly yes --appendfsync no')])
+def test_a_declared_redis_has_its_port_and_durability(project, line, port, options):
+    if not shutil.which('redis-server'):
+        pytest.skip('needs Redis')
+    project.write('.env', 'SYNC=no\n')
+    project.write('a.conf', f'port 7000\n# save 1 1\nsave ""\nrequirepass {KEY}\nappendonly yes\n')
+    output, keys = new(project, 'web: redis-cli -u $REDIS_URL ping && echo "got $REDIS_PORT." && '
+                                f'sleep 999\ncache: {line}\n')
+    assert 'warning' not in output and printed(project, 'scenario.yaml') == {'app': str(port)}
+    assert keys['cluster']['groups']['redis']['run'][2].endswith(f'mode no {options}'.strip())
+
+
+@pytest.mark.parametrize('options, code', [('--appendonly no --save ""', 1),
+                                           ('--appendonly yes --appendfsync always', 0)])
+def test_a_declared_redis_that_keeps_nothing_loses_items(project, options, code):
+    if not shutil.which('redis-server'):
+        pytest.skip('needs Redis')
+    cli = 'redis-cli -e -u $REDIS_URL'
+    new(project, f'web: sleep 999\ncache: redis-server {options}\n',
+        '--write', f'{cli} sadd all $ID', '--read', f'{cli} smembers all')
+    crash = project.write('crash.yaml', {'include': 'scenario.yaml', 'timeline': [
+        {'at': '5s', 'crash': 'redis', 'for': '1s'}]})
+    assert ('no_lost_items' in project.exits([code], 'run', crash)) or code == 0
+
+
+def test_a_declared_value_that_is_unknown_is_reported(project):
+    output, _ = new(project, 'web: sleep 999\ncache: redis-server none.conf --port $(cat port)\n')
+    assert 'cannot be read' in output and 'value for `port`' in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize('line, query, expected', [
+    ('postgres -D data -p 5433 -F -c synchronous_commit=off',
+     'psql -h localhost -p 5433 -U bob shop -Atc '
+     '"select \'got \' || current_setting(\'fsync\') || \'.\'"', 'off'),
+    ('mysqld --datadir=data --port 3307 --innodb_flush_log_at_trx_commit=0',
+     'mariadb -h 127.0.0.1 -P 3307 shop -Ne '
+     '"select concat(\'got \', @@innodb_flush_log_at_trx_commit, \'.\')"', '0')],
+    ids=['postgres', 'mysql'])
+def test_a_declared_sql_server_has_its_port_and_durability(project, line, query, expected):
+    if not glob.glob('/usr/lib/postgresql/*/bin/postgres' if 'psql' in query
+                     else '/usr/sbin/mariadbd'):
+        pytest.skip('needs that server')
+    output, _ = new(project, f'release: {query}\nweb: sleep 999\ndb: {line}\n')
+    assert 'warning' not in output and printed(project, 'scenario.yaml') == {'app': expected}
 
 
 # ---- third parties ----

@@ -482,6 +482,7 @@ void compose_consider_env_file(struct compose *c, const char *text)
 {
     for (const struct muster_env_variable *v = muster_env_file_parse(text, &c->memory); v;
          v = v->next)
-        compose_consider_outside(c, v->name,
-                                 v->is_quoted ? v->value : compose_unescape(c, v->value));
+        if (v->name)
+            compose_consider_outside(c, v->name,
+                                     v->quote ? v->value : compose_unescape(c, v->value));
 }

@@ -5,16 +5,16 @@
 
 #include "config/yaml/memory.h"
 
-#include <stdbool.h>
-
 struct muster_env_variable {
     const struct muster_env_variable *next;
-    const char *name;  /* as it is written, so it may be empty or invalid */
+    const char *name;  /* as it is written, so it may be empty or invalid; null: it is malformed */
     const char *value; /* decoded if it had quotes; references to variables stay */
-    bool is_quoted;
+    char quote;        /* around the value; 0: none */
+    unsigned line;     /* on which it begins, from 1 */
 };
 
-/* The assignments in the text, in order, in *m; null if there are none. Other lines are skipped. */
+/* The assignments in the text, in order, in *m; null if there are none. Any other line that is no
+ * comment, such as one whose quote is never closed, is the value of an item without a name. */
 const struct muster_env_variable *muster_env_file_parse(const char *text, struct muster_memory *m);
 
 #endif

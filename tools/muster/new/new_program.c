@@ -305,15 +305,21 @@ static unsigned start_seconds(const struct program_draft *d)
 }
 
 /* A client of a cluster shares its server's side of a partition, but outlives the server. */
-static void write_client_group(FILE *out, const struct program_draft *d)
+static void write_client_group(FILE *out, struct program_draft *d)
 {
+    const char *files = "";
     fputs("    client:\n", out);
     muster_new_client_keys(out, d->path, d->client);
     fputs(d->nodes > 1 ? "      machine: app  # one beside each server, at localhost\n"
                                : "      after: [app]\n", out);
-    if (d->client.is_local)
-        fputs("      network: app  # shares its localhost, so network faults do not apply\n"
-              "      files: {/etc/hosts: {text: \"127.0.0.1 localhost app\\n\"}}\n", out);
+    if (d->client.is_local) {
+        fputs("      network: app  # shares its localhost, so network faults do not apply\n", out);
+        files = ", /etc/hosts: {text: \"127.0.0.1 localhost app\\n\"}";
+    }
+    if (d->env_path)
+        files = TEXT(d, "%s, %s: *dotenv", files, muster_document_string(d->env_path, &d->memory));
+    if (files[0])
+        fprintf(out, "      files: {%s}\n", files + strlen(", "));
 }
 
 /* Commands that send nothing run on the server's node. */
@@ -385,6 +391,17 @@ void draft_write_ready(FILE *out, struct muster_listener listener)
                 listener.is_loopback ? ", loopback: true" : "");
 }
 
+/* A template below /secrets/ is masked, and traces and findings leave it out. */
+static void write_env_secret(FILE *out, struct program_draft *d)
+{
+    char directory[PATH_MAX];
+    const char *path = strchr(d->path, '/') && getcwd(directory, sizeof directory)
+                           ? muster_path_from(d->path, TEXT(d, "%s/.env", directory), &d->memory)
+                           : ".env";
+    fprintf(out, "%s        /run/secrets/env: %s  # so that muster masks its credentials\n",
+            d->env_path ? "" : "      files:\n", muster_document_string(path, &d->memory));
+}
+
 static void write_groups(FILE *out, struct program_draft *d)
 {
     const char *after =
@@ -400,6 +417,8 @@ static void write_groups(FILE *out, struct program_draft *d)
         draft_write_process_keys(out, d, 0);
     else
         muster_new_directory_key(out, d->path);
+    if (d->masks_env)
+        write_env_secret(out, d);
     if (d->nodes > 1)
         fputs(cluster_keys, out);
     if (d->shape == DRAFT_WORKER)

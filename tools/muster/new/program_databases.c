@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Groups for the databases that a program tries to reach. They accept any password and sync every
- * commit, so that a finding is the program's. */
+/* Groups for the databases that a program tries to reach. They accept any password. Unless a
+ * Procfile declares them, they sync every commit, so that a finding is the program's. */
 #include "tools/muster/new/program_draft.h"
 
 #include <assert.h>
@@ -44,10 +44,15 @@ bool draft_add_database(struct program_draft *d, const char *host, uint16_t port
     return false;
 }
 
+uint16_t draft_database_port(const struct program_draft *d, enum draft_database which)
+{
+    return d->database[which].port ? d->database[which].port : kinds[which].port;
+}
+
 bool draft_has_database(const struct program_draft *d, const char *host, uint16_t port)
 {
-    for (size_t i = 0; i < DRAFT_DATABASES; i++)
-        if (kinds[i].port == port && d->database[i].host)
+    for (enum draft_database i = DRAFT_POSTGRES; i < DRAFT_DATABASES; i++)
+        if (draft_database_port(d, i) == port && d->database[i].host)
             return strcmp(d->database[i].host, host) == 0;
     return false;
 }
@@ -81,7 +86,7 @@ const char *draft_describe_database(struct program_draft *d, enum draft_database
     if (!g->host)
         return NULL;
     const char *need = TEXT(d, "app needs %s at %s:%u", kinds[which].title, g->host,
-                            kinds[which].port);
+                            draft_database_port(d, which));
     if (!g->server)
         return TEXT(d, "%s. Install %s, uncomment the group '%s', and list it under app's `after`",
                     need, kinds[which].server, kinds[which].group);
@@ -113,14 +118,15 @@ static const char *postgres_keys(struct program_draft *d, const struct draft_gro
                 "  # A power failure can leave an empty lock file, which would prevent a start.\n"
                 "  run: [sh, -c, 'rm -f $PGDATA/postmaster.pid; exec postgres -h \"*\" -k \"\"\n"
                 "        --shared_buffers=16MB --dynamic_shared_memory_type=mmap "
-                "--max_files_per_process=64']\n"
+                "--max_files_per_process=64%s']\n"
                 "  stop_signal: SIGINT\n"
                 "  ready: {output: ready to accept connections}\n",
                 directory > 0 ? TEXT(d, ", PATH: '%.*s:$(PATH)'", directory - 1, server) : "",
                 g->user ? g->user : "postgres",
                 creates ? TEXT(d, "      echo 'create database \"%s\"' | postgres --single -F "
                                   "postgres\n", g->database)
-                        : "");
+                        : "",
+                g->options && g->options[0] ? TEXT(d, "\n       %s", g->options) : "");
 }
 
 static const char *group_keys(struct program_draft *d, enum draft_database which)
@@ -134,16 +140,20 @@ static const char *group_keys(struct program_draft *d, enum draft_database which
                     "  # Redis does not start if a power failure has left zeros in its log.\n"
                     "  run: [sh, -c, 'cd $MUSTER_STATE; for f in *.aof */*.manifest; do\n"
                     "        [ -f $f ] && echo y | redis-check-aof --fix $f; done; exec %s\n"
-                    "        --protected-mode no --appendonly yes --appendfsync always']\n"
+                    "        --protected-mode no%s']\n"
                     "  ready: {output: Ready to accept connections}\n",
-                    server);
+                    server, g->options ? g->options : " --appendonly yes --appendfsync always");
+    const char *options = "";
+    char *rest = TEXT(d, "%s", g->options ? g->options : "");
+    for (const char *word; (word = strsep(&rest, " "));)
+        options = word[0] ? TEXT(d, "%s,\n        %s", options, word) : options;
     return TEXT(d,
                 "  run: [%s, --no-defaults, --datadir=$(MUSTER_STATE), --skip-grant-tables,\n"
                 "        --socket=/tmp/mysql.sock, --init-file=/etc/init.sql,\n"
-                "        --innodb-log-file-size=8M, --innodb-buffer-pool-size=16M]\n"
+                "        --innodb-log-file-size=8M, --innodb-buffer-pool-size=16M%s]\n"
                 "  files: {/etc/init.sql: {text: 'create database if not exists `%s`;'}}\n"
                 "  ready: {output: ready for connections}\n",
-                server, g->database ? g->database : "test");
+                server, options, g->database ? g->database : "test");
 }
 
 /* The key that makes a database reachable by the name that the program uses. At localhost, too,
@@ -154,7 +164,7 @@ static const char *address_key(struct program_draft *d, enum draft_database whic
     const char *owner = NULL;
     assert(which < DRAFT_DATABASES && g->host && kinds[which].group);
     if (strcmp(g->host, "localhost") == 0)
-        return TEXT(d, "  aliases: ['localhost:%u']\n", kinds[which].port);
+        return TEXT(d, "  aliases: ['localhost:%u']\n", draft_database_port(d, which));
     for (size_t i = 0; i < DRAFT_DATABASES && !owner; i++)
         if (d->database[i].server && strcasecmp(kinds[i].group, g->host) == 0)
             owner = kinds[i].group;

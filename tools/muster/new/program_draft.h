@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What `muster new` has learned about a program, from which it writes the scenario. new_program.c,
- * program_draft.h, program_survey.c, program_databases.c, program_procfile.c and
- * program_processes.c are one mechanism. Strings live in `memory`. */
+ * program_draft.h, program_survey.c, program_databases.c, program_procfile.c,
+ * program_declared.c and program_processes.c are one mechanism. Strings live in `memory`. */
 #ifndef MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
 #define MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
 
@@ -53,8 +53,11 @@ struct program_draft {
         const char *host;            /* by which the program knows it; null: it is not needed */
         const char *user, *database; /* null: not known yet */
         const char *server;          /* the path of its program; null: it is not installed */
+        uint16_t port;               /* 0: the standard one */
+        const char *options;         /* from its line in a Procfile, each after " "; null: none */
     } database[DRAFT_DATABASES];
     bool needs_pghost;
+    bool masks_env; /* the nodes read the real .env of the current directory */
     bool restarts; /* never in a trial, in which an exit must show at once */
     struct trial_address unknown[TRIAL_LIST_MAX]; /* host names that do not resolve */
     uint32_t unknowns;
@@ -67,6 +70,8 @@ struct program_draft {
     const char *directory;                 /* of the processes, from the scenario; null: its own */
     const struct muster_doc *env;          /* of all groups; may be null */
     const struct muster_doc *placeholders; /* those of `env` that are not the real values */
+    const char *env_path;                  /* of .env, from the client's directory; null: none */
+    const struct muster_doc *env_lines;    /* of the template that replaces it, by variable */
     bool shares_network;                   /* because a process listens only on localhost */
 };
 
@@ -99,6 +104,7 @@ char *draft_keep_if_valid(const struct program_draft *d, char *text,
 
 /* Add the database that has this port, unless the draft has it. Returns whether it will run. */
 bool draft_add_database(struct program_draft *d, const char *host, uint16_t port);
+uint16_t draft_database_port(const struct program_draft *d, enum draft_database which);
 /* Whether that has added this address, even if only as a comment. */
 bool draft_has_database(const struct program_draft *d, const char *host, uint16_t port);
 /* Take the names of users and databases. Returns whether any is new. */
@@ -118,10 +124,21 @@ const char *draft_find_program(struct program_draft *d, const char *name);
  * Returns 0, or an exit code after a message. */
 int draft_read_procfile(struct program_draft *d, const char *path, const char *const *stubs);
 
+/* ---- program_declared.c ---- */
+
+/* The database that a command line starts, or DRAFT_DATABASES. */
+enum draft_database draft_declared_database(struct program_draft *d, const char *command);
+/* Add that database with the line's port and durability, which may refer to `env`. directory: of
+ * the Procfile. */
+void draft_declare_database(struct program_draft *d, const struct muster_procfile_line *line,
+                            const char *directory);
+
 /* ---- program_processes.c ---- */
 
 /* The null-terminated command that runs a command line, through a shell only if it needs one. */
 char *const *draft_words(struct program_draft *d, const char *line);
+/* Point REDIS_URL and the like at the real Redis, if the draft runs one and .env lacks them. */
+void draft_offer_redis(struct program_draft *d);
 /* Take their ports, and the servers that a platform would give them. Returns whether any is new. */
 bool draft_learn_processes(struct program_draft *d, const struct trial *t);
 /* Some of the groups after the first, each after ", ". */
@@ -129,7 +146,7 @@ const char *draft_process_list(struct program_draft *d, enum draft_choice which)
 /* Write the scenario's `env`, and the cluster's `config`, if they have any variables. */
 void draft_write_placeholders(FILE *out, const struct program_draft *d);
 void draft_write_shared_env(FILE *out, const struct program_draft *d);
-/* Write those keys of a process that a single program lacks. */
+/* Write those keys of a process that a single program lacks. With `env_path`, `files` is last. */
 void draft_write_process_keys(FILE *out, struct program_draft *d, uint32_t index);
 /* Write the groups after the first. */
 void draft_write_processes(FILE *out, struct program_draft *d);

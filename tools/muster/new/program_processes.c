@@ -57,22 +57,34 @@ static void offer_variable(struct program_draft *d, const char *name, const char
                                  &d->memory);
 }
 
+void draft_offer_redis(struct program_draft *d)
+{
+    const struct draft_group *g = &d->database[DRAFT_REDIS];
+    const unsigned port = draft_database_port(d, DRAFT_REDIS);
+    if (!g->server)
+        return;
+    offer_variable(d, "REDIS_URL", TEXT(d, "redis://%s:%u", g->host, port));
+    offer_variable(d, "REDIS_HOST", g->host);
+    offer_variable(d, "REDIS_PORT", TEXT(d, "%u", port));
+}
+
 /* A platform would provide these servers, and name them in variables. */
 static bool learn_add_ons(struct program_draft *d, const struct trial *t)
 {
+    const struct muster_doc *before = d->env;
+    const struct draft_group *postgres = &d->database[DRAFT_POSTGRES];
     bool has_changed = false;
-    if (t->uses_store && draft_find_program(d, "redis-server") &&
-        draft_add_database(d, "localhost", REDIS_PORT)) {
-        offer_variable(d, "REDIS_URL", TEXT(d, "redis://localhost:%d", REDIS_PORT));
-        offer_variable(d, "REDIS_HOST", "localhost");
-        offer_variable(d, "REDIS_PORT", TEXT(d, "%d", REDIS_PORT));
-        has_changed = true;
+    if (t->uses_store && draft_find_program(d, "redis-server")) {
+        has_changed = draft_add_database(d, "localhost", REDIS_PORT);
+        draft_offer_redis(d);
     }
-    if (t->failure[0] && t->names_database_url && !d->database[DRAFT_POSTGRES].host &&
+    if (t->failure[0] && t->names_database_url && (!postgres->host || postgres->options) &&
         !muster_doc_get(d->env, "DATABASE_URL")) {
-        offer_variable(d, "DATABASE_URL", "postgresql://postgres@localhost:5432/postgres");
-        has_changed |= draft_add_database(d, "localhost", POSTGRES_PORT);
+        offer_variable(d, "DATABASE_URL", TEXT(d, "postgresql://postgres@localhost:%u/postgres",
+                                               draft_database_port(d, DRAFT_POSTGRES)));
+        (void)draft_add_database(d, "localhost", POSTGRES_PORT);
     }
+    has_changed |= d->env != before;
     if (d->needs_pghost)
         offer_variable(d, "PGHOST", "postgres");
     return has_changed;
@@ -134,6 +146,19 @@ void draft_write_shared_env(FILE *out, const struct program_draft *d)
             muster_new_write_key(out, "      ", one->key, one);
 }
 
+/* The first process has the template, to which the other groups refer. */
+static void write_env_file(FILE *out, const struct program_draft *d, uint32_t index)
+{
+    if (index > 0) {
+        fputs("      files: {.env: *dotenv}\n", out);
+        return;
+    }
+    fprintf(out, "      files:\n        .env: &dotenv  # hides the real file\n          text: %s\n",
+            muster_doc_child(d->env_lines, 0) ? "|" : "''");
+    for (const struct muster_doc *one = muster_doc_child(d->env_lines, 0); one; one = one->next)
+        fprintf(out, "            %s\n", one->text);
+}
+
 void draft_write_process_keys(FILE *out, struct program_draft *d, uint32_t index)
 {
     const struct draft_process *p = &d->process[index];
@@ -151,6 +176,8 @@ void draft_write_process_keys(FILE *out, struct program_draft *d, uint32_t index
         fprintf(out, "      aliases: [%s]\n", aliases + strlen(", "));
     if (index > 0 && d->shares_network)
         fputs("      network: app  # shares its localhost, so network faults do not apply\n", out);
+    if (d->env_path)
+        write_env_file(out, d, index);
 }
 
 void draft_write_processes(FILE *out, struct program_draft *d)

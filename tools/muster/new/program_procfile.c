@@ -20,7 +20,8 @@
 #define FIRST_PORT     5000 /* as in foreman and honcho */
 #define PORT_STEP      100
 #define PLACEHOLDER    "placeholder"
-#define VARIABLE_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
+#define LOWER_CASE     "abcdefghijklmnopqrstuvwxyz"
+#define VARIABLE_CHARS LOWER_CASE "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
 static int refuse_unreadable(const char *path)
 {
@@ -49,37 +50,58 @@ static const char *placeholder_for(struct program_draft *d, const char *value, c
                 host[size] && !is_redis ? "/" PLACEHOLDER : "");
 }
 
+/* The line of the nodes' .env. Loaders differ in how they treat quotes, so it keeps the user's,
+ * unless the value would need escapes in them. Only a name in capitals can refer to the node's
+ * variable. copied: the value, unless it has a placeholder. */
+static const char *template_line(struct program_draft *d, const struct muster_env_variable *v,
+                                 const char *copied)
+{
+    const bool needs_escapes = v->quote && strpbrk(v->value, v->quote == '"' ? "\"\\$`" : "'");
+    const char *quote = needs_escapes ? (strchr(v->value, '\'') ? "\"" : "'")
+                                      : TEXT(d, "%c", v->quote);
+    const char *value = !strpbrk(v->name, LOWER_CASE) ? TEXT(d, "$(%s)", v->name)
+                        : copied                      ? copied
+                                                      : TEXT(d, "${%s}", v->name);
+    return TEXT(d, "%s=%s%s%s", v->name, quote, value, quote);
+}
+
 static void set_variable(struct program_draft *d, const struct muster_env_variable *v,
                          const char *hosts)
 {
     struct muster_memory *m = &d->memory;
-    const bool is_copied = muster_new_is_harmless(v->name, v->value, hosts);
+    const bool is_copied = muster_new_is_harmless(v->name, v->value, hosts) &&
+                           !strpbrk(v->value, "\r\n") && !strstr(v->value, "${");
     const struct muster_doc *value =
         muster_doc_scalar(is_copied ? v->value : placeholder_for(d, v->value, hosts), true, m);
     d->env = muster_doc_with(d->env, v->name, value, m);
     d->placeholders = muster_doc_with(d->placeholders, v->name, is_copied ? NULL : value, m);
+    const char *line = template_line(d, v, is_copied ? v->value : NULL);
+    d->env_lines = muster_doc_with(d->env_lines, v->name, muster_doc_scalar(line, true, m), m);
 }
 
-static int read_env(struct program_draft *d, const char *path, const struct muster_procfile *p)
+static int read_env(struct program_draft *d, const char *path, const char *directory,
+                    const struct muster_procfile *p)
 {
     const char *text = muster_tool_read(fopen(path, "re"), &d->memory);
-    const char *hosts = " app postgres mysql redis ", *names = "";
-    bool has_bad_name = false;
+    const char *hosts = " app postgres mysql redis ", *names = "", *bad_lines = "";
     if (!text) /* a Python environment may have that name */
         return errno == ENOENT || errno == EISDIR ? 0 : refuse_unreadable(path);
+    d->env_path = muster_path_from("here", TEXT(d, "%s/.env", directory), &d->memory);
     for (uint32_t i = 0; i < p->count; i++)
         hosts = TEXT(d, "%s%s ", hosts, p->line[i].name);
     for (const struct muster_env_variable *v = muster_env_file_parse(text, &d->memory); v;
          v = v->next) {
-        if (!v->name[0] || v->name[strspn(v->name, VARIABLE_CHARS)] ||
+        if (!v->name || !v->name[0] || v->name[strspn(v->name, VARIABLE_CHARS)] ||
             isdigit((unsigned char)v->name[0]))
-            has_bad_name = true;
+            bad_lines = TEXT(d, "%s, %u", bad_lines, v->line);
         else
             set_variable(d, v, hosts);
     }
-    if (has_bad_name) /* which is not quoted, because it may be a line of a key */
-        draft_warn(d, TEXT(d, "%s has a line whose name is not of letters, digits and '_', which "
-                              "is left out; put a value of several lines in quotes", path));
+    if (bad_lines[0]) /* which are not quoted, because they may have a credential */
+        draft_warn(d, TEXT(d, "%s is malformed at line%s %s, which is left out; write NAME=VALUE "
+                              "with a name of letters, digits and '_', and put a value of several "
+                              "lines in quotes", path, strchr(bad_lines + 1, ',') ? "s" : "",
+                           bad_lines + strlen(", ")));
     for (const struct muster_doc *one = muster_doc_child(d->placeholders, 0); one; one = one->next)
         names = TEXT(d, "%s, %s", names, one->key);
     if (names[0])
@@ -121,27 +143,16 @@ static void add_process(struct program_draft *d, const struct muster_procfile_li
     d->processes++;
 }
 
-/* A Procfile for development may start the database, with its files in the project. */
-static bool replaces_database(struct program_draft *d, const struct muster_procfile_line *line)
+/* A Procfile for development may start the database, with its files in the project. The first line
+ * of each kind gives way to the generated group; another one runs as it is written. */
+static bool is_replaced(struct program_draft *d, const struct muster_procfile *p,
+                        const struct muster_procfile_line *line)
 {
-    static const struct {
-        const char *program;
-        uint16_t port;
-    } servers[] = {{"postgres", POSTGRES_PORT},
-                   {"mysqld", MYSQL_PORT},
-                   {"mariadbd", MYSQL_PORT},
-                   {"redis-server", REDIS_PORT}};
-    const char *program =
-        muster_path_name(TEXT(d, "%.*s", (int)strcspn(line->command, " \t"), line->command));
-    for (size_t i = 0; i < sizeof servers / sizeof *servers; i++) {
-        if (strcmp(program, servers[i].program) != 0)
-            continue;
-        (void)draft_add_database(d, "localhost", servers[i].port);
-        draft_note(d, TEXT(d, "the process '%s' is replaced by a server that starts empty and "
-                              "syncs each commit, at port %u", line->name, servers[i].port));
-        return true;
-    }
-    return false;
+    const enum draft_database which = draft_declared_database(d, line->command);
+    const struct muster_procfile_line *first = p->line;
+    while (first < line && draft_declared_database(d, first->command) != which)
+        first++;
+    return which != DRAFT_DATABASES && first == line;
 }
 
 static bool check_stubs(const struct muster_procfile *p, const char *path, const char *const *stubs)
@@ -167,7 +178,7 @@ static bool add_processes(struct program_draft *d, const struct muster_procfile 
     for (const struct muster_procfile_line *line = p->line; line < p->line + p->count; line++) {
         if (strcmp(line->name, "release") == 0) {
             d->release = draft_words(d, line->command);
-        } else if (!replaces_database(d, line)) {
+        } else if (!is_replaced(d, p, line)) {
             kept[count++] = line;
             if (!muster_word_is_one_of(line->name, stubs) &&
                 (!chosen || strcmp(line->name, "web") == 0))
@@ -197,7 +208,11 @@ static void assign_ports(struct program_draft *d)
         const unsigned long port = first + (unsigned long)i * PORT_STEP;
         d->process[i].offered_port = (uint16_t)(port <= UINT16_MAX ? port : FIRST_PORT + i);
     }
-    d->env = muster_doc_with(d->env, "PORT", NULL, &d->memory);
+    if (!given)
+        return;
+    /* Each process has its own, so this one is for the client's .env. */
+    d->env = muster_doc_with(d->env, "PORT", muster_doc_of_number(first, &d->memory), &d->memory);
+    d->placeholders = muster_doc_with(d->placeholders, "PORT", NULL, &d->memory);
 }
 
 int draft_read_procfile(struct program_draft *d, const char *path, const char *const *stubs)
@@ -221,7 +236,10 @@ int draft_read_procfile(struct program_draft *d, const char *path, const char *c
     }
     if (strchr(path, '/') || strchr(d->path, '/'))
         d->directory = muster_path_from(d->path, directory, m);
-    const int code = read_env(d, muster_path_beside(m, path, ".env"), &p);
+    const int code = read_env(d, muster_path_beside(m, path, ".env"), directory, &p);
     assign_ports(d);
+    for (const struct muster_procfile_line *line = p.line; line < p.line + p.count; line++)
+        if (code == 0 && is_replaced(d, &p, line))
+            draft_declare_database(d, line, directory);
     return code;
 }
