@@ -155,6 +155,8 @@ static muster_dur spent(enum clock clock)
         budget.cpu = muster_time_max(budget.cpu, measure_cpu());
         budget.next_measurement = now + MEASURED_EVERY;
     }
+    if (clock == CPU && getpid() == budget.owner) /* a run that has just ended counts at once */
+        budget.cpu = muster_time_max(budget.cpu, muster_jobs_cpu() + orphans_cpu);
     return difference((clock == CPU ? budget.cpu : now) - one_time_cost(clock),
                       budget.start[clock]);
 }

@@ -71,9 +71,16 @@ struct muster_fuzz_order {
     struct harmless_signs harmless; /* as in its baseline */
 };
 
+/* The user's scenario of a frame. Its name may be that of another file, too. */
+struct muster_fuzz_subject {
+    const char *label; /* for messages; null: its name will do */
+    uint64_t origin;   /* see fuzz_origins.c, below */
+};
+
 /* Where a stored input comes from. Zero for a generated one. */
 struct muster_fuzz_source {
     const char *path;
+    uint64_t origin;                    /* only if it is no plan; see fuzz_origins.c, below */
     enum muster_failure_cause reported; /* as a finding, by a shard; else none */
     bool has_passed;  /* here, nevertheless */
     char property[64], identity[MUSTER_IDENTITY_SIZE], message[512]; /* of that report */
@@ -186,6 +193,7 @@ struct muster_fuzz_failure {
  * the search goes on. */
 struct muster_fuzz_finding {
     char scenario[256], symptom[MUSTER_SYMPTOM_SIZE];
+    uint64_t origin;                    /* of that scenario; see fuzz_origins.c, below */
     char shrunk[MUSTER_SYMPTOM_SIZE];   /* identifies it after shrinking; empty: not shrunk */
     muster_fault_set faults;            /* that its file adds to the scenario */
     struct muster_fault_list debatable; /* those that it needs, and that a user may rule out */
@@ -239,6 +247,7 @@ struct muster_fuzz {
     const char *program;
     struct muster_plan_frame *frames;
     struct muster_turns *turns;     /* of each frame */
+    struct muster_fuzz_subject *subjects; /* likewise; may be null */
     struct muster_check_tally **tallies; /* likewise, in shared memory; may be null */
     struct muster_shard_checks *elsewhere; /* with those: of other shards, or earlier attempts */
     uint32_t frame_count;
@@ -285,7 +294,7 @@ struct muster_fuzz {
     struct muster_features features;
     struct muster_fuzz_baseline *baselines; /* of each frame */
     struct muster_fuzz_lessons *lessons; /* in shared memory; null: there is no first keeper */
-    uint64_t *programs; /* their identities, or 0 for models; null unless this is a shard */
+    uint64_t *programs; /* their identities, or 0 for models; null until they are needed */
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];
     uint32_t finding_count, ways; /* ways: findings that differ after shrinking */
     uint32_t settled;             /* findings that have been shrunk */
@@ -319,6 +328,8 @@ struct muster_fuzz {
     muster_time noted; /* when the position was last saved … */
     uint64_t noted_runs;               /* … and `runs` at that time */
     uint64_t failed_files;             /* part of `failed` */
+    uint64_t file_runs;                /* no part of `runs` … */
+    muster_dur file_simulated;         /* … or of `simulated` */
     struct muster_shard_state resumed; /* what earlier attempts of this shard have done */
     int code;
 };
@@ -332,6 +343,8 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
 void muster_fuzz_add_checks(struct muster_fuzz *x, const char *path);
 /* The muster_program_identity of a frame in the state file of a shard; 0 if that has none. */
 uint64_t muster_fuzz_read_program(const struct muster_fuzz *x, uint32_t frame, const char *path);
+/* The first frame whose program is not the one in that file; x->frame_count if there is none. */
+uint32_t muster_fuzz_find_other_program(struct muster_fuzz *x, const char *path);
 /* The matrix that says most about a frame: its own, or else the stored one. May be null. */
 const struct muster_matrix *muster_fuzz_matrix_of(const struct muster_plan_frame *f);
 /* The sum of those checks and the campaign's own, for a frame that has a tally. */
@@ -421,10 +434,10 @@ bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
 bool muster_fuzz_settle_findings(struct muster_fuzz *x);
 /* Take that finding as the worker has left it, or as a draft if none has finished it. */
 void muster_fuzz_finish_finding(struct muster_fuzz *x);
-/* The known finding that excuses a failure in the scenario of this name, or null. The other
- * parameters are those of muster_known_excuses. */
+/* The known finding that excuses a failure in the scenario of this name and origin, or null. The
+ * other parameters are those of muster_known_excuses. */
 struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
-                                                    const char *scenario,
+                                                    const char *scenario, uint64_t origin,
                                                     const struct muster_failure_key *key,
                                                     const struct muster_scenario *s,
                                                     muster_fault_set added);
@@ -519,6 +532,25 @@ const struct muster_doc *muster_fuzz_with_current_script(const struct muster_fuz
 /* The scenario of an input as text. room: used for a plan. */
 const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
                                 char room[static MUSTER_PLAN_TEXT_MAX]);
+
+/* ---- fuzz_origins.c: an origin is a hash of the real path of a file that the user wrote ---- */
+
+/* 0 is an origin that is not known, so that only names count. */
+static inline bool muster_fuzz_origins_agree(uint64_t a, uint64_t b)
+{
+    return a == 0 || b == 0 || a == b;
+}
+/* That of a scenario to fuzz, of a frame, and of a finding or corpus input. */
+uint64_t muster_fuzz_own_origin(const struct muster_scenario *s);
+uint64_t muster_fuzz_frame_origin(const struct muster_fuzz *x, uint32_t frame);
+uint64_t muster_fuzz_stored_origin(const struct muster_fuzz *x, const struct muster_scenario *s);
+/* Whether a known finding comes from the scenario with this name and origin, or from a frame's. */
+bool muster_fuzz_known_is_of(const struct muster_known_finding *known, const char *scenario,
+                             uint64_t origin);
+bool muster_fuzz_known_is_of_frame(const struct muster_fuzz *x,
+                                   const struct muster_known_finding *known, uint32_t frame);
+/* What messages call a frame. */
+const char *muster_fuzz_label(const struct muster_fuzz *x, uint32_t frame);
 
 /* ---- fuzz_examples.c: a note about an action gets the first input that shows it ---- */
 

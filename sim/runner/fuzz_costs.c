@@ -87,5 +87,5 @@ void muster_fuzz_postpone(struct muster_fuzz *x, uint32_t input)
     if (x->postponed++ == 0)
         x->say("note: input %" PRIu64 " of %s was stopped, because it costs over %" PRIu32
                " times a run without faults; such cells wait until the others are done",
-               p->seed, p->name, x->orders[input].cost_max);
+               p->seed, muster_fuzz_label(x, x->frame_of[input]), x->orders[input].cost_max);
 }

@@ -156,7 +156,7 @@ static bool are_same(const struct muster_fuzz *x, const struct muster_fuzz_findi
     if (!x->frames[a->frame].adapts)
         return strcmp(a->shrunk, b->shrunk) == 0;
     return strcmp(a->symptom, b->symptom) == 0 && strcmp(a->scenario, b->scenario) == 0 &&
-           !((a->faults | b->faults) & MUSTER_STORE_WIPES);
+           a->origin == b->origin && !((a->faults | b->faults) & MUSTER_STORE_WIPES);
 }
 
 /* Find an earlier finding that shrank to the same: 1 + its index, or 0. */
@@ -291,7 +291,7 @@ static void describe_shrunk(const struct muster_fuzz *x, struct muster_fuzz_find
     if (s)
         f->faults = muster_added_faults(s, NULL);
     muster_failure_key_make(s, MUSTER_FAILURE_OF(&file->failure), &key);
-    f->known = muster_fuzz_find_known(x, f->scenario, &key, s, f->faults);
+    f->known = muster_fuzz_find_known(x, f->scenario, f->origin, &key, s, f->faults);
     muster_scenario_free(s);
 }
 

@@ -16,6 +16,7 @@
 
 struct failure {
     const char *scenario;
+    uint64_t origin;
     const struct muster_scenario *input; /* may be null */
     struct muster_failure_key key;
     muster_fault_set faults;
@@ -34,6 +35,8 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
 {
     const struct muster_plan_frame *frame = &x->frames[x->frame_of[input]];
     struct failure f = {.scenario = frame->name, .input = s};
+    f.origin = x->text[input] ? x->sources[input].origin
+                              : muster_fuzz_frame_origin(x, x->frame_of[input]);
     if (s && x->text[input]) {
         const struct muster_finding stored = muster_finding_of(s->root);
         f.scenario = stored.scenario ? stored.scenario : s->name;
@@ -50,7 +53,7 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
 }
 
 struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
-                                                    const char *scenario,
+                                                    const char *scenario, uint64_t origin,
                                                     const struct muster_failure_key *key,
                                                     const struct muster_scenario *s,
                                                     muster_fault_set added)
@@ -58,16 +61,22 @@ struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
     for (uint32_t i = 0; i < x->known_count; i++) {
         struct muster_known_finding *known = &x->known[i];
         if (muster_known_excuses(known, key, s, added) &&
-            muster_finding_comes_from(known->scenario, scenario))
+            muster_fuzz_known_is_of(known, scenario, origin))
             return known;
     }
     return NULL;
 }
 
+static struct muster_known_finding *find_known(const struct muster_fuzz *x, const struct failure *f)
+{
+    return muster_fuzz_find_known(x, f->scenario, f->origin, &f->key, f->input, f->faults);
+}
+
 static bool belongs_to(const struct muster_fuzz_finding *f, const struct failure *failure)
 {
     return strcmp(f->symptom, failure->key.symptom) == 0 &&
-           strcmp(f->scenario, failure->scenario) == 0 && f->had_wipe == failure->has_wipe &&
+           strcmp(f->scenario, failure->scenario) == 0 && f->origin == failure->origin &&
+           f->had_wipe == failure->has_wipe &&
            !(f->known && f->faults != 0 && failure->faults == 0);
 }
 
@@ -102,15 +111,14 @@ struct muster_known_finding *muster_fuzz_known_for(const struct muster_fuzz *x, 
     if (x->known_count == 0 || !muster_run_result_fails(result))
         return NULL;
     const struct failure failure = describe(x, input, s, result);
-    return muster_fuzz_find_known(x, failure.scenario, &failure.key, s, failure.faults);
+    return find_known(x, &failure);
 }
 
 bool muster_fuzz_is_new(const struct muster_fuzz *x, uint32_t input,
                         const struct muster_scenario *s, const struct muster_run_result *result)
 {
     const struct failure failure = describe(x, input, s, result);
-    return find_finding(x, &failure) == x->finding_count &&
-           !muster_fuzz_find_known(x, failure.scenario, &failure.key, s, failure.faults);
+    return find_finding(x, &failure) == x->finding_count && !find_known(x, &failure);
 }
 
 bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
@@ -122,7 +130,7 @@ bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
     if (x->target)
         return !muster_failure_resembles(&x->target->key, &failure.key);
     if (i == x->finding_count)
-        return muster_fuzz_find_known(x, failure.scenario, &failure.key, s, failure.faults);
+        return find_known(x, &failure);
     for (const struct muster_fuzz_failure *earlier = x->queue; earlier; earlier = earlier->next)
         if (earlier->finding == i && includes(failure.faults, earlier->faults))
             return true;
@@ -169,6 +177,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
                MUSTER_FUZZ_FINDINGS_MAX);
     struct muster_fuzz_finding *f = &x->findings[x->finding_count];
     *f = (struct muster_fuzz_finding){.count = 1,
+                                      .origin = failure->origin,
                                       .code = result->code,
                                       .cause = result->cause,
                                       .faults = failure->faults,
@@ -202,9 +211,7 @@ static void count_failure(struct muster_fuzz *x, uint32_t input, const struct fa
 {
     const uint32_t i = find_finding(x, failure);
     struct muster_known_finding *known =
-        i < x->finding_count ? x->findings[i].known
-                             : muster_fuzz_find_known(x, failure->scenario, &failure->key,
-                                                      failure->input, failure->faults);
+        i < x->finding_count ? x->findings[i].known : find_known(x, failure);
     if (known) {
         known->count++;
         return;

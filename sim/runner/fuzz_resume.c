@@ -96,7 +96,8 @@ void muster_fuzz_add_checks(struct muster_fuzz *x, const char *path)
         muster_shard_checks_add(&x->elsewhere[i], count_namesakes_before(x, i), text);
     }
     for (uint32_t i = 0; i < x->frame_count; i++)
-        add_cells(x, i, text);
+        if (muster_fuzz_read_program(x, i, path)) /* else they may be those of any program */
+            add_cells(x, i, text);
     muster_memory_free(&m);
 }
 
@@ -190,7 +191,7 @@ static void continue_attempt(struct muster_fuzz *x, const struct muster_shard_st
 
 static void identify_programs(struct muster_fuzz *x)
 {
-    if (x->frame_count == 0)
+    if (x->programs || x->frame_count == 0)
         return;
     x->programs = muster_memory_take(&x->frames[0].memory, x->frame_count * sizeof *x->programs);
     for (uint32_t i = 0; i < x->frame_count; i++)
@@ -199,14 +200,15 @@ static void identify_programs(struct muster_fuzz *x)
 }
 
 /* A file without identities does not say. Its cells do not count then, but its runs do. */
-static bool has_other_program(const struct muster_fuzz *x, const char *path)
+uint32_t muster_fuzz_find_other_program(struct muster_fuzz *x, const char *path)
 {
+    identify_programs(x);
     for (uint32_t i = 0; i < x->frame_count; i++) {
         const uint64_t saved = muster_fuzz_read_program(x, i, path);
         if (saved && saved != x->programs[i])
-            return true;
+            return i;
     }
-    return false;
+    return x->frame_count;
 }
 
 static void resume_shard(struct muster_fuzz *x)
@@ -219,7 +221,7 @@ static void resume_shard(struct muster_fuzz *x)
     if (!muster_shard_state_read(path, &saved)) {
         if (access(path, F_OK) == 0)
             x->say("'%s' is damaged, so this shard gets its whole budget again", path);
-    } else if (has_other_program(x, path)) {
+    } else if (muster_fuzz_find_other_program(x, path) < x->frame_count) {
         if (!saved.finished)
             x->say("the programs or their checks have changed, so this shard begins again");
     } else if (!saved.finished && saved.scenarios == x->resumed.scenarios &&

@@ -60,13 +60,14 @@ bool muster_fuzz_open_snapshots(const struct muster_fuzz *x, uint64_t memory)
         (uint32_t)muster_time_min(muster_time_since(affordable, x->request.jobs), SPARE_WORKERS);
     bool is_useful = false;
     for (const struct muster_plan_frame *f = x->frames; f < x->frames + x->frame_count; f++) {
+        const char *name = muster_fuzz_label(x, (uint32_t)(f - x->frames));
         is_useful |= can_share(f);
         if (f->baseline && f->real_programs && f->bounds.surroundings)
-            x->say("%s runs without a start-up snapshot: `surroundings` varies its start", f->name);
+            x->say("%s runs without a start-up snapshot: `surroundings` varies its start", name);
         if (starts_silently(x, f))
             x->say("%s runs without a start-up snapshot: no output shows when its start is over; "
                    "for faster runs, set `fuzz: {from: TIME}`",
-                   f->name);
+                   name);
     }
     return is_useful && muster_snapshots_open(x->request.jobs + spare, x->registry, x->say);
 }

@@ -23,14 +23,21 @@ const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
 
 /* ---- files that are not plans ---- */
 
-/* The frame of the user's scenario from which a finding comes, or null. */
+/* The frame of the user's scenario from which a finding comes, or null. If none has its file,
+ * which may be in another checkout, the name decides. */
 static const struct muster_plan_frame *find_frame(const struct muster_fuzz *x,
                                                   const struct muster_scenario *finding)
 {
-    for (const struct muster_plan_frame *f = x->frames; f < x->frames + x->frame_count; f++)
-        if (f->scenario && muster_finding_comes_from(finding, f->name))
-            return f;
-    return NULL;
+    const uint64_t origin = muster_fuzz_stored_origin(x, finding);
+    const struct muster_plan_frame *namesake = NULL;
+    for (uint32_t i = 0; i < x->frame_count; i++) {
+        if (!x->frames[i].scenario || !muster_finding_comes_from(finding, x->frames[i].name))
+            continue;
+        if (muster_fuzz_origins_agree(origin, muster_fuzz_frame_origin(x, i)))
+            return &x->frames[i];
+        namesake = namesake ? namesake : &x->frames[i];
+    }
+    return namesake;
 }
 
 const struct muster_doc *muster_fuzz_with_current_script(const struct muster_fuzz *x,
@@ -115,6 +122,8 @@ static const char *load_as_is(struct muster_fuzz *x, uint32_t input,
     x->plans[input].seed = s->seed_first;
     if (frame)
         x->frame_of[input] = (uint32_t)(frame - x->frames);
+    x->sources[input].origin =
+        frame ? muster_fuzz_frame_origin(x, x->frame_of[input]) : muster_fuzz_stored_origin(x, s);
     x->text[input] = memcpy(muster_memory_need(strlen(text) + 1), text, strlen(text) + 1);
     x->generation++;
     return NULL;
@@ -145,6 +154,16 @@ static void read_report(struct muster_fuzz *x, uint32_t input, const struct must
     snprintf(source->message, sizeof source->message, "%s", message);
 }
 
+/* A plan fits any frame of its name that has the same nodes, so its own must be tried first. */
+static uint32_t first_frame_to_try(const struct muster_fuzz *x, const struct muster_scenario *s)
+{
+    bool has_namesakes = false;
+    for (uint32_t i = 0; x->subjects && i < x->frame_count; i++)
+        has_namesakes |= x->subjects[i].label != NULL;
+    const struct muster_plan_frame *frame = s && has_namesakes ? find_frame(x, s) : NULL;
+    return frame ? (uint32_t)(frame - x->frames) : 0;
+}
+
 bool muster_fuzz_load_input(struct muster_fuzz *x, uint32_t input, const char *path)
 {
     struct muster_memory m = {0};
@@ -152,9 +171,10 @@ bool muster_fuzz_load_input(struct muster_fuzz *x, uint32_t input, const char *p
     const char *problem = "it does not load";
     struct muster_scenario *s = muster_scenario_load(
         path, &sources, x->registry, muster_memory_take(&m, sizeof(struct muster_diagnostics)));
+    const uint32_t first = first_frame_to_try(x, s);
     for (uint32_t i = 0; s && i < x->frame_count && problem; i++) {
-        x->frame_of[input] = i;
-        if (muster_plan_read(&x->plans[input], &x->frames[i], s))
+        x->frame_of[input] = (first + i) % x->frame_count;
+        if (muster_plan_read(&x->plans[input], &x->frames[x->frame_of[input]], s))
             problem = NULL;
     }
     if (s && problem)

@@ -23,6 +23,7 @@ runner_sources = files(
   'fuzz_first_start.c',
   'fuzz_hidden.c',
   'fuzz_inputs.c',
+  'fuzz_origins.c',
   'fuzz_resume.c',
   'fuzz_run.c',
   'fuzz_shrink.c',

@@ -5,6 +5,7 @@
 #include "sim/scenario/document_parts.h"
 #include "core/base/crc32c.h"
 #include "sim/runner/external_tool.h"
+#include "sim/scenario/start_date.h"
 #include "sim/world/scenario_hash.h"
 
 #include <dirent.h>
@@ -166,7 +167,10 @@ uint64_t muster_program_identity(const struct muster_scenario *s)
     const char *root = first_directory(muster_doc_get(s->root, "cluster"));
     struct project x = {0};
     uint64_t hash = 0;
-    for (const struct muster_doc *key = s->root->first; key; key = key->next)
+    const struct muster_doc *doc = s->root, *date = muster_date_of(doc);
+    if (date && !muster_date_is_explicit(s)) /* `now` has become another time in each command */
+        doc = muster_doc_copy(doc, &(struct muster_doc_edit){date, NULL}, 1, &x.memory);
+    for (const struct muster_doc *key = doc->first; key; key = key->next)
         if (!muster_word_is_one_of(key->key, ignored))
             hash = hash_node(&x, hash, key, false, root);
     for (const struct muster_source *file = s->sources.first; file; file = file->next) {

@@ -26,6 +26,7 @@ struct muster_failure_key {
 struct muster_known_finding {
     const char *path; /* not owned, like the scenario */
     const struct muster_scenario *scenario;
+    uint64_t origin; /* identifies the file in which it was found; 0: that is not known */
     struct muster_failure_key key;
     bool still_fails; /* with this key; otherwise it excuses nothing */
     uint64_t count;   /* of the failures like it */

@@ -155,7 +155,7 @@ fuzz: {{config: {{authority: [voters, store]}}}}
         self.assertEqual(self.read("a/next"), "401\n")
         done = self.run_(*words, "--corpus", "b", "--merge", "a", "--runs", "0",
                          program="muster")
-        self.assertRegex(done.stdout, r"^0 runs, ")
+        self.assertRegex(done.stdout, r"^[1-9]\d* runs, [1-9]")
         self.assertTrue(0 < len(self.listed("b")) <= len(self.listed("a")))
         self.assertTrue(set(self.listed("b")) <= set(self.listed("a")))
 

@@ -426,6 +426,18 @@ def test_a_server_that_never_answers_is_a_default_fault(project, timeout, keys, 
     assert ('no_reply except on new connections' in output) == (state != 'off')
 
 
+def test_the_summary_names_only_faults_that_are_off_in_every_row(project):
+    caller = {'run': 'for (;; nap(0.5)) { ask("db", "GET it") }', 'after': ['db']}
+    write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
+                           'app': caller, 'spared': caller}, fuzz={'nodes': ['app', 'db']})
+    output, _, matrix = fuzz(project, 0, 1)
+    off = {column for _, column in having(matrix, 'off')}
+    on = {column for _, column in matrix['cells'].keys() - having(matrix, 'off')}
+    assert 'caller_killed' in off & on
+    named = re.search(r'\(off: (.*?)\)', output)[1].split(', ')
+    assert {words.split()[0] for words in named} == off - on
+
+
 def test_a_written_run_that_leaves_the_snapshot_gives_its_rows(project):
     write_groups(project, {'db': {'run': 'serve(sub { 1 })', 'ready': {'port': 80}},
                            'client': {'run': 'sleep', 'after': ['db']}}, prepare=True,

@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+import time
 
 import pytest
 
@@ -88,6 +89,18 @@ def test_a_short_budget_goes_to_inputs(project, log):
     assert set(purposes(log)) == {'written', 'inputs'}
 
 
+def test_the_baseline_counts_towards_the_limit_and_the_reported_time(project):
+    write(project, {'run': ['sh', '-c', SLOW + 'exec sleep infinity']}, workload=ITEMS)
+    project.passes(*FUZZ, '--runs', 1, '--json', 'out.json')
+    baseline = json.loads(project.read('out.json'))['costs']['written']['cpu_ns']
+    project.passes(*FUZZ, '--cpu-time', f'{baseline // 2 * 3 // 10**6}ms', '--json', 'out.json')
+    report = json.loads(project.read('out.json'))
+    inputs = report['costs']['inputs']
+    assert report['wall_ns'] > 0.8 * (report['costs']['written']['cpu_ns'] + inputs['cpu_ns'])
+    assert report['runs'] == 1 or (
+        report['cpu_ns'] < baseline * 1.5 + 2 * inputs['cpu_ns'] / inputs['runs'] + 10**8)
+
+
 # ---- costly inputs ----
 
 def test_a_restart_loop_waits_for_the_cheap_cells(project):
@@ -124,6 +137,45 @@ def test_a_merge_refuses_shards_of_different_programs(project, name):
     project.write(name, 'exec sleep infinity # version 2\n')
     run_shard(project, 2)
     assert 'have tested different versions of s' in merge(project, 2)
+
+
+@pytest.mark.parametrize('change', ['file', 'option', 'unknown'])
+def test_a_merge_counts_no_cells_of_another_program_than_its_own(project, change):
+    def passed_cells(code, runs, *words):
+        said = project.exits([code], *FUZZ, '--runs', runs, '--merge', 'out', '--json', 'm.json',
+                             *words)
+        assert ('has tested another version of s' in said) == (change != 'unknown' and has_changed)
+        return sum(one['done'] for one in json.loads(project.read('m.json'))['search']['matrices'])
+
+    project.write('serve.sh', 'exec sleep infinity\n')
+    write(project, {'run': ['sh', 'serve.sh']}, workload=ITEMS, clocks={'date': 'now'})
+    run_shard(project, 1)
+    run_shard(project, 2)
+    has_changed = False
+    time.sleep(1)  # `now` moves on
+    assert passed_cells(0, 0) > 0
+    has_changed = True
+    if change == 'unknown':  # as in a shard of 0.9.0
+        for path in project.glob('out/*/shard-*.txt'):
+            path.write_text(re.sub(r'(?m)^program\t.*\n', '', path.read_text()))
+        assert passed_cells(0, 0) == 0
+    elif change == 'option':
+        assert passed_cells(2, 0, '--with', 'env.BUG=1') == 0
+    else:
+        project.write('serve.sh', 'exec sleep infinity # version 2\n')
+        assert passed_cells(2, 0) == 0
+        passed_cells(0, 1)
+
+
+def test_the_summary_counts_the_stored_inputs(project):
+    write(project, workload=ITEMS)
+    project.passes(*FUZZ, '--runs', 2, '--corpus', 'corpus')
+    count = len(project.glob('corpus/*.yaml'))
+    said = project.passes(*FUZZ, '--runs', 0, '--merge', 'corpus')
+    assert re.search(rf'(?m)^{count} runs?, [1-9]', said) and 'fault matrix' not in said
+    write(project, workload=ITEMS, **{'finally': [{'on': 'n1', 'run': ['false']}]})
+    said = project.fails(*FUZZ, '--runs', 1, '--corpus', 'corpus')
+    assert re.search(rf'(?m)^1 run, .*: {count + 1} failed .*including {count} of {count} ', said)
 
 
 @pytest.mark.parametrize('has_changed', [False, True])

@@ -87,8 +87,8 @@ static void judge_written(struct muster_fuzz_command *c, uint32_t i)
                                                    .change = e->change,
                                                    .time = c->shared.clock};
     char *command = muster_failure_command(&request, r->seed, r->cause == MUSTER_CAUSE_DIVERGED);
-    muster_fuzz_fail(c, "%s fails as it is written: %s%s: %s", e->scenario->name, r->property,
-                     muster_cause_traits(r->cause).note, r->text);
+    muster_fuzz_fail(c, "%s fails as it is written: %s%s: %s", muster_fuzz_label_of(c, e->scenario),
+                     r->property, muster_cause_traits(r->cause).note, r->text);
     x->code = muster_more_severe(x->code, r->code);
     print_written_clues(&c->written[i]);
     if (command)
@@ -115,7 +115,7 @@ static bool has_searched(const struct muster_fuzz_command *c, uint32_t frame)
 static void note_unjudged(const struct muster_fuzz_command *c, uint32_t frame)
 {
     const struct muster_fuzz *x = &c->campaign;
-    const char *name = x->frames[frame].scenario->name;
+    const char *name = muster_fuzz_label(x, frame);
     if (x->runs == 0 && x->elsewhere[frame].sources < c->shard_count)
         muster_options_say("note: %s: cannot tell what the shards have exercised, because some "
                            "ran another version of it or of muster", name);
@@ -138,7 +138,7 @@ static bool has_only_idle_faults(const struct muster_fuzz_command *c)
 
 static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool would_pass)
 {
-    const struct muster_scenario *s = c->campaign.frames[frame].scenario;
+    const char *name = muster_fuzz_label(&c->campaign, frame);
     const struct muster_shard_checks sum = muster_fuzz_all_checks(&c->campaign, frame);
     const struct muster_written_run *written = c->written;
     while (written->tally != sum.tally)
@@ -156,11 +156,11 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
     memcpy(runs.exercised, sum.checked, sizeof runs.exercised);
     runs.is_complete = has_searched(c, frame) && !leaves_verdict_to_merge(&c->campaign);
     if (sum.runs == 0 && runs.is_complete && would_pass)
-        muster_fuzz_fail(c, "%s got no run; raise '--runs' or '--time'", s->name);
+        muster_fuzz_fail(c, "%s got no run; raise '--runs' or '--time'", name);
     runs.is_complete &= sum.runs > 0;
     const struct muster_check *failed = muster_checks_judge(&c->checks[frame], &runs, &c->warnings);
     if (failed)
-        muster_fuzz_fail(c, "%s%s: %s", s->name, muster_cause_traits(failed->fails).note,
+        muster_fuzz_fail(c, "%s%s: %s", name, muster_cause_traits(failed->fails).note,
                          failed->reason);
     note_unjudged(c, frame);
 }
@@ -178,7 +178,8 @@ static void judge_unfuzzed(struct muster_fuzz_command *c, const struct muster_wr
     struct muster_check_list list = {0};
     const struct muster_check *failed = muster_checks_judge(&list, &runs, &c->warnings);
     if (failed)
-        muster_fuzz_fail(c, "%s fails as it is written: %s", t->scenario->name, failed->reason);
+        muster_fuzz_fail(c, "%s fails as it is written: %s", muster_fuzz_label_of(c, t->scenario),
+                         failed->reason);
     muster_checks_free(&list);
 }
 
@@ -230,7 +231,7 @@ void muster_fuzz_print_checks(const struct muster_fuzz_command *c)
         if (c->campaign.turns[i].runs + c->campaign.elsewhere[i].runs == 0)
             continue;
         c->checks[i].is_brief = !c->verbose;
-        muster_checks_print(stdout, &c->checks[i], c->campaign.frames[i].scenario->name);
+        muster_checks_print(stdout, &c->checks[i], muster_fuzz_label(&c->campaign, i));
     }
 }
 
@@ -239,7 +240,7 @@ void muster_fuzz_write_checks(json_t *object, const struct muster_fuzz_command *
     json_t *scenarios = muster_json_put(object, "scenarios", json_array());
     for (uint32_t i = 0; i < count_scenarios(c); i++) {
         json_t *scenario = muster_json_put(scenarios, NULL, json_object());
-        muster_json_put_text(scenario, "name", c->campaign.frames[i].scenario->name);
+        muster_json_put_text(scenario, "name", muster_fuzz_label(&c->campaign, i));
         muster_json_put_integer(scenario, "runs", muster_fuzz_all_checks(&c->campaign, i).runs);
         muster_checks_write(scenario, &c->checks[i]);
     }

@@ -196,10 +196,14 @@ static const char *known_remark(const struct muster_fuzz *x, const struct muster
 {
     if (!k->still_fails)
         return " (no longer fails like this)";
-    bool applies = k->count > 0;
-    for (uint32_t i = 0; i < x->frame_count; i++)
-        applies |= muster_finding_comes_from(k->scenario, x->frames[i].name);
-    return applies ? "" : " (not used: it is from a scenario with another `name`)";
+    bool applies = k->count > 0, has_name = false;
+    for (uint32_t i = 0; i < x->frame_count; i++) {
+        applies |= muster_fuzz_known_is_of_frame(x, k, i);
+        has_name |= muster_finding_comes_from(k->scenario, x->frames[i].name);
+    }
+    return applies    ? ""
+           : has_name ? " (not used: it is from another scenario file)"
+                      : " (not used: it is from a scenario with another `name`)";
 }
 
 /* Only an assertion's place in the code tells one bug from another. */
@@ -293,6 +297,9 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         printf(": %" PRIu64 " failed", x->failed);
     if (x->ways > 0)
         printf(" (%u distinct %s)", (unsigned)x->ways, x->ways == 1 ? "failure" : "failures");
+    if (x->failed_files > 0 && x->file_runs > 0) /* which are not among the runs */
+        printf(", including %" PRIu64 " of %" PRIu64 " stored %s", x->failed_files, x->file_runs,
+               x->file_runs == 1 ? "input" : "inputs");
     putchar('\n');
     if (x->invalid > 0)
         printf("%" PRIu64 " inputs were not valid scenarios\n", x->invalid);
@@ -315,7 +322,7 @@ static void keep_summary(const struct muster_fuzz_command *c, enum muster_jobs_e
 
 static void conclude(struct muster_fuzz_command *c, enum muster_jobs_end end)
 {
-    const muster_dur took = muster_runner_now() - c->campaign.started;
+    const muster_dur took = muster_runner_now() - c->began;
     muster_search_progress_clear();
     muster_printed_begin(stdout, MUSTER_PRINTED_SUMMARY, true);
     const bool has_fuzzed = judge(c, end);
@@ -392,7 +399,8 @@ static int load_known(struct muster_fuzz_command *c)
     for (uint32_t i = 0; c->known.code == 0 && i < c->known.count; i++) {
         const struct muster_scenario *s = c->known.at[i].scenario;
         struct muster_known_finding *known = &x->known[x->known_count++];
-        *known = (struct muster_known_finding){.path = c->known.at[i].path, .scenario = s};
+        *known = (struct muster_known_finding){
+            .path = c->known.at[i].path, .scenario = s, .origin = muster_fuzz_stored_origin(x, s)};
         if (muster_failure_key_read(s, s->sources.first->text, &known->key))
             continue;
         muster_options_say("'%s' is not a finding: '--known' needs the key 'finding' that "
@@ -490,6 +498,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     struct muster_fuzz_command *c = calloc(1, sizeof *c);
     if (!c)
         muster_memory_short();
+    c->began = muster_runner_now();
     c->campaign.registry = registry;
     c->campaign.program = o->argv[0];
     c->campaign.say = muster_options_say;

@@ -12,6 +12,7 @@
 
 struct muster_fuzz_command {
     struct muster_fuzz campaign;
+    muster_time began; /* unlike the campaign's `started`, before all work */
     struct muster_suite suite, known;
     struct muster_shared_options shared;
     struct muster_paths merge; /* inputs of earlier campaigns */
@@ -40,6 +41,12 @@ static inline struct muster_fuzz_command *muster_fuzz_command_of(const struct mu
     return (void *)((uintptr_t)x - offsetof(struct muster_fuzz_command, campaign));
 }
 
+/* Whether it generates no inputs. */
+static inline bool muster_fuzz_only_merges(const struct muster_fuzz_command *c)
+{
+    return c->campaign.request.first > c->campaign.request.last;
+}
+
 /* fuzz_options.c: read the command line. Returns 0, or an exit code after a message. */
 extern const struct muster_option muster_fuzz_options[];
 int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c);
@@ -50,7 +57,8 @@ int muster_fuzz_add_merged(struct muster_fuzz_command *c, const char *directory)
 void muster_fuzz_put_shrunk_first(struct muster_paths *paths);
 /* Read the shards' states, fail for those that are missing or unfinished, and take their errors. */
 void muster_fuzz_judge_shards(struct muster_fuzz_command *c);
-/* Print what they have done. A merge without runs of its own takes their totals. */
+/* Print what they have done. A merge without runs of its own takes their totals or, without
+ * shards, those of its files. */
 void muster_fuzz_total_shards(struct muster_fuzz_command *c);
 /* The shards as a further member of a JSON object, if there are any. */
 void muster_fuzz_write_shards(json_t *object, const struct muster_fuzz_command *c);
@@ -135,6 +143,9 @@ void muster_fuzz_print_untried(const struct muster_fuzz_command *c);
 /* fuzz_frames.c: create the frames of plans: from the scenarios on the command line, else from
  * random and stock configs. Returns 0, or an exit code after a message. */
 int muster_fuzz_make_frames(struct muster_fuzz_command *c);
+/* What messages call one of the scenarios: its path if another file has the same name. */
+const char *muster_fuzz_label_of(const struct muster_fuzz_command *c,
+                                 const struct muster_scenario *s);
 /* Print the faults that the system under test is not meant to survive, and why. */
 void muster_fuzz_print_excluded(const struct muster_fuzz_command *c);
 void muster_fuzz_free_frames(struct muster_fuzz_command *c);

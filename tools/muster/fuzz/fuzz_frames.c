@@ -15,6 +15,20 @@
 #define LEGACY_WEIGHT 4
 #define LEGACY_STOCK  "astra"
 
+const char *muster_fuzz_label_of(const struct muster_fuzz_command *c,
+                                 const struct muster_scenario *s)
+{
+    const char *name = s->name;
+    bool has_namesake = false;
+    for (uint32_t i = 0; i < c->suite.count; i++) {
+        const struct muster_suite_entry *e = &c->suite.at[i];
+        name = e->scenario == s && e->name ? e->name : name;
+        has_namesake |=
+            strcmp(e->scenario->name, s->name) == 0 && strcmp(e->scenario->path, s->path) != 0;
+    }
+    return has_namesake ? name : s->name;
+}
+
 static void print_left_out(const char *who, const struct muster_left_out *left)
 {
     const struct muster_fault_words words =
@@ -36,7 +50,7 @@ void muster_fuzz_print_excluded(const struct muster_fuzz_command *c)
         const struct muster_plan_frame *f = &c->campaign.frames[i];
         const struct muster_turns *t = &c->campaign.turns[i];
         if (f->real_programs)
-            print_left_out(f->name,
+            print_left_out(muster_fuzz_label(&c->campaign, i),
                            &(struct muster_left_out){f->base->allowed & t->unused,
                                                      "the programs did not use what they act on"});
     }
@@ -48,7 +62,7 @@ static void note_left_out(struct muster_fuzz_command *c, const struct muster_sce
     muster_plan_left_out(s, left);
     for (uint32_t i = 0; i < MUSTER_PLAN_REASONS; i++) {
         if (c->lists_left_out)
-            print_left_out(s->name, &left[i]);
+            print_left_out(muster_fuzz_label_of(c, s), &left[i]);
         else if (i < MUSTER_PLAN_EXCLUDED_MAX && (left[i].faults & s->fuzz.kinds))
             c->excluded[i] = left[i];
     }
@@ -62,6 +76,9 @@ static void add_frame(struct muster_fuzz_command *c, const char *path,
     struct muster_plan_frame *f = &c->campaign.frames[c->campaign.frame_count];
     struct muster_plan *base = &c->bases[c->campaign.frame_count];
     if (!s->expect_failure && muster_plan_frame_of(f, base, s, &problem)) {
+        const char *label = muster_fuzz_label_of(c, s);
+        c->campaign.subjects[c->campaign.frame_count] = (struct muster_fuzz_subject){
+            label == s->name ? NULL : label, s->sources.sealed ? 0 : muster_fuzz_own_origin(s)};
         c->campaign.turns[c->campaign.frame_count++].weight = weight;
         note_left_out(c, s);
         return;
@@ -182,7 +199,9 @@ int muster_fuzz_make_frames(struct muster_fuzz_command *c)
     c->bases = calloc(most, sizeof *c->bases);
     c->loaded = calloc(most, sizeof *c->loaded);
     c->campaign.turns = calloc(most, sizeof *c->campaign.turns);
-    if (!c->campaign.frames || !c->bases || !c->loaded || !c->campaign.turns)
+    c->campaign.subjects = calloc(most, sizeof *c->campaign.subjects);
+    if (!c->campaign.frames || !c->bases || !c->loaded || !c->campaign.turns ||
+        !c->campaign.subjects)
         return MUSTER_EXIT_INTERNAL;
     for (uint32_t i = 0; i < c->suite.count; i++)
         if (muster_clock_applies(c->suite.at[i].scenario, c->shared.clock))
@@ -211,4 +230,5 @@ void muster_fuzz_free_frames(struct muster_fuzz_command *c)
     free(c->bases);
     free(c->loaded);
     free(c->campaign.turns);
+    free(c->campaign.subjects);
 }

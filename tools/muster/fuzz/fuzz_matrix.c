@@ -69,7 +69,8 @@ static struct progress progress_of(const struct muster_fuzz *x, const struct mus
 static const struct muster_matrix *find_matrix(const struct muster_fuzz_command *c, uint32_t frame)
 {
     const struct muster_matrix *m = muster_fuzz_matrix_of(&c->campaign.frames[frame]);
-    return m && m->cell_count > 0 && (c->campaign.runs > 0 || c->shard_count > 0) ? m : NULL;
+    const bool has_searched = c->campaign.runs > 0 && !muster_fuzz_only_merges(c);
+    return m && m->cell_count > 0 && (has_searched || c->shard_count > 0) ? m : NULL;
 }
 
 /* The file of the finding, new or known, that a cell has failed with; "" if there is none. */
@@ -84,7 +85,8 @@ static const char *find_path(const struct muster_fuzz *x, uint32_t frame,
         return first->known ? first->known->path : first->path[0] ? first->path : first->aside;
     }
     for (uint32_t i = 0; i < x->known_count; i++)
-        if (muster_fuzz_symptom_hash(x->known[i].key.symptom) == cell->symptom)
+        if (muster_fuzz_symptom_hash(x->known[i].key.symptom) == cell->symptom &&
+            muster_fuzz_known_is_of_frame(x, &x->known[i], frame))
             return x->known[i].path;
     return "";
 }
@@ -102,17 +104,20 @@ static bool is_column(uint32_t pattern, const char *name)
     return strcmp(muster_patterns[pattern].name, name) == 0;
 }
 
-/* The default column `silent_server` has the same fault as `no_reply`, for a new connection. */
+/* Those that are off in every row. The default column `silent_server` has the same fault as
+ * `no_reply`, for a new connection. */
 static void print_columns_off(const struct muster_matrix *m)
 {
-    bool is_off[MUSTER_PATTERNS_MAX] = {false}, has_silent_server = false;
+    bool is_off[MUSTER_PATTERNS_MAX] = {false}, is_on[MUSTER_PATTERNS_MAX] = {false};
+    bool has_silent_server = false;
     uint32_t count = 0;
     for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++) {
         is_off[c->pattern] |= c->state == MUSTER_CELL_OFF;
+        is_on[c->pattern] |= c->state != MUSTER_CELL_OFF;
         has_silent_server |= c->state != MUSTER_CELL_OFF && is_column(c->pattern, "silent_server");
     }
     for (uint32_t i = 0; i < muster_pattern_count; i++)
-        if (is_off[i])
+        if (is_off[i] && !is_on[i])
             printf("%s %s%s", count++ == 0 ? " (off:" : ",", muster_patterns[i].name,
                    has_silent_server && is_column(i, "no_reply") ? " except on new connections"
                                                                  : "");
@@ -215,7 +220,7 @@ static void print_drills(const struct muster_fuzz_command *c, uint32_t frame,
     }
     if (count > 0)
         muster_inert_printf(stdout, "%s: drills: %u of %u passed\n",
-                            c->campaign.frames[frame].name, passed, count);
+                            muster_fuzz_label(&c->campaign, frame), passed, count);
     for (const struct muster_matrix_cell *cell = m->cell; cell < end; cell++)
         if (muster_row_has_drills(m->row[cell->row].kind) &&
             (c->verbose || (cell->state >= MUSTER_CELL_OFF && cell->state != MUSTER_CELL_PASSED)))
@@ -230,7 +235,7 @@ void muster_fuzz_print_matrices(const struct muster_fuzz_command *c)
         if (!m)
             continue;
         print_drills(c, frame, m);
-        print_progress(x, x->frames[frame].name, m);
+        print_progress(x, muster_fuzz_label(x, frame), m);
         for (uint32_t kind = 0; c->verbose && kind < MUSTER_ROW_KINDS; kind++)
             for (uint32_t row = 0; row < m->row_count; row++)
                 if (m->row[row].kind == kind)
@@ -312,7 +317,7 @@ void muster_fuzz_write_matrices(json_t *object, const struct muster_fuzz_command
         muster_json_put_integer(o, "total", p.total);
         muster_json_put_integer(o, "rows_left_out", m->left_out);
         muster_json_put_integer(o, "cpu_left_ns", p.cpu_left);
-        muster_json_put_if_any(o, "scenario", x->frames[frame].name);
+        muster_json_put_if_any(o, "scenario", muster_fuzz_label(x, frame));
         muster_json_put(o, "columns", columns_json());
         muster_json_put(o, "rows", rows_json(x, frame, m));
     }

@@ -121,10 +121,30 @@ static bool has_same_programs(struct muster_fuzz_command *c, const char *path, c
         muster_fuzz_fail(c,
                          "'%s' and '%s' have tested different versions of %s or its programs; run "
                          "all shards on the same files",
-                         first[i], path, x->frames[i].name);
+                         first[i], path, muster_fuzz_label(x, i));
         return false;
     }
     return true;
+}
+
+/* Nor do they say anything about a program that has changed since. A campaign with inputs of its
+ * own tests that one itself. */
+static bool has_current_programs(struct muster_fuzz_command *c, const char *path)
+{
+    const uint32_t frame = muster_fuzz_find_other_program(&c->campaign, path);
+    if (frame == c->campaign.frame_count)
+        return true;
+    const char *name = muster_fuzz_label(&c->campaign, frame);
+    if (muster_fuzz_only_merges(c))
+        muster_fuzz_fail(c,
+                         "'%s' has tested another version of %s or its programs; give the merge "
+                         "the files, variables and '--with' of the shards, or run them again",
+                         path, name);
+    else if (!c->quiet)
+        muster_options_say("note: '%s' has tested another version of %s or its programs, so its "
+                           "checks and cells do not count",
+                           path, name);
+    return false;
 }
 
 static void read_states(struct muster_fuzz_command *c)
@@ -134,12 +154,12 @@ static void read_states(struct muster_fuzz_command *c)
     c->shards = muster_memory_need((c->shard_files.count + 1) * sizeof *c->shards);
     for (size_t i = 0; i < c->shard_files.count; i++) {
         struct muster_shard_state s;
-        if (muster_shard_state_read(c->shard_files.at[i], &s))
-            add_shard(c, c->shard_files.at[i], &s,
-                      has_same_programs(c, c->shard_files.at[i], first));
+        const char *path = c->shard_files.at[i];
+        if (muster_shard_state_read(path, &s))
+            add_shard(c, path, &s,
+                      has_same_programs(c, path, first) && has_current_programs(c, path));
         else
-            muster_fuzz_fail(c, "'%s' is damaged, so its runs are not counted",
-                             c->shard_files.at[i]);
+            muster_fuzz_fail(c, "'%s' is damaged, so its runs are not counted", path);
     }
     free(first);
     qsort(c->shards, c->shard_count, sizeof *c->shards, compare);
@@ -195,6 +215,11 @@ void muster_fuzz_total_shards(struct muster_fuzz_command *c)
 {
     struct muster_fuzz *x = &c->campaign;
     struct muster_shard_state total = {0};
+    if (c->shard_count == 0 && muster_fuzz_only_merges(c) && !x->request.is_shard) {
+        x->runs = x->file_runs;
+        x->simulated = x->file_simulated;
+        x->file_runs = 0;
+    }
     if (c->shard_count == 0)
         return;
     for (size_t i = 0; i < c->shard_count; i++) {

@@ -165,7 +165,7 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     muster_json_put_integer(root, "coverage_points", x->cells);
     muster_json_put_integer(root, "corpus", x->kept_count);
     muster_json_put_integer(root, "simulated_ns", x->simulated);
-    muster_json_put_integer(root, "wall_ns", muster_runner_now() - x->started);
+    muster_json_put_integer(root, "wall_ns", muster_runner_now() - c->began);
     muster_json_put_integer(root, "cpu_ns", muster_budget_own_cpu());
     json_t *findings = muster_json_put(root, "findings", json_array());
     for (uint32_t i = 0; i < x->finding_count; i++)
@@ -244,6 +244,15 @@ static const char *name_of(const struct muster_fuzz_command *c, uint32_t frame)
     return c->campaign.frames[frame].name;
 }
 
+/* The findings of namesakes may have one name, too. */
+static const char *name_of_known(const struct muster_fuzz *x, const struct muster_known_finding *k)
+{
+    for (uint32_t i = 0; i < x->frame_count; i++)
+        if (x->subjects[i].label && muster_fuzz_known_is_of_frame(x, k, i))
+            return x->subjects[i].label;
+    return k->scenario->name;
+}
+
 /* Give the last row the notes of a scenario. */
 static void add_notes(struct rows *rows, const struct muster_fuzz_command *c, uint32_t frame)
 {
@@ -275,7 +284,7 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
     for (uint32_t i = 0; i < x->known_count; i++) {
         if (x->known[i].count == 0)
             continue;
-        add_row(rows, x->known[i].scenario->name, "known", x->known[i].path, x->known[i].count,
+        add_row(rows, name_of_known(x, &x->known[i]), "known", x->known[i].path, x->known[i].count,
                 (struct muster_report_run){.seed = x->request.first});
         name_case(rows, id_of_known(&x->known[i]));
     }
@@ -310,7 +319,7 @@ int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
     rows.at[0].warnings = c->warnings.at;
     rows.at[0].warning_count = c->warnings.count;
     const struct muster_search_results results = {
-        .suite = {rows.at, rows.count, .wall = muster_runner_now() - x->started,
+        .suite = {rows.at, rows.count, .wall = muster_runner_now() - c->began,
                   .config_coverage = c->rules},
         .registry = x->registry,
         .runs = x->runs,

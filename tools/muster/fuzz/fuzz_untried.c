@@ -16,22 +16,23 @@ static uint32_t note_count(const struct muster_process *process)
 }
 
 /* For real programs, the line of the fault matrix says what is left. */
-static void print_faults(const struct muster_plan_frame *f, const struct muster_turns *seen,
-                         bool is_verbose)
+static void print_faults(const struct muster_plan_frame *f, const char *name,
+                         const struct muster_turns *seen, bool is_verbose)
 {
     const muster_fault_set all = f->base->allowed & ~seen->unused, left = all & ~seen->tried;
     const struct muster_matrix *m = muster_fuzz_matrix_of(f);
     char label[256];
-    snprintf(label, sizeof label, "%s: never took effect:", f->name);
+    snprintf(label, sizeof label, "%s: never took effect:", name);
     if (is_verbose)
         muster_coverage_list_faults(stdout, label, left);
     else if (left && !(m && m->cell_count > 0))
         muster_inert_printf(stdout, "%s: %u of %u kinds of fault took effect; -v lists the rest\n",
-                            f->name, (unsigned)muster_fault_set_size(all & ~left),
+                            name, (unsigned)muster_fault_set_size(all & ~left),
                             (unsigned)muster_fault_set_size(all));
 }
 
-static void print_events(const struct muster_plan_frame *f, const struct muster_turns *seen)
+static void print_events(const struct muster_plan_frame *f, const char *name,
+                         const struct muster_turns *seen)
 {
     const struct muster_scenario *s = f->scenario;
     const char *names[MUSTER_TURNS_NOTES + 1];
@@ -42,7 +43,7 @@ static void print_events(const struct muster_plan_frame *f, const struct muster_
         if (!seen->notes[i])
             names[count++] = s->process->note_names[i];
     names[count] = NULL;
-    snprintf(label, sizeof label, "%s: never seen:", f->name);
+    snprintf(label, sizeof label, "%s: never seen:", name);
     muster_coverage_list(stdout, label, names);
 }
 
@@ -52,7 +53,7 @@ void muster_fuzz_print_untried(const struct muster_fuzz_command *c)
     for (uint32_t i = 0; c->suite.count > 0 && i < x->frame_count; i++) {
         if (x->turns[i].runs == 0)
             continue;
-        print_faults(&x->frames[i], &x->turns[i], c->verbose);
-        print_events(&x->frames[i], &x->turns[i]);
+        print_faults(&x->frames[i], muster_fuzz_label(x, i), &x->turns[i], c->verbose);
+        print_events(&x->frames[i], muster_fuzz_label(x, i), &x->turns[i]);
     }
 }

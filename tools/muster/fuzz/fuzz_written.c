@@ -17,7 +17,12 @@ static bool is_known(void *campaign, const struct muster_scenario *s,
     const struct muster_fuzz *x = campaign;
     struct muster_failure_key key;
     muster_failure_key_make(s, MUSTER_FAILURE_OF(failure), &key);
-    return muster_fuzz_find_known(x, s->name, &key, s, 0) != NULL;
+    uint32_t frame = 0;
+    while (frame < x->frame_count && x->frames[frame].scenario != s)
+        frame++;
+    const uint64_t origin =
+        frame < x->frame_count ? muster_fuzz_frame_origin(x, frame) : muster_fuzz_own_origin(s);
+    return muster_fuzz_find_known(x, s->name, origin, &key, s, 0) != NULL;
 }
 
 static struct muster_written_request request_of(struct muster_fuzz_command *c, uint32_t i)
@@ -39,7 +44,7 @@ static void announce_failure(struct muster_fuzz_command *c, uint32_t i)
     struct muster_fuzz *x = &c->campaign;
     if (c->written[i].failure.code != 0)
         muster_options_say("%s fails without added faults; see why with `muster run`",
-                           c->suite.at[i].scenario->name);
+                           muster_fuzz_label_of(c, c->suite.at[i].scenario));
     /* No input would repeat this failure, and so end the campaign. */
     if (c->written[i].failure.cause == MUSTER_CAUSE_EXPECTATION && x->request.stops_at_first)
         x->request.runs = 1;
@@ -120,7 +125,7 @@ static enum muster_jobs_end run_first(struct muster_fuzz *x, uint32_t frame)
 enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c)
 {
     struct muster_fuzz *x = &c->campaign;
-    const bool only_merges = x->request.first > x->request.last; /* or lists */
+    const bool only_merges = muster_fuzz_only_merges(c); /* or lists */
     enum muster_jobs_end end = MUSTER_JOBS_DONE;
     if (c->suite.count == 0)
         return end;
