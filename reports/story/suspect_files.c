@@ -75,11 +75,10 @@ struct muster_damaged_file *muster_damaged_files_find(struct muster_damaged_file
 static void add_missing_sync(struct muster_damaged_file *f, const char *text)
 {
     const char *rest = strrchr(text, '`');
-    const char **kind = strstr(rest, "its directory was not synced") ? &f->of_name
-                        : strstr(rest, " synced;")                   ? &f->of_content
-                                                                     : NULL;
-    if (kind && !*kind)
-        *kind = text;
+    if (strstr(rest, "its directory was not synced"))
+        f->of_name = f->of_name ? f->of_name : text;
+    else if (strstr(rest, " synced;"))
+        f->of_content = f->of_content ? f->of_content : text;
     f->was_renamed |= strstr(text, "` was renamed ") != NULL;
 }
 
