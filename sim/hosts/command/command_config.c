@@ -44,7 +44,9 @@ static const struct muster_field leads_fields[] = {
           INTO(muster_service_config, leads.overlap), .least = 1, .most = WAIT_MAX,
           .otherwise = "not at all", .by_code = true),
     FIELD("overlap", WORD, "… or no limit: `leads` then only aims faults", .words = no_limit),
-    FIELD("grace", TIME, "the time to match `until` after a pause, and after a release (250ms)",
+    FIELD("grace", TIME,
+          "the time to match `until` after a pause; if stated, it also replaces the 250ms that an "
+          "overlap without a fault may last",
           INTO(muster_service_config, leads.grace), .otherwise = "1s", .least = 1,
           .most = WAIT_MAX),
     {0},
