@@ -109,7 +109,7 @@ void muster_new_client_keys(FILE *out, const char *path, struct muster_new_clien
     fputs("      idle: true\n", out);
     muster_new_directory_key(out, path);
     if (env->first) {
-        fputs("      # Replace these, encoded as needed. For a secret, see `muster docs secrets`.\n",
+        fputs("      # Replace these, encoded as needed. For secrets, see `muster docs secrets`.\n",
               out);
         muster_new_write_key(out, "      ", "env", env);
     }
