@@ -7,6 +7,7 @@
 #include <string.h>
 
 #define BLANKS     " \t"
+#define SEPARATORS BLANKS "\r"
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"
 
 /* line: without blanks around it. Returns an error, or null. */
@@ -45,4 +46,20 @@ struct muster_procfile muster_procfile_parse(const char *text, struct muster_mem
             p.error = add_line(&p, line, m);
     }
     return p;
+}
+
+char **muster_procfile_words(const char *at, struct muster_memory *m)
+{
+    char **words = muster_memory_take(m, (strlen(at) + 1) * sizeof *words);
+    char *to = muster_memory_take(m, strlen(at) + 1);
+    for (size_t count = 0; !strchr("#;&|<>", *(at += strspn(at, SEPARATORS))); *to++ = 0) {
+        words[count++] = to;
+        for (char quote = 0; *at && (quote || !strchr(SEPARATORS ";&|<>", *at)); at++) {
+            if (quote ? *at == quote : *at == '"' || *at == '\'')
+                quote = (char)(quote ? 0 : *at);
+            else
+                *to++ = *at;
+        }
+    }
+    return words;
 }

@@ -22,4 +22,8 @@ struct muster_procfile {
 /* text: with "\n" line ends, and without a byte-order mark. The strings live in *m. */
 struct muster_procfile muster_procfile_parse(const char *text, struct muster_memory *m);
 
+/* The words of the first command in a line of shell or of a server's config file, without their
+ * quotes. The array ends with null. It and the words live in *m. */
+char **muster_procfile_words(const char *at, struct muster_memory *m);
+
 #endif

@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BLANKS         " \t\r"
 #define VARIABLE_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
 static const struct {
@@ -41,23 +40,6 @@ struct declaration {
 
 /* ---- words ---- */
 
-/* The null-terminated words of a line's first command, without their quotes. */
-static char **split(struct program_draft *d, const char *at)
-{
-    char **words = muster_memory_take(&d->memory, (strlen(at) + 1) * sizeof *words);
-    char *to = muster_memory_take(&d->memory, strlen(at) + 1);
-    for (size_t count = 0; !strchr("#;&|<>", *(at += strspn(at, BLANKS))); *to++ = 0) {
-        words[count++] = to;
-        for (char quote = 0; *at && (quote || !strchr(BLANKS ";&|<>", *at)); at++) {
-            if (quote ? *at == quote : *at == '"' || *at == '\'')
-                quote = (char)(quote ? 0 : *at);
-            else
-                *to++ = *at;
-        }
-    }
-    return words;
-}
-
 static char **skip_to_program(char **word)
 {
     while (*word && (strchr(*word, '=') || !strcmp(*word, "exec") || !strcmp(*word, "env")))
@@ -67,7 +49,7 @@ static char **skip_to_program(char **word)
 
 enum draft_database draft_declared_database(struct program_draft *d, const char *command)
 {
-    const char *program = *skip_to_program(split(d, command));
+    const char *program = *skip_to_program(muster_procfile_words(command, &d->memory));
     enum draft_database which = DRAFT_POSTGRES;
     while (which < DRAFT_DATABASES &&
            !(program && muster_word_is_one_of(muster_path_name(program), kinds[which].programs)))
@@ -140,7 +122,7 @@ static bool take_file(struct declaration *x, const char *path)
     char *rest = muster_tool_read(fopen(path, "re"), &x->d->memory);
     const bool is_read = rest;
     for (const char *line; (line = strsep(&rest, "\n"));) {
-        char *const *words = split(x->d, line);
+        char *const *words = muster_procfile_words(line, &x->d->memory);
         if (words[0])
             take_setting(x, words[0], words + 1, count_values(words + 1));
     }
@@ -201,7 +183,8 @@ void draft_declare_database(struct program_draft *d, const struct muster_procfil
     assert(which < DRAFT_DATABASES);
     struct declaration x = {d, which, line->name, directory, d->env, ""};
     struct draft_group *g = &d->database[which];
-    char **word = split(d, line->command), **program = skip_to_program(word);
+    char **word = muster_procfile_words(line->command, &d->memory);
+    char **program = skip_to_program(word);
     for (; word < program; word++) {
         const char *name = strsep(word, "=");
         if (*word)
