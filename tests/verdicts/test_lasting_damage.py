@@ -187,3 +187,12 @@ def test_the_runs_that_confirm_a_sign_share_a_start(project, monkeypatch):
     write_damage(project, 'silent', 1e9, db={'setup': ['true']}, **keys)
     monkeypatch.setenv('MUSTER_SNAPSHOTS', 'check')
     assert 'ran differently' not in project.fails('fuzz', 's.yaml', *options, '-o', 'checked')
+
+
+@pytest.mark.slow
+def test_a_flood_is_not_postponed_for_its_cost(project):
+    """The flood makes each input that causes it many times as costly as the baseline."""
+    write(project, LOOP.format(f'{PING} nap($hurt ? 0.005 : 1)').replace('SPAN', '1e9'), [],
+          duration='120s', fuzz={'faults': ['reset'], 'until': '10s', 'try_checks': False})
+    report = fuzz(project, '-j1', '--cpu-time', '15s', '--runs', 1, '--shrink-time', 0)
+    assert report['postponed'] == 0 and 'app still sends PING' in json.dumps(report)

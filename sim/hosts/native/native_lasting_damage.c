@@ -57,6 +57,24 @@ static bool is_restored(const struct native_run *run)
            !recovery_wait_is_impaired(w);
 }
 
+bool native_is_flooding(void *self)
+{
+    const struct native_run *run = self;
+    const struct muster_world *w = run->world;
+    struct damage_signs signs = {0};
+    if (!w->recovery || run->scenario->recovery == MUSTER_RECOVERY_WAIVED || world_is_disturbed(w))
+        return false;
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        if (run->node[p].now.phase == NATIVE_DOWN)
+            return false;
+    run->census->now = native_now();
+    damage_signs_find(run, w->recovery->harmless, &signs);
+    for (uint32_t i = 0; i < signs.count; i++)
+        if (signs.at[i].kind == SIGN_FLOODING)
+            return true;
+    return false;
+}
+
 void native_lasting_damage_finish(struct native_run *run)
 {
     const struct muster_scenario *s = run->scenario;
