@@ -134,28 +134,26 @@ servers_need() (
     done
 ) 9<"$tools/lib.sh"
 
-# Print the packages of Node.js, unless it is already installed in some way.
-node_packages() {
-    command -v npm >/dev/null || echo nodejs npm
-}
-
-rust_packages() {
-    command -v rustc >/dev/null || echo rustc
-}
-
-# OpenRaft needs a newer compiler than Debian 12's rustc, which these packages replace.
-recent_rust_packages() {
-    cargo clippy --version >/dev/null 2>&1 || echo rustc-web cargo-web rust-web-clippy
-}
+# Exit unless these toolchains are recent enough: toolchains_need [go] [node] [rustc]
+# Only the longer tests need them. Debian's are too old, so they cannot be installed here.
+toolchains_need() (
+    for name in "$@"; do
+        case $name in
+            go) least=1.27 option=version ;;
+            node) least=26 option=--version ;;
+            rustc) least=1.100 option=--version ;;
+        esac
+        found=$("$name" "$option" 2>/dev/null | grep -oE '[0-9]+(\.[0-9]+)+' | head -n 1)
+        printf '%s\n' "$least" "$found" | sort -CV && continue
+        say "these tests need $name $least or later on the PATH, which has ${found:-none}"
+        exit $UNAVAILABLE
+    done
+)
 
 # For `-m32`. gcc-multilib itself conflicts with the cross compiler of tools/test-arm64.
 m32_packages() {
     [ "$(uname -m)" = x86_64 ] || return 0
     echo libc6-dev-i386 "lib32gcc-$(gcc -dumpversion 2>/dev/null || echo 12)-dev"
-}
-
-go_packages() {
-    command -v go >/dev/null || echo golang-go
 }
 
 # Install what the package.json in the current folder names. Only errors are shown.

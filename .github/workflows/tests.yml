@@ -35,10 +35,16 @@ jobs:
       image: debian:12
       options: --privileged --init # tests mount file systems, and leave orphans to reap
     steps:
-      - run: apt-get update && apt-get upgrade -y && apt-get install -y git ca-certificates bzip2 ccache
+      - run: apt-get update && apt-get upgrade -y && apt-get install -y git ca-certificates bzip2 ccache curl
       - uses: actions/checkout@v7
         with: {persist-credentials: false, fetch-depth: 0} # tests read earlier releases
       - run: chown -R root .
+      - uses: actions/setup-go@v7
+        with: {go-version: '1.27', cache: false}
+      - uses: actions/setup-node@v7
+        with: {node-version: 26}
+      - uses: dtolnay/rust-toolchain@v1
+        with: {toolchain: '1.100', components: 'rustfmt, clippy'}
       - uses: actions/cache@v6
         with:
           path: |

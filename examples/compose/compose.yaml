@@ -16,7 +16,7 @@ services:
     command: [redis-server, --appendonly, "yes"]
     restart: always
   worker:
-    image: python:3.11-slim
+    image: python:3.15-slim
     command: [python3, -u, /invoices.py]
     volumes:
       - ./invoices.py:/invoices.py:ro

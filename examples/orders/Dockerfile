@@ -1,2 +1,2 @@
-FROM python:3.11-slim
-RUN apt-get update && apt-get install -y --no-install-recommends curl && pip install pytest==8.3.5
+FROM python:3.15-slim
+RUN apt-get update && apt-get install -y --no-install-recommends curl && pip install pytest==9.2.0

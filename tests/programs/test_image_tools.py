@@ -55,7 +55,7 @@ def example_images(base=(), postgres=POSTGRES, redis=REDIS):
         Entrypoint=["/start"], WorkingDir="/data", ExposedPorts={"6379/tcp": {}})
     modules = [*python.glob("*.py"), *(python / name for name in (
         "__pycache__", "encodings", "collections", "re", "lib-dynload"))]
-    yield "python:3.11-slim", saved(
+    yield "python:3.15-slim", saved(
         *base, tar({**programs("python3"), **{str(p): p for p in modules}}))
 
 

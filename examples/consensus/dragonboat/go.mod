@@ -1,6 +1,6 @@
 module dragonboat-node
 
-go 1.21
+go 1.27
 
 replace kv => ../go
 

@@ -1,6 +1,6 @@
 module etcd-raft-node
 
-go 1.26.0
+go 1.27
 
 replace kv => ../go
 

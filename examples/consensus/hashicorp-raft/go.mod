@@ -1,6 +1,6 @@
 module hashicorp-raft-node
 
-go 1.20
+go 1.27
 
 replace kv => ../go
 
