@@ -2,6 +2,8 @@
 """Programs in C++, and libraries that know nothing of muster."""
 
 import os
+import re
+import subprocess
 
 import pytest
 
@@ -34,6 +36,13 @@ class Linking(Case):
         needs = self.execute(["pkg-config", "--libs", "yaml-0.1", "lua5.1", "jansson", "zlib"], 0)
         self.execute([compiler, *FLAGS, "-o", "program", *inputs, self.program, *needs.split(),
                       "-lm"], 0)
+
+
+class OlderLinker(Linking):
+    def test_the_library_has_no_push_that_a_linker_may_rewrite(self):
+        """GNU ld 2.40 takes such an instruction for a call."""
+        code = subprocess.check_output(["objdump", "-dr", self.program], text=True)
+        self.assertEqual(re.findall(r"push.*\n.*GOTPCRELX.*", code), [])
 
 
 class Foreign(Linking):
