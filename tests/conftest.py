@@ -25,11 +25,11 @@ collect_ignore = ['mutate/test_mistakes.py']  # imports libclang; tools/test-mut
 
 
 def path_with_this_python():
-    """`python3` must see our packages. A version manager's shim would not, and starts slowly."""
+    """`python3` must see our packages. A version manager's shim would not, and starts slowly.
+    Directories without a Python stay in front, so that their compilers and runtimes are tested."""
     path = os.get_exec_path()
-    first = next((i for i, entry in enumerate(path) if shutil.which('python3', path=entry)), 0)
-    path.insert(first, os.path.dirname(sys.executable))
-    return os.pathsep.join(dict.fromkeys(path))
+    others = [entry for entry in path if not shutil.which('python3', path=entry)]
+    return os.pathsep.join(dict.fromkeys([*others, os.path.dirname(sys.executable), *path]))
 
 
 @contextlib.contextmanager
