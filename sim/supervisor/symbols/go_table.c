@@ -181,6 +181,11 @@ uint64_t sv_go_inline_trees(const struct sv_go_table *go)
 {
     if (go->version < 18)
         return 0;
+    /* Since Go 1.26 they are inside the table, and releases insert fields before their address. */
+    const struct sv_section module = sv_elf_section(go->file, ".go.module");
+    for (uint64_t at = MODULE_TREES_20; at < module.size; at += 8)
+        if (number_at(&module, at, 8) - go->section.address < go->section.size)
+            return number_at(&module, at, 8);
     return module_field(go, go->version == 18 ? MODULE_TREES_18 : MODULE_TREES_20);
 }
 
