@@ -31,6 +31,7 @@ struct request_sample {
     struct request_rate rate;
     bool has_stopped; /* it ended with nothing but failures */
     bool has_relapsed; /* at any time, a failure has followed an answer */
+    bool is_limited;   /* at any time, many have done so in a row, as at a rate limit */
     char error[400];   /* the latest; empty: none */
     muster_dur slowness; /* without damage: for how long after the faults it failed */
 };

@@ -91,6 +91,8 @@ static void add(struct request_tally *t, const struct request_row *r)
     t->relapses += t->answers > 0;
     t->streak = 0;
     t->failure_streak++;
+    if (t->answers > 0 && t->failure_streak > t->longest_outage)
+        t->longest_outage = t->failure_streak;
     t->last_failed = r->began;
     t->error = r->error;
 }

@@ -26,7 +26,8 @@ MEANINGLESS = {('fails_key', 'register'), ('fails_key', 'mutex')}
 SHORT = {('run', 'read_only', 'set'), ('run', 'warms_up', 'queue'), ('run', 'follower', 'register')}
 CI = {('run', 'fails_share', 'kv'), ('run', 'sheds', 'commands'),
       ('run', 'read_only', 'write'), ('run', 'fails_share', 'commands'),
-      ('run', 'limits_rate', 'commands'), ('run', 'sheds', 'write'),
+      ('run', 'limits_rate', 'mutex'), ('run', 'limits_rate', 'commands'),
+      ('run', 'sheds', 'write'),
       ('fuzz', 'relapses', 'register'), ('fuzz', 'fails_key', 'transactions'),
       ('fuzz', 'holds_items', 'kv'), ('fuzz', 'fills_up', 'queue')}
 RUNS_TO_FIND, RUNS_TO_PASS = 8, 6

@@ -207,6 +207,11 @@ static void compare(struct native_run *run, const struct request_survey *survey,
                           run->scenario->timeline[late - 1].text);
     } else if (survey->sample[i].damage == DAMAGE_TOTAL) {
         report_outage(run, survey, i);
+    } else if (control->is_limited) { /* a sample then depends on when the limit's period began */
+        muster_remark(run->world, false,
+                      "the share of requests that succeed is not judged, because %s also fails "
+                      "for long periods without faults; at a rate limit, slow down the load",
+                      name_of(run, survey, i));
     } else {
         judge_gap(run, survey, i, control->rate);
     }
