@@ -26,6 +26,7 @@ struct process {
     bool may_resume;
     bool is_ill; /* so many components of this member have failed that they call for an action */
     bool shows_fault;  /* its last health sample said so */
+    bool is_missing;   /* Redis may have lost its record since its last heartbeat */
     bool is_hidden;    /* an earlier one did, and the last one did not */
     muster_time
         inherited;     /* when it last took cooldowns from a ledger or a former life; 0: never */
@@ -149,13 +150,18 @@ HANDLER(on_health, struct process, p)
         await_poll(w, r->process);
 }
 
-/* An evicted record is missing until its member's next heartbeat. */
+/* A record that Redis has lost is missing until its member's next heartbeat. */
 HANDLER(on_store, void, own)
 {
-    if (r->store.what != MUSTER_STORE_EVICT || !muster_check_config(w))
+    const uint64_t what = r->store.what;
+    const bool persists = muster_world_scenario(w)->store.persistence != MUSTER_PERSIST_NONE;
+    if (!muster_check_config(w) || (what != MUSTER_STORE_EVICT && what != MUSTER_STORE_FLUSHALL &&
+                                    (what != MUSTER_STORE_CRASH || persists)))
         return;
-    for (uint32_t subject = 0; subject < muster_world_scenario(w)->members; subject++)
+    for (uint32_t subject = 0; subject < muster_world_scenario(w)->members; subject++) {
+        ((struct process *)muster_state_of(w, subject))->is_missing = true;
         await_poll(w, subject);
+    }
 }
 
 /* Whether a heartbeat of a member is overdue. Its record then no longer counts as fresh, and it may
@@ -175,6 +181,9 @@ HANDLER(on_reply, struct process, p)
         forget_subject(w, r->process);
         memset(p->until, 0, sizeof p->until);
     }
+    if (p->is_missing) /* a leader that cannot reach Redis still reports its cooldowns */
+        await_poll(w, r->process);
+    p->is_missing = false;
     p->heard = r->time;
 }
 
@@ -400,7 +409,7 @@ const struct muster_property muster_check_block_is_real = {
         "cooldown does apply if dispatch is uncertain: the leader died, or another leader read "
         "the prepared action. Once no cooldown, pause or other action blocks it, an action must "
         "start within two request_timeout and a second, without waiting for a poll. Only a fault "
-        "that a missed health sample or an eviction has hidden may wait for the next poll, "
+        "that a missed health sample or a loss in Redis has hidden may wait for the next poll, "
         "and the end of a pause is not timed while a resume is unacknowledged. Checked against "
         "started actions, also at the end of the run, and reported blockers. A violation means "
         "that a prepared action counts as having run, or nothing wakes the orchestrator when a "
