@@ -156,7 +156,13 @@ static const char *open_campaign(struct campaign *c, const struct muster_scenari
         muster_scenario_of_text(finding->path, write_base(finding, m), registry, &c->diagnostics);
     if (!c->scenario)
         return problem;
+    const struct muster_fuzz_bounds wide = c->scenario->fuzz;
     narrow(&c->scenario->fuzz, finding);
+    if (muster_plan_frame_of(&c->frame, &c->base, c->scenario, &problem))
+        return NULL;
+    /* Only a pattern generates some faults, such as the keys of another cluster. */
+    muster_plan_frame_free(&c->frame);
+    c->scenario->fuzz = wide;
     return muster_plan_frame_of(&c->frame, &c->base, c->scenario, &problem) ? NULL : problem;
 }
 
