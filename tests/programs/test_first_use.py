@@ -80,7 +80,7 @@ def test_a_probe_explains_a_listener_on_loopback(project):
 
 @pytest.mark.parametrize('trait, option, passes', [
     ('status=200', 'url', True), ('dies=1', '-c', False),
-    pytest.param('status=404', '-sS', True, marks=pytest.mark.slow),
+    pytest.param('status=404', '-c', True, marks=pytest.mark.slow),
     pytest.param('status=503', 'url', False, marks=pytest.mark.slow),
     pytest.param('silent=1', '-c', True, marks=pytest.mark.slow)])
 def test_a_server_gets_a_client(project, trait, option, passes):
@@ -89,6 +89,14 @@ def test_a_server_gets_a_client(project, trait, option, passes):
     assert ('url' if 'url' in command else command[1]) == option
     assert ('does not pass' not in output) == passes
     assert (project.muster('run', 'scenario.yaml', '--strict').code == 0) == passes
+
+
+@pytest.mark.ci
+def test_a_server_that_rejects_the_default_request_still_fails_on_server_errors(project):
+    new(project, 'status=404', client=[])
+    project.passes('run', 'scenario.yaml', '--strict')
+    project.write('scenario.yaml', project.read('scenario.yaml').replace('=404', '=500'))
+    project.fails('run', 'scenario.yaml')
 
 
 @pytest.fixture

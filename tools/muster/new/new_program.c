@@ -282,10 +282,12 @@ static const struct muster_doc *default_request(struct program_draft *d)
     struct muster_doc *item = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     struct muster_doc *words = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     const bool is_http = d->request != DRAFT_EMPTY_LINE;
-    muster_doc_append_text(words, NULL, is_http ? "curl" : "bash", m);
-    muster_doc_append_text(words, NULL, is_http ? "-sS" : "-c", m);
+    muster_doc_append_text(words, NULL, "bash", m);
+    muster_doc_append_text(words, NULL, "-c", m);
     muster_doc_append_text(
-        words, NULL, TEXT(d, is_http ? "app:%u/" : "echo >/dev/tcp/app/%u", d->listener.port), m);
+        words, NULL,
+        TEXT(d, is_http ? "curl -sSo /dev/null -w %%{http_code} app:%u/ | grep ^[234]"
+                        : "echo >/dev/tcp/app/%u", d->listener.port), m);
     const char *request = TEXT(d, "GET http://app:%u/", d->listener.port);
     const struct muster_doc *run = d->request == DRAFT_HTTP_SUCCESS
                                        ? muster_new_command(request, d->client.is_local, m)
@@ -294,6 +296,8 @@ static const struct muster_doc *default_request(struct program_draft *d)
     muster_doc_append(item, "run", run, m);
     muster_doc_append_text(item, "concurrency", "2", m);
     muster_doc_append_text(item, "timeout", "2s", m);
+    if (is_http && run == words) /* the command accepts a rejection, and itself fails on a 5xx */
+        muster_doc_append_text(item, "expects_errors", "true", m);
     return item;
 }
 
