@@ -80,7 +80,8 @@ while (accept my $peer, $listener) {
     print "reversed login ", scalar reverse($1), "\n" if $head =~ /: Basic (\S+)/; # not masked
     my ($status, $text) = answer($method, $key, $body);
     my $length = length $text;
-    print $peer "HTTP/1.1 $status X\r\nLocation: http://$o{leader}:3000/$key\r\n",
+    print $peer "HTTP/1.1 $status X\r\nConnection: close\r\n",
+        "Location: http://$o{leader}:3000/$key\r\n",
         $o{chunks} ? ("Transfer-Encoding: chunked\r\n\r\n", map("1\r\n$_\r\n", split //, $text),
                       "0\r\n\r\n")
         : $o{cuts} ? ("Content-Length: 99\r\n\r\n", $text)

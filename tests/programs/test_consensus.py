@@ -124,14 +124,14 @@ def test_false_reports_are_caught(edit, message, tmp_path):
     pytest.param("s/remove/add/", "acknowledged `remove n3`, but no node's", marks=pytest.mark.ci),
     pytest.param("s/add/remove/", "acknowledged `add n3`, but no node's", marks=pytest.mark.ci),
     pytest.param("/^voters n1 n2 n3/d", "does not have n3 among its", marks=pytest.mark.slow),
-    pytest.param("s/^voters n1 n2 n3/voters n1 n2 | n1 n2 n3/", "n2 stays in a joint",
+    pytest.param("s/^voters n1 n2 n3/voters n1 n2 | n1 n2 n3/", "n3 stays in a joint",
                  marks=pytest.mark.slow),
     pytest.param("", None, marks=pytest.mark.ci),
 ])
 def test_membership_is_verified(edit, message, tmp_path):
     pipeline = f"stdbuf -oL sed '/n3/{{{edit}}}' | NODE"
-    if "voters" in edit:
-        pipeline = f"NODE | stdbuf -oL sed \"$([ $(uname -n) != n2 ] || echo '{edit}')\""
+    if "voters" in edit:  # n3 cannot be the leader that adds it
+        pipeline = f"NODE | stdbuf -oL sed \"$([ $(uname -n) != n3 ] || echo '{edit}')\""
     path = filtered_library(tmp_path, pipeline) / "scenario.yaml"
     request = '{f = "remove", key = "cluster", value = "n3"}'
     path.write_text(json.dumps({**json.loads(path.read_text()), "parameters": {"request": request},

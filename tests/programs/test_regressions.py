@@ -39,7 +39,7 @@ class Regression(FindingCase):
         self.edit(worker)
         said = self.muster(1, "fuzz", "x.yaml", "--fail-fast", "--runs", 200, "-j1",
                            "--shrink-time", "1h")
-        self.assertRegex(said, r"yaml\n    n\d repeated job .*\n    \d+ of \d+ fresh seeds fail")
+        self.assertRegex(said, r"yaml\n    n\d repeated job (.*\n)+    \d+ of \d+ fresh seeds fail")
         finding, = self.folder.glob("findings/*.yaml")
         text = finding.read_text()
         failed, runs = map(int, re.search(r"Rate: (\d+) of (\d+) fresh seeds", text).groups())

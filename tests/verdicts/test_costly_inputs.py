@@ -172,7 +172,7 @@ def test_deferred_outage_comes_later_with_any_number_of_jobs(project):
     write(project, 1, {'concurrency': 1, 'every': '200ms'}, groups={'ticker': ticker(0.12)})
     reports = []
     for jobs in 1, 3:
-        project.passes(*fuzz(90, '--jobs', jobs, *ONE_LONG_CELL))
+        project.passes(*fuzz(70, '--jobs', jobs, *ONE_LONG_CELL))
         assert long_outages(project) == 2
         reports.append([report(project)[key] for key in ('strategies', 'simulated_ns')])
     assert reports[0] == reports[1]

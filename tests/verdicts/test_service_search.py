@@ -163,6 +163,7 @@ def test_overlap_after_the_duration_gets_its_time(project):
 
 def test_holder_that_stays_slow_is_excused(project):
     write_lease(project, 5, TAKES_OVER, {'at': '500ms', 'slow': 'n1', 'by': '1s'})
+    project.write('s.yaml', project.read('s.yaml').replace('recovery: true', ''))  # it never ends
     assert 'is slowed down' in project.passes('run', 's.yaml')
 
 
