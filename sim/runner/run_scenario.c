@@ -254,7 +254,7 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     if (trace && !(audience.writer = open_trace(r, s, trace, result)))
         return;
     muster_time before = muster_runner_now();
-    bool heard = trace || r->is_watched || r->watch || r->coverage || audience.log;
+    bool heard = trace || r->is_watched || r->coverage || audience.log;
     struct muster_arena *arena = r->start ? r->start->arena : &r->first;
     const struct muster_run_order order = {s, seed, arena, r->start, POISON_FIRST,
                                            .sink = heard ? on_record : NULL, .cookie = &audience,

@@ -161,6 +161,7 @@ static void judge_seed(struct seeds *x, uint64_t seed, struct muster_run_result 
 {
     x->samples_jobs = seed == x->first && muster_service_is_virtual(x->run->scenario);
     x->runner.watch = x->samples_jobs || x->campaign ? on_record : NULL;
+    x->runner.is_watched = x->runner.watch != NULL;
     x->runner.watch_cookie = x;
     x->runner.on_failure = spare_repeat;
     run_observed(x, x->run->scenario, seed, result);
