@@ -256,7 +256,7 @@ def test_a_finding_does_not_pass_on_an_earlier_build_of_cargo(project):
     project.write('Cargo.toml', manifest % 1)
     project.write('src/main.rs', race)
     assert not cargo('test', '--bins', '--no-run')
-    old, new = re.search(r'(?s)(r-\w{16})\s+is\s+stale.*?(r-\w{16})',
+    old, new = re.search(r'(?s)r-(\w{16})\s+is\s+stale.*?hash\s+(\w{16})',
                          project.exits([2], 'run', 'findings')).groups()
     [finding] = project.glob('findings/*.yaml')
     finding.write_text(finding.read_text().replace(old, new))

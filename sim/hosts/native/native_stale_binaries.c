@@ -5,19 +5,17 @@
 #include "sim/hosts/native/native_test_nodes.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/command/test_runners/cargo_layout.h"
 #include "sim/hosts/native/build_record.h"
 #include "sim/runner/external_tool.h"
 #include "sim/supervisor/symbols/code_map.h"
 
 #include <dirent.h>
-#include <fnmatch.h>
 #include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#define CARGO_HASH "????????????????"
 
 struct binary {
     const char *directory, *path; /* the working directory, and the file on the host */
@@ -80,7 +78,7 @@ static void check_named_sources(struct binary *b)
     sv_code_map_release(&map);
 }
 
-/* ---- Cargo, which names a binary deps/TARGET-HASH and keeps those with earlier hashes ---- */
+/* ---- Cargo ---- */
 
 /* The sources in the rule that rustc writes beside a binary, the crate's root first; or "". */
 static char *cargo_sources(const char *binary, struct muster_memory *m)
@@ -114,21 +112,25 @@ static bool has_same_tests(const struct binary *b, const char *other)
     return !is_program && strncmp(ours, theirs, strcspn(ours, " ")) == 0;
 }
 
-/* Returns the file name of the latest build of the same tests, if that is another. */
-static const char *find_cargo_successor(const struct binary *b)
+/* Returns the hash of the latest build of the same tests, if that is another. */
+static const char *find_cargo_successor(const struct binary *b, bool is_apart)
 {
+    struct muster_memory *m = b->memory;
     const char *name = muster_path_name(b->path), *found = NULL;
-    const char *pattern = muster_tool_format(b->memory, "%.*s" CARGO_HASH,
-                                             (int)(strlen(name) - strlen(CARGO_HASH)), name);
+    const char *target = muster_memory_copy(m, name, strlen(name) - strlen(CARGO_HASH));
+    const char *builds = muster_path_beside(m, b->path, is_apart ? "../.." : ".");
+    const char *pattern = muster_tool_format(m, "%s" CARGO_HASH, is_apart ? "" : target);
     struct stat latest = {.st_mtim = b->built};
-    DIR *list = opendir(muster_path_beside(b->memory, b->path, "."));
+    DIR *list = opendir(builds);
     if (!list)
         return NULL;
     for (const struct dirent *e; (e = readdir(list));) {
-        const char *other = muster_path_beside(b->memory, b->path, e->d_name);
+        const char *other = muster_tool_format(m, "%s/%s", builds, e->d_name);
+        if (is_apart)
+            other = muster_tool_format(m, "%s/out/%s%s", other, target, e->d_name);
         if (fnmatch(pattern, e->d_name, 0) == 0 && is_newer(other, latest.st_mtim) &&
             has_same_tests(b, other) && stat(other, &latest) == 0)
-            found = muster_path_name(other);
+            found = strrchr(other, '-') + 1;
     }
     closedir(list);
     return found;
@@ -144,12 +146,13 @@ static const char *check_word(const char *directory, const char *word, const cha
     if (stat(b.path, &status) != 0 || !S_ISREG(status.st_mode) || !(status.st_mode & S_IXUSR))
         return NULL;
     b.built = status.st_mtim;
-    const bool is_cargo = strstr(b.path, "/deps/") &&
-                          fnmatch("*-" CARGO_HASH, muster_path_name(b.path), 0) == 0;
-    const char *successor = is_cargo ? find_cargo_successor(&b) : NULL;
+    const enum cargo_layout layout = cargo_layout_of(b.path);
+    const bool is_cargo = layout != CARGO_NONE;
+    const char *successor = is_cargo ? find_cargo_successor(&b, layout == CARGO_APART) : NULL;
     if (successor)
-        return muster_tool_format(m, "the test binary %s is stale: Cargo has since built %s; put "
-                                     "that name under `run`", muster_path_name(word), successor);
+        return muster_tool_format(m, "the test binary %s is stale: Cargo has since built it with "
+                                     "the hash %s; use that hash throughout `run`",
+                                  muster_path_name(word), successor);
     b.record = build_record_open(b.path, m);
     if (is_cargo)
         check_cargo_sources(&b);

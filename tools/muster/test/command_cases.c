@@ -3,6 +3,7 @@
  * suite's first test would use up. A finding of one test is also faster, and outlives new tests. */
 #include "tools/muster/test/test_command.h"
 
+#include "sim/hosts/command/test_runners/cargo_layout.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/temporary_file.h"
 #include "tools/muster/scenario_file.h"
@@ -33,7 +34,7 @@ static const char *rust_listing(char *const *command)
     for (char *const *word = command + 1; *word; word++)
         if (strcmp(*word, "--exact") == 0) /* it may not be given twice */
             return NULL;
-    return strstr(command[0], "/deps/") ? "--list" : NULL;
+    return cargo_layout_of(command[0]) != CARGO_NONE ? "--list" : NULL;
 }
 
 /* These return a case without a name if the line of the listing names no test. */
