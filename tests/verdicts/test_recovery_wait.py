@@ -64,7 +64,8 @@ def test_listed_nodes_must_recover_without_the_others(project, harm):
              'timeline': [{'at': '1s', 'crash': 'n2', **harm}]}
     for excused in True, ['n1', 'n2']:
         write(project, after_restart('sleep 999'), other, {'recovery': excused})
-        assert 'n1 is not ready' in project.passes('run', 's.yaml')
+        said = project.exits([2], 'run', 's.yaml')
+        assert 'n1 is not ready' in said and '`recovery` could not be checked' in said
     write(project, after_restart('sleep 999'), other, {'recovery': ['n1']})
     assert 'n1 is still not ready' in project.fails('run', 's.yaml')
     write(project, after_restart('sleep 9'), other, {'recovery': ['n1']})
