@@ -94,7 +94,7 @@ def test_a_repair_on_the_wrong_machine_is_found_and_its_fix_passes(project):
     (('restart.sh', 'app/pid', 'pid'), "still hangs, although 'safe_mode' has run for it"),
     (('restart.sh', KILL, 'echo no such unit; exit 5'), 'exit code 5: no such unit'),
     (('restarts.yaml', URL, 'command: [test, -e, /var]'),
-     'its health probe does not notice that no action has started since the first fault'),
+     'its health probe does not notice that; probe something that needs an answer'),
     (('restart.sh', KILL, '[ -e /ran ] && exit; : >/ran; sed -i s/200/500/ web.py; ' + KILL),
      'it was killed, but is not healthy again')])
 def test_a_repair_that_does_not_repair(project, change, message):
