@@ -6,6 +6,7 @@
 
 #include <elfutils/libdwelf.h>
 #include <sys/mman.h>
+#include <zlib.h>
 
 #define BUILD_ID_MIN 16 /* bytes; some build systems write a short constant */
 #define BUILD_ID_MAX 64
@@ -120,13 +121,14 @@ static void read_build_id(const struct sv_elf *f, char text[2 * BUILD_ID_MAX + 1
         (void)snprintf(text + 2 * i, 3, "%02x", ((const uint8_t *)id)[i]);
 }
 
-static bool open_with_id(struct sv_elf *f, const char *path, const char *wanted)
+/* The checksum identifies a file without a build id. */
+static bool open_with_id(struct sv_elf *f, const char *path, const char *wanted, uint32_t checksum)
 {
     char id[2 * BUILD_ID_MAX + 1];
     if (!sv_elf_open(f, path))
         return false;
     read_build_id(f, id);
-    if (strcmp(id, wanted) != 0)
+    if (strcmp(id, wanted) != 0 || (!id[0] && crc32_z(0, f->data, f->size) != checksum))
         sv_elf_close(f);
     return f->elf != NULL;
 }
@@ -134,17 +136,17 @@ static bool open_with_id(struct sv_elf *f, const char *path, const char *wanted)
 bool sv_elf_open_debug(struct sv_elf *debug, const struct sv_elf *f, const char *path)
 {
     char id[2 * BUILD_ID_MAX + 1];
-    GElf_Word checksum;
-    const char *link = dwelf_elf_gnu_debuglink(f->elf, &checksum);
+    GElf_Word sum = 0;
+    const char *link = dwelf_elf_gnu_debuglink(f->elf, &sum);
     const int directory = (int)(basename(path) - path);
     *debug = (struct sv_elf){0};
     read_build_id(f, id);
-    if (!id[0])
-        return false;
-    if (open_with_id(debug, sv_format("/usr/lib/debug/.build-id/%.2s/%s.debug", id, id + 2), id))
+    if (id[0] &&
+        open_with_id(debug, sv_format("/usr/lib/debug/.build-id/%.2s/%s.debug", id, id + 2), id, 0))
         return true;
-    return link && (open_with_id(debug, sv_format("%.*s.debug/%s", directory, path, link), id) ||
-                    open_with_id(debug, sv_format("%.*s%s", directory, path, link), id));
+    return link &&
+           (open_with_id(debug, sv_format("%.*s.debug/%s", directory, path, link), id, sum) ||
+            open_with_id(debug, sv_format("%.*s%s", directory, path, link), id, sum));
 }
 
 uint64_t sv_elf_key(const struct sv_elf *f)
