@@ -8,8 +8,9 @@
 #include <assert.h>
 
 #define AGE_DIVISOR 8
-/* A loop is over if it has had no round for so long. Serving a request may interrupt it. */
-#define OVER_AFTER (100 * MILLISECOND)
+/* A loop is over if it has had no round for so long. Serving a request or collecting garbage may
+ * interrupt it. */
+#define OVER_AFTER SECOND
 
 void muster_supervisor_watch_loops(const struct muster_loop_callbacks *callbacks)
 {
