@@ -267,6 +267,14 @@ static void load_may_abort(struct muster_service_config *c, const struct muster_
         muster_refuse(d, value->key_mark, "'may_abort' needs a restart; add restart: always");
 }
 
+static void check_may_stay(const struct muster_doc *mapping, struct muster_diagnostics *d)
+{
+    const struct muster_doc *list = muster_field_value(mapping, "may_stay");
+    uint32_t kind;
+    for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next)
+        (void)muster_doc_word(one, kinds_of_damage, &kind, d);
+}
+
 bool muster_service_command_check(const struct muster_doc *list, struct muster_diagnostics *d)
 {
     if (!list || muster_doc_expect(list, MUSTER_NODE_SEQUENCE,
@@ -479,6 +487,7 @@ static void load_program(struct muster_service_config *c, const struct muster_do
     muster_fields_check(&(struct muster_field_tables){{fields, more}}, mapping, d);
     muster_fields_load(fields, mapping, c, d);
     load_may_abort(c, mapping, d);
+    check_may_stay(mapping, d);
     muster_fields_load(more, mapping, c, d);
     load_run(c, mapping, m, d);
     c->setup = load_command(mapping, "setup", m, d);
