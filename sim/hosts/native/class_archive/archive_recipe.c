@@ -69,15 +69,14 @@ static bool add_entry(struct recipe *r, const char *path)
     const struct muster_supervisor_file file = find(r, path);
     const size_t count = r->count, bytes = r->bytes;
     const char *before = r->word[RECIPE_CLASS_PATH];
-    if (file.mode == 0)
-        return true;
-    if (!add_jar(r, file.name)) {
+    const char *name = file.mode ? file.name : path; /* JDK 25 also compares missing entries */
+    if (file.mode && !add_jar(r, name)) {
         r->word[r->count = count] = NULL;
         r->bytes = bytes;
         return false;
     }
     r->word[RECIPE_CLASS_PATH] =
-        before ? muster_tool_format(r->memory, "%s:%s", before, file.name) : file.name;
+        before ? muster_tool_format(r->memory, "%s:%s", before, name) : name;
     return true;
 }
 
