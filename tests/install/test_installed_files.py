@@ -110,7 +110,7 @@ class Project(unittest.TestCase):
             'target_link_libraries(alone muster::static)\n')
         run('cmake', '-B', 'build', '-G', 'Ninja')
         run('cmake', '--build', 'build')
-        self.assertIn('0 tests failed out of 2', run('ctest', '--test-dir', 'build'))
+        self.assertRegex(run('ctest', '--test-dir', 'build'), '100% tests passed.* out of 2')
         self.assertNotIn('libmuster', run('readelf', '-d', 'build/alone'))
 
     def test_cmake_refuses_a_version_with_another_interface(self):

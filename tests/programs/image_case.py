@@ -57,7 +57,9 @@ def tar(entries):
 
 def libraries(*files):
     listing = subprocess.run(["ldd", *files], text=True, capture_output=True).stdout
-    return {path[1:]: Path(path) for path in re.findall(r"(/\S+) \(0x", listing)}
+    # An image has no cache of the loader, which would lead to a library under /opt.
+    return {re.sub("^opt/.*/", "usr/lib/", path[1:]): Path(path)
+            for path in re.findall(r"(/\S+) \(0x", listing)}
 
 
 def programs(*names):

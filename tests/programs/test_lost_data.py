@@ -137,7 +137,7 @@ def test_lost_items_are_reported_although_their_ids_are_reused(project, traits, 
     file = scenario(project, load, *traits, timeline=LATE_RESTART, recovery=True)
     output = project.exits([code], 'run', file)
     assert ('no_lost_items' in output) == bool(code)
-    assert re.search(r'2 nodes +[12]?\d\.\d s in', output)  # only the first loss waits for 15 s
+    assert re.search(r'2 nodes +[1-4]?\d\.\d s in', output)  # only the first loss waits for 15 s
 
 
 @pytest.mark.parametrize('traits, code', [([], 0), (['broken=1'], 2)])

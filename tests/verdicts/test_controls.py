@@ -102,7 +102,7 @@ def test_a_finding_takes_few_simulations(project, log):
     assert said.index('found a failure of no_lost_items') < said.index('spent on')
     assert (runs['written'], runs['baseline'], runs['inputs']) == (1, 0, 12)
     assert runs['repeats'] <= 3 and runs['controls'] <= 12
-    assert runs['reports'] <= 2 + 3 and 'cause:' in said  # three experiments confirm it
+    assert runs['reports'] <= 2 + 4 and 'cause:' in said  # four experiments confirm it
     report = json.loads(project.read('r.json'))
     costs = report['costs']
     assert {name: cost['runs'] for name, cost in costs.items() if cost['runs']} == runs

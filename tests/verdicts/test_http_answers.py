@@ -75,7 +75,7 @@ while not {429, 503, 504} <= seen:
         time.sleep(999)
 exit("all three")"""
     write(project, [client])
-    project.write('s.yaml', project.read('s.yaml') +
+    project.write('s.yaml', project.read('s.yaml') + 'recovery: false\n'  # it blocks on purpose
                   'fuzz: {proxied: [api], faults: [answer, reset], from: 1s}')
     assert 'all three' in project.fails('fuzz', 's.yaml', '--runs=20', '--shrink-time=0',
                                         '--fail-fast')
