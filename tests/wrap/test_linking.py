@@ -42,7 +42,7 @@ class OlderLinker(Linking):
     def test_the_library_has_no_push_that_a_linker_may_rewrite(self):
         """GNU ld 2.40 takes such an instruction for a call."""
         code = subprocess.check_output(["objdump", "-dr", self.program], text=True)
-        self.assertEqual(re.findall(r"push.*\n.*GOTPCRELX.*", code), [])
+        self.assertEqual(re.findall(r"\tpush .*\n.*GOTPCRELX.*", code), [])
 
 
 class Foreign(Linking):
