@@ -8,7 +8,7 @@ use openraft::raft::{AppendEntriesRequest, VoteRequest};
 use openraft::type_config::alias::{EntryOf, LogIdOf, VoteOf};
 use openraft::{EntryPayload, LogIdOptionExt};
 
-use crate::{Types, state_machine::Meta};
+use crate::{state_machine::Meta, Types};
 
 type Position = Option<LogIdOf<Types>>;
 

@@ -13,7 +13,7 @@ use std::{env, io, path::Path, process, sync::Arc};
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, RaftError};
 use openraft::{ChangeMembers, Config, EmptyNode, ReadPolicy, SnapshotPolicy};
-use serde_json::{Value, json};
+use serde_json::{json, Value};
 
 use log_store::LogStore;
 use state_machine::{StateMachine, Write};

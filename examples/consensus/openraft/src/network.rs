@@ -9,13 +9,13 @@ use openraft::raft::{
     TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::type_config::alias::{LogIdOf, VoteOf};
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde::{de::DeserializeOwned, Deserialize, Serialize};
 use serde_json::to_string;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 
 use crate::state_machine::{Data, Meta, Snapshot};
-use crate::{Error, Raft, Types, lines};
+use crate::{lines, Error, Raft, Types};
 
 const PORT: u16 = 7000;
 type Reply<T> = Result<T, RPCError<Types>>;

@@ -11,7 +11,7 @@ use openraft::type_config::alias::{LogIdOf, SnapshotMetaOf, SnapshotOf, StoredMe
 use openraft::{EntryPayload, RaftSnapshotBuilder, StoredMembership};
 use serde::{Deserialize, Serialize};
 
-use crate::{Types, lines, report_voters, setting};
+use crate::{lines, report_voters, setting, Types};
 
 pub type Meta = SnapshotMetaOf<Types>;
 pub type Snapshot = SnapshotOf<Types, Data>;

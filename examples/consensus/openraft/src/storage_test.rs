@@ -3,9 +3,9 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::{env, fs, path::PathBuf, process};
 
-use openraft::StorageError;
 use openraft::testing::log::{StoreBuilder, Suite};
 use openraft::type_config::TypeConfigExt;
+use openraft::StorageError;
 
 use crate::{LogStore, StateMachine, Types};
 
