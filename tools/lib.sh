@@ -153,7 +153,7 @@ toolchains_need() (
 # For `-m32`. gcc-multilib itself conflicts with the cross compiler of tools/test-arm64.
 m32_packages() {
     [ "$(uname -m)" = x86_64 ] || return 0
-    echo libc6-dev-i386 "lib32gcc-$(gcc -dumpversion 2>/dev/null || echo 12)-dev"
+    echo libc6-dev-i386 "lib32gcc-$(/usr/bin/gcc -dumpversion 2>/dev/null || echo 12)-dev"
 }
 
 # Install what the package.json in the current folder names. Only errors are shown.
