@@ -31,6 +31,10 @@ LINT_PACKAGES="flake8 mypy shellcheck lua-check python3-pytest python3-redis pyt
 # shellcheck disable=SC2034
 SLOW_TEST_PACKAGES="skopeo umoci mariadb-server python3-pymysql \
 python3-psycopg2 valgrind"
+# Packages are built with Debian's own toolchain, as debuild does: their dependencies, their license
+# notices and their reproducibility rest on dpkg knowing every file that goes into them.
+# shellcheck disable=SC2034
+DEBIAN_PATH=/usr/sbin:/usr/bin:/sbin:/bin
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {
