@@ -26,6 +26,7 @@ cpu_family = 'x86'
 cpu = 'i686'
 endian = 'little'
 """
+SYSTEM_GCC = '/usr/bin/gcc'  # tools/test installs a 32-bit libgcc only for this one
 UNIT_TESTS = ['flat', 'layout', 'lease', 'ledger', 'node', 'random', 'text']
 
 
@@ -61,8 +62,8 @@ def test_the_simulator_compiles_with_clang(tmp_path):
 
 
 def test_unit_tests_of_the_core_pass(tmp_path):
-    configure(tmp_path, 'gcc')  # for its generated header
-    subprocess.run(['gcc', *FLAGS, '-std=c11', '-D_GNU_SOURCE', f'-I{ROOT}', f'-I{tmp_path}',
+    configure(tmp_path, SYSTEM_GCC)  # for its generated header
+    subprocess.run([SYSTEM_GCC, *FLAGS, '-std=c2x', '-D_GNU_SOURCE', f'-I{ROOT}', f'-I{tmp_path}',
                     *ROOT.glob('core/**/*.c'), Path(__file__).with_name('small_cmocka.c'),
                     ROOT / 'tests/lib/unit_test.c', ROOT / 'tests/lib/scripted_node.c',
                     *(ROOT / f'tests/unit/core/test_{name}.c' for name in UNIT_TESTS),
