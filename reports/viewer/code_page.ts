@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Coverage of the user's program: what needed a fault and what never ran, and annotated source. */
 import { link, type Address, type View } from './address';
-import { button, element, expand } from './element';
+import { element } from './element';
+import { longList } from './long_list';
 import { unpack } from './report_data';
 import { count as counted } from './scenario_state';
 
@@ -70,19 +71,6 @@ function anchor(className: string, address: Address, text: string): HTMLElement 
     return a;
 }
 
-/* Append the first items, and a button for more. */
-function appendSome<T>(parent: HTMLElement, items: T[], count: number,
-                       show: (item: T) => HTMLElement): HTMLElement {
-    parent.append(...items.slice(0, count).map(show));
-    const more = button('code-more', () => {
-        const rest = appendSome(element('div'), items.slice(count), 10 * count, show);
-        expand(more, [...rest.children] as HTMLElement[]);
-    }, `${String(items.length - count)} more`);
-    if (items.length > count)
-        parent.append(more);
-    return parent;
-}
-
 /* The functions with this reach, and then the runs of such lines inside other functions. */
 function itemsOf(file: CoveredFile, wanted: Reach): [line: number, text: string][] {
     const functions = [...file.functions].sort((a, b) => a[0] - b[0]);
@@ -105,9 +93,10 @@ function itemsOf(file: CoveredFile, wanted: Reach): [line: number, text: string]
         first === last ? `line ${String(first)}` : `lines ${String(first)}–${String(last)}`])];
 }
 
-function itemList(file: CoveredFile, reach: Reach, count: number): HTMLElement {
-    return appendSome(element('p', 'code-items'), itemsOf(file, reach), count,
-                      ([line, text]) => anchor('', { code: file.path, line: String(line) }, text));
+function itemList(view: View, file: CoveredFile, reach: Reach, count: number): HTMLElement {
+    return element('p', 'code-items',
+        ...longList(view, `${KINDS[reach].name}-${file.path}`, itemsOf(file, reach), count,
+                    ([line, text]) => anchor('', { code: file.path, line: String(line) }, text)));
 }
 
 function heading(files: CoveredFile[], reach: Reach): HTMLElement {
@@ -116,15 +105,16 @@ function heading(files: CoveredFile[], reach: Reach): HTMLElement {
                    element('span', 'faint', counted(counts[reach], unit)));
 }
 
-function column(files: CoveredFile[], reach: Reach): HTMLElement {
+function column(view: View, files: CoveredFile[], reach: Reach): HTMLElement {
     const rows = files.map((file) => ({ file, ...totals([file]) }))
         .filter(({ counts }) => counts[reach] > 0)
         .sort((a, b) => b.counts[reach] - a.counts[reach]);
-    return appendSome(element('section', KINDS[reach].name, heading(files, reach)), rows,
-        FILES_LISTED, ({ file, counts, unit }) => element('div', 'code-file',
-            anchor('', { code: file.path }, file.path),
+    const { name } = KINDS[reach];
+    return element('section', name, heading(files, reach),
+        ...longList(view, name, rows, FILES_LISTED, ({ file, counts, unit }) => element(
+            'div', 'code-file', anchor('', { code: file.path }, file.path),
             element('span', 'faint', counted(counts[reach], unit)),
-            itemList(file, reach, ITEMS_LISTED)));
+            itemList(view, file, reach, ITEMS_LISTED))));
 }
 
 function listPage(files: CoveredFile[], hasRuns: boolean, view: View): HTMLElement {
@@ -146,7 +136,7 @@ function listPage(files: CoveredFile[], hasRuns: boolean, view: View): HTMLEleme
         const shown = files.filter((file) => (box.checked || !foreign.has(file))
             && (matches(file.path) || file.functions.some(([, , name]) => matches(name))));
         facts.replaceChildren(...summary(shown));
-        columns.replaceChildren(...ORDER.map((reach) => column(shown, reach)));
+        columns.replaceChildren(...ORDER.map((reach) => column(view, shown, reach)));
     };
     label.hidden = foreign.size === 0;
     filter.addEventListener('input', update);
@@ -172,7 +162,7 @@ function sourceLines(file: CoveredFile, source: string, chosen: number): HTMLEle
     return list;
 }
 
-function filePage(file: CoveredFile, line: number): HTMLElement {
+function filePage(view: View, file: CoveredFile): HTMLElement {
     const missing = file.lines.length === 0
         ? 'This program has no line information; build it with -g.'
         : 'The source is missing or over 4 MiB. Run “muster report lcov.info” in its checkout.';
@@ -180,9 +170,9 @@ function filePage(file: CoveredFile, line: number): HTMLElement {
         element('header', '', anchor('back', { code: '', ...listAddress }, '‹ Code coverage'),
                 element('h1', '', file.path), ...summary([file])),
         element('div', 'code-columns', ...ORDER.map((reach) => element('section', KINDS[reach].name,
-            heading([file], reach), itemList(file, reach, 2 * ITEMS_LISTED)))),
+            heading([file], reach), itemList(view, file, reach, 2 * ITEMS_LISTED)))),
         file.source === undefined ? element('p', 'code-tools faint', missing)
-            : sourceLines(file, file.source, line));
+            : sourceLines(file, file.source, view.number('line') ?? 0));
 }
 
 export function hasCodePage(): boolean {
@@ -199,8 +189,7 @@ export async function openCodePage(place: HTMLElement, view: View,
     if (view.signal.aborted)
         return;
     const file = loaded.find(({ path }) => path === view.get('code'));
-    place.replaceChildren(file ? filePage(file, view.number('line') ?? 0)
-        : listPage(loaded, hasRuns, view));
+    place.replaceChildren(file ? filePage(view, file) : listPage(loaded, hasRuns, view));
     scrollTo(0, 0);
     place.querySelector('.code-chosen')?.scrollIntoView({ block: 'center' });
 }

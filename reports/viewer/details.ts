@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The panel beside the list: the chosen event with what led to it; or, if none is chosen, what
  * failed, why that matters, and how to run it again. */
-import { button, element, expand, prose } from './element';
+import type { View } from './address';
+import { button, element, prose } from './element';
 import { eventRow, eventWords } from './event_row';
 import { legend } from './legend';
+import { longList } from './long_list';
 import { payloadPreview, transferFacts } from './message_details';
 import type { Run } from './run_index';
 import type { Moment, Scene } from './scene';
@@ -24,16 +26,10 @@ function section(heading: string, ...content: (Node | string)[]): HTMLElement {
 }
 
 /* Rows of events, of which the rest appears on a click. */
-function rows(scene: Scene, records: number[], shown: number): HTMLElement {
-    const part = (from: number, to: number) =>
-        records.slice(from, to).map((record) => eventRow(scene, record, 1e7));
-    const list = element('div', 'chain', ...part(0, shown));
-    if (records.length > shown) {
-        const more = button('more', () => { expand(more, part(shown, shown + 500)); },
-                            `${String(records.length - shown)} more`);
-        list.append(more);
-    }
-    return list;
+function rows(scene: Scene, view: View, name: string, records: number[],
+              shown: number): HTMLElement {
+    return element('div', 'chain', ...longList(view, `${name}-${String(scene.chosen)}`, records,
+                                               shown, (record) => eventRow(scene, record, 1e7)));
 }
 
 /* A section that appears when its content is ready, if there is any. */
@@ -71,13 +67,13 @@ function activeFaults(run: Run, time: number): HTMLElement[] {
         .map((span) => element('p', 'active', `Active fault: ${span.words ?? ''}`));
 }
 
-function headingAndBody(run: Run, record: number): HTMLElement[] {
+function headingAndBody(run: Run, view: View, record: number): HTMLElement[] {
     const transfer = run.traffic.find((one) => one.record === record);
     const line = run.data.programs?.logs.rows.find((row) => row[0] === record);
     if (transfer?.socket)
         return [element('h3', '', transfer.route), transferFacts(transfer),
             element('p', 'label', transfer.text),
-            lateSection('Payload', payloadPreview(run, transfer))];
+            lateSection('Payload', payloadPreview(run, view, transfer))];
     if (line)
         return [element('h3', '', `Output of ${run.nodeOf(record)}`),
             section(run.data.unusual?.includes(record)
@@ -87,7 +83,7 @@ function headingAndBody(run: Run, record: number): HTMLElement[] {
         lateSection('Call stack', callStack(run, record))];
 }
 
-function describeEvent(scene: Scene, record: number): HTMLElement[] {
+function describeEvent(scene: Scene, view: View, record: number): HTMLElement[] {
     const { run } = scene;
     const before = run.failedAt === null ? 0 : run.failedAt - run.time[record];
     const relation = run.failedAt === null ? ''
@@ -95,7 +91,7 @@ function describeEvent(scene: Scene, record: number): HTMLElement[] {
     const causes = run.causes(record);
     const effects = Array.from(run.effects(record))
         .sort((a, b) => run.weight[b] - run.weight[a] || a - b);
-    const [heading, ...body] = headingAndBody(run, record);
+    const [heading, ...body] = headingAndBody(run, view, record);
     const parts = [
         button('close', () => { scene.choose(-1); }, 'Close'),
         heading,
@@ -103,10 +99,11 @@ function describeEvent(scene: Scene, record: number): HTMLElement[] {
         ...activeFaults(run, run.time[record]),
         ...body,
     ];
-    const chain = [causes.length ? section('Because', rows(scene, causes, CAUSES_SHOWN))
+    const chain = [causes.length
+        ? section('Because', rows(scene, view, 'causes', causes, CAUSES_SHOWN))
         : element('p', 'faint', run.data.programs ? '' : 'Nothing in this run caused it.')];
     if (effects.length)
-        chain.push(section('It led to', rows(scene, effects, EFFECTS_SHOWN)));
+        chain.push(section('It led to', rows(scene, view, 'effects', effects, EFFECTS_SHOWN)));
     const state = lateSection('Node state after this step', stateTable(run, record));
     /* Where there are arrows, the chart already shows the causes. */
     parts.push(...run.data.messages.length ? [state, ...chain] : [...chain, state]);
@@ -118,7 +115,7 @@ function describeEvent(scene: Scene, record: number): HTMLElement[] {
 }
 
 /* A lane at a time: what lasts there, the state of the nodes, and the lane's last events. */
-function describeMoment(scene: Scene, { lane, time }: Moment): HTMLElement[] {
+function describeMoment(scene: Scene, view: View, { lane, time }: Moment): HTMLElement[] {
     const { run } = scene;
     const { name = '', kind } = run.lanes.find(({ id }) => id === lane) ?? {};
     const at = (when: number) => run.timeText(when, 1e9);
@@ -135,7 +132,8 @@ function describeMoment(scene: Scene, { lane, time }: Moment): HTMLElement[] {
         ...spans, ...activeFaults(run, time),
         ...kind === 'member' && time >= run.time[0]
             ? [lateSection('Node state', stateTable(run, run.recordAt(time), lane))] : [],
-        ...last.length ? [section('Last events here', rows(scene, last, EFFECTS_SHOWN))] : []];
+        ...last.length
+            ? [section('Last events here', rows(scene, view, 'last', last, EFFECTS_SHOWN))] : []];
 }
 
 function describeRun(run: Run): HTMLElement[] {
@@ -170,18 +168,19 @@ function describeRun(run: Run): HTMLElement[] {
 export class Details {
     readonly root = element('section', 'details');
 
-    constructor(private readonly scene: Scene) {
+    constructor(private readonly scene: Scene, private readonly view: View) {
         this.root.setAttribute('aria-live', 'polite');
         this.root.tabIndex = -1;
     }
 
     update(): void {
-        const { chosen, moment, run } = this.scene;
+        const { scene, view } = this;
+        const { chosen, moment, run } = scene;
         if (this.root.contains(document.activeElement))
             this.root.focus({ preventScroll: true });
         this.root.classList.toggle('chosen', chosen >= 0 || moment !== null);
-        this.root.replaceChildren(...chosen >= 0 ? describeEvent(this.scene, chosen)
-            : moment ? describeMoment(this.scene, moment) : describeRun(run));
+        this.root.replaceChildren(...chosen >= 0 ? describeEvent(scene, view, chosen)
+            : moment ? describeMoment(scene, view, moment) : describeRun(run));
         this.root.scrollTop = 0;
     }
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A program's message in full. A payload is a string with one character for each byte. */
+import type { View } from './address';
 import { element } from './element';
 import type { Run } from './run_index';
 import { fateText, type Transfer } from './traffic';
@@ -27,7 +28,7 @@ function hexDump(payload: string): string {
     return lines.join('\n');
 }
 
-export async function payloadPreview(run: Run, { record, size }: Transfer):
+export async function payloadPreview(run: Run, view: View, { record, size }: Transfer):
 Promise<HTMLElement | null> {
     if (!size)
         return null;
@@ -35,9 +36,12 @@ Promise<HTMLElement | null> {
     if (!payload)
         return element('p', 'faint', 'Not recorded: the scenario sets trace_payloads to 0.');
     const text = decode(payload).replace(/(?![\t\n]|\r\n)[\p{Cc}\ufffd]/gu, '·');
-    const hex = element('details', '', element('summary', 'faint', 'Hex'),
-                        element('pre', 'hex', hexDump(payload)));
-    hex.open = text.split('·').length > text.length / 4;
+    const summary = element('summary', 'faint', 'Hex');
+    const hex = element('details', '', summary, element('pre', 'hex', hexDump(payload)));
+    const isBinary = text.split('·').length > text.length / 4;
+    hex.open = view.has('hex') ? view.get('hex') === '1' : isBinary;
+    /* `toggle` would also report the line above, which is not the reader's choice. */
+    summary.addEventListener('click', () => { view.set({ hex: hex.open ? '0' : '1' }); });
     const note = payload.length < size
         ? `The first ${String(payload.length)} of ${String(size)} bytes.` : '';
     return element('div', 'payload', element('p', 'faint', note), element('pre', '', text), hex);

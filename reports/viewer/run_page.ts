@@ -65,7 +65,7 @@ export class RunPage {
                                      () => this.chart.scale.left);
         this.list = new EventList(this.scene);
         this.list.onPoint = () => { this.redraw(); };
-        this.details = new Details(this.scene);
+        this.details = new Details(this.scene, view);
         this.search = new Search(this.scene, () => { this.redraw(); });
         this.history = new HistoryView(this.scene, view);
         this.chart.unfolded = view.isOpen('nodes');

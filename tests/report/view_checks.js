@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The page is true, says what the terminal says, keeps its view, and works by keyboard. */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { assertInert, assertSays, press, shows, textOf, viewOf, waitFor } from './report_pages.js';
@@ -274,6 +274,30 @@ export const viewChecks = {
         await page.focus('.tools ::-p-text(All nodes)');
         await press(page, 'Enter');
         assert.ok(await height(await reopen(reports, page)) > 2 * folded);
+    },
+
+    async 'view: a link keeps the hex view of a payload'(reports) {
+        const page = await openHang(reports, '#tab=Network');
+        await page.click('.entry ::-p-text(get)');
+        await (await page.waitForSelector('.payload details:not([open]) summary')).focus();
+        await press(page, 'Enter');
+        const again = await reopen(reports, page);
+        await shows(again, '.payload details[open] .hex', /^0000 {2}67 65 74/);
+        await again.click('.payload summary');
+        await (await reopen(reports, again)).waitForSelector('.payload details:not([open])');
+    },
+
+    async 'view: a link keeps a list as long as it was'(reports) {
+        const unused = Array.from({ length: 12 }, (_, i) => `void unused${i}(void) {}\n`);
+        reports.write('idle.c', `#include <unistd.h>\n${unused.join('')}int main() { pause(); }`);
+        execFileSync('cc', ['-g', 'idle.c', '-o', 'idle'], { cwd: reports.folder });
+        reports.once('idle.html', { 'idle.yaml': `{version: 2, seeds: 1, duration: 1s,
+            cluster: {process: command, nodes: 1, config: {run: [./idle]}}}` },
+        'run', 'idle.yaml', '--code-coverage', 'idle-code');
+        const page = await reports.open('idle.html', { hash: '#code=' });
+        await shows(page, '.never .code-items', /unused7\s*4 more$/);
+        await page.click('.never .more');
+        await shows(await reopen(reports, page), '.never .code-items', /unused11$/);
     },
 
     async 'view: a rare status is not folded away'(reports) {
