@@ -237,24 +237,36 @@ static void add_field(struct translation *t, const struct field *f, json_t *root
         complain_of_value(t, f->part, is_short ? NULL : f->name, value, f->expected);
 }
 
-/* Most health endpoints give a top-level `status` instead of the three parts of the score. */
+/* The status of a part, which may be short for it; null: there is none. */
+static const json_t *status_of(json_t *part)
+{
+    return json_is_object(part) ? find(part, "status") : part;
+}
+
+static bool means(const json_t *status, const char *word)
+{
+    const char *meaning = read_word(status, system_words);
+    return meaning && strcmp(meaning, word) == 0;
+}
+
+/* Most health endpoints give a top-level `status` instead of the three parts of the score. Beside
+ * those it may mean something else, so it only counts if it is worse than the system's. */
 static void add_status(struct translation *t, json_t *root)
 {
     static const struct field status = {NULL, "status", "system", "UP, WARN or DOWN", system_words};
-    if (find(root, "system") || find(root, "circuit_breaker") || find(root, "retry"))
-        return;
-    add_field(t, &status, root);
+    const json_t *top = status_of(root), *system = status_of(find(root, "system"));
+    const bool is_alone =
+        !find(root, "system") && !find(root, "circuit_breaker") && !find(root, "retry");
+    const bool is_worse =
+        means(top, "FAILED") || (means(top, "DEGRADED") && (!system || means(system, "HEALTHY")));
+    add_field(t, is_alone || is_worse ? &status : &fields[0], root);
 }
 
 /* A healthy service that mentions neither a breaker nor retries has none that could fail. */
 static void add_implied_parts(struct translation *t, json_t *root)
 {
-    json_t *system = find(root, "system") ? find(root, "system") : root;
-    const char *word =
-        read_word(json_is_object(system) ? find(system, "status") : system, system_words);
-    if (find(root, "circuit_breaker") || find(root, "retry"))
-        return;
-    if (word && strcmp(word, "HEALTHY") == 0)
+    if (!find(root, "circuit_breaker") && !find(root, "retry") &&
+        means(status_of(find(root, "system") ? find(root, "system") : root), "HEALTHY"))
         muster_text_add(t->out, MUSTER_HEALTH_REST_GOOD);
 }
 
@@ -322,7 +334,7 @@ static void add_encoded_name(struct muster_text *out, const char *name, const ch
 static void add_component(struct translation *t, const char *name, json_t *component)
 {
     char told[NAME_ROOM];
-    json_t *status = json_is_object(component) ? find(component, "status") : component;
+    const json_t *status = status_of(component);
     const char *word = status ? read_word(status, system_words) : UNKNOWN;
     begin_token(t->out, "component.");
     if (copy_name(name, told))
@@ -512,7 +524,7 @@ static void read_anomalies(struct translation *t, const json_t *anomalies)
 static int translate(struct translation *t, json_t *root)
 {
     add_status(t, root);
-    for (size_t i = 0; i < FIELDS; i++)
+    for (size_t i = 1; i < FIELDS; i++)
         add_field(t, &fields[i], root);
     add_implied_parts(t, root);
     check_keys(t, root);

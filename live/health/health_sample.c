@@ -94,9 +94,7 @@ static enum muster_system_status judge_body(struct muster_health_sample *s,
     } else if (strcmp(status, "DEGRADED") == 0) {
         worse = MUSTER_SYSTEM_DEGRADED;
     }
-    if (worse != system && worse == MUSTER_SYSTEM_DEGRADED)
-        degrade(s->text);
-    else if (worse != system)
+    if (worse != system)
         s->text[0] = 0;
     if (!s->why[0])
         (void)snprintf(s->why, sizeof s->why, "%s", why);

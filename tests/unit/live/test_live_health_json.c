@@ -134,6 +134,12 @@ TEST(what_is_clear_is_read)
         {"{\"status\": \"OUT_OF_SERVICE\"}", "system=FAILED"},
         {"{\"status\": \"warn\"}", "system=DEGRADED"},
         {"{\"status\": \"UP\", \"system\": \"FAILED\"}", "system=FAILED"},
+        {"{\"status\": \"DOWN\", \"retry\": \"STABLE\"}", "system=FAILED retry=STABLE"},
+        {"{\"status\": \"warn\", \"retry\": \"STABLE\"}", "system=DEGRADED retry=STABLE"},
+        {"{\"status\": \"DOWN\", \"system\": \"DEGRADED\"}", "system=FAILED"},
+        {"{\"status\": \"warn\", \"system\": \"FAILED\"}", "system=FAILED"},
+        {"{\"status\": \"warn\", \"system\": \"UP\"}",
+         "system=DEGRADED circuit=CLOSED retry=STABLE"},
         {"{\"status\": 7, \"circuit_breaker\": \"OPEN\"}", "circuit=OPEN"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
