@@ -29,6 +29,9 @@ struct request_sample {
     uint32_t node;                    /* MUSTER_ANY: whichever node gets answers */
     uint32_t size;                    /* the answers that a control run must get */
     struct request_rate rate;
+    /* The rate if failures in a row count as one, which does not depend on the phase of a rate
+     * limit: in the sample, and since the last fault. */
+    struct request_rate steadiness, long_steadiness;
     bool has_stopped; /* it ended with nothing but failures */
     bool has_relapsed; /* at any time, a failure has followed an answer */
     bool is_limited;   /* at any time, many have done so in a row, as at a rate limit */

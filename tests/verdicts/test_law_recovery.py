@@ -137,6 +137,17 @@ def test_a_lucky_round_makes_no_retry_storm(store, mode, code, text):
     assert text in store.exits([code], 'run', 's.yaml')
 
 
+@pytest.mark.ci
+@pytest.mark.parametrize('mode, load, code', [
+    ('limits_and_fails', 'commands', 2), ('limits_and_fails', 'set', 2),
+    ('limits_and_holds', 'commands', 0), ('limits_and_holds', 'set', 0),
+    ('limits_and_holds', 'mutex', 0)])
+def test_damage_shows_between_the_refusals_of_a_rate_limit(store, mode, load, code):
+    store.write('s.yaml', scenario_of(mode, load)[1] | {
+        'timeline': [{'at': '5s', 'for': '500ms', 'crash': 'app'}]})
+    assert ('stays degraded' in store.exits([code], 'run', 's.yaml')) == (code == 2)
+
+
 @cells(CORRECT)
 def test_correct_server_passes(store, command, mode, load):
     code, _ = simulate(store, command, mode, load)

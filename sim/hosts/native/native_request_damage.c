@@ -13,9 +13,11 @@
 #define MINUTE       (60 * MUSTER_SECOND)
 #define STORM_LENGTH MINUTE /* of the full load before its sample, or twice `duration` */
 #define IMPATIENCE   6      /* divides that */
+#define BLOCKS_MAX   4      /* of failures that a rate limit alone can put into a sample */
 
 /* Violations where the control has failures too. Under a full load, they come in blocks. */
 static const struct request_gap SMALL = {90, 4}, LARGE = {70, 4};
+static const struct request_gap LASTING = {90, 2}; /* in the sample, after a longer SMALL gap */
 
 static void observe_survey(const void *host, void *ret)
 {
@@ -191,6 +193,16 @@ static void waive(struct native_run *run, uint32_t source)
         x->majority.command[source].fails_without_faults = true;
 }
 
+/* A rate limit refuses requests in blocks, but damage also fails some between those. A sample has
+ * too few answers to prove that, so it only shows that the damage has not ended. */
+static bool fails_below_limit(const struct request_sample *s, const struct request_sample *control)
+{
+    return s->damage == DAMAGE_PARTIAL && control->is_limited &&
+           s->steadiness.requests - s->steadiness.answers > BLOCKS_MAX &&
+           requests_fall_short(s->long_steadiness, control->steadiness, SMALL) &&
+           requests_fall_short(s->steadiness, control->steadiness, LASTING);
+}
+
 static void compare(struct native_run *run, const struct request_survey *survey, uint32_t i,
                     const struct request_sample *control)
 {
@@ -198,7 +210,11 @@ static void compare(struct native_run *run, const struct request_survey *survey,
     /* Only a Lua model knows which of its failures are refusals, such as those of a held lock. */
     const bool may_be_refused =
         i >= REQUEST_COMMANDS && run->scenario->workload->model.kind == MUSTER_MODEL_LUA;
-    if (control->has_stopped || (may_be_refused && control->has_relapsed)) {
+    if (!may_be_refused && fails_below_limit(&survey->sample[i], control)) {
+        violate(run, survey, i, "degraded",
+                "the service stays degraded: requests also fail between the long periods of "
+                "failures that it has without faults");
+    } else if (control->has_stopped || (may_be_refused && control->has_relapsed)) {
         waive(run, i);
         if (late > 0 && control->has_stopped)
             muster_remark(run->world, false, "the control run for %s keeps `exec` entries such as "
@@ -209,8 +225,8 @@ static void compare(struct native_run *run, const struct request_survey *survey,
         report_outage(run, survey, i);
     } else if (control->is_limited) { /* a sample then depends on when the limit's period began */
         muster_remark(run->world, false,
-                      "the share of requests that succeed is not judged, because %s also fails "
-                      "for long periods without faults; at a rate limit, slow down the load",
+                      "the share of requests that succeed is judged only roughly, because %s also "
+                      "fails for long periods without faults; at a rate limit, slow down the load",
                       name_of(run, survey, i));
     } else {
         judge_gap(run, survey, i, control->rate);

@@ -183,6 +183,8 @@ static const char *refusal(bool uses_bad_shard)
 {
     static int updates;
     const double uptime = now() - started_at;
+    const bool is_held = has_restarted && uses_bad_shard && uptime < 300;
+    const bool is_limited = exceeds_rate(), is_failing = has_restarted && updates % 4 == 3;
     const struct {
         const char *mode;
         bool refuses;
@@ -190,15 +192,17 @@ static const char *refusal(bool uses_bad_shard)
     } rules[] = {
         {"read_only", has_restarted, "read-only"},
         {"relapses", has_restarted && updates >= 2, "read-only"},
-        {"fails_share", has_restarted && updates % 4 == 3, "internal error"},
+        {"fails_share", is_failing, "internal error"},
         {"fails_key", has_restarted && uses_bad_shard, "internal error"},
         {"retry_storm", is_overloaded(), "busy"},
         {"warms_up", has_restarted && uptime < 20, "warming up"},
         {"sheds", updates % 4 == 3, "shed"},
         {"fills_up", state.accepted >= 25, "full"},
-        {"limits_rate", exceeds_rate(), "too many requests"},
+        {"limits_rate", is_limited, "too many requests"},
+        {"limits_and_fails", is_limited || is_failing, "refused"},
         /* Holds are not stored, so it waits out any that its predecessor may have granted. */
-        {"holds_items", has_restarted && uses_bad_shard && uptime < 300, "on hold"},
+        {"holds_items", is_held, "on hold"},
+        {"limits_and_holds", is_limited || is_held, "refused"},
     };
     updates++;
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
