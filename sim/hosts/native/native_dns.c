@@ -160,7 +160,8 @@ void native_dns_validate(const struct muster_scenario *s, struct muster_diagnost
     for (uint32_t g = 0; g < s->group_count; g++)
         if (muster_service_group_config(s, g)->network && network_owner(s, g) == MUSTER_ANY)
             muster_refuse(d, muster_service_group_config(s, g)->network->mark,
-                          "'network' names another group, whose own 'network' does not lead back");
+                          "'network' must name another group under 'cluster.groups', whose own "
+                          "'network' does not lead back");
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
         if (e->verb != MUSTER_DO_DNS)
