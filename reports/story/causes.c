@@ -339,8 +339,12 @@ static void add_last_records(struct teller *t)
         add_step(t, failed - 1, "the run ends", "");
     for (size_t i = failed;
          t->story->step_count < few &&
-         (i = muster_trace_find_back(t->trace, &notable, i)) != MUSTER_NO_RECORD;)
-        add_record_step(t, i);
+         (i = muster_trace_find_back(t->trace, &notable, i)) != MUSTER_NO_RECORD;) {
+        const struct muster_record *r = muster_trace_at(t->trace, i);
+        const struct fault *f = r->cause > 0 ? fault_of(t, r) : NULL;
+        if (!f || f->from != r->time) /* else the fault's own step says it */
+            add_record_step(t, i);
+    }
     const size_t details = failure_block_lines(t->trace) > 0 ? 0 : DETAIL_STEPS_MAX;
     for (size_t i = failed; failed > 0 && i < t->trace->count && i < failed + details; i++)
         if (muster_trace_at(t->trace, i)->kind == MUSTER_EVENT_PROPERTY_PRINT)

@@ -64,6 +64,14 @@ class Run(Case):
         self.assertIn("\n        5.000 s  n1 crashes\n", text)
         self.assertNotIn("n1 crashes", self.run_("run", "struck.yaml").stdout)
 
+    def test_a_fault_just_before_a_failure_is_one_step(self):
+        self.write("s.lua", 'local tick = event "tick"\n'
+                   'always("quiet", function(e) return e.event ~= "tick", "a tick" end)\n'
+                   "sleep(1100) tick()")
+        self.write("s.yaml", "{version: 2, seeds: 1, duration: 5s, timeline: [{at: 1s, crash: n1}],"
+                   " cluster: {process: s.lua, nodes: 2}}")
+        self.assertEqual(self.run_("run", "s.yaml", code=1).stdout.count(" s  n1 crashes"), 1)
+
     def test_the_command_it_names_reproduces_it(self):
         os.mkdir(self.path("a b"))
         os.rename(self.path("speak.yaml"), self.path("a b/it's.yaml"))
