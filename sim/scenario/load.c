@@ -162,7 +162,8 @@ const struct muster_field muster_scenario_fields[] = {
           "bytes of each network message of a program that traces keep",
           INTO(muster_scenario, trace_payloads), .usual = 1 << 20, .most = 1 << 24),
     FIELD("lenient", BOOLEAN,
-          "makes `optional` the timeline's default, and ignores unexercised properties",
+          "makes `optional` the timeline's default, and ignores unexercised properties and "
+          "impossible steps of `schedule`",
           INTO(muster_scenario, lenient)),
     FIELD("must_reach", TEXT,
           "properties, and `timeline`, that at least one seed must exercise in virtual time",
