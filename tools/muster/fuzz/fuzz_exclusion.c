@@ -83,6 +83,20 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
             f->debatable.variants |= bit;
 }
 
+/* A stated `concurrency` also applies to the commands, and changes the default of `overlap`. */
+static void print_burst(const struct muster_scenario *s, const char *needs)
+{
+    const struct muster_workload *load = s->workload;
+    const bool has_clients = memchr(load->is_client, true, s->members);
+    const unsigned usual = has_clients ? load->concurrency : MUSTER_COMMAND_COPIES;
+    printf("    it %s a burst of requests; if your system need not survive one, set "
+           "workload: {concurrency: %u%s}\n", needs, usual,
+           load->halves_turns ? ", overlap: true" : "");
+    if (load->command_count > 0 && usual != MUSTER_COMMAND_COPIES)
+        printf("    then also write `concurrency: %d` in each command that states none\n",
+               MUSTER_COMMAND_COPIES);
+}
+
 /* Each line states what the scenario had by default, so that it keeps its other inputs. */
 static void print_extras(const struct muster_scenario *s, uint32_t variants)
 {
@@ -94,9 +108,7 @@ static void print_extras(const struct muster_scenario *s, uint32_t variants)
         printf("    it %s a long outage; if your system need not survive one, set "
                "fuzz: {length: 1ms..%s}\n", needs, length);
     if ((variants & MUSTER_VARIANT_BURST) && s->workload)
-        printf("    it %s a burst of requests; if your system need not survive one, set "
-               "workload: {concurrency: %d}\n", needs,
-               s->workload->write ? 1 : MUSTER_COMMAND_COPIES);
+        print_burst(s, needs);
 }
 
 void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
