@@ -14,7 +14,7 @@ static const char *text_of(struct teller *t, size_t record)
 
 static bool has_lost_leader(const struct teller *t, const struct job *x)
 {
-    for (const struct leadership *l = t->lead; l < t->lead + t->lead_count; l++)
+    for (const struct leadership *l = t->lead; l && l < t->lead + t->lead_count; l++)
         if (l->process == x->process && l->record < x->record && l->to >= x->from &&
             l->to < t->story->ended)
             return true;

@@ -146,7 +146,7 @@ static void add_leaders(struct teller *t)
 static const struct leadership *lead_of(const struct teller *t, const struct muster_span *span)
 {
     const uint32_t holder = muster_trace_at(t->trace, span->record)->process;
-    for (const struct leadership *x = t->lead; x < t->lead + t->lead_count; x++)
+    for (const struct leadership *x = t->lead; x && x < t->lead + t->lead_count; x++)
         if (x->process == holder && x->record > span->record && x->from <= span->to)
             return x;
     return NULL;
