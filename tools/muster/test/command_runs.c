@@ -23,6 +23,8 @@
 #define ROUNDS        256 /* seeds of each case that the workers get at a time */
 #define WHOLE_EVERY   4   /* rounds; the whole command costs as much as all its tests */
 
+extern char **environ;
+
 /* ---- scenarios ---- */
 
 /* The shell may have put a credential into a word. A finding gets it from its variable again. */
