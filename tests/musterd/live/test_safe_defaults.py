@@ -5,6 +5,7 @@ import json
 import os
 import signal
 import stat
+import shlex
 import subprocess
 import time
 from pathlib import Path
@@ -155,8 +156,8 @@ def test_old_recording_of_a_sole_voter_keeps_its_authority(home, redis):
 def test_package_upgrade_runs_the_check_and_succeeds(home, arguments, is_checked):
     script = (ROOT / 'packaging/debian/musterd.postinst').read_text()
     for path, own in (('/usr/bin/musterd', TOOLS['musterd']), ('/etc/muster', home),
-                      ('/run/systemd', home), ('runuser -u muster --', '')):
-        script = script.replace(path, str(own))
+                      ('/run/systemd', home), ('runuser -u muster --', 'env')):
+        script = script.replace(path, shlex.quote(str(own)))
     (home / 'musterd.yaml').write_text(TRIO + HEALTH + "actions: {safe_mode: ['true']}\n")
     done = subprocess.run(['sh', '-c', script, 'postinst', *arguments], capture_output=True,
                           text=True, timeout=PATIENCE, check=True)
