@@ -29,7 +29,7 @@ CI = {('run', 'fails_share', 'kv'), ('run', 'sheds', 'commands'),
       ('run', 'limits_rate', 'mutex'), ('run', 'limits_rate', 'commands'),
       ('run', 'sheds', 'write'),
       ('fuzz', 'relapses', 'register'), ('fuzz', 'fails_key', 'transactions'),
-      ('fuzz', 'holds_items', 'kv'), ('fuzz', 'fills_up', 'queue')}
+      ('fuzz', 'sheds', 'queue'), ('fuzz', 'holds_items', 'kv'), ('fuzz', 'fills_up', 'queue')}
 RUNS_TO_FIND, RUNS_TO_PASS = 8, 6
 
 
@@ -97,9 +97,12 @@ def scenario_of(mode, load):
     if (mode, load) == ('follower', 'commands'):
         # A command that never succeeds on one of its nodes gets a warning, which fails `--strict`.
         groups['c3']['env'] = {'SERVER': 'follower', 'SECOND_SERVER': 'app'}
+    workload = workload_of(load, list(clients))
+    if load == 'mutex' and mode in ('fills_up', 'limits_rate'):
+        workload['expects_errors'] = True  # a client repeats a refused `release`, so most do fail
     return servers, {'version': 2, 'seeds': 1, 'duration': '16s', 'recovery': True,
                      'cluster': {'process': 'command', 'groups': groups},
-                     'workload': workload_of(load, list(clients))}
+                     'workload': workload}
 
 
 def simulate(store, command, mode, load):

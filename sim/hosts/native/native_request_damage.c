@@ -133,13 +133,32 @@ static void report_outage(struct native_run *run, const struct request_survey *s
     violate(run, survey, i, "outage", claim);
 }
 
+/* How many more requests have failed than at the usual rate, in thousandths. */
+static int64_t extra_failures(struct request_rate rate, struct request_rate usual)
+{
+    if (usual.requests == 0)
+        return 0;
+    return (int64_t)(1000 * rate.requests * usual.answers / usual.requests) -
+           (int64_t)(1000 * rate.answers);
+}
+
+/* A server that refuses every nth request may hit one client for long, and spare the others. */
+static bool have_failures_moved(const struct request_sample *s, const struct request_sample *usual)
+{
+    return -2 * extra_failures(s->elsewhere, usual->elsewhere) >
+           extra_failures(s->rate, usual->rate);
+}
+
 /* A gap is certain if the control has no failure, and otherwise a matter of statistics. */
 static void judge_gap(struct native_run *run, const struct request_survey *survey, uint32_t i,
-                      struct request_rate usual)
+                      const struct request_sample *control)
 {
     const struct request_sample *s = &survey->sample[i];
+    const struct request_rate usual = control->rate;
     const bool is_storm = s->damage == DAMAGE_UNDER_LOAD;
     char claim[192];
+    if (have_failures_moved(s, control))
+        return;
     if ((!is_storm && usual.answers == usual.requests) ||
         requests_fall_short(s->rate, usual, is_storm ? LARGE : SMALL)) {
         (void)snprintf(claim, sizeof claim,
@@ -229,7 +248,7 @@ static void compare(struct native_run *run, const struct request_survey *survey,
                       "fails for long periods without faults; at a rate limit, slow down the load",
                       name_of(run, survey, i));
     } else {
-        judge_gap(run, survey, i, control->rate);
+        judge_gap(run, survey, i, control);
     }
 }
 
@@ -332,7 +351,7 @@ static bool judge_storm(struct native_run *run, const struct request_survey **pa
     for (uint32_t i = 0; usual && i < REQUEST_SOURCES; i++)
         if (loaded->sample[i].damage != DAMAGE_NONE &&
             (*paused)->sample[i].damage == DAMAGE_UNDER_LOAD)
-            judge_gap(run, loaded, i, usual->sample[i].rate);
+            judge_gap(run, loaded, i, &usual->sample[i]);
     run->world->recovery->gave_up_early |=
         run->scenario->is_impatient && run->world->recovery->is_degraded;
     return true;
