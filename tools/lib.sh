@@ -31,6 +31,11 @@ LINT_PACKAGES="flake8 mypy shellcheck lua-check python3-pytest python3-redis pyt
 # shellcheck disable=SC2034
 SLOW_TEST_PACKAGES="skopeo umoci mariadb-server python3-pymysql \
 python3-psycopg2 valgrind"
+# An installation changes the host's libraries, and so the programs of a test that is running.
+# shellcheck disable=SC2034
+RELEASE_TEST_PACKAGES="maven build-essential debhelper git lintian mmdebstrap python3-venv zstd \
+qemu-system-x86 qemu-system-arm qemu-user gcc-aarch64-linux-gnu libc6-dev-arm64-cross \
+python3-lmdb python3-plyvel slurmctld slurmd slurm-client munge golang-go delve ruby"
 # Packages are built with Debian's own toolchain, as debuild does: their dependencies, their license
 # notices and their reproducibility rest on dpkg knowing every file that goes into them.
 # shellcheck disable=SC2034
