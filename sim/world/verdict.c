@@ -199,7 +199,8 @@ struct muster_hidden_failures muster_world_hidden_failures(struct muster_world *
     return found;
 }
 
-/* All final checks come first, so that an unexercised property hides no violation. */
+/* All final checks come first, so that neither an unexercised property nor one that has reached a
+ * limit hides a violation. */
 static void finish_properties(struct muster_world *w)
 {
     const bool had_failed = w->failed;
@@ -207,10 +208,20 @@ static void finish_properties(struct muster_world *w)
     const uint32_t hidden = first.from > 0 ? index_of(w, first.property) : w->use_count;
     if (hidden < w->use_count && !had_failed)
         end_property_alone(w, hidden);
-    for (uint32_t i = 0; i < w->use_count && !w->failed; i++)
+    struct muster_verdict undecided = {0};
+    for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
         if (i != hidden)
             end_property(w, i);
+        if (w->failed && w->verdict.cause == MUSTER_CAUSE_LIMIT) {
+            undecided = undecided.property ? undecided : w->verdict;
+            w->failed = false;
+        }
+    }
     recovery_wait_finish(w);
+    if (!w->failed && undecided.property) {
+        w->verdict = undecided;
+        w->failed = true;
+    }
     if (w->failed && !had_failed)
         recovery_wait_add_caveat(w);
     for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {

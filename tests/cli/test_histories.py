@@ -159,6 +159,13 @@ class Workloads(Case):
         self.assertIn("linearizability is unknown",
                       self.play("register", keys=", clients: all, steps: 5", code=2))
 
+    def test_an_undecided_history_hides_no_other_failure(self):
+        script = ('recovers_when("arrives", function() return false end)\n'
+                  'config = {bug = "none"}' + CLIENT)
+        fault = "recovery: true\ntimeline: [{at: 1s, pause: n2, for: 300ms}]"
+        self.assertIn("recovery not met", self.play("register", keys=", clients: all, steps: 5",
+                                                    more=fault, script=script, code=2))
+
     def test_what_was_never_checked_is_reported(self):
         keys = ", clients: all, operations: {read: 1, write: 1}"
         for f in "read", "write":
