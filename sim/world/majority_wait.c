@@ -482,7 +482,7 @@ static const char *find_lacking_command(const struct muster_world *w)
 
 static void end(void *self, struct muster_world *w)
 {
-    const struct recovery_wait *x = w->recovery;
+    struct recovery_wait *x = w->recovery;
     char text[RECOVERY_TEXT_SIZE];
     (void)self;
     if (!x || !x->majority.was_demanded)
@@ -495,8 +495,12 @@ static void end(void *self, struct muster_world *w)
     const struct muster_evidence *e =
         EVIDENCE(NO_PROGRESS, .detail = x->majority.lack, .quote = command,
                  .subject = x->majority.is_half_connected ? "half_connected" : NULL);
-    if (x->majority.failure[0])
-        recovery_wait_defer(w, &muster_majority_property, e, text);
+    if (!x->majority.failure[0])
+        return;
+    /* Requests were sampled only later, once the nodes were back. */
+    if (x->is_degraded && x->deferred.property == &muster_recovery_property)
+        x->deferred.property = NULL;
+    recovery_wait_defer(w, &muster_majority_property, e, text);
 }
 
 const struct muster_property muster_majority_property = {
