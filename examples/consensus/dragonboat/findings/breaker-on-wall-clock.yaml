@@ -1,4 +1,4 @@
-# The connections of the leader, n2, are reset. While its circuit breakers are open, its wall clock
+# The connections of the leader are reset. While its circuit breakers are open, its wall clock
 # steps back, and so they stay open for an hour.
 version: 2
 include: ../scenario.yaml
@@ -8,6 +8,6 @@ parameters:
 workload: {vary: false}
 timeline:
   - {at: 3s, reset: all}
-  - {at: 3.25s, clock: n2, which: wall, step: -1h}
+  - {at: 3.25s, clock: leader, which: wall, step: -1h}
 lenient: true
 expect_failure: recovery

@@ -1,7 +1,7 @@
 # What follows from ../known/entry-in-foreign-term.yaml if the run continues.
 version: 2
 include: ../scenario.yaml
-seeds: 22..39
+seeds: 1..40  # about one in ten fails, and which ones depends on the Go release
 parameters:
   known_breaks: all
   request: '{f = "write", key = "k1", value = id}'
