@@ -4,7 +4,7 @@ version: 2
 include:
   - ../../../../examples/consensus/hashicorp-raft/scenario.yaml
   - ../scripted-requests.inc.yaml
-seeds: 2..9
+seeds: 2..40
 parameters:
   requests: n <= 40 and write(id)
 cluster:
