@@ -14,6 +14,7 @@ struct leader {
     muster_time started_at;
     uint32_t failures;
     muster_time restart_at;
+    muster_time stalled_at; /* 0: it has not */
     uint32_t renewals;  /* since a start is due */
     bool may_hand_over; /* a handover may be under way, so no start is due */
 };
@@ -87,6 +88,9 @@ HANDLER(on_renewed, struct leader, l)
         return;
     if (l->may_hand_over || clock_of(w, r) < l->restart_at)
         return;
+    /* After a stall it may act only once a renewal that it has begun since then is confirmed. */
+    if (l->stalled_at > 0 && r->lease_extended.until < l->stalled_at + config_of(w, r)->lease_ttl)
+        return;
     JUDGE(w, r, ++l->renewals <= RENEWALS_MAX,
           "has renewed epoch " U64 " %u times without starting its program", o->epoch,
           (unsigned)l->renewals);
@@ -100,7 +104,12 @@ HANDLER(on_started, const struct leader, l)
 }
 
 HANDLER_DOES(on_handover, struct leader, l, l->may_hand_over = true)
-HANDLER_DOES(on_stalled, struct leader, l, l->renewals = 0)
+
+HANDLER(on_stalled, struct leader, l)
+{
+    l->renewals = 0;
+    l->stalled_at = clock_of(w, r);
+}
 
 HANDLER(on_fired, void, none)
 {
