@@ -108,7 +108,7 @@ static inline struct muster_keyspace_entry *muster_entry(const struct muster_key
         at = k->segment_at[segment];
         n -= UINT32_C(1) << segment;
     }
-    return (struct muster_keyspace_entry *)((uintptr_t)k->block + at) + n;
+    return (struct muster_keyspace_entry *)((uintptr_t)k->block + (uintptr_t)at) + n;
 }
 
 /* Entry by number; 1 <= n <= muster_keyspace_last(). May be a free one. */

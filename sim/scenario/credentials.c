@@ -296,7 +296,8 @@ static const char *element_text(const struct credential_search *x, const char *n
         struct muster_escape e = muster_escape_read(at, (size_t)(end - at));
         if (*at != '&' || e.size == 0)
             e = (struct muster_escape){1, 1, {*at}};
-        to = mempcpy(to, e.bytes, e.length);
+        memcpy(to, e.bytes, e.length);
+        to += e.length;
         at += e.size;
     }
     return value;

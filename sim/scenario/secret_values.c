@@ -9,12 +9,13 @@
 #include "sim/scenario/document_parts.h"
 
 #include <string.h>
-#include <unistd.h>
 
 #define OPENING MUSTER_SECRET_PLACEHOLDER
 #define CLOSING ">>"
 #define IN_FILE " in " /* between the path and a file of --with */
 #define LISTED  OPENING "cluster.secrets."
+
+extern char **environ;
 
 static bool starts_with(const char *text, const char *prefix)
 {

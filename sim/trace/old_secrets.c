@@ -103,10 +103,15 @@ static bool is_or_locates(const struct muster_source *a, const struct muster_sou
     return strcmp(name, b->path) == 0;
 }
 
+static bool precedes_0_10(const char *version)
+{
+    return strlen(version) < strlen("0.10") || (version[0] == '0' && version[3] == '.');
+}
+
 struct muster_trace *muster_trace_migrate_secrets(struct muster_trace *t,
                                                   struct muster_diagnostics *d)
 {
-    if (!t || strverscmp(t->version, "0.10.0") >= 0 || muster_trace_is_recording(t))
+    if (!t || !precedes_0_10(t->version) || muster_trace_is_recording(t))
         return t;
     struct muster_memory m = {0};
     struct muster_sources sources = {0};

@@ -65,7 +65,7 @@ def test_unit_tests_of_the_core_pass(tmp_path):
     configure(tmp_path, SYSTEM_GCC)  # for its generated header
     subprocess.run([SYSTEM_GCC, *FLAGS, '-std=c2x', '-D_GNU_SOURCE', f'-I{ROOT}', f'-I{tmp_path}',
                     *ROOT.glob('core/**/*.c'), Path(__file__).with_name('small_cmocka.c'),
-                    ROOT / 'tests/lib/unit_test.c', ROOT / 'tests/lib/scripted_node.c',
+                    ROOT / 'tests/lib/unit_test.c', *ROOT.glob('tests/lib/scripted_node*.c'),
                     *(ROOT / f'tests/unit/core/test_{name}.c' for name in UNIT_TESTS),
                     '-o', tmp_path / 'unit_core'], check=True)
     for name in UNIT_TESTS:

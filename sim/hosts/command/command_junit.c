@@ -5,6 +5,7 @@
 #include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/command/test_outcome.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #define NAME_SIZE (2 * (size_t)SERVICE_TEST_NAME_SIZE)
