@@ -59,10 +59,11 @@ class Determinism(unittest.TestCase):
         print(f'{max(hashes.values())} of {count} agree', end=' ', file=sys.stderr)
         self.assertEqual(len(hashes), 1, hashes)
 
-    def worker(self, *command):
+    def worker(self, *command, **keys):
         scenario = self.workers / 'scenario.yaml'
         scenario.write_text(json.dumps({'version': 2, 'include': 'workers.inc.yaml',
-                                        'cluster': {'config': {'run': command}}}, default=str))
+                                        'cluster': {'config': {'run': command, **keys}}},
+                                       default=str))
         self.assert_repeats(scenario)
 
     def example(self, name):
@@ -89,7 +90,7 @@ class Determinism(unittest.TestCase):
 
     def test_java(self):
         subprocess.run(['javac', self.workers / 'Worker.java'], check=True)
-        self.worker('java', 'Worker')
+        self.worker(shutil.which('java'), 'Worker')
 
     def test_etcd(self):
         self.example('etcd-election')
@@ -111,4 +112,4 @@ class Determinism(unittest.TestCase):
         shared.mkdir()
         shared.chmod(0o777)
         with self.assertRaisesRegex(AssertionError, '!= 1 : Counter'):
-            self.worker('sh', '-c', f'mkdir {shared}/first; exec python3 threads.py')
+            self.worker('sh', '-c', f'mkdir {shared}/first; exec python3 threads.py', root='shared')

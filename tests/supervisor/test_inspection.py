@@ -188,6 +188,7 @@ class Languages(Unprivileged):
         (self.work / 'App.java').write_text('class App { public static void main(String[] a) '
                                             'throws Exception { Thread.sleep(99000); } }')
         subprocess.run(['javac', self.work / 'App.java'], check=True)
+        (self.bin / 'java').symlink_to(shutil.which('java'))
         self.scenario('java', 'App')
         self.follow('Java')
 
