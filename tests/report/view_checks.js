@@ -278,7 +278,7 @@ export const viewChecks = {
 
     async 'view: a link keeps the hex view of a payload'(reports) {
         const page = await openHang(reports, '#tab=Network');
-        await page.click('.entry ::-p-text(get)');
+        await page.$$eval('.entry', (all) => all.find((one) => /get/.test(one.innerText)).click());
         await (await page.waitForSelector('.payload details:not([open]) summary')).focus();
         await press(page, 'Enter');
         const again = await reopen(reports, page);
