@@ -15,7 +15,7 @@
 
 static uint32_t *slots_of(const struct muster_keyspace *k)
 {
-    return (uint32_t *)((uintptr_t)k->block + k->slots_at);
+    return (uint32_t *)((uintptr_t)k->block + (uintptr_t)k->slots_at);
 }
 
 static uint8_t *record(const struct muster_keyspace *k, uint32_t at)

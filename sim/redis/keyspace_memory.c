@@ -54,7 +54,7 @@ struct muster_keyspace *muster_keyspace_create(struct muster_arena *a,
 
 static uint8_t *part_at(const struct muster_keyspace *k, uint64_t offset)
 {
-    return (uint8_t *)((uintptr_t)k->block + offset);
+    return (uint8_t *)((uintptr_t)k->block + (uintptr_t)offset);
 }
 
 /* Move the part at offset *at, of which `used` bytes matter, to `size` new bytes. */
