@@ -103,7 +103,8 @@ def test_finding_that_needs_a_burst_says_how_to_exclude_it(project, shrink_time)
 def test_the_advice_against_bursts_keeps_overlapping_writes(project):
     items = {'write': './p 10.0.0.1 && echo $ID >>$MUSTER_STATE/all', 'clients': ['client'],
              'read': 'cat $MUSTER_STATE/all', 'every': '1s', 'overlap': True}
-    write(project, 'served < 20', {'concurrency': 1}, items, fuzz={'nodes': ['app']})
+    write(project, 'served < 20', {'concurrency': 1}, items, **{'finally': [REQUEST]},
+          fuzz={'nodes': ['app'], 'length': '1ms..5s'})
     output = project.fails(*fuzz(14, '--fail-fast'))
     assert 'set workload: {concurrency: 2, overlap: true}' in output
 
