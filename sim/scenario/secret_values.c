@@ -9,13 +9,16 @@
 #include "sim/scenario/document_parts.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #define OPENING MUSTER_SECRET_PLACEHOLDER
 #define CLOSING ">>"
 #define IN_FILE " in " /* between the path and a file of --with */
 #define LISTED  OPENING "cluster.secrets."
 
+#ifndef __linux__
 extern char **environ;
+#endif
 
 static bool starts_with(const char *text, const char *prefix)
 {

@@ -87,7 +87,9 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
 static void print_burst(const struct muster_scenario *s, const char *needs)
 {
     const struct muster_workload *load = s->workload;
-    const bool has_clients = memchr(load->is_client, true, s->members);
+    bool has_clients = false;
+    for (uint32_t p = 0; p < s->members; p++)
+        has_clients |= load->is_client[p];
     const unsigned usual = has_clients ? load->concurrency : MUSTER_COMMAND_COPIES;
     printf("    it %s a burst of requests; if your system need not survive one, set "
            "workload: {concurrency: %u%s}\n", needs, usual,

@@ -23,7 +23,9 @@
 #define ROUNDS        256 /* seeds of each case that the workers get at a time */
 #define WHOLE_EVERY   4   /* rounds; the whole command costs as much as all its tests */
 
+#ifndef __linux__
 extern char **environ;
+#endif
 
 /* ---- scenarios ---- */
 
