@@ -29,6 +29,8 @@ static void write_again(const struct muster_trace *t, const char *text, size_t s
     static struct muster_diagnostics d;
     const char *header = memchr(text, '{', size); /* blank lines may come first */
     const char *header_end = memchr(header, '\n', size - (size_t)(header - text));
+    if (!header_end) /* the trace has no records */
+        return;
     size_t used = (size_t)(header_end - text) + 1, room = used;
     for (size_t i = 0; i < t->count; i++)
         room += line_bound(t, &t->records[i]);

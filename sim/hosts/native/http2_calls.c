@@ -134,10 +134,10 @@ static void name_block(struct http2_calls *x, struct muster_text *name)
 /* Leaves only the frame's fragment of the headers in the block. */
 static void trim_fragment(struct http2_calls *x, const struct frame *f)
 {
-    uint8_t *at = (uint8_t *)x->block.at + x->frame_start;
     const size_t size = x->block.used - x->frame_start;
     if (f->type != NGHTTP2_HEADERS || size == 0)
         return;
+    uint8_t *at = (uint8_t *)x->block.at + x->frame_start;
     const bool is_padded = f->flags & NGHTTP2_FLAG_PADDED;
     const size_t before = is_padded + ((f->flags & NGHTTP2_FLAG_PRIORITY) ? PRIORITY_SIZE : 0);
     const size_t kept = muster_time_since(size, before + (is_padded ? at[0] : 0));
