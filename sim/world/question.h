@@ -12,6 +12,8 @@ enum muster_topic {
     MUSTER_ASK_WITHOUT_FINALS,    /* would requests recover without the final checks? */
     MUSTER_ASK_REQUESTS_CONTROL,  /* do they fail without faults, too? */
     MUSTER_ASK_ROUNDS_CONTROL,    /* likewise, for what MUSTER_ASK_LONGER_ROUNDS has seen */
+    MUSTER_ASK_LIGHT_LOAD,        /* do they fail in short rounds, below any rate limit? */
+    MUSTER_ASK_LIGHT_CONTROL,     /* and without faults? */
     MUSTER_ASK_FULL_LOAD,         /* how many succeed if the load goes on? */
     MUSTER_ASK_FULL_LOAD_CONTROL, /* and without faults? */
     MUSTER_ASK_LONGER_ROUNDS,     /* did the round after a pause work only by chance? */

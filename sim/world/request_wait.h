@@ -30,9 +30,6 @@ struct request_sample {
     uint32_t size;                    /* the answers that a control run must get */
     struct request_rate rate;
     struct request_rate elsewhere; /* that of the nodes that the sample leaves out */
-    /* The rate if failures in a row count as one, which does not depend on the phase of a rate
-     * limit: in the sample, and since the last fault. */
-    struct request_rate steadiness, long_steadiness;
     bool has_stopped; /* it ended with nothing but failures */
     bool has_relapsed; /* at any time, a failure has followed an answer */
     bool is_limited;   /* at any time, many have done so in a row, as at a rate limit */

@@ -89,7 +89,6 @@ static void add(struct request_tally *t, const struct request_row *r)
     if (t->relapses > 0 && t->streak > t->longest_gap)
         t->longest_gap = t->streak;
     t->relapses += t->answers > 0;
-    t->outages += t->streak > 0;
     t->streak = 0;
     t->failure_streak++;
     if (t->answers > 0 && t->failure_streak > t->longest_outage)

@@ -37,7 +37,6 @@ struct request_tally {
     uint32_t relapses;       /* failures after the first answer */
     uint32_t streak;         /* answers after the last failure */
     uint32_t failure_streak; /* failures after the last answer */
-    uint32_t outages;        /* relapses that follow an answer at once */
     uint32_t longest_outage; /* the most relapses in a row */
     uint32_t longest_gap;    /* the most answers between two relapses */
     uint32_t answering_node; /* that sent the last request with an answer */

@@ -140,11 +140,10 @@ def test_a_lucky_round_makes_no_retry_storm(store, mode, code, text):
     assert text in store.exits([code], 'run', 's.yaml')
 
 
-@pytest.mark.ci
-@pytest.mark.parametrize('mode, load, code', [
-    ('limits_and_fails', 'commands', 2), ('limits_and_fails', 'set', 2),
-    ('limits_and_holds', 'commands', 0), ('limits_and_holds', 'set', 0),
-    ('limits_and_holds', 'mutex', 0)])
+@pytest.mark.parametrize('mode, code', [('limits_and_fails', 2), ('limits_and_holds', 0)])
+@pytest.mark.parametrize('load', [
+    pytest.param(load, marks=pytest.mark.ci if load in ('set', 'mutex') else pytest.mark.slow)
+    for load in LOADS if load != 'lua'])
 def test_damage_shows_between_the_refusals_of_a_rate_limit(store, mode, load, code):
     store.write('s.yaml', scenario_of(mode, load)[1] | {
         'timeline': [{'at': '5s', 'for': '500ms', 'crash': 'app'}]})

@@ -13,11 +13,10 @@
 #define MINUTE       (60 * MUSTER_SECOND)
 #define STORM_LENGTH MINUTE /* of the full load before its sample, or twice `duration` */
 #define IMPATIENCE   6      /* divides that */
-#define BLOCKS_MAX   4      /* of failures that a rate limit alone can put into a sample */
+#define STRAYS_MAX   4      /* failures that a rate limit may by chance put into a light sample */
 
 /* Violations where the control has failures too. Under a full load, they come in blocks. */
 static const struct request_gap SMALL = {90, 4}, LARGE = {70, 4};
-static const struct request_gap LASTING = {90, 2}; /* in the sample, after a longer SMALL gap */
 
 static void observe_survey(const void *host, void *ret)
 {
@@ -212,28 +211,64 @@ static void waive(struct native_run *run, uint32_t source)
         x->majority.command[source].fails_without_faults = true;
 }
 
-/* A rate limit refuses requests in blocks, but damage also fails some between those. A sample has
- * too few answers to prove that, so it only shows that the damage has not ended. */
-static bool fails_below_limit(const struct request_sample *s, const struct request_sample *control)
+/* Only a Lua model knows which of its failures are refusals, such as those of a held lock. */
+static bool may_be_refused(const struct native_run *run, uint32_t source)
 {
-    return s->damage == DAMAGE_PARTIAL && control->is_limited &&
-           s->steadiness.requests - s->steadiness.answers > BLOCKS_MAX &&
-           requests_fall_short(s->long_steadiness, control->steadiness, SMALL) &&
-           requests_fall_short(s->steadiness, control->steadiness, LASTING);
+    return source >= REQUEST_COMMANDS && run->scenario->workload->model.kind == MUSTER_MODEL_LUA;
+}
+
+static bool fails_often(const struct request_sample *s)
+{
+    return s->damage != DAMAGE_NONE && s->rate.requests - s->rate.answers > STRAYS_MAX;
+}
+
+/* At a rate limit, a sample shows mostly when the limit's period began. Compare such sources under
+ * a light load. Returns false while a question is open, as those below that return a bool do. */
+static bool judge_below_limit(struct native_run *run, const struct request_survey *survey,
+                              const struct request_survey *control)
+{
+    struct request_survey limited = *survey;
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++) {
+        const struct request_sample *s = &survey->sample[i], *usual = &control->sample[i];
+        if (!usual->is_limited || s->rate.answers + usual->rate.answers == 0 ||
+            may_be_refused(run, i))
+            limited.sample[i].damage = DAMAGE_NONE;
+    }
+    if (!has_damage(&limited, DAMAGE_PARTIAL, DAMAGE_PARTIAL))
+        return true;
+    struct muster_question ask = {MUSTER_ASK_LIGHT_LOAD, *run->scenario};
+    ask.scenario.final_count = ask.scenario.expect_count = 0;
+    const struct muster_question *q = order(run, ask, &limited, DAMAGE_PARTIAL, DAMAGE_PARTIAL);
+    const struct request_survey *light = q ? result_of(q) : NULL;
+    bool has_failures = false;
+    for (uint32_t i = 0; light && i < REQUEST_SOURCES; i++)
+        has_failures |= fails_often(&light->sample[i]);
+    if (has_failures) {
+        ask = (struct muster_question){MUSTER_ASK_LIGHT_CONTROL,
+                                       muster_without_faults(run->scenario, &run->memory)};
+        q = order(run, ask, &limited, DAMAGE_PARTIAL, DAMAGE_PARTIAL);
+    }
+    if (!q)
+        return false;
+    const struct request_survey *usual = result_of(q);
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++) {
+        if (limited.sample[i].damage != DAMAGE_PARTIAL || q->answer == MUSTER_SKIPPED)
+            continue;
+        if (!usual) {
+            report_unjudged(run, survey, i, "with a lighter load", q);
+        } else if (fails_often(&light->sample[i]) && !usual->sample[i].has_stopped) {
+            limited.sample[i] = light->sample[i];
+            judge_gap(run, &limited, i, &usual->sample[i]);
+        }
+    }
+    return true;
 }
 
 static void compare(struct native_run *run, const struct request_survey *survey, uint32_t i,
                     const struct request_sample *control)
 {
     const uint32_t late = run->world->recovery->late_command;
-    /* Only a Lua model knows which of its failures are refusals, such as those of a held lock. */
-    const bool may_be_refused =
-        i >= REQUEST_COMMANDS && run->scenario->workload->model.kind == MUSTER_MODEL_LUA;
-    if (!may_be_refused && fails_below_limit(&survey->sample[i], control)) {
-        violate(run, survey, i, "degraded",
-                "the service stays degraded: requests also fail between the long periods of "
-                "failures that it has without faults");
-    } else if (control->has_stopped || (may_be_refused && control->has_relapsed)) {
+    if (control->has_stopped || (may_be_refused(run, i) && control->has_relapsed)) {
         waive(run, i);
         if (late > 0 && control->has_stopped)
             muster_remark(run->world, false, "the control run for %s keeps `exec` entries such as "
@@ -242,17 +277,18 @@ static void compare(struct native_run *run, const struct request_survey *survey,
                           run->scenario->timeline[late - 1].text);
     } else if (survey->sample[i].damage == DAMAGE_TOTAL) {
         report_outage(run, survey, i);
-    } else if (control->is_limited) { /* a sample then depends on when the limit's period began */
-        muster_remark(run->world, false,
-                      "the share of requests that succeed is judged only roughly, because %s also "
-                      "fails for long periods without faults; at a rate limit, slow down the load",
-                      name_of(run, survey, i));
+    } else if (control->is_limited) {
+        if (!run->world->recovery->is_degraded)
+            muster_remark(run->world, false,
+                          "the share of requests that succeed is judged only roughly, because %s "
+                          "also fails for long periods without faults; at a rate limit, slow down "
+                          "the load",
+                          name_of(run, survey, i));
     } else {
         judge_gap(run, survey, i, control);
     }
 }
 
-/* Returns false while a question is open, as those below do. */
 static bool judge_damage(struct native_run *run, enum muster_topic topic,
                          const struct request_survey *survey)
 {
@@ -268,6 +304,8 @@ static bool judge_damage(struct native_run *run, enum muster_topic topic,
     if (!q)
         return false;
     const struct request_survey *control = result_of(q);
+    if (control && !judge_below_limit(run, survey, control))
+        return false;
     if (!control && q->answer != MUSTER_SKIPPED)
         muster_remark(run->world, false, "the workload could not be checked without faults, "
                                          "because that run fails: %s",
