@@ -277,7 +277,8 @@ static bool follow(struct trail *x, struct muster_named_id id)
 static bool follow_any(struct trail *x, const char *words, const char *wanted)
 {
     struct muster_named_id id;
-    for (size_t at = 0, tried = 0; tried < IDS_MAX && muster_id_next(words, &at, &id, x->memory);) {
+    struct muster_id_cursor at = {0};
+    for (size_t tried = 0; tried < IDS_MAX && muster_id_next(words, &at, &id, x->memory);) {
         bool is_skipped = wanted && strcmp(id.text, wanted) != 0;
         for (uint32_t node = 0; node < x->trace->members; node++)
             is_skipped |= strcmp(id.text, x->trace->names[node]) == 0;

@@ -136,7 +136,8 @@ def write_orders(project, form, complaint):
           **{'finally': [command(project, 'shop', check)]})
 
 
-@pytest.mark.parametrize('form, name', [('c0ffee-%04d', 'c0ffee-0002'), ('%d', 'order 2')])
+@pytest.mark.parametrize('form, name', [('c0ffee-%04d', 'c0ffee-0002'), ('%d', 'order 2'),
+                                        ('café4%dx', 'café42x'), ('注文%04d', '注文0002')])
 def test_an_id_in_a_check_is_followed_to_its_fault(project, form, name):
     write_orders(project, form, 'after 300s, n1 has left order $id open')
     for said in project.fails('run', 's.yaml'), campaign(project):
@@ -144,6 +145,13 @@ def test_an_id_in_a_check_is_followed_to_its_fault(project, form, name):
         assert way_of(name, said) == [
             f'shop → queue: put order {id_}', f'queue → worker: order {id_}',
             f'worker | working on order {id_}', '-- worker crashes, until 1.600 s']
+
+
+@pytest.mark.parametrize('form, complaint, name', [('café4%dx', '“${id}”…', 'café42x'),
+                                                   ('ord1%d', '订单${id}丢失', 'ord12')])
+def test_an_id_is_found_between_other_characters(project, form, complaint, name):
+    write_orders(project, form, complaint)
+    assert len(way_of(name, project.fails('run', 's.yaml'))) == 4
 
 
 @pytest.mark.parametrize('complaint', ['expected 2, but got 1', 'order 9 or c0ffee is open'])
