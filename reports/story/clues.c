@@ -110,6 +110,19 @@ static void see_nodes(struct clues *x, enum topic topic, const char *const *sent
             see_sentence(x, topic, node, sentences[node]);
 }
 
+/* A suspect may be one of many files that a program writes in the same way. */
+static const char *describe_damage(struct clues *x, const struct muster_damaged_file *f,
+                                   bool is_confirmed)
+{
+    const uint32_t alike = is_confirmed ? 0 : muster_damaged_files_alike(x->trace, f, x->memory);
+    const char *text =
+        TEXT(x, "%s: on %s, %s", is_confirmed ? "cause" : "unconfirmed suspect",
+             x->trace->names[f->node], muster_damage_words(muster_text_bytes(f->text), x->memory));
+    return alike == 0 ? text
+                      : TEXT(x, "%s; %" PRIu32 " other %s the same damage", text, alike,
+                             alike == 1 ? "file there has" : "files there have");
+}
+
 /* If a program exits for lack of its dependency, only its own files can share the blame. */
 static void see_damage(struct clues *x)
 {
@@ -124,8 +137,7 @@ static void see_damage(struct clues *x)
             see_sentence(x, FIX, 0, fix);
         if (is_confirmed || !exited || f->node == exited->node)
             see_sentence(x, is_confirmed ? CAUSE : DAMAGE, f->node,
-                         TEXT(x, "%s: on %s, %s", is_confirmed ? "cause" : "unconfirmed suspect",
-                              x->trace->names[f->node], f->text));
+                         describe_damage(x, f, is_confirmed));
     }
     if (x->count[CAUSE] > 0)
         x->footer[CAUSE] = named.count == 1

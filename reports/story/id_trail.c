@@ -304,22 +304,29 @@ static bool follow_job(struct trail *x, uint64_t record)
     return follow_any(x, muster_memory_copy(x->memory, x->text, strlen(x->text)), job);
 }
 
+const char *muster_words_with_id(const struct muster_trace *t, struct muster_memory *m)
+{
+    const struct muster_evidence *e = &t->evidence;
+    if (e->reason == MUSTER_REASON_LOST_ITEMS)
+        return e->subject;
+    if (e->reason == MUSTER_REASON_ANOMALY) {
+        const char *missed = muster_missed_write(t, m);
+        const char *item = missed ? strstr(missed, MUSTER_ITEM_PREFIX) : NULL;
+        return item ? item : "";
+    }
+    const bool is_of_check =
+        e->reason == MUSTER_REASON_COMMAND_FAILED || e->reason == MUSTER_REASON_VIOLATED ||
+        e->reason == MUSTER_REASON_BROKEN_INVARIANT || e->reason == MUSTER_REASON_ASSERTION ||
+        e->reason == MUSTER_REASON_FORBIDDEN_EVENT;
+    return is_of_check ? e->quote : "";
+}
+
 static bool follow_named_id(struct trail *x)
 {
     const struct muster_evidence *e = &x->trace->evidence;
     if (e->reason == MUSTER_REASON_JOB_REPEATED)
         return follow_job(x, e->record[0]);
-    if (e->reason == MUSTER_REASON_LOST_ITEMS)
-        return follow_any(x, e->subject, NULL);
-    if (e->reason == MUSTER_REASON_ANOMALY) {
-        const char *missed = muster_missed_write(x->trace, x->memory);
-        const char *item = missed ? strstr(missed, MUSTER_ITEM_PREFIX) : NULL;
-        return item && follow_any(x, item, NULL);
-    }
-    return (e->reason == MUSTER_REASON_COMMAND_FAILED || e->reason == MUSTER_REASON_VIOLATED ||
-            e->reason == MUSTER_REASON_BROKEN_INVARIANT || e->reason == MUSTER_REASON_ASSERTION ||
-            e->reason == MUSTER_REASON_FORBIDDEN_EVENT) &&
-           follow_any(x, e->quote, NULL);
+    return follow_any(x, muster_words_with_id(x->trace, x->memory), NULL);
 }
 
 const char *const *muster_id_trail(const struct muster_trace *t, struct muster_memory *m)

@@ -13,5 +13,8 @@
  * if the failure names no id that the programs have handled. They live in *m, and contain user
  * text. */
 const char *const *muster_id_trail(const struct muster_trace *t, struct muster_memory *m);
+/* The words of a failure that may name an id (named_id.h); empty if it has none. They live in *m or
+ * in the trace. */
+const char *muster_words_with_id(const struct muster_trace *t, struct muster_memory *m);
 
 #endif

@@ -7,6 +7,7 @@
 #include "core/health/health.h"
 #include "core/health/witness_health.h"
 #include "reports/printable.h"
+#include "reports/story/suspect_files.h"
 #include "reports/story/teller.h"
 #include "sim/world/call_stack.h"
 #include "trace/message_type.h"
@@ -500,6 +501,10 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
             append_sentence(t, &text, r, "; failed components: {failed}");
         if (r->health.circuit > MUSTER_CIRCUIT_CLOSED)
             append_sentence(t, &text, r, "; its breaker is {circuit}");
+    } else if (r->kind == MUSTER_EVENT_DISK_DAMAGED && r->data.size > 0) {
+        struct muster_record shown = *r;
+        shown.data = muster_text_bytes(muster_damage_words(r->data, t->memory));
+        append_sentence(t, &text, &shown, s->text);
     } else if (s->text) {
         append_sentence(t, &text, r, s->text);
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED && r->data.size > 0)

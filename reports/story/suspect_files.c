@@ -3,7 +3,10 @@
 #include "reports/story/suspect_files.h"
 
 #include "config/yaml/path_beside.h"
+#include "reports/story/id_trail.h"
 #include "reports/story/impossible_read.h"
+#include "reports/story/named_id.h"
+#include "sim/runner/external_tool.h"
 #include "sim/runner/run_cache.h"
 #include "sim/world/scenario_hash.h"
 #include "trace/clue_topics.h"
@@ -15,8 +18,17 @@
 #define FILES_MAX 2048 /* the latest ones are kept */
 
 /* A rank is the sum of these. */
-enum { IS_LISTED = 1, IS_OPENED = 2, IS_IN_MESSAGE = 4, ON_PEER = 8, ON_FAILED_NODE = 16 };
-#define IS_SUSPECT (IS_LISTED | IS_OPENED | IS_IN_MESSAGE)
+enum {
+    IS_LISTED = 1,
+    IS_OPENED = 2,
+    HAS_ID = 4,
+    IS_IN_MESSAGE = 8,
+    ON_PEER = 16,
+    ON_FAILED_NODE = 32
+};
+#define IS_SUSPECT (IS_LISTED | IS_OPENED | HAS_ID | IS_IN_MESSAGE)
+
+#define UNSYNCED_NAME "its directory was not synced"
 
 static bool has_word(const char *text, const char *word)
 {
@@ -75,7 +87,7 @@ struct muster_damaged_file *muster_damaged_files_find(struct muster_damaged_file
 static void add_missing_sync(struct muster_damaged_file *f, const char *text)
 {
     const char *rest = strrchr(text, '`');
-    if (strstr(rest, "its directory was not synced"))
+    if (strstr(rest, UNSYNCED_NAME))
         f->of_name = f->of_name ? f->of_name : text;
     else if (strstr(rest, " synced;"))
         f->of_content = f->of_content ? f->of_content : text;
@@ -108,6 +120,33 @@ static void add(struct muster_damaged_files *all, const struct muster_record *r,
     add_missing_sync(same, f.text);
 }
 
+static bool names_node(const struct muster_trace *t, const char *word)
+{
+    for (uint32_t node = 0; node < t->members; node++)
+        if (strcmp(word, t->names[node]) == 0)
+            return true;
+    return false;
+}
+
+/* Of the ids that the failure names, the first that is in a file's name counts. A number needs its
+ * noun, which may be the directory, as in "orders/17". */
+static void rank_by_id(const struct muster_trace *t, struct muster_damaged_files all,
+                       struct muster_memory *m)
+{
+    const char *words = all.count > 0 ? muster_words_with_id(t, m) : "";
+    struct muster_id_cursor at = {0};
+    struct muster_named_id id;
+    for (bool is_found = false; !is_found && muster_id_next(words, &at, &id, m);) {
+        if (names_node(t, id.text))
+            continue;
+        for (struct muster_damaged_file *f = all.at; f < all.at + all.count; f++) {
+            const bool has_id = muster_id_find(&id, f->name);
+            f->rank += has_id ? HAS_ID : 0;
+            is_found |= has_id;
+        }
+    }
+}
+
 static int compare(const void *left, const void *right)
 {
     const struct muster_damaged_file *a = left, *b = right;
@@ -133,8 +172,60 @@ struct muster_damaged_files muster_damaged_files_of(const struct muster_trace *t
         f->rank += has_word(t->evidence.quote, muster_path_name(f->name)) ? IS_IN_MESSAGE : 0;
         f->rank += has_failed(t, f->node) ? ON_FAILED_NODE : f->node == peer ? ON_PEER : 0;
     }
+    rank_by_id(t, all, m);
     qsort(all.at, all.count, sizeof *all.at, compare);
     return all;
+}
+
+static bool have_same_directory(const char *a, const char *b)
+{
+    const size_t size = (size_t)(muster_path_name(a) - a);
+    return muster_path_name(b) == b + size && strncmp(a, b, size) == 0;
+}
+
+/* The next character of a text about damage that is no part of a name or a number. */
+static const char *skip_details(const char *text)
+{
+    while (*text == '`' || isdigit((unsigned char)*text)) {
+        const char *end = *text == '`' ? strchr(text + 1, '`') : NULL;
+        text = (end ? end : text) + 1;
+    }
+    return text;
+}
+
+static bool have_same_wording(const char *a, const char *b)
+{
+    while (*(a = skip_details(a)) == *(b = skip_details(b)) && *a)
+        a++, b++;
+    return *a == *b;
+}
+
+uint32_t muster_damaged_files_alike(const struct muster_trace *t,
+                                    const struct muster_damaged_file *f, struct muster_memory *m)
+{
+    const struct muster_damaged_files all = muster_damaged_files_of(t, f->damaged, m);
+    uint32_t count = 0;
+    for (const struct muster_damaged_file *g = all.at; g < all.at + all.count; g++)
+        count += g->node == f->node && g->damaged == f->damaged && strcmp(g->name, f->name) != 0 &&
+                 have_same_directory(g->name, f->name) && have_same_wording(g->text, f->text);
+    return count;
+}
+
+/* The record itself keeps its wording, because that is part of the run's hash. */
+const char *muster_damage_words(struct muster_bytes data, struct muster_memory *m)
+{
+    const char *text = muster_memory_copy(m, (const char *)data.at, data.size);
+    const char *part[4]; /* the text begins with two quoted names */
+    for (size_t i = 0; i < 4; i++)
+        if (!(part[i] = strchr(i > 0 ? part[i - 1] + 1 : text, '`')))
+            return text;
+    const char *old = muster_memory_copy(m, part[0] + 1, (size_t)(part[1] - part[0] - 1));
+    const char *new = muster_memory_copy(m, part[2] + 1, (size_t)(part[3] - part[2] - 1));
+    const char *reason = strstr(part[3], UNSYNCED_NAME);
+    if (!reason || have_same_directory(old, new))
+        return text;
+    return muster_tool_format(m, "%.*sneither directory was synced%s", (int)(reason - text), text,
+                              reason + strlen(UNSYNCED_NAME));
 }
 
 void muster_blame_remember(const struct muster_trace *t, const struct muster_blame *blame)

@@ -33,6 +33,12 @@ struct muster_damaged_files muster_damaged_files_of(const struct muster_trace *t
 /* The entry of the same node and name as *f, or null. */
 struct muster_damaged_file *muster_damaged_files_find(struct muster_damaged_files all,
                                                       const struct muster_damaged_file *f);
+/* How many other files in the directory of *f the same crash has damaged in the same way. A trace
+ * omits some if there are over a thousand. */
+uint32_t muster_damaged_files_alike(const struct muster_trace *t,
+                                    const struct muster_damaged_file *f, struct muster_memory *m);
+/* What to print for a `text`, or for the data of a `disk.damaged` event. */
+const char *muster_damage_words(struct muster_bytes data, struct muster_memory *m);
 
 enum { MUSTER_SYNC_OF_FILE = 1, MUSTER_SYNC_OF_DIRECTORY = 2 };
 

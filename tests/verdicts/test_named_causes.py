@@ -97,6 +97,36 @@ def test_if_either_of_two_files_is_enough_one_of_them_is_the_suspect(project):
     assert 'cause:' not in said and '`muster shrink` tests' not in said
 
 
+# Each item is a file, and only the directories themselves are durable.
+SPOOL = """mkdir $_ for 'tmp', 'spool'; system 'sync';
+    serve(sub { my ($verb, undef, $id) = @_;
+        return join ' ', 'all:', map s/.*\\///r, glob 'spool/*' if $verb eq 'list';
+        write_file("tmp/$id", 'x'); rename "tmp/$id", "spool/$id" })"""
+
+
+@pytest.mark.parametrize('keys', [
+    {'workload': {'model': 'set', 'clients': ['app'], 'every': '100ms', 'until': '2s',
+                  'write': 'perl -e "require q(./Pair.pm); ask(db, q(put item $ID)) or die"',
+                  'read': 'perl -e "require q(./Pair.pm); print ask(db, q(list))"'}},
+    {'finally': [{'on': 'app', 'run': ['perl', '-e', """require './Pair.pm';
+        ask('db', 'list') =~ /ord$_.json/ or die "ord$_ is lost\n" for reverse 10..19"""]}]},
+], ids=['workload', 'final check'])
+def test_the_suspect_has_the_id_that_the_failure_names(project, keys):
+    puts = "ask('db', \"put order ord$_.json\") for 10..19;" if 'finally' in keys else ''
+    write(project, puts + 'idle();',
+          keys | {'disk': {'model': 'xfs'}, 'timeline': [{'at': '3s', 'crash': 'db', 'for': '1s'}]})
+    project.write('db.pl', "require './Pair.pm';" + SPOOL)
+    said = project.fails('run', 's.yaml')
+    lost = re.search(r'(ord\d+) is lost|such as "(\w+)"', said)
+    [(_, name)] = named(said, '(?:cause|unconfirmed suspect)')
+    assert name.removesuffix('.json') == f'spool/{lost[1] or lost[2]}'
+    assert re.search('was renamed to .*, but neither directory was synced', said)
+    assert not re.search('was renamed to .*, but its directory', said)
+    if 'workload' in keys:
+        others = int(re.search(r'lacks (\d+) of', said)[1]) - 1
+        assert f'; {others} other files there have the same damage' in said
+
+
 def test_a_file_is_the_cause_although_its_directory_is_lost_too(project):
     write(project, """
         die "no\\n" if -e 'started' && read_file('data/a') ne 'x';

@@ -29,6 +29,7 @@ void muster_disk_damage_print(FILE *out, const struct muster_trace *t)
     const struct muster_record *r;
     struct muster_record last = {.process = MUSTER_NOBODY};
     const muster_time until = muster_time_of_failure(t);
+    struct muster_memory m = {0};
     size_t total = 0;
     for (size_t i = 0; t->property && (r = muster_trace_at(t, i)); i++)
         total += is_damage(t, r, until);
@@ -40,9 +41,10 @@ void muster_disk_damage_print(FILE *out, const struct muster_trace *t)
         if (r->process != last.process || r->time != last.time)
             muster_inert_printf(out, "\n    What the disk of %s lost at %s:\n",
                                 t->names[r->process], time);
-        muster_inert_printf(out, "      %.*s\n", (int)r->data.size, (const char *)r->data.at);
+        muster_inert_printf(out, "      %s\n", muster_damage_words(r->data, &m));
         last = *r;
     }
+    muster_memory_free(&m);
     if (total > SHOWN_MAX)
         fprintf(out, "    The trace has %zu earlier `disk.damaged` events.\n", total - SHOWN_MAX);
 }
