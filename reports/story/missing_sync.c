@@ -2,6 +2,7 @@
 /* See missing_sync.h. */
 #include "reports/story/missing_sync.h"
 
+#include "config/yaml/path_beside.h"
 #include "reports/logs/wording.h"
 #include "sim/runner/external_tool.h"
 
@@ -49,28 +50,107 @@ static bool had_no_chance(const struct muster_trace *t, const struct muster_dama
     return has_written;
 }
 
+/* What a renamed file was called before, or null. The text of an undone rename says so. */
+static const char *find_old_name(const struct muster_trace *t, const struct muster_damaged_file *f,
+                                 struct muster_memory *m)
+{
+    const struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_FILE_RENAMED);
+    const char *end = strstr(f->text, "` was renamed to `");
+    if (end && f->text[0] == '`')
+        return muster_memory_copy(m, f->text + 1, (size_t)(end - f->text - 1));
+    for (size_t i = muster_trace_until(t, f->damaged);
+         (i = muster_trace_find_back(t, &kinds, i)) != MUSTER_NO_RECORD;) {
+        const struct muster_record *r = muster_trace_at(t, i);
+        const size_t old_size = r->file_renamed.old_length, new_at = old_size + strlen(" -> ");
+        if (r->process != f->node || !is_about(r, f->name) || old_size >= r->data.size ||
+            new_at + strlen(f->name) > r->data.size)
+            continue;
+        /* Leave out the same directory as the new name does. */
+        const char *old = muster_memory_copy(m, (const char *)r->data.at, old_size);
+        const size_t skipped = r->data.size - new_at - strlen(f->name);
+        return strncmp(old, (const char *)r->data.at + new_at, skipped) == 0 ? old + skipped : old;
+    }
+    return NULL;
+}
+
+/* What was lost below a name, if that is a directory. */
+struct contents {
+    bool has_names, has_renamed, has_directories;
+};
+
+static struct contents find_contents(struct muster_damaged_files all,
+                                     const struct muster_damaged_file *f)
+{
+    struct contents c = {0};
+    for (const struct muster_damaged_file *g = all.at; g < all.at + all.count; g++) {
+        if (g->node != f->node || !g->of_name || !is_below(g->name, f->name))
+            continue;
+        c.has_names = true;
+        c.has_renamed |= g->was_renamed;
+        c.has_directories |= strchr(g->name + strlen(f->name) + 1, '/') != NULL;
+    }
+    return c;
+}
+
+static const char *describe_file(const struct muster_trace *t, const struct muster_damaged_file *f,
+                                 struct contents c, struct muster_memory *m)
+{
+    const char *what = c.has_names ? "the files in" : "the file";
+    if (!f->was_renamed && c.has_renamed)
+        return muster_tool_format(m, "each file of `%s` after writing and before any rename",
+                                  f->name);
+    if (!f->was_renamed)
+        return muster_tool_format(m, "%s `%s` after writing", what, f->name);
+    const char *old = find_old_name(t, f, m);
+    return old ? muster_tool_format(m, "%s `%s` before the rename", what, old)
+               : muster_tool_format(m, "%s before the rename to `%s`",
+                                    c.has_names ? "the files" : what, f->name);
+}
+
+static const char *parent_of(const char *name, struct muster_memory *m)
+{
+    const size_t size = (size_t)(muster_path_name(name) - name);
+    return size == 0 ? "." : muster_memory_copy(m, name, size > 1 ? size - 1 : size);
+}
+
+static bool has_lost_name(struct muster_damaged_files all, uint32_t node, const char *name)
+{
+    const struct muster_damaged_file *f =
+        muster_damaged_files_find(all, &(struct muster_damaged_file){node, name});
+    return f && f->of_name;
+}
+
+/* The innermost comes first. A new directory needs a sync of its parent, like any other name. */
+static const char *list_directories(struct muster_damaged_files all,
+                                    const struct muster_damaged_file *f, struct contents c,
+                                    struct muster_memory *m)
+{
+    const char *earlier = c.has_names ? muster_tool_format(m, "`%s`", f->name) : NULL;
+    const char *last = parent_of(f->name, m);
+    for (const char *name = last; strcmp(name, ".") != 0 && strcmp(name, "/") != 0;
+         name = parent_of(name, m)) {
+        if (!has_lost_name(all, f->node, name))
+            continue;
+        earlier = earlier ? muster_tool_format(m, "%s, `%s`", earlier, last)
+                          : muster_tool_format(m, "`%s`", last);
+        last = parent_of(name, m);
+    }
+    if (c.has_directories)
+        return muster_tool_format(m, "the directories %s and `%s`, and those below `%s`", earlier,
+                                  last, f->name);
+    return earlier ? muster_tool_format(m, "the directories %s and `%s`", earlier, last)
+                   : muster_tool_format(m, "the directory `%s`", last);
+}
+
 const char *muster_missing_sync(const struct muster_trace *t, const struct muster_damaged_file *f,
                                 struct muster_memory *m)
 {
     const struct muster_damaged_files all = muster_damaged_files_of(t, MUSTER_NEVER, m);
-    const char *directories = muster_tool_format(m, "the directory that holds `%s`", f->name);
     struct muster_blame blame = {0};
-    bool is_directory = false;
     (void)muster_blame_recall(t, &blame);
-    /* A new directory needs a sync of its parent, like any other name. */
-    for (const struct muster_damaged_file *g = all.at; g < all.at + all.count; g++) {
-        if (g->node != f->node || !g->of_name)
-            continue;
-        if (is_below(f->name, g->name))
-            directories =
-                muster_tool_format(m, "%s, and the one that holds `%s`", directories, g->name);
-        is_directory |= is_below(g->name, f->name);
-    }
-    if (is_directory)
-        directories = muster_tool_format(m, "%s, and `%s` itself", directories, f->name);
-    const char *file = muster_tool_format(
-        m, "%s `%s` %s", is_directory ? "the files in" : "the file", f->name,
-        f->was_renamed ? "before the rename" : "after writing");
+    const struct contents c = find_contents(all, f);
+    const char *directories = list_directories(all, f, c, m);
+    const char *file = describe_file(t, f, c, m);
     const bool needs_directory = (blame.syncs & MUSTER_SYNC_OF_DIRECTORY) && f->of_name;
     const bool needs_file =
         (blame.syncs & MUSTER_SYNC_OF_FILE) && (f->of_content || needs_directory);

@@ -34,7 +34,7 @@ def campaign(project, runs=20):
 
 # ---- the missing sync ----
 
-FILE, DIRECTORY = 'sync the file `state`', 'the directory that holds `state`'
+FILE, DIRECTORY = 'sync the file `', 'the directory `.`'
 REPLACE = "write_file('new', 'hello'); FILE('new'); rename 'new', 'state'; DIRECTORY;"
 CREATE = "write_file('state', 'hello'); FILE('state'); DIRECTORY;"
 DURABLE = """die "lost\\n" if -e 'done' && read_file('state') ne 'hello';
@@ -68,7 +68,8 @@ def test_the_advised_sync_and_no_less_fixes_the_bug(project, program, store, mod
     said = project.fails('run', 's.yaml')
     [fix] = re.findall(r'^ +fix: .*', said, re.M)
     assert [sync for sync in (FILE, DIRECTORY) if sync in fix] == missing
-    assert ('before the rename' in fix) == (store == REPLACE and FILE in missing)
+    assert ('`new` before the rename' in fix) == (store == REPLACE and FILE in missing)
+    assert ('`state` after writing' in fix) == (store == CREATE and FILE in missing)
     assert bool(re.search(r'cause: .* bytes were never synced', said)) == (missing == [FILE])
     write_store(project, program, store, present + missing, model)
     project.passes('run', 's.yaml')
@@ -82,9 +83,26 @@ def test_a_new_directory_needs_a_sync_of_its_parent(project):
         mkdir 'data'; write_file('data/state', ''); %s idle();"""
     keys = {'disk': {'model': 'posix'}, 'timeline': [{'at': '1s', 'crash': 'app', 'for': '1s'}]}
     write(project, {'app': code % ''}, **keys)
-    assert re.search(r'fix: after that change, sync .*that holds `data`',
-                     project.fails('run', 's.yaml'))
+    assert ('fix: after that change, sync the directories `data` and `.`\n'
+            in project.fails('run', 's.yaml'))
     write(project, {'app': code % "sync_file('data'); sync_file('.');"}, **keys)
+    project.passes('run', 's.yaml')
+
+
+@pytest.mark.parametrize('complaint, fix', [
+    ('a is lost', 'the file `data/tmp/a` before the rename, and then the directories '
+                  '`data/spool`, `data` and `.`'),
+    ('lost', 'each file of `data` after writing and before any rename, and then the directories '
+             '`data` and `.`, and those below `data`')], ids=['file', 'directory'])
+def test_the_advice_for_a_rename_into_new_directories_works(project, complaint, fix):
+    code = """die "%s\\n" if -e 'done' && read_file('data/spool/a') ne 'x'; mkdir 'done';
+        sync_file('.'); mkdir $_ for qw(data data/tmp data/spool); write_file('data/tmp/a', 'x');
+        sync_file($_) for qw(%s); rename 'data/tmp/a', 'data/spool/a'; sync_file($_) for qw(%s);
+        idle();"""
+    keys = {'disk': {'model': 'xfs'}, 'timeline': [{'at': '1s', 'crash': 'app', 'for': '1s'}]}
+    write(project, {'app': code % (complaint, '', '')}, **keys)
+    assert f'fix: sync {fix}\n' in project.fails('run', 's.yaml')
+    write(project, {'app': code % (complaint, 'data/tmp/a', 'data/spool data .')}, **keys)
     project.passes('run', 's.yaml')
 
 
