@@ -17,7 +17,7 @@
 
 #include <string.h>
 
-#define OPT_OUT "if that is right, write `fuzz: {try_checks: false}`"
+#define OPT_OUT "if that is right, set `try_checks: false` under `fuzz`"
 
 enum trial { TRIAL_WIPE, TRIAL_DOWN, TRIALS };
 

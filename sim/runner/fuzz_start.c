@@ -66,7 +66,7 @@ bool muster_fuzz_open_snapshots(const struct muster_fuzz *x, uint64_t memory)
             x->say("%s runs without a start-up snapshot: `surroundings` varies its start", name);
         if (starts_silently(x, f))
             x->say("%s runs without a start-up snapshot: no output shows when its start is over; "
-                   "for faster runs, set `fuzz: {from: TIME}`",
+                   "for faster runs, set `from: TIME` under `fuzz`",
                    name);
     }
     return is_useful && muster_snapshots_open(x->request.jobs + spare, x->registry, x->say);

@@ -79,13 +79,20 @@ class FaultModel(ScriptCase):
     def test_the_printed_line_excludes_the_fault(self):
         script = NEVER % 'e.event == "fired" and e.data:find("wall")'
         self.model(script, "fuzz: {without: [slow]}")
-        line, = re.findall(r"set (fuzz: .*)", self.fuzz(1, 100, "--fail-fast"))
-        self.assertEqual(line, "fuzz: {without: [slow, clock_wall]}")
-        self.model(script, line)
+        setting, = re.findall(r"set `(.*)` inside your `fuzz`", self.fuzz(1, 100, "--fail-fast"))
+        self.assertEqual(setting, "without: [slow, clock_wall]")
+        self.model(script, "fuzz: {%s}" % setting)
         self.assertIn("leaves out slow clock_wall (listed under 'without'",
                       self.fuzz(0, 100, "--left-out"))
         self.model(NEVER % 'e.event == "pause"')
         self.assertNotIn("without", self.fuzz(1, 1))
+
+    def test_a_scenario_without_the_key_gets_a_whole_line(self):
+        script = NEVER % 'e.event == "fired" and e.data:find("wall")'
+        self.model(script)
+        line, = re.findall(r"set (fuzz: .*)", self.fuzz(1, 100, "--fail-fast"))
+        self.model(script, line)
+        self.assertIn("leaves out clock_wall (listed under", self.fuzz(0, 100, "--left-out"))
 
     def test_the_sweep_has_a_bridge_and_a_ring(self):
         self.write("x.yaml", json.dumps({

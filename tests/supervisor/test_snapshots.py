@@ -193,7 +193,7 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
                                     ('sleep 0.1; echo up;', {}, 0)):
             self.write({'run': ['sh', '-c', script + 'sleep 99']},
                        fuzz={'faults': ['pause'], **fuzz})
-            self.assertEqual(self.sh(f'muster {FUZZ}2').count('set `fuzz: {from:'), count)
+            self.assertEqual(self.sh(f'muster {FUZZ}2').count('set `from: TIME`'), count)
 
 
 @pytest.mark.release

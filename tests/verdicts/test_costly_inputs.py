@@ -71,6 +71,10 @@ def long_outages(project):
 
 def follow_advice(project, needed, output):
     [line] = re.findall(f'it needs {needed}; if your system need not survive one, set (.*)', output)
+    if inside := re.fullmatch(r'`(.*)` inside your `(\w+)` key', line):
+        line = '%s: {%s}' % (inside[2], inside[1].replace('` and `', ', '))
+    else:
+        assert '\nfuzz:' not in project.read('s.yaml')
     (project.path / 's.yaml').rename(project.path / 'old.yaml')
     project.write('s.yaml', f'include: old.yaml\n{line}\n')
 
@@ -106,7 +110,7 @@ def test_the_advice_against_bursts_keeps_overlapping_writes(project):
     write(project, 'served < 20', {'concurrency': 1}, items, **{'finally': [REQUEST]},
           fuzz={'nodes': ['app'], 'length': '1ms..5s'})
     output = project.fails(*fuzz(14, '--fail-fast'))
-    assert 'set workload: {concurrency: 2, overlap: true}' in output
+    assert 'set `concurrency: 2` and `overlap: true` inside your `workload` key' in output
 
 
 @pytest.mark.parametrize('shrink_time', [0, pytest.param('10m', marks=pytest.mark.slow)])

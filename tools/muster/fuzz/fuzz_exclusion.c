@@ -5,6 +5,7 @@
 
 #include "sim/history/workload.h"
 #include "sim/runner/budget.h"
+#include "sim/runner/external_tool.h"
 
 #define DEBATABLE                                                                                  \
     (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(TWIN) | FAULT(CLOCK_STEP) | FAULT(CLOCK_WALL) | \
@@ -83,6 +84,16 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
             f->debatable.variants |= bit;
 }
 
+/* End a line with the setting to make. A file cannot have a key twice, so the whole key is printed
+ * only if the scenario lacks it. */
+static void print_setting(const char *key, bool has_key, const char *setting)
+{
+    if (has_key)
+        printf("set `%s` inside your `%s` key\n", setting, key);
+    else
+        printf("set %s: {%s}\n", key, setting);
+}
+
 /* A stated `concurrency` also applies to the commands, and changes the default of `overlap`. */
 static void print_burst(const struct muster_scenario *s, const char *needs)
 {
@@ -92,23 +103,25 @@ static void print_burst(const struct muster_scenario *s, const char *needs)
         has_clients |= load->is_client[p];
     const unsigned usual = has_clients ? load->concurrency : MUSTER_COMMAND_COPIES;
     printf("    it %s a burst of requests; if your system need not survive one, set "
-           "workload: {concurrency: %u%s}\n", needs, usual,
-           load->halves_turns ? ", overlap: true" : "");
+           "`concurrency: %u`%s inside your `workload` key\n", needs, usual,
+           load->halves_turns ? " and `overlap: true`" : "");
     if (load->command_count > 0 && usual != MUSTER_COMMAND_COPIES)
         printf("    then also write `concurrency: %d` in each command that states none\n",
                MUSTER_COMMAND_COPIES);
 }
 
 /* Each line states what the scenario had by default, so that it keeps its other inputs. */
-static void print_extras(const struct muster_scenario *s, uint32_t variants)
+static void print_extras(const struct muster_scenario *s, uint32_t variants, bool has_key)
 {
     const char *needs = (variants & UNTESTED) ? "may need" : "needs";
-    char length[32];
+    char length[64];
     struct muster_text t = muster_text_in(length, sizeof length);
+    muster_text_add(&t, "length: 1ms..");
     muster_text_add_duration(&t, muster_fuzz_ordinary_length(s));
-    if (variants & MUSTER_VARIANT_LONG_OUTAGE)
-        printf("    it %s a long outage; if your system need not survive one, set "
-               "fuzz: {length: 1ms..%s}\n", needs, length);
+    if (variants & MUSTER_VARIANT_LONG_OUTAGE) {
+        printf("    it %s a long outage; if your system need not survive one, ", needs);
+        print_setting("fuzz", has_key, length);
+    }
     if ((variants & MUSTER_VARIANT_BURST) && s->workload)
         print_burst(s, needs);
 }
@@ -117,15 +130,20 @@ void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muste
 {
     const struct muster_scenario *s = x->frames[f->frame].scenario;
     const struct muster_fault_words words = muster_fault_list_words(f->debatable);
-    if (x->frames[f->frame].real_programs)
-        print_extras(s, f->debatable.variants);
+    const struct muster_doc *key = muster_doc_get(s->root, "fuzz");
+    const uint32_t extras = x->frames[f->frame].real_programs ? f->debatable.variants : 0;
+    if (extras)
+        print_extras(s, extras, key);
     if (!words.at[0])
         return;
-    printf("    if your system need not survive %s, set fuzz: {without: [",
-           words.at[1] ? "these faults" : "this fault");
-    const struct muster_doc *listed = muster_doc_get(muster_doc_get(s->root, "fuzz"), "without");
-    for (const struct muster_doc *one = muster_doc_child(listed, 0); one; one = one->next)
-        printf("%s, ", one->text);
+    struct muster_memory m = {0};
+    const char *list = "without: [";
+    for (const struct muster_doc *one = muster_doc_child(muster_doc_get(key, "without"), 0); one;
+         one = one->next)
+        list = muster_tool_format(&m, "%s%s, ", list, one->text);
     for (const char *const *word = words.at; *word; word++)
-        printf("%s%s", *word, word[1] ? ", " : "]}\n");
+        list = muster_tool_format(&m, "%s%s%s", list, *word, word[1] ? ", " : "]");
+    printf("    if your system need not survive %s, ", words.at[1] ? "these faults" : "this fault");
+    print_setting("fuzz", key || (extras & MUSTER_VARIANT_LONG_OUTAGE), list);
+    muster_memory_free(&m);
 }
