@@ -9,6 +9,7 @@
 #include "reports/printable.h"
 #include "reports/story/suspect_files.h"
 #include "reports/story/teller.h"
+#include "sim/hosts/command/command_process.h"
 #include "sim/world/call_stack.h"
 #include "trace/message_type.h"
 
@@ -455,6 +456,15 @@ static void append_own_note(struct teller *t, struct muster_text *text,
     append(text, (const char *)r->data.at, r->data.size, DATA_SHOWN);
 }
 
+/* The text is a sentence, which usually begins with the node's name. */
+static void append_program_failure(struct teller *t, struct muster_text *text,
+                                   const struct muster_record *r)
+{
+    struct muster_bytes words = r->data;
+    const bool has_name = muster_text_equal(muster_text_token(&words), member_name(t, r->process));
+    append_sentence(t, text, r, has_name ? "{data}" : "{p}: {data}");
+}
+
 static uint32_t lane_of(const struct teller *t, const struct muster_record *r)
 {
     const uint32_t actions = t->story->lane_count - 1;
@@ -491,6 +501,9 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
         muster_text_add(&text, f ? f->words : ended ? "a fault" : "something is done to the store");
     } else if (muster_event_is_activity(r->kind)) {
         append_activity(t, &text, r);
+    } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_FAILED &&
+               muster_trace_has_programs(t->trace)) {
+        append_program_failure(t, &text, r);
     } else if (own) {
         append_own_note(t, &text, r);
     } else if (r->kind == MUSTER_EVENT_RESET && r->reset.endpoint == r->process) {

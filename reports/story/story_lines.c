@@ -10,6 +10,7 @@
 #include <string.h>
 
 #define INDENT      "    "
+#define OUTAGE_MARK "×"
 #define WIDTH_LEAST 40
 #define WIDTH_MOST  120
 #define FAULT_ROWS  3
@@ -54,6 +55,7 @@ struct canvas {
         uint32_t ink;     /* 1 + its index; 0: none */
     } cell[WIDTH_MOST];
     bool used[INKS];
+    bool has_outage_mark;
 };
 
 uint32_t muster_story_width(FILE *out)
@@ -276,6 +278,20 @@ static void label_spans(struct canvas *c, uint32_t lane)
                 put_label(c, &s->span[i], ink);
 }
 
+/* An outage is a gap in its lane. In the last column alone it would look like the lane's end. */
+static void mark_last_outage(struct canvas *c, uint32_t lane)
+{
+    const struct muster_story *s = c->story;
+    const uint32_t last = c->columns - 1;
+    for (const struct muster_span *x = s->span; x < s->span + s->span_count; x++) {
+        if (x->lane != lane || x->kind != MUSTER_SPAN_DOWN || x->from >= x->to ||
+            column_of(c, x->from) != last || strcmp(c->cell[last - 1].text, " ") == 0)
+            continue;
+        put(c, last, OUTAGE_MARK, "31");
+        c->has_outage_mark = true;
+    }
+}
+
 /* Print a member or the store. always: even if nothing befell it. Returns whether it was. */
 static bool print_lane(struct canvas *c, uint32_t lane, const char *name, bool always)
 {
@@ -290,6 +306,7 @@ static bool print_lane(struct canvas *c, uint32_t lane, const char *name, bool a
         if (c->cell[i].ink > 0)
             c->used[c->cell[i].ink - 1] = true;
     label_spans(c, lane);
+    mark_last_outage(c, lane);
     print_line(c, name);
     return true;
 }
@@ -322,6 +339,9 @@ static void print_legend(const struct canvas *c)
             fprintf(c->out, "%s %s", inks[i].cell, inks[i].legend);
         separator = "   ";
     }
+    if (c->has_outage_mark)
+        fprintf(c->out, "%s%s down", separator,
+                c->color ? "\033[31m" OUTAGE_MARK "\033[0m" : OUTAGE_MARK);
     fputc('\n', c->out);
 }
 

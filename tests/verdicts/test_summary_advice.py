@@ -129,6 +129,16 @@ def test_a_failed_sync_is_no_missing_sync(project):
     assert re.search('cause: .*repeats a failed one', said) and 'fix:' not in said
 
 
+# ---- the chart and the steps ----
+
+def test_a_brief_outage_before_an_exit_is_shown_in_plain_words(project):
+    write(project, {'app': """die "stale lock\\n" if -e 'lock'; mkdir 'lock'; idle();"""},
+          timeline=[{'at': '3s', 'crash': 'app', 'disk': 'cached', 'for': '10ms'}])
+    said = project.fails('run', 's.yaml')
+    assert re.search(r'\n +app +─+×\n', said) and '× down' in said
+    assert re.search(r'\d s  app exited with status', said) and 'service_failed' not in said
+
+
 # ---- the way of an id ----
 
 QUEUE = """serve(sub { my ($verb, undef, $id) = @_;
