@@ -219,7 +219,8 @@ void muster_report_failures(FILE *out, const struct muster_report_scenario *s, b
             shown++;
             print_failure(out, &s->runs[i], color);
             if (shown == SHOWN_MAX && failed > shown)
-                fprintf(out, "  %" PRIu64 " more runs failed: seeds", failed - shown);
+                fprintf(out, "  %" PRIu64 " more %s", failed - shown,
+                        failed - shown == 1 ? "run failed: seed" : "runs failed: seeds");
         } else if (listed++ < LISTED_MAX) {
             fprintf(out, "%s%" PRIu64, listed == 1 ? " " : ", ", s->runs[i].seed);
         }

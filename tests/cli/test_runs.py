@@ -223,6 +223,8 @@ class Run(Case):
         self.assertEqual(text.count("reproduce:"), 3)
         self.assertIn("37 more runs failed: seeds 4, 5, 6,", text)
         self.assertIn(", 23, …\n", text)
+        self.assertIn("1 more run failed: seed 4\n",
+                      self.run_("run", "unmet.yaml", "--seeds", "1..4", code=2).stdout)
 
     def test_the_gravest_code_wins(self):
         self.write("bad.yaml", "version: 2\nnmae: x\n")

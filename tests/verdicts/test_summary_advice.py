@@ -139,6 +139,17 @@ def test_a_brief_outage_before_an_exit_is_shown_in_plain_words(project):
     assert re.search(r'\d s  app exited with status', said) and 'service_failed' not in said
 
 
+def test_warnings_tell_scenarios_of_one_name_apart(project):
+    for directory in 'api', 'worker':
+        project.write(f'{directory}/scenario.yaml', {
+            'version': 2, 'duration': '2s', 'seeds': 1,
+            'cluster': {'process': 'command', 'nodes': 1,
+                        'config': {'run': ['sleep', '9999'], 'events': {'x': 'x'}}}})
+    said = project.exits([0, 2], 'fuzz', 'api/scenario.yaml', 'worker/scenario.yaml', '--runs', 4)
+    assert set(re.findall(r'warning: (\S*scenario[.yaml]*): ', said)) == {
+        'api/scenario.yaml', 'worker/scenario.yaml'}
+
+
 # ---- the way of an id ----
 
 QUEUE = """serve(sub { my ($verb, undef, $id) = @_;

@@ -37,6 +37,7 @@ const struct muster_check *muster_checks_judge(struct muster_check_list *list,
                                                struct muster_warnings *warnings)
 {
     const struct muster_check *failed = NULL;
+    const char *name = runs->label ? runs->label : runs->tally->scenario->name;
     muster_checks_collect(list, runs);
     for (const struct muster_check *c = list->first; c; c = c->next) {
         if (c->fails && !failed && runs->is_complete && !runs->has_failed) {
@@ -44,8 +45,8 @@ const struct muster_check *muster_checks_judge(struct muster_check_list *list,
         } else if (c->warns && runs->is_complete && !is_repeated(c, warnings)) {
             muster_warnings_put(warnings, c->mark, c->reason, c->entry);
             if (runs->scope != MUSTER_CHECKS_OF_SEEDS)
-                muster_options_say("warning: %s: %s%s%s", runs->tally->scenario->name, c->reason,
-                                   c->is_item ? ": " : "", c->is_item ? c->entry : "");
+                muster_options_say("warning: %s: %s%s%s", name, c->reason, c->is_item ? ": " : "",
+                                   c->is_item ? c->entry : "");
         }
     }
     return failed;

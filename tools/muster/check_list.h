@@ -21,6 +21,7 @@ struct muster_check_runs {
     enum muster_check_scope scope;
     const struct muster_check_tally *tally;
     uint64_t count;
+    const char *label;    /* tells it from other scenarios of its name; null: its name will do */
     bool is_complete;     /* nothing has cut the runs short, so it matters what they missed */
     bool has_failed;      /* one of them, which may be why they missed it */
     bool lacks_own_seeds; /* not all of the file's seeds ran as written */

@@ -149,6 +149,7 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
     struct muster_check_runs runs = {.scope = MUSTER_CHECKS_OF_FUZZING,
                                      .tally = written->tally,
                                      .count = sum.runs,
+                                     .label = name,
                                      .has_failed = !would_pass || written->failure.code != 0,
                                      .lacks_own_seeds = written->lacks_seeds,
                                      .is_idle = !sum.could_fail,
