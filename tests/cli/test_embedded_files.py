@@ -74,6 +74,11 @@ class Embedded(Case):
         self.assertIn("empty", self.muster("docs", "", code=64))
         self.assertIn("expected a word", self.muster("docs", "--search", code=64))
 
+    def test_quoted_words_find_the_same_pages_and_their_phrase_first(self):
+        self.assertCountEqual(self.found("fsync directory"), self.found("fsync", "directory"))
+        self.assertEqual(self.found("the history noticed")[0], "final-checks")
+        self.assertIn("empty", self.muster("docs", " ", code=64))
+
     def test_excerpts_are_short_and_valid_text(self):
         for word in "─", "…", "the":
             for excerpt in re.findall(r"(?m)^    .*", self.muster("docs", word)):

@@ -9,6 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define BLANKS " \t\n"
+
 /* Reduce a path or a link, such as "../reference/limits.md#sizes", to the name of its page. File
  * names are unique in the source tree. */
 static const char *page_name(struct muster_memory *memory, const char *link)
@@ -58,16 +60,31 @@ static void report_no_match(struct muster_memory *memory, const char *const *wor
         muster_options_say("no page mentions '%s'; 'muster docs' lists the pages", words[0]);
 }
 
+/* The words of all operands, ending with null. Returns null if an operand has none. */
+static const char **split_operands(struct muster_memory *memory, const struct muster_options *o)
+{
+    size_t most = 0;
+    for (int i = 0; i < o->operand_count; i++)
+        most += strlen(muster_options_operand(o, i));
+    const char **words = muster_memory_take(memory, (most + 1) * sizeof *words), **next = words;
+    for (int i = 0; i < o->operand_count; i++) {
+        const char *at = muster_options_operand(o, i);
+        if (!at[strspn(at, BLANKS)])
+            return NULL;
+        for (; *(at += strspn(at, BLANKS)); at += strcspn(at, BLANKS))
+            *next++ = muster_memory_copy(memory, at, strcspn(at, BLANKS));
+    }
+    return words;
+}
+
 static int look_up(struct muster_memory *memory, const struct muster_options *o, bool only_search)
 {
-    const char **words = muster_memory_take(memory, ((size_t)o->operand_count + 1) * sizeof *words);
-    for (int i = 0; i < o->operand_count; i++) {
-        words[i] = muster_options_operand(o, i);
-        if (!words[i][0])
-            return muster_options_usage(o, "cannot search for an empty word");
-    }
+    const char **words = split_operands(memory, o);
+    if (!words)
+        return muster_options_usage(o, "cannot search for an empty word");
     if (!words[0])
         return muster_options_usage(o, "expected a word to search for");
+    const char *phrase = o->operand_count == 1 && words[1] ? muster_options_operand(o, 0) : NULL;
     if (!only_search && !words[1]) {
         const char *example = strstr(words[0], "examples/");
         if (print_page(memory, words[0]))
@@ -78,7 +95,7 @@ static int look_up(struct muster_memory *memory, const struct muster_options *o,
             return MUSTER_EXIT_USAGE;
         }
     }
-    if (muster_docs_search(memory, words))
+    if (muster_docs_search(memory, words, phrase))
         return 0;
     report_no_match(memory, words);
     return MUSTER_EXIT_USAGE;

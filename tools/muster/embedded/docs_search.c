@@ -15,6 +15,7 @@
 #define HEADING_SCORE  10
 #define TITLE_SCORE    5 /* more if that heading is the page's */
 #define TASK_SCORE     5 /* for the guide and how-to pages, which explain the most */
+#define PHRASE_SCORE   1000
 #define EXCERPT_BYTES  72
 #define EXCERPT_BEFORE 24
 
@@ -64,13 +65,15 @@ static int score_of(const struct section *s, const char *const *words)
 }
 
 static struct section best_section(const struct muster_embedded_file *page,
-                                   const char *const *words)
+                                   const char *const *words, const char *phrase)
 {
     struct section best = {.page = page}, s = best;
     for (s.heading = next_heading(page->text); *s.heading; s.heading = s.end) {
         s.body = next_line(s.heading);
         s.end = next_heading(s.body);
         s.score = score_of(&s, words);
+        if (s.score > 0 && phrase && find_word(phrase, s.heading, s.end))
+            s.score += PHRASE_SCORE;
         if (s.score > best.score)
             best = s;
     }
@@ -108,7 +111,7 @@ static void print_section(const struct section *s, const char *word)
         print_excerpt(at);
 }
 
-bool muster_docs_search(struct muster_memory *memory, const char *const *words)
+bool muster_docs_search(struct muster_memory *memory, const char *const *words, const char *phrase)
 {
     size_t count = 0, found = 0;
     assert(words[0]);
@@ -118,12 +121,12 @@ bool muster_docs_search(struct muster_memory *memory, const char *const *words)
     for (size_t i = 0; i < count; i++) {
         if (!strstr(muster_embedded_docs[i].path, ".md"))
             continue;
-        sections[found] = best_section(&muster_embedded_docs[i], words);
+        sections[found] = best_section(&muster_embedded_docs[i], words, phrase);
         found += sections[found].score > 0;
     }
     qsort(sections, found, sizeof *sections, by_score);
     for (size_t i = 0; i < found; i++)
-        print_section(&sections[i], words[0]);
+        print_section(&sections[i], sections[i].score > PHRASE_SCORE ? phrase : words[0]);
     if (found)
         printf("\n'muster docs PAGE' prints one of these pages\n");
     return found > 0;
