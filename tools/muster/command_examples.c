@@ -29,7 +29,7 @@ static const struct example {
     {"shrink", "trace.jsonl --time 1m -o small.yaml",
      "shrink a recorded failure for up to a minute"},
     {"explain", "no_lost_items", "describe the check for lost writes"},
-    {"explain", "one_valid_lease", "describe the check for two leaders"},
+    {"explain", "reply_lost", "describe a column of the fault matrix"},
     {"explore", "store.yaml --node db", "crash a program after each of its file operations"},
     {"explore", "model.yaml --from 5s --until 6s --faults 1",
      "try every order of events in one second, with one fault"},

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster explain` prints what a property demands, why, and which assumptions it makes, or what a
- * kind of fault does. */
+/* `muster explain` prints what a property demands, why, and which assumptions it makes, what a
+ * kind of fault does, or what another name in a summary means. */
 #include "config/yaml/memory.h"
 #include "reports/report.h"
+#include "sim/fuzz/patterns.h"
 #include "sim/hosts/command/command_process.h"
+#include "sim/runner/external_tool.h"
 #include "sim/runner/guards.h"
 #include "tools/muster/fault_guide.h"
 #include "tools/muster/options.h"
+#include "tools/muster/summary_names.h"
 
 #include <string.h>
 
@@ -72,26 +75,86 @@ static void explain_fault(const struct muster_fault_guide *f)
            f->for_musterd);
 }
 
-static int report_unknown(const struct muster_registry *registry, const char *name)
+static void explain_pattern(const struct muster_pattern *p)
 {
-    size_t n = MUSTER_GUARDS;
-    for (const struct muster_property *const *p = registry->properties; *p; p++)
-        n++;
-    for (const struct muster_property *const *p = muster_service_properties; *p; p++)
-        n++;
-    for (const struct muster_fault_guide *f = muster_fault_guide; f->name; f++)
-        n++;
     struct muster_memory m = {0};
-    const char **names = muster_memory_take(&m, (n + 1) * sizeof *names), **next = names;
-    for (const struct muster_property *const *p = registry->properties; *p; p++)
-        *next++ = (*p)->name;
-    for (const struct muster_property *const *p = muster_service_properties; *p; p++)
-        *next++ = (*p)->name;
-    for (size_t i = 0; i < MUSTER_GUARDS; i++)
-        *next++ = muster_guards[i].name;
+    const bool is_column = p->column.rows != MUSTER_ROW_NONE;
+    printf("%s (%s)\n\n", p->name,
+           is_column ? "column of the fault matrix" : "pattern of the search");
+    print_wrapped(muster_tool_format(&m, "%s.", p->summary));
+    putchar('\n');
+    if (is_column)
+        print_wrapped(muster_tool_format(
+            &m, "It uses the fault `%s`. If a campaign lists it under `off`, the campaign does "
+                "not try it, and `muster fuzz -v` says how to turn it on.",
+            muster_fault_names[p->column.fault]));
+    printf("See 'muster docs fuzzing'.\n");
+    muster_memory_free(&m);
+}
+
+/* A walk through all names, which prints each meaning of the one that is wanted. */
+struct lookup {
+    const char *wanted;
+    size_t meanings;    /* that were printed */
+    const char **names; /* receives all names; may be null */
+    size_t count;
+};
+
+/* If so, the caller prints a meaning. */
+static bool is_wanted(struct lookup *x, const char *name)
+{
+    if (x->names)
+        x->names[x->count] = name;
+    x->count++;
+    if (strcmp(name, x->wanted) != 0)
+        return false;
+    if (x->meanings++ > 0)
+        putchar('\n');
+    return true;
+}
+
+/* A property may be in several lists, and the first counts. */
+static void look_up_property(struct lookup *x, const struct muster_registry *registry)
+{
+    for (const struct muster_property *const *p = registry->properties; *p && !x->meanings; p++)
+        if (is_wanted(x, (*p)->name))
+            explain(*p, (*p)->by_default ? "checked by default for C processes"
+                                         : "checked if named or implied");
+    for (size_t i = 0; i < MUSTER_GUARDS && !x->meanings; i++)
+        if (is_wanted(x, muster_guards[i].name))
+            explain(&muster_guards[i], "checked in every run");
+    for (const struct muster_property *const *p = muster_service_properties; *p && !x->meanings;
+         p++)
+        if (is_wanted(x, (*p)->name))
+            explain(*p, (*p)->by_default ? "checked with `process: command`"
+                                         : "checked with `process: command`, if named");
+}
+
+static void look_up(struct lookup *x, const struct muster_registry *registry)
+{
+    look_up_property(x, registry);
     for (const struct muster_fault_guide *f = muster_fault_guide; f->name; f++)
-        *next++ = f->name;
-    const char *near = muster_suggest(name, names);
+        if (is_wanted(x, f->name))
+            explain_fault(f);
+    for (uint32_t i = MUSTER_PATTERN_FIRST; i < muster_pattern_count; i++)
+        if (is_wanted(x, muster_patterns[i].name))
+            explain_pattern(&muster_patterns[i]);
+    for (const struct muster_summary_name *n = muster_summary_names; n->name; n++) {
+        if (!is_wanted(x, n->name))
+            continue;
+        printf("%s (%s)\n\n", n->name, n->kind);
+        print_wrapped(n->meaning);
+        printf("\nSee 'muster docs %s'.\n", n->page);
+    }
+}
+
+/* count: of all names. */
+static int report_unknown(const struct muster_registry *registry, const char *name, size_t count)
+{
+    struct muster_memory m = {0};
+    struct lookup x = {name, .names = muster_memory_take(&m, (count + 1) * sizeof *x.names)};
+    look_up(&x, registry);
+    const char *near = muster_suggest(name, x.names);
     if (near)
         muster_options_say("unknown property or fault '%s', did you mean '%s'?", name, near);
     else
@@ -108,39 +171,15 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     int count;
     if (!muster_options_operands(o, 1, 1, &name, &count))
         return MUSTER_EXIT_USAGE;
-    for (const struct muster_property *const *p = registry->properties; *p; p++) {
-        if (strcmp((*p)->name, name) == 0) {
-            explain(*p, (*p)->by_default ? "checked by default for C processes"
-                                         : "checked if named or implied");
-            return 0;
-        }
-    }
-    for (size_t i = 0; i < MUSTER_GUARDS; i++) {
-        if (strcmp(muster_guards[i].name, name) == 0) {
-            explain(&muster_guards[i], "checked in every run");
-            return 0;
-        }
-    }
-    for (const struct muster_property *const *p = muster_service_properties; *p; p++) {
-        if (strcmp((*p)->name, name) == 0) {
-            explain(*p, (*p)->by_default ? "checked with `process: command`"
-                                         : "checked with `process: command`, if named");
-            return 0;
-        }
-    }
-    for (const struct muster_fault_guide *f = muster_fault_guide; f->name; f++) {
-        if (strcmp(f->name, name) == 0) {
-            explain_fault(f);
-            return 0;
-        }
-    }
-    return report_unknown(registry, name);
+    struct lookup x = {name};
+    look_up(&x, registry);
+    return x.meanings > 0 ? 0 : report_unknown(registry, name, x.count);
 }
 
 const struct muster_command muster_command_explain = {
     .name = "explain",
     .operands = "PROPERTY|FAULT",
-    .summary = "explain what a property requires and why, or what a fault does",
+    .summary = "explain a property, a fault, or another name in a summary",
     .options = options,
     .run = run,
 };
