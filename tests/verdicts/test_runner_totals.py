@@ -15,6 +15,7 @@ FAILING = ['pytest-default', 'pytest-no-traceback', 'pytest-verbose-color', 'pyt
            'junit-java', 'jest-color', 'vitest', 'mocha', 'node-spec-nested', 'node-tap-nested']
 BROKEN = '--- FAIL: TestA (0s)\nFAIL\nFAIL\tx/a\t0.1s\n'
 NO_TEST = 'ran no test'
+EMPTY_BINARY = 'running 0 tests\n\ntest result: ok. 0 passed; 0 failed; 0 ignored\n'
 
 
 def run(project, code, output, script='cat output', place='test', **config):
@@ -44,7 +45,8 @@ def test_each_runner_that_runs_nothing(project, sample):
     '?   \tx\t[no test files]\n', 'No tests found, exiting with code 0\n', 'OK (0 tests)\n',
     '[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 2\n', '[  PASSED  ] 0 tests.\n',
     '[         0 tests successful      ]\n', 'No tests were found!!!\n', '1..0 # SKIP no db\n',
-    '1..1\nok 1 # skip\n'])
+    '1..1\nok 1 # skip\n', EMPTY_BINARY,
+    f'   Compiling z\n     Running unittests\n{EMPTY_BINARY}   Doc-tests z\n{EMPTY_BINARY}'])
 def test_a_runner_that_says_why_it_ran_nothing(project, output):
     said = run(project, 2, output)
     assert NO_TEST in said
@@ -54,7 +56,8 @@ def test_a_runner_that_says_why_it_ran_nothing(project, output):
 @pytest.mark.parametrize('output', [
     'Tests: 57 ok, 0 failed, 57 total\n', 'Tests: 56 ok, 1 skipped, 57 total\n', '1..57\n',
     'OK (3 replicas tested)\n', '[INFO] No tests to run.\nAll 57 specs hold\n',
-    'running 0 tests\ntest result: ok. 0 passed; 0 failed; 0 ignored\n57 scenarios (57 passed)\n'])
+    f'{EMPTY_BINARY}57 scenarios (57 passed)\n{EMPTY_BINARY}',
+    f'     Running tests/silent.rs\n   Doc-tests z\n{EMPTY_BINARY}'])
 def test_totals_that_may_be_misread_pass(project, output, place):
     said = run(project, 0, output, place=place)
     assert NO_TEST not in said

@@ -9,7 +9,8 @@ struct test_counts test_totals_sum(const struct test_totals *t)
 {
     struct test_counts sum = t->printed;
     sum.reports += t->tap.reports + t->xml.reports;
-    sum.is_explained |= t->xml.reports > 0;
+    sum.is_explained |= t->xml.reports > 0 || (t->cargo.empty > 0 && !t->cargo.has_other_output &&
+                                               t->cargo.empty >= t->cargo.named);
     if (t->tap.reports > 0) {
         sum.ran += t->tap.ran;
         sum.failed += t->tap.failed;

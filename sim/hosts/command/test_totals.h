@@ -21,6 +21,10 @@ struct test_totals {
     char trouble[160]; /* the first line about a failure outside a test; else empty */
     uint32_t unfinished; /* runners that have announced themselves, and not their totals */
     uint64_t untotaled;  /* failed tests of a Go binary that has not ended */
+    struct {
+        uint32_t named, empty; /* test binaries that it has announced, and that had no test */
+        bool has_other_output; /* after the first of those, as of a custom harness */
+    } cargo;
     struct test_counts tap; /* the points before a plan, unless Node's totals replace them */
 };
 

@@ -17,6 +17,18 @@ static const char *const explanations[] = {
     NULL,
 };
 
+/* It is one if every binary has said so, and nothing else was printed. */
+static void count_binaries(struct reading *x)
+{
+    struct test_totals *t = &x->tests->totals;
+    if (after(x->text, "Running ") || after(x->text, "Doc-tests "))
+        t->cargo.named++;
+    else if (strcmp(x->line, "running 0 tests") == 0)
+        t->cargo.empty++;
+    else if (t->cargo.named + t->cargo.empty > 0 && !after(x->line, "test result: ok. 0 passed"))
+        t->cargo.has_other_output = true;
+}
+
 /* Only panics count as frames, because RUST_BACKTRACE decides whether there are others. */
 static bool read_line(struct reading *x)
 {
@@ -24,6 +36,7 @@ static bool read_line(struct reading *x)
     const char *place = name ? strstr(name, " panicked at ") : NULL;
     const bool is_captured = x->o->section == TEST_CARGO_FAILURES;
     struct test_identity *all = &x->tests->identity;
+    count_binaries(x);
     for (uint32_t i = 0; x->o->outcome.panicked && i < all->count; i++) {
         if (all->at[i].name_hash != x->o->outcome.panicked)
             continue;
