@@ -55,6 +55,7 @@ sim_sources += files(
   'programs.c',
   'query.c',
   'queue.c',
+  'recovery_verdict.c',
   'recovery_wait.c',
   'redaction.c',
   'run_limits.c',

@@ -10,5 +10,7 @@
 #define MUSTER_GIVES_EXCUSE 256
 /* It is not in the built-in list, but holds in any valid cluster, as those do. */
 #define MUSTER_HOLDS_IN_ANY_CLUSTER 512
+/* It sees no records, and is checked only when another property of the script calls it. */
+#define MUSTER_IS_CALLED 1024
 
 #endif

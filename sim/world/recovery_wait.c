@@ -9,7 +9,6 @@
 #include "sim/world/faults_end.h"
 #include "sim/world/goals.h"
 #include "sim/world/machine_problems.h"
-#include "sim/world/mistakes.h"
 #include "sim/world/question.h"
 #include "sim/world/world_inside.h"
 #include "trace/failure_evidence.h"
@@ -314,9 +313,15 @@ static bool holds(struct muster_world *w, struct recovery_condition *c)
 /* Returns whether nothing but the final operations of a history is missing. */
 static bool check_system(struct muster_world *w, struct recovery_status *status)
 {
-    for (uint32_t p = 0; w->outside && p < w->process_count; p++)
-        if (!recovery_wait_spares(w, p))
+    for (uint32_t p = 0; p < w->process_count; p++) {
+        if (recovery_wait_spares(w, p))
+            w->recovery->lacks_node |= !is_unlisted(w->scenario, w->process[p].member);
+        else if (w->outside)
             w->host->check_recovery(w->outside, p, status);
+        else
+            status->has_program = true;
+    }
+    w->recovery->is_deserted = !status->has_program && recovery_wait_excuse(w);
     if (!w->recovery->is_demanded)
         return false;
     for (struct recovery_condition *c = w->recovery->conditions; c; c = c->next)
@@ -506,88 +511,3 @@ muster_time recovery_wait_endless_loop_since(const struct muster_world *w)
 {
     return w->recovery->has_endless_loop ? w->recovery->loops_since : 0;
 }
-
-/* ---- the verdict ---- */
-
-static void violate(struct muster_world *w, const struct muster_property *p,
-                    const struct muster_evidence *e, const char *text)
-{
-    world_fail_with(w, p->class == MUSTER_SAFETY ? MUSTER_CAUSE_VIOLATION : MUSTER_CAUSE_UNMET,
-                    p->name, e, text, (struct muster_mark){0});
-}
-
-void recovery_wait_defer(struct muster_world *w, const struct muster_property *p,
-                         const struct muster_evidence *e, const char *text)
-{
-    struct recovery_wait *x = w->recovery;
-    if (x->deferred.property)
-        return;
-    x->deferred.property = p;
-    x->deferred.evidence = *e;
-    (void)snprintf(x->deferred.text, sizeof x->deferred.text, "%s", text);
-}
-
-void recovery_wait_finish(struct muster_world *w)
-{
-    const struct recovery_wait *x = w->recovery;
-    if (!x)
-        return;
-    /* The expected bug may well be the cause of this, too. */
-    const struct muster_property *expected = w->scenario->expect_failure;
-    if (x->stage == RECOVERY_WAIT_CHECK_FAILED && expected && expected != &muster_finally_property)
-        muster_remark(w, false, "final check %u failed, which `expect_failure` does not name",
-                      x->check.index + 1);
-    if (x->stage == RECOVERY_WAIT_NOT_RECOVERED)
-        violate(w, &muster_recovery_property, &x->evidence, x->text);
-    if (x->deferred.property)
-        violate(w, x->deferred.property, &x->deferred.evidence, x->deferred.text);
-    /* The author may have meant `duration` as a deadline. */
-    if (!w->failed && !x->is_demanded && !w->scenario->lenient && x->was_late)
-        (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
-                          "a liveness property held only after `duration`; `recovery: true` "
-                          "allows that, and `false` forbids it", 0);
-}
-
-void recovery_wait_add_caveat(struct muster_world *w)
-{
-    char text[RECOVERY_TEXT_SIZE];
-    assert(w->failed);
-    if (!w->recovery || !w->recovery->caveat[0])
-        return;
-    (void)snprintf(text, sizeof text, "%s; %s", w->verdict.text, w->recovery->caveat);
-    w->failed = false;
-    world_fail_with(w, w->verdict.cause, w->verdict.property, &w->verdict.evidence, text,
-                    w->verdict.mark);
-}
-
-const char *recovery_wait_unexercised(const struct muster_world *w, const struct muster_property *p)
-{
-    const bool is_ours = p == &muster_recovery_property || p == &muster_finally_property;
-    return is_ours && w->recovery ? w->recovery->text : NULL;
-}
-
-static void judge_recovery(void *self, struct muster_world *w)
-{
-    (void)self;
-    if (w->recovery && w->recovery->is_demanded &&
-        w->recovery->stage >= RECOVERY_WAIT_NOT_RECOVERED)
-        muster_judged(w);
-    if (w->recovery && w->recovery->stage == RECOVERY_WAIT_NOT_RECOVERED)
-        muster_violated_with(w, &w->recovery->evidence, "%s", w->recovery->text);
-}
-
-const struct muster_property muster_recovery_property = {
-    .name = "recovery",
-    .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
-    .rule = "after the faults, nodes are ready, none is in a crash loop, and requests succeed "
-            "as they do without faults",
-    .explain = "Checked by searches, and by scenarios with `recovery: true` or `finally`; any "
-               "other run checks only nodes that end it unready, in a crash loop or in a tight "
-               "loop. Before it fails, the run continues for four times its `duration`, and at "
-               "least two minutes. Requests to programs that idle cheaply get nine minutes more. "
-               "If your system needs longer, raise `duration`. A fault that never ends, or that "
-               "destroys synced data, excuses the system. `recovery: false` turns the check off.",
-    .class = MUSTER_LIVENESS,
-    .kinds = (const uint16_t[]){0},
-    .end = judge_recovery,
-};

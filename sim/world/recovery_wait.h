@@ -38,6 +38,7 @@ enum recovery_level {
 struct recovery_status {
     enum recovery_level level;
     bool is_inexcusable;           /* even by a node that is down, or has lost data */
+    bool has_program;              /* a node that was asked runs one, and is not idle */
     char text[RECOVERY_TEXT_SIZE]; /* a clause such as "n1 is not ready" */
     struct muster_evidence evidence;
 };
@@ -80,6 +81,7 @@ enum recovery_wait_waiver {
     WAIVER_LATE_EXEC = 16,       /* an `exec` command ended after it */
     WAIVER_OPTIONAL_COMMAND = 32, /* one with `may_fail` has not succeeded again */
     WAIVER_NO_MAJORITY = 64,      /* the faults were more than `tolerates` allows */
+    WAIVER_NODE_DOWN = 128,       /* only the other nodes had to recover */
 };
 
 /* In the world's arena. */
@@ -100,6 +102,7 @@ struct recovery_wait {
     bool awaits_host; /* it runs a check of its own after those, and then clears this */
     struct recovery_condition *conditions;
     bool is_demanded;                 /* by `recovery`, `finally` or a workload of commands */
+    bool lacks_node, is_deserted;     /* of those that had to recover, one or all stay down */
     uint8_t waivers;                  /* enum recovery_wait_waiver */
     muster_time last_step;            /* when step 3 began; 0: it has not */
     struct muster_member_set damaged; /* nodes that lost synced data, or were duplicated */
@@ -150,13 +153,6 @@ bool recovery_wait_is_pending(const struct muster_world *w);
 bool recovery_wait_has_recovered(const struct muster_world *w);
 /* Whether one node need not recover, even if the others must. */
 bool recovery_wait_spares(const struct muster_world *w, uint32_t node);
-/* Violate a property when the run ends, unless another has failed by then. The first call wins. */
-void recovery_wait_defer(struct muster_world *w, const struct muster_property *p,
-                         const struct muster_evidence *e, const char *text);
-/* Call this once all properties have ended. */
-void recovery_wait_finish(struct muster_world *w);
-/* Append `caveat` to the message of a run that has failed. */
-void recovery_wait_add_caveat(struct muster_world *w);
 bool recovery_wait_found_degraded(
     const struct muster_world *w); /* its `is_degraded`, if it has one */
 bool recovery_wait_has_begun(const struct muster_world *w);
@@ -170,12 +166,22 @@ bool recovery_wait_is_overdue(struct muster_world *w, muster_time since);
 void recovery_wait_note_busy(struct muster_world *w);
 /* Whether a fault other than an outage without `for` keeps a correct system from working. */
 bool recovery_wait_is_impaired(const struct muster_world *w);
-/* Why one of the two properties was not exercised; null for any other. */
-const char *recovery_wait_unexercised(const struct muster_world *w,
-                                      const struct muster_property *p);
 
 /* Since when step 3 has waited in vain for a loop to end; 0: it has not. The host judges that. */
 muster_time recovery_wait_endless_loop_since(const struct muster_world *w);
+
+/* ---- recovery_verdict.c ---- */
+
+/* Violate a property when the run ends, unless another has failed by then. The first call wins. */
+void recovery_wait_defer(struct muster_world *w, const struct muster_property *p,
+                         const struct muster_evidence *e, const char *text);
+/* Call this once all properties have ended. */
+void recovery_wait_finish(struct muster_world *w);
+/* Append `caveat` to the message of a run that has failed. */
+void recovery_wait_add_caveat(struct muster_world *w);
+/* Why one of the two properties was not exercised; null for any other. */
+const char *recovery_wait_unexercised(const struct muster_world *w,
+                                      const struct muster_property *p);
 
 /* ---- final_checks.c ---- */
 

@@ -26,7 +26,9 @@ def test_a_failure_has_its_own_name_and_shows_its_lines(project):
 
 def test_an_unused_invariant_fails_only_if_it_is_named(project):
     write(project, "")
-    project.passes("run", "s.yaml", "--strict")
+    assert "not checked: `small`, which no property" in project.passes("run", "s.yaml", "--strict")
+    write(project, "small(true)")
+    assert "`small`" not in project.passes("run", "s.yaml", "--strict")
     write(project, "", always=["small"])
     assert "never exercised" in project.fails("run", "s.yaml")
 

@@ -284,3 +284,20 @@ def test_the_wait_dequeues_nothing_that_a_drain_has_listed(pair):
     pair.write('s.yaml', {'include': 'scenario.yaml', 'recovery': True, 'seeds': '1..6',
                           'timeline': [{'at': '2744ms', 'for': '256ms', 'crash': 'n1'}]})
     pair.passes('run', 's.yaml')
+
+
+@pytest.mark.parametrize('keys, down, code, text', [
+    ({'recovery': True}, ['n1', 'n2'], 2, 'leaves no node up that must recover'),
+    ({'recovery': ['n1']}, 'n1', 2, 'leaves no node up that must recover'),
+    ({'finally': [{'on': 'c', 'run': ['true']}]}, ['n1', 'n2'], 0, 'could not be checked'),
+    ({'recovery': True}, 'n1', 0, 'not checked: `recovery of a node`'),
+    ({'recovery': ['n2']}, 'n1', 0, '1 passed')])
+def test_a_node_that_stays_down_has_not_recovered(project, keys, down, code, text):
+    server = {'run': ['sleep', '99']}
+    project.write('s.yaml', {
+        'version': 2, 'seeds': 1, 'duration': '3s', 'timeline': [{'at': '1s', 'crash': down}],
+        'cluster': {'process': 'command',
+                    'groups': {'n1': server, 'n2': server, 'c': {'idle': True}}}, **keys})
+    output = project.exits([code], 'run', 's.yaml')
+    assert text in output
+    assert ('checked' in output) == ('checked' in text or code == 2)

@@ -148,6 +148,9 @@ static void add_property(const struct rows *x, uint32_t i)
     if (gives_excuse && reason[0] && !is_expected(x, i) && !(x->is_search && is_exercised))
         add(x, MUSTER_CHECK_OFF, p->name, "%sbecause %s", in_any_run ? "in some runs, " : "",
             reason);
+    if (p->traits & MUSTER_IS_CALLED && !in_any_run && !is_expected(x, i) &&
+        !x->runs->has_failed && !x->is_finding)
+        add(x, MUSTER_CHECK_OFF, p->name, "which no property has called");
     if (!is_exercised && !is_expected(x, i))
         return;
     if (p == &muster_recovery_property && !is_exercised && x->tally->failed_as_expected) {
@@ -212,6 +215,7 @@ static void add_waivers(const struct rows *x)
          "because it also stops succeeding without a fault"},
         {WAIVER_EXCUSED_COMMAND, "recovery of workload commands",
          "where the timeline leaves a node down or damaged; list the others under `recovery`"},
+        {WAIVER_NODE_DOWN, "recovery of a node", "where the timeline leaves it down"},
         {WAIVER_OPTIONAL_COMMAND, "recovery of a workload command", "because of `may_fail`"},
         {WAIVER_NO_MAJORITY, "progress of a majority",
          "where too many nodes or voters are away, or the others are impaired or not started"},

@@ -83,6 +83,7 @@ void native_check_recovery(void *self, uint32_t node, struct recovery_status *st
 {
     struct native_node *n = &((struct native_run *)self)->node[node];
     const bool is_demanded = n->run->world->recovery->is_demanded;
+    status->has_program |= !n->config->is_idle;
     if (!is_demanded && !is_worth_waiting_for(n))
         return;
     if (n->run->workload)
