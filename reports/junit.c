@@ -81,7 +81,7 @@ static void print_broken(FILE *out, const struct muster_report_scenario *s, bool
     fputs(" tests=\"1\" failures=\"0\" errors=\"1\" skipped=\"0\" time=\"0.000\">\n    <testcase",
           out);
     muster_xml_attribute(out, "classname", s->name);
-    muster_xml_attribute(out, "name", "load");
+    muster_xml_attribute(out, "name", s->case_name ? s->case_name : "load");
     if (files)
         muster_xml_attribute(out, "file", s->path);
     fputs(">\n      <error", out);

@@ -7,6 +7,7 @@ import { isFailed, reservations } from './scenario_state';
 export interface RunContext {
     index: number;
     others: RunHead[]; /* all runs of the report; empty: it has only this one, and no suite */
+    failsWithOthers: boolean; /* it shows nothing wrong by itself */
     notices: string[]; /* without which the run would mislead */
     reservations: string;
     printed: string; /* by the command; may be empty */
@@ -31,8 +32,9 @@ export function runContext(report: ReportData, index: number, view: View): RunCo
     const own = printed.scenarios.at(of ?? Infinity) ?? '';
     const isAll = !own || suite?.length === 1;
     return { index, others: runs.length > 1 || suite ? runs : [],
+        failsWithOthers: failure !== undefined && mood !== 'bad',
         notices: [...cellNotice(report, view), ...failure && mood !== 'bad'
-            ? [`The scenario failed all the same: ${failure.text ?? ''}`] : []],
+            ? [`This run shows nothing wrong by itself: ${failure.text ?? ''}`] : []],
         reservations: scenario && !campaign ? reservations(scenario) : '',
         printed: isAll ? (printed.messages ?? '') + own + (printed.summary ?? '') : own };
 }

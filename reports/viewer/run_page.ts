@@ -156,13 +156,13 @@ export class RunPage {
 
     private build(): void {
         const { data } = this.run;
-        const { notices, reservations, others } = this.context;
-        const title = element('h1', '', data.title);
+        const { notices, reservations, others, failsWithOthers } = this.context;
+        const title = element('h1', '', failsWithOthers ? 'The scenario failed' : data.title);
         const phases = data.phases.map(({ name, from, to }) =>
             to > from ? `${name} (${durationText(to - from)})` : name);
         const facts = [runName(data), data.property ?? '', phases.join(' → '),
             data.steps_left_out && `${count(data.steps_left_out, 'further step')} not listed`];
-        const header = element('header', data.mood, title,
+        const header = element('header', failsWithOthers ? 'bad' : data.mood, title,
             element('p', 'why', ...prose(data.why ?? '')),
             ...clueLines(data.clues),
             ...notices.map((notice) => element('p', 'clue notice', ...prose(notice))),

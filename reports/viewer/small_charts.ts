@@ -31,7 +31,7 @@ export function seedStrip(failed: boolean[], label: string): HTMLElement {
         bad[place] += Number(one);
     });
     const step = WIDTH / places;
-    const width = (step * 0.85).toFixed(2);
+    const width = step.toFixed(2);
     const path = bad.map((count, i) => {
         const height = count / all[i] * HEIGHT;
         return count ? `M${(i * step).toFixed(2)} ${String(HEIGHT)}h${width}`

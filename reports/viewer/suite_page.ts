@@ -97,7 +97,7 @@ function outcome(report: ReportData, scenario: ScenarioResult): string {
     const { error, not_played, not_run, runs, defends } = scenario;
     const bad = runs.filter(isFailed).length;
     if (error !== undefined || not_played !== undefined)
-        return error ? 'cannot run' : 'skipped';
+        return !error ? 'skipped' : report.campaign ? 'did not pass' : 'cannot run';
     if (report.campaign)
         return defends ?? '';
     return [bad ? `${String(bad)} of ${count(runs.length, 'seed')} failed`

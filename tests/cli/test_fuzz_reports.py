@@ -146,3 +146,28 @@ class Campaigns(Case):
         names = [line.split()[0] for line in self.run_("list", "--properties").stdout.splitlines()]
         for name in "silence", "linearizable", "no_job_twice", "determinism":
             self.assertLess(names.index(name), names.index("lease_has_majority"))
+
+
+@pytest.mark.parametrize("command, scenario, code", [
+    ("fuzz", "invalid.yaml", 65), ("fuzz", "missing.yaml", 74), ("run", "missing.yaml", 74)])
+def test_no_earlier_report_outlives_a_command_that_cannot_start(project, command, scenario, code):
+    reports = "--junit", "r.xml", "--json", "r.json", "--html", "r.html"
+    project.write("s.yaml", SCENARIO % ("false", ""))
+    project.write("invalid.yaml", "bogus: 1")
+    project.passes("fuzz", "s.yaml", "--runs", 2, *reports)
+    earlier = project.read("r.html")
+    project.exits([code], command, scenario, *reports)
+    assert ElementTree.fromstring(project.read("r.xml")).get("errors") == "1"
+    assert "nothing has run" in project.read("r.json")
+    assert project.read("r.html") != earlier
+
+
+def test_a_scenario_that_fails_its_checks_has_no_passing_case(project):
+    project.write("good.yaml", SCENARIO % ("false", ""))
+    project.write("idle.yaml", SCENARIO % ("false", "") +
+                  "timeline: [{when: leader_elected, crash: n1}]")
+    output = project.exits([2], "fuzz", "good.yaml", "idle.yaml", "--runs", 6, "--junit", "r.xml")
+    cases = ElementTree.fromstring(project.read("r.xml")).iter("testcase")
+    assert {case.get("classname"): [part.tag for part in case] for case in cases} == {
+        "good: fuzzing": [], "idle: fuzzing": ["error"]}
+    assert "good: checked:" in output and "idle: checked:" not in output

@@ -311,3 +311,9 @@ def test_scenarios_of_one_name_differ_in_ci(project, words, changes):
     traces = [path.name for path in project.glob('out/*')]
     assert len(traces) == len(names) * (words[0] == 'run')
     assert all(re.fullmatch(r'[\w.-]+', name) for name in traces)
+
+
+def test_a_campaigns_junit_report_has_the_fix(project):
+    write_store(project, DURABLE, CREATE, [DIRECTORY], 'ext4')
+    project.fails('fuzz', 's.yaml', '--runs', 2, '--fail-fast', '--junit', 'r.xml')
+    assert 'fix: ' in ElementTree.fromstring(project.read('r.xml')).find('.//failure').text

@@ -49,12 +49,15 @@ const struct muster_check *muster_checks_judge(struct muster_check_list *list,
                                    c->is_item ? c->entry : "");
         }
     }
+    list->has_failed = failed != NULL;
     return failed;
 }
 
 static void print_exercised(FILE *out, const struct muster_check_list *list, const char *name)
 {
     uint32_t listed = 0, minor = 0;
+    if (list->is_brief && list->has_failed)
+        return;
     for (const struct muster_check *c = list->first; c; c = c->next) {
         if (!c->is_counted || (list->is_brief && c->runs == 0))
             continue;

@@ -65,7 +65,8 @@ struct muster_check {
 struct muster_check_list {
     struct muster_check *first, *last;
     struct muster_memory memory;
-    bool is_brief; /* it is printed without counts and details */
+    bool is_brief;   /* it is printed without counts and details */
+    bool has_failed; /* muster_checks_judge has found that one fails */
 };
 
 /* A tally in memory that workers share. Closing accepts null, and needs the scenario. */

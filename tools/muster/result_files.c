@@ -88,6 +88,20 @@ int muster_results_report(const struct muster_shared_options *options,
     return muster_more_severe(code, options->html ? write_html(options->html, results) : 0);
 }
 
+int muster_results_report_refusal(const struct muster_shared_options *options,
+                                  const struct muster_registry *registry, int code,
+                                  void (*json)(FILE *out, const struct muster_report_suite *suite))
+{
+    const struct muster_report_scenario row = {
+        .name = "muster",
+        .path = "",
+        .broken = code == MUSTER_EXIT_IO ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID,
+        .problem = "nothing has run; the command's output says why"};
+    const struct muster_search_results results = {{&row, 1}, registry};
+    return muster_more_severe(muster_results_write(options->json, &results.suite, json),
+                              muster_results_report(options, &results));
+}
+
 int muster_results_reserve_output(const struct muster_shared_options *options)
 {
     const int saved =

@@ -26,6 +26,12 @@ struct muster_search_results {
 int muster_results_report(const struct muster_shared_options *options,
                           const struct muster_search_results *results);
 
+/* The same and --json for a command that has found no scenario to run, and ends with `code`. An
+ * earlier report must not be taken for its result. */
+int muster_results_report_refusal(const struct muster_shared_options *options,
+                                  const struct muster_registry *registry, int code,
+                                  void (*json)(FILE *out, const struct muster_report_suite *suite));
+
 /* If a report takes standard output, send all else to standard error. Returns what the second
  * function needs to undo that. */
 int muster_results_reserve_output(const struct muster_shared_options *options);

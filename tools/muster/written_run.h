@@ -30,6 +30,7 @@ struct muster_written_run {
      * failure yet, because added faults may exercise it. */
     struct muster_run_result failure;
     struct muster_mistakes mistakes;
+    char problem[768];          /* why a campaign fails for this scenario, if not by a finding */
     bool is_unconfirmed;        /* the first input of a campaign is to repeat that failure */
     bool has_branched;          /* it has failed from a snapshot, which may be to blame */
     bool lacks_seeds;           /* not all of the scenario's have run */

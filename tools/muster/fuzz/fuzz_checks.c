@@ -48,6 +48,29 @@ void muster_fuzz_fail(struct muster_fuzz_command *c, const char *format, ...)
     c->campaign.code = muster_more_severe(c->campaign.code, MUSTER_REPORT_UNMET);
 }
 
+/* Only the first reason for a scenario is given. */
+__attribute__((format(printf, 3, 4))) static void
+fail_scenario(struct muster_fuzz_command *c, struct muster_written_run *written, const char *format,
+              ...)
+{
+    va_list arguments;
+    if (written->problem[0])
+        return;
+    va_start(arguments, format);
+    (void)vsnprintf(written->problem, sizeof written->problem, format, arguments);
+    va_end(arguments);
+    muster_fuzz_fail(c, "%s", written->problem);
+}
+
+const char *muster_fuzz_problem_of(const struct muster_fuzz_command *c,
+                                   const struct muster_scenario *s)
+{
+    for (uint32_t i = 0; c->written && i < c->suite.count; i++)
+        if (c->suite.at[i].scenario == s && c->written[i].problem[0])
+            return c->written[i].problem;
+    return NULL;
+}
+
 static void print_written_clues(const struct muster_written_run *run)
 {
     if (run->failure.code == 0 || !muster_service_is_virtual(run->scenario))
@@ -87,8 +110,9 @@ static void judge_written(struct muster_fuzz_command *c, uint32_t i)
                                                    .change = e->change,
                                                    .time = c->shared.clock};
     char *command = muster_failure_command(&request, r->seed, r->cause == MUSTER_CAUSE_DIVERGED);
-    muster_fuzz_fail(c, "%s fails as it is written: %s%s: %s", muster_fuzz_label_of(c, e->scenario),
-                     r->property, muster_cause_traits(r->cause).note, r->text);
+    fail_scenario(c, &c->written[i], "%s fails as it is written: %s%s: %s",
+                  muster_fuzz_label_of(c, e->scenario), r->property,
+                  muster_cause_traits(r->cause).note, r->text);
     x->code = muster_more_severe(x->code, r->code);
     print_written_clues(&c->written[i]);
     if (command)
@@ -140,7 +164,7 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
 {
     const char *name = muster_fuzz_label(&c->campaign, frame);
     const struct muster_shard_checks sum = muster_fuzz_all_checks(&c->campaign, frame);
-    const struct muster_written_run *written = c->written;
+    struct muster_written_run *written = c->written;
     while (written->tally != sum.tally)
         written++;
     for (uint32_t i = 0; i < c->campaign.finding_count; i++)
@@ -157,12 +181,12 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
     memcpy(runs.exercised, sum.checked, sizeof runs.exercised);
     runs.is_complete = has_searched(c, frame) && !leaves_verdict_to_merge(&c->campaign);
     if (sum.runs == 0 && runs.is_complete && would_pass)
-        muster_fuzz_fail(c, "%s got no run; raise '--runs' or '--time'", name);
+        fail_scenario(c, written, "%s got no run; raise '--runs' or '--time'", name);
     runs.is_complete &= sum.runs > 0;
     const struct muster_check *failed = muster_checks_judge(&c->checks[frame], &runs, &c->warnings);
     if (failed)
-        muster_fuzz_fail(c, "%s%s: %s", name, muster_cause_traits(failed->fails).note,
-                         failed->reason);
+        fail_scenario(c, written, "%s%s: %s", name, muster_cause_traits(failed->fails).note,
+                      failed->reason);
     note_unjudged(c, frame);
 }
 

@@ -369,11 +369,16 @@ static int visit_reports(const struct muster_fuzz_command *c,
     return code;
 }
 
-static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_command *c)
+/* problem: an exit code, if the scenarios or known findings could not be loaded. */
+static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_command *c,
+                           int problem)
 {
-    int code = muster_shared_options_start(o, &c->shared);
+    int code = problem ? muster_outputs_check(o) : muster_shared_options_start(o, &c->shared);
     for (uint32_t i = 0; i < c->suite.count && code == 0; i++)
         code = muster_outputs_spare(o, c->suite.at[i].scenario);
+    c->is_refused = problem && code == 0;
+    if (problem)
+        return problem;
     if (code || (code = muster_output_directory(c->campaign.request.out)))
         return code;
     if (c->coverage || c->cobertura || c->new_scenarios)
@@ -425,7 +430,7 @@ static void look_for_outside_state(struct muster_fuzz_command *c)
         muster_fuzz_warn(c, "%s", found.heap);
 }
 
-static int prepare(const struct muster_options *o, struct muster_fuzz_command *c)
+static int load_scenarios(const struct muster_options *o, struct muster_fuzz_command *c)
 {
     struct muster_fuzz *x = &c->campaign;
     const char *const *changes = c->shared.changes;
@@ -440,11 +445,9 @@ static int prepare(const struct muster_options *o, struct muster_fuzz_command *c
     if (c->suite.paths.count > 0)
         muster_suite_load(&c->suite, &request);
     muster_printed_begin(stdout, MUSTER_PRINTED_SUMMARY, true);
-    int code = c->suite.code ? c->suite.code : muster_fuzz_make_frames(c);
+    const int code = c->suite.code ? c->suite.code : muster_fuzz_make_frames(c);
     muster_printed_end();
-    if (code == 0)
-        code = load_known(c);
-    return code ? code : prepare_outputs(o, c);
+    return code ? code : load_known(c);
 }
 
 static int run_campaign(struct muster_fuzz_command *c)
@@ -478,14 +481,20 @@ static int run_campaign(struct muster_fuzz_command *c)
     return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
 }
 
-static int run_and_report(const struct muster_options *o, struct muster_fuzz_command *c)
+/* unread: an exit code, if a path on the command line could not be read. */
+static int run_and_report(const struct muster_options *o, struct muster_fuzz_command *c, int unread)
 {
     const int reserved = muster_results_reserve_output(&c->shared);
-    const int problem = prepare(o, c);
-    if (problem)
+    int problem = unread ? unread : load_scenarios(o, c);
+    if (problem != MUSTER_EXIT_USAGE)
+        problem = prepare_outputs(o, c, problem);
+    if (problem && !unread)
         muster_fuzz_save_refusal(&c->campaign, problem);
     const int code = problem ? problem : run_campaign(c);
     muster_results_release_output(reserved);
+    if (c->is_refused)
+        (void)muster_results_report_refusal(&c->shared, c->campaign.registry, problem,
+                                            muster_fuzz_write_refusal);
     const int error = problem ? 0 : muster_fuzz_write_reports(c, code);
     (void)visit_reports(c, settle_earlier_report);
     muster_budget_close(muster_options_say, "the first runs, stored inputs, and the confirmation "
@@ -504,8 +513,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     c->campaign.say = muster_options_say;
     c->campaign.found = examine;
     int code = muster_fuzz_read(o, c);
-    if (code == 0)
-        code = run_and_report(o, c);
+    if (code != MUSTER_EXIT_USAGE)
+        code = run_and_report(o, c, code);
     muster_fuzz_close_checks(c);
     muster_config_coverage_close(c->rules);
     muster_warnings_free(&c->warnings);

@@ -23,6 +23,7 @@ struct muster_fuzz_command {
     struct muster_config_coverage *rules;             /* null without any of those */
     uint32_t saved_scenarios;
     bool lacks_time_for_rules;
+    bool is_refused; /* it cannot start, but its reports can be written */
     const char *stock;         /* names of stock configs, with commas; null: all */
     uint32_t nodes;
     bool quiet, verbose, lists_left_out;
@@ -66,6 +67,8 @@ void muster_fuzz_write_shards(json_t *object, const struct muster_fuzz_command *
 /* fuzz_reports.c: write the requested reports of a campaign that ended with `code`. Returns 0, or
  * an exit code after a message. */
 int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code);
+/* The JSON for muster_results_report_refusal. */
+void muster_fuzz_write_refusal(FILE *out, const struct muster_report_suite *suite);
 
 /* fuzz_written.c: run the user's scenarios as they are written, before the campaign. That runs the
  * first seed of real programs itself. */
@@ -89,6 +92,9 @@ void muster_fuzz_warn(struct muster_fuzz_command *c, const char *format, ...)
 /* Fail the command with exit code 2, and print why. The reports get the first reason. */
 void muster_fuzz_fail(struct muster_fuzz_command *c, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* Why muster_fuzz_judge has failed the campaign for this scenario; null if it has not. */
+const char *muster_fuzz_problem_of(const struct muster_fuzz_command *c,
+                                   const struct muster_scenario *s);
 /* Add the warnings of a finished campaign. Fail it if it has checked too little, or by --strict. */
 void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete);
 /* Print the likely causes for the first scenario that cannot start. This repeats its run. */

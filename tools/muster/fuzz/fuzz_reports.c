@@ -40,7 +40,10 @@ static struct muster_report_failure *failure_of(const struct muster_fuzz *x,
     muster_memory_free(&m);
     if (access(result.trace, R_OK) != 0)
         result.trace[0] = 0;
-    return make_failure(x, f->path[0] ? f->path : f->aside, &result);
+    struct muster_report_failure *failure =
+        make_failure(x, f->path[0] ? f->path : f->aside, &result);
+    muster_failure_set_story(failure, strdup(f->clues));
+    return failure;
 }
 
 /* ---- JSON ---- */
@@ -189,6 +192,17 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     return muster_output_close(out, path);
 }
 
+void muster_fuzz_write_refusal(FILE *out, const struct muster_report_suite *suite)
+{
+    json_t *root = json_object();
+    muster_json_put(root, "exit_code", json_integer(suite->scenarios->broken));
+    muster_json_put_integer(root, "runs", 0);
+    muster_json_put(root, "findings", json_array());
+    muster_json_put_text(root, "problem", suite->scenarios->problem);
+    muster_json_print(out, root, JSON_INDENT(1), 0);
+    fputc('\n', out);
+}
+
 /* ---- as a suite ---- */
 
 struct rows {
@@ -303,6 +317,15 @@ static void make_rows(const struct muster_fuzz_command *c, int code, struct rows
         const struct muster_report_run run = {.seed = x->request.first, .done = t->exercised};
         add_row(rows, name_of(c, i), "fuzzing", "", t->runs, run);
         add_notes(rows, c, i);
+        const char *problem = muster_fuzz_problem_of(c, x->frames[i].scenario);
+        if (!problem)
+            continue;
+        struct muster_report_scenario *row = &rows->at[rows->count - 1];
+        row->runs = NULL;
+        row->case_name = "checks";
+        row->broken = MUSTER_REPORT_UNMET;
+        row->problem = problem;
+        explained = muster_more_severe(explained, MUSTER_REPORT_UNMET);
     }
     if (code != explained)
         add_error(rows, code, x->problem);

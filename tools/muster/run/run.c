@@ -537,6 +537,9 @@ static int load_and_run(struct run *x, const struct muster_options *o)
                                x->request.tags[0] ? ", and the tag" : "");
         else if (x->suite.code == 0)
             muster_options_say("no scenario has the tag '%s'", x->request.tags[0]);
+        else if (x->suite.code != MUSTER_EXIT_USAGE)
+            (void)muster_results_report_refusal(shared, x->registry, x->suite.code,
+                                                muster_report_json);
         return muster_more_severe(x->suite.code, x->suite.code ? 0 : MUSTER_EXIT_USAGE);
     }
     if (!x->request.last_failed && !muster_suite_check_filters(&x->suite, &request) &&
