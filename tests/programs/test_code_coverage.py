@@ -66,6 +66,12 @@ class CompiledCode(CoverageCase):
         self.build("cc -g -shared stub.c -o libutil.so.1")
         self.check(C + " -Wl,--no-as-needed ./libutil.so.1", "journal.c")
 
+    def test_a_library_that_is_installed_with_python_is_left_out(self):
+        (self.folder / "lib/python3.15/lib-dynload").mkdir(parents=True)
+        (self.folder / "packer.c").write_text("void pack(void) {}")
+        self.build("cc -g -shared packer.c -o lib/libbz2.so.1")
+        self.check(C + " -Wl,--no-as-needed ./lib/libbz2.so.1", "journal.c")
+
     @pytest.mark.ci
     def test_an_image_that_was_built_in_another_directory(self):
         self.build(f"{C} -ffile-prefix-map={self.folder}=/build/src "

@@ -34,7 +34,7 @@ static struct sv_binary *find_binary(const struct sv_elf *file, const char *path
     b->key = key;
     (void)snprintf(b->name, sizeof b->name, "%s", basename(path));
     const struct sv_elf_summary elf = sv_elf_of(path);
-    b->is_runtime = elf.is_python || elf.is_node || strstr(path, "/lib-dynload/") ||
+    b->is_runtime = elf.is_python || elf.is_node || sv_is_part_of_python(path) ||
                     strstr(path, "/gconv/") || (!elf.is_go && sv_is_runtime_binary(b->name));
     size_t count = 0;
     for (int i = 0; count < COUNT(b->segments) && gelf_getphdr(file->elf, i, &segment); i++)

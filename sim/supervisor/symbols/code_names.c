@@ -4,6 +4,9 @@
 
 #include <ctype.h>
 #include <fnmatch.h>
+#include <glob.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -188,6 +191,23 @@ bool sv_is_runtime_binary(const char *name)
         "libnio.so", "perl", "perl5*", "libperl.*", "ruby", "ruby[23]*", "libruby*", "sh",
         "bash", "dash", "busybox", NULL};
     return matches_any(name, globs);
+}
+
+bool sv_is_part_of_python(const char *path)
+{
+    static const char *const globs[] = {
+        "libbz2.*", "liblzma.*", "libz.*", "libzstd.*", "libffi.*", "libexpat.*", "libuuid.*",
+        "libmpdec.*", "libssl.*", "libcrypto.*", "libsqlite3.*", "libreadline.*", "libtinfo*",
+        "libncurses*", NULL};
+    const char *slash = strrchr(path, '/');
+    char pattern[PATH_MAX];
+    glob_t found = {0};
+    if (!slash || !matches_any(slash + 1, globs))
+        return strstr(path, "/lib-dynload/") != NULL;
+    (void)snprintf(pattern, sizeof pattern, "%.*s/python3*/lib-dynload", (int)(slash - path), path);
+    const bool is_beside = glob(pattern, 0, NULL, &found) == 0;
+    globfree(&found);
+    return is_beside;
 }
 
 bool sv_is_runtime_function(const char *name)

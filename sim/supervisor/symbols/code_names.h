@@ -16,6 +16,9 @@ void sv_name_append(char name[SV_NAME_BYTES], const char *part, size_t size);
 
 /* An interpreter, a shell or a standard library, by its file name. */
 bool sv_is_runtime_binary(const char *name);
+/* A module of Python's standard library, or a library that such a module needs and that is
+ * installed with it, as by conda. It looks at the file's directory. */
+bool sv_is_part_of_python(const char *path);
 bool sv_is_runtime_function(const char *name); /* for code without lines */
 bool sv_is_runtime_source(const char *path);
 bool sv_is_dependency_source(const char *path);
