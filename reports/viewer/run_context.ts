@@ -34,7 +34,7 @@ export function runContext(report: ReportData, index: number, view: View): RunCo
     return { index, others: runs.length > 1 || suite ? runs : [],
         failsWithOthers: failure !== undefined && mood !== 'bad',
         notices: [...cellNotice(report, view), ...failure && mood !== 'bad'
-            ? [`This run shows nothing wrong by itself: ${failure.text ?? ''}`] : []],
+            ? [`This run passed by itself, but the scenario did not: ${failure.text ?? ''}`] : []],
         reservations: scenario && !campaign ? reservations(scenario) : '',
         printed: isAll ? (printed.messages ?? '') + own + (printed.summary ?? '') : own };
 }

@@ -196,7 +196,7 @@ export const viewChecks = {
         const page = await reports.open('strict.html');
         assert.match(await textOf(page, '.suite'), /1 of 1 scenario failed[^]*Failed: strict/);
         await page.click('.card');
-        await shows(page, '.run header.bad', /The scenario failed[^]*nothing wrong by itself/);
+        await shows(page, '.run header.bad', /The scenario failed[^]*passed by itself/);
         makeSuite(reports);
         reports.once('first.html', {}, 'run', 'all/lease.yaml', 'all/twin.yaml', '--fail-fast');
         const first = await reports.open('first.html');
