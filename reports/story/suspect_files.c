@@ -215,7 +215,7 @@ uint32_t muster_damaged_files_alike(const struct muster_trace *t,
 const char *muster_damage_words(struct muster_bytes data, struct muster_memory *m)
 {
     const char *text = muster_memory_copy(m, (const char *)data.at, data.size);
-    const char *part[4]; /* the text begins with two quoted names */
+    const char *part[4] = {0}; /* the text begins with two quoted names */
     for (size_t i = 0; i < 4; i++)
         if (!(part[i] = strchr(i > 0 ? part[i - 1] + 1 : text, '`')))
             return text;
