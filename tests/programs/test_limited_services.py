@@ -73,6 +73,8 @@ def test_campaign_passes_after_its_advice(services, name):
         return
     assert code == 2
     [line] = re.findall(f'it needs {LIMITS[name]}; .*, set (.*)', output)
+    if inside := re.fullmatch(r'`(.*)` inside your `(\w+)` key', line):
+        line = f"{inside[2]}: {{{inside[1].replace('` and `', ', ')}}}"
     services.write('advised.yaml', f'include: {name}.yaml\n{line}\n')
     services.passes(*campaign('advised', RUNS))
 
