@@ -105,13 +105,13 @@ def test_bodies(folder):
     e = Endpoint()
     failure, unreadable = 'reports a failure', 'cannot be read'
     for rest, message in (('"system": {"cpu": 3}', failure), ('"system": "HEALTHY"', failure),
-                          ('"retry": 5', failure), ('"circuit_breaker": "OPEN"', failure),
+                          ('"retry": 5', 'retry is 5'), ('"circuit_breaker": "OPEN"', failure),
                           ('"x": "\xe9"', unreadable), ('"x": 1, "x": 2', failure),
                           ('"x": {', unreadable), (f'"x": "{"a" * 1_100_000}"', unreadable)):
         for status in ('DOWN', 'UP'):
             e.answer = 200, f'{{"status": "{status}", {rest}}}'
             code, output = check_config(folder, f'health: {{url: "{e.url}", {QUICK}}}')
-            passes = status == 'UP' and message == failure
+            passes = status == 'UP' and message != unreadable
             check(code == 0 if passes else code == 74 and message in output,
                   f'{status} with {rest[:30]!a}: exit {code}')
     e.answer = 200, '{"status": "critical"}'
