@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* When a voter of the Redis coordinator writes its first state (R7), and its standing before. */
+#include "core/coordinator/redis_state.h"
+#include "core/node/node_state.h"
 #include "tests/lib/redis_coordinator_fixture.h"
 #include "tests/lib/voter_state_file.h"
 
@@ -105,6 +107,31 @@ TEST(only_a_sole_voter_goes_on_from_a_known_epoch)
         assert_true(node_says(n, voters == 1 ? "promise=5 known=5 fit=yes" : "fit=no"));
         tear_down(state);
     }
+}
+
+TEST(voter_that_is_left_alone_does_not_go_on_from_a_known_epoch)
+{
+    open_member(0, 3, 2);
+    n->place.generation = 2;
+    n->place.leaving = 1 << 1;
+    n->electorate = muster_electorate_digest(&n->place, MUSTER_ELECTORATE_NOW);
+    strcpy(n->epoch, "5");
+    assert_false(founds());
+    assert_int_equal(node_note(n, MUSTER_NOTE_BOOTSTRAP_REFUSED)->effect.arg[0], 5);
+    tear_down(state);
+}
+
+TEST(service_of_a_leaving_voter_keeps_no_other_from_leading)
+{
+    open_member(0, 5, 4);
+    change_electorate();
+    assert_true(founds());
+    struct muster_redis_coordinator *c = n->node->coordinator;
+    c->settings.memory.known.programs = 1 << 2;
+    assert_false(muster_redis_lacks_program(c, 0));
+    c->settings.memory.known.programs = 1 << 1;
+    assert_true(muster_redis_lacks_program(c, 0));
+    tear_down(state);
 }
 
 /* ---- the standing of a voter without a state ---- */

@@ -194,6 +194,10 @@ TEST_AFTER(set_up, every_refusal_names_what_clears_it)
     assert_string_equal(muster_rules_remedy(&leaving, &a.restrictions,
                                             MUSTER_RESULT_SKIPPED_PAUSED),
                         "a restart after the other process with this member's id has stopped");
+    leaving.is_stranger = true;
+    assert_non_null(strstr(muster_rules_remedy(&leaving, &a.restrictions,
+                                               MUSTER_RESULT_SKIPPED_PAUSED),
+                           "another cluster uses this Redis"));
 }
 
 TEST_AFTER(set_up, refusal_without_a_rule_is_told_once_with_its_remedy)

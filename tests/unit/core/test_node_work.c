@@ -2,6 +2,7 @@
 /* Work inside a node: which inputs reach it, and what the node makes of its answers. */
 #include <string.h>
 
+#include "core/node/node_state.h"
 #include "core/work/work.h"
 #include "tests/lib/node_fixture.h"
 
@@ -54,6 +55,20 @@ TEST_IN(alone, item_runs_by_the_strategy_that_was_plugged_in)
     node_wait(n, S(1));
     assert_int_equal(node_notes(n, MUSTER_NOTE_WORK_ENDED), 1);
     assert_true(node_says(n, "work=0 at_work=0"));
+}
+
+TEST_IN(alone, item_waits_while_the_orders_are_unread)
+{
+    node_start(n, false);
+    node_wait(n, S(1));
+    node_intents(n->node)->restrictions.unread = true;
+    node_command(n, MUSTER_VERB_WORK, "id=a action=x");
+    node_wait(n, S(1));
+    assert_null(node_note(n, MUSTER_NOTE_WORK_REFUSED));
+    assert_null(node_effect(n, MUSTER_OUT_ACTION));
+    node_intents(n->node)->restrictions.unread = false;
+    node_wait(n, S(20));
+    assert_non_null(node_effect(n, MUSTER_OUT_ACTION));
 }
 
 TEST_IN(alone, shutdown_waits_for_a_run_and_its_record)

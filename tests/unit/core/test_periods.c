@@ -108,6 +108,7 @@ TEST_AFTER(set_up, ledger_without_a_table_keeps_the_own_and_a_damaged_one_casts_
 TEST_AFTER(set_up, inherited_period_is_stored_again_before_it_counts)
 {
     const struct muster_claimed_period c = muster_period_of("report", 8, 0, now);
+    assert_true(muster_periods_settle(&table, &c, 0)); /* there is nothing to store yet */
     assert_int_equal(muster_periods_reserve(&table, now, &c), MUSTER_PERIOD_RESERVED);
     fail_over(ALL);
     assert_true(muster_periods_has(&table, &c));
