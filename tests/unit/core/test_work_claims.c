@@ -96,7 +96,7 @@ static void confirm_foreign_claim(void)
 {
     char head[64];
     snprintf(head, sizeof head, "A 1 %u %x n2 1 %u", (unsigned)b->standing.epoch,
-             (unsigned)LIFE(1), WORK_PENDING);
+             (unsigned)LIFE(1), (unsigned)WORK_PENDING);
     lead_with_foreign_claim(head);
 }
 
