@@ -17,7 +17,7 @@ static const char *const explanations[] = {
     NULL,
 };
 
-/* It is one if every binary has said so, and nothing else was printed. */
+/* No other harness has run if every binary reports 0 tests, and nothing else is printed. */
 static void count_binaries(struct reading *x)
 {
     struct test_totals *t = &x->tests->totals;
