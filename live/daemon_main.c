@@ -2,6 +2,7 @@
 /* The command line of musterd: see daemon_main.h. */
 #include "live/daemon_main.h"
 
+#include "core/version.h"
 #include "live/changed_defaults.h"
 #include "live/daemon.h"
 #include "live/inherited.h"

@@ -3,6 +3,7 @@
 #include "reports/printed_text.h"
 #include "reports/report_file.h"
 #include "config/yaml/path_beside.h"
+#include "core/version.h"
 #include "reports/html_report.h"
 #include "reports/node_states.h"
 #include "reports/recordings.h"

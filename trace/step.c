@@ -2,6 +2,8 @@
 /* One step of a process as a datagram: see step.h. */
 #include "trace/step.h"
 
+#include "core/version.h"
+
 #include <string.h>
 
 /* Behind it come the input and each effect, each followed by its data. */

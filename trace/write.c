@@ -6,6 +6,7 @@
 #include "trace/write.h"
 
 #include "config/yaml/memory.h"
+#include "core/version.h"
 #include "trace/inline_xxhash.h"
 #include "trace/line.h"
 #include "trace/repeats.h"

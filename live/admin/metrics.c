@@ -2,6 +2,7 @@
 /* The metrics that begin with muster_, and those of the process. */
 #include "live/admin/metrics.h"
 
+#include "core/version.h"
 #include "live/admin/legacy_metrics.h"
 #include "live/memory_or_exit.h"
 

@@ -2,6 +2,7 @@
 /* The answers to questions, in JSON. */
 #include "live/admin/status_json.h"
 
+#include "core/version.h"
 #include "live/admin/json_values.h"
 
 static void put(json_t *object, const char *key, json_t *value)

@@ -5,6 +5,7 @@
 #include "core/flat.h"
 #include "core/health/witness_health.h"
 #include "core/node/status_exchange.h"
+#include "core/version.h"
 #include "live/health/health_probe.h"
 #include "live/history_notes.h"
 #include "live/work_warning.h"

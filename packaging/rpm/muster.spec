@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # For Fedora. docs/reference/installation.md says how the archive is made.
 Name:           muster
-Version:        0.10.0
+Version:        0.11.0
 Release:        1%{?dist}
 Summary:        Simulator that tests software which must have one leader
 License:        Apache-2.0
@@ -123,7 +123,7 @@ fi
 
 %files libs
 %license LICENSE
-%{_libdir}/libmuster.so.0.10*
+%{_libdir}/libmuster.so.0.11*
 
 %files devel
 %{_includedir}/muster
@@ -137,6 +137,9 @@ fi
 %{_libdir}/pkgconfig/musterd.pc
 
 %changelog
+* Sat Jan 09 2027 muster maintainers <maintainers@muster.invalid> - 0.11.0-1
+- See CHANGELOG.md for what has changed.
+
 * Tue Jan 05 2027 muster maintainers <maintainers@muster.invalid> - 0.10.0-1
 - See CHANGELOG.md for what has changed.
 

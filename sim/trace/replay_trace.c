@@ -4,6 +4,8 @@
 
 #include "sim/trace/player.h"
 
+#include "core/version.h"
+
 #include <stdio.h>
 #include <string.h>
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* muster-fence turns any command into a target that fences and deduplicates (R14). */
+#include "core/version.h"
 #include "live/clock.h"
 #include "live/fence_file.h"
 #include "tools/fence/command.h"

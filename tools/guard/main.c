@@ -14,6 +14,7 @@
  *   both die                the kernel kills the command's group (process_tree.h)
  *   a process is stopped    its timer sends SIGCONT, so it continues in time
  */
+#include "core/version.h"
 #include "live/clock.h"
 #include "live/guard_protocol.h"
 #include "tools/guard/process_tree.h"

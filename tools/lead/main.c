@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* muster-lead is a member that runs the program of its command line while it leads. */
+#include "core/version.h"
 #include "live/daemon.h"
 #include "live/guard_protocol.h"
 #include "live/inherited.h"

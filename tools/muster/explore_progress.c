@@ -6,6 +6,7 @@
 #include "tools/muster/explore_progress.h"
 
 #include "core/base/crc32c.h"
+#include "core/version.h"
 #include "sim/runner/atomic_file.h"
 #include "tools/muster/options.h"
 

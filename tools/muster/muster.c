@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the subcommand that the command line names. */
 #include "config/node/policy_registry.h"
+#include "core/version.h"
 #include "reports/report.h"
 #include "sim/runner/crash_site.h"
 #include "sim/runner/run_judge.h"

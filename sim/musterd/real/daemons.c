@@ -3,6 +3,7 @@
  * on, and turns each step that they tell of (live/tap.h) into records. */
 #include "sim/musterd/real/daemons.h"
 
+#include "core/version.h"
 #include "live/operator_fifo.h"
 #include "sim/musterd/real/daemon_files.h"
 #include "sim/musterd/real/program_server.h"
