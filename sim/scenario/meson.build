@@ -10,6 +10,7 @@ sim_sources += files(
   'declared_redis.c',
   'document_parts.c',
   'entry_trigger.c',
+  'env_file.c',
   'exchange_cluster.c',
   'fault_keys.c',
   'fuzz_faults.c',

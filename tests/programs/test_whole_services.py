@@ -213,6 +213,12 @@ def test_malformed_env_lines_are_named_by_number(project):
     assert_no_leak(project, output)
 
 
+def test_comments_in_the_env_file_are_no_values(project):
+    project.write('.env', 'DEBUG= # set to 1 for verbose logs\nWORKERS=4\t# per host\n')
+    _, keys = new(project, 'web: sleep 999')
+    assert keys['cluster']['config']['env'] == {'DEBUG': '', 'WORKERS': '4'}
+
+
 def test_a_process_on_loopback_is_still_reached(project):
     output, _ = new(project, 'web: perl shop.pl bank\n'
                              'bank: HOST=127.0.0.1 PORT=9000 perl shop.pl bank\n'

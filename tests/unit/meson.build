@@ -233,6 +233,7 @@ unit_programs = {
       'change_luck',
       'comparison',
       'document_write',
+      'env_file',
       'expectation_model',
       'explore',
       'explore_names',

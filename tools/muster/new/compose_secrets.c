@@ -4,7 +4,7 @@
 #include "tools/muster/new/compose.h"
 
 #include "sim/scenario/credentials.h"
-#include "tools/muster/new/env_file.h"
+#include "sim/scenario/env_file.h"
 #include "tools/muster/new/outside_values.h"
 
 #include <ctype.h>

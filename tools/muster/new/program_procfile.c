@@ -6,8 +6,8 @@
 #include "config/yaml/path_beside.h"
 #include "config/yaml/saved_text.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/env_file.h"
 #include "sim/scenario/relocate.h"
-#include "tools/muster/new/env_file.h"
 #include "tools/muster/new/outside_values.h"
 #include "tools/muster/options.h"
 

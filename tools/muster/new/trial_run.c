@@ -9,12 +9,12 @@
 #include "sim/runner/experiment.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/run_judge.h"
+#include "sim/scenario/env_file.h"
 #include "sim/shared_machines.h"
 #include "sim/scenario/credentials.h"
 #include "sim/scenario/stored_finding.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/world/preparation.h"
-#include "tools/muster/new/env_file.h"
 #include "tools/muster/new/outside_values.h"
 #include "tools/muster/options.h"
 

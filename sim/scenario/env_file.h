@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads the variables of a project's .env. */
-#ifndef MUSTER_TOOLS_MUSTER_NEW_ENV_FILE_H
-#define MUSTER_TOOLS_MUSTER_NEW_ENV_FILE_H
+/* Reads the variables of a project's .env. Where python-dotenv and Node agree, so does this. Where
+ * they differ, a `#` within a word is part of the value, and a quote may be escaped. */
+#ifndef MUSTER_SIM_SCENARIO_ENV_FILE_H
+#define MUSTER_SIM_SCENARIO_ENV_FILE_H
 
 #include "config/yaml/memory.h"
 
