@@ -5,7 +5,7 @@
 #include "core/config.h"
 #include "live/actions/action_environment.h"
 #include "live/guarded.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/program_path.h"
 
 #include <assert.h>

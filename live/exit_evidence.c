@@ -3,6 +3,7 @@
 #include "live/exit_evidence.h"
 
 #include "live/clock.h"
+#include "live/forks.h"
 #include "live/guard_protocol.h"
 
 #include <fcntl.h>
@@ -60,7 +61,7 @@ void muster_exit_evidence_open(struct muster_exit_evidence *e, uv_loop_t *loop, 
     e->timer.data = e;
     e->give_up_at = muster_time_add(muster_live_clock(), wait);
     (void)snprintf(path, sizeof path, "%s/" MUSTER_GUARD_LOCK_NAME, state);
-    e->lock = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600);
+    e->lock = live_own(open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600));
     const size_t length = e->lock >= 0 ? identify_locks(e->lock, state, mark) : 0;
     if (length == 0)
         return;

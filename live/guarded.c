@@ -4,7 +4,8 @@
 
 #include "live/cgroup.h"
 #include "live/descendants.h"
-#include "live/memory_or_exit.h"
+#include "live/forks.h"
+#include "live/port_memory.h"
 #include "live/program_path.h"
 
 #include <errno.h>
@@ -189,7 +190,7 @@ int muster_guarded_start(struct muster_guarded *g, uv_loop_t *loop,
     int end[2];
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, end) != 0)
         return uv_translate_sys_error(errno);
-    int error = uv_poll_init(loop, &g->poll, end[0]);
+    int error = uv_poll_init(loop, &g->poll, live_own(end[0]));
     if (error != 0) {
         close(end[0]);
         close(end[1]);

@@ -4,8 +4,9 @@
 
 #include "core/flat.h"
 #include "live/health/health_file.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/reason_limit.h"
+#include "live/reserve.h"
 #include "live/tap.h"
 
 #include <assert.h>
@@ -36,6 +37,7 @@ struct muster_live_host {
 
     int timer_fd; /* on CLOCK_BOOTTIME, like the deadlines (R6) */
     uv_poll_t timer;
+    bool has_timer;
     muster_time armed; /* the time it is set to */
 
     uv_idle_t later; /* delivers the inputs in `owed` */
@@ -233,7 +235,7 @@ static void on_timer(uv_poll_t *timer, int status, int events)
 static void deliver(struct muster_live_host *h, struct muster_input *in)
 {
     assert(!h->inside && h->started);
-    if (h->stopped)
+    if (h->stopped || live_memory_is_short())
         return;
     h->inside = true;
     muster_time clock = muster_live_clock();
@@ -256,7 +258,7 @@ static void deliver(struct muster_live_host *h, struct muster_input *in)
     muster_live_tap_step(h->tap, in, out);
     for (uint32_t i = 0; i < out->count; i++)
         emit_effect(h, &out->at[i], cause);
-    for (uint32_t i = 0; i < out->count; i++)
+    for (uint32_t i = 0; i < out->count && !live_memory_is_short(); i++)
         carry_out(h, &out->at[i]);
     h->inside = false;
     set_timer(h);
@@ -320,8 +322,8 @@ void muster_live_host_wake(struct muster_live_host *h)
 static void *create_process(const struct muster_live_host *h, const void *config)
 {
     const size_t size = (h->o.process->size(config, &h->o.place) + 15) / 16 * 16;
-    void *self = live_need(aligned_alloc(16, size));
-    memset(self, 0, size);
+    void *self = aligned_alloc(16, size);
+    self = self ? memset(self, 0, size) : muster_memory_instead(size);
     h->o.process->init(self, config, &h->o.place);
     return self;
 }
@@ -394,11 +396,13 @@ static bool prepare(struct muster_live_host *h)
 
 static void create_handles(struct muster_live_host *h)
 {
-    if (uv_poll_init(h->loop, &h->timer, h->timer_fd) != 0)
-        muster_memory_short(); /* the kernel's, since the descriptor is valid */
+    h->has_timer = uv_poll_init(h->loop, &h->timer, h->timer_fd) == 0;
+    if (h->has_timer)
+        uv_poll_start(&h->timer, UV_READABLE, on_timer);
+    else
+        live_memory_failed(); /* the kernel's, since the descriptor is valid */
     (void)uv_idle_init(h->loop, &h->later);
     h->timer.data = h->later.data = h;
-    uv_poll_start(&h->timer, UV_READABLE, on_timer);
     h->armed = MUSTER_NEVER;
 }
 
@@ -499,7 +503,10 @@ void muster_live_host_close(struct muster_live_host *h, void (*closed)(void *coo
     h->closed_cookie = cookie;
     h->open =
         2u + (h->store != NULL) + (h->health != NULL) + (h->executor != NULL) + (h->duty != NULL);
-    uv_close((uv_handle_t *)&h->timer, on_timer_closed);
+    if (h->has_timer)
+        uv_close((uv_handle_t *)&h->timer, on_timer_closed);
+    else
+        on_timer_closed((uv_handle_t *)&h->timer);
     uv_close((uv_handle_t *)&h->later, on_later_closed);
     if (h->store)
         muster_live_store_close(h->store, on_part_closed, h);

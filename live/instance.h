@@ -11,8 +11,13 @@
  *
  * The process. An instance installs no signal handler and changes no disposition. Its threads block
  * signals, its writes raise none, and it waits only for its own children. Instances share nothing
- * but the registered policies. They do not survive fork(). If malloc fails, the process exits with
- * code 70. */
+ * but the registered policies, and use no thread pool.
+ *
+ * In a child of fork() an instance has stopped: its descriptors are closed, its epoch is 0, its
+ * tasks are cancelled, and no call affects the parent's member.
+ *
+ * If an allocation fails, the member stops as in a crash, without releasing its lease. Its last
+ * status has `not_ready` "out of memory". Close it, and start another. */
 #ifndef MUSTER_LIVE_INSTANCE_H
 #define MUSTER_LIVE_INSTANCE_H
 
@@ -168,7 +173,7 @@ uint32_t muster_instance_nodes(struct muster_instance *m, struct muster_instance
                                uint32_t room);
 void muster_instance_consensus(struct muster_instance *m,
                                struct muster_instance_consensus *ret_consensus);
-/* The metrics in the text format of Prometheus, for free(). Never null. */
+/* The metrics in the text format of Prometheus, for free(). Null if memory is short. */
 char *muster_instance_metrics(struct muster_instance *m);
 
 /* ---- events and work ---- */
@@ -183,7 +188,8 @@ struct muster_instance_reply {
 
 /* Give the member an event: any command of the admin API, such as "anomaly", "trigger", "phase" or
  * "reload", with its fields as a JSON object, such as {"type": "power_fault", "severity": 0.9}.
- * fields and reply may be null. False if the event is malformed or the member has stopped. */
+ * fields and reply may be null. False if the event is malformed, the member has stopped, or memory
+ * is short. */
 bool muster_instance_handle_event(struct muster_instance *m, const char *event, const char *fields,
                                   const struct muster_instance_reply *reply,
                                   struct muster_instance_error *error);

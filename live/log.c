@@ -6,6 +6,7 @@
 #include "config/yaml/utf8.h"
 #include "core/base/text.h"
 #include "core/coordinator/reply_errors.h"
+#include "live/forks.h"
 #include "live/log_words.h"
 #include "trace/line.h"
 
@@ -90,7 +91,7 @@ static int without_blocking(int fd)
     struct stat st;
     bool waits = fstat(fd, &st) == 0 && (S_ISCHR(st.st_mode) || S_ISFIFO(st.st_mode));
     int own = waits ? open(path, O_WRONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC) : -1;
-    return own >= 0 ? own : fd;
+    return own >= 0 ? live_own(own) : fd;
 }
 
 bool muster_live_is_journal(int fd)
@@ -129,11 +130,17 @@ void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_
     log->is_journal = muster_live_is_journal(fd);
 }
 
+static void close_file(int fd)
+{
+    live_disown(fd);
+    close(fd);
+}
+
 void muster_live_log_close(struct muster_live_log *log)
 {
     muster_live_log_use_file(log, -1);
     if (log->owns_standard)
-        close(log->standard);
+        close_file(log->standard);
     log->fd = log->standard = -1;
 }
 
@@ -157,8 +164,8 @@ int muster_live_log_open_file(const char *path, char *why, size_t size)
 void muster_live_log_use_file(struct muster_live_log *log, int fd)
 {
     if (log->fd != log->standard)
-        close(log->fd);
-    log->fd = fd >= 0 ? fd : log->standard;
+        close_file(log->fd);
+    log->fd = fd >= 0 ? live_own(fd) : log->standard;
 }
 
 /* Write as much as fits without blocking. Returns the number of bytes, or -1. If the pipe has room

@@ -3,7 +3,7 @@
 #include "live/log_repeats.h"
 
 #include "config/process.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
 #include <string.h>
 
@@ -91,7 +91,7 @@ static void write_line(struct muster_log_repeats *r, struct muster_log_repeat *o
 static void hold_line(struct muster_log_repeat *one, const char *line)
 {
     free(one->held);
-    one->held = live_need(strdup(line));
+    one->held = strcpy(live_alloc(strlen(line) + 1), line);
     one->count++;
 }
 

@@ -4,7 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/coordinator/coordinator.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
 #include <inttypes.h>
 #include <stdio.h>

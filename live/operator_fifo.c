@@ -2,7 +2,8 @@
 /* Reads an operator's commands from a FIFO. */
 #include "live/operator_fifo.h"
 
-#include "live/memory_or_exit.h"
+#include "live/forks.h"
+#include "live/port_memory.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -122,7 +123,7 @@ static int open_fifo(const char *path)
         return -1;
     if (fstat(fd, &s) == 0 && S_ISFIFO(s.st_mode)) {
         (void)fchmod(fd, MODE); /* whoever can write to an older one commands the daemon */
-        return fd;
+        return live_own(fd);
     }
     (void)close(fd);
     errno = EEXIST;

@@ -10,9 +10,10 @@
 #include "core/node/status_exchange.h"
 #include "live/duty_port.h"
 #include "live/health/health_probe.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/program_path.h"
 #include "live/redis/login_probe.h"
+#include "live/reserve.h"
 
 #include <string.h>
 #include <unistd.h>
@@ -386,6 +387,13 @@ static void on_login_tried(void *cookie, enum muster_login_result result, const 
     }
 }
 
+static void load_next(void *reload)
+{
+    struct muster_live_reload *r = reload;
+    if (muster_live_config_load_again(r->next, r->parts.config, &r->sources, r->diagnostics) == 0)
+        check(r, r->next, r->diagnostics);
+}
+
 void muster_live_reload_start(struct muster_live_reload *r)
 {
     discard_attempt(r);
@@ -393,8 +401,8 @@ void muster_live_reload_start(struct muster_live_reload *r)
     r->diagnostics = live_alloc(sizeof *r->diagnostics);
     if (r->parts.hooks.began)
         r->parts.hooks.began(r->parts.hooks.cookie);
-    if (muster_live_config_load_again(r->next, r->parts.config, &r->sources, r->diagnostics) == 0)
-        check(r, r->next, r->diagnostics);
+    if (!live_memory_try(load_next, r))
+        return; /* the member is about to stop */
     if (r->diagnostics->errors == 0 && !r->next->core.local &&
         (has_new_login(r) || reads_login_files(&r->next->store)))
         r->probe = muster_login_probe_start(r->lease_watch.loop, r->next, on_login_tried, r);

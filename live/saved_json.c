@@ -4,7 +4,8 @@
 
 #include "config/yaml/odd_characters.h"
 #include "config/yaml/saved_text.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
+#include "live/reserve.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -42,13 +43,33 @@ static size_t quote_non_finite(struct muster_bytes json, char *out)
     return used;
 }
 
+struct loading {
+    struct muster_bytes json;
+    size_t flags;
+    json_error_t *reason;
+    json_t *root;
+};
+
+static void load(void *loading)
+{
+    struct loading *l = loading;
+    l->root = json_loadb((const char *)l->json.at, l->json.size, l->flags, l->reason);
+}
+
+json_t *muster_json_load(struct muster_bytes json, size_t flags, json_error_t *ret_reason)
+{
+    struct loading l = {json, flags, ret_reason};
+    if (!live_memory_try(load, &l) && ret_reason)
+        *ret_reason = (json_error_t){.text = "out of memory"};
+    return l.root;
+}
+
 static json_t *parse(struct muster_bytes json, json_error_t *ret_reason)
 {
-    json_t *root = json_loadb((const char *)json.at, json.size, FLAGS, ret_reason);
+    json_t *root = muster_json_load(json, FLAGS, ret_reason);
     if (root || json_error_code(ret_reason) != json_error_numeric_overflow)
         return root;
-    return json_loadb((const char *)json.at, json.size, FLAGS | JSON_DECODE_INT_AS_REAL,
-                      ret_reason);
+    return muster_json_load(json, FLAGS | JSON_DECODE_INT_AS_REAL, ret_reason);
 }
 
 static bool follows_comma(const char *text, size_t at)

@@ -13,4 +13,7 @@
  * Returns the value, for json_decref; or null with the reason in `why`, one line of plain text. */
 json_t *muster_saved_json_parse(struct muster_bytes json, char *why, size_t size);
 
+/* json_loadb, for which a failed allocation is an error like any other (live/reserve.h). */
+json_t *muster_json_load(struct muster_bytes json, size_t flags, json_error_t *ret_reason);
+
 #endif

@@ -18,21 +18,30 @@ struct muster_chunk {
 };
 
 volatile bool *muster_memory_shortage;
+void *(*muster_memory_rescue)(size_t size);
 
 void muster_memory_short(void)
 {
+    if (muster_memory_rescue)
+        (void)muster_memory_rescue(0);
     if (muster_memory_shortage)
         *muster_memory_shortage = true;
     fputs("muster: out of memory\n", stderr);
     exit(EXIT_INTERNAL);
 }
 
-void *muster_memory_need(size_t size)
+void *muster_memory_instead(size_t size)
 {
-    void *room = malloc(size > 0 ? size : 1);
+    void *room = muster_memory_rescue ? muster_memory_rescue(size > 0 ? size : 1) : NULL;
     if (!room)
         muster_memory_short();
     return room;
+}
+
+void *muster_memory_need(size_t size)
+{
+    void *room = malloc(size > 0 ? size : 1);
+    return room ? room : muster_memory_instead(size);
 }
 
 static struct muster_chunk *chunk_new(size_t size)
@@ -47,7 +56,7 @@ static void *take_large(struct muster_memory *m, size_t size)
 {
     struct muster_chunk *c = calloc(1, sizeof *c + size);
     if (!c)
-        muster_memory_short();
+        c = muster_memory_instead(sizeof *c + size);
     *c = (struct muster_chunk){.older = m->newest, .size = size, .used = size};
     m->newest = c;
     return c->room;

@@ -2,6 +2,7 @@
 /* Source files: read once, whole, and only if they are regular files of a sane size. */
 #include "config/diagnostics.h"
 #include "config/yaml/memory.h"
+#include "config/yaml/memory_shortage.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -15,9 +16,7 @@
 static void *take(size_t size)
 {
     void *room = calloc(1, size);
-    if (!room)
-        muster_memory_short();
-    return room;
+    return room ? room : muster_memory_instead(size);
 }
 
 /* A source with room for its text. */

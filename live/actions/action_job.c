@@ -2,6 +2,8 @@
 /* A running command. */
 #include "live/actions/action_job.h"
 
+#include "live/forks.h"
+
 #include <assert.h>
 #include <errno.h>
 #include <string.h>
@@ -73,7 +75,7 @@ static int open_pipe(struct muster_live_job *job, struct muster_live_pipe *pipe,
     int error = uv_pipe(end, UV_NONBLOCK_PIPE, 0);
     if (error != 0)
         return error;
-    pipe->fd = end[0];
+    pipe->fd = live_own(end[0]);
     *ret_fd = end[1];
     error = uv_poll_init(loop, &pipe->poll, pipe->fd);
     if (error != 0)

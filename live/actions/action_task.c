@@ -3,7 +3,8 @@
 #include "live/actions/action_task.h"
 
 #include "live/clock.h"
-#include "live/memory_or_exit.h"
+#include "live/forks.h"
+#include "live/port_memory.h"
 
 #include <assert.h>
 #include <pthread.h>
@@ -16,6 +17,7 @@ struct task_state {
     struct muster_task fields; /* first, so that the application's pointer leads here */
     struct muster_memory memory;
     atomic_uint references;
+    uint64_t process; /* in a forked child the task is cancelled, and its lock may be taken */
 
     pthread_mutex_t lock; /* for the rest */
     uv_async_t *wake;     /* null: the executor no longer listens */
@@ -40,6 +42,11 @@ static struct task_state *lock(struct muster_task *task)
 
 /* ---- any thread ---- */
 
+static bool is_forked(const struct muster_task *task)
+{
+    return ((const struct task_state *)task)->process != live_process_id();
+}
+
 void muster_task_release(struct muster_task *task)
 {
     struct task_state *s = (struct task_state *)task;
@@ -52,6 +59,8 @@ void muster_task_release(struct muster_task *task)
 
 bool muster_task_is_cancelled(struct muster_task *task)
 {
+    if (is_forked(task))
+        return true;
     struct task_state *s = lock(task);
     const bool is_cancelled = s->given_up != MUSTER_RESULT_SUCCESS;
     pthread_mutex_unlock(&s->lock);
@@ -68,6 +77,8 @@ bool muster_task_is_finished(struct muster_task *task)
 
 void muster_task_finish(struct muster_task *task, enum muster_result result, uint64_t target_epoch)
 {
+    if (is_forked(task))
+        return;
     struct task_state *s = lock(task);
     assert(!s->is_finished);
     if (result != MUSTER_RESULT_SUCCESS && result != MUSTER_RESULT_FENCED &&
@@ -150,6 +161,7 @@ void muster_live_task_start(struct muster_live_task *t, uv_loop_t *loop,
         *texts[i] = muster_memory_copy(&s->memory, *texts[i], strlen(*texts[i]));
     atomic_init(&s->references, 2); /* this side's, and the one that finishing gives up */
     pthread_mutex_init(&s->lock, NULL);
+    s->process = live_process_id();
     s->wake = &t->wake;
     s->timeout_at = timeout_at;
     s->lease_end = lease_end;

@@ -11,8 +11,9 @@
 #include "live/admin/http_server.h"
 #include "live/admin/socket_path.h"
 #include "live/admin/token_file.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/work_warning.h"
+#include "live/worker.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -43,7 +44,7 @@ struct muster_admin {
 
     struct admin_request *queries;    /* of /history, which wait … */
     struct admin_request *being_read; /* … for these to be read; null: none is */
-    uv_work_t reading;
+    struct live_worker reader;
 };
 
 static void update(struct muster_admin *a)
@@ -83,7 +84,7 @@ static void answer_questions(struct muster_admin *a, struct admin_request *quest
     if (!questions)
         return;
     update(a);
-    struct admin_snapshot *snapshot = live_need(malloc(sizeof *snapshot));
+    struct admin_snapshot *snapshot = muster_memory_need(sizeof *snapshot);
     memcpy(snapshot, &a->now, sizeof *snapshot);
     atomic_init(&snapshot->references, 1);
     while ((r = admin_list_take(&questions))) {
@@ -99,17 +100,16 @@ static void answer_questions(struct muster_admin *a, struct admin_request *quest
 static void stop_server(struct muster_admin *a);
 static void start_query(struct muster_admin *a);
 
-static void run_query(uv_work_t *work)
+static void run_query(void *owner)
 {
-    const struct muster_admin *a = work->data;
+    const struct muster_admin *a = owner;
     const struct muster_live_config *c = a->parts.config;
     admin_history_query(a->being_read, c->state, c->place.names[c->place.index]);
 }
 
-static void on_query_done(uv_work_t *work, int status)
+static void on_query_done(void *owner)
 {
-    struct muster_admin *a = work->data;
-    (void)status;
+    struct muster_admin *a = owner;
     while (a->being_read)
         give_back(a, admin_list_take(&a->being_read));
     if (a->is_closing)
@@ -118,14 +118,19 @@ static void on_query_done(uv_work_t *work, int status)
         start_query(a);
 }
 
-/* Use one thread of libuv: the others stay free for the health file. */
 static void start_query(struct muster_admin *a)
 {
     if (a->being_read || !a->queries)
         return;
     for (uint32_t i = 0; i < QUERIES_MAX && a->queries; i++)
         admin_list_append(&a->being_read, admin_list_take(&a->queries));
-    (void)uv_queue_work(a->wake.loop, &a->reading, run_query, on_query_done);
+    const int error = live_worker_start(&a->reader);
+    if (error == 0)
+        return;
+    for (struct admin_request *r = a->being_read; r; r = r->next)
+        admin_request_fail(r, 503, "history_unreadable", "cannot start a thread: %s",
+                           uv_strerror(error));
+    on_query_done(a);
 }
 
 /* ---- commands ---- */
@@ -311,17 +316,23 @@ static void on_turn_ended(uv_check_t *check)
 
 /* ---- life ---- */
 
-static void on_handle_closed(uv_handle_t *handle)
+static void release(void *owner)
 {
-    struct muster_admin *a = handle->data;
+    struct muster_admin *a = owner;
     if (--a->open_handles == 0)
         free(a);
+}
+
+static void on_handle_closed(uv_handle_t *handle)
+{
+    release(handle->data);
 }
 
 static void stop_server(struct muster_admin *a)
 {
     if (a->server)
         admin_server_stop(a->server);
+    live_worker_close(&a->reader, release);
     uv_close((uv_handle_t *)&a->wake, on_handle_closed);
 }
 
@@ -366,8 +377,10 @@ static struct muster_admin *new_admin(uv_loop_t *loop, const struct muster_admin
     (void)uv_async_init(loop, &a->wake, on_wake);
     (void)uv_check_init(loop, &a->after_inputs);
     (void)uv_timer_init(loop, &a->timer);
-    a->wake.data = a->after_inputs.data = a->timer.data = a->reading.data = a;
-    a->open_handles = 3;
+    a->wake.data = a->after_inputs.data = a->timer.data = a;
+    a->reader = (struct live_worker){run_query, on_query_done, a};
+    live_worker_open(&a->reader, loop);
+    a->open_handles = 4;
     (void)uv_check_start(&a->after_inputs, on_turn_ended);
     return a;
 }
@@ -412,7 +425,8 @@ static bool start_server(struct muster_admin *a, char why[TEXT_MAX])
     }
     a->server = admin_server_start(&o);
     if (!a->server) {
-        (void)snprintf(why, TEXT_MAX, "cannot start the server: too many threads or open files");
+        (void)snprintf(why, TEXT_MAX,
+                       "cannot start the server: too many threads or open files, or no memory");
         return false;
     }
     if (o.unix_fd >= 0)

@@ -3,6 +3,7 @@
 #include "live/admin/admin_sockets.h"
 
 #include "live/admin/socket_path.h"
+#include "live/forks.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -15,7 +16,7 @@
 
 static int new_socket(int family)
 {
-    return socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    return live_own(socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
 }
 
 /* Explain errno, and close fd, which may be -1. Returns -1. */

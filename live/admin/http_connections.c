@@ -3,7 +3,7 @@
 #include "live/admin/http_connections.h"
 
 #include "live/clock.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
 #include <sys/socket.h>
 

@@ -17,7 +17,8 @@ struct admin_server_options {
     uv_async_t *wake;          /* … and then this is sent */
 };
 
-/* Start the thread. Null if the system has no thread or descriptor left. */
+/* Start the thread. Null if the system has no thread, descriptor or memory left. The server takes
+ * the sockets in either case. */
 struct admin_server *admin_server_start(const struct admin_server_options *options);
 
 /* Give a request from the inbox back, with its answer or a snapshot. Never waits. */

@@ -2,8 +2,7 @@
 /* Values for the API's answers. */
 #include "live/admin/json_values.h"
 
-#include "live/memory_or_exit.h"
-
+#include <stdlib.h>
 #include <string.h>
 
 #define UTF8_LONGEST 4
@@ -28,12 +27,14 @@ json_t *admin_json_text(const char *text)
     json_t *string = json_string(text);
     if (string)
         return string;
-    char *copy = live_need(strdup(text));
+    char *copy = strdup(text);
+    if (!copy)
+        return NULL;
     for (char *at = copy; *at;) {
         const size_t size = character_size(at);
         if (size == 0)
             *at = '?';
-        at += size;
+        at += size > 0 ? size : 1;
     }
     string = json_string(copy);
     free(copy);

@@ -4,9 +4,10 @@
 
 #include "core/version.h"
 #include "live/admin/legacy_metrics.h"
-#include "live/memory_or_exit.h"
 
 #include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
 #include <time.h>
 #include <uv.h>
 
@@ -184,11 +185,32 @@ static void write_process(struct exposition *e, const struct admin_snapshot *s)
     exposition_sample(e, NULL, (double)cpu.tv_sec + exposition_seconds((muster_dur)cpu.tv_nsec));
 }
 
+struct buffer {
+    char *text;
+    size_t size;
+};
+
+/* open_memstream would not report a failure to grow. */
+static ssize_t append(void *buffer, const char *bytes, size_t size)
+{
+    struct buffer *b = buffer;
+    char *larger = realloc(b->text, b->size + size + 1);
+    if (!larger)
+        return 0;
+    memcpy(larger + b->size, bytes, size);
+    *b = (struct buffer){larger, b->size + size};
+    b->text[b->size] = 0;
+    return (ssize_t)size;
+}
+
 char *admin_metrics_text(const struct admin_snapshot *s, const struct admin_http_counts *http)
 {
-    char *text = NULL;
-    size_t size;
-    struct exposition e = {live_need(open_memstream(&text, &size))};
+    struct buffer b = {0};
+    char room[BUFSIZ];
+    struct exposition e = {fopencookie(&b, "w", (cookie_io_functions_t){.write = append})};
+    if (!e.out)
+        return NULL;
+    (void)setvbuf(e.out, room, _IOFBF, sizeof room);
     write_leadership(&e, s);
     write_members(&e, s);
     write_recovery(&e, s);
@@ -200,7 +222,8 @@ char *admin_metrics_text(const struct admin_snapshot *s, const struct admin_http
         write_server(&e, http);
     write_process(&e, s);
     admin_write_legacy_metrics(&e, s);
-    if (fclose(e.out) != 0)
-        muster_memory_short();
-    return live_need(text);
+    const bool has_failed = ferror(e.out);
+    if (fclose(e.out) != 0 || has_failed)
+        return free(b.text), NULL;
+    return b.text;
 }

@@ -14,7 +14,7 @@ struct admin_http_counts {
     uint64_t answers[ADMIN_HTTP_STATUSES]; /* by status */
 };
 
-/* Returns the text for free(). Never null. http may be null. */
+/* Returns the text for free(). Null if memory is short. http may be null. */
 char *admin_metrics_text(const struct admin_snapshot *s, const struct admin_http_counts *http);
 
 #endif

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Answers health requests in turn: from the file, read on libuv's threads, or from a probe. */
+/* Answers health requests in turn: from the file, read on a thread, or from a probe. */
 #include "live/health/health_file.h"
 
 #include "core/flat.h"
 #include "live/file_io.h"
 #include "live/health/health_numbers.h"
 #include "live/health/health_probe.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
+#include "live/worker.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -29,12 +30,13 @@ struct muster_live_health {
     struct muster_live_sink sink;
     uv_loop_t *loop;
     uv_timer_t timer;
-    uv_work_t work;
+    struct live_worker worker;
     struct request request[MUSTER_HEALTH_REQUESTS_MAX];
     uint32_t count;
     bool reading; /* a thread reads the file, or its result is being reported */
+    bool is_answering; /* on_read is running, for the application's answer */
     bool wanted;  /* request[0], for which the file is read, has not timed out */
-    bool timer_closed;
+    uint32_t open_handles;
     void (*closed)(void *cookie); /* null: open */
     void *cookie;
     char said[WHY_MAX];    /* the trouble that was logged last; empty: there is none */
@@ -50,7 +52,7 @@ struct muster_live_health {
     void *ask_cookie;
     bool told_failure;                 /* the log says that the probe fails */
 
-    /* Used by libuv's thread while it reads. */
+    /* Used by the worker while it reads. */
     char path[MUSTER_HEALTH_PATH_MAX + 1];
     muster_dur max_age;
     const struct muster_policy *policy;
@@ -62,7 +64,7 @@ struct muster_live_health {
     struct muster_live_anomalies found; /* valid if status is OK */
 };
 
-/* ---- on a thread of libuv ---- */
+/* ---- on the worker's thread ---- */
 
 /* Why the file is stale; null if it is not. A time in the future counts too, or a clock that was
  * set back would hide a dead writer. */
@@ -136,9 +138,9 @@ static uint32_t translate(struct muster_live_health *h, struct muster_bytes json
     return MUSTER_STATUS_OK;
 }
 
-static void read_health(uv_work_t *work)
+static void read_health(void *owner)
 {
-    struct muster_live_health *h = work->data;
+    struct muster_live_health *h = owner;
     uint8_t *room = malloc(MUSTER_HEALTH_FILE_MAX + 1); /* only the used part takes memory */
     h->why[0] = 0;
     h->stale = NULL;
@@ -146,6 +148,8 @@ static void read_health(uv_work_t *work)
     int fd = room ? open_file(h) : -1;
     if (!room)
         (void)snprintf(h->why, sizeof h->why, "out of memory");
+    if (!room && live_reserve_in_use())
+        live_memory_failed();
     if (fd >= 0) {
         size_t size = read_file(h, fd, room);
         (void)close(fd);
@@ -250,7 +254,7 @@ static void withdraw_anomalies(struct muster_live_health *h, bool is_stale)
 
 static void free_when_closed(struct muster_live_health *h)
 {
-    if (!h->timer_closed || h->reading || h->probe)
+    if (h->open_handles > 0 || h->probe)
         return;
     void (*closed)(void *cookie) = h->closed;
     void *cookie = h->cookie;
@@ -300,7 +304,7 @@ static void on_timeout(uv_timer_t *timer)
         set_timer(h);
 }
 
-static void on_read(uv_work_t *work, int status);
+static void on_read(void *owner);
 
 static void read_probe(uv_timer_t *timer)
 {
@@ -314,38 +318,40 @@ static void read_probe(uv_timer_t *timer)
     set_reply(h, s->text);
     (void)snprintf(h->why, sizeof h->why, "%s", s->why);
     muster_health_check_numbers(h->options.policy, s->text, h->why, sizeof h->why);
-    on_read(&h->work, 0);
+    on_read(h);
 }
 
-/* Read the source for the oldest request. */
+/* Read the source for the oldest request. If there can be no thread, the request times out. */
 static void read_next(struct muster_live_health *h)
 {
     set_timer(h);
     if (h->reading || h->count == 0)
         return;
-    h->work.data = h;
     memcpy(h->path, h->next_path, sizeof h->path);
     if (h->probe) {
         if (muster_health_probe_sample(h->probe))
             (void)uv_timer_start(&h->timer, read_probe, 0, 0);
         return;
     }
-    h->reading = h->wanted = true;
+    h->wanted = true;
     h->policy = h->options.policy;
     h->max_age = h->options.max_age;
-    if (h->options.source == MUSTER_HEALTH_FROM_APPLICATION) {
+    const bool asks = h->options.source == MUSTER_HEALTH_FROM_APPLICATION;
+    h->reading = asks || live_worker_start(&h->worker) == 0;
+    if (asks)
         h->ask(h->ask_cookie);
-        return;
-    }
-    int error = uv_queue_work(h->loop, &h->work, read_health, on_read);
-    assert(error == 0); /* fails only without a function to call */
-    (void)error;
 }
 
-static void on_read(uv_work_t *work, int status)
+static void on_handle_closed(void *owner)
 {
-    struct muster_live_health *h = work->data;
-    (void)status; /* cancelled only when closing */
+    struct muster_live_health *h = owner;
+    h->open_handles--;
+    free_when_closed(h);
+}
+
+static void on_read(void *owner)
+{
+    struct muster_live_health *h = owner;
     if (!h->closed)
         log_state(h, h->why);
     if (!h->closed && h->wanted && h->status == MUSTER_STATUS_OK)
@@ -360,7 +366,7 @@ static void on_read(uv_work_t *work, int status)
     }
     h->reading = false;
     if (h->closed)
-        free_when_closed(h);
+        live_worker_close(&h->worker, on_handle_closed);
     else
         read_next(h);
 }
@@ -409,7 +415,9 @@ void muster_live_health_answer(struct muster_live_health *h, const char *json)
     (void)snprintf(h->why, sizeof h->why, "%s",
                    is_usable ? "" : json ? "the text is too long" : "it has returned null");
     h->status = is_usable ? translate(h, muster_text_bytes(json)) : MUSTER_STATUS_REFUSED;
-    on_read(&h->work, 0);
+    h->is_answering = true;
+    on_read(h);
+    h->is_answering = false;
 }
 
 void muster_live_health_program(struct muster_live_health *h, bool runs)
@@ -436,6 +444,9 @@ struct muster_live_health *muster_live_health_new(uv_loop_t *loop, const char *p
     h->loop = loop;
     (void)uv_timer_init(loop, &h->timer);
     h->timer.data = h;
+    h->worker = (struct live_worker){read_health, on_read, h};
+    live_worker_open(&h->worker, loop);
+    h->open_handles = 2;
     return h;
 }
 
@@ -455,9 +466,7 @@ void muster_live_health_request(struct muster_live_health *h, uint64_t tag, must
 
 static void on_timer_closed(uv_handle_t *timer)
 {
-    struct muster_live_health *h = timer->data;
-    h->timer_closed = true;
-    free_when_closed(h);
+    on_handle_closed(timer->data);
 }
 
 static void on_probe_closed(void *owner)
@@ -476,8 +485,8 @@ void muster_live_health_close(struct muster_live_health *h, void (*closed)(void 
     if (h->probe)
         muster_health_probe_close(h->probe, on_probe_closed);
     else if (h->options.source == MUSTER_HEALTH_FROM_APPLICATION)
-        h->reading = false;
-    else if (h->reading)
-        (void)uv_cancel((uv_req_t *)&h->work);
+        h->reading = h->is_answering;
+    if (!h->reading)
+        live_worker_close(&h->worker, on_handle_closed);
     uv_close((uv_handle_t *)&h->timer, on_timer_closed);
 }

@@ -165,10 +165,9 @@ static const char *read_word(const json_t *value, const struct spelling *words)
 /* Read a number from 0 to max, which may stand in quotes. False: the value is not understood. */
 static bool read_number(const json_t *value, double max, double *ret_number)
 {
-    json_t *quoted = NULL;
-    if (json_is_string(value))
-        quoted =
-            json_loadb(json_string_value(value), json_string_length(value), JSON_DECODE_ANY, NULL);
+    const struct muster_bytes text = {(const void *)json_string_value(value),
+                                      json_string_length(value)};
+    json_t *quoted = text.at ? muster_json_load(text, JSON_DECODE_ANY, NULL) : NULL;
     const json_t *number = quoted ? quoted : value;
     const bool good = json_is_number(number);
     *ret_number = json_number_value(number);

@@ -5,7 +5,7 @@
 #include "live/guarded.h"
 #include "live/health/health_request.h"
 #include "live/health/probe_output.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/program_path.h"
 
 #include <stdio.h>

@@ -2,8 +2,9 @@
 /* An HTTP or TCP probe with libcurl: see health_request.h. */
 #include "live/health/health_request.h"
 
+#include "live/forks.h"
 #include "live/health/health_json.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
 #include <curl/curl.h>
 #include <signal.h>
@@ -56,7 +57,7 @@ static int on_progress(void *cookie, curl_off_t to_get, curl_off_t got, curl_off
 static curl_socket_t open_socket(void *cookie, curlsocktype purpose, struct curl_sockaddr *address)
 {
     (void)cookie, (void)purpose;
-    return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
+    return live_own(socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol));
 }
 
 static void perform(struct muster_health_request *r, CURL *curl)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One HTTP or TCP health probe. It runs on a thread of its own, because libcurl may block in DNS
- * and TLS, and the lease needs both the loop and libuv's thread pool. */
+ * and TLS, and the lease needs the loop. */
 #ifndef MUSTER_LIVE_HEALTH_REQUEST_H
 #define MUSTER_LIVE_HEALTH_REQUEST_H
 

@@ -2,9 +2,10 @@
 /* The output of a probe's command: see probe_output.h. */
 #include "live/health/probe_output.h"
 
+#include "live/forks.h"
 #include "live/health/health_json.h"
 #include "live/health/health_report.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
 #include <string.h>
 #include <unistd.h>
@@ -56,7 +57,7 @@ int muster_probe_output_open(uv_loop_t *loop, struct muster_probe_output **ret, 
         return error;
     }
     o->poll.data = o;
-    o->fd = end[0];
+    o->fd = live_own(end[0]);
     o->kept = muster_memory_need(KEPT_MAX); /* only the used part takes memory */
     (void)uv_poll_start(&o->poll, UV_READABLE, on_readable);
     *ret = o;

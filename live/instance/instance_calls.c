@@ -3,7 +3,7 @@
 #include "live/instance/instance_inside.h"
 
 #include "live/actions/action_task.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -28,7 +28,7 @@ void instance_calls_make(struct muster_instance *m)
     m->calls = NULL;
     m->calls_end = &m->calls;
     pthread_mutex_unlock(&m->lock);
-    while (call) {
+    while (call && !instance_is_forked(m)) {
         struct instance_call *next = call->next;
         call->make(m, call);
         free(call);
@@ -42,7 +42,13 @@ static void call_health(struct muster_instance *m, struct instance_call *call)
 {
     (void)call;
     const char *json = m->options.health(m->options.cookie);
-    char *copy = json ? live_need(strdup(json)) : NULL;
+    if (instance_is_forked(m))
+        return;
+    struct live_reserve *previous = live_reserve_use(m->reserve);
+    char *copy = json ? strdup(json) : NULL;
+    if (json && !copy)
+        live_memory_failed();
+    (void)live_reserve_use(previous);
     pthread_mutex_lock(&m->lock);
     free(m->health);
     m->health = copy;

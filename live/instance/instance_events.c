@@ -4,9 +4,10 @@
 
 #include "config/diagnostics.h"
 #include "live/admin/command_text.h"
-#include "live/memory_or_exit.h"
 
+#include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define WAIT (30 * MUSTER_SECOND)
@@ -15,6 +16,7 @@ struct event {
     struct admin_request request; /* first, so that its pointer leads here */
     struct muster_instance *instance;
     struct muster_instance_reply reply;
+    const char *name, *fields; /* the caller's */
 };
 
 static const char *text_in(const struct admin_request *r, const char *key, const char *otherwise)
@@ -29,10 +31,11 @@ static void free_event(struct event *e)
     free(e);
 }
 
-/* A request that was not accepted has an error instead of an outcome. */
+/* A request that was not accepted has an error instead of an outcome. Either is missing if memory
+ * was short. */
 static const char *outcome_of(const struct admin_request *r)
 {
-    return text_in(r, "outcome", "refused");
+    return text_in(r, "outcome", text_in(r, "error", NULL) ? "refused" : "unknown");
 }
 
 static void call_reply(struct muster_instance *m, struct instance_call *call)
@@ -58,8 +61,11 @@ static void on_answered(struct admin_request *r)
 }
 
 /* Fails the request if the event is malformed. */
-static void read_event(struct admin_request *r, const char *event, const char *fields)
+static void read_event(void *cookie)
 {
+    struct event *e = cookie;
+    struct admin_request *r = &e->request;
+    const char *event = e->name, *fields = e->fields;
     char hint[MUSTER_SUGGEST_TEXT_MAX];
     r->route = ADMIN_TRIGGER;
     while (r->route < ADMIN_ROUTE_COUNT && strcmp(admin_route_names[r->route], event) != 0)
@@ -81,7 +87,11 @@ bool muster_instance_handle_event(struct muster_instance *m, const char *event, 
                                   const struct muster_instance_reply *reply,
                                   struct muster_instance_error *error)
 {
-    struct event *e = live_alloc(sizeof *e);
+    if (instance_is_forked(m))
+        return instance_fail(error, INSTANCE_FORKED);
+    struct event *e = calloc(1, sizeof *e);
+    if (!e)
+        return instance_fail(error, INSTANCE_NO_MEMORY);
     struct admin_request *r = &e->request;
     *r = (struct admin_request){.answered = on_answered,
                                 .fd = -1,
@@ -90,7 +100,10 @@ bool muster_instance_handle_event(struct muster_instance *m, const char *event, 
     e->instance = m;
     if (reply)
         e->reply = *reply;
-    read_event(r, event ? event : "", fields ? fields : "");
+    e->name = event ? event : "";
+    e->fields = fields ? fields : "";
+    if (!live_memory_try(read_event, e))
+        admin_request_fail(r, 503, "stopping", INSTANCE_NO_MEMORY);
     pthread_mutex_lock(&m->lock);
     if (m->is_closed)
         admin_request_fail(r, 503, "stopping", "this member has stopped");
@@ -100,7 +113,7 @@ bool muster_instance_handle_event(struct muster_instance *m, const char *event, 
     pthread_mutex_unlock(&m->lock);
     if (is_taken)
         return true;
-    (void)instance_fail(error, "%s", text_in(r, "message", ""));
+    (void)instance_fail(error, "%s", text_in(r, "message", INSTANCE_NO_MEMORY));
     free_event(e);
     return false;
 }
@@ -110,10 +123,13 @@ bool muster_instance_assign_work(struct muster_instance *m, const struct muster_
                                  struct muster_instance_error *error)
 {
     char fields[ADMIN_BODY_MAX + 1] = "";
+    errno = 0;
     json_t *object = json_pack("{ss? ss? sb ss?}", "id", work->id, "action", work->action,
                                "idempotent", work->is_idempotent, "parameters", work->parameters);
     const size_t size = object ? json_dumpb(object, fields, ADMIN_BODY_MAX, JSON_COMPACT) : 0;
     json_decref(object);
+    if (size == 0 && errno == ENOMEM)
+        return instance_fail(error, INSTANCE_NO_MEMORY);
     if (size == 0 || size > ADMIN_BODY_MAX)
         return instance_fail(error, "a text of the work item is %s",
                              size == 0 ? "not UTF-8" : "longer than 255 bytes");

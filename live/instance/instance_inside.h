@@ -14,12 +14,17 @@
 #include "live/admin/admin_request.h"
 #include "live/admin/admin_snapshot.h"
 #include "live/exit_evidence.h"
+#include "live/forks.h"
 #include "live/history_table.h"
 #include "live/instance.h"
 #include "live/recovery_log.h"
+#include "live/reserve.h"
 
 #include <pthread.h>
 #include <signal.h>
+
+#define INSTANCE_NO_MEMORY "out of memory"
+#define INSTANCE_FORKED    "this is a forked child; the member runs in its parent"
 
 /* For a client that owns the process. The hooks are called during a turn, and may be null. */
 struct muster_instance_owner {
@@ -48,6 +53,8 @@ struct muster_instance {
     struct muster_live_application application;
     struct muster_memory memory; /* for the strings of `application` */
     uv_thread_t thread;
+    uint64_t process;             /* that has created it */
+    struct live_reserve *reserve; /* null: muster owns the process */
 
     /* These stay open until the instance is freed, and make the loop's descriptor readable. */
     int wake_fd, timer_fd;
@@ -59,7 +66,7 @@ struct muster_instance {
 
     pthread_mutex_t lock; /* for all that follows */
     uv_loop_t loop;
-    uv_poll_t wake, timer;
+    uv_poll_t wake, timer; /* open if their `data` is set */
     uint64_t timer_due; /* in ms of the loop's clock; 0: timer_fd is not set */
     struct muster_live_log log;
     struct muster_live_host *host;
@@ -71,6 +78,7 @@ struct muster_instance {
     uint64_t incarnation;                    /* its lower half */
     char policy_work[MUSTER_LIVE_WORK_ROOM]; /* as it was last logged */
     bool is_stopping, has_stopped;
+    bool has_run_short;         /* it has stopped for lack of memory */
     bool is_closed;             /* the parts above are gone, and … */
     struct admin_snapshot last; /* … this answers questions */
     struct muster_node_report report; /* after the newest input */
@@ -84,6 +92,13 @@ struct muster_instance {
     bool has_health;            /* `health` has returned, with … */
     char *health;               /* … this text, or null */
 };
+
+/* Whether this is a forked child. There the member has no threads and no descriptors, and its locks
+ * may be taken for ever. */
+static inline bool instance_is_forked(const struct muster_instance *m)
+{
+    return m->process != live_process_id();
+}
 
 /* ---- instance_life.c ---- */
 
@@ -127,8 +142,10 @@ void instance_run(struct muster_instance *m);
 struct instance_shield {
     bool is_up;
     sigset_t mask, pending; /* as they were before */
+    struct live_reserve *reserve; /* likewise */
 };
-/* Take the lock for a change of the member, and give it back. */
+/* Take the lock for a change of the member, and give it back. Meanwhile the thread uses the
+ * member's reserve, and fork() waits. */
 void instance_enter(struct muster_instance *m, struct instance_shield *ret_shield);
 void instance_leave(struct muster_instance *m, const struct instance_shield *shield);
 

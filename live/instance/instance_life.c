@@ -3,8 +3,9 @@
 #include "live/instance/instance_inside.h"
 
 #include "config/daemon/scenario_variable.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
+#include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -20,9 +21,13 @@ bool instance_fail(struct muster_instance_error *error, const char *format, ...)
     return false;
 }
 
+/* Null if memory is short. */
 static struct muster_instance *new_instance(const struct muster_instance_options *options)
 {
-    struct muster_instance *m = live_alloc(sizeof *m);
+    struct muster_instance *m = calloc(1, sizeof *m);
+    if (!m)
+        return NULL;
+    m->process = live_process_id();
     m->options = *options;
     m->calls_end = &m->calls;
     pthread_mutex_init(&m->lock, NULL);
@@ -37,6 +42,7 @@ static void free_instance(struct muster_instance *m)
     free(m->own_config);
     free(m->health);
     muster_memory_free(&m->memory);
+    live_reserve_free(m->reserve);
     pthread_mutex_destroy(&m->lock);
     pthread_mutex_destroy(&m->lease_lock);
     free(m);
@@ -58,15 +64,15 @@ void muster_instance_discard(struct muster_instance *m)
 static bool open_instance(struct muster_instance *m, struct muster_instance_error *error)
 {
     struct instance_shield shield;
+    instance_enter(m, &shield);
     const int code = instance_loop_open(m);
+    const bool is_open = code == 0 && instance_parts_open(m, error);
+    instance_leave(m, &shield);
     if (code != 0) {
         free_instance(m);
         (void)instance_fail(error, "cannot create an event loop: %s", uv_strerror(code));
         return false;
     }
-    instance_enter(m, &shield);
-    const bool is_open = instance_parts_open(m, error);
-    instance_leave(m, &shield);
     if (!is_open)
         muster_instance_discard(m);
     return is_open;
@@ -77,7 +83,7 @@ struct muster_instance *muster_instance_open(const struct muster_live_config *co
                                              const struct muster_instance_owner *owner,
                                              struct muster_instance_error *error)
 {
-    struct muster_instance *m = new_instance(options);
+    struct muster_instance *m = live_need(new_instance(options));
     m->config = config;
     m->owner = *owner;
     return open_instance(m, error) ? m : NULL;
@@ -105,6 +111,8 @@ void muster_instance_begin(struct muster_instance *m)
 static const char *absolute(const char *path, struct muster_memory *memory)
 {
     char *folder = path[0] == '/' ? NULL : getcwd(NULL, 0);
+    if (!folder && path[0] != '/' && errno == ENOMEM)
+        muster_memory_short();
     const size_t size = (folder ? strlen(folder) + 1 : 0) + strlen(path) + 1;
     char *whole = muster_memory_take(memory, size);
     (void)snprintf(whole, size, "%s%s%s", folder ? folder : "", folder ? "/" : "", path);
@@ -137,40 +145,50 @@ static void fail_with_diagnostics(struct muster_instance_error *error,
     free(text);
 }
 
+struct loading {
+    struct muster_instance *instance;
+    struct muster_instance_error *error;
+    struct muster_sources sources;
+    struct muster_diagnostics *diagnostics;
+    bool is_valid;
+};
+
 /* A scenario learns what the member does from its log, wherever the application wants that. */
-static bool load(struct muster_instance *m, struct muster_sources *sources,
-                 struct muster_diagnostics *d)
+static void load(void *loading)
 {
+    struct loading *l = loading;
+    struct muster_instance *m = l->instance;
     const char *simulated = secure_getenv(MUSTER_SCENARIO_CONFIG_VARIABLE);
     const char *path = absolute(simulated ? simulated : m->options.config, &m->memory);
     if (simulated || m->options.log_fd == 0)
         m->options.log_fd = STDERR_FILENO;
     describe_application(m);
+    l->diagnostics = live_alloc(sizeof *l->diagnostics);
     m->config = m->own_config = live_alloc(sizeof *m->own_config);
-    return muster_live_config_load_embedded(m->own_config, path, &m->application, sources, d) == 0;
+    l->is_valid = muster_live_config_load_embedded(m->own_config, path, &m->application,
+                                                   &l->sources, l->diagnostics) == 0;
+    if (!l->is_valid)
+        fail_with_diagnostics(l->error, l->diagnostics);
 }
 
 static struct muster_instance *open_for(const struct muster_instance_options *options,
                                         struct muster_instance_error *error)
 {
-    struct muster_instance *m = new_instance(options);
-    struct muster_sources sources = {0};
-    struct muster_diagnostics *d = live_alloc(sizeof *d);
+    struct muster_instance *m = live_forks_watch() ? new_instance(options) : NULL;
+    struct loading l = {m, error};
     struct instance_shield shield;
-    bool is_open = false;
-    if (load(m, &sources, d)) {
-        is_open = open_instance(m, error);
-    } else {
-        fail_with_diagnostics(error, d);
+    if (!m || !(m->reserve = live_reserve_new()) || !live_memory_try(load, &l))
+        (void)instance_fail(error, INSTANCE_NO_MEMORY);
+    if (m && !l.is_valid)
         free_instance(m);
-    }
+    const bool is_open = l.is_valid && open_instance(m, error);
     if (is_open) {
         instance_enter(m, &shield);
-        muster_live_log_warnings(&m->log, d);
+        muster_live_log_warnings(&m->log, l.diagnostics);
         instance_leave(m, &shield);
     }
-    muster_sources_free(&sources);
-    free(d);
+    muster_sources_free(&l.sources);
+    free(l.diagnostics);
     return is_open ? m : NULL;
 }
 
@@ -206,18 +224,21 @@ bool muster_instance_start(const struct muster_instance_options *options,
 
 void muster_instance_stop(struct muster_instance *m)
 {
+    if (instance_is_forked(m))
+        return;
     atomic_store(&m->must_stop, true);
     instance_wake(m);
 }
 
 void muster_instance_close(struct muster_instance *m)
 {
-    if (!m)
+    if (!m || instance_is_forked(m))
         return;
     muster_instance_stop(m);
     if (m->options.own_thread)
         (void)uv_thread_join(&m->thread);
     else
         instance_run(m);
-    muster_instance_discard(m);
+    if (!instance_is_forked(m)) /* a callback may have forked */
+        muster_instance_discard(m);
 }

@@ -31,11 +31,15 @@ void instance_enter(struct muster_instance *m, struct instance_shield *ret_shiel
             sigpending(&ret_shield->pending);
     }
     pthread_mutex_lock(&m->lock);
+    live_forks_hold();
+    ret_shield->reserve = live_reserve_use(m->reserve);
 }
 
 void instance_leave(struct muster_instance *m, const struct instance_shield *shield)
 {
     sigset_t raised;
+    (void)live_reserve_use(shield->reserve);
+    live_forks_allow();
     pthread_mutex_unlock(&m->lock);
     if (!shield->is_up)
         return;
@@ -103,11 +107,22 @@ static void set_timer(struct muster_instance *m, int ms)
     m->timer_due = due;
 }
 
+static void watch(struct muster_instance *m, uv_poll_t *poll, int fd, uv_poll_cb on_readable)
+{
+    if (uv_poll_init(&m->loop, poll, fd) != 0) {
+        live_memory_failed(); /* the kernel's, since the descriptor is valid */
+        return;
+    }
+    poll->data = m;
+    uv_poll_start(poll, UV_READABLE, on_readable);
+}
+
 int instance_loop_open(struct muster_instance *m)
 {
     m->wake_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     m->timer_fd = m->wake_fd < 0 ? -1 : timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC | TFD_NONBLOCK);
-    const int code = m->timer_fd < 0 ? uv_translate_sys_error(errno) : uv_loop_init(&m->loop);
+    const int code =
+        m->timer_fd < 0 ? uv_translate_sys_error(errno) : live_loop_init(&m->loop);
     if (code != 0) {
         if (m->wake_fd >= 0)
             close(m->wake_fd);
@@ -115,18 +130,15 @@ int instance_loop_open(struct muster_instance *m)
             close(m->timer_fd);
         return code;
     }
-    if (uv_poll_init(&m->loop, &m->wake, m->wake_fd) != 0 ||
-        uv_poll_init(&m->loop, &m->timer, m->timer_fd) != 0)
-        muster_memory_short(); /* the kernel's, since the descriptors are valid */
-    m->wake.data = m->timer.data = m;
-    uv_poll_start(&m->wake, UV_READABLE, on_wake);
-    uv_poll_start(&m->timer, UV_READABLE, on_timer);
+    live_reserve_wake(m->reserve, m->wake_fd);
+    watch(m, &m->wake, m->wake_fd, on_wake);
+    watch(m, &m->timer, m->timer_fd, on_timer);
     return 0;
 }
 
 void instance_loop_free(struct muster_instance *m)
 {
-    const int code = uv_loop_close(&m->loop);
+    const int code = live_loop_close(&m->loop);
     assert(code == 0); /* else we have leaked a handle */
     (void)code;
     close(m->wake_fd);
@@ -135,7 +147,7 @@ void instance_loop_free(struct muster_instance *m)
 
 int muster_instance_fd(const struct muster_instance *m)
 {
-    return uv_backend_fd(&m->loop);
+    return instance_is_forked(m) ? -1 : uv_backend_fd(&m->loop);
 }
 
 /* ---- turns ---- */
@@ -143,10 +155,16 @@ int muster_instance_fd(const struct muster_instance *m)
 static void take_turn(struct muster_instance *m)
 {
     int timeout = 0;
-    for (int i = 0; i < RUNS_MAX && timeout == 0 && !m->has_stopped; i++) {
+    for (int i = 0; i < RUNS_MAX && timeout == 0 && !m->has_stopped && !live_memory_is_short();
+         i++) {
         (void)uv_run(&m->loop, UV_RUN_NOWAIT);
         timeout = timeout_of(&m->loop);
     }
+    m->has_run_short = !m->has_stopped && live_memory_is_short();
+    if (m->has_run_short)
+        muster_live_log_say(&m->log, MUSTER_LIVE_ERROR, "out_of_memory",
+                            "an allocation has failed, so the member stops");
+    m->has_stopped |= m->has_run_short;
     if (m->has_stopped) {
         instance_parts_close(m);
     } else {
@@ -159,13 +177,15 @@ static void take_turn(struct muster_instance *m)
 bool muster_instance_dispatch(struct muster_instance *m)
 {
     struct instance_shield shield;
+    if (instance_is_forked(m))
+        return false;
     instance_enter(m, &shield);
     if (!m->is_closed)
         take_turn(m);
     const bool runs = !m->is_closed;
     instance_leave(m, &shield);
     instance_calls_make(m);
-    return runs;
+    return runs && !instance_is_forked(m); /* a callback may have forked */
 }
 
 void instance_run(struct muster_instance *m)

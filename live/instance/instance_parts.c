@@ -224,6 +224,10 @@ bool instance_parts_open(struct muster_instance *m, struct muster_instance_error
     muster_live_log_name_things(&m->log, &c->core);
     muster_live_log_limit_repeats(&m->log, &m->loop);
     const char *event = open_all(m, text);
+    if (live_memory_is_short()) {
+        event = "out_of_memory";
+        (void)snprintf(text, sizeof text, INSTANCE_NO_MEMORY);
+    }
     if (event)
         say(m, MUSTER_LIVE_ERROR, event, text);
     return !event || instance_fail(error, "%s", text);
@@ -252,8 +256,10 @@ void instance_parts_close(struct muster_instance *m)
     muster_live_log_stop_limiting(&m->log);
     if (m->host)
         muster_live_host_close(m->host, on_host_closed, m);
-    uv_close((uv_handle_t *)&m->wake, NULL);
-    uv_close((uv_handle_t *)&m->timer, NULL);
+    if (m->wake.data)
+        uv_close((uv_handle_t *)&m->wake, NULL);
+    if (m->timer.data)
+        uv_close((uv_handle_t *)&m->timer, NULL);
     uv_run(&m->loop, UV_RUN_DEFAULT);
     if (m->recorder)
         muster_live_recorder_close(m->recorder);

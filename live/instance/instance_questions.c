@@ -38,6 +38,8 @@ void instance_lease_publish(struct muster_instance *m)
 
 uint64_t muster_instance_epoch(struct muster_instance *m)
 {
+    if (instance_is_forked(m) || live_reserve_is_tapped(m->reserve))
+        return 0;
     pthread_mutex_lock(&m->lease_lock);
     const uint64_t epoch = m->epoch;
     const muster_time until = m->lease_until;
@@ -63,6 +65,8 @@ void instance_status_read(struct muster_instance *m, struct muster_instance_stat
                                          .is_dry_run = r->recovery.dry_run,
                                          .not_ready = admin_why_not_ready(r),
                                          .has_stopped = m->is_closed};
+    if (m->has_run_short)
+        s->not_ready = INSTANCE_NO_MEMORY;
     memcpy(s->node, r->members[r->index].name, sizeof s->node);
     memcpy(s->leader, r->leader, sizeof s->leader);
     if (r->recovery.phase_count > 0)
@@ -71,6 +75,12 @@ void instance_status_read(struct muster_instance *m, struct muster_instance_stat
 
 void muster_instance_status(struct muster_instance *m, struct muster_instance_status *ret_status)
 {
+    if (instance_is_forked(m)) {
+        *ret_status = (struct muster_instance_status){
+            .mode = muster_mode_text(MUSTER_MODE_UNKNOWN), .not_ready = INSTANCE_FORKED,
+            .has_stopped = true};
+        return;
+    }
     pthread_mutex_lock(&m->lock);
     instance_status_read(m, ret_status);
     pthread_mutex_unlock(&m->lock);
@@ -79,6 +89,8 @@ void muster_instance_status(struct muster_instance *m, struct muster_instance_st
 uint32_t muster_instance_nodes(struct muster_instance *m, struct muster_instance_node *ret_nodes,
                                uint32_t room)
 {
+    if (instance_is_forked(m))
+        return 0;
     pthread_mutex_lock(&m->lock);
     const struct admin_snapshot *s = snapshot(m);
     const uint32_t count = s->report.member_count;
@@ -102,6 +114,10 @@ uint32_t muster_instance_nodes(struct muster_instance *m, struct muster_instance
 void muster_instance_consensus(struct muster_instance *m,
                                struct muster_instance_consensus *ret_consensus)
 {
+    if (instance_is_forked(m)) {
+        *ret_consensus = (struct muster_instance_consensus){"none", "UNKNOWN", "UNKNOWN"};
+        return;
+    }
     pthread_mutex_lock(&m->lock);
     const struct muster_vote_report *v = &snapshot(m)->report.votes;
     *ret_consensus = (struct muster_instance_consensus){.outcome = admin_outcome_text(v->outcome),
@@ -115,6 +131,8 @@ void muster_instance_consensus(struct muster_instance *m,
 
 char *muster_instance_metrics(struct muster_instance *m)
 {
+    if (instance_is_forked(m))
+        return strdup("");
     pthread_mutex_lock(&m->lock);
     char *text = admin_metrics_text(snapshot(m), NULL);
     pthread_mutex_unlock(&m->lock);

@@ -4,7 +4,7 @@
 
 #include "core/flat.h"
 #include "core/records/records.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/redis/store.h"
 
 #include <stdio.h>

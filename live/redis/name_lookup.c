@@ -2,7 +2,7 @@
 /* getaddrinfo on a detached thread: see name_lookup.h. */
 #include "live/redis/name_lookup.h"
 
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
 #include <pthread.h>
 #include <signal.h>
@@ -46,16 +46,13 @@ static void *resolve(void *cookie)
     const struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM};
     char port[sizeof "65535"];
     uv_getaddrinfo_t request = {0};
-    uv_loop_t own;
+    uv_loop_t own = {0}; /* a request without a callback only counts itself in it */
     sigset_t all;
     sigfillset(&all);
     pthread_sigmask(SIG_BLOCK, &all, NULL);
     (void)snprintf(port, sizeof port, "%u", (unsigned)l->name.port);
-    int status = uv_loop_init(&own);
-    if (status == 0) { /* unlike plain getaddrinfo, libuv's encodes international names */
-        status = uv_getaddrinfo(&own, &request, NULL, l->name.host, port, &hints);
-        (void)uv_loop_close(&own);
-    }
+    /* Unlike plain getaddrinfo, libuv's encodes international names. */
+    const int status = uv_getaddrinfo(&own, &request, NULL, l->name.host, port, &hints);
     l->list = request.addrinfo;
     report(l, status);
     release(l);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Resolves a host name on a thread of its own. A lookup cannot be interrupted, so on libuv's
- * thread pool a slow one would delay other lookups, file reads and the exit of the process. */
+/* Resolves a host name on a thread of its own. A lookup cannot be interrupted, so nothing waits
+ * for that thread. */
 #ifndef MUSTER_LIVE_REDIS_NAME_LOOKUP_H
 #define MUSTER_LIVE_REDIS_NAME_LOOKUP_H
 

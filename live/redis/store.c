@@ -3,7 +3,7 @@
 #include "live/redis/store.h"
 
 #include "core/coordinator/subscription.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/redis/store_address.h"
 #include "live/redis/store_secrets.h"
 #include "live/redis/store_sentinel.h"

@@ -2,6 +2,7 @@
 /* Finds the address of Redis and connects to it. */
 #include "live/redis/store_address.h"
 
+#include "live/forks.h"
 #include "live/redis/store_sentinel.h"
 #include "live/redis/store_session.h"
 
@@ -33,6 +34,13 @@ static void on_connect(uv_connect_t *connect, int status)
         store_connection_lose(c, uv_strerror(status));
 }
 
+static void own_socket(const struct store_connection *c)
+{
+    uv_os_fd_t fd;
+    if (uv_fileno(&c->handle.any, &fd) == 0)
+        (void)live_own(fd);
+}
+
 static void connect_path(struct store_connection *c)
 {
     const char *path = c->store->config.path;
@@ -43,6 +51,7 @@ static void connect_path(struct store_connection *c)
     c->state = STORE_CONNECTING;
     store_connection_step(c);
     uv_pipe_connect(&c->connect, &c->handle.pipe, path, on_connect);
+    own_socket(c);
 }
 
 static void connect_address(struct store_connection *c)
@@ -63,6 +72,7 @@ static void connect_address(struct store_connection *c)
     c->state = STORE_CONNECTING;
     store_connection_step(c);
     int status = uv_tcp_connect(&c->connect, &c->handle.tcp, address, on_connect);
+    own_socket(c);
     if (status != 0)
         on_connect(&c->connect, status);
 }

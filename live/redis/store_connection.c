@@ -2,7 +2,7 @@
 /* One connection of the store: opened, expired, replaced, lost. */
 #include "live/redis/store_connection.h"
 
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/redis/store_reply.h"
 
 #include <assert.h>
@@ -67,7 +67,8 @@ static void on_closed(uv_handle_t *handle)
     while (*at != c)
         at = &(*at)->next;
     *at = c->next;
-    redisReaderFree(c->reader);
+    if (c->reader)
+        redisReaderFree(c->reader);
     store_tls_free(c->tls);
     free(c);
     store_release(s);

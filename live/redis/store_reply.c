@@ -3,8 +3,9 @@
 #include "live/redis/store_reply.h"
 
 #include "core/base/text.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/redis/store_common.h"
+#include "live/reserve.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -108,8 +109,11 @@ redisReader *store_reply_reader(struct muster_flat_writer *reply)
         .createBool = refuse_bool,
 #endif
     };
-    redisReader *reader = live_need(redisReaderCreateWithFunctions(&functions));
+    redisReader *reader = redisReaderCreateWithFunctions(&functions);
+    if (!reader)
+        return live_memory_failed(), NULL;
     reader->privdata = reply;
+    reader->maxbuf = 0; /* hiredis 0.14 aborts if it cannot replace a large buffer */
     return reader;
 }
 

@@ -2,7 +2,7 @@
 /* Requests of the store: allocated, queued, ended. */
 #include "live/redis/store_request.h"
 
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/redis/store_reply.h"
 
 #include <assert.h>

@@ -4,7 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/flat.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/redis/store_connection.h"
 
 #include <assert.h>

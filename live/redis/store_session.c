@@ -4,10 +4,11 @@
 
 #include "core/base/text.h"
 #include "core/coordinator/subscription.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/redis/store_cluster.h"
 #include "live/redis/store_reply.h"
 #include "live/redis/store_secrets.h"
+#include "live/reserve.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -79,11 +80,20 @@ static void send_command(struct store_connection *c, char *command, size_t size)
         store_connection_lose(c, why);
 }
 
+static void run_out_of_memory(struct store_connection *c)
+{
+    live_memory_failed();
+    store_connection_lose(c, "out of memory");
+}
+
 static void send_words(struct store_connection *c, int count, const char **argument)
 {
     char *command;
     int size = redisFormatCommandArgv(&command, count, argument, NULL);
-    send_command(c, live_need(size > 0 ? command : NULL), (size_t)size);
+    if (size > 0)
+        send_command(c, command, (size_t)size);
+    else
+        run_out_of_memory(c);
 }
 
 /* The request keeps its command, for a redirect or to confirm a subscription. */
@@ -380,8 +390,8 @@ static void handle_answers(struct store_connection *c)
 
 static void handle_plain_bytes(struct store_connection *c, const char *bytes, size_t size)
 {
-    if (redisReaderFeed(c->reader, bytes, size) != REDIS_OK)
-        store_connection_lose(c, c->reader->errstr);
+    if (!c->reader || redisReaderFeed(c->reader, bytes, size) != REDIS_OK)
+        run_out_of_memory(c);
     else
         handle_answers(c);
 }
@@ -493,8 +503,9 @@ static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
         lose_socket(c, (int)size);
     } else if (!c->tls) {
         handle_plain_bytes(c, buffer->base, (size_t)size);
+    } else if (!store_tls_input(c->tls, buffer->base, (size_t)size)) {
+        run_out_of_memory(c);
     } else {
-        store_tls_input(c->tls, buffer->base, (size_t)size);
         if (c->state == STORE_HANDSHAKE)
             shake_hands(c);
         if (c->state >= STORE_SETUP && c->state <= STORE_READY)

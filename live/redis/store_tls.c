@@ -3,7 +3,7 @@
 #include "live/redis/store_tls.h"
 
 #include "config/process.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 
 #include <assert.h>
 #include <limits.h>
@@ -179,9 +179,16 @@ struct store_tls *store_tls_new(const struct store_tls_context *context, const c
     assert(name[0]); /* OpenSSL would accept every name */
     struct store_tls *t = live_alloc(sizeof *t);
     (void)snprintf(t->name, sizeof t->name, "%s", name);
-    t->ssl = live_need(SSL_new(context->openssl));
-    t->input = live_need(BIO_new(BIO_s_mem()));
-    t->output = live_need(BIO_new(BIO_s_mem()));
+    t->ssl = SSL_new(context->openssl);
+    t->input = BIO_new(BIO_s_mem());
+    t->output = BIO_new(BIO_s_mem());
+    if (!t->ssl || !t->input || !t->output) {
+        (void)snprintf(why, STORE_TLS_WHY_MAX, "TLS: %s", take_error());
+        BIO_free(t->input);
+        BIO_free(t->output);
+        store_tls_free(t);
+        return NULL;
+    }
     SSL_set_bio(t->ssl, t->input, t->output);
     SSL_set_connect_state(t->ssl);
     if (expect_name(t->ssl, t->name))
@@ -251,11 +258,10 @@ static int explain(const struct store_tls *t, int returned, char why[STORE_TLS_W
     return -1;
 }
 
-void store_tls_input(struct store_tls *t, const char *bytes, size_t size)
+bool store_tls_input(struct store_tls *t, const char *bytes, size_t size)
 {
     assert(size <= INT_MAX);
-    if (size > 0 && BIO_write(t->input, bytes, (int)size) != (int)size)
-        muster_memory_short();
+    return size == 0 || BIO_write(t->input, bytes, (int)size) == (int)size;
 }
 
 int store_tls_handshake(struct store_tls *t, char why[STORE_TLS_WHY_MAX])

@@ -37,8 +37,8 @@ void store_tls_free(struct store_tls *t);
 
 /* Each of the next four calls may leave bytes for the socket: send those of store_tls_output. */
 
-/* Take bytes that came from the socket. */
-void store_tls_input(struct store_tls *t, const char *bytes, size_t size);
+/* Take bytes that came from the socket. False if memory is short. */
+bool store_tls_input(struct store_tls *t, const char *bytes, size_t size);
 /* Go on with the handshake. Returns 1: it is complete; 0: it needs more input; -1: it failed. */
 int store_tls_handshake(struct store_tls *t, char why[STORE_TLS_WHY_MAX]);
 /* Decrypt input into `room`. Returns the number of bytes; 0: it needs more input; -1: the

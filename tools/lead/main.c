@@ -4,7 +4,7 @@
 #include "live/daemon.h"
 #include "live/guard_protocol.h"
 #include "live/inherited.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "live/program_path.h"
 
 #include <getopt.h>

@@ -3,7 +3,7 @@
 #include "tools/musterctl/api_client.h"
 
 #include "live/admin/socket_path.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "tools/musterctl/terminal_text.h"
 
 #include <curl/curl.h>

@@ -4,7 +4,7 @@
 
 #include "live/admin/json_values.h"
 #include "live/admin/socket_path.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "tools/musterctl/terminal_text.h"
 
 #include <glob.h>

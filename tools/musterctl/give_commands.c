@@ -2,7 +2,7 @@
 /* The subcommands that change something: each is a POST to the path of its name. The member checks
  * the values, so that there is one rule for them. */
 #include "core/base/text.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "tools/musterctl/subcommands.h"
 #include "tools/musterctl/terminal_text.h"
 

@@ -2,7 +2,7 @@
 /* musterctl shows a cluster of musterd, and gives it commands, through the admin API. */
 #include "config/diagnostics.h"
 #include "core/version.h"
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "tools/musterctl/subcommands.h"
 #include "tools/musterctl/terminal_text.h"
 

@@ -2,7 +2,7 @@
 /* The histories of several members as one: see merged_history.h. */
 #include "tools/musterctl/merged_history.h"
 
-#include "live/memory_or_exit.h"
+#include "live/port_memory.h"
 #include "tools/musterctl/terminal_text.h"
 
 #include <string.h>

@@ -5,8 +5,10 @@
 #include "live/health/health_file.h"
 #include "tests/lib/scratch.h"
 
+#include <jansson.h>
+#include <pthread.h>
+
 #define ANSWERS_MAX 64
-#define POOL        4 /* threads of libuv's */
 
 static uv_loop_t loop;
 static struct muster_live_health *health;
@@ -61,7 +63,6 @@ static int fresh(void **state)
     const struct muster_live_sink sink = {&loop, take_answer, take_said};
     answer_count = closed_count = said_count = 0;
     on_answer = NULL;
-    (void)setenv("UV_THREADPOOL_SIZE", "4", 1);
     if (scratch_make() || uv_loop_init(&loop))
         return -1;
     health = muster_live_health_new(&loop, scratch_path("health"), &sink);
@@ -231,28 +232,28 @@ TEST_IN(fresh, an_answer_may_ask_again)
 
 /* ---- time ---- */
 
-static uv_work_t block[POOL];
-static uv_sem_t unblock;
+static pthread_mutex_t gate = PTHREAD_MUTEX_INITIALIZER;
 
-static void wait_there(uv_work_t *work)
+static void *allocate_behind_gate(size_t size)
 {
-    uv_sem_wait(&unblock);
+    pthread_mutex_lock(&gate);
+    pthread_mutex_unlock(&gate);
+    return malloc(size);
 }
 
-/* Every thread that could read is busy, as when a file system does not answer. */
-static void block_pool(void)
+/* A reading hangs in the parser, as it would on a file system that does not answer. */
+static void block_reading(const char *text)
 {
-    assert_int_equal(uv_sem_init(&unblock, 0), 0);
-    for (int i = 0; i < POOL; i++)
-        assert_int_equal(uv_queue_work(&loop, &block[i], wait_there, NULL), 0);
+    write_text(text);
+    pthread_mutex_lock(&gate);
+    json_set_alloc_funcs(allocate_behind_gate, free);
 }
 
-static void unblock_pool(void)
+static void unblock_reading(void)
 {
-    for (int i = 0; i < POOL; i++)
-        uv_sem_post(&unblock);
+    pthread_mutex_unlock(&gate);
     assert_int_equal(uv_run(&loop, UV_RUN_DEFAULT), 0);
-    uv_sem_destroy(&unblock);
+    json_set_alloc_funcs(malloc, free);
 }
 
 /* UV_RUN_ONCE would run a timer and then wait for something else. */
@@ -267,8 +268,7 @@ static void wait_for(const uint32_t *counter, uint32_t count)
 
 TEST_IN(fresh, late_read_is_unknown_and_gets_no_second_answer)
 {
-    write_text("{\"accuracy\": 0.5}");
-    block_pool();
+    block_reading("{\"accuracy\": 0.5}");
     uint64_t began = uv_hrtime();
     request(1, 50 * MUSTER_MILLISECOND);
     request(2, 30 * MUSTER_MILLISECOND); /* it would be read later, but is due earlier */
@@ -281,7 +281,7 @@ TEST_IN(fresh, late_read_is_unknown_and_gets_no_second_answer)
     assert_int_equal(answers[1].status, MUSTER_STATUS_UNKNOWN);
     assert_int_equal(said_count, 1);
     assert_said(0, "health_unknown", "not read in time");
-    unblock_pool();
+    unblock_reading();
     assert_int_equal(answer_count, 3);
     assert_int_equal(answers[2].tag, 3);
     assert_int_equal(answers[2].status, MUSTER_STATUS_OK);
@@ -291,11 +291,11 @@ TEST_IN(fresh, late_read_is_unknown_and_gets_no_second_answer)
 
 TEST_IN(fresh, no_timeout_at_all_is_unknown_at_once)
 {
-    block_pool();
+    block_reading("{");
     request(1, 0);
     wait_for(&answer_count, 1);
     assert_int_equal(answers[0].status, MUSTER_STATUS_UNKNOWN);
-    unblock_pool(); /* the reading ends for nobody */
+    unblock_reading(); /* the reading ends for nobody */
     assert_int_equal(answer_count, 1);
     request(2, MUSTER_NEVER); /* and one that has all the time there is */
     assert_int_equal(uv_run(&loop, UV_RUN_DEFAULT), 0);
@@ -317,13 +317,15 @@ TEST_IN(fresh, a_close_lets_no_answer_through)
     assert_int_equal(answer_count, 0);
 }
 
-TEST_IN(fresh, a_close_before_the_reading_begins_cancels_it)
+TEST_IN(fresh, a_close_waits_for_the_reading)
 {
-    block_pool();
+    block_reading("{");
     request(1, 10 * MUSTER_SECOND);
     close_now();
-    wait_for(&closed_count, 1); /* though no thread is free */
-    unblock_pool();
+    (void)uv_run(&loop, UV_RUN_NOWAIT);
+    assert_int_equal(closed_count, 0);
+    unblock_reading();
+    assert_int_equal(closed_count, 1);
     assert_int_equal(answer_count, 0);
 }
 
@@ -340,12 +342,12 @@ TEST_IN(fresh, an_answer_may_close_the_source)
 
 TEST_IN(fresh, a_late_answer_may_close_the_source)
 {
-    block_pool();
+    block_reading("{");
     on_answer = close_now;
     request(1, 0);
     request(2, 0);
     wait_for(&answer_count, 1);
-    unblock_pool();
+    unblock_reading();
     assert_int_equal(answer_count, 1);
     assert_int_equal(closed_count, 1);
 }
