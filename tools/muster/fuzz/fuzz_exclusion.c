@@ -129,6 +129,8 @@ static void print_extras(const struct muster_scenario *s, uint32_t variants, boo
 void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     const struct muster_scenario *s = x->frames[f->frame].scenario;
+    if (!s) /* a generated cluster has no file to change */
+        return;
     const struct muster_fault_words words = muster_fault_list_words(f->debatable);
     const struct muster_doc *key = muster_doc_get(s->root, "fuzz");
     const uint32_t extras = x->frames[f->frame].real_programs ? f->debatable.variants : 0;
