@@ -222,6 +222,23 @@ void chain_mark_dropped(struct muster_enhanced_recovery *e, const struct muster_
         e->base.intents.run[i].is_cause_dropped |= is_run_for(e, &e->base.intents.run[i], x);
 }
 
+void chain_cancel_outdated(struct muster_enhanced_recovery *e, muster_time now)
+{
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++) {
+        struct muster_run *run = &e->base.intents.run[i];
+        if (run->state != MUSTER_RUN_PREPARED || run->record.cause != MUSTER_CAUSE_ANOMALY)
+            continue;
+        bool is_needed = run->is_cause_dropped; /* then nobody knows whether it is over */
+        for (uint32_t k = 0; k < MUSTER_ANOMALIES_MAX; k++)
+            is_needed |=
+                chain_is_active(e, &e->anomaly[k], now) && is_run_for(e, run, &e->anomaly[k]);
+        if (!is_needed) {
+            run->cancelled = true;
+            run->due = now;
+        }
+    }
+}
+
 static bool is_under_recovery(const struct muster_enhanced_recovery *e,
                               const struct muster_anomaly *x)
 {

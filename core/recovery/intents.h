@@ -3,10 +3,12 @@
  * terminal record. Both orchestrators act through here.
  *
  * An intent makes up to 1 + max_retries attempts, all under the epoch in which it was decided. It
- * has exactly one ACTION_ENDED, from which the action's cooldown runs. An intent that ends while it
- * is PREPARED has never run, so it costs neither a cooldown nor a limit. All attempts of an action,
- * whatever member they are for, pass one circuit breaker (health/breaker.h). Each attempt that
- * fails, times out or ends unknown counts against it once.
+ * has exactly one ACTION_ENDED, from which the action's cooldown runs. Until then, the members that
+ * share that cooldown wait for its last attempt, and for one cooldown more. The limits count it
+ * once, at the end of its last attempt. An intent that ends while it is PREPARED has never run, so
+ * it costs neither a cooldown nor a limit. All attempts of an action, whatever member they are for,
+ * pass one circuit breaker (health/breaker.h). Each attempt that fails, times out or ends unknown
+ * counts against it once.
  *
  *   state      event                               next       and
  *   -          a rule stops the action             -          counted, recorded, noted as skipped
@@ -16,7 +18,8 @@
  *   PREPARED   that version is stored              RUNNING    ACTION_STARTED, first attempt
  *   PREPARED     the same, a rule stops it now     -          ACTION_ENDED cancelled
  *   PREPARED   not stored within the timeout,      -          ACTION_ENDED cancelled
- *                leadership ended, shutting down
+ *                leadership ended, shutting down,
+ *                its anomaly is over
  *   RUNNING    failed or timed out, may be retried RUNNING    next attempt
  *   RUNNING      the same, and it backs off        WAITING    for as long as health/retry.h says
  *   WAITING    the wait is over, may be retried    RUNNING    next attempt
@@ -92,7 +95,7 @@ struct muster_run {
     muster_dur timeout;
     muster_time since;       /* VERIFYING: the success, or the last look */
     uint64_t ledger_version; /* PREPARED: it starts when this version is stored */
-    muster_time counted;     /* when the limits counted it */
+    muster_time counted;     /* for the limits: its start, or the end of its last attempt */
     struct muster_retry retry;
     uint64_t ticket; /* the breaker's, of the newest attempt */
     bool probe;      /* the newest attempt is the breaker's probe */

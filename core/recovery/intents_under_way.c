@@ -72,11 +72,24 @@ uint64_t muster_intents_enters_safe_mode(const struct muster_intents *intents)
 
 /* ---- the rules ---- */
 
+static void find_other_subjects(const struct muster_intents *intents, struct muster_rule_facts *f)
+{
+    for (const struct muster_run *run = intents->run; run < intents->run + MUSTER_RUNS_MAX; run++) {
+        const struct muster_history_record *r = &run->record;
+        if (run->state == MUSTER_RUN_NONE || r->action != f->action || r->subject == f->subject)
+            continue;
+        if (run->state == MUSTER_RUN_VERIFYING)
+            f->succeeded_for_another = muster_time_max(f->succeeded_for_another, run->counted);
+        else
+            f->runs_for_another = true;
+    }
+}
+
 static struct muster_why_not ask(const struct muster_intents *intents, const struct muster_turn *t,
                                  enum muster_moment moment, uint32_t action, uint32_t subject,
                                  uint64_t epoch)
 {
-    const struct muster_rule_facts facts = {
+    struct muster_rule_facts facts = {
         .moment = moment,
         .now = t->now,
         .cfg = intents->cfg,
@@ -97,6 +110,7 @@ static struct muster_why_not ask(const struct muster_intents *intents, const str
         .ledger_waits = t->authority->leads && intents->unstored_epoch == t->authority->epoch &&
                         t->authority->held < intents->unstored,
     };
+    find_other_subjects(intents, &facts);
     return muster_rules_ask(&facts);
 }
 

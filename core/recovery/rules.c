@@ -64,6 +64,7 @@ static struct muster_why_not check_phase(const struct muster_rule_facts *f)
                    MUSTER_RESULT_SKIPPED_PHASE_RESTRICTION, 0);
 }
 
+/* A run that is being verified is over at its target, so the other subjects already wait. */
 static struct muster_why_not check_cooldown(const struct muster_rule_facts *f)
 {
     muster_time until = muster_cooldown_until(f->cooldowns, f->action, f->now);
@@ -72,8 +73,10 @@ static struct muster_why_not check_cooldown(const struct muster_rule_facts *f)
         const muster_dur age = muster_recent_age(f->recent, f->now, f->action, f->subject);
         const muster_dur left = muster_time_since(action->cooldown, age);
         until = left > 0 ? muster_time_min(until, muster_time_add(f->now, left)) : 0;
+    } else if (f->succeeded_for_another > 0) {
+        until = muster_time_max(until, muster_time_add(f->succeeded_for_another, action->cooldown));
     }
-    return stop_if(until > 0, MUSTER_RESULT_SKIPPED_COOLDOWN, until);
+    return stop_if(until > f->now, MUSTER_RESULT_SKIPPED_COOLDOWN, until);
 }
 
 /* Asks a copy: a breaker takes a call that it lets go for one that is made. */
@@ -106,9 +109,13 @@ static struct muster_why_not check_blast_radius(const struct muster_rule_facts *
                    answer.until);
 }
 
+/* Runs that share a cooldown cannot overlap, because it lies between them. */
 static struct muster_why_not check_concurrency(const struct muster_rule_facts *f)
 {
-    return stop_if(!f->has_room || f->is_under_way, MUSTER_RESULT_SKIPPED_CONCURRENCY, 0);
+    const struct muster_action_config *action = &f->cfg->action[f->action];
+    const bool is_shared = action->cooldown > 0 && !muster_action_cools_per_member(action);
+    return stop_if(!f->has_room || f->is_under_way || (is_shared && f->runs_for_another),
+                   MUSTER_RESULT_SKIPPED_CONCURRENCY, 0);
 }
 
 /* The subject expects the command on its own machine, where this config would not run it, or the

@@ -52,6 +52,9 @@ struct muster_rule_facts {
     bool has_room;                        /* one more action may run beside those under way */
     bool is_for_another;                  /* the subject is not this member */
     bool is_under_way;                    /* the same action runs for the same subject */
+    /* A run of the same action for another subject has begun, or will, and is not over. */
+    bool runs_for_another;
+    muster_time succeeded_for_another; /* the last such run that is being verified; 0: none */
     bool ledger_waits; /* an action was given up because the voters did not store the ledger that
                           tells of it, and they still do not */
 };

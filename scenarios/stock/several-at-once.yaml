@@ -1,4 +1,4 @@
-# Several members fail, and the leader recovers them by the same action, more than one at a time.
+# Several members fail, and the leader recovers them by the same action: in turn, or at once if each has its own cooldown.
 # An action may be verified sooner than the voters store that the next one begins.
 version: 2
 name: stock-several-at-once
@@ -34,5 +34,6 @@ fuzz:
   length: 100ms..10s
   often: [health, disk_slow, stop]
   config:
+    recovery_actions: {safe_mode: {cooldown_per: [cluster, member]}}
     advanced: {max_concurrent_actions: [2, 3], verification_delay_seconds: 1ms..1s}
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

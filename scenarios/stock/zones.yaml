@@ -19,7 +19,7 @@ cluster:
     health_ttl: 16s
     orchestrator: enhanced
     poll_interval: 1s
-    cooldowns: {safe_mode: 1}
+    recovery_actions: {safe_mode: {cooldown: 1, cooldown_per: member}}
     advanced: {max_concurrent_actions: 3, verification_delay_seconds: 1, max_verification_attempts: 1,
                max_actions_per_hour: 64, max_safe_mode_entries_per_day: 64}
     blast_radius: {share: 100%, min_healthy_share: 0%, zones: {east: [n1, n2], west: [n3]}}

@@ -17,6 +17,7 @@ static const struct muster_property *const of_thresholds[] = {
 static const struct muster_property *const of_orchestrator[] = {
     P(cooldown_kept), P(cooldown_ends), P(block_is_real), P(history_held), P(history_kept),
     P(history_saved), P(pause_is_real), P(attempts_wait), P(concurrency_kept),
+    P(limits_at_target),
     NULL};
 
 static const struct muster_property *const of_coordinator[] = {
@@ -35,7 +36,7 @@ static const struct muster_property *const of_coordinator[] = {
 
 /* These also follow what one leader passes on to the next. */
 static const struct muster_property *const of_ledger[] = {
-    P(cooldown_kept), P(limits_kept),
+    P(cooldown_kept), P(limits_kept), P(limits_at_target),
     NULL};
 /* clang-format on */
 

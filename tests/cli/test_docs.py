@@ -40,6 +40,20 @@ class Guarantees(unittest.TestCase):
             for name in self.names(row, 2):
                 self.assertIn("# bug: ", read("tests", "known-bugs", f"{name}.patch"))
 
+    def test_every_safety_guarantee_names_properties_that_catch_a_known_bug(self):
+        section = read("docs/musterd/guarantees.md").split("## Safety\n")[1].split("\n## ")[0]
+        guarantees = re.findall(r"^- .*(?:\n  .*)*", section, re.M)
+        self.assertGreater(len(guarantees), 10)
+        header = read("sim/musterd/check/check.h").split("MUSTER_LIVENESS_PROPERTIES")[0]
+        patches = "".join(map(read, glob.glob(os.path.join(ROOT, "tests/known-bugs/*.patch"))))
+        proven = re.findall(r"\w+", " ".join(re.findall(r"^# property: (.*)", patches, re.M)))
+        for guarantee in guarantees:
+            names = re.findall(r"`(\w+)`", guarantee.partition("Checked by ")[2])
+            self.assertTrue(names, f"end this with 'Checked by `PROPERTY`.':\n{guarantee}")
+            for name in names:
+                self.assertTrue(f"X({name})" in header, f"{name} is not a safety property")
+                self.assertTrue(name in proven, f"no patch in tests/known-bugs names {name}")
+
     def test_every_lease_rule_has_a_scenario_and_a_known_bug(self):
         rules = re.findall(r"\*\*(R\d+)\*\*", read("docs/internals/lease-protocol.md"))
         self.assertEqual(rules, [f"R{n}" for n in range(1, 25)])

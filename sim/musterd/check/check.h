@@ -29,12 +29,14 @@ bool muster_to_enhanced(const struct muster_world *w, uint32_t process);
 bool muster_to_duty(const struct muster_world *w, uint32_t process);
 bool muster_to_policies(const struct muster_world *w, uint32_t process); /* with `decide` */
 
-/* The cluster of a process: 0, or its own number where each is a cluster of its own. A property
+/* The cluster of a process: 0, or its member where each is a cluster of its own. A property
  * keeps what it knows of a cluster in the state of the process with that number. */
 uint32_t muster_check_cluster(const struct muster_world *w, uint32_t process);
 /* Whether the next leader must go on with what this process has done of the cluster's actions: its
  * ledger is stored by voters (R16), and nothing that this rests on is given up. */
 bool muster_check_hands_on(const struct muster_world *w, uint32_t process);
+/* The same, but Redis may be the authority. The ledger then lasts only while Redis has its data. */
+bool muster_check_has_ledger(const struct muster_world *w);
 /* Whether all members were started last with the same authority: else nobody new leads. */
 bool muster_check_agrees(const struct muster_world *w);
 
@@ -101,6 +103,8 @@ bool muster_check_damages_disk(const struct muster_record *r);
 /* Whether with this record (store or ended) the store may be back in its past: it was down, or has
  * failed over, or keys that had expired count again, as its clock is set back. */
 bool muster_check_shows_past(const struct muster_world *w, const struct muster_record *r);
+/* Whether with this record (store or ended) the store may lack something that it had taken. */
+bool muster_check_may_lose_data(const struct muster_world *w, const struct muster_record *r);
 /* Whether the lease clock of a process was set back: it says nothing then of what came before. */
 bool muster_check_lease_clock_went_back(const struct muster_record *r);
 
@@ -178,7 +182,7 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(policy_state_kept) X(anomalies_forwarded) X(grants_have_outcomes) \
     X(policy_state_inherited) X(unknown_not_retried) X(situation_is_true) \
     X(delegation_once) X(delegation_in_time) X(delegation_fenced) X(delegation_truthful) \
-    X(delegation_within_lease)
+    X(delegation_within_lease) X(limits_at_target) X(action_within_lease)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(voters_back_leader) \

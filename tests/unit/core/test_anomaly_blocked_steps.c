@@ -34,7 +34,7 @@ TEST_IN(with_one_policy, step_comes_again_when_the_limit_has_room)
     power_fault(T(3500), HIGH);
     assert_int_equal(skipped(), MUSTER_RESULT_SKIPPED_RATE_LIMIT);
     advance(T(3501));
-    assert_starts_at(T(3600), POWER);
+    assert_starts_at(T(3601), POWER);
 }
 
 TEST_IN(with_one_policy, limit_that_no_time_clears_sets_no_deadline)

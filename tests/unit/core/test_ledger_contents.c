@@ -312,7 +312,7 @@ TEST_AFTER(set_up, text_tells_what_is_open_and_what_has_ended)
     (void)muster_intents_ended(&a, &now, &in, &end);
     assert_true(muster_text_equal(
         account(LATER + S(12), 8),
-        "ended 1 safe_mode 2000 open 0 storm 0 0 limits actions 1 12000 safe_mode 1 12000"));
+        "ended 1 safe_mode 2000 open 0 storm 0 0 limits actions 1 2000 safe_mode 1 2000"));
 }
 
 static muster_time free_from(muster_time now)
@@ -327,9 +327,9 @@ TEST_AFTER(set_up, heir_goes_on_with_what_is_left_of_a_cooldown)
     muster_intents_take_over(&heir, S(50), text, S(30)); /* another clock */
     assert_int_equal(free_from(S(50)), S(50) + S(300 - 32));
     assert_int_equal(muster_limits_used(&heir.limits, S(50), MUSTER_LIMIT_ACTIONS), 1);
-    assert_int_equal(muster_limits_used(&heir.limits, S(50 + 3600 - 42) - 1, MUSTER_LIMIT_ACTIONS),
+    assert_int_equal(muster_limits_used(&heir.limits, S(50 + 3600 - 32) - 1, MUSTER_LIMIT_ACTIONS),
                      1);
-    assert_int_equal(muster_limits_used(&heir.limits, S(50 + 3600 - 42), MUSTER_LIMIT_ACTIONS), 0);
+    assert_int_equal(muster_limits_used(&heir.limits, S(50 + 3600 - 32), MUSTER_LIMIT_ACTIONS), 0);
 }
 
 TEST_AFTER(set_up, open_intent_counts_as_just_now_however_long_ago_it_was_read)

@@ -43,6 +43,7 @@ TEST_AFTER(set_up, a_cache_purge_comes_before_safe_mode)
 
 TEST_AFTER(set_up_options, a_member_whose_action_takes_longer_does_not_change_the_turn)
 {
+    config.recovery.action[SAFE].cooldown_per = MUSTER_COOLDOWN_PER_MEMBER; /* so they overlap */
     member_fails(1);
     member_fails(2);
     cycle(LATER, HEALTHY, &leader); /* serves n2, then n3 */

@@ -28,6 +28,7 @@ static void give_up_at_the_timeout(const struct muster_authority *a)
 
 TEST_AFTER(set_up_ledger, a_prepared_action_does_not_wait_for_later_versions)
 {
+    config.recovery.action[SAFE].cooldown = 0; /* or the runs could not overlap */
     prepare(0, 7);
     prepare(1, 8);
     leader.held = 7;

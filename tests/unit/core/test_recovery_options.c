@@ -47,14 +47,15 @@ static int set_up_limits(void **state)
     return 0;
 }
 
-TEST_AFTER(set_up_limits, a_prepared_action_counts_in_the_limit_from_its_start)
+TEST_AFTER(set_up_limits, an_action_counts_in_the_limit_from_its_start_and_then_from_its_end)
 {
     uint64_t intent = start(LATER, SAFE, 0);
     (void)next_ledger(LATER, 1);
     leader.held = 1;
     advance(LATER + S(2), &leader);
-    succeed(LATER + S(3), intent);
     assert_int_equal(ask(LATER + HOUR, SAFE).until, LATER + S(2) + DAY);
+    succeed(LATER + S(3), intent);
+    assert_int_equal(ask(LATER + HOUR, SAFE).until, LATER + S(3) + DAY);
 }
 
 TEST_AFTER(set_up_limits, a_safe_mode_that_was_only_prepared_is_no_entry_of_the_day)

@@ -100,14 +100,12 @@ TEST(cooldown_of_the_cluster_is_not_judged_where_nothing_is_held)
           "its cooldown is 300.000 s");
 }
 
-TEST(one_leadership_goes_by_its_own_account)
+TEST(cooldown_holds_while_the_first_run_is_verified)
 {
     open_holding(&muster_check_cooldown_kept);
     start(S(10), 0, 1, 3);
-    start(S(20), 0, 2, 3); /* while the first is verified, for another member */
-    says_nothing();
-    start(S(30), 1, 3, 4);
-    fires("n2 started safe_mode (intent 3) 10.000 s after the cluster last began or ended it; "
+    start(S(20), 0, 2, 3);
+    fires("n1 started safe_mode (intent 2) 10.000 s after the cluster last began or ended it; "
           "its cooldown is 300.000 s");
 }
 

@@ -17,6 +17,7 @@ struct anomaly {
     uint32_t severity_ppm;
     bool called;              /* this outbreak has called for its policy */
     struct call step, answer; /* the policy's first, and the phase-aware handler's */
+    uint32_t refused_in_storm; /* bit i: action i; the same block is reported only once */
     uint64_t intent;          /* runs for it; 0: none */
 };
 
@@ -25,6 +26,7 @@ struct process {
     struct anomaly *due;  /* and one that stands, and has to be asked about anew: at once */
     muster_time changed;  /* 1 + when phase or dry run did last */
     uint64_t dry_run;     /* 1 + as it was noted last; 0: not known */
+    bool has_storm;
     struct anomaly anomaly[MUSTER_CHECK_ANOMALIES];
 };
 
@@ -61,7 +63,8 @@ static void judge_call(struct muster_world *w, uint32_t process, const struct an
                        const struct call *call)
 {
     const struct muster_config *c = muster_check_config_of(w, process);
-    if (!call->open)
+    const struct process *p = muster_state_of(w, process);
+    if (!call->open || (p->has_storm && (a->refused_in_storm >> call->action & 1)))
         return;
     muster_time until = muster_time_min(muster_world_now(w),
                                         muster_time_add(a->last_told, c->enhanced->active_for));
@@ -152,6 +155,10 @@ HANDLER(on_dry_run, struct process, p)
     p->dry_run = r->dry_run.on + 1;
 }
 
+HANDLER_DOES(on_storm, struct process, p,
+             p->has_storm =
+                 r->storm.storm == MUSTER_STORM_ON || r->storm.storm == MUSTER_STORM_OVER)
+
 HANDLER(on_phase, struct process, p)
 {
     judge_due(w, r->process);
@@ -195,6 +202,8 @@ static void answer(struct process *p, struct muster_world *w, const struct muste
         if ((a->step.open && a->step.action == action) ||
             (a->answer.open && a->answer.action == action))
             muster_judged(w);
+        if (intent == 0 && r->action_skipped.result == MUSTER_RESULT_SKIPPED_BLAST_RADIUS)
+            a->refused_in_storm |= UINT32_C(1) << action;
         a->step.open &= a->step.action != action;
         a->answer.open &= a->answer.action != action;
     }
@@ -242,6 +251,7 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(DRY_RUN), on_dry_run},
     {NOTE(PHASE), on_phase},
+    {NOTE(STORM), on_storm},
     {EVENT(CRASH), on_new_life},
     {EVENT(RESTART), on_new_life},
     {0},

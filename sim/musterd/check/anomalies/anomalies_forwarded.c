@@ -7,10 +7,12 @@
 struct anomaly {
     char type[MUSTER_NAME_MAX + 1];
     muster_time reported;
+    muster_time withdrawn; /* since its last report; else MUSTER_NEVER */
     bool is_owed; /* no leader has decided on it since it occurred */
 };
 
 struct process {
+    struct muster_check_intents prepared;
     uint32_t count;
     struct anomaly anomaly[MUSTER_ANOMALIES_MAX];
 };
@@ -42,8 +44,10 @@ HANDLER(on_command, struct process, p)
 {
     if (r->in_command.verb == MUSTER_VERB_ANOMALY_OVER) {
         struct anomaly *over = find_anomaly(p, muster_check_read_report(r->data).type);
-        if (over)
+        if (over) {
             over->is_owed = false;
+            over->withdrawn = muster_time_min(over->withdrawn, r->time);
+        }
     }
     if (r->in_command.verb != MUSTER_VERB_ANOMALY)
         return;
@@ -56,6 +60,7 @@ HANDLER(on_command, struct process, p)
     memcpy(a->type, report.type.at, report.type.size);
     a->is_owed |= !report.stands;
     a->reported = r->time;
+    a->withdrawn = MUSTER_NEVER;
 }
 
 /* The anomaly that a record of the leader refers to; null after a violation. */
@@ -64,10 +69,13 @@ static struct anomaly *judge_cause(struct muster_world *w, const struct muster_r
 {
     const struct muster_config *c = config_of(w, r);
     struct anomaly *a = find_anomaly(muster_state_of(w, subject), type);
-    const muster_time since = a ? muster_time_max(a->reported, muster_world_calm_since(w)) : 0;
-    const muster_dur lasts =
-        muster_check_with_drift(c, c->enhanced->active_for) + muster_check_time_to_hear(c);
-    JUDGE(w, r, a && muster_time_since(r->time, since) <= lasts,
+    const muster_dur lasts = muster_check_with_drift(c, c->enhanced->active_for);
+    const muster_time calm = muster_world_calm_since(w); /* until then, its news may be held up */
+    const muster_time ended =
+        a ? muster_time_min(muster_time_add(muster_time_max(a->reported, calm), lasts),
+                            muster_time_max(a->withdrawn, calm))
+          : 0;
+    JUDGE(w, r, a && muster_time_since(r->time, ended) <= muster_check_time_to_hear(c),
           "answers %.*s for %s, which does not have it", (int)type.size, (const char *)type.at,
           muster_world_name(w, subject));
     return a;
@@ -85,15 +93,23 @@ HANDLER(on_forwarded, void, own)
         a->is_owed = false;
 }
 
-HANDLER(on_prepared, void, own)
+/* A prepared action is judged when it is prepared: its start only waits for the voters. */
+HANDLER(on_begun, struct process, p)
 {
     const struct muster_bytes type = muster_check_anomaly_in(r->data);
+    if (muster_check_has(&p->prepared, r->action_started.intent))
+        return;
+    muster_check_replace(&p->prepared, 0, r->action_started.intent);
     if (type.size > 0 && !muster_check_is_own(w, r) && !is_crowded(w))
         (void)judge_cause(w, r, (uint32_t)r->action_prepared.subject, type);
 }
 
+HANDLER_DOES(on_ended, struct process, p,
+             muster_check_replace(&p->prepared, r->action_ended.intent, 0))
+
 HANDLER(on_restart, struct process, p)
 {
+    p->prepared = (struct muster_check_intents){0};
     for (uint32_t i = 0; i < p->count; i++)
         p->anomaly[i].is_owed = false;
 }
@@ -130,7 +146,9 @@ static void end(void *self, struct muster_world *w)
 static const struct muster_on on[] = {
     {INPUT(COMMAND), on_command},
     {NOTE(ANOMALY_FORWARDED), on_forwarded},
-    {NOTE(ACTION_PREPARED), on_prepared},
+    {NOTE(ACTION_PREPARED), on_begun},
+    {NOTE(ACTION_STARTED), on_begun},
+    {NOTE(ACTION_ENDED), on_ended},
     {EVENT(RESTART), on_restart},
     {0},
 };

@@ -21,6 +21,7 @@ struct chain {
     bool unsure;       /* what ended meanwhile may count or not: nothing is said of failures */
     bool lost;         /* it may have been taken up again, or not: it is followed no further */
     uint64_t blocked;  /* bit i: a rule that time clears has stopped step i, which may come again */
+    bool is_over;      /* its source has withdrawn it, so no further step is due */
     bool comes_again;  /* the step is one of these, and the last */
     uint64_t intent;   /* RUNS */
     muster_time since; /* DUE; MUSTER_NEVER: a storm holds the step up, and it said so */
@@ -121,7 +122,7 @@ HANDLER(on_command, struct process, p)
         struct chain *over = place_of(p, muster_check_read_report(r->data).type);
         judge_step(w, r->process, over);
         over->progress = over->progress == DUE ? RESTS : over->progress;
-        over->lost = true;
+        over->lost = over->is_over = true;
     }
     if (r->in_command.verb != MUSTER_VERB_ANOMALY)
         return;
@@ -143,6 +144,7 @@ HANDLER(on_command, struct process, p)
     x->lost |= answered && (x->unsure || p->changed >= x->first_told);
     x->policy = muster_check_policy(e, x->type);
     x->last_told = r->time;
+    x->is_over = false;
     x->severity_ppm = answered ? x->severity_ppm : severity;
     x->comes_again &= answered;
     if (x->progress != RESTS || !x->policy || x->policy->count == 0 ||
@@ -232,7 +234,7 @@ HANDLER(on_begun, struct process, p)
 static void next_step(struct chain *x, muster_time now)
 {
     x->step++;
-    x->progress = x->step < x->policy->count && !x->comes_again ? DUE : RESTS;
+    x->progress = x->step < x->policy->count && !x->comes_again && !x->is_over ? DUE : RESTS;
     x->comes_again = false;
     x->since = now;
 }

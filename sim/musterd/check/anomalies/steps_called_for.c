@@ -13,6 +13,7 @@ struct anomaly {
     uint32_t failures;  /* in a row, at most */
     /* Bit i: the last run of action i has failed. Of some ends that is not known. */
     uint64_t failed, may_have_failed;
+    bool is_over;       /* its source has withdrawn it, as a stale health file does */
     bool phase_answers; /* a phase has chosen an action itself, which is no step */
 };
 
@@ -24,9 +25,9 @@ struct run {
 };
 
 struct process {
-    struct anomaly anomaly[MUSTER_ANOMALIES_MAX];
+    struct anomaly anomaly[MUSTER_CHECK_ANOMALIES];
     uint32_t count;
-    bool is_crowded; /* it was told of more types than it keeps, and forgets some */
+    bool is_crowded; /* it was told of more types than this property can follow */
     struct run run[MUSTER_RUNS_MAX];
 };
 
@@ -47,22 +48,33 @@ static struct run *find_run(struct process *p, uint64_t intent)
     return NULL;
 }
 
+/* A member that forgets anomalies evaluates its conditions without them. */
+static bool may_have_forgotten(const struct process *p)
+{
+    return p->count > MUSTER_ANOMALIES_MAX;
+}
+
 static bool is_active(const struct muster_enhanced_config *e, const struct anomaly *x,
                       muster_time now)
 {
-    return now < muster_time_add(x->last_told, e->active_for);
+    return !x->is_over && now < muster_time_add(x->last_told, e->active_for);
 }
 
 /* ---- reports ---- */
 
 HANDLER(on_command, struct process, p)
 {
+    if (r->in_command.verb == MUSTER_VERB_ANOMALY_OVER) {
+        struct anomaly *over = find_anomaly(p, muster_check_read_report(r->data).type);
+        if (over)
+            over->is_over = true;
+    }
     if (r->in_command.verb != MUSTER_VERB_ANOMALY)
         return;
     const struct muster_check_report report = muster_check_read_report(r->data);
     const muster_time now = clock_of(w, r);
     struct anomaly *x = find_anomaly(p, report.type);
-    p->is_crowded |= !x && p->count == MUSTER_ANOMALIES_MAX;
+    p->is_crowded |= !x && p->count == MUSTER_CHECK_ANOMALIES;
     if (p->is_crowded)
         return;
     if (!x || !is_active(config_of(w, r)->enhanced, x, now)) {
@@ -165,20 +177,24 @@ static void judge_step(struct muster_world *w, const struct muster_record *r,
     const char *name = c->recovery.action[action].name;
     const muster_time now = clock_of(w, r);
     JUDGE(w, r, is_active(c->enhanced, x, now), "begins %s for %s, which is over", name, x->type);
-    if (x->phase_answers || has_step(c->enhanced, p, x, action, true, now))
+    if (may_have_forgotten(p) || x->phase_answers || has_step(c->enhanced, p, x, action, true, now))
         return;
     JUDGE(w, r, may_escalate(c->enhanced, x, action),
           "begins %s for %s, though no step of its policy calls for it now", name, x->type);
     x->failures = 0;
 }
 
-/* A prepared action is judged when it is prepared: its start only waits for the voters. */
+/* The condition counts when a step is decided, but the anomaly must last until its start. */
 HANDLER(on_begun, struct process, p)
 {
     const struct muster_bytes type = muster_check_anomaly_in(r->data);
     struct run *run = find_run(p, r->action_started.intent);
     if (run) {
+        const struct anomaly *cause = &p->anomaly[run->anomaly];
         run->began = clock_of(w, r);
+        JUDGE(w, r,
+              may_have_forgotten(p) || is_active(config_of(w, r)->enhanced, cause, run->began),
+              "starts intent " U64 " for %s, which is over", run->intent, cause->type);
         return;
     }
     if (type.size == 0 || p->is_crowded || !muster_check_is_own(w, r))
@@ -199,7 +215,7 @@ HANDLER(on_skipped, const struct process, p)
 {
     const struct muster_config *c = config_of(w, r);
     const uint64_t action = r->action_skipped.action;
-    if (p->is_crowded || r->action_skipped.result != MUSTER_RESULT_CONDITION_NOT_MET ||
+    if (may_have_forgotten(p) || r->action_skipped.result != MUSTER_RESULT_CONDITION_NOT_MET ||
         !muster_check_contains(r->data, "cleared by its condition"))
         return;
     for (const struct anomaly *x = p->anomaly; x < p->anomaly + p->count; x++)

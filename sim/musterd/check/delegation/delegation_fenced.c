@@ -1,15 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a subject starts nothing for an earlier epoch than it has seen, or beside one. */
 #include "sim/musterd/check/attempt_records.h"
+#include "sim/musterd/check/orders.h"
 
 struct process {
     uint64_t highest;
+    uint64_t promised; /* a restart keeps it, if the disk does */
     struct muster_check_intents running;
     uint64_t running_epoch;
 };
 
 /* The first integer of these notes is the epoch. */
 HANDLER_DOES(on_epoch, struct process, p, p->highest = muster_time_max(p->highest, r->arg[0]))
+
+HANDLER(on_promised, struct process, p)
+{
+    on_epoch(p, w, r);
+    p->promised = muster_time_max(p->promised, r->arg[0]);
+}
+
+HANDLER(on_restart, struct process, p)
+{
+    const uint64_t kept = muster_check_keeps(w) ? p->promised : 0;
+    *p = (struct process){.highest = kept, .promised = kept};
+}
 
 HANDLER(on_started, struct process, p)
 {
@@ -29,8 +43,8 @@ HANDLER(on_started, struct process, p)
 HANDLER_DOES(on_ended, struct process, p, muster_check_replace(&p->running, r->tag, 0))
 
 static const struct muster_on on[] = {
-    {NOTE(PROMISED), on_epoch},  {NOTE(LEADER_ELECTED), on_epoch}, {EFFECT(ACTION), on_started},
-    {INPUT(ACTION), on_ended},   {EVENT(RESTART), muster_forget},  {0},
+    {NOTE(PROMISED), on_promised}, {NOTE(LEADER_ELECTED), on_epoch}, {EFFECT(ACTION), on_started},
+    {INPUT(ACTION), on_ended},     {EVENT(RESTART), on_restart},     {0},
 };
 
 const struct muster_property muster_check_delegation_fenced = {

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Who may lead, promises, epochs.
 sim_sources += files(
+  'action_within_lease.c',
   'campaign_above.c',
   'campaign_repeated.c',
   'campaigns_spread.c',

@@ -13,6 +13,7 @@
 #define BY_LEDGER       4  /* ledger read and written, record, wake: once for each version */
 #define BY_STALL        4  /* leader record read and renewed, own record, question for a twin */
 #define BY_RESET        4  /* subscription, question for a twin, two scripts sent whole */
+#define BY_LOSS         4  /* leader record restored, own record, wake, poll */
 
 /* Commands that a process has sent since `from`, by its own clock. */
 struct process {
@@ -70,6 +71,13 @@ HANDLER_DOES(on_stalled, struct process, p, p->more += BY_STALL)
 /* Only a fault resets a connection, and a store that has restarted knows no script. */
 HANDLER_DOES(on_reset, struct process, p, p->more += BY_RESET)
 
+/* Only a fault deletes keys, and the leader then writes its record again. */
+HANDLER(on_store, void, own)
+{
+    if (r->store.what == MUSTER_STORE_EVICT || r->store.what == MUSTER_STORE_FLUSHALL)
+        allow(w, BY_LOSS);
+}
+
 /* It joins, votes, and leads perhaps. */
 HANDLER(on_restart, void, own)
 {
@@ -106,7 +114,8 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_PREPARED), on_ledger}, {NOTE(ACTION_ENDED), on_ended},
     {NOTE(LEADER_ELECTED), on_elected}, {NOTE(STALLED), on_stalled},
     {EVENT(RESTART), on_restart},       {EVENT(RESET), on_reset},
-    {NOTE(POLICY_STATE), on_ledger},    {0},
+    {NOTE(POLICY_STATE), on_ledger},    {EVENT(STORE), on_store},
+    {0},
 };
 
 const struct muster_property muster_check_store_spared = {
@@ -121,9 +130,9 @@ const struct muster_property muster_check_store_spared = {
         "ledger and fetch a missing ledger; plus 4 per heartbeat. That is 76 in 3 s for three "
         "members with defaults; unthrottled retries send hundreds. Each start or end of a cluster "
         "action or claim, new policy state and new leader adds 4 for a ledger and 2 per member, an "
-        "operator command adds 16, and a restart, stall or connection reset 4, in that window and "
-        "the next. Work and status traffic is excluded. A violation means that a failed command is "
-        "retried immediately.",
+        "operator command adds 16, and a restart, stall, connection reset or loss of keys 4, in "
+        "that window and the next. Work and status traffic is excluded. A violation means that a "
+        "failed command is retried immediately.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

@@ -2,6 +2,7 @@
 /* Property: a cooldown ends in time, and a restart does not bring it back. */
 #include "core/node/local_ledger.h"
 #include "core/records/ledger.h"
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/disturbances.h"
 #include "sim/musterd/check/orders.h"
 #include "sim/world/virtual_disk.h"
@@ -116,6 +117,15 @@ HANDLER_DOES(on_begun, void, own,
 HANDLER_DOES(on_ended, void, own,
              begin_cooldown(w, r, r->action_ended.action, r->action_ended.epoch))
 
+/* While a success is being verified, the cooldown counts from that success. */
+ATTEMPT_HANDLER(on_result, void, own)
+{
+    const struct muster_open_action *open = muster_world_observed(w, r->process)->open;
+    for (const struct muster_open_action *a = open; a < open + MUSTER_RUNS_MAX; a++)
+        if (a->intent != 0 && a->intent == r->tag)
+            extend(cooldown_of(w, r->process, a->action), config_of(w, r), a->action, r->time);
+}
+
 /* A process goes on with a ledger. An action whose end is not stored counts as just ended. */
 static void inherit(struct muster_world *w, const struct muster_record *r, uint64_t epoch,
                     muster_time learned)
@@ -186,6 +196,7 @@ HANDLER(on_skipped, void, own)
 static const struct muster_on on[] = {
     {NOTE(ACTION_PREPARED), on_begun},
     {NOTE(ACTION_STARTED), on_begun},
+    ON_RESULT(on_result),
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(ACTION_SKIPPED), on_skipped},
     {NOTE(LEDGER_INHERITED), on_inherited},

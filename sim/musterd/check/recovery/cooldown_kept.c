@@ -81,10 +81,7 @@ static void judge_cluster(struct muster_world *w, const struct muster_record *r,
         per_member ? muster_state_of(w, (uint32_t)r->action_started.subject) : cluster_of(w, r);
     struct last *last = &owner->last[r->action_started.action], before = *last;
     *last = (struct last){r->time + 1, r->action_started.intent, r->action_started.epoch, true};
-    /* One leadership goes by its own ledger, in which a cooldown begins with the end: while one
-     * member's recovery is verified, another's may start. */
-    if (before.at == 0 || (before.epoch == last->epoch && !per_member) ||
-        !muster_check_hands_on(w, r->process))
+    if (before.at == 0 || !muster_check_hands_on(w, r->process))
         return;
     muster_dur age = muster_time_since(r->time, before.at - 1);
     JUDGE(w, r, muster_check_with_drift(muster_check_config(w), age) >= action->cooldown,
@@ -214,9 +211,9 @@ const struct muster_property muster_check_cooldown_kept = {
         "checked in true time across leaders and restarts, from the last start or end known to a "
         "leader, or the election of one that found the action running (rule R16); not if Redis is "
         "the authority, or without the drift, durable voters or unique ids assumptions. With "
-        "`cooldown_per: member`, only this check applies, to each member, also under one leader. A "
-        "violation means that failures do not count, the wrong clock was used, or a leader did "
-        "not inherit the ledger.",
+        "`cooldown_per: member`, only this check applies, to each member. limits_at_target checks "
+        "what the targets received. A violation means that failures do not count, the wrong clock "
+        "was used, or a leader did not inherit the ledger.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an action waits for a limit only while enough actions may have run to fill it. */
+#include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
 
 /* An action that was prepared or started. */
 struct action {
     uint64_t intent;
-    muster_time time; /* of its start; before that, when it was prepared */
+    muster_time time; /* when it was prepared or started, or its last attempt ended */
     uint16_t process;
     bool is_safe_mode;
     enum { PREPARED, STARTED, GIVEN_UP } state;
@@ -58,6 +59,14 @@ HANDLER(on_started, void, own)
     a = a ? a : add(w, r, r->action_started.intent, r->action_started.action);
     a->state = STARTED;
     a->time = r->time;
+}
+
+ATTEMPT_HANDLER(on_result, void, own)
+{
+    struct cluster *x = cluster_of(w, r);
+    for (struct action *a = x->actions.at; a < x->actions.at + RING_KEPT(&x->actions); a++)
+        if (a->intent == r->tag && a->process == r->process)
+            a->time = r->time;
 }
 
 HANDLER(on_ended, void, own)
@@ -119,6 +128,7 @@ HANDLER(on_skipped, void, own)
 static const struct muster_on on[] = {
     {NOTE(ACTION_PREPARED), on_prepared},
     {NOTE(ACTION_STARTED), on_started},
+    ON_RESULT(on_result),
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(ACTION_SKIPPED), on_skipped},
     {NOTE(LEDGER_INHERITED), on_inherited},
@@ -132,9 +142,10 @@ const struct muster_property muster_check_limit_is_real = {
             "its hour or day",
     .explain =
         "A limit reached too early blocks recovery for an hour or a day. The check recounts "
-        "action starts. A prepared and abandoned action counts only if a leader has since read a "
-        "ledger and cannot know its fate. A violation means that an action is counted twice, "
-        "counted without having run, or kept in its window too long.",
+        "runs, each until a window after its last attempt. A prepared and abandoned action counts "
+        "only if a leader has since read a ledger and cannot know its fate. A violation means "
+        "that an action is counted twice, counted without having run, or kept in its window too "
+        "long.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_enhanced,

@@ -17,6 +17,7 @@ sim_sources += files(
   'history_saved.c',
   'intents_end.c',
   'limit_is_real.c',
+  'limits_at_target.c',
   'limits_kept.c',
   'local_not_paused.c',
   'members_take_turns.c',

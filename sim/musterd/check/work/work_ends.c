@@ -101,17 +101,19 @@ static muster_time assignable_since(const struct muster_world *w, const struct m
 {
     muster_time fit = is_claim ? 0 : MUSTER_NEVER, from = 0;
     uint32_t voters = muster_world_voters(w), up = 0;
+    bool has_candidate = false;
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         const struct process *p = muster_state_of(w, i);
         const struct muster_observed *o = muster_world_observed(w, i);
         if (!muster_is_up(w, i))
             continue;
         up += i < voters && !p->unfit && !p->is_new;
+        has_candidate |= i < voters && !muster_check_config_of(w, i)->witness;
         if (!o->drains && !p->ails && !o->refuses && muster_check_config_of(w, i)->work_items > 0)
             fit = muster_time_min(fit, muster_time_max(works_since(w, i), p->fit_since));
         from = muster_time_max(from, p->yields ? MUSTER_NEVER : p->free_since);
     }
-    if (!muster_check_agrees(w))
+    if (!has_candidate || !muster_check_agrees(w))
         return MUSTER_NEVER;
     bool alone = c->local ||
                  muster_config_trusts_store(muster_check_config_of(w, 0)); /* one voter may lead */
