@@ -12,7 +12,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define GENERATED_MAX 65536 /* bytes that a plan adds to the sections of its scenario */
+#define GENERATED_MAX  65536 /* bytes that a plan adds to the sections of its scenario */
+#define DRAWN_FILE_KIB 1024  /* for the history of actions that have no cooldown */
 
 static void copy_text(char *to, const char *from)
 {
@@ -47,7 +48,7 @@ void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
     };
     _Static_assert(sizeof names == sizeof f->names, "a name for each member");
     assert(nodes >= 1 && nodes <= MUSTER_MEMBERS_MAX);
-    *f = (struct muster_plan_frame){.name = "fuzz", .members = nodes};
+    *f = (struct muster_plan_frame){.name = "fuzz", .members = nodes, .file_kib = DRAWN_FILE_KIB};
     f->system = muster_default_system;
     f->crash_variants = MUSTER_CRASH_VARIANTS;
     memcpy(f->names, names, sizeof f->names);

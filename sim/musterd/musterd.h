@@ -40,6 +40,12 @@ muster_dur plan_quiet_time(muster_dur lease_ttl, muster_dur renew, muster_dur be
 /* As `cluster` in struct plan_generators. */
 void musterd_draw_cluster(struct muster_plan *p, const struct muster_plan_frame *f,
                           struct muster_random *r);
+/* The same, with a config that combines any options. */
+void musterd_draw_mixed_cluster(struct muster_plan *p, const struct muster_plan_frame *f,
+                                struct muster_random *r);
+/* Append the section `store`. trusted: for at least one member, leases depend on its data. */
+void musterd_draw_store(struct muster_plan *p, struct plan_line *o, bool trusted,
+                        struct muster_random *r);
 /* stories/choose_stories.c: add stories to the drawn faults, or put them in their place.
  * aimed: the frame with the members that the drawn faults hit. */
 void plan_add_stories(struct muster_plan *p, const struct muster_plan_frame *f,

@@ -232,6 +232,7 @@ unit_programs = {
       'campaign_time',
       'change_luck',
       'comparison',
+      'config_options',
       'document_write',
       'env_file',
       'expectation_model',

@@ -143,8 +143,7 @@ TEST(every_kind_of_fault_that_can_be_had_is_drawn)
     }
     const muster_fault_set never = MUSTER_FAULT_SET(NONE) | MUSTER_FAULT_SET(HEAL) |
                                    MUSTER_FAULT_SET(STORE_RESTART) | MUSTER_FAULT_SET(DISK_GOOD) |
-                                   MUSTER_FAULT_SET(COMMAND) | MUSTER_FAULT_SET(ACKNOWLEDGE) |
-                                   MUSTER_FAULT_SET(PROGRAM) | MUSTER_FAULT_SET(EXEC) |
+                                   MUSTER_FAULT_SET(COMMAND) | MUSTER_FAULT_SET(EXEC) |
                                    MUSTER_FAULT_SET(DNS) | MUSTER_FAULT_SET(STALL) |
                                    MUSTER_FAULT_SET(ANSWER) | MUSTER_FAULT_SET(SHORT_READS) |
                                    MUSTER_FAULT_SET(NO_REPLY) |
@@ -401,7 +400,7 @@ TEST(every_compiler_draws_the_same_plans)
     assert_int_equal(hash_plans(&f), UINT64_C(0x08515621cab5d6fd));
     muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0xd05df2c477e70577));
+    assert_int_equal(hash_plans(&f), UINT64_C(0xb4e6dae4258e3178));
     muster_scenario_free(s);
 }
 

@@ -11,7 +11,7 @@
 
 /* The shares of the time; that of a scenario or a stock config is 1. No other frame runs the
  * coordinator of the legacy wire alone, so its stock config gets more. */
-#define DRAWN_WEIGHT  12
+#define DRAWN_WEIGHT  36
 #define LEGACY_WEIGHT 4
 #define LEGACY_STOCK  "astra"
 
