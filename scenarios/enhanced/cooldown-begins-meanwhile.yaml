@@ -1,5 +1,5 @@
-# The leader recovers several members at once by the same action. One of these ends while the next one waits until the
-# voters hold that it will start: it does not start then, for the cooldown has begun.
+# The leader recovers several members by the same action. The verification of one run ends while the next one waits for
+# the voters to store the ledger. That one does not start then, because the cooldown has begun again.
 version: 2
 name: cooldown-begins-meanwhile
 description: what is prepared asks for its cooldown again before it starts
@@ -10,7 +10,7 @@ disk: {sync: 100ms..200ms}
 cluster:
   config:
     poll_interval: 5s
-    advanced: {max_concurrent_actions: 3, verification_delay_seconds: 10, max_verification_attempts: 1,
+    advanced: {max_concurrent_actions: 3, verification_delay_seconds: 1100ms, max_verification_attempts: 1,
                max_actions_per_hour: 64, max_safe_mode_entries_per_day: 64}
     cooldowns: {safe_mode: 1}
 health:
