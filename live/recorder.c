@@ -4,6 +4,7 @@
 
 #include "config/node/core_config.h"
 #include "config/yaml/document_write.h"
+#include "core/anomalies/enhanced_config.h"
 #include "core/lease/electorate.h"
 #include "live/segments.h"
 #include "trace/write.h"
@@ -15,12 +16,19 @@
 
 #define SOURCE   "recording.yaml"
 #define TEXT_MAX                                                                                   \
-    (MUSTER_CORE_CONFIG_TEXT_MAX + MUSTER_MEMBERS_MAX * (MUSTER_NODE_NAME_MAX + 4) + 4096)
+    (MUSTER_CORE_CONFIG_TEXT_MAX + MUSTER_MEMBERS_MAX * (MUSTER_NODE_NAME_MAX + 4) +               \
+     2 * VARIABLES_MAX + 4096)
+
+#define NAME_CHARS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
+#define VALUE_MIN     4 /* bytes of a variable; a shorter value is never masked */
+#define VARIABLES_MAX (MUSTER_POLICY_STEPS_MAX * MUSTER_PARAMS_MAX) /* bytes of them all */
 
 #define SEGMENTS         8                     /* of a full recording, about */
 #define SEGMENT_SIZE_MAX (UINT64_C(128) << 20) /* so that each can be read */
 #define PAUSE            (60 * MUSTER_SECOND)  /* before a disk that has failed is tried again */
 #define PATIENCE         MUSTER_SECOND         /* for the disk, when the daemon starts or ends */
+
+extern char **environ;
 
 struct muster_live_recorder {
     struct muster_recorder_options o;
@@ -55,12 +63,34 @@ static void write_electorate(struct muster_text *t, const struct muster_place *p
     muster_text_add(t, changes ? "]}" : "}");
 }
 
+/* Name the variables whose values are in `params`: only its name may show that one is a secret. */
+static void write_variables(struct muster_text *t, const struct muster_enhanced_config *c)
+{
+    const char *before = "env: {";
+    for (char *const *one = environ; c && *one; one++) {
+        const size_t size = strspn(*one, NAME_CHARS);
+        const char *value = (*one)[size] == '=' && size > 0 ? *one + size + 1 : "";
+        uint32_t i = 0;
+        while (i < c->step_count && !strstr(c->step[i].params, value))
+            i++;
+        if (i == c->step_count || strlen(value) < VALUE_MIN || t->length > VARIABLES_MAX)
+            continue;
+        muster_text_add(t, before);
+        muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)*one, size});
+        muster_text_add(t, ": ");
+        muster_document_write_string(t, value);
+        before = ", ";
+    }
+    muster_text_add(t, before[0] == ',' ? "}\n" : "");
+}
+
 /* Write a scenario with the members and the config, so that the trace can be replayed. */
 static void write_scenario(struct muster_text *t, const struct muster_config *config,
                            const struct muster_place *place)
 {
-    muster_text_add(t, "version: 2\nname: recording\nduration: 1s\n"
-                       "cluster:\n  process: muster\n  nodes: [");
+    muster_text_add(t, "version: 2\nname: recording\nduration: 1s\n");
+    write_variables(t, config->enhanced);
+    muster_text_add(t, "cluster:\n  process: muster\n  nodes: [");
     for (uint32_t i = 0; i < place->count; i++) {
         muster_text_add(t, i > 0 ? ", " : "");
         muster_document_write_string(t, place->names[i]);

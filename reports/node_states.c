@@ -7,6 +7,7 @@
 #include "sim/hosts/lua/script.h"
 #include "sim/runner/subprocess.h"
 #include "sim/runner/watchdog.h"
+#include "sim/world/redaction.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -30,6 +31,8 @@ static const char *describe(const struct muster_player *player, uint32_t node)
             if (at[1 + strcspn(at + 1, " =")] == '=')
                 *at = '\n';
     }
+    if (self)
+        muster_redact_text(muster_player_scenario(player)->redaction, room);
     return self ? room : NULL;
 }
 

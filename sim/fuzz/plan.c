@@ -130,6 +130,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
             muster_stretch_undo(f->scenario->workload->stretch, f->scenario->workload->until))
         p->load_until = s->workload->until;
     p->scenario = f->adapts ? f->scenario : NULL;
+    p->origin = f->scenario && f->scenario->redaction ? f->scenario : p->scenario;
     p->first = f->adapts || plan_sets(f, "from") ? f->bounds.from : PLAN_FIRST;
     p->calm = s->duration > 2 * still ? s->duration - still : s->duration / 2;
     if (p->stretch.by > 0) /* `until` cannot name a time inside it */

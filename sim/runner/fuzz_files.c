@@ -46,7 +46,7 @@ int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan 
     if (access(path, F_OK) == 0)
         return 0;
     struct muster_memory m = {0};
-    const int error = write_file(x, path, muster_stored_scenario(text, path, p->scenario, &m));
+    const int error = write_file(x, path, muster_stored_scenario(text, path, p->origin, &m));
     muster_memory_free(&m);
     return error;
 }

@@ -22,7 +22,7 @@ static const char *save_text(struct muster_fuzz *x, const struct muster_plan *p,
     const char *stem =
         muster_tool_format(m, "%s/unshrunk/%s-%" PRIu64, x->request.out, prefix, p->seed);
     const char *path = muster_finding_unused_path(stem, m);
-    if (muster_atomic_write(path, muster_stored_scenario(text, path, p->scenario, m)))
+    if (muster_atomic_write(path, muster_stored_scenario(text, path, p->origin, m)))
         return path;
     x->say("cannot write '%s': %s", path, strerror(errno));
     x->code = muster_more_severe(x->code, MUSTER_EXIT_IO);

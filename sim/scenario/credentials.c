@@ -108,16 +108,17 @@ static bool has_word(const char *text, const char *word)
     return false;
 }
 
-/* Whether the scenario names something by this word. */
+/* Whether the scenario names something by this word. A URL or a list of settings is no name. */
 static bool is_name(const struct muster_doc *node, const char *word)
 {
     char words[WORDS_SIZE];
     const char *key = node->key ? split_name(node->key, words) : "";
-    const bool has_names = is_listed(key, " groups nodes aliases ");
+    const bool has_names = is_listed(key, " groups nodes aliases tags ");
     const struct muster_doc *name = strcmp(key, "run") == 0 ? node->first : node;
     if (node->key && name && name->text && has_word(name->text, word) &&
         is_listed(key, " run image user username pguser db database pgdatabase name "))
-        return !muster_names_credential(node->key) && !strchr(name->text, '@');
+        return !muster_names_credential(node->key) && has_only(name->text, NAME "/:") &&
+               !strstr(name->text, "://");
     for (const struct muster_doc *one = node->first; one; one = one->next) {
         const char *own = one->key ? one->key : one->text;
         if ((has_names && own && strcmp(own, word) == 0) || is_name(one, word))
@@ -225,6 +226,27 @@ void credentials_add_value(struct credential_search *x, const char *value)
     }
 }
 
+void credentials_add_variable(struct credential_search *x, const char *name, const char *value)
+{
+    if (muster_names_credential(name))
+        credentials_add_value(x, value);
+    credentials_add_from(x, value, false);
+}
+
+void credentials_add_generated(struct credential_search *x, const char *text)
+{
+    for (const char *at = text; *(at += strspn(at, SEPARATORS "\r\n"));) {
+        const char *word = copy(x, at, strcspn(at, SEPARATORS "\r\n"));
+        const size_t size = strlen(word);
+        for (size_t i = 0; i < size; i += 1 + strspn(word + i, LOWER UPPER DIGITS)) {
+            const size_t part = muster_generated_word(word + i, size - i);
+            if (part > 0) /* a program may print the host or the path of a URL on its own */
+                add(x, strchr(word, '/') == word ? copy(x, word + i, part) : word);
+        }
+        at += size;
+    }
+}
+
 void credentials_add_stated(struct credential_search *x, const char *value)
 {
     if (!strchr(value, '\n'))
@@ -327,6 +349,9 @@ static const char *value_after(const struct credential_search *x, const char *na
         return element;
     const bool takes_word = name[0] == '-' || is_listed(name, " requirepass masterauth ");
     const bool is_quoted_name = is_one_of(*at, "\"'");
+    /* An option, a header such as X-Api-Key, or a part of a query is no code. */
+    const bool is_data = strchr(name, '-') || memchr(line, '?', (size_t)(at - line));
+    is_file |= strchr(name + 1, '-') && *at == ':';
     const char *separator = at + is_quoted_name + (is_file ? strspn(at + is_quoted_name, " ") : 0);
     if (is_one_of(*separator, is_file || is_quoted_name ? "=:" : "="))
         at = separator + 1 + (is_file || is_quoted_name ? strspn(separator + 1, BLANKS) : 0);
@@ -342,7 +367,7 @@ static const char *value_after(const struct credential_search *x, const char *na
     if (strstr(value, " #"))
         value = copy(x, value, (size_t)(strstr(value, " #") - value));
     /* Code and patterns have such names, too. */
-    const bool is_password = strcasestr(name, "pass") || strcasestr(name, "secret");
+    const bool is_password = is_data || strcasestr(name, "pass") || strcasestr(name, "secret");
     const bool is_code = is_one_of(*value, "-=[{(<|>\\") || (*value != '$' && strchr(value, '('));
     return is_code || (!is_password && (has_only(value, LOWER "_. ") || has_only(value, DIGITS)))
                ? NULL

@@ -29,5 +29,9 @@ void credentials_add_stated(struct credential_search *x, const char *value);
 /* Add the credentials in a text: logins (logins.h), private keys, and settings such as
  * "password=…" and "--token …". is_file: also those such as "password: …" and "password = …". */
 void credentials_add_from(struct credential_search *x, const char *text, bool is_file);
+/* Add those in the value of a variable, and the value itself if it is named like a credential. */
+void credentials_add_variable(struct credential_search *x, const char *name, const char *value);
+/* Add the words of a text that look generated (logins.h), whatever they are called. */
+void credentials_add_generated(struct credential_search *x, const char *text);
 
 #endif

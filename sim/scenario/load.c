@@ -21,7 +21,6 @@
 #include "sim/stretch.h"
 #include "sim/verb.h"
 #include "sim/world/initial_config.h"
-#include "sim/world/redaction.h"
 #include "sim/world/scenario_hash.h"
 
 #include <assert.h>
@@ -66,7 +65,7 @@ static const struct muster_field cluster_fields[] = {
           .form = MUSTER_FIELD_LISTS_BY_NAME),
     FIELD("groups", ANY, "with `process: command`: further nodes, which run other programs",
           .form = MUSTER_FIELD_BY_NAME),
-    FIELD("secrets", TEXT, "with `process: command`: more strings to mask",
+    FIELD("secrets", TEXT, "more strings to mask in the output of programs or musterd",
           .form = MUSTER_FIELD_LIST),
     {0},
 };
@@ -192,8 +191,8 @@ static const char *stem(struct loader *l, const char *path)
 static void load_name(struct loader *l, const struct muster_doc *root, const char *path)
 {
     char text[TEXT_MAX + 1];
-    const struct muster_doc *name = muster_field_value(root, "name"),
-                            *defends = muster_field_value(root, "description");
+    const struct muster_doc *name = masked(l, muster_field_value(root, "name")),
+                            *defends = masked(l, muster_field_value(root, "description"));
     l->s->name = stem(l, path);
     l->s->defends = "";
     if (defends && muster_doc_text(defends, text, sizeof text, l->d) == 0)
@@ -208,7 +207,8 @@ static void load_name(struct loader *l, const struct muster_doc *root, const cha
 static void load_tags(struct loader *l, const struct muster_doc *root)
 {
     uint32_t n = 0;
-    const struct muster_doc *list = muster_field_part(muster_scenario_fields, root, "tags", l->d);
+    const struct muster_doc *list =
+        masked(l, muster_field_part(muster_scenario_fields, root, "tags", l->d));
     const char **tags = muster_memory_take(&l->memory, (TAGS_MAX + 1) * sizeof *tags);
     l->s->tags = tags;
     for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next) {
@@ -356,13 +356,13 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     muster_fields_default(muster_scenario_fields, l->s);
     l->s->duration = TIME_MAX; /* until it is known, nothing is late */
     muster_fields_read(muster_scenario_fields, root, "a mapping", l->s, l->d);
+    l->s->redaction = secrets_load(inline_configs_quietly(l, root), &l->memory, l->d);
     load_name(l, root, path);
     load_tags(l, root);
     muster_finding_check(root, l->d);
     load_seeds(l, root);
     load_store(l, root); /* before whatever names a replica or a master */
     load_cluster(l, root);
-    l->s->redaction = secrets_load(root, &l->memory, l->d);
     load_fuzz(l, root);
     load_stretch(l, root);
     load_targets(l, root);
@@ -384,40 +384,6 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     memcpy(bindings, l->binding, l->bindings * sizeof *bindings);
     l->s->bindings = bindings;
     l->s->binding_count = l->bindings;
-}
-
-static void mask_copy(const struct muster_redaction *r, const struct muster_doc *copy)
-{
-    if (copy->key)
-        muster_redact_text(r, (char *)(uintptr_t)copy->key);
-    if (copy->text)
-        muster_redact_text(r, (char *)(uintptr_t)copy->text);
-    for (const struct muster_doc *one = copy->first; one; one = one->next)
-        mask_copy(r, one);
-}
-
-/* Many messages quote these texts, which the loader has rendered into its own memory. */
-static void mask_entries(const struct muster_scenario *s, struct muster_memory *m)
-{
-    for (uint32_t i = 0; s->redaction && i < s->entry_count; i++) {
-        struct muster_entry *e = (struct muster_entry *)(uintptr_t)&s->timeline[i];
-        if (muster_redaction_has_values(s->redaction)) { /* mask before escapes are written */
-            const struct muster_doc *copy = muster_doc_copy(muster_entry_item(s, e), NULL, 0, m);
-            mask_copy(s->redaction, copy);
-            e->whole_text = muster_document_summary(copy, m);
-        }
-        e->unmasked_text = muster_memory_copy(m, e->text, strlen(e->text));
-        muster_redact_text(s->redaction, (char *)(uintptr_t)e->text);
-        muster_redact_text(s->redaction, (char *)(uintptr_t)e->whole_text);
-    }
-    for (uint32_t i = 0; i < s->final_count; i++)
-        muster_redact_text(s->redaction, (char *)(uintptr_t)s->finals[i].text);
-    for (uint32_t i = 0; i < s->step_count; i++)
-        muster_redact_text(s->redaction, (char *)(uintptr_t)s->steps[i].text);
-    for (uint32_t i = 0; i < s->expect_count; i++)
-        muster_redact_text(s->redaction, (char *)(uintptr_t)s->expect[i].text);
-    if (s->defends && s->defends[0])
-        muster_redact_text(s->redaction, (char *)(uintptr_t)s->defends);
 }
 
 struct muster_scenario *muster_scenario_load(const char *path, struct muster_sources *sources,
@@ -448,9 +414,8 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     }
     if (root && d->errors == errors && muster_host_of(s)->validate)
         muster_host_of(s)->validate(s, d);
-    secrets_protect_sources(s, sources, d);
+    secrets_protect_sources(root, s->redaction, sources, d);
     if (root && d->errors == errors) {
-        mask_entries(s, &l->memory);
         s->sources = *sources;
         *sources = (struct muster_sources){0};
         s->memory = l->memory.newest;

@@ -5,6 +5,7 @@
 
 #include "config/node/include.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/world/initial_config.h"
 
 #include <string.h>
@@ -132,6 +133,17 @@ void load_configs(struct loader *l, const struct muster_doc *cluster)
         load_others(l, cluster, config, system->config_includes ? &reading : NULL);
     for (uint32_t g = 0; g < l->s->group_count && l->d->errors == errors; g++)
         name_group_configs(l, cluster, g);
+}
+
+const struct muster_doc *inline_configs_quietly(struct loader *l, const struct muster_doc *root)
+{
+    struct muster_diagnostics *d = l->d, unheard;
+    if (!root || !muster_doc_runs_default_system(root))
+        return root;
+    l->d = memset(&unheard, 0, sizeof unheard);
+    root = inline_configs(l, root, muster_default_system);
+    l->d = d;
+    return root;
 }
 
 const struct muster_doc *inline_configs(struct loader *l, const struct muster_doc *root,

@@ -137,7 +137,7 @@ static const struct muster_doc *resolve(const char *path, struct muster_sources 
     size_t count = 0;
     struct loader *l = muster_memory_take(memory, sizeof *l);
     *l = (struct loader){.d = d, .is_as_written = is_as_written};
-    uint32_t errors = d->errors;
+    const uint32_t errors = d->errors, messages = d->count;
     const struct muster_doc *root = read_files(l, path, sources);
     const struct muster_doc *cluster = root ? muster_field_value(root, "cluster") : NULL;
     const struct muster_doc *process = muster_field_value(cluster, "process");
@@ -150,6 +150,10 @@ static const struct muster_doc *resolve(const char *path, struct muster_sources 
         all = inline_script(inline_configs(l, all, system), sources, memory, d);
     if (all && !is_as_written)
         all = muster_migrate_configs(all, memory);
+    if (d->count > messages) {
+        struct muster_diagnostics *unheard = muster_memory_take(memory, sizeof *unheard);
+        secrets_protect_sources(all, all ? secrets_load(all, memory, unheard) : NULL, sources, d);
+    }
     muster_memory_join(memory, &l->memory);
     return d->errors == errors ? all : NULL;
 }

@@ -112,7 +112,8 @@ static void load_instant(struct loader *l, const struct muster_doc *at, struct m
     check_end(l, at, last);
     e->spread = last - e->at;
     for (uint32_t i = 0; e->spread > 0 && i < l->s->entry_count; i++)
-        e->same += strcmp(l->s->timeline[i].text, e->text) == 0;
+        e->same +=
+            strcmp(muster_entry_unmasked(&l->s->timeline[i]), muster_entry_unmasked(e)) == 0;
 }
 
 static void load_event_trigger(struct loader *l, const struct muster_doc *node,
@@ -410,7 +411,8 @@ static uint32_t load_entry(struct loader *l, const struct muster_doc *node, stru
         return 0;
     e->mark = node->mark;
     e->text = render(l, node);
-    e->whole_text = muster_document_summary(node, &l->memory);
+    e->unmasked_text = l->s->redaction ? render_unmasked(l, node) : NULL;
+    e->whole_text = muster_document_summary(masked(l, node), &l->memory);
     e->binding = MUSTER_ANY;
     e->optional = l->s->lenient;
     muster_fields_load(muster_entry_fields, node, e, l->d);

@@ -2,6 +2,7 @@
 /* Numbers with limits of the scenario's own, complaints of unknown names, and parts of the file as
  * one line. */
 #include "sim/scenario/scenario_inside.h"
+#include "sim/world/redaction.h"
 
 #include <string.h>
 
@@ -126,11 +127,21 @@ static void put_node(struct line *o, const struct muster_doc *node)
     put(o, mapping ? "}" : "]");
 }
 
-const char *render(struct loader *l, const struct muster_doc *node)
+const char *render_unmasked(struct loader *l, const struct muster_doc *node)
 {
     struct line o = {.used = 0};
     put_node(&o, node);
     return muster_memory_copy(&l->memory, o.at, o.used);
+}
+
+const struct muster_doc *masked(struct loader *l, const struct muster_doc *node)
+{
+    return node ? muster_redact_document(l->s->redaction, node, &l->memory) : NULL;
+}
+
+const char *render(struct loader *l, const struct muster_doc *node)
+{
+    return render_unmasked(l, masked(l, node));
 }
 
 bool sources_mention(const struct loader *l, const char *word)

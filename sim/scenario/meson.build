@@ -45,6 +45,7 @@ sim_sources += files(
   'migration.c',
   'mentioned_variables.c',
   'origin.c',
+  'project_env.c',
   'relocate.c',
   'replace_process.c',
   'script_modules.c',

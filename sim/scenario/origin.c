@@ -33,6 +33,7 @@ struct origin {
     const struct muster_doc *root; /* needs no other file; null: it does not load */
     char hash[9];
     const char *name; /* of its source */
+    const struct muster_doc *values; /* what placeholders name: `root` with its config files */
 };
 
 /* ---- reading the origin ---- */
@@ -65,6 +66,7 @@ static struct origin read_origin(const char *path, struct muster_sources *source
         const struct muster_reading reading = {sources, l->env, m, d};
         sum = hash_node(sum, muster_config_include(config, &reading), "");
         o.root = inline_script(secrets_list_variables(embed_files(l, written), m), sources, m, d);
+        o.values = inline_configs_quietly(l, o.root);
     }
     for (const char *const *key = sections; *key; key++) {
         sum = hash_node(sum, muster_doc_get(written, *key), "");
@@ -186,7 +188,9 @@ static const struct muster_doc *follow(struct loader *l, const struct muster_doc
                             path);
         return root;
     }
-    root = secrets_restore(root, o.root, m);
+    root = secrets_restore(root, o.values, m);
+    if (!can_follow(root))
+        return root;
     if (strcmp(o.hash, text_of(link, "hash")) == 0 && strcmp(path, linked_path(link, m)) == 0)
         return root;
     struct update u = {link, muster_doc_collection(MUSTER_NODE_SEQUENCE, m), m};
@@ -229,9 +233,9 @@ const struct muster_doc *follow_origin(struct loader *l, const struct muster_doc
     if (l->d->errors > errors ||
         muster_doc_expect(muster_doc_get(link, "file"), MUSTER_NODE_SCALAR, "a path", l->d) != 0)
         return root;
-    if (can_follow(root) && !process_is_replaced(l->sources))
-        return follow(l, root, link);
-    if (!l->sources->sealed && !process_is_replaced(l->sources))
+    if ((can_follow(root) || secrets_are_missing(root)) && !process_is_replaced(l->sources))
+        root = follow(l, root, link);
+    if (!can_follow(root) && !l->sources->sealed && !process_is_replaced(l->sources))
         compare_model(l, root, link);
     return root;
 }
@@ -322,7 +326,7 @@ const char *muster_origin_of(const struct muster_scenario *s, const struct muste
         const char *text = muster_doc_yaml(muster_doc_with(NULL, "parameters", changed, m), m);
         muster_source_add(&files, MUSTER_SOURCE_WITH "parameters", text, strlen(text));
     }
-    *ret_variables = o.root;
+    *ret_variables = o.values;
     *ret_root =
         path ? muster_scenario_resolve(o.name, &files, m, &(struct muster_diagnostics){0}) : NULL;
     muster_sources_free(&files);
@@ -341,10 +345,10 @@ const char *muster_stored_scenario(const char *text, const char *file,
     const struct muster_source *last = theirs.last; /* a finding adds its origin */
     const bool has_cluster = muster_doc_get(doc.root, "cluster");
     const char *path = has_cluster && from ? find_origin(from->path, &theirs, &o, m) : NULL;
+    const struct muster_doc *hidden = secrets_hide(doc.root, doc.root, o.values, from, m);
     /* A model in one file has no config file that could be fixed. */
-    const bool links = can_follow(doc.root) ||
+    const bool links = can_follow(doc.root) || hidden != doc.root ||
                        (file && path && (files > 1 || theirs.last != last));
-    const struct muster_doc *hidden = secrets_hide(doc.root, doc.root, o.root, from, m);
     if (hidden != doc.root)
         text = muster_text_joined(muster_text_heading(text, m), muster_doc_yaml(hidden, m), m);
     if (path && links && !muster_doc_get(doc.root, "origin"))

@@ -59,7 +59,10 @@ void complain_unknown(struct loader *l, const struct muster_doc *node, const cha
                       const char *const *candidates);
 /* Whether any file of the scenario, including its script, contains a word. */
 bool sources_mention(const struct loader *l, const char *word);
-/* A node as one line of YAML in flow style, at most 255 bytes. */
+/* A node without the scenario's secrets, for whatever is only shown. node: may be null. */
+const struct muster_doc *masked(struct loader *l, const struct muster_doc *node);
+/* A node as one line of YAML in flow style, at most 255 bytes, with or without its secrets. */
+const char *render_unmasked(struct loader *l, const struct muster_doc *node);
 const char *render(struct loader *l, const struct muster_doc *node);
 
 /* load_files.c: the file with its includes merged and its variables replaced; null after
@@ -104,6 +107,8 @@ void load_configs(struct loader *l, const struct muster_doc *cluster);
 /* The document with the contents of the files that its configs include. */
 const struct muster_doc *inline_configs(struct loader *l, const struct muster_doc *root,
                                         const struct muster_system *system);
+/* The same for the default system, without complaints. root: may be null. */
+const struct muster_doc *inline_configs_quietly(struct loader *l, const struct muster_doc *root);
 
 /* load_script.c: a member's script, after the configs. */
 void load_script(struct loader *l, const struct muster_doc *cluster);

@@ -7,6 +7,7 @@
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/credentials.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/project_env.h"
 
 #include <string.h>
 #include <unistd.h>
@@ -47,6 +48,7 @@ static enum place place_of(const struct muster_doc *node, const struct muster_do
                            enum place outer)
 {
     static const char *const variables[] = {"env", "parameters", "headers", NULL};
+    static const char *const fields[] = {"body", "daemon", "redis", "params", "policy", NULL};
     static const char *const code[] = {"script", "modules", "origin", "finding", NULL};
     if (outer == CREDENTIAL || outer == TEMPLATE)
         return has_key(node, "mode") || has_key(node, "uid") || has_key(node, "gid") ? CODE : outer;
@@ -67,7 +69,7 @@ static enum place place_of(const struct muster_doc *node, const struct muster_do
         return VARIABLES;
     if (has_key(node, "files") && node->kind == MUSTER_NODE_MAPPING)
         return FILES;
-    if (has_key(node, "body") || has_key(node, "daemon") || has_key(node, "redis"))
+    if (muster_word_is_one_of(node->key, fields))
         return FIELDS;
     return muster_word_is_one_of(node->key, code) ? CODE : ANYWHERE;
 }
@@ -110,13 +112,33 @@ static void search_environment(struct credential_search *x)
 {
     for (char *const *variable = environ; *variable; variable++) {
         const char *equals = strchr(*variable, '=');
-        if (!equals)
-            continue;
-        if (muster_names_credential(
-                muster_memory_copy(x->memory, *variable, (size_t)(equals - *variable))))
-            credentials_add_value(x, equals + 1);
-        credentials_add_from(x, equals + 1, false);
+        if (equals)
+            credentials_add_variable(
+                x, muster_memory_copy(x->memory, *variable, (size_t)(equals - *variable)),
+                equals + 1);
     }
+}
+
+/* These files are made for credentials, so there one may have any name. */
+static void search_env_files(struct credential_search x)
+{
+    const struct muster_doc *env = muster_project_env(x.root, x.memory);
+    if (!env->first)
+        return;
+    struct muster_doc *both = muster_doc_collection(MUSTER_NODE_MAPPING, x.memory);
+    muster_doc_append(both, "scenario", x.root, x.memory);
+    muster_doc_append(both, "env", env, x.memory);
+    x.root = both;
+    for (const struct muster_doc *one = env->first; one; one = one->next) {
+        credentials_add_variable(&x, one->key, one->text);
+        credentials_add_generated(&x, one->text);
+    }
+}
+
+/* Other models compute with their messages, so their traces would not replay with masks. */
+static bool is_masked(const struct muster_doc *root)
+{
+    return root && (muster_doc_runs_programs(root) || muster_doc_runs_default_system(root));
 }
 
 static const struct muster_doc *list_of(const struct muster_doc *root)
@@ -124,14 +146,17 @@ static const struct muster_doc *list_of(const struct muster_doc *root)
     return muster_field_value(muster_doc_get(root, "cluster"), "secrets");
 }
 
-static void search_scenario(struct muster_redaction *found, const struct muster_doc *root,
-                            struct muster_memory *m)
+void secrets_collect(struct muster_redaction *found, const struct muster_doc *root,
+                     struct muster_memory *m)
 {
     struct credential_search x = {root, found, m};
     for (const struct muster_doc *one = muster_doc_child(list_of(root), 0); one; one = one->next)
         if (has_text(one))
             credentials_add_stated(&x, one->text);
     search(&x, root, ANYWHERE);
+    if (!muster_doc_runs_programs(root))
+        return;
+    search_env_files(x);
     if (inherits_variables(muster_doc_get(root, "cluster")))
         search_environment(&x);
 }
@@ -150,7 +175,7 @@ const struct muster_doc *secrets_list_variables(const struct muster_doc *root,
     const struct muster_doc *cluster = muster_doc_get(root, "cluster"), *given = list_of(root);
     const struct muster_doc *const holders[] = {muster_doc_get(root, "parameters"),
                                                 muster_doc_get(root, "env")};
-    if (!muster_doc_runs_programs(root) || (given && given->kind != MUSTER_NODE_SEQUENCE))
+    if (!cluster || !is_masked(root) || (given && given->kind != MUSTER_NODE_SEQUENCE))
         return root;
     struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     for (const struct muster_doc *one = given ? given->first : NULL; one; one = one->next)
@@ -179,19 +204,20 @@ const struct muster_redaction *secrets_load(const struct muster_doc *root, struc
 {
     const struct muster_doc *list = list_of(root);
     if (list && muster_doc_expect(list, MUSTER_NODE_SEQUENCE, "a list of strings", d) == 0) {
-        if (!muster_doc_runs_programs(root))
+        if (!is_masked(root))
             muster_refuse(d, (struct muster_mark){list->mark.source, 0, 0},
-                          "'secrets' needs 'process: command'");
+                          "'secrets' needs 'process: command' or 'process: muster'");
         for (const struct muster_doc *one = list->first; one; one = one->next)
             if (!one->text || strlen(one->text) < MUSTER_REDACTED_MIN)
                 muster_refuse(d, one->mark, "a secret is a string of at least %d characters",
                               MUSTER_REDACTED_MIN);
     }
-    if (!muster_doc_runs_programs(root))
+    if (!is_masked(root))
         return NULL;
     struct muster_redaction *found = muster_redaction_new(m);
-    search_scenario(found, root, m);
-    return found;
+    secrets_collect(found, root, m);
+    /* Only a program can get a login that the scenario does not have. */
+    return muster_doc_runs_programs(root) || muster_redaction_has_values(found) ? found : NULL;
 }
 
 /* ---- the files that have them ---- */
@@ -220,20 +246,21 @@ static const char *change_of(const struct muster_source *source)
                                                          : NULL;
 }
 
-/* A model masks nothing, but a file that it shares with programs or a deployment may have secrets.
- * Code has names such as `token`, so only the document tells for a file that may have a script. */
-static void protect_model(const struct muster_doc *root, struct muster_sources *sources)
+/* A script has names such as `token`, so only the document tells about its file. */
+static bool may_have_script(const struct muster_source *source)
 {
-    struct muster_memory m = {0};
-    struct credential_search x = {root, muster_redaction_new(&m), &m};
-    search(&x, root, ANYWHERE);
-    for (struct muster_source *one = sources->first; one; one = one->next) {
-        if (!strstr(one->path, ".lua") && !strstr(one->text, "script:") &&
-            !strstr(one->text, "script\""))
-            credentials_add_from(&x, one->text, true);
-        one->is_secret = muster_redaction_finds(x.found, one->text, one->size);
+    return strstr(source->path, ".lua") || strstr(source->text, "script:") ||
+           strstr(source->text, "script\"");
+}
+
+/* A message may have cut each value that it quotes. */
+static void mask_message(const struct muster_redaction *r, char *text)
+{
+    muster_redact_text(r, text);
+    for (char *quote = text; (quote = strchr(quote, '\'')); *quote++ = '\'') {
+        *quote = 0;
+        muster_redact_text(r, text);
     }
-    muster_memory_free(&m);
 }
 
 /* The source of `--with KEY=VALUE` has the value in its name. After an error, nothing tells for
@@ -252,28 +279,33 @@ static void protect_assignment(struct muster_source *one, struct muster_diagnost
                       "a file, and pass '--with FILE'");
 }
 
-void secrets_protect_sources(const struct muster_scenario *s, struct muster_sources *sources,
-                             struct muster_diagnostics *d)
+void secrets_protect_sources(const struct muster_doc *root, const struct muster_redaction *secrets,
+                             struct muster_sources *sources, struct muster_diagnostics *d)
 {
-    bool runs_programs = s->redaction;
-    if (s->root && !runs_programs && d->errors == 0)
-        protect_model(s->root, sources);
-    for (const struct muster_source *one = sources->first; one && !s->root; one = one->next)
+    bool runs_programs = muster_doc_runs_programs(root);
+    for (const struct muster_source *one = sources->first; one && !root; one = one->next)
         runs_programs |= strstr(one->text, "command") != NULL; /* only the text can tell */
-    for (struct muster_source *one = sources->first; one && runs_programs; one = one->next) {
+    /* An error in musterd's settings quotes its line, in which config/yaml/secrets.h masks. */
+    const bool protects =
+        runs_programs || secrets || (root && (d->errors == 0 || !is_masked(root)));
+    for (struct muster_source *one = sources->first; one; one = one->next) {
         struct muster_memory m = {0};
-        struct credential_search own = {s->root, muster_redaction_new(&m), &m};
-        credentials_add_from(&own, one->text, true);
-        one->is_secret = muster_redaction_finds(own.found, one->text, one->size) ||
-                         muster_redaction_finds(s->redaction, one->text, one->size) ||
-                         (muster_redaction_has_values(s->redaction) &&
-                          spells_secret(s->redaction, s->root, one));
-        for (uint32_t i = 0; one->is_secret && i < d->count; i++)
-            muster_redact_text(own.found, d->at[i].text);
+        struct credential_search own = {root, muster_redaction_new(&m), &m};
+        if (root && !is_masked(root)) /* it may share a file with a deployment */
+            search(&own, root, ANYWHERE);
+        if (runs_programs || !may_have_script(one))
+            credentials_add_from(&own, one->text, true);
+        if (protects)
+            one->is_secret =
+                muster_redaction_finds(own.found, one->text, one->size) ||
+                muster_redaction_finds(secrets, one->text, one->size) ||
+                (muster_redaction_has_values(secrets) && spells_secret(secrets, root, one));
+        for (uint32_t i = 0; muster_redaction_has_values(own.found) && i < d->count; i++)
+            mask_message(own.found, d->at[i].text);
         muster_memory_free(&m);
     }
     for (uint32_t i = 0; i < d->count; i++)
-        muster_redact_text(s->redaction, d->at[i].text);
+        mask_message(secrets, d->at[i].text);
     for (struct muster_source *one = sources->first; one && !sources->sealed; one = one->next)
         protect_assignment(one, d);
 }
@@ -392,12 +424,12 @@ const struct muster_doc *secrets_hide(const struct muster_doc *part, const struc
                                       const struct muster_scenario *from, struct muster_memory *m)
 {
     static const char *const read_first[] = {"process", "directory", "include", "file", NULL};
-    if (!muster_doc_runs_programs(root))
+    if (!is_masked(root))
         return part;
     struct muster_redaction *secrets = muster_redaction_new(m);
-    search_scenario(secrets, root, m);
-    if (muster_doc_runs_programs(origin))
-        search_scenario(secrets, origin, m);
+    secrets_collect(secrets, root, m);
+    if (is_masked(origin))
+        secrets_collect(secrets, origin, m);
     if (!muster_redaction_has_values(secrets))
         return part;
     const struct muster_doc *copy = muster_doc_copy(part, NULL, 0, m);

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The secrets of a scenario that runs programs: `cluster.secrets`, the credentials in its
- * variables, commands, requests and templates (credentials.h), and those in muster's environment if
- * programs inherit that. A generated scenario has a placeholder for each, such as
- * <<secret cluster.config.env.TOKEN>>, which names a value in its origin (origin.h). Documents have
- * their templates embedded. All results live in *m. */
+/* Collects the secrets of a scenario that runs programs or musterd: `cluster.secrets`, and the
+ * credentials in its variables, commands, requests, templates and `params` (credentials.h). For
+ * programs, also those in the project's .env files, and in muster's environment if they inherit it.
+ * A generated scenario has a placeholder for each, such as <<secret cluster.config.env.TOKEN>>,
+ * which names a value in its origin (origin.h). Documents have their templates and configs
+ * embedded. All results live in *m. */
 #ifndef MUSTER_SIM_SCENARIO_SECRET_VALUES_H
 #define MUSTER_SIM_SCENARIO_SECRET_VALUES_H
 
 #include "config/yaml/memory.h"
 #include "sim/scenario.h"
+#include "sim/world/redaction.h"
 
 #define MUSTER_SECRET_PLACEHOLDER "<<secret " /* how one begins */
 
@@ -16,13 +18,16 @@
  * Searches drop `env` and `parameters` once they are substituted, but keep the cluster. */
 const struct muster_doc *secrets_list_variables(const struct muster_doc *root,
                                                 struct muster_memory *m);
-/* What the runs of a scenario with this document must mask; null for a model. */
+/* Add the secrets of a document to *found, which lives in *m. */
+void secrets_collect(struct muster_redaction *found, const struct muster_doc *root,
+                     struct muster_memory *m);
+/* What the runs of a scenario with this document must mask; null: nothing. */
 const struct muster_redaction *secrets_load(const struct muster_doc *root, struct muster_memory *m,
                                             struct muster_diagnostics *d);
 /* Set `is_secret` in the sources that have a secret, even an overridden one, and mask the messages.
- * Refuses a secret on the command line. s->root may be null. */
-void secrets_protect_sources(const struct muster_scenario *s, struct muster_sources *sources,
-                             struct muster_diagnostics *d);
+ * Refuses a secret on the command line. secrets: from secrets_load. It and root may be null. */
+void secrets_protect_sources(const struct muster_doc *root, const struct muster_redaction *secrets,
+                             struct muster_sources *sources, struct muster_diagnostics *d);
 
 /* A copy of `part` with placeholders, or `part` itself if it has no secret. part: `root`, or some
  * of its keys. origin: may be null. from: the scenario that a search was given, whose `--with` may

@@ -3,9 +3,9 @@
 sim_sources += files(
   'checkpoints.c',
   'compare_traces.c',
+  'masked_trace.c',
   'old_failures.c',
   'old_recordings.c',
-  'old_secrets.c',
   'originals.c',
   'pages.c',
   'past.c',

@@ -9,6 +9,7 @@
 #include "sim/trace/player.h"
 
 #include "sim/world/config_names.h"
+#include "sim/world/redaction.h"
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -49,6 +50,7 @@ struct muster_player {
     uint64_t *fired; /* for each entry of the timeline: see muster_player_fired */
     muster_time from, until;
     uint16_t node;
+    bool accepts_masks;
     struct muster_divergence *divergence;       /* the one of the current call */
     const struct muster_record *volatile input; /* the input that a process is handling; or null */
     uint64_t inputs;   /* number of inputs so far, including repeated ones */
@@ -84,11 +86,29 @@ static struct muster_record record_of(const struct muster_effect *e,
     return r;
 }
 
-static bool shows_effect(const struct muster_record *r, const struct muster_effect *e)
+/* is_masked: an asterisk in the record may stand for any byte. */
+static bool shows_effect(const struct muster_record *r, const struct muster_effect *e,
+                         bool is_masked)
 {
-    return r->kind == kind_of(e) && r->tag == e->tag &&
-           memcmp(r->arg, e->arg, sizeof r->arg) == 0 && r->data.size == e->data.size &&
-           (r->data.size == 0 || memcmp(r->data.at, e->data.at, r->data.size) == 0);
+    const bool fits = r->kind == kind_of(e) && r->tag == e->tag &&
+                      memcmp(r->arg, e->arg, sizeof r->arg) == 0 && r->data.size == e->data.size;
+    size_t i = 0;
+    while (fits && is_masked && i < r->data.size &&
+           (r->data.at[i] == e->data.at[i] || r->data.at[i] == '*'))
+        i++;
+    return fits && (i == r->data.size || memcmp(r->data.at, e->data.at, r->data.size) == 0);
+}
+
+/* As muster_trace_show, without secrets. */
+static void show(char *line, size_t size, const struct muster_player *x,
+                 const struct muster_record *r, const struct muster_record *other)
+{
+    struct muster_memory m = {0};
+    const struct muster_record shown[] = {
+        muster_redact_record(x->scenario->redaction, NULL, r, &m),
+        muster_redact_record(x->scenario->redaction, NULL, other ? other : r, &m)};
+    muster_trace_show(line, size, x->trace, &shown[0], other ? &shown[1] : NULL);
+    muster_memory_free(&m);
 }
 
 /* Report a difference. Only the first one counts. expected, actual: null if there is none. */
@@ -103,16 +123,15 @@ static void report_difference(struct muster_player *x, const struct muster_recor
     d->found = true;
     d->number = where->number;
     if (expected)
-        muster_trace_show(d->expected, sizeof d->expected, x->trace, expected, actual);
+        show(d->expected, sizeof d->expected, x, expected, actual);
     if (actual)
-        muster_trace_show(d->actual, sizeof d->actual, x->trace, actual, expected);
+        show(d->actual, sizeof d->actual, x, actual, expected);
     snprintf(d->text, sizeof d->text, "record %llu at %llu ns, %s: %s",
              (unsigned long long)where->number, (unsigned long long)where->time,
              name ? name : "world", what);
     const uint64_t cause = expected ? expected->cause : 0;
     if (cause > 0 && cause < d->number) /* last, because it may drop the page of `where` */
-        muster_trace_show(d->cause, sizeof d->cause, x->trace, muster_trace_at(x->trace, cause - 1),
-                          NULL);
+        show(d->cause, sizeof d->cause, x, muster_trace_at(x->trace, cause - 1), NULL);
 }
 
 static bool is_compared(const struct muster_player *x, const struct muster_record *r)
@@ -319,7 +338,7 @@ static void compare_effect(struct muster_player *x, const struct muster_record *
         return;
     }
     const struct muster_effect *e = &p->out->at[p->next];
-    if (!is_compared(x, r) || shows_effect(r, e)) {
+    if (!is_compared(x, r) || shows_effect(r, e, x->accepts_masks)) {
         p->next++;
         return;
     }
@@ -419,6 +438,7 @@ struct muster_player *muster_player_open(const struct muster_trace *t,
         return NULL;
     }
     x->trace = t;
+    x->accepts_masks = s->redaction && !muster_trace_is_recording(t);
     x->scenario = s;
     x->until = MUSTER_NEVER;
     x->node = MUSTER_NOBODY;
@@ -451,6 +471,11 @@ void muster_player_compare(struct muster_player *x, muster_time from, muster_tim
 void muster_player_keep_no_checkpoints(struct muster_player *x)
 {
     x->copy_due = SIZE_MAX;
+}
+
+bool muster_player_accepts_masks(const struct muster_player *x)
+{
+    return x->accepts_masks;
 }
 
 uint64_t muster_player_compared(const struct muster_player *x)

@@ -57,6 +57,10 @@ int muster_player_play(struct muster_player *p, const struct muster_trace *t,
 int muster_player_renew(struct muster_player *x, struct muster_divergence *divergence);
 
 size_t muster_player_position(const struct muster_player *x);
+/* Whether the trace may have masks in place of secrets. Then an asterisk in an effect stands for
+ * any byte, and the run hash is not checked. It plays until a process computes with a secret, as
+ * for a checksum. */
+bool muster_player_accepts_masks(const struct muster_player *x);
 /* The run hash of the records before the position. */
 uint64_t muster_player_hash(const struct muster_player *x);
 /* The past of a process up to the position. Valid until the position changes. */

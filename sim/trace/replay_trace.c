@@ -32,7 +32,7 @@ int muster_player_play(struct muster_player *p, const struct muster_trace *t,
     /* Only a truncated trace may end between an input and its effects. */
     if (!error && t->complete)
         error = muster_player_finish(p, divergence);
-    if (!error && t->complete)
+    if (!error && t->complete && !muster_player_accepts_masks(p))
         check_hash(t, muster_player_hash(p), divergence);
     return divergence->found ? MUSTER_E_INVALID : error;
 }

@@ -26,7 +26,8 @@ static uint32_t write_settings(const struct muster_scenario *s, struct muster_me
         struct muster_text t = muster_text_in(room, MUSTER_CONFIG_TEXT_MAX);
         system->write_config(s->configs[i], &t);
         assert(!muster_text_is_cut(&t));
-        const char *text = muster_memory_copy(m, room, t.length);
+        char *text = muster_memory_copy(m, room, t.length);
+        muster_redact_text(s->redaction, text);
         settings[i] = (struct muster_trace_settings){i > 0 ? s->config_names[i] : "",
                                                      {(const uint8_t *)text, t.length}};
     }

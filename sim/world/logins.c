@@ -8,6 +8,10 @@
 #define LOGIN_MAX 256 /* bytes of a URL's login in which a slash may be unescaped */
 #define ESCAPE    '\033'
 
+#define GENERATED_MIN  8  /* bytes of a generated word */
+#define CHANGES_MIN    3  /* between letters and digits in it; "k8scluster" has two */
+#define GENERATED_LONG 16 /* bytes from which one change is enough */
+
 static bool is_one_of(char c, const char *set)
 {
     return c && strchr(set, c);
@@ -59,17 +63,34 @@ size_t muster_login_end(enum muster_login_kind kind, const char *text, size_t si
     return from;
 }
 
-/* Whether an `@` follows before a query begins. Only a path on the web has one of its own. */
+size_t muster_generated_word(const char *text, size_t size)
+{
+    size_t length = 0, changes = 0;
+    bool was_digit = false;
+    for (; length < size; length++) {
+        const bool is_digit = text[length] >= '0' && text[length] <= '9';
+        if (!is_digit && (lower(text[length]) < 'a' || lower(text[length]) > 'z'))
+            break;
+        changes += length > 0 && is_digit != was_digit;
+        was_digit = is_digit;
+    }
+    return (length >= GENERATED_MIN && changes >= CHANGES_MIN) ||
+                   (length >= GENERATED_LONG && changes > 0)
+               ? length
+               : 0;
+}
+
+/* Whether an `@` follows before a query begins. A path on the web may have one of its own, as in an
+ * e-mail address, so there a generated word must precede it. */
 static bool hides_at_sign(const char *text, size_t size, size_t authority, size_t path)
 {
     size_t scheme = authority;
     while (text[--scheme] != ':')
         continue;
-    if (ends_with(text, scheme, "http") || ends_with(text, scheme, "https"))
-        return false;
-    while (path < size && path - authority < LOGIN_MAX && !strchr("@?# \"", text[path]))
-        path++;
-    return path < size && text[path] == '@';
+    bool is_login = !ends_with(text, scheme, "http") && !ends_with(text, scheme, "https");
+    for (; path < size && path - authority < LOGIN_MAX && !strchr("@?# \"", text[path]); path++)
+        is_login = is_login || muster_generated_word(text + path, size - path) > 0;
+    return is_login && path < size && text[path] == '@';
 }
 
 /* Whether an authority has a colon that no port follows, so that it is the start of a login. */

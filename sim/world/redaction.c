@@ -3,9 +3,12 @@
 #include "sim/world/redaction.h"
 
 #include "config/yaml/base64.h"
+#include "config/yaml/document_edit.h"
 #include "core/flat.h"
 #include "sim/world/escapes.h"
 #include "sim/world/logins.h"
+
+#include <strings.h>
 
 #define PART_MIN  6     /* bytes of a truncated value, or of its base64, that are masked */
 #define TELLING   16    /* bytes from the start of a value that are masked whatever follows */
@@ -256,6 +259,30 @@ void muster_redact_failure(const struct muster_redaction *r, char *text)
 void muster_redact_call(const struct muster_redaction *r, char *name)
 {
     mask_string(r, name, false, '#');
+    for (const struct needle *n = r ? r->newest : NULL; n; n = n->older) /* a verb is in capitals */
+        if (strlen(name) == n->size && strcasecmp(name, n->text) == 0)
+            memset(name, '#', n->size);
+}
+
+static void mask_tree(const struct muster_redaction *r, const struct muster_doc *copy)
+{
+    struct muster_doc *node = (struct muster_doc *)(uintptr_t)copy;
+    if (node->key)
+        muster_redact_text(r, (char *)(uintptr_t)node->key);
+    if (node->text)
+        muster_redact_text(r, (char *)(uintptr_t)node->text);
+    node->quoted |= node->text && node->text[0] == '*'; /* it may have been a number */
+    for (const struct muster_doc *one = node->first; one; one = one->next)
+        mask_tree(r, one);
+}
+
+const struct muster_doc *muster_redact_document(const struct muster_redaction *r,
+                                                const struct muster_doc *root,
+                                                struct muster_memory *m)
+{
+    if (r)
+        mask_tree(r, root = muster_doc_copy(root, NULL, 0, m));
+    return root;
 }
 
 /* ---- records ---- */
@@ -343,12 +370,39 @@ static void mask_redis(struct masking *x)
     }
 }
 
+/* text: may be null. */
+static const char *masked(const struct muster_redaction *r, const char *text,
+                          void (*redact)(const struct muster_redaction *, char *),
+                          struct muster_memory *m)
+{
+    char *copy = text ? muster_memory_copy(m, text, strlen(text)) : NULL;
+    if (copy)
+        redact(r, copy);
+    return copy;
+}
+
+/* Mask the texts that a record has beside its data. */
+static void mask_labels(const struct muster_redaction *r, struct muster_record *shown,
+                        struct muster_memory *m)
+{
+    shown->call = masked(r, shown->call, muster_redact_call, m);
+    shown->whole_entry = masked(r, shown->whole_entry, muster_redact_text, m);
+    if (!shown->action)
+        return;
+    struct muster_action_label *label = muster_memory_take(m, sizeof *label);
+    *label = *shown->action;
+    label->subject = masked(r, label->subject, muster_redact_text, m);
+    shown->action = label;
+}
+
 struct muster_record muster_redact_record(const struct muster_redaction *r,
                                           struct muster_redacted_streams *streams,
                                           const struct muster_record *record,
                                           struct muster_memory *m)
 {
     struct muster_record shown = *record;
+    if (r)
+        mask_labels(r, &shown, m);
     if (!r || record->data.size == 0)
         return shown;
     struct masking x = {r, record->data, m, SIZE_MAX};

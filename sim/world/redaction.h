@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Masks secrets in what leaves a run: known values, also escaped or in base64, and whatever
  * logins.h finds. Each byte becomes an asterisk. Properties, coverage and the run hash get the real
- * records, so no verdict depends on this. A null redaction masks nothing. */
+ * records, so no verdict depends on this. Mask a text or a document before it is quoted,
+ * rewritten or shortened. A null redaction masks nothing. */
 #ifndef MUSTER_SIM_WORLD_REDACTION_H
 #define MUSTER_SIM_WORLD_REDACTION_H
 
+#include "config/document.h"
 #include "config/yaml/memory.h"
 #include "trace/record.h"
 
@@ -26,6 +28,10 @@ void muster_redact_text(const struct muster_redaction *r, char *text);
 void muster_redact_failure(const struct muster_redaction *r, char *text);
 /* The same with '#' for the name of a call, because an asterisk is a wildcard in `calls`. */
 void muster_redact_call(const struct muster_redaction *r, char *name);
+/* A masked copy of a document, in *m; the document itself for a null redaction. */
+const struct muster_doc *muster_redact_document(const struct muster_redaction *r,
+                                                const struct muster_doc *root,
+                                                struct muster_memory *m);
 
 /* Remembers how the last packet of each TCP stream ended, and the last part of each long line,
  * because a secret may go on in the next. Empty when zeroed; the fields are private. */
@@ -41,7 +47,7 @@ struct muster_redacted_streams {
     uint32_t lists; /* 1 + the node whose last line has left a header's list open; 0: none */
 };
 
-/* A record without secrets. Its data is the original's, or lives in *m. streams: has seen the
+/* A record without secrets. Its texts are the original's, or live in *m. streams: has seen the
  * earlier records of the run; null for a record on its own. */
 struct muster_record muster_redact_record(const struct muster_redaction *r,
                                           struct muster_redacted_streams *streams,

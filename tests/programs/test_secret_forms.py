@@ -3,6 +3,7 @@
 import base64
 import html
 import json
+import os
 import re
 import sys
 import urllib.parse
@@ -44,11 +45,45 @@ def test_logins_that_no_variable_has_are_masked(project):
               'HTTP_AUTHORIZATION=Bearer {} A=b', '{{"Authorization" => "Bearer {}"}}']
     cookies = ['Cookie: {}', '{{"cookie": "{}"}}', 'Set-Cookie: {}; Path=/']
     plain = ['authorization: denied for bob', 'cookie: missing', 'token=123456', 'at 10:20:30',
+             'http://db:80/users/bob2024@example.org', 'http://db:80/k8scluster@v1',
              'http://db:5432/a@b', '{"a": "http://db:80", "b": "me@example.org"}',
              'http://[::1]/a@b', 'http://db:$PORT/a@b', 'pg://a:1,b:2/x?u=a@b', 'cookie, a=b',
              'ssh://git@host:org/a@v1', "['authorization', 'accept']", 'authorization=denied']
     lines = [line.format('Zq81abcd') for line in masked] + [x.format('s=Zq81ab') for x in cookies]
     assert printed(project, lines + plain) == [x.format('*' * 8) for x in masked + cookies] + plain
+
+
+def test_a_password_may_begin_like_a_port_and_a_path(project):
+    url = 'http://app:42/Xk9fQ2mZ7w@db/x'
+    assert printed(project, [url]) == ['http://app:*************@db/x']
+    assert printed(project, ['42/Xk9fQ2mZ7w'], {'env': {'DB': url}}) == ['*************']
+
+
+def test_a_value_in_a_request_or_in_settings_is_no_name(project):
+    env = {'API_TOKEN': 'correct-horse', 'PGPASSWORD': 'staple', 'DB': 'host=db password=staple'}
+    request = {'url': 'http://n1/a?b=correct-horse&api_key=battery'}
+    curl = ['true', '-H', 'X-Api-Key: firstword', '--token=secondword']
+    words = ['correct-horse', 'staple', 'battery', 'firstword', 'secondword']
+    lines = printed(project, words, {'env': env}, workload={'commands': [
+        {'run': request, 'may_fail': True}, {'run': curl}]})
+    assert lines[:5] == ['*' * len(word) for word in words]
+
+
+def test_the_env_files_of_the_project_have_secrets(project):
+    secret = {'.env': 'API_TOKEN=firstword', 'app/.env.local': 'PAY=sk_live_Zq81XwPlm44Tt # a',
+              'app/api/.env.production': 'DB="pg://u:thirdword@db/x"',
+              'app/.envrc': 'export HOOK=https://hooks.example/T1/9f3a1c77e0'}
+    plain = ['orders2024', 'eu-west-1', 'webshop', 'postgres', 'python3.11', 'hooks.example']
+    project.write('.git/HEAD', '')
+    project.write('app/.env', 'A=orders2024\nB=eu-west-1\nDB_USER=webshop\nDB_PASSWORD=webshop\n'
+                              'PGPASSWORD=postgres\nC=python3.11\n')
+    for name, text in secret.items():
+        project.write(name, text)
+    (project.path / 'app/.env.d').mkdir()
+    os.mkfifo(project.path / 'app/.env.pipe')
+    words = ['firstword', 'sk_live_Zq81XwPlm44Tt', 'thirdword', '9f3a1c77e0']
+    project.write('app/lines', '\n'.join(words + plain) + '\n')
+    assert printed(project, [], {'directory': 'app'}) == ['*' * len(x) for x in words] + plain
 
 
 def test_lists_colors_and_slashes_do_not_hide_a_login(project):
@@ -161,8 +196,8 @@ def test_a_trace_omits_only_the_files_with_secrets(project):
     assert "cannot read 'old.yaml'" in project.exits([74], 'replay', trace)
 
 
-@pytest.mark.parametrize('change', [None, 'env.TOKEN=Zq81aaaa'])
-def test_a_trace_from_before_masking_is_masked_when_it_is_read(project, change):
+@pytest.mark.parametrize('version, change', [('0.10.0', None), ('0.9.0', 'env.TOKEN=Zq81aaaa')])
+def test_a_trace_from_before_masking_is_masked_when_it_is_read(project, version, change):
     config = {'run': ['sh', '-c', 'echo got $TOKEN; exit 1'], 'env': {'TOKEN': 'Zq81aaaa'}}
     write(project, config)
     project.fails('run', 's.yaml', '--seed', 1, '--trace-dir', 't')
@@ -170,7 +205,7 @@ def test_a_trace_from_before_masking_is_masked_when_it_is_read(project, change):
     sources = {'s.yaml': project.read('s.yaml'), '--at s.yaml': 's.yaml'}
     if change:
         sources |= {f'--with {change}': 'env: {TOKEN: Zq81aaaa}', f'--at --with {change}': './'}
-    header = json.loads(first) | {'version': '0.9.0', 'sources': sources}
+    header = json.loads(first) | {'version': version, 'sources': sources}
     rest = rest.replace('*' * 8, 'Zq81aaaa')
     project.write('old.jsonl', json.dumps(header) + '\n' + rest)
     (project.path / 's.yaml').unlink()

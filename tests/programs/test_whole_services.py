@@ -199,6 +199,14 @@ def test_a_program_keeps_its_env_file_but_no_output_has_it(project, path):
     assert_no_leak(project, output)
 
 
+def test_no_output_has_a_credential_of_another_env_file(project):
+    project.write('.env.local', f'STRIPE_KEY={KEY}\n')
+    output, _ = new(project, 'web: . ./.env.local; echo "loaded $STRIPE_KEY"; exec sleep 999')
+    output += project.passes('run', 'scenario.yaml', '--trace-dir', 't')
+    assert 'loaded ****' in project.read(project.glob('t/*.jsonl')[0])
+    assert_no_leak(project, output, ['.env.local'])
+
+
 def test_a_program_that_ignores_the_env_file_runs_without_it(project):
     env = project.write('.env', f'PAY={KEY}\n')
     project.passes('new', '--', 'sleep', '999')

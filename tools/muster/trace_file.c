@@ -5,7 +5,7 @@
 #include "config/yaml/saved_text.h"
 #include "reports/report.h"
 #include "sim/runner/temporary_file.h"
-#include "sim/trace/old_secrets.h"
+#include "sim/trace/masked_trace.h"
 #include "tools/muster/options.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
@@ -142,16 +142,21 @@ static void complain_of_scenario(struct muster_diagnostics *d, const char *path)
     free(word);
 }
 
-struct muster_trace *muster_trace_file_open(const char *path, struct muster_diagnostics *d)
+struct muster_trace *muster_trace_file_unmasked(const char *path, struct muster_diagnostics *d)
 {
     const int fd = muster_input_is(path) ? open_standard_input(path, d) : open_file(path, d);
     if (fd < 0)
         return NULL;
     if (!has_scenario(fd))
-        return muster_trace_migrate_secrets(muster_trace_open(path, fd, d), d);
+        return muster_trace_open(path, fd, d);
     close(fd);
     complain_of_scenario(d, path);
     return NULL;
+}
+
+struct muster_trace *muster_trace_file_open(const char *path, struct muster_diagnostics *d)
+{
+    return muster_trace_mask(muster_trace_file_unmasked(path, d), d);
 }
 
 struct muster_trace *muster_trace_file_verified(const char *path, struct muster_diagnostics *d)

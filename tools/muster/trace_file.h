@@ -9,10 +9,13 @@
 
 /* Open a trace and read its header; the path may be "-". The reader needs a file in UTF-8 in which
  * it can go back, so standard input, and a file in another encoding, are copied to a temporary file
- * first. Null after an error, which is in *d. */
+ * first. Secrets are masked (sim/trace/masked_trace.h). Null after an error, which is in *d. */
 struct muster_trace *muster_trace_file_open(const char *path, struct muster_diagnostics *d);
 
-/* Open a trace likewise, and verify it. */
+/* The same with whatever secrets the file has, for an exact replay. */
+struct muster_trace *muster_trace_file_unmasked(const char *path, struct muster_diagnostics *d);
+
+/* Open a trace, and verify it. */
 struct muster_trace *muster_trace_file_verified(const char *path, struct muster_diagnostics *d);
 
 /* Add a warning to *d if a verified trace has no end line. */

@@ -6,6 +6,7 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
 #include "sim/musterd/incident/trial.h"
+#include "sim/world/redaction.h"
 
 #include <stdlib.h>
 
@@ -36,6 +37,7 @@ static char *write_meaning(const struct section *x)
     struct muster_scenario *s = trial_load(write_edited(x, &m), x->registry, NULL);
     for (uint32_t i = 0; s && i < s->config_count; i++)
         muster_core_config_write(s->configs[i], &t);
+    muster_redact_text(s ? s->redaction : NULL, t.at); /* as in the recordings */
     muster_scenario_free(s);
     muster_memory_free(&m);
     return t.at;
@@ -195,9 +197,9 @@ struct cluster_section cluster_section_write(struct findings *f,
     const char *text = write_whole(f);
     const struct muster_source *source = muster_source_add(&sources, "cluster", text, strlen(text));
     if (muster_document_parse(&document, source, NULL, d) == 0) {
-        struct section x = {.e = e,
-                            .registry = registry,
-                            .root = prepare_configs(document.root, &e->memory)};
+        const struct muster_doc *shown =
+            muster_redact_document(e->secrets, document.root, &e->memory);
+        struct section x = {e, registry, prepare_configs(shown, &e->memory)};
         const struct muster_doc *cluster = muster_doc_get(x.root, "cluster");
         const struct muster_doc *first = muster_doc_get(cluster, "config");
         const struct muster_doc *others = muster_doc_get(cluster, "configs");

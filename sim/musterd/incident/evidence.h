@@ -146,6 +146,7 @@ struct evidence {
     seen; /* of all lives, by time; the lives are in the order of `begin` */
     uint16_t clock_member;
     muster_time begin, end;
+    struct muster_redaction *secrets; /* in `configs`; null: none */
 };
 
 /* Add what a trace shows: the recording of a member, or a simulated run as if each of its members

@@ -396,17 +396,6 @@ void draft_write_ready(FILE *out, struct muster_listener listener)
                 listener.is_loopback ? ", loopback: true" : "");
 }
 
-/* A template below /secrets/ is masked, and traces and findings leave it out. */
-static void write_env_secret(FILE *out, struct program_draft *d)
-{
-    char directory[PATH_MAX];
-    const char *path = strchr(d->path, '/') && getcwd(directory, sizeof directory)
-                           ? muster_path_from(d->path, TEXT(d, "%s/.env", directory), &d->memory)
-                           : ".env";
-    fprintf(out, "%s        /run/secrets/env: %s  # so that muster masks its credentials\n",
-            d->env_path ? "" : "      files:\n", muster_document_string(path, &d->memory));
-}
-
 static void write_groups(FILE *out, struct program_draft *d)
 {
     const char *after =
@@ -422,8 +411,6 @@ static void write_groups(FILE *out, struct program_draft *d)
         draft_write_process_keys(out, d, 0);
     else
         muster_new_directory_key(out, d->path);
-    if (d->masks_env)
-        write_env_secret(out, d);
     if (d->nodes > 1)
         fputs(cluster_keys, out);
     if (d->shape == DRAFT_WORKER)

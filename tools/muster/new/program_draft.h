@@ -57,7 +57,6 @@ struct program_draft {
         const char *options;         /* from its line in a Procfile, each after " "; null: none */
     } database[DRAFT_DATABASES];
     bool needs_pghost;
-    bool masks_env; /* the nodes read the real .env of the current directory */
     bool restarts; /* never in a trial, in which an exit must show at once */
     struct trial_address unknown[TRIAL_LIST_MAX]; /* host names that do not resolve */
     uint32_t unknowns;

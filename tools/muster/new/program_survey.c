@@ -23,7 +23,6 @@ struct survey {
     struct program_draft draft;
     const struct muster_registry *registry;
     struct trial trial; /* the latest */
-    bool has_opened_env; /* in any trial */
 };
 
 static void try_draft(struct survey *x, struct trial *ret)
@@ -33,9 +32,8 @@ static void try_draft(struct survey *x, struct trial *ret)
         x->draft.shape == DRAFT_ALONE, muster_new_find_port(x->draft.client),
         .others = x->draft.processes > 0 ? x->draft.processes - 1 : 0, x->draft.shares_network,
         draft_database_port(&x->draft, DRAFT_POSTGRES),
-        draft_database_port(&x->draft, DRAFT_MYSQL), x->draft.env_path};
+        draft_database_port(&x->draft, DRAFT_MYSQL)};
     muster_trial_run(x->draft.path, text, x->registry, goal, ret);
-    x->has_opened_env |= ret->has_opened_env;
     free(text);
 }
 
@@ -482,10 +480,6 @@ static char *survey(struct survey *x)
     fit_timeout(d, &x->trial);
     if (d->nodes <= 1)
         try_proxy(x);
-    d->masks_env = x->has_opened_env && !(d->env_path && strcmp(d->env_path, ".env") == 0);
-    if (d->masks_env)
-        draft_note(d, "a program reads .env, so the scenario names that file, and muster masks "
-                      "its credentials; see `muster docs secrets`");
     report(d, &x->trial);
     d->restarts = draft_database_list(d)[0] || x->trial.uses_store || d->processes > 0;
     return draft_keep_if_valid(d, draft_text(d), x->registry);

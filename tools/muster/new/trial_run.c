@@ -9,21 +9,16 @@
 #include "sim/runner/experiment.h"
 #include "sim/runner/external_tool.h"
 #include "sim/runner/run_judge.h"
-#include "sim/scenario/env_file.h"
 #include "sim/shared_machines.h"
-#include "sim/scenario/credentials.h"
 #include "sim/scenario/stored_finding.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/world/preparation.h"
-#include "tools/muster/new/outside_values.h"
+#include "sim/world/redaction.h"
 #include "tools/muster/options.h"
 
 #include <stdlib.h>
 #include <sys/resource.h>
 #include <unistd.h>
-#ifdef __linux__
-#include <sys/inotify.h>
-#endif
 
 #define NAME_CHARS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
 #define STEP          (50 * MUSTER_MILLISECOND)
@@ -226,8 +221,13 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     struct trial *t = &((struct observer *)cookie)->trial;
     const struct muster_scenario *s = muster_world_scenario(w);
     char data[PAYLOAD_MAX + 1] = "", name[TRIAL_NAME_SIZE];
-    if (r->data.size > 0)
-        memcpy(data, r->data.at, r->data.size < PAYLOAD_MAX ? r->data.size : PAYLOAD_MAX);
+    struct muster_memory m = {0};
+    /* Names are taken from payloads, and the other records are quoted. */
+    const struct muster_redaction *secrets = muster_event_is_net(r->kind) ? NULL : s->redaction;
+    const struct muster_bytes shown = muster_redact_record(secrets, NULL, r, &m).data;
+    if (shown.size > 0)
+        memcpy(data, shown.at, shown.size < PAYLOAD_MAX ? shown.size : PAYLOAD_MAX);
+    muster_memory_free(&m);
     if (r->kind == MUSTER_EVENT_NET_SENT)
         see_payload(cookie, r, data);
     const bool is_client =
@@ -350,57 +350,12 @@ static void observe(void *data, struct muster_run_order *order, struct muster_ru
                       strcmp(verdict.evidence.subject, "read") == 0);
 }
 
-/* ---- .env ---- */
-
-static void add_env_values(struct muster_redaction *r, const char *path, struct muster_memory *m)
-{
-    struct credential_search x = {NULL, r, m};
-    const char *text = muster_tool_read(fopen(path, "re"), m);
-    for (const struct muster_env_variable *v = muster_env_file_parse(text ? text : "", m); v;
-         v = v->next) {
-        if (v->name && muster_new_is_harmless(v->name, v->value, ""))
-            continue;
-        credentials_add_value(&x, v->value);
-        credentials_add_from(&x, v->value, false);
-    }
-}
-
-/* A descriptor that is readable once something has opened the file, or -1. */
-static int watch_env(void)
-{
-#ifdef __linux__
-    const int watch = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
-    if (watch < 0 || inotify_add_watch(watch, ".env", IN_OPEN) >= 0)
-        return watch;
-    close(watch);
-#endif
-    return -1;
-}
-
-/* Close the watch. Without one, assume that the file was opened. */
-static bool has_seen_open(int watch)
-{
-    char event[256];
-    if (watch < 0)
-        return true;
-    const bool has_event = read(watch, event, sizeof event) > 0;
-    close(watch);
-    return has_event;
-}
-
 void muster_trial_run(const char *path, const char *text, const struct muster_registry *registry,
                       struct trial_goal goal, struct trial *ret)
 {
     static struct muster_diagnostics d;
     struct observer x = {goal};
     struct muster_run_result result;
-    struct muster_memory m = {0};
-    struct muster_redaction *env = muster_redaction_new(&m);
-    add_env_values(env, ".env", &m);
-    const bool has_credentials = muster_redaction_has_values(env);
-    if (goal.env_path)
-        add_env_values(env, goal.env_path, &m);
-    const int watch = watch_env();
     d = (struct muster_diagnostics){0};
     struct muster_scenario *s = muster_scenario_of_text(path, text, registry, &d);
     const struct muster_experiment e = {s, s ? s->seed_first : 0,
@@ -409,11 +364,5 @@ void muster_trial_run(const char *path, const char *text, const struct muster_re
         (void)snprintf(x.trial.failure, sizeof x.trial.failure, "%s",
                        s ? "muster could not complete the trial run" : d.at[0].text);
     *ret = x.trial;
-    ret->has_opened_env = has_seen_open(watch) && has_credentials;
-    muster_redact_text(env, ret->failure);
-    muster_redact_text(env, ret->waited_for);
-    muster_redact_text(env, ret->probe_error);
-    muster_redact_text(env, ret->config_error);
-    muster_memory_free(&m);
     muster_scenario_free(s);
 }

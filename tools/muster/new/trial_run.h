@@ -43,7 +43,6 @@ struct trial {
     char waited_for[200]; /* as the record of that says */
     bool has_sent;        /* a node that runs `write` and `read` has used the network */
     bool uses_store;      /* it has connected to the simulated Redis */
-    bool has_opened_env;  /* a node has opened the .env here, which may have credentials */
     bool has_leader;      /* any node was elected */
     char probe_error[200]; /* of a daemon that has not been healthy since; empty: none */
     char config_error[200]; /* the first that a daemon has printed; empty: none */
@@ -67,7 +66,6 @@ struct trial_goal {
     uint32_t others;     /* the nodes after the first whose listeners and attempts count, too */
     bool shares_network; /* they have the first one's localhost */
     uint16_t postgres_port, mysql_port; /* whose logins to watch */
-    const char *env_path; /* a further .env whose values to mask; may be null */
 };
 
 /* Run `text` as if it were stored at `path`, as an experiment, and set *ret. A long trial prints

@@ -3,6 +3,7 @@
 #include "config/yaml/inert_text.h"
 #include "reports/report.h"
 #include "sim/runner/subprocess.h"
+#include "sim/trace/masked_trace.h"
 #include "sim/trace/trace.h"
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/options.h"
@@ -26,6 +27,7 @@
 /* The result of a trace that has no record within --from, --until and --node. The command fails
  * only if that is true of all its traces: the files of a recording each have a part of its time. */
 #define NOTHING_COMPARED 100
+#define NOT_SIMULATED    101
 
 struct replay_trace {
     muster_time from, until;
@@ -163,11 +165,13 @@ static int replay_trace(const struct replay_trace *x, const struct muster_trace 
     return 0;
 }
 
+/* Returns NOT_SIMULATED for the trace of real daemons, which no new run repeats. */
 static int rerun_trace(const struct replay_trace *x, const struct muster_trace *t,
                        struct muster_diagnostics *d)
 {
     struct muster_divergence divergence = {0};
-    if (x->travels || x->compares) {
+    const bool has_options = x->travels || x->compares;
+    if (has_options && muster_replay_needs_rerun(t)) {
         muster_options_say("%s is a trace of real programs, which is replayed whole and without "
                            "options; `muster report` shows its records, and '--gdb' or '--exec' "
                            "stops at an instant",
@@ -176,9 +180,13 @@ static int rerun_trace(const struct replay_trace *x, const struct muster_trace *
     }
     char *differences = NULL;
     const int code = muster_replay_rerun(t, x->registry, &divergence, &differences, d);
+    if (divergence.found && divergence.number == 1 && !muster_replay_needs_rerun(t)) {
+        free(differences);
+        return NOT_SIMULATED;
+    }
     if (divergence.found)
         print_divergence(t, &divergence);
-    else if (code == 0)
+    else if (code == 0 && !has_options)
         print_identical(x, t, t->count);
     fputs(differences ? differences : "", stdout);
     free(differences);
@@ -188,9 +196,16 @@ static int rerun_trace(const struct replay_trace *x, const struct muster_trace *
 static int replay_opened(const struct replay_trace *x, const struct muster_trace *t,
                          struct muster_diagnostics *d)
 {
-    const int code = muster_replay_needs_rerun(t) ? rerun_trace(x, t, d)
-                     : x->travels ? muster_replay_run(&x->travel, t, x->registry, d)
-                                  : replay_trace(x, t, d);
+    const bool reruns = muster_replay_needs_rerun(t) || muster_replay_has_masks(t, x->registry);
+    int code = reruns ? rerun_trace(x, t, d) : 0;
+    if (code == NOT_SIMULATED || (code == 0 && (!reruns || x->travels || x->compares))) {
+        struct muster_trace *whole =
+            reruns && code == 0 ? muster_replay_unmasked(t, x->registry) : NULL;
+        const struct muster_trace *played = whole ? whole : t;
+        code = x->travels ? muster_replay_run(&x->travel, played, x->registry, d)
+                          : replay_trace(x, played, d);
+        muster_trace_free(whole);
+    }
     muster_diagnostics_print(d, stderr);
     return code;
 }
@@ -228,7 +243,9 @@ static int replay_file(const struct replay_trace *x, const char *path)
     struct muster_diagnostics *d = calloc(1, sizeof *d);
     if (!d)
         return MUSTER_EXIT_INTERNAL;
-    struct muster_trace *t = muster_trace_file_open(path, d);
+    struct muster_trace *t = muster_trace_file_unmasked(path, d);
+    if (t && muster_replay_needs_rerun(t)) /* a player needs the real inputs */
+        t = muster_trace_mask(t, d);
     const int code = t ? replay_in_child(x, t, d) : muster_trace_file_code(d);
     if (!t)
         muster_diagnostics_print(d, stderr);

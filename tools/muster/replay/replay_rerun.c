@@ -5,6 +5,7 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/changed_files.h"
 #include "sim/runner/temporary_file.h"
+#include "sim/system.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/replay/replay_differences.h"
 #include "tools/muster/run/run_real.h"
@@ -17,6 +18,40 @@
 bool muster_replay_needs_rerun(const struct muster_trace *t)
 {
     return !(muster_host_named(t->process)->capabilities & MUSTER_HOST_REPLAY);
+}
+
+bool muster_replay_has_masks(const struct muster_trace *t, const struct muster_registry *registry)
+{
+    if (strcmp(t->process, muster_default_system->process->name) != 0 ||
+        muster_trace_is_recording(t) || muster_trace_other_release(t))
+        return false;
+    struct muster_scenario *s = muster_trace_scenario(t, registry, &(struct muster_diagnostics){0});
+    const bool has_masks = s && s->redaction;
+    muster_scenario_free(s);
+    return has_masks;
+}
+
+struct muster_trace *muster_replay_unmasked(const struct muster_trace *t,
+                                            const struct muster_registry *registry)
+{
+    struct muster_scenario *s = muster_trace_scenario(t, registry, &(struct muster_diagnostics){0});
+    if (!s)
+        return NULL;
+    s->redaction = NULL;
+    struct muster_trace *whole = muster_host_prepare(s, &(struct muster_diagnostics){0})
+                                     ? muster_repeat_trace(s, t->seed, MUSTER_NEVER)
+                                     : NULL;
+    muster_scenario_free(s);
+    if (!whole)
+        return NULL;
+    muster_sources_free(&whole->sources); /* the files are found from the place of `t` */
+    for (const struct muster_source *one = t->sources.first; one; one = one->next)
+        muster_source_add(&whole->sources, one->path, one->text, one->size);
+    free(whole->path);
+    whole->path = strdup(t->path);
+    if (!whole->path)
+        muster_memory_short();
+    return whole;
 }
 
 static void compare(const struct muster_trace *t, const struct muster_trace *again,

@@ -40,9 +40,7 @@ static const char *with_references(const char *word, struct muster_memory *m)
             continue;
         const char *name = muster_memory_copy(m, *variable, size);
         struct credential_search x = {NULL, muster_redaction_new(m), m};
-        if (muster_names_credential(name))
-            credentials_add_value(&x, value);
-        credentials_add_from(&x, value, false);
+        credentials_add_variable(&x, name, value);
         if (muster_redaction_has_values(x.found))
             word = muster_tool_format(m, "%.*s$(%s)%s", (int)(at - word), word, name,
                                       at + strlen(value));

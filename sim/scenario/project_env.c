@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See project_env.h. */
+#define MUSTER_BANNED_ALLOW_HEAP
+#include "core/banned.h"
+
+#include "sim/scenario/project_env.h"
+
+#include "config/yaml/saved_text.h"
+#include "sim/hosts.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/scenario/env_file.h"
+
+#include <dirent.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+struct reading {
+    struct muster_doc *variables, *directories; /* the latter are keys, and have been read */
+    struct muster_memory *memory;
+};
+
+static void read_file(struct reading *x, const char *path)
+{
+    struct muster_sources sources = {0};
+    struct muster_source *file = muster_source_open(&sources, path, &(struct muster_diagnostics){0},
+                                                    (struct muster_mark){0});
+    if (file)
+        (void)muster_saved_text_tidy(file->text, file->size);
+    for (const struct muster_env_variable *v =
+             muster_env_file_parse(file ? file->text : "", x->memory);
+         v; v = v->next)
+        muster_doc_append(x->variables, v->name ? v->name : "",
+                          muster_doc_scalar(v->value, true, x->memory), x->memory);
+    muster_sources_free(&sources);
+}
+
+static int is_wanted(const struct dirent *entry)
+{
+    return strncmp(entry->d_name, ".env", strlen(".env")) == 0 ||
+           (entry->d_name[0] != '.' && (entry->d_type == DT_DIR || entry->d_type == DT_UNKNOWN));
+}
+
+/* The order of the values shows in their masks, so it must not depend on the file system. */
+static int by_name(const struct dirent **a, const struct dirent **b)
+{
+    return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+/* directory: ends with a slash. */
+static void read_directory(struct reading *x, const char *directory, bool descends)
+{
+    struct dirent **entries = NULL;
+    const int count = scandir(directory, &entries, is_wanted, by_name);
+    for (int i = 0; i < count; i++) {
+        const char *path = muster_text_joined(directory, entries[i]->d_name, x->memory);
+        if (entries[i]->d_name[0] == '.')
+            read_file(x, path);
+        else if (descends)
+            read_directory(x, muster_text_joined(path, "/", x->memory), false);
+        free(entries[i]);
+    }
+    free(entries);
+}
+
+/* Read the directories above the first `size` bytes of a path, if one of them, or that directory
+ * itself, is the top of a checkout. Returns whether it is so. */
+static bool read_parents(struct reading *x, const char *path, size_t size)
+{
+    const char *directory = muster_memory_copy(x->memory, path, size);
+    if (access(muster_text_joined(directory, "/.git", x->memory), F_OK) == 0)
+        return true;
+    const char *slash = strrchr(directory, '/');
+    if (!slash || !read_parents(x, path, (size_t)(slash - directory)))
+        return false;
+    read_directory(x, muster_memory_copy(x->memory, path, (size_t)(slash + 1 - directory)), false);
+    return true;
+}
+
+static void read_for(struct reading *x, const struct muster_doc *node)
+{
+    if (node->key && strcmp(node->key, "directory") == 0 && node->text && node->text[0] == '/' &&
+        !muster_doc_get(x->directories, node->text)) {
+        muster_doc_append(x->directories, node->text, node, x->memory);
+        read_directory(x, muster_text_joined(node->text, "/", x->memory), true);
+        (void)read_parents(x, node->text, strlen(node->text));
+    }
+    for (const struct muster_doc *one = node->first; one; one = one->next)
+        read_for(x, one);
+}
+
+const struct muster_doc *muster_project_env(const struct muster_doc *root, struct muster_memory *m)
+{
+    struct reading x = {muster_doc_collection(MUSTER_NODE_MAPPING, m),
+                        muster_doc_collection(MUSTER_NODE_MAPPING, m), m};
+    const struct muster_host *host = muster_host_named("command");
+    if (host->pin_paths)
+        read_for(&x, muster_doc_get(host->pin_paths(root, m), "cluster"));
+    return x.variables;
+}
