@@ -14,6 +14,7 @@ if get_option('legacy_wire')
   subdir('legacy_wire')
 endif
 subdir('node')
+subdir('orders')
 subdir('records')
 subdir('recovery')
 subdir('work')

@@ -148,10 +148,12 @@ extern "C" {
       "the value (text) is neither on nor off; nothing changes")                                   \
     X(ORDERS_KEPT, orders_kept, (dry_run, phase),                                                  \
       "this member stored dry run and phase (text); they survive a restart")                       \
-    X(ORDERS_HELD, orders_held, (dry_run, phase, epoch),                                           \
-      "the ledger durably holds dry run and phase (text); the next leader inherits them")          \
+    X(ORDERS_HELD, orders_held, (dry_run, phase, epoch, verb),                                     \
+      "the voters have stored this member's command (verb), which is now confirmed (text: the "    \
+      "phase)")                                                                                    \
     X(ORDERS_LOST, orders_lost, (dry_run, phase),                                                  \
-      "stored dry run and phase are unreadable; dry run is on until an operator ends it")          \
+      "the stored commands are unreadable, or name a phase that this config lacks; this member "   \
+      "is in dry run for as long as that lasts")                                                   \
     X(STORE_ERROR_OVER, store_error_over, (NONE),                                                  \
       "the error reported by store_error (text) has cleared")                                      \
     X(SETTING_DIFFERS, setting_differs, (member),                                                  \

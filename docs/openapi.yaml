@@ -224,7 +224,7 @@ paths:
   /phase:
     post:
       operationId: phase
-      summary: Set the cluster's mission phase; done when it is on disk and in Redis
+      summary: Set the cluster's mission phase; done when the voters have stored it
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -240,7 +240,7 @@ paths:
   /dry-run:
     post:
       operationId: dryRun
-      summary: Enable or disable dry run; done when it is stored
+      summary: Enable or disable the cluster's dry run; done when the voters have stored it
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -256,7 +256,7 @@ paths:
   /acknowledge:
     post:
       operationId: acknowledge
-      summary: Acknowledge a storm and unblock recovery on this member
+      summary: Acknowledge a storm and unblock recovery; done when the voters have stored it
       parameters: [{$ref: "#/components/parameters/Wait"}]
       responses: *outcomes
   /voter-init:

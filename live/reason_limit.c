@@ -2,7 +2,7 @@
 /* The limits of an operator's reason: see reason_limit.h. */
 #include "live/reason_limit.h"
 
-#include "core/coordinator/operator_commands.h"
+#include "core/records/pause.h"
 #include "core/recovery/history.h"
 
 #include <string.h>

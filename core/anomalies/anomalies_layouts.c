@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The fields of anomalies, phases and orders that the text of a state has. */
+/* The fields of anomalies and phases that the text of a state has. */
 #include "core/anomalies/anomalies_layouts.h"
 
 #include "core/anomalies/enhanced_state.h"
@@ -22,16 +22,6 @@ static const struct muster_layout muster_phase_layout =
                   INDEX(struct muster_phase, current, MUSTER_PHASES_MAX - 1),
                   PART(struct muster_phase, recurrence, muster_recurrence_layout));
 
-static const struct muster_layout muster_orders_layout =
-    MUSTER_LAYOUT(struct muster_orders,
-                  KEPT(struct muster_orders, dry_run_given, dry_run, dry_run_epoch, phases, phase,
-                       phase_version, phase_pending, phase_base, phases_sent));
-
-static const struct muster_layout muster_orders_file_layout =
-    MUSTER_LAYOUT(struct muster_orders_file,
-                  KEPT(struct muster_orders_file, read, outdated, behind),
-                  PART(struct muster_orders_file, disk, muster_durable_layout));
-
 static const struct muster_layout muster_condition_facts_layout =
     MUSTER_LAYOUT(struct muster_condition_facts,
                   KEPT(struct muster_condition_facts, duration, failed, active, severity_ppm,
@@ -50,16 +40,14 @@ static const struct muster_layout muster_anomaly_layout = MUSTER_LAYOUT(
 
 static const struct muster_layout muster_enhanced_recovery_layout =
     MUSTER_LAYOUT(struct muster_enhanced_recovery,
-                  LEFT_OUT(struct muster_enhanced_recovery, cfg, node_cfg),
-                  KEPT(struct muster_enhanced_recovery, phase_ordered, dry_run_ordered, changes,
-                       heard_from, was_blind, vote_ttl, dry_run_by_config, orders_unsent,
-                       orders_version, asked_at, is_crowded, count_suspended),
-                  KEPT(struct muster_enhanced_recovery, shares_phase, awaits_phase,
-                       unknown_version),
+                  LEFT_OUT(struct muster_enhanced_recovery, cfg, node_cfg, orders),
+                  KEPT(struct muster_enhanced_recovery, dry_run_ordered, changes, heard_from,
+                       was_blind, vote_ttl, dry_run_by_config, asked_at, is_crowded,
+                       count_suspended),
+                  KEPT(struct muster_enhanced_recovery, orders_mark, phases, lacked_phases,
+                       dry_run_by_orders, is_unkept, has_ordered_block, was_relieved),
                   PART(struct muster_enhanced_recovery, base, muster_basic_recovery_layout),
                   PART(struct muster_enhanced_recovery, phase, muster_phase_layout),
-                  PART(struct muster_enhanced_recovery, orders, muster_orders_layout),
-                  PART(struct muster_enhanced_recovery, orders_file, muster_orders_file_layout),
                   PART(struct muster_enhanced_recovery, anomaly, muster_anomaly_layout),
                   PART(struct muster_enhanced_recovery, health, muster_health_layout));
 

@@ -1,57 +1,65 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The enhanced orchestrator and its standing orders (standing_orders.h): it takes them from the
- * operator, the disk and the ledger, and applies them. Not for other folders. */
+/* How the enhanced orchestrator gives and obeys the orders (orders/standing_orders.h) that are its
+ * own: the phase, the dry run and the acknowledgement of a storm. For this folder and core/node.
+ *
+ * The restrictions of all ordered phases apply. The main one, which answers anomalies, is SAFE_MODE
+ * if that is among them, and otherwise the last in the config. The config's initial phase counts
+ * until a phase is ordered. Transitions are checked only where the command is given.
+ *
+ * A member is in dry run for as long as one of these reasons lasts:
+ *   - It was ordered.
+ *   - The config asks for it, and this member has got no dry-run command since its start.
+ *   - An ordered phase is missing from the config, so nobody here knows what it forbids.
+ *   - The orders are lost.
+ *
+ * An acknowledgement is about one storm. A member therefore orders "blocks" when its block begins,
+ * which no older acknowledgement can replace. */
 #ifndef MUSTER_CORE_ANOMALIES_APPLY_ORDERS_H
 #define MUSTER_CORE_ANOMALIES_APPLY_ORDERS_H
 
 #include "core/anomalies/enhanced_state.h"
 
-/* Begin with the config's phase and dry run. No action starts until the disk has been read. */
+/* Begin with the config's phase and dry run. No action starts until the orders have been read. */
 void orders_init(struct muster_enhanced_recovery *e);
 static inline bool orders_are_read(const struct muster_enhanced_recovery *e)
 {
-    return e->orders_file.read && !e->awaits_phase;
+    return !e->base.intents.restrictions.unread;
 }
 /* The config has been replaced: apply its restrictions, and its dry_run_mode if that is not
  * `dry_run_before`. */
 void orders_adapt(struct muster_enhanced_recovery *e, bool dry_run_before);
+/* Obey what has changed in the orders of t->authority, and note it. */
+void orders_follow(struct muster_enhanced_recovery *e, struct muster_turn *t);
 
-/* ---- an operator's orders; each is noted, or its refusal ---- */
+/* The main one of these phases, as an index; MUSTER_NAME_NONE: the config has none of them. */
+uint32_t orders_main_phase(const struct muster_phase_config *phases, struct muster_bytes names);
 
-/* Enter a phase by its name. */
-void orders_enter_phase(struct muster_enhanced_recovery *e, struct muster_bytes name,
-                        struct muster_effects *out);
+/* ---- commands; each is noted, or its refusal ---- */
+
+/* Enter a phase by its name. The present one is refused, but is still ordered for the cluster,
+ * because this member may have missed a change. */
+void orders_enter_phase(struct muster_enhanced_recovery *e, struct muster_turn *t,
+                        struct muster_bytes name);
 /* text: "on" or "off". */
 void orders_set_dry_run(struct muster_enhanced_recovery *e, struct muster_turn *t,
                         struct muster_bytes text);
-
-/* ---- the disk ---- */
-
-/* Write new orders to the disk, and note when a majority has stored the ledger that has them. */
-void orders_advance(struct muster_enhanced_recovery *e, struct muster_turn *t);
-/* The input DISK, of the orders' file. */
-void orders_disk_ended(struct muster_enhanced_recovery *e, const struct muster_input *in,
-                       struct muster_effects *out);
+/* Notes nothing if no storm blocks recovery. */
+void orders_acknowledge(struct muster_enhanced_recovery *e, struct muster_turn *t);
+/* An attempt of this action has ended at its target. A success of enter_safe_mode orders SAFE_MODE,
+ * whatever the transitions say. So does an unknown result, but the present phase also applies. */
+void orders_follow_action(struct muster_enhanced_recovery *e, struct muster_turn *t,
+                          const char *action, uint64_t result);
 
 /* ---- the ledger ---- */
 
-/* The phase that enter_safe_mode enters, or MUSTER_NAME_NONE. */
-static inline uint32_t orders_safe_mode_phase(const struct muster_enhanced_recovery *e)
-{
-    return muster_phase_find(&e->cfg->phases, muster_text_bytes("SAFE_MODE"));
-}
-
-/* Begin the ledger's text with the orders and a blank; nothing when there are none. While
- * enter_safe_mode runs, the orders say SAFE_MODE as well as the present phase: the next leader
- * would not hear that the action has succeeded. */
+/* Begin the ledger's text with the phase, the dry run and a blank; nothing if neither was ordered.
+ * While enter_safe_mode runs, SAFE_MODE is among the phases, because the next leader would not hear
+ * that the action has succeeded. */
 void orders_to_ledger(const struct muster_enhanced_recovery *e, struct muster_text *t);
-/* That text was handed to the coordinator as this version. */
-void orders_sent(struct muster_enhanced_recovery *e, uint64_t version);
-/* Take the orders of the last leader off the beginning of its ledger, and join them with the
- * own. */
+/* Inherit a ledger that was read `passed` ago, and join its orders with the own ones. If it lists
+ * an enter_safe_mode that had not ended, that counts as an unknown result. */
 void orders_from_ledger(struct muster_enhanced_recovery *e, struct muster_turn *t,
-                        struct muster_bytes *text);
-void orders_lost_leadership(struct muster_enhanced_recovery *e);
+                        struct muster_bytes text, muster_dur passed);
 
 /* " phase=SAFE_MODE besides=LAUNCH dry_run=off", for people. */
 void orders_describe(const struct muster_enhanced_recovery *e, struct muster_text *t);

@@ -64,9 +64,8 @@
  * last look, and the own system is not FAILED.
  *
  * When enter_safe_mode has succeeded at its target, the phase becomes SAFE_MODE, if there is one,
- * without waiting for verification. Phase and dry run are standing orders (standing_orders.h): they
- * outlive the process and its leadership, and no action starts before the disk has been read. The
- * phase is the whole cluster's.
+ * without waiting for verification. Phase and dry run are orders (apply_orders.h): they are the
+ * whole cluster's, and no action starts before they have been read.
  * Knowledge of anomalies is the member's own and ends with it.
  *
  * With forward_anomalies the leader also answers the anomalies in the other members' status. Each
@@ -78,7 +77,8 @@
 
 #include "core/anomalies/anomaly_report.h"
 #include "core/anomalies/enhanced_config.h"
-#include "core/anomalies/standing_orders.h"
+#include "core/anomalies/phase.h"
+#include "core/orders/standing_orders.h"
 #include "core/recovery/basic_recovery.h"
 
 #define MUSTER_CHAIN_PAUSE (2 * MUSTER_SECOND)
@@ -125,12 +125,15 @@ struct muster_enhanced_recovery {
     struct muster_basic_recovery base;
     const struct muster_enhanced_config *cfg;
     struct muster_phase phase;
-    struct muster_orders orders; /* see apply_orders.h for these and the next */
-    struct muster_orders_file orders_file;
-    bool phase_ordered, dry_run_ordered; /* in this life */
-    bool shares_phase;        /* with the other members (cluster_phase.h) */
-    bool awaits_phase;        /* it has just started, and not heard the cluster's phase yet */
-    uint64_t unknown_version; /* of the cluster's last phase that this config lacks; 0: none */
+    struct muster_orders *orders; /* the node's, from the last turn; see apply_orders.h */
+    uint64_t orders_mark;         /* of the orders as they were last applied */
+    uint32_t phases;              /* a bit for each ordered phase; 0: none that the config has */
+    uint64_t lacked_phases;       /* a hash of the ordered phases that the config lacks; 0: none */
+    bool dry_run_by_orders;       /* it was ordered, or the orders are not understood */
+    bool dry_run_ordered;         /* this member got a dry-run command in this life */
+    bool is_unkept;               /* the disk does not have the present phase and dry run yet */
+    bool has_ordered_block;       /* for the storm that blocks recovery now */
+    bool was_relieved;      /* another member's acknowledgement has lifted the last block */
     uint64_t changes;       /* how often phase, forbidden actions or dry run have changed */
     muster_time heard_from; /* by then each live member has been heard; 0: no cycle yet */
     bool was_blind;         /* the store was away, and the members were not counted since */
@@ -138,8 +141,6 @@ struct muster_enhanced_recovery {
     muster_dur vote_ttl;
     const struct muster_config *node_cfg;
     bool dry_run_by_config;  /* and no operator has ended it in this life */
-    bool orders_unsent;      /* this leader's ledger does not have the orders yet … */
-    uint64_t orders_version; /* … or has them in this version, which is not stored yet; else 0 */
     struct muster_anomaly anomaly[MUSTER_ANOMALIES_MAX];
     struct muster_health health; /* the newest sample */
     muster_time asked_at;        /* when a look last asked for health */

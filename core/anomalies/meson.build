@@ -17,5 +17,4 @@ core_sources += files(
   'recurrence.c',
   'report.c',
   'response.c',
-  'standing_orders.c',
 )

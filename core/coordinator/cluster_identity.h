@@ -11,12 +11,25 @@
  *
  * A member that has an identity ignores records with another one (members.h), and backs no attempt
  * of their writers. It writes nothing until it has read the store. It refuses to take part if more
- * members there have another identity than its own, unless its own cluster has the leader. */
+ * members there have another identity than its own, unless its own cluster has the leader.
+ *
+ * A blank disk takes any identity, so the identity does not prove that a member belongs here. A
+ * voter's state does, because only the other voters or an operator give it one (newcomer.h). A
+ * member that needs no such state has to join, which shows that no other process has its name. */
 #ifndef MUSTER_CORE_COORDINATOR_CLUSTER_IDENTITY_H
 #define MUSTER_CORE_COORDINATOR_CLUSTER_IDENTITY_H
 
 #include "core/coordinator/redis_state.h"
 
+/* True if this member has proved that it belongs to the cluster. */
+static inline bool identity_is_proven(const struct muster_redis_coordinator *c)
+{
+    const bool has_joined = c->life >= MUSTER_LIFE_ACTIVE;
+    if (c->place->index >= c->place->voters)
+        return has_joined;
+    const bool was_admitted = !c->disk_is_new || (!c->lease.trusts_store && c->place->voters > 1);
+    return (muster_lease_is_fit(&c->lease) || c->adopts) && (has_joined || was_admitted);
+}
 /* True if the last poll has shown that a member of another cluster wrote this record. */
 bool identity_is_of_stranger(const struct muster_redis_coordinator *c,
                              const struct muster_leader_record *r);

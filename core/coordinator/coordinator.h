@@ -27,11 +27,11 @@ extern "C" {
  * input. */
 #define MUSTER_TAG_NODE         0x40
 #define MUSTER_TAG_SAMPLE       0x40 /* request for health */
-#define MUSTER_TAG_ORDERS       0x47 /* to 0x49: disk effects (anomalies/standing_orders.h) */
+#define MUSTER_TAG_ORDERS       0x47 /* to 0x49: disk effects (orders/orders_file.h) */
 #define MUSTER_TAG_LOCAL_LEDGER 0x4a /* to 0x4c: disk effects (node/local_ledger.h) */
 #define MUSTER_TAG_STATUS       0x4d /* and 0x4e: requests (node/status_exchange.h) */
 #define MUSTER_TAG_DELEGATION   0x50 /* requests (node/node_delegation.h) */
-#define MUSTER_TAG_PHASE        0x51 /* to 0x53: requests (node/phase_exchange.h) */
+#define MUSTER_TAG_PHASE        0x51 /* to 0x53: requests (node/order_exchange.h) */
 
 /* The result of the last health sample, for `health_failover`. */
 enum muster_health_check {
@@ -52,6 +52,8 @@ struct muster_self {
     uint64_t unanswered;          /* actions and seals that had no answer, since the start */
     struct muster_question asked; /* the targets were last asked for this question … */
     uint64_t unreached;           /* … and these did not answer, a bit for each action */
+    bool has_orders;              /* it may know of an operator's command (node/order_exchange.h) */
+    struct muster_pause pause;    /* the command that this leader is confirming; 0, 0: none */
 };
 
 /* The standing of this member: its rights as a leader, and its life in the cluster. */
@@ -62,7 +64,7 @@ struct muster_standing {
     muster_time until; /* own lease clock */
     /* The reason why this member does not lead: SKIPPED_NOT_LEADER, _NO_QUORUM or _STORE_LOST. */
     enum muster_result refusal;
-    bool paused;              /* an operator has paused recovery: no cluster action starts (R16) */
+    bool paused; /* no cluster action starts; the node adds the pause of its orders (R16) */
     bool knows_newest_ledger; /* this member leads, and its `ledger` is the newest (R16) */
     bool lacks_holders;       /* no ledger can be stored: too many voters have hold_history off */
     /* The newest version that `store_ledger` returned under this epoch and that a majority has on
@@ -84,6 +86,12 @@ struct muster_standing {
     bool unsaid;  /* the store does not have this member's newest record yet */
     bool leaving; /* `leave` was called */
     bool left;    /* the shutdown is complete: no effect follows */
+    bool takes_orders; /* it leads, or would but for a stall, so it may pause recovery */
+    bool shares_lock;  /* a member of the legacy wire may lead next */
+    bool is_joint;     /* the voters change, and the former ones still count (R8) */
+    /* It may be a process of another cluster, so it gives no order and takes no job (R24). */
+    bool is_unproven;
+    struct muster_pause stored_pause; /* in the voters' states (records/pause.h) */
 };
 
 /* A member as this one knows it. */
@@ -100,6 +108,8 @@ struct muster_member_view {
     bool has_work, lacks_work; /* it has `work_items`, or has 0; neither: it has not said */
     bool in_doubt; /* if it seems silent, a fault of the store may be the only reason */
     bool is_witness;
+    bool has_orders; /* its record says that it may know of an operator's command */
+    bool backs;      /* its record has a promise for this member's attempt */
 };
 
 /* A decision of the current leader that a quorum of the voters agrees with. */

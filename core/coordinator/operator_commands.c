@@ -119,28 +119,11 @@ static void step_down(struct muster_redis_coordinator *c, muster_time now,
     muster_lease_hand_over(&c->lease, now, MUSTER_LOST_STEP_DOWN, NULL, c->cfg->stop_time, out);
 }
 
-static void ask_pause(struct muster_redis_coordinator *c, const struct muster_input *in,
-                      struct muster_effects *out)
-{
-    bool on = in->command.verb == MUSTER_VERB_PAUSE;
-    char why[MUSTER_PAUSE_REASON_MAX + 1];
-    struct muster_text t = muster_text_in(why, sizeof why);
-    muster_text_add_bytes(&t, in->data);
-    bool taken = muster_lease_takes_orders(&c->lease, in->now) &&
-                 muster_lease_pause(&c->lease, on, why, out);
-    if (!taken)
-        muster_put_note(out, MUSTER_NOTE_PAUSE_REFUSED, on, MUSTER_REFUSAL_NOT_LEADER);
-}
-
 bool operator_command(void *self, const struct muster_input *in, struct muster_effects *out)
 {
     struct muster_redis_coordinator *c = self;
     bool leads = muster_lease_takes_orders(&c->lease, in->now);
     switch (in->command.verb) {
-    case MUSTER_VERB_PAUSE:
-    case MUSTER_VERB_RESUME:
-        ask_pause(c, in, out);
-        return true;
     case MUSTER_VERB_STEP_DOWN:
     case MUSTER_VERB_SWITCHOVER:
         if (!leads)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An operator's commands to the leader of a cluster (R12, R16).
+/* An operator's commands to the leader of a cluster (R12).
  *
  *   STEP_DOWN   The leader cancels its cluster actions, releases the leadership at once, and does
  *               not campaign for a lease_ttl.
@@ -7,18 +7,12 @@
  *               leadership in favour of the named voter. That voter must be live and have promised
  *               this leadership, both at the request and at the release; else the cluster would
  *               wait a confirm_timeout for a successor that cannot lead. The newest request counts.
- *   PAUSE       The leader starts no cluster action any more, at once. A second note follows when
- *               a majority of the voters has the pause on disk (pause.h): it then outlives the
- *               leader.
- *   RESUME      Cluster actions start again once a majority of the voters has that on disk.
  *
- * Every member that does not lead refuses all four. */
+ * Every member that does not lead refuses both. */
 #ifndef MUSTER_CORE_COORDINATOR_OPERATOR_COMMANDS_H
 #define MUSTER_CORE_COORDINATOR_OPERATOR_COMMANDS_H
 
 #include "core/coordinator/redis_state.h"
-
-#define MUSTER_PAUSE_REASON_MAX 95 /* bytes of an operator's reason that are noted */
 
 /* Functions for the table of a coordinator (coordinator.h). */
 bool operator_command(void *self, const struct muster_input *in, struct muster_effects *out);

@@ -96,7 +96,6 @@ void lease_check_record(struct muster_lease *l, muster_time now, const struct mu
         lease_confirm(l, now, l->leader.acknowledged, out);
     else
         count_echoes(l, now, v, out);
-    lease_confirm_pause(l, now, v, out);
 }
 
 /* ---- stalls ---- */

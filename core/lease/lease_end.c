@@ -60,7 +60,6 @@ void muster_lease_step_down(struct muster_lease *l, muster_time now, enum muster
         muster_put_note(out, MUSTER_NOTE_LEADER_LOST, l->pair.epoch, l->pair.attempt, reason);
     else if (l->state == MUSTER_LEASE_CONFIRMING)
         muster_put_note(out, MUSTER_NOTE_ATTEMPT_RELEASED, l->pair.epoch, l->pair.attempt);
-    lease_refuse_pause(l, out);
     l->candidate.led_last =
         led && (reason == MUSTER_LOST_EXPIRED || reason == MUSTER_LOST_DEADLINE ||
                 reason == MUSTER_LOST_RECORD_GONE);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* How much a member's files need at most. */
-#include "core/anomalies/standing_orders.h"
 #include "core/coordinator/memory_file.h"
 #include "core/lease/voter_state.h"
 #include "core/node/local_ledger.h"
 #include "core/node/node.h"
+#include "core/orders/orders_file.h"
 #include "core/records/ledger.h"
 #include "core/work/work_journal.h"
 

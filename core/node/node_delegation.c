@@ -2,11 +2,12 @@
 /* Actions that run on their subjects, within a member: see node_delegation.h. */
 #include "core/node/node_delegation.h"
 
-#include "core/anomalies/cluster_phase.h"
+#include "core/anomalies/apply_orders.h"
 #include "core/base/layout.h"
 #include "core/coordinator/known_leader.h"
 #include "core/node/delegation_leader.h"
 #include "core/node/delegation_subject.h"
+#include "core/node/node_orders.h"
 #include "core/node/node_rest.h"
 #include "core/node/node_work.h"
 #include "core/records/store_key.h"
@@ -65,7 +66,8 @@ static void take_message(struct muster_node *n, struct muster_bytes push,
     if (m.verb >= MUSTER_DELEGATION_READY) {
         const struct muster_leadership known = node_leadership(n, &s);
         muster_delegation_answered(&d->leader, n->now, &m, &known);
-    } else if (s.joined && !s.refused && strcmp(m.subject, n->place.names[n->place.index]) == 0) {
+    } else if (s.joined && !s.refused && !s.is_unproven &&
+               strcmp(m.subject, n->place.names[n->place.index]) == 0) {
         if (node_intents(n) && node_intents(n)->restrictions.unread)
             return; /* a dry run may be on the disk; the leader repeats its message */
         d->subject.dry_run = node_may_be_in_dry_run(n, &s);
@@ -95,11 +97,12 @@ static bool take_own_result(struct muster_node *n, const struct muster_input *in
         return false;
     if (in->action.epoch > 0)
         n->kind->heard(touch(n), n->now, in->action.epoch, out);
-    if (n->phases) /* the leader may never hear the result */
-        muster_phase_follow_action(wake(n), action, in->action.result, out);
+    const struct muster_authority a = muster_node_authority(n, standing(n));
+    struct muster_turn t = {.now = n->now, .authority = &a, .out = out};
+    if (node_orchestrator_is(n, &muster_orchestrator_enhanced)) /* the leader may never hear */
+        orders_follow_action(wake(n), &t, action, in->action.result);
     const struct muster_end end = {muster_action_find(&n->cfg.recovery, muster_text_bytes(action)),
                                    n->place.index, (enum muster_result)in->action.result};
-    struct muster_turn t = {.now = n->now, .out = out};
     if (node_intents(n))
         muster_basic_recovery_follow_action(wake(n), &t, &end);
     return true;
@@ -181,7 +184,7 @@ void node_delegation_advance(struct muster_node *n, struct muster_effects *out)
     const struct muster_standing s = *standing(n);
     for (uint32_t i = 0; i < out->count; i++)
         muster_delegation_intercept(&d->leader, n->now, &out->at[i], out);
-    if (s.paused)
+    if (node_is_paused(n, &s))
         muster_delegation_withdraw(&d->leader, n->now);
     node_keep_lease(n);
     d->is_mute = s.refused;

@@ -49,14 +49,13 @@ static size_t delegation_size(const struct muster_config *cfg)
 }
 
 /* A coordinator from outside may have no store. */
-static size_t phase_size(const struct muster_config *cfg, const struct muster_place *place,
-                         const struct muster_parts *parts)
+static size_t exchange_size(const struct muster_config *cfg, const struct muster_place *place,
+                            const struct muster_parts *parts)
 {
-    const bool has_phases = orchestrator_of(cfg, parts)->init == muster_orchestrator_enhanced.init;
     const struct muster_coordinator_kind *kind = coordinator_of(cfg, parts);
     const bool has_keys = kind->init == muster_coordinator_redis.init ||
                           (MUSTER_LEGACY_WIRE && kind == &muster_coordinator_bridge);
-    return has_phases && has_keys ? aligned(node_phase_size(place)) : 0;
+    return has_keys ? aligned(node_exchange_size(place)) : 0;
 }
 
 /* A member that can lead must be able to assign the others' items. */
@@ -78,7 +77,7 @@ size_t muster_node_size(const struct muster_config *cfg, const struct muster_pla
     parts = parts_of(cfg, parts);
     return sizeof(struct muster_node) + aligned(orchestrator_of(cfg, parts)->size(cfg, place)) +
            aligned(coordinator_of(cfg, parts)->size(place)) + status_size(cfg, place) +
-           phase_size(cfg, place, parts) + delegation_size(cfg) + work_size(cfg, place);
+           exchange_size(cfg, place, parts) + delegation_size(cfg) + work_size(cfg, place);
 }
 
 void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
@@ -95,6 +94,7 @@ void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
     muster_health_unknown(&n->health);
     muster_seal_init(&n->seal, &n->cfg, &n->place);
     muster_local_ledger_init(&n->local_ledger, cfg->renew_every);
+    muster_orders_file_init(&n->orders_file);
     muster_probe_init(&n->probe, &n->cfg, &n->place);
     muster_duty_init(&n->duty, &n->cfg.duty);
     n->plan = orchestrator_of(cfg, parts);
@@ -107,10 +107,10 @@ void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
         muster_status_init(n->status, &n->cfg, &n->place);
     }
     rest += status_size(cfg, place);
-    if (phase_size(cfg, place, parts) > 0) {
-        n->phases = (void *)rest;
-        node_phase_init(n->phases, &n->cfg, &n->place);
-        rest += phase_size(cfg, place, parts);
+    if (exchange_size(cfg, place, parts) > 0) {
+        n->exchange = (void *)rest;
+        node_exchange_init(n->exchange, &n->cfg, &n->place);
+        rest += exchange_size(cfg, place, parts);
     }
     if (muster_config_delegates(cfg)) {
         n->delegation = (void *)rest;

@@ -6,6 +6,7 @@
 #include "core/base/configured.h"
 #include "core/health/witness_health.h"
 #include "core/lease/electorate.h"
+#include "core/node/node_orders.h"
 #include "core/node/node_state.h"
 #include "core/node/status_exchange.h"
 #include "core/recovery/policy_numbers.h"
@@ -149,7 +150,7 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
             report_other(n, r, i, m);
         m->cannot_promise = m->is_voter && !r->trusts_store && view_of(n) &&
                             view_of(n)->disk_fails && view_of(n)->disk_fails(n->coordinator, i);
-        m->phase = n->phases && !r->is_stale ? node_phase_of(n, i) : MUSTER_NAME_NONE;
+        m->phase = n->exchange && !r->is_stale ? node_exchange_phase_of(n, i) : MUSTER_NAME_NONE;
         m->is_unchecked = is_unchecked(n, r, m);
         if (n->cfg.policy)
             muster_policy_read_numbers(
@@ -180,7 +181,8 @@ static void report_phases(const struct muster_enhanced_recovery *e,
 {
     r->is_enhanced = true;
     r->phase = e->phase.current;
-    r->besides = e->orders.phases & ~(UINT32_C(1) << r->phase);
+    r->besides = e->phases & ~(UINT32_C(1) << r->phase);
+    r->lacks_phase = e->lacked_phases != 0;
     r->phase_count = e->cfg->phases.phase_count;
     for (uint32_t i = 0; i < r->phase_count; i++)
         copy_name(r->phases[i], sizeof r->phases[i], e->cfg->phases.phase[i].name);
@@ -198,11 +200,9 @@ static void report_recovery(const struct muster_node *n, struct muster_node_repo
     const struct muster_turn turn = {.now = report->now, .authority = &authority};
     r->dry_run = basic->intents.restrictions.dry_run ||
                  (basic->intents.restrictions.none_given && authority.unfit && !authority.forming);
-    r->shares_phase = n->phases != NULL;
-    r->phase_is_unsent = n->phases && !node_phase_is_published(n);
+    r->shares_phase = n->exchange && r->is_enhanced;
     if (r->is_enhanced)
         report->members[n->place.index].phase = r->phase;
-    r->hands_orders_on = authority.leads && authority.holds;
     report->policy.commands = basic->intents.inbox.received;
     r->mode = basic->fallback.mode;
     r->storm = basic->intents.blast.storm;
@@ -237,6 +237,7 @@ void muster_node_report(const struct muster_node *n, muster_time now, struct mus
     copy_name(r->cluster, sizeof r->cluster, n->cfg.cluster);
     r->renew_every = n->cfg.renew_every;
     r->standing = n->kind->standing(n->coordinator, now);
+    r->standing.paused = node_is_paused(n, &r->standing);
     r->is_draining = n->draining;
     r->has_store = !n->cfg.local;
     r->store_is_lost = r->standing.refusal == MUSTER_RESULT_SKIPPED_STORE_LOST;

@@ -43,9 +43,8 @@ struct muster_action_report {
 
 struct muster_recovery_report {
     bool is_enhanced, dry_run;
-    bool hands_orders_on; /* this member leads, and the voters store its phase and dry run */
-    bool shares_phase;    /* the other members follow this one's phase, and it follows theirs … */
-    bool phase_is_unsent; /* … but the store does not have it yet */
+    bool shares_phase; /* the other members follow this one's phase, and it follows theirs */
+    bool lacks_phase;  /* a phase is in force that the config does not have */
     enum muster_fallback_mode mode;
     enum muster_storm storm;
     uint32_t phase,

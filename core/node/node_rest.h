@@ -94,8 +94,6 @@ static inline muster_time orchestrator_deadline(struct muster_node *n)
     if (n->orchestrator_rests)
         return MUSTER_NEVER;
     muster_time t = muster_local_ledger_deadline(&n->local_ledger, local_version(n));
-    if (n->phases)
-        t = muster_time_min(t, node_phase_deadline(n));
     n->orchestrator_rests = n->plan == &muster_orchestrator_recovery && t == MUSTER_NEVER &&
                             muster_basic_recovery_rests(n->orchestrator, n->now);
     return n->plan->deadline ? muster_time_min(t, n->plan->deadline(n->orchestrator)) : t;

@@ -3,12 +3,10 @@
  *
  * A leader raises the number when an operator pauses or resumes. It starts with the leader's epoch,
  * so the order of the newer leader always wins. An order that a replaced leader could not store in
- * time does not undo a later one. The number travels with each voter's durable promise
- * (voter_state.h) and its record (records.h), and every reader adopts a newer one.
+ * time does not undo a later one. The number is the value of an order (orders/standing_orders.h).
  *
- * A voter that counts has the pause on disk while it still backs the leader that ordered it. It
- * writes its next promise later, with the pause. So the majority of a new leader knows every pause
- * that was acknowledged. */
+ * Release 0.10.0 kept it in each voter's state (voter_state.h) and record (records.h) instead.
+ * Voters still pass it on there, and the newer of the two numbers counts. */
 #ifndef MUSTER_CORE_RECORDS_PAUSE_H
 #define MUSTER_CORE_RECORDS_PAUSE_H
 
@@ -17,6 +15,8 @@
 #ifdef __cplusplus
 extern "C" {
 #endif
+
+#define MUSTER_PAUSE_REASON_MAX 95 /* bytes of an operator's reason that are noted */
 
 struct muster_pause {
     uint64_t epoch; /* of the leader that ordered it; 0: recovery was never paused */

@@ -49,6 +49,11 @@ void muster_basic_recovery_cycle(void *self, struct muster_turn *t,
                                  const struct muster_sight *sight);
 void muster_basic_recovery_ended(void *self, struct muster_turn *t, const struct muster_input *in);
 void muster_basic_recovery_lost(void *self, struct muster_turn *t);
+void muster_basic_recovery_entrusted(void *self, uint64_t version);
+bool muster_basic_recovery_saved(const void *self);
+void muster_basic_recovery_disk(void *self, const struct muster_input *in,
+                                struct muster_effects *out);
+bool muster_basic_recovery_owns(const void *self, uint64_t tag);
 bool muster_basic_recovery_agreed(void *self, struct muster_turn *t,
                                   enum muster_fallback_mode mode);
 /* At the end of `advance`: ask the rules again about what they have stopped. */

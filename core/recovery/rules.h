@@ -25,11 +25,11 @@ enum muster_moment {
     MUSTER_MOMENT_RETRY = 4,   /* its last attempt has failed */
 };
 
-/* The orders that an operator and the mission's phase have given (anomalies/standing_orders.h). All
+/* The orders that an operator and the mission's phase have given (anomalies/apply_orders.h). All
  * 0: nothing is forbidden. */
 struct muster_restrictions {
     bool unread;        /* the disk has not yet told which orders there are */
-    bool none_given;    /* no order was ever given, or the disk that had it is lost */
+    bool none_given;    /* no operator has told this very member whether to run actions */
     bool dry_run;       /* decide and record, but run nothing */
     uint32_t forbidden; /* bit i: the phase forbids action i */
 };

@@ -38,7 +38,7 @@
     X(MALFORMED, "needs id=ID action=NAME [idempotent=yes|no] [parameters]")                       \
     X(DUPLICATE, "an item with this id is open here")                                              \
     X(FULL, "as many items are open as work_items allows")                                         \
-    X(NOT_READY, "the journal is not read yet")                                                    \
+    X(NOT_READY, "the journal is not read yet, or this voter has lost its disk")                   \
     X(DRAINING, "shutting down: submit it to the next leader")                                     \
     X(DISK, "the disk did not take it")                                                            \
     X(DRY_RUN, "this member is in dry run, and runs no work items")                                \

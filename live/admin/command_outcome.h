@@ -29,7 +29,8 @@ struct admin_command {
     uint64_t intent;     /* trigger, claim */
     uint64_t epoch;      /* switchover: of the leadership that has ended; 0: it lasts */
     uint64_t number;     /* request, tell: in the notes about it */
-    bool awaits_disk, awaits_voters; /* phase, dry run */
+    uint64_t verb;     /* as the core knows the command */
+    bool is_confirmed; /* the voters have stored a phase, a dry run or an acknowledgement */
     const char *warning;             /* is added to the message; may be null */
 };
 

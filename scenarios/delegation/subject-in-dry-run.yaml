@@ -6,8 +6,10 @@ cluster:
   config:
     orchestrator: enhanced
     recovery_actions: {safe_mode: {cooldown: 40s, max_retries: 2}}
+  configs: {dry: {dry_run_mode: true}}
 timeline:
-  - {at: 27s, dry_run: true, on: sick}
+  - {at: 25500ms, crash: sick}
+  - {at: 26s, restart: sick, config: dry}
   - {at: 60s, dry_run: false, on: sick}
 expect:
   - {by: 60s, event: target_started, count: 0}

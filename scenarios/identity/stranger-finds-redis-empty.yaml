@@ -4,7 +4,7 @@ include: second-cluster.inc.yaml
 name: stranger-finds-redis-empty
 description: R24, a stranger that has joined is ignored, and leaves
 timeline:
-  - {at: 100s, stop: n2}
+  - {at: 93s, stop: n2}
   - {at: 101s, disk: restore, on: n2}
   - {at: 105s, for: 30s, partition: [[n1, n3, n4], [store]]}
   - {at: 106s, store: flushall}

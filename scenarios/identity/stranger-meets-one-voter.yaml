@@ -4,7 +4,7 @@ include: second-cluster.inc.yaml
 name: stranger-meets-one-voter
 description: R24, members of two clusters elect no leader together
 timeline:
-  - {at: 100s, stop: n2}
+  - {at: 93s, stop: n2}
   - {at: 101s, disk: restore, on: n2}
   - {at: 105s, for: 30s, partition: [[n1], [store]]}
   - {at: 105s, crash: [n3, n4]}

@@ -3,7 +3,7 @@ include: second-cluster.inc.yaml
 name: stranger-refuses
 description: R24, a voter of another cluster refuses to join
 timeline:
-  - {at: 100s, stop: n2}
+  - {at: 93s, stop: n2}
   - {at: 101s, disk: restore, on: n2}
   - {at: 105s, restart: n2}
 expect:

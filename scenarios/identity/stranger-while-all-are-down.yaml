@@ -3,7 +3,7 @@ include: second-cluster.inc.yaml
 name: stranger-while-all-are-down
 description: R24, a stranger does not take over the Redis of a stopped cluster
 timeline:
-  - {at: 100s, stop: all}
+  - {at: 93s, stop: all}
   - {at: 101s, disk: restore, on: n2}
   - {at: 140s, restart: n2}
   - {at: 160s, restart: [n1, n3, n4]}

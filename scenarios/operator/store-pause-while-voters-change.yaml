@@ -1,7 +1,7 @@
 # The store is the authority, and n4 takes n3's place: all but n3, which is away, run with the next
 # electorate when the pause is asked for. n3 has a say until it is restarted into it, and may lead
-# before: so the pause is not acknowledged. The others die; n3 comes back, leads, and recovers, for it
-# has never heard of a pause.
+# before: so the pause is not acknowledged. The others die, and Redis loses the pause. n3 comes back,
+# leads, and recovers, for it has never heard of it.
 version: 2
 name: store-pause-while-voters-change
 description: R16 with R8, a pause that the electorate before does not hold is not acknowledged
@@ -21,6 +21,7 @@ timeline:
   - {at: 24s, restart: n2, electorate: next}
   - {at: 50s, pause_recovery: true}
   - {at: 59s, crash: [n1, n2, n4]}
+  - {at: 59500ms, store: evict, key: "*:phase:*"}
 expect:
   - {at: 49s, leader: {not: n3}}
   - {event: pause_asked, count: 1}

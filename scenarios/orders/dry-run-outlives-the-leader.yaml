@@ -1,5 +1,5 @@
-# Only the leader is told of a dry run, and dies. Its successor was told nothing, and finds it in the
-# ledger.
+# Only the leader is told of a dry run, and dies. The others have learned it at once, and so its successor
+# obeys it.
 include: orders.inc.yaml
 name: dry-run-outlives-the-leader
 description: R16, a change of leader does not end a dry run
@@ -11,6 +11,6 @@ timeline:
 expect:
   - {by: 25s, event: orders_held, count: 1}
   - {at: 2m, target: modes, accepted: 0}
-  - {by: 119s, after: 40s, event: dry_run, count: 1}
+  - {by: 21s, event: dry_run, count: 3}
   - {target: modes, at_least: 1}
 always: [dry_run_runs_nothing]

@@ -12,6 +12,7 @@ health: {n2: [{at: 30s, circuit_breaker: OPEN}]}
 targets: {breaker: {runs: circuit_restart}}
 timeline:
   - {at: 20s, dry_run: true, on: n2}
+  - {at: 100s, dry_run: false, on: n1}
   - {at: 60s, for: 3s, crash: n2, disk: lost}
   - {at: 2m, voter_init: n2, floor: 5}
 expect:

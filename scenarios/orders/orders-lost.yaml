@@ -1,5 +1,5 @@
 # A member was told of a phase that its next config does not have, and starts without Redis. What that phase forbids nobody can
-# say any more: the member does not act until an operator has ended the dry run.
+# say any more: the member does not act until the cluster is in a phase that it knows. Ending the dry run does not help.
 include: ../phases/phases.inc.yaml
 name: orders-lost
 description: R16, who cannot read what it was told does not act as if nothing was forbidden
@@ -20,7 +20,8 @@ timeline:
   - {at: 50s, stop: n2}
   - {at: 51s, for: 50s, partition: [[n2], [store]]}
   - {at: 52s, restart: n2, config: first}
-  - {at: 110s, dry_run: false, on: n2}
+  - {at: 105s, dry_run: false, on: n2}
+  - {at: 110s, phase: NOMINAL_OPS, on: n2}
 expect:
   - {by: 41s, event: orders_kept, of: n2}
   - {by: 53s, event: orders_lost, of: n2}

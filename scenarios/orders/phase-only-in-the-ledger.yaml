@@ -15,6 +15,6 @@ timeline:
   - {at: 40s, crash: leader}
   - {at: 41s, store: evict, key: "*:phase:*"}
 expect:
-  - {by: 40s, event: orders_held}
+  - {event: orders_held, count: 0}
   - {at: 140s, state: {phase: SAFE_MODE}, of: leader}
   - {at: 140s, state: {phase: SAFE_MODE}, of: followers}

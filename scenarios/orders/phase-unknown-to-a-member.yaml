@@ -1,11 +1,11 @@
 # Only n2 has ECLIPSE in its config. The others cannot know what it forbids, so they begin a dry run. An order to one
-# of them ends ECLIPSE everywhere.
+# of them ends ECLIPSE everywhere, and with it the dry run.
 version: 2
 name: phase-unknown-to-a-member
 description: R16, a member that lacks the cluster's phase does not act as if nothing was forbidden
 tags: [orders, phases]
 seeds: 1..10
-duration: 100s
+duration: 120s
 cluster:
   nodes: 3
   config: {phases: {NOMINAL_OPS: {}, SAFE_MODE: {}}, initial_phase: NOMINAL_OPS}
@@ -19,4 +19,5 @@ timeline:
 expect:
   - {event: orders_lost, of: n1, count: 1}
   - {at: 42s, state: {dry_run: "on"}, of: n3}
-  - {at: 72s, state: {phase: SAFE_MODE}, of: all}
+  - {at: 72s, state: {phase: SAFE_MODE, dry_run: "off"}, of: all}
+always: [dry_run_ends]

@@ -6,7 +6,8 @@ name: dry-run-ends-before-a-rollback
 description: Work, a grant that was handed back in dry run does not run when Redis brings it back
 tags: [work, orders]
 timeline:
-  - {at: 8s, dry_run: true, on: [n1, n3]}
+  - {at: 0s, crash: [n1, n3]}
+  - {at: 1ms, restart: [n1, n3], config: dry, bootstrap: true}
   - {at: 10s, work: {id: item, action: cache_purge}, on: n2}
   - {when: work_granted, for: 200ms, pause: [n1, n3]}
   - {when: work_granted, then: 100ms, store: dump}

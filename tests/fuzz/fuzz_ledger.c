@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Ledgers of any bytes, from the store, from a disk, and as the orchestrator reads them: what is
  * taken for one is written as the very same bytes, and no text makes anything freer. */
-#include "core/anomalies/standing_orders.h"
+#include "core/orders/orders_file.h"
+#include "core/orders/orders_text.h"
 #include "core/base/durable.h"
 #include "core/records/ledger.h"
 #include "core/recovery/intents.h"
@@ -61,32 +62,41 @@ static void check_text(struct muster_bytes text)
     assert(muster_limits_used(&a.limits, NOW, MUSTER_LIMIT_ACTIONS) >= 1);
 }
 
-/* As the file of standing orders, and as what a ledger begins with: a dry run, when it cannot be
- * read; else the very words. */
+/* Read a file of orders, and return what the member then writes. */
+static struct muster_bytes load_orders(struct muster_orders *o, struct muster_bytes bytes)
+{
+    static struct muster_effects out;
+    struct muster_orders_file file = {0};
+    *o = (struct muster_orders){0};
+    out.count = out.used = 0;
+    muster_orders_file_init(&file);
+    for (uint32_t i = 0; i < 2; i++) { /* the read, and the sync */
+        muster_orders_file_advance(&file, NOW, o, &out);
+        struct muster_input in = {.kind = MUSTER_IN_DISK, .tag = out.at[i].tag, .data = bytes};
+        muster_orders_file_ended(&file, o, &in, &out);
+    }
+    assert(o->is_read);
+    o->edits++;
+    muster_orders_file_advance(&file, NOW, o, &out);
+    return out.at[2].data;
+}
+
+/* As the file of orders, and as its record: a member reads back what it has written. */
 static void check_orders(struct muster_bytes text)
 {
-    static struct muster_phase_config phases;
-    static struct muster_effects out;
-    struct muster_orders_file file = {.read = false};
-    struct muster_orders found, again = {.dry_run_given = false};
-    muster_phase_config_defaults(&phases, &(struct muster_names){NULL, 0});
-    out.count = out.used = 0;
-    muster_orders_init(&file);
-    muster_orders_advance(&file, NOW, &again, &phases, &out);
-    struct muster_input in = {.kind = MUSTER_IN_DISK, .tag = out.at[0].tag, .data = text};
-    enum muster_orders_event event = muster_orders_disk(&file, &phases, &in, &found, &out);
-    assert(event == MUSTER_ORDERS_READ || (event == MUSTER_ORDERS_LOST && found.dry_run));
-    if (!muster_orders_read(&found, &phases, &text)) {
-        assert(found.dry_run);
+    static struct muster_orders found, again;
+    static uint8_t place[MUSTER_ORDERS_PLACE];
+    (void)load_orders(&found, text);
+    if (text.size > sizeof place - MUSTER_DURABLE_HEAD)
         return;
-    }
-    char room[MUSTER_ORDERS_TEXT_MAX + 1];
-    struct muster_text t = muster_text_in(room, sizeof room);
-    muster_orders_write(&found, &phases, &t);
-    assert(!muster_text_is_cut(&t));
-    struct muster_bytes written = muster_text_written(&t);
-    bool good = muster_orders_read(&again, &phases, &written);
-    assert(good && muster_orders_are_equal(&again, &found));
+    const struct muster_bytes written =
+        load_orders(&found, (struct muster_bytes){place, muster_durable_encode(1, text, place)});
+    memcpy(place, written.at, written.size);
+    (void)load_orders(&again, (struct muster_bytes){place, written.size});
+    for (uint32_t kind = 0; kind < MUSTER_ORDER_KINDS; kind++)
+        assert(again.of[kind].version == found.of[kind].version &&
+               strcmp(again.of[kind].values, found.of[kind].values) == 0);
+    (void)muster_newest_pause(text, (struct muster_pause){0, 0});
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

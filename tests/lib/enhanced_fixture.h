@@ -27,6 +27,7 @@ static struct muster_config config;
 static struct muster_enhanced_config enhanced;
 static struct muster_enhanced_recovery *e;
 static struct muster_authority leader, follower;
+static struct muster_orders orders;
 static struct muster_effects out;
 static const char *action_names[ACTIONS];
 
@@ -70,14 +71,9 @@ static inline void start(void)
     memset(e, 0, size);
     table->init(e, &config, &place, BASE);
     out.count = out.used = 0;
-    struct muster_turn t = {0, &follower, &out, MUSTER_TURN_NOTES_MAX};
-    table->advance(e, &t);
-    assert_int_equal(out.count, 1);
-    for (uint32_t i = 0; i < out.count; i++) { /* it is read, and synced */
-        struct muster_input in = {.kind = MUSTER_IN_DISK, .tag = out.at[i].tag};
-        if (out.at[i].kind == MUSTER_OUT_DISK)
-            table->disk(e, &in, &out);
-    }
+    orders = (struct muster_orders){.is_read = true};
+    leader.orders = follower.orders = &orders;
+    table->advance(e, &(struct muster_turn){0, &follower, &out, MUSTER_TURN_NOTES_MAX});
 }
 
 static inline int set_up(void **state)

@@ -90,7 +90,8 @@ static void make_peer_record(struct scripted_node *n, uint32_t i, char text[MUST
         .state = (enum muster_member_state)p->state,
         .identity = p->identity,
         .incarnation = {100 + i, 1 + p->restarts},
-        .sequence = p->still ? 7 : n->now / n->config.heartbeat_every,
+        .sequence = (p->still ? 7 : n->now / n->config.heartbeat_every) |
+                    (p->has_orders ? MUSTER_SEQUENCE_HAS_ORDERS : 0),
         .electorate = n->electorate + p->electorate_off,
         .promise = p->promise,
         .echo = p->echo,
@@ -241,6 +242,21 @@ static void read_ledgers(struct scripted_node *n, const struct node_pending *p,
                 put(w, i == n->place.index ? n->own_ledger : n->peer[i].ledger_text);
 }
 
+/* MGET of the members' orders. A peer has stored those of the node, and answers its question. */
+static void read_orders(struct scripted_node *n, struct muster_flat_writer *w)
+{
+    const char *own = n->place.index < 3 ? n->phase[n->place.index] : "";
+    const char *question = strrchr(own, ' ');
+    muster_flat_array(w, n->place.count);
+    for (uint32_t i = 0; i < n->place.count; i++) {
+        struct node_peer *p = &n->peer[i];
+        if (p->up && p->votes && !p->deaf && question && strcmp(question, " 0") != 0)
+            snprintf(p->orders, sizeof p->orders, "%.*s 1 0%s", (int)(question - own - 2), own,
+                     question);
+        put(w, i < 3 && (n->phase[i][0] || i == n->place.index) ? n->phase[i] : p->orders);
+    }
+}
+
 /* Execute a command and write its reply. */
 static void execute(struct scripted_node *n, struct node_pending *p, struct muster_flat_writer *w)
 {
@@ -256,9 +272,7 @@ static void execute(struct scripted_node *n, struct node_pending *p, struct must
         for (uint32_t i = 0; i + 1 < p->argc; i++)
             put_settings(n, i, w);
     } else if (strcmp(argv[0], "MGET") == 0 && strstr(argv[1], ":phase:")) {
-        muster_flat_array(w, n->place.count);
-        for (uint32_t i = 0; i < n->place.count; i++)
-            put(w, i < 3 ? n->phase[i] : "");
+        read_orders(n, w);
     } else if (strcmp(argv[0], "TIME") == 0) {
         tell_time(n, w);
     } else if (strcmp(argv[0], "MGET") == 0) {
@@ -321,12 +335,12 @@ static bool is_awaited(const struct muster_effect *e)
     return e->kind == MUSTER_OUT_REQUEST || e->kind == MUSTER_OUT_DISK || node_is_seal(e);
 }
 
-static void write_local_ledger(struct scripted_node *n, const struct muster_effect *e)
+static void write_file(uint8_t *file, size_t room, uint32_t *size, const struct muster_effect *e)
 {
-    size_t end = e->disk.offset + e->data.size;
-    assert(end <= sizeof n->local_ledger);
-    memcpy(n->local_ledger + e->disk.offset, e->data.at, e->data.size);
-    n->local_ledger_size = end > n->local_ledger_size ? (uint32_t)end : n->local_ledger_size;
+    const size_t end = e->disk.offset + e->data.size;
+    assert(end <= room);
+    memcpy(file + e->disk.offset, e->data.at, e->data.size);
+    *size = end > *size ? (uint32_t)end : *size;
 }
 
 static void await(struct scripted_node *n, const struct muster_effect *e, char *text)
@@ -349,9 +363,13 @@ static void await(struct scripted_node *n, const struct muster_effect *e, char *
         p->answer = n->local_ledger_read;
     if (kind == MUSTER_TAG_ORDERS && e->kind == MUSTER_OUT_DISK)
         p->answer = n->orders_read;
-    if (e->kind == MUSTER_OUT_DISK && e->disk.operation == MUSTER_DISK_WRITE &&
-        e->disk.file == MUSTER_LOCAL_LEDGER_FILE)
-        write_local_ledger(n, e);
+    if (kind == MUSTER_TAG_ORDERS + 2 && e->kind == MUSTER_OUT_DISK)
+        p->answer = n->orders_sync;
+    const bool writes = e->kind == MUSTER_OUT_DISK && e->disk.operation == MUSTER_DISK_WRITE;
+    if (writes && e->disk.file == MUSTER_LOCAL_LEDGER_FILE)
+        write_file(n->local_ledger, sizeof n->local_ledger, &n->local_ledger_size, e);
+    if (writes && e->disk.file == MUSTER_ORDERS_FILE)
+        write_file(n->orders, sizeof n->orders, &n->orders_size, e);
     if (node_is_seal(e) ||
         (e->kind == MUSTER_OUT_REQUEST && e->request.endpoint == MUSTER_ENDPOINT_STORE))
         words_of(e, p, text);
@@ -362,17 +380,10 @@ static void await(struct scripted_node *n, const struct muster_effect *e, char *
     if (p->answer == NODE_HANG ||
         (!history && !node_is_seal(e) && kind == MUSTER_ASK_SUBSCRIBE && !p->answer))
         p->due = MUSTER_NEVER;
-    if (e->kind == MUSTER_OUT_DISK && e->disk.operation == MUSTER_DISK_WRITE && !history) {
-        uint8_t *disk = ledger ? n->ledger : n->disk;
-        uint32_t *size = ledger ? &n->ledger_size : &n->disk_size;
-        bool written = p->answer == NODE_NORMAL;
-        _Static_assert(sizeof n->disk == sizeof n->ledger, "what fits the one fits the other");
-        assert(e->disk.offset + e->data.size <= sizeof n->disk);
-        if (written)
-            memcpy(disk + e->disk.offset, e->data.at, e->data.size);
-        if (written && *size < e->disk.offset + e->data.size)
-            *size = (uint32_t)(e->disk.offset + e->data.size);
-    }
+    if (writes && !history && p->answer == NODE_NORMAL && ledger)
+        write_file(n->ledger, sizeof n->ledger, &n->ledger_size, e);
+    else if (writes && !history && p->answer == NODE_NORMAL)
+        write_file(n->disk, sizeof n->disk, &n->disk_size, e);
 }
 
 static void take_effects(struct scripted_node *n)
@@ -458,6 +469,8 @@ static void answer_disk(struct scripted_node *n, const struct node_pending *p)
     else if (p->effect.disk.operation == MUSTER_DISK_READ &&
              in.disk.file == MUSTER_LOCAL_LEDGER_FILE)
         in.data = (struct muster_bytes){n->local_ledger, n->local_ledger_size};
+    else if (p->effect.disk.operation == MUSTER_DISK_READ && in.disk.file == MUSTER_ORDERS_FILE)
+        in.data = (struct muster_bytes){n->orders, n->orders_size};
     node_input(n, &in);
 }
 

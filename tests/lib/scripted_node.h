@@ -13,6 +13,7 @@
 #include "core/node/local_ledger.h"
 #include "core/node/node.h"
 #include "core/notes.h"
+#include "core/orders/orders_file.h"
 
 #define NODE_START      (1000 * MUSTER_SECOND)
 #define NODE_ROUND_TRIP MUSTER_MILLISECOND
@@ -50,7 +51,9 @@ struct node_peer {
     uint64_t settled;        /* generation that it says is settled */
     uint64_t circuit, mode;
     uint64_t score, failed;
-    bool deaf; /* takes neither a pause nor a ledger over, though it votes */
+    bool deaf; /* takes neither orders nor a ledger over, though it votes */
+    bool has_orders;            /* as its record says */
+    char orders[NODE_TEXT_MAX]; /* its key, unless the test writes `phase` */
     struct muster_pause pause;
     struct muster_ledger_version ledger;
     char ledger_text[NODE_TEXT_MAX]; /* of its key; empty: none */
@@ -114,7 +117,9 @@ struct scripted_node {
     uint32_t disk_size, ledger_size;
     uint8_t local_ledger[2 * MUSTER_LOCAL_LEDGER_PLACE];
     uint32_t local_ledger_size;
-    enum node_answer local_ledger_read, orders_read;
+    uint8_t orders[2 * MUSTER_ORDERS_PLACE];
+    uint32_t orders_size;
+    enum node_answer local_ledger_read, orders_read, orders_sync;
     char phase[3][NODE_TEXT_MAX]; /* the keys of the first members */
     const char *boot; /* of START; null: the empty name */
     const char *health;

@@ -80,6 +80,11 @@ bool muster_check_durable_state(const struct muster_record *r, struct muster_vot
 bool muster_check_read_state(const struct muster_record *r, struct muster_voter_state *ret);
 bool muster_check_written_state(const struct muster_record *r, struct muster_voter_state *ret);
 
+/* Whether the process proves by a voter state that it belongs to its cluster, and whether the
+ * record shows that it has one. */
+bool muster_check_needs_vote(const struct muster_world *w, uint32_t process);
+bool muster_check_shows_vote(const struct muster_record *r);
+
 /* The health as a process reads it again and again: nearly always the same text as before. */
 struct muster_health_reading {
     uint8_t text[192];
@@ -182,7 +187,7 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(policy_state_kept) X(anomalies_forwarded) X(grants_have_outcomes) \
     X(policy_state_inherited) X(unknown_not_retried) X(situation_is_true) \
     X(delegation_once) X(delegation_in_time) X(delegation_fenced) X(delegation_truthful) \
-    X(delegation_within_lease) X(limits_at_target) X(action_within_lease)
+    X(delegation_within_lease) X(limits_at_target) X(action_within_lease) X(stranger_stays_out)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(voters_back_leader) \

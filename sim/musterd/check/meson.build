@@ -3,6 +3,7 @@
 sim_sources += files(
   'attempt_records.c',
   'check.c',
+  'command_log.c',
   'disturbances.c',
   'given_keys.c',
   'orders.c',

@@ -98,11 +98,6 @@ bool muster_check_keeps(const struct muster_world *w)
     return (needed & ~muster_world_scenario(w)->assumptions) == 0;
 }
 
-bool muster_check_dates_orders(const struct muster_world *w)
-{
-    return (muster_world_scenario(w)->assumptions & MUSTER_ASSUME_DRIFT) != 0;
-}
-
 /* As the history and notes can take it. */
 static bool is_type(struct muster_bytes text)
 {

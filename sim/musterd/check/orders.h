@@ -36,12 +36,8 @@ muster_dur muster_check_limit_window(enum muster_limit limit);
  * everything had just run. */
 bool muster_check_may_damage_ledger(const struct muster_record *r);
 
-/* ---- orders: phase and dry run ---- */
-
 /* Whether a process finds on its disk after a restart what it has said was there. */
 bool muster_check_keeps(const struct muster_world *w);
-/* Whether of two orders to leaders the later one has the higher epoch: no two lead at once. */
-bool muster_check_dates_orders(const struct muster_world *w);
 
 /* ---- reports of anomalies: the text of the verb ANOMALY ---- */
 

@@ -8,6 +8,7 @@ sim_sources += files(
   'ledger_stories.c',
   'machine_stories.c',
   'order_stories.c',
+  'outsider_stories.c',
   'policy_stories.c',
   'policy_workload.c',
   'restart_stories.c',

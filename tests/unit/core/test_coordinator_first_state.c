@@ -199,8 +199,8 @@ TEST_IN(unstarted, voter_init_without_a_majority_is_refused_a_vote_ttl_after_the
 TEST_IN(unstarted, other_commands_are_not_taken_for_a_voter_init)
 {
     start_and_join();
-    node_command(n, MUSTER_VERB_PAUSE, "floor=9");
-    assert_non_null(node_note(n, MUSTER_NOTE_PAUSE_REFUSED));
+    node_command(n, MUSTER_VERB_STEP_DOWN, "floor=9");
+    assert_non_null(node_note(n, MUSTER_NOTE_HANDOVER_REFUSED));
     assert_null(node_note(n, MUSTER_NOTE_VOTER_INIT_REFUSED));
 }
 

@@ -5,7 +5,8 @@
 
 #define VOTE_TTL 7 /* seconds */
 
-static const struct muster_authority blind = {.refusal = MUSTER_RESULT_SKIPPED_STORE_LOST};
+static const struct muster_authority blind = {.orders = &orders,
+                                              .refusal = MUSTER_RESULT_SKIPPED_STORE_LOST};
 
 static int bounded(void **state)
 {
@@ -172,7 +173,6 @@ TEST_IN(bounded, member_that_does_not_vote_has_its_zone_too)
     enhanced.zoned[enhanced.zoned_count++] = (struct muster_zoned){"n3", 1};
     start_unread(&one_voter);
     advance(T(0));
-    table->disk(e, &(struct muster_input){.kind = MUSTER_IN_DISK, .tag = out.at[0].tag}, &out);
     cycle(T(0), FINE, 1);
     assert_int_equal(started(), SAFE);
     assert_false(may_act(T(1), &leader));

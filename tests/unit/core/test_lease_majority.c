@@ -225,89 +225,18 @@ TEST_AFTER(changing, the_disk_of_a_voter_that_has_left_stores_no_ledger)
 
 /* ---- pauses ---- */
 
-static struct muster_pause ask_for_pause(bool on)
-{
-    assert_true(muster_lease_pause(&l, on, "why", effects()));
-    return l.pause;
-}
-
-static bool poll_acknowledges_pause(void)
-{
-    poll_at(now);
-    return notes(MUSTER_NOTE_PAUSE_DURABLE) == 1;
-}
-
-TEST_AFTER(under_voters, a_pause_is_acknowledged_and_published_only_when_the_own_disk_has_it)
+TEST_AFTER(under_voters, the_own_pause_is_published_only_when_the_own_disk_has_it)
 {
     store_epoch = 6;
     lead();
-    member[N2].pause = ask_for_pause(true);
-    assert_note(MUSTER_NOTE_PAUSE_ASKED, true, 7, 1);
+    muster_lease_pause(&l, (struct muster_pause){8, 1});
+    muster_lease_pause(&l, (struct muster_pause){7, 3});
+    muster_lease_pause(&l, (struct muster_pause){7, 2});
     tick_at(now);
-    assert_false(poll_acknowledges_pause());
     assert_int_equal(published().pause.epoch, 0);
     disk_takes();
     assert_int_equal(published().pause.epoch, 7);
-    assert_true(poll_acknowledges_pause());
-}
-
-/* The own disk and that of one other voter have the order. */
-static void store_pause_with(uint32_t other, bool on)
-{
-    member[other].pause = ask_for_pause(on);
-    tick_at(now);
-    disk_takes();
-}
-
-TEST_AFTER(leading_by_voters,
-           a_pause_on_the_disk_of_a_voter_that_does_not_back_the_leader_is_not_stored)
-{
-    store_pause_with(N3, true);
-    assert_false(poll_acknowledges_pause());
-    backs_us(N3, 0);
-    assert_true(poll_acknowledges_pause());
-}
-
-TEST_AFTER(changing, a_pause_needs_the_voters_before_until_the_change_is_settled)
-{
-    lead();
-    backs_us(N4, 0);
-    store_pause_with(N4, true);
-    assert_false(poll_acknowledges_pause());
-    muster_lease_settle(&l, effects());
-    assert_true(poll_acknowledges_pause());
-}
-
-TEST_AFTER(leading_by_voters, after_a_stall_a_pause_is_acknowledged_with_the_next_echo)
-{
-    store_pause_with(N2, true);
-    muster_lease_stalled(&l, ++now);
-    assert_false(poll_acknowledges_pause());
-    complete_script(MUSTER_LEASE_RENEW);
-    backs_us(N2, 1);
-    assert_true(poll_acknowledges_pause());
-}
-
-TEST_AFTER(leading_by_voters, under_a_second_lock_a_resume_is_acknowledged_but_no_pause)
-{
-    l.lock.until = now + TTL;
-    store_pause_with(N2, true);
-    assert_false(poll_acknowledges_pause());
-    store_pause_with(N2, false);
-    assert_true(poll_acknowledges_pause());
-}
-
-TEST_AFTER(leading_by_voters, a_leader_that_steps_down_refuses_the_open_order_once)
-{
-    store_pause_with(N3, true);
-    store_pause_with(N3, false);
-    step_down(MUSTER_LOST_FENCED, 0);
-    assert_int_equal(out.at[0].note, MUSTER_NOTE_LEADER_LOST);
-    assert_note(MUSTER_NOTE_PAUSE_REFUSED, false, MUSTER_REFUSAL_ENDED);
-    release();
-    lead();
-    step_down(MUSTER_LOST_FENCED, 0);
-    assert_int_equal(notes(MUSTER_NOTE_PAUSE_REFUSED), 0);
+    assert_int_equal(published().pause.count, 3);
 }
 
 TEST(a_pause_is_learnt_only_from_another_voter_that_is_there)
@@ -323,7 +252,7 @@ TEST(a_pause_is_learnt_only_from_another_voter_that_is_there)
         member[cases[i].by].known = 3;
         member[cases[i].by].pause = (struct muster_pause){3, 1};
         poll_at(now);
-        assert_int_equal(muster_lease_is_paused(&l), cases[i].is_learnt);
+        assert_int_equal(muster_pause_is_on(l.pause), cases[i].is_learnt);
     }
 }
 
@@ -343,12 +272,10 @@ TEST(nothing_behind_the_last_voter_is_read)
         mmap(NULL, 4 * page, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     assert_true(pages != MAP_FAILED);
     leading_by_voters(state);
-    store_pause_with(N2, true);
     struct muster_lease_view v = view();
     v.voter = copy_before_fence(pages, page, member, voters * sizeof member[0]);
     v.present = copy_before_fence(pages + 2 * page, page, is_there, voters * sizeof is_there[0]);
     muster_lease_polled(&l, now, &v, effects());
-    assert_int_equal(notes(MUSTER_NOTE_PAUSE_DURABLE), 1);
     assert_true(muster_lease_knows_newest_ledger(&l, &v, older));
     assert_int_equal(muster_lease_ledger_stored(&l, &v, older), 0);
 

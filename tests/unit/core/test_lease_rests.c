@@ -367,39 +367,3 @@ TEST_AFTER(set_up, member_that_is_in_neither_electorate_does_not_promise)
     assert_false(l.electorate.settled);
     assert_false(l.voter.writes);
 }
-
-TEST_AFTER(set_up, pause_under_redis_waits_for_the_electorate_before_as_well)
-{
-    static const char *const all[] = {"n1", "n2", "n3", "n4"};
-    static struct muster_place changing = {
-        .count = ALL, .voters = ALL, .names = all, .generation = 2, .joining = 8, .leaving = 4};
-    set_up(state);
-    memset(joint_voter, 0, sizeof joint_voter);
-    memset(joint_present, 0, sizeof joint_present);
-    config.authority = MUSTER_AUTHORITY_STORE;
-    muster_lease_init(&l, &config, &changing, (struct muster_incarnation){0, 1}, 9, now);
-    l.active = l.voter.fit = true;
-    joint_see();
-    now = l.candidate.campaign_at;
-    muster_lease_tick(&l, now, &out);
-    run_script(true);
-    assert_int_equal(l.state, MUSTER_LEASE_LEADING);
-    write_slot(MUSTER_STATUS_OK); /* the epoch */
-    out.count = out.used = 0;
-    assert_true(muster_lease_pause(&l, true, "", &out));
-    now += MUSTER_MILLISECOND;
-    muster_lease_tick(&l, now, &out);
-    write_slot(MUSTER_STATUS_OK);
-    joint_promise(1, 0);
-    joint_promise(3, 0); /* all of the new electorate hold it */
-    joint_voter[1].pause = joint_voter[3].pause = l.pause;
-    joint_see();
-    assert_false(l.electorate.settled);
-    assert_int_equal(notes(MUSTER_NOTE_PAUSE_DURABLE), 0);
-    joint_promise(2, 0); /* who leaves is there, and does not */
-    joint_see();
-    assert_int_equal(notes(MUSTER_NOTE_PAUSE_DURABLE), 0);
-    joint_voter[2].pause = l.pause;
-    joint_see();
-    assert_int_equal(notes(MUSTER_NOTE_PAUSE_DURABLE), 1);
-}

@@ -2,7 +2,7 @@
 /* Intents that wait for the ledger, the ledger's text, and who goes on with it (R16). */
 #include <string.h>
 
-#include "core/anomalies/standing_orders.h"
+#include "core/orders/orders_text.h"
 #include "core/notes.h"
 #include "core/recovery/intents.h"
 #include "tests/lib/unit_test.h"

@@ -157,7 +157,7 @@ TEST_IN(alone, nothing_is_taken_from_the_state_of_another_cluster)
     s.pause = (struct muster_pause){5, 1};
     put_state(s);
     start(0);
-    assert_says("promise=0 known=0 fit=no store=none recovery=on");
+    assert_says("promise=0 known=0 fit=no store=none");
 }
 
 /* ---- the ledger ---- */

@@ -26,12 +26,6 @@ static muster_time lease_end(void)
     return now + config.lease_ttl - config.margin;
 }
 
-static void leave(void)
-{
-    kind->leave(coordinator, now, &out);
-    advance();
-}
-
 /* ---- the lease ---- */
 
 TEST_IN(leading, lease_ends_a_margin_before_its_ttl)
@@ -154,47 +148,6 @@ TEST_IN(leading, handover_is_refused_and_nothing_else_happens)
     assert_notes({MUSTER_NOTE_HANDOVER_REFUSED, {MUSTER_REFUSAL_ALONE}});
 }
 
-TEST_IN(leading, order_is_noted_when_it_is_given_and_when_one_write_has_stored_it)
-{
-    command(MUSTER_VERB_PAUSE, "");
-    assert_notes({MUSTER_NOTE_PAUSE_ASKED, {true, EPOCH, 1}},
-                 {MUSTER_NOTE_PAUSE_DURABLE, {true, EPOCH, 1}});
-    command(MUSTER_VERB_RESUME, "");
-    assert_notes({MUSTER_NOTE_PAUSE_ASKED, {false, EPOCH, 2}},
-                 {MUSTER_NOTE_PAUSE_DURABLE, {false, EPOCH, 2}});
-    assert_int_equal(voter_file.writes, 2);
-}
-
-TEST_IN(leading, pause_between_two_leaderships_is_refused_and_has_no_effect)
-{
-    voter_file.hangs = true;
-    hear(20);
-    forget_notes();
-    command(MUSTER_VERB_PAUSE, "");
-    assert_notes({MUSTER_NOTE_PAUSE_REFUSED, {true, MUSTER_REFUSAL_NOT_LEADER}});
-    assert_false(standing().paused);
-}
-
-TEST_IN(leading, stored_pause_is_not_refused_when_the_leadership_ends)
-{
-    command(MUSTER_VERB_PAUSE, "");
-    forget_notes();
-    leave();
-    assert_notes({MUSTER_NOTE_LEADER_LOST, {EPOCH, attempt, MUSTER_LOST_SHUTDOWN}});
-}
-
-TEST_IN(leading, pause_that_was_refused_is_not_acknowledged_when_its_write_ends)
-{
-    voter_file.hangs = true;
-    command(MUSTER_VERB_PAUSE, "");
-    forget_notes();
-    leave();
-    assert_notes({MUSTER_NOTE_PAUSE_REFUSED, {true, MUSTER_REFUSAL_ENDED}},
-                 {MUSTER_NOTE_LEADER_LOST, {EPOCH, attempt, MUSTER_LOST_SHUTDOWN}});
-    release(&voter_file);
-    assert_no_notes();
-}
-
 /* ---- the shutdown ---- */
 
 TEST_IN(leading, draining_leader_stays_active_and_decides_on)
@@ -212,20 +165,6 @@ TEST_IN(leading, draining_process_does_not_repeat_the_write_of_an_epoch)
     kind->drain(coordinator);
     advance_by(config.renew_every);
     assert_int_equal(voter_file.writes, 1);
-}
-
-TEST_IN(leading, order_that_waits_for_the_disk_is_not_written_after_leaving)
-{
-    kind->drain(coordinator);
-    voter_file.hangs = true;
-    command(MUSTER_VERB_PAUSE, "");
-    command(MUSTER_VERB_RESUME, "");
-    leave();
-    assert_false(standing().left);
-    release(&voter_file);
-    assert_true(standing().left);
-    assert_int_equal(voter_file.writes, 1);
-    assert_int_equal(kind->deadline(coordinator), MUSTER_NEVER);
 }
 
 /* ---- a reload ---- */

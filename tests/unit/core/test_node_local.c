@@ -284,7 +284,7 @@ TEST_IN(alone, pause_is_kept_over_a_restart)
     node_wait(n, MUSTER_SECOND);
     node_command(n, MUSTER_VERB_PAUSE, "");
     assert_int_equal(pauses(), 0);
-    node_wait(n, 3 * NODE_ROUND_TRIP);
+    node_wait(n, 20 * NODE_ROUND_TRIP);
     assert_int_equal(pauses(), 1);
     assert_true(node_says(n, "lease=leading epoch=1"));
     node_start(n, false);
@@ -296,7 +296,7 @@ TEST_IN(alone, pause_is_kept_over_a_restart)
     node_command(n, MUSTER_VERB_RESUME, "");
     node_command(n, MUSTER_VERB_TRIGGER, "safe_mode"); /* not durable yet */
     assert_null(node_effect(n, MUSTER_OUT_ACTION));
-    node_wait(n, 3 * NODE_ROUND_TRIP);
+    node_wait(n, 20 * NODE_ROUND_TRIP);
     node_command(n, MUSTER_VERB_TRIGGER, "safe_mode");
     assert_non_null(node_effect(n, MUSTER_OUT_ACTION));
 }
@@ -305,13 +305,13 @@ TEST_IN(alone, pause_that_the_disk_refuses_holds_and_is_tried_again)
 {
     node_start(n, false);
     node_wait(n, MUSTER_SECOND);
-    n->answer[3] = NODE_LOSE; /* the sync */
+    n->orders_sync = NODE_LOSE;
     node_command(n, MUSTER_VERB_PAUSE, "");
     node_wait(n, 2 * n->config.renew_every);
     assert_int_equal(pauses(), 0);
     node_command(n, MUSTER_VERB_TRIGGER, "safe_mode");
     assert_null(node_effect(n, MUSTER_OUT_ACTION));
-    n->answer[3] = NODE_NORMAL;
+    n->orders_sync = NODE_NORMAL;
     node_wait(n, n->config.renew_every);
     assert_int_equal(pauses(), 1);
 }
@@ -334,9 +334,10 @@ TEST_IN(alone, pause_that_is_under_way_when_leadership_ends_is_not_acknowledged)
 {
     node_start(n, false);
     node_wait(n, MUSTER_SECOND);
-    n->answer[3] = NODE_LOSE;
+    n->orders_sync = NODE_LOSE;
     node_command(n, MUSTER_VERB_PAUSE, "");
     node_command(n, MUSTER_VERB_SHUTDOWN, "");
+    node_wait(n, n->config.renew_deadline);
     assert_int_equal(node_note(n, MUSTER_NOTE_PAUSE_REFUSED)->effect.arg[1], MUSTER_REFUSAL_ENDED);
     node_wait(n, MUSTER_SECOND);
     assert_int_equal(pauses(), 0);

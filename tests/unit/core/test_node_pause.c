@@ -31,7 +31,7 @@ TEST_IN(alone, pause_holds_at_once_and_is_acknowledged_when_a_majority_has_it_on
     assert_non_null(
         strstr(node_note(n, MUSTER_NOTE_ACTION_SKIPPED)->text, "the operator's resume"));
     n->peer[1].deaf = false; /* one other voter is a majority */
-    node_wait(n, S(3));
+    node_wait(n, S(5));
     const struct node_entry *e = node_note(n, MUSTER_NOTE_PAUSE_DURABLE);
     assert_non_null(e);
     assert_int_equal(e->effect.arg[0], 1);
@@ -184,22 +184,28 @@ TEST_IN(settled, pause_does_not_count_as_a_promise)
     assert_true(r.echo > 0); /* what was echoed of the pair stays echoed */
 }
 
-TEST_IN(settled, pause_that_the_disk_refuses_holds_and_is_tried_once_in_renew_every)
+TEST_IN(settled, pause_that_the_leaders_disk_refuses_holds_and_is_confirmed_later)
 {
-    n->answer[MUSTER_ASK_VOTER_SYNC] = NODE_LOSE;
-    uint64_t before = voter_state_version(n->disk, n->disk_size);
+    n->orders_sync = NODE_LOSE;
     node_command(n, MUSTER_VERB_PAUSE, "");
     node_wait(n, 2 * n->config.renew_every);
-    assert_true(voter_state_version(n->disk, n->disk_size) > before);
-    assert_true(voter_state_version(n->disk, n->disk_size) <=
-                before + 6); /* every other number, three tries */
     assert_null(node_note(n, MUSTER_NOTE_PAUSE_DURABLE));
-    assert_null(node_note(n, MUSTER_NOTE_PROMISE_FAILED));
-    assert_true(node_says(n, "lease=leading epoch=1"));
     assert_false(starts());
-    n->answer[MUSTER_ASK_VOTER_SYNC] = NODE_NORMAL;
+    n->orders_sync = NODE_NORMAL;
     node_wait(n, 2 * n->config.renew_every);
     assert_non_null(node_note(n, MUSTER_NOTE_PAUSE_DURABLE));
+}
+
+TEST_IN(settled, lost_orders_count_as_a_pause_until_an_operator_resumes)
+{
+    memset(n->orders, 'x', n->orders_size = sizeof n->orders);
+    n->peer[1].deaf = true;
+    node_start(n, false);
+    node_wait(n, S(60));
+    assert_false(starts());
+    node_command(n, MUSTER_VERB_RESUME, "");
+    node_wait(n, S(5));
+    assert_true(starts());
 }
 
 TEST_IN(fresh, pause_under_redis_needs_every_voter)

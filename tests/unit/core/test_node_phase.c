@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A member exchanges its phase with the others, whose keys the test writes (R16). */
+/* A member exchanges its orders with the others, whose keys the test writes (R16). */
 #include "core/base/name_list.h"
 #include "core/node/delegation_message.h"
 #include "core/node/node_report.h"
@@ -74,29 +74,86 @@ TEST_IN(set_up, keys_without_an_order_of_this_cluster_change_nothing)
     }
 }
 
-TEST_IN(set_up, order_that_an_empty_store_has_taken_outlasts_the_versions_that_return)
+TEST_IN(set_up, unconfirmed_order_outlasts_the_versions_that_return)
 {
+    n->peer[1].deaf = n->peer[2].deaf = true;
     start_with(CONFIG);
     node_command(n, MUSTER_VERB_PHASE, "SAFE_MODE");
-    assert_true(report()->recovery.phase_is_unsent);
     wait_a_heartbeat();
-    assert_false(report()->recovery.phase_is_unsent);
+    assert_null(node_note(n, MUSTER_NOTE_ORDERS_HELD));
     set_key(1, "P 0 phase 1 PAYLOAD_OPS" V5);
     wait_a_heartbeat();
     assert_true(node_says(n, "phase=SAFE_MODE besides=PAYLOAD_OPS"));
 }
 
-TEST_IN(set_up, order_whose_reply_was_lost_is_replaced_by_a_later_one)
+static int with_voting_peers(void **state)
 {
-    set_key(1, "P 0 phase 1 NOMINAL_OPS 0");
+    set_up(state);
+    n->peer[1].votes = n->peer[2].votes = true;
+    return 0;
+}
+
+TEST_IN(with_voting_peers, confirmed_order_is_replaced_by_a_later_one)
+{
     start_with(CONFIG);
-    n->answer[MUSTER_TAG_PHASE + 1] = NODE_LOSE_REPLY;
     node_command(n, MUSTER_VERB_PHASE, "SAFE_MODE");
-    node_wait(n, n->config.request_timeout + 2 * NODE_ROUND_TRIP);
-    assert_non_null(strstr(n->phase[0], "SAFE_MODE" V0));
+    wait_a_heartbeat();
+    assert_int_equal(node_notes(n, MUSTER_NOTE_ORDERS_HELD), 1);
     set_key(1, "P 0 phase 1 LAUNCH" V5);
     wait_a_heartbeat();
     assert_true(node_says(n, "phase=LAUNCH dry_run=off"));
+}
+
+TEST_IN(set_up, equal_keys_of_the_past_confirm_nothing)
+{
+    start_with(CONFIG);
+    node_command(n, MUSTER_VERB_PHASE, "SAFE_MODE");
+    set_key(1, "P 0 phase 1 SAFE_MODE" V0 " dry_run 0 0 pause 0 0 storm 0 0 1 0 17");
+    set_key(2, "P 0 phase 1 SAFE_MODE" V0 " dry_run 0 0 pause 0 0 storm 0 0 x");
+    wait_a_heartbeat();
+    assert_non_null(strstr(n->phase[0], "SAFE_MODE" V0));
+    assert_null(node_note(n, MUSTER_NOTE_ORDERS_HELD));
+}
+
+TEST_IN(set_up, voter_answers_a_question_once_it_has_read_the_orders_beside_it)
+{
+    start_with(CONFIG);
+    set_key(1, "P 0 phase 0 0 dry_run 1 on" V0 " pause 0 0 storm 0 0 1 4711");
+    wait_a_heartbeat();
+    assert_non_null(strstr(n->phase[0], " dry_run 1 on" V0 " pause 0 0 storm 0 0 1 0 4711"));
+    assert_non_null(node_request(n, "PUBLISH {muster:muster}:state P"));
+}
+
+TEST_IN(with_voting_peers, leader_acts_only_when_a_voter_with_orders_has_answered)
+{
+    n->peer[1].has_orders = n->peer[2].has_orders = n->peer[1].deaf = n->peer[2].deaf = true;
+    start_with("hold_history: false\n");
+    assert_true(node_says(n, "lease=leading"));
+    assert_int_equal(report()->recovery.actions[MUSTER_ACTION_SAFE_MODE].why_not.result,
+                     MUSTER_RESULT_SKIPPED_NOT_LEADER);
+    n->peer[2].deaf = false;
+    wait_a_heartbeat();
+    assert_int_equal(report()->recovery.actions[MUSTER_ACTION_SAFE_MODE].why_not.result,
+                     MUSTER_RESULT_SUCCESS);
+}
+
+TEST_IN(with_voting_peers, basic_cluster_without_orders_uses_no_keys)
+{
+    start_with("poll_interval: 30s\n");
+    assert_true(node_says(n, "lease=leading"));
+    assert_int_equal(node_requests(n, READ), 0);
+}
+
+TEST_IN(with_voting_peers, lost_orders_are_a_dry_run_until_both_other_voters_have_answered)
+{
+    memset(n->orders, 'x', n->orders_size = sizeof n->orders);
+    n->peer[2].deaf = true;
+    start_with(CONFIG);
+    assert_int_equal(node_notes(n, MUSTER_NOTE_ORDERS_LOST), 1);
+    assert_true(node_says(n, "dry_run=on"));
+    n->peer[2].deaf = false;
+    wait_a_heartbeat();
+    assert_true(node_says(n, "dry_run=off"));
 }
 
 TEST_IN(set_up, member_without_a_store_waits_one_heartbeat_for_the_phase)
@@ -108,7 +165,8 @@ TEST_IN(set_up, member_without_a_store_waits_one_heartbeat_for_the_phase)
     assert_int_equal(report()->recovery.actions[0].why_not.result, MUSTER_RESULT_SKIPPED_PAUSED);
     node_wait(n, 5 * NODE_ROUND_TRIP);
     assert_int_equal(report()->recovery.actions[0].why_not.result, MUSTER_RESULT_SUCCESS);
-    assert_true(node_requests(n, READ) <= 2);
+    assert_true(node_requests(n, READ) <= 4);
+    assert_int_equal(n->spins--, 1); /* the first sample is due as soon as the wait is over */
 }
 
 TEST_IN(set_up, on_change_is_told_no_phase_until_the_clusters_is_known)

@@ -121,13 +121,3 @@ TEST_IN(with_played_parts, a_storm_is_reported)
     node_wait(n, n->config.vote_ttl + S(10));
     assert_int_equal(recovery()->storm, MUSTER_STORM_ON);
 }
-
-TEST_IN(with_played_parts, only_a_leader_with_a_ledger_hands_its_orders_on)
-{
-    start_with(ENHANCED);
-    assert_false(recovery()->hands_orders_on);
-    become(as_leader());
-    assert_true(recovery()->hands_orders_on);
-    start_with(ENHANCED "hold_history: false");
-    assert_false(recovery()->hands_orders_on);
-}

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What properties say of operators' words: each part fires, and is silent next to that. */
+#include "core/orders/orders_file.h"
 #include "tests/lib/check_world.h"
 
 #include "sim/musterd/check/orders.h"
@@ -157,13 +158,14 @@ TEST(leaders_take_an_operators_word)
 /* The disk of a voter acknowledges the newest word on the pause that it knows of. */
 static void disk_has(muster_time t, uint16_t p, uint64_t epoch, uint64_t count)
 {
-    uint8_t bytes[VOTER_STATE_FILE_SIZE] = {0};
-    const struct muster_voter_state slot = {.epoch = epoch,
-                                            .known = epoch,
-                                            .pause = {epoch, count}};
-    put_voter_state(bytes, 2, &slot);
-    show_data(t, p, MUSTER_EVENT_DURABLE, MUSTER_VOTER_STATE_FILE, sizeof bytes,
-              (struct muster_bytes){bytes, sizeof bytes});
+    uint8_t place[MUSTER_ORDERS_PLACE];
+    char text[128];
+    snprintf(text, sizeof text, "orders phase 0 0 dry_run 0 0 pause 1 %d.%d 1", (int)epoch,
+             (int)count);
+    const size_t size = muster_durable_encode(1, muster_text_bytes(text), place);
+    show_data(t, p, EFFECT(DISK), MUSTER_DISK_WRITE, MUSTER_ORDERS_FILE,
+              (struct muster_bytes){place, size});
+    SEE(t, p, INPUT(DISK), MUSTER_DISK_SYNC, MUSTER_ORDERS_FILE);
 }
 
 TEST(pause_is_acknowledged_by_the_disks)

@@ -1,73 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Properties of what operators have said, and of who reads what when: each holds on the edge and
  * fires beyond it. */
+#include "core/orders/orders_file.h"
 #include "core/lease/voter_state.h"
 #include "core/records/records.h"
 #include "core/records/work_mark.h"
 #include "tests/lib/check_enhanced.h"
-
-/* n1 leads with epoch 3, is told of a dry run and goes; n2 leads with epoch 4, goes on with it and
- * is told that it is over; n1 leads again, with epoch 5. */
-static void lead_in_turn(bool n1_leads, bool held)
-{
-    open_enhanced(&muster_check_dry_run_ends);
-    world.config.hold_history = true;
-    ELECTED(S(1), 0, 3, 0xa, S(100));
-    if (n1_leads) /* it has acted as one */
-        SEE(S(2), 0, NOTE(ACTION_PREPARED), 1, 3, SAFE_MODE);
-    told(MUSTER_VERB_DRY_RUN, "on");
-    SEE(S(3), 0, NOTE(ORDERS_HELD), 1, 0, 3);
-    SEE(S(4), 0, NOTE(LEADER_LOST), 3, 0xa);
-    ELECTED(S(5), 1, 4, 0xb, S(100));
-    SEE(S(5), 1, NOTE(LEDGER_INHERITED), 3, 1);
-    SEE(S(6), 1, NOTE(ORDERS_HELD), 1, 0, 4);
-    show((struct muster_record){.time = S(7),
-                                .process = 1,
-                                .kind = INPUT(COMMAND),
-                                .arg = {MUSTER_VERB_DRY_RUN},
-                                .data = muster_text_bytes("off")});
-    if (held)
-        SEE(S(8), 1, NOTE(ORDERS_HELD), 0, 0, 4);
-    SEE(S(9), 1, NOTE(LEADER_LOST), 4, 0xb);
-    ELECTED(S(10), 0, 5, 0xc, S(100));
-    SEE(S(10), 0, NOTE(LEDGER_INHERITED), 4, 2);
-}
-
-/* n1 has a dry run on its disk that no epoch dates, hears that it is over, and crashes before that
- * is on its disk, too. */
-static void lose_the_end(void)
-{
-    SEE(S(11), 0, NOTE(LEADER_LOST), 5, 0xc);
-    told(MUSTER_VERB_DRY_RUN, "on");
-    SEE(S(11), 0, NOTE(ORDERS_KEPT), 1);
-    told(MUSTER_VERB_DRY_RUN, "off");
-    SEE(S(11), 0, MUSTER_EVENT_CRASH, 0);
-    ELECTED(S(12), 0, 6, 0xd, S(100));
-    SEE(S(12), 0, NOTE(LEDGER_INHERITED), 4, 2);
-}
-
-TEST(later_word_ends_a_dry_run)
-{
-    for (uint32_t acted = 0; acted < 2; acted++) { /* else it leads so only afterwards */
-        lead_in_turn(acted, true);
-        STARTED(S(11), 0, 7, SAFE_MODE, 0);
-        holds();
-        SEE(S(12), 0, NOTE(ACTION_SKIPPED), MUSTER_RESULT_SKIPPED_DRY_RUN, SAFE_MODE);
-        fires("n1 leads with epoch 5 and is in dry run, which the leader of epoch 4 was told "
-              "is over; it was last begun under epoch 3");
-    }
-    for (uint32_t lack = 1; lack < 5; lack++) {
-        lead_in_turn(true, lack != 1);
-        if (lack == 2)
-            told(MUSTER_VERB_DRY_RUN, "on");
-        if (lack == 3)
-            SEE(S(11), 0, NOTE(ORDERS_LOST), 1);
-        if (lack == 4)
-            lose_the_end();
-        SEE(S(12), 0, NOTE(ACTION_SKIPPED), MUSTER_RESULT_SKIPPED_DRY_RUN, SAFE_MODE);
-        says_nothing();
-    }
-}
 
 /* The next version of what it was told goes where it belongs. */
 static void write_orders(uint64_t version, const char *words, bool synced)

@@ -1,190 +1,142 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Property: a dry run that a leader was told is over is over for the next leaders. */
+/* Property: a member is in dry run only while there is a reason for it. */
 #include "core/base/text.h"
-#include "sim/musterd/check/orders.h"
-
-/* An order to a leader carries its epoch, so of two such orders everybody knows the later one. An
- * order to a member that does not lead is undated, and may count for good. */
-struct cluster {
-    uint64_t on;       /* the highest epoch under which a dry run was begun */
-    uint64_t off;      /* the highest under which one was ended, and a majority has that on disk */
-    uint64_t off_told; /* the same, before a majority had it */
-    uint64_t newest;   /* the epoch of the last leader that began with a ledger */
-    bool undated;      /* that leader goes by an undated dry run */
-};
+#include "sim/musterd/check/command_log.h"
 
 struct process {
-    uint64_t inherited; /* the epoch with which it goes on with a former leader's ledger */
-    uint64_t acts;      /* the epoch with which it surely leads: it has acted as a leader does */
-    bool undated;       /* it was told of an undated dry run, or has taken one over */
-    bool on_disk;       /* its disk may say so, after a crash that takes a later order with it */
-    uint64_t told;      /* record of the last order */
-    bool told_on;
-    struct cluster cluster;
+    struct muster_member_commands commands;
+    bool says_on;      /* in this life */
+    bool lacks_phase;  /* it reports a phase that its config does not have */
+    bool is_open;      /* it got `on`, which is not confirmed and may yet take effect */
+    bool may_be_blind; /* its disk has failed, so it may not know what was commanded */
+    uint64_t input;    /* the record of its last command */
+    /* Of its cluster. */
+    bool is_commanded; /* no end was confirmed that was given after the last `on` had settled */
+    muster_time settled;
+    struct muster_command phase; /* the last one that was commanded */
 };
 
-static struct cluster *cluster_of(const struct muster_world *w, const struct muster_record *r)
+static struct process *cluster_of(const struct muster_world *w, const struct muster_record *r)
 {
-    struct process *p = muster_state_of(w, muster_check_cluster(w, r->process));
-    return &p->cluster;
+    return muster_state_of(w, muster_check_cluster(w, r->process));
 }
 
-static void begin_undated(struct process *p)
+static bool lacks(const struct muster_config *c, struct muster_bytes phase)
 {
-    p->undated = p->on_disk = true; /* one of its two places may be written at once */
+    return phase.size > 0 && muster_phase_find(&c->enhanced->phases, phase) == MUSTER_NAME_NONE;
 }
 
-static void begin(struct cluster *x, uint64_t epoch)
-{
-    x->on = epoch > x->on ? epoch : x->on;
-}
-
-/* ---- orders ---- */
+/* ---- reasons ---- */
 
 HANDLER(on_command, struct process, p)
 {
-    struct cluster *x = cluster_of(w, r);
-    uint64_t epoch = muster_world_observed(w, r->process)->epoch;
-    bool elected = muster_leads(w, r->process), leads = elected && p->acts == epoch;
-    if (r->in_command.verb != MUSTER_VERB_DRY_RUN)
+    struct process *x = cluster_of(w, r);
+    const bool on = muster_text_equal(r->data, "on");
+    p->input = r->number;
+    if (r->in_command.verb != MUSTER_VERB_DRY_RUN || (!on && !muster_text_equal(r->data, "off")))
         return;
-    p->told = r->number;
-    p->told_on = muster_text_equal(r->data, "on");
-    p->undated = false;
-    if (p->told_on && !leads)
-        begin_undated(p);
-    if (elected)
-        x->undated = p->undated;
-    else if (epoch != 0 && epoch >= x->newest) /* the last leader may still write the ledger */
-        x->undated |= p->undated;
-    if (p->told_on && elected) /* perhaps it has dated it before anybody can know */
-        begin(x, epoch);
-    else if (!p->told_on && leads)
-        x->off_told = epoch;
+    muster_command_given(&x->commands.cluster, &p->commands, r, r->data);
+    p->is_open |= on;
+    x->is_commanded |= on;
 }
 
-/* It was told as it woke up, and finds that it does not lead any more: the order has no date. */
-static void undate(struct process *p, struct cluster *x, const struct muster_record *r)
+HANDLER(on_confirmed, struct process, p)
 {
-    if (r->cause == 0 || r->cause != p->told)
+    struct process *x = cluster_of(w, r);
+    const struct muster_command *own = &p->commands.own;
+    if (r->orders_held.verb != MUSTER_VERB_DRY_RUN)
         return;
-    if (p->told_on) {
-        begin_undated(p);
-        x->undated = true;
-    } else {
-        x->off_told = 0;
+    if (strcmp(own->value, "off") != 0 || r->orders_held.dry_run) {
+        x->is_commanded = true;
+        x->settled = r->time;
+    } else if (own->at > x->settled && muster_check_shares_commands(w, r->process)) {
+        x->is_commanded = false;
     }
+    p->is_open = false;
 }
 
-HANDLER_DOES(on_lost_lead, void, own, undate(own, cluster_of(w, r), r))
-
-/* It acts again when it has heard of its voters. */
-HANDLER(on_stalled, struct process, p)
+HANDLER(on_phase, struct process, p)
 {
-    undate(p, cluster_of(w, r), r);
-    p->acts = 0;
+    const struct muster_bytes commanded = muster_commanded_phase(r, p->input);
+    struct muster_bytes text = r->data, name;
+    if (commanded.size > 0) {
+        struct muster_command *phase = &cluster_of(w, r)->phase;
+        struct muster_text t = muster_text_in(phase->value, sizeof phase->value);
+        muster_text_add_bytes(&t, commanded);
+        phase->at = r->time;
+    }
+    p->lacks_phase = false;
+    while ((name = muster_next_phase(&text)).size > 0)
+        p->lacks_phase |= lacks(config_of(w, r), name);
 }
 
-HANDLER_DOES(on_handover, struct process, p, p->acts = 0)
+HANDLER_DOES(on_said, struct process, p, p->says_on = r->dry_run.on)
+HANDLER_DOES(on_disk_fault, struct process, p, p->may_be_blind = true)
 
-/* ---- what disks keep ---- */
-
-HANDLER_DOES(on_kept, struct process, p, p->on_disk = p->undated)
-
-/* A member that has lost its orders begins a dry run. */
-HANDLER(on_orders_lost, void, own)
+HANDLER(on_restart, struct process, p)
 {
-    begin_undated(own);
-    cluster_of(w, r)->undated |= muster_world_observed(w, r->process)->claims;
+    muster_command_restarted(&p->commands, w);
+    p->says_on = p->lacks_phase = false;
 }
 
-HANDLER_DOES(on_crash, struct process, p, p->undated |= p->on_disk)
+HANDLER_DOES(on_kept, struct process, p, p->commands.is_kept = true)
 
-/* ---- leaders ---- */
+/* ---- the verdict ---- */
 
-/* A new leader goes by its own order and by the last one's. */
-HANDLER(on_inherited, struct process, p)
+/* Whether all members have been up for long enough to have learned everything from each other. */
+static bool all_have_heard(const struct muster_world *w, muster_time since)
 {
-    struct cluster *x = cluster_of(w, r);
-    const struct muster_observed *o = muster_world_observed(w, r->process);
-    p->inherited = o->claims ? o->epoch : 0;
-    if (p->inherited > x->newest)
-        x->newest = p->inherited;
-    if (x->undated)
-        begin_undated(p);
-    x->undated = p->undated;
-    if (p->undated)
-        begin(x, p->inherited);
+    for (uint32_t i = 0; i < muster_world_members(w); i++) {
+        const struct muster_observed *o = muster_world_observed(w, i);
+        const struct process *p = muster_state_of(w, i);
+        if (!muster_is_up(w, i) || !o->joined || o->refuses || o->drains || o->up_since > since ||
+            p->is_open || !muster_check_shares_commands(w, i))
+            return false;
+    }
+    return muster_world_calm_since(w) <= since;
 }
 
-/* A leader that goes by an undated dry run gives it its own epoch. */
-static void act(struct process *p, const struct muster_world *w, const struct muster_record *r,
-                uint64_t epoch)
+HANDLER(on_timer, const struct process, p)
 {
-    struct cluster *x = cluster_of(w, r);
-    const struct muster_observed *o = muster_world_observed(w, r->process);
-    p->acts = epoch;
-    if (!p->undated || !o->claims || o->epoch != epoch)
+    const struct process *x = cluster_of(w, r);
+    const struct muster_config *c = config_of(w, r), *slowest = muster_check_slowest_config(w);
+    const muster_time since = muster_time_since(
+        r->time, muster_check_time_to_hear(slowest) +
+                     muster_check_with_drift(slowest, slowest->renew_deadline));
+    const muster_time last = muster_time_max(x->phase.at, x->commands.cluster.last.at);
+    if (last == 0 || last > since || x->is_commanded || c->enhanced->dry_run || p->lacks_phase ||
+        lacks(c, muster_text_bytes(x->phase.value)) || !all_have_heard(w, since) ||
+        (p->may_be_blind && muster_world_place(w, r->process)->voters == 1))
         return;
-    begin(x, epoch);
-    p->undated = x->undated = false;
-}
-
-HANDLER_DOES(on_prepared, void, own, act(own, w, r, r->action_prepared.epoch))
-
-HANDLER(on_stored, void, own)
-{
-    struct cluster *x = cluster_of(w, r);
-    act(own, w, r, r->orders_held.epoch);
-    if (r->orders_held.dry_run == 0 && r->orders_held.epoch == x->off_told)
-        x->off = x->off_told;
-}
-
-HANDLER(on_action, const struct process, p)
-{
-    const struct cluster *x = cluster_of(w, r);
-    const struct muster_observed *o = muster_world_observed(w, r->process);
-    if (p->undated || x->undated || x->off == 0 || x->off <= x->on || !o->claims ||
-        p->inherited != o->epoch || o->epoch <= x->off || config_of(w, r)->enhanced->dry_run ||
-        !muster_check_hands_on(w, r->process))
-        return;
-    JUDGE(w, r,
-          r->kind != NOTE(ACTION_SKIPPED) ||
-              r->action_skipped.result != MUSTER_RESULT_SKIPPED_DRY_RUN,
-          "leads with epoch " U64 " and is in dry run, which the leader of epoch " U64
-          " was told is over; it was last begun under epoch " U64,
-          o->epoch, x->off, x->on);
+    JUDGE(w, r, !p->says_on,
+          "is in dry run, although no command asks for one and its config has the present phase");
 }
 
 static const struct muster_on on[] = {
     {INPUT(COMMAND), on_command},
-    {NOTE(ACTION_PREPARED), on_prepared},
-    {NOTE(ACTION_SKIPPED), on_action},
-    {NOTE(ACTION_STARTED), on_action},
-    {NOTE(ORDERS_HELD), on_stored},
+    {NOTE(ORDERS_HELD), on_confirmed},
     {NOTE(ORDERS_KEPT), on_kept},
-    {NOTE(ORDERS_LOST), on_orders_lost},
-    {NOTE(LEDGER_INHERITED), on_inherited},
-    {NOTE(STALLED), on_stalled},
-    {NOTE(HANDOVER), on_handover},
-    {NOTE(LEADER_LOST), on_lost_lead},
-    {EVENT(CRASH), on_crash},
+    {NOTE(PHASE), on_phase},
+    {NOTE(DRY_RUN), on_said},
+    {EVENT(DISK_FAULT), on_disk_fault},
+    {EVENT(RESTART), on_restart},
+    {INPUT(TIMER), on_timer},
     {0},
 };
 
 const struct muster_property muster_check_dry_run_ends = {
     .name = "dry_run_ends",
-    .rule = "a dry run ended at the leader stays ended for later leaders, whatever they were told "
-            "before",
+    .rule = "a member is in dry run only while a command, its config or a phase that it does not "
+            "know is a reason for it",
     .explain =
-        "A returning leader may have missed the command that ended a dry run. Commands to a "
-        "leader carry its epoch, so the later one wins (rule R16). Checked against a newer "
-        "leader's dry-run refusals, once a majority has stored the command (orders_held) and that "
-        "leader has inherited the ledger with it. Not checked if the config sets dry run, or if a "
-        "follower received a dry-run command, which cannot be ordered. A violation means that the "
-        "cluster recovers nothing while its operator believes it does.",
+        "A confirmed command ends a dry run on all members, whatever they were told before. A dry "
+        "run that a member began because it lacked a phase or could not read its disk ends with "
+        "that reason (rule R16). Checked at each timer, once all members are up, and the last "
+        "command and the last fault are five heartbeats and a renew_deadline old. A violation "
+        "means that the cluster recovers nothing while its operator believes it does.",
+    .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
-    .applies = muster_to_enhanced,
+    .applies = muster_check_shares_commands,
     .per_process = sizeof(struct process),
     .on = on,
 };

@@ -1,21 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a member that starts can read its orders (phase and dry run), if its disk is whole. */
+#include "core/orders/orders_file.h"
 #include "sim/musterd/check/orders.h"
 #include "sim/scenario.h"
 
 /* A process and its disk. */
 struct process {
-    const struct muster_config
-        *wrote[2];    /* by place on the disk: the config of who did; null: nobody */
     bool damaged;     /* or replaced */
     muster_time read; /* 1 + when it was read last, and the disk did answer */
 };
-
-HANDLER(on_write, struct process, p)
-{
-    if (r->out_disk.operation == MUSTER_DISK_WRITE && r->out_disk.file == MUSTER_ORDERS_FILE)
-        p->wrote[r->out_disk.offset != 0] = config_of(w, r);
-}
 
 HANDLER(on_read, struct process, p)
 {
@@ -31,10 +24,8 @@ HANDLER_DOES(on_disk_fault, struct process, p, p->damaged |= muster_check_damage
 
 HANDLER(on_lost, const struct process, p)
 {
-    const struct muster_config *c = config_of(w, r);
-    if (p->read != r->time + 1 || p->damaged || (p->wrote[0] && p->wrote[0] != c) ||
-        (p->wrote[1] && p->wrote[1] != c))
-        return; /* it came with the ledger; or the disk, or another config, is the reason */
+    if (p->read != r->time + 1 || p->damaged || r->data.size > 0)
+        return; /* the disk is the reason, or the phase in the text */
     muster_judged(w);
     VIOLATED(w, r,
              "says that what it was told of phase and dry run is lost, and its disk was neither "
@@ -42,8 +33,8 @@ HANDLER(on_lost, const struct process, p)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(DISK), on_write},           {INPUT(DISK), on_read},       {EVENT(CRASH), on_crash},
-    {EVENT(DISK_FAULT), on_disk_fault}, {NOTE(ORDERS_LOST), on_lost}, {0},
+    {INPUT(DISK), on_read},       {EVENT(CRASH), on_crash}, {EVENT(DISK_FAULT), on_disk_fault},
+    {NOTE(ORDERS_LOST), on_lost}, {0},
 };
 
 const struct muster_property muster_check_orders_found = {
@@ -51,11 +42,11 @@ const struct muster_property muster_check_orders_found = {
     .rule = "a member that starts can read its orders (phase and dry run), unless its disk is "
             "damaged",
     .explain =
-        "A member that cannot read its orders stays in dry run, recovering nothing, until an "
-        "operator ends it. A crash must not cause this (rule R16): two copies are written in "
-        "turn, so one survives a torn write. Checked against the disk's faults when a member "
-        "reports lost orders, unless they were written under another config. A violation means "
-        "that a torn write is treated as corruption or overwrites the only copy.",
+        "A member that cannot read its orders is in dry run until the other voters or an operator "
+        "have told it. A crash must not cause this (rule R16): two copies are written in turn, so "
+        "one survives a torn write. Checked against the disk's faults when a member reports lost "
+        "orders. A violation means that a torn write is treated as corruption or overwrites the "
+        "only copy.",
     .assumes = MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_enhanced,

@@ -2,6 +2,7 @@
 /* Property: orders (phase and dry run) that a member says it has kept stand twice on its disk. */
 #include "core/base/durable.h"
 #include "core/lease/voter_state.h"
+#include "core/orders/orders_file.h"
 #include "sim/musterd/check/orders.h"
 
 /* One of the two places: what was written there last, and what the disk has acknowledged, as its

@@ -10,6 +10,7 @@ sim_sources += files(
   'store_reached.c',
   'store_spared.c',
   'stranger_named.c',
+  'stranger_stays_out.c',
   'subscription_watched.c',
   'twin_refuses.c',
   'twins_part.c',

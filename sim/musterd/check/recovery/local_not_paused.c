@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a member that takes part does not refuse its own actions as if it was paused. */
 #include "core/lease/voter_state.h"
+#include "core/orders/orders_file.h"
 #include "sim/musterd/check/orders.h"
 
 /* Of its present life. */

@@ -1,23 +1,39 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an acknowledged pause stands on the disks of those who elect the next leader. */
 #include "core/lease/electorate.h"
-#include "core/lease/voter_state.h"
-#include "core/records/pause.h"
+#include "core/orders/orders_file.h"
+#include "core/orders/orders_text.h"
 #include "sim/musterd/check/check.h"
 
 struct voter {
-    struct muster_pause durable; /* the newest order on its disk */
+    struct muster_pause written, durable; /* the newest order for its disk, and on it */
 };
 
 struct state {
     uint64_t settled; /* the generation in which the electorate before counts no more */
 };
 
-HANDLER(on_durable, struct voter, v)
+HANDLER(on_write, struct voter, v)
 {
-    struct muster_voter_state state;
-    if (muster_check_durable_state(r, &state) && muster_pause_is_newer(state.pause, v->durable))
-        v->durable = state.pause;
+    struct muster_written_order order = {0};
+    struct muster_bytes text = {0};
+    if (r->out_disk.file != MUSTER_ORDERS_FILE || r->out_disk.operation != MUSTER_DISK_WRITE)
+        return;
+    (void)muster_durable_decode(r->data, &text);
+    (void)muster_text_token(&text);
+    for (uint32_t kind = 0; kind <= MUSTER_ORDER_PAUSE; kind++)
+        (void)muster_order_read(kind, &text, &order);
+    v->written = muster_newest_pause(order.values, v->durable);
+}
+
+HANDLER(on_disk, struct voter, v)
+{
+    if (r->in_disk.file != MUSTER_ORDERS_FILE)
+        return;
+    if (r->status != MUSTER_STATUS_OK && r->in_disk.operation == MUSTER_DISK_WRITE)
+        v->written = v->durable;
+    else if (r->status == MUSTER_STATUS_OK && r->in_disk.operation == MUSTER_DISK_SYNC)
+        v->durable = v->written;
 }
 
 HANDLER(on_settled, void, own)
@@ -57,7 +73,8 @@ HANDLER(on_acknowledged, void, own)
 }
 
 static const struct muster_on on[] = {
-    {EVENT(DURABLE), on_durable},
+    {EFFECT(DISK), on_write},
+    {INPUT(DISK), on_disk},
     {NOTE(ELECTORATE_SETTLED), on_settled},
     {NOTE(PAUSE_DURABLE), on_acknowledged},
     {0},
