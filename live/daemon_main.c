@@ -3,7 +3,7 @@
 #include "live/daemon_main.h"
 
 #include "core/version.h"
-#include "live/changed_defaults.h"
+#include "live/check_notes.h"
 #include "live/daemon.h"
 #include "live/inherited.h"
 #include "live/reload_report.h"
@@ -98,7 +98,7 @@ static int run(const struct arguments *a)
         code = a->check ? muster_daemon_check(&config, stdout)
                         : muster_daemon_run(&config, STDOUT_FILENO);
     if (a->check)
-        muster_changed_defaults_print(&config, stdout);
+        muster_check_notes_print(&config, stdout);
     muster_live_config_free(&config);
     muster_sources_free(&sources);
     free(d);

@@ -27,7 +27,7 @@ live_sources = files(
   'actions/action_seal.c',
   'actions/action_task.c',
   'cgroup.c',
-  'changed_defaults.c',
+  'check_notes.c',
   'clock.c',
   'config_check.c',
   'daemon.c',

@@ -427,7 +427,6 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     protect_inputs(l, muster_field_value(root, "recording"), c->recording);
     protect_inputs(l, muster_field_value(root, "log"), c->log_file);
     keep_keys(c, root);
-    c->states_max_age = muster_field_value(muster_field_value(root, "health"), "max_age") != NULL;
     c->actions.node = c->place.index < c->place.count ? c->names[c->place.index] : "";
     load_duty(l, root);
 }

@@ -63,7 +63,6 @@ struct muster_live_config {
     };
     struct muster_place place;
     bool bootstrap;
-    bool states_max_age; /* under `health` */
     struct muster_live_store_config store;
     struct muster_live_executor_config actions;
     struct muster_live_duty_config duty;

@@ -7,7 +7,7 @@
 const struct muster_layout muster_status_head_layout =
     MUSTER_LAYOUT(struct muster_status_head,
                   KEPT(struct muster_status_head, life, sequence, policy, policy_version,
-                       policy_settings, policy_labels, is_dated, sampled_at, acked, acked_at),
+                       policy_settings, policy_labels, sampled_at, acked, acked_at),
                   INDEX(struct muster_status_head, heartbeat_every, MUSTER_INTEGER_MAX));
 
 static const struct muster_layout muster_active_anomaly_layout =

@@ -23,7 +23,6 @@ struct muster_status_head {
     uint32_t policy_settings; /* a checksum */
     uint32_t policy_labels;   /* likewise; 0 without labels */
     /* These date the sample (status_exchange.h). Times are on the writer's lease clock. */
-    bool is_dated;          /* always true; the previous release reads it */
     muster_time sampled_at; /* when it asked its health source */
     uint64_t acked;         /* the sequence of its last acknowledged write; 0: none … */
     muster_time acked_at;   /* … and when the acknowledgement came */

@@ -28,11 +28,7 @@
  * ledger, can then give a period away again.
  *
  * Only the assignee ends a claim as unused with a number above 0. So a withdrawn record with a
- * number above 1 proves that its caller has left without being told to start.
- *
- * Release 0.9.0 knows no steps. Its leaders leave WORK_ASKS in the assignment, which the submitter
- * then ends as failed. Its submitters offer without WORK_ASKS and grant any assignment, so the
- * leader stores their period first. */
+ * number above 1 proves that its caller has left without being told to start. */
 #ifndef MUSTER_CORE_WORK_WORK_CLAIM_H
 #define MUSTER_CORE_WORK_WORK_CLAIM_H
 
@@ -40,7 +36,7 @@
 
 #define MUSTER_WORK_CLAIM "muster.claim" /* the action; no configured one has a dot */
 
-#define WORK_ASKS    MUSTER_RESULT_TIMED_OUT
+#define WORK_ASKS    MUSTER_RESULT_TIMED_OUT /* of an offer; leaders of 0.10.0 read it */
 #define WORK_PENDING MUSTER_RESULT_UNVERIFIED
 #define WORK_STORED  MUSTER_RESULT_UNKNOWN
 

@@ -84,13 +84,11 @@ static enum work_change lead_offer(struct muster_work *w, struct muster_work_tur
                                    const struct muster_work_record *r,
                                    struct muster_work_record *ret_next)
 {
-    const bool asks = r->result == WORK_ASKS;
     if (is_denied(t, r, ret_next))
         return WORK_PUT;
-    if (!work_has_caller(w, t, r) || (!asks && store_period(w, t, r) != WORK_PUT) ||
-        !work_assign(w, t, r, ret_next))
+    if (!work_has_caller(w, t, r) || !work_assign(w, t, r, ret_next))
         return WORK_KEEP;
-    ret_next->result = asks ? WORK_PENDING : WORK_STORED;
+    ret_next->result = WORK_PENDING;
     return WORK_PUT;
 }
 

@@ -156,12 +156,8 @@ static void take_config(struct native_run *run, const char *event, const json_t 
             muster_remark(run->world, false, NEVER_RAN, (int)strcspn(at, " "), at);
     } else if (strcmp(event, "health_action") == 0) {
         x->has_actions = x->has_health_action = true;
-        /* The text of 0.9.0, which lacks the fields, can no longer change. */
-        const bool is_old = !json_object_get(line, "runs_on");
-        x->repairs_subject = is_old ? strstr(text, " on the failed member") != NULL
-                                    : strcmp(text_of(line, "runs_on"), "subject") == 0;
-        x->has_probe =
-            is_old ? strstr(text, "probe") != NULL : strcmp(text_of(line, "source"), "probe") == 0;
+        x->repairs_subject = strcmp(text_of(line, "runs_on"), "subject") == 0;
+        x->has_probe = strcmp(text_of(line, "source"), "probe") == 0;
     }
 }
 

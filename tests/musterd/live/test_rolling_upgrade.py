@@ -27,7 +27,7 @@ if flock -n 9; then echo alone; else echo overlap; fi >> "$0.log"
 exec sleep "$1"
 """
 # The number of voters, and the `authority` line before and after the upgrade.
-UPGRADES = ((1, None, None), (2, None, 'store'), (2, None, 'voters'), (3, None, None),
+UPGRADES = ((1, None, None), (2, 'store', 'store'), (2, 'voters', 'voters'), (3, None, None),
             (3, 'store', 'store'))
 
 
@@ -117,10 +117,6 @@ def upgrade(cluster, tools, old_authority, authority):
         *old, new = daemon.recordings
         for recording in old:
             assert_replays_or_names_release(tools['muster'], recording, LAST_RELEASE)
-        if len(cluster.daemons) == 1:
-            scenario = subprocess.check_output(
-                [tools['muster'], 'new', '--recording', old[0], '-'], text=True)
-            check('authority: store' in scenario, f'{what}: the old recording keeps its authority')
         check(subprocess.call([tools['muster'], 'replay', new]) == 0,
               f'{what}: {os.path.basename(new)} replays')
     untried = ('promise_only_rises',) if len(cluster.daemons) == 1 else ()  # it promises once
@@ -137,53 +133,43 @@ def test_rolling_upgrade(folder, options, voters, old_authority, authority):
 
 def once(cluster, name, job):
     done = subprocess.run([TOOLS['musterctl'], '--api', os.path.join(cluster.folder, name), 'once',
-                           job, '100d', '--wait', '6', '--', 'echo', 'ran'],
+                           job, '100d', '--wait', '60', '--', 'echo', 'ran'],
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
     return done.returncode, done.stdout
 
 
+RAN, SKIPPED = (0, 'ran\n'), (0, '')
+
+
 def test_cron_jobs_beside_the_release(folder, options):
-    ran, skipped = (0, 'ran\n'), (0, '')
     tools = {**TOOLS, 'old': options.old_musterd}
     with old_cluster(folder, tools, 3, None) as cluster:
         for daemon in cluster.daemons.values():
-            append(daemon, 'work_items: 8\nwork_remembered: 101d\n')
+            append(daemon, 'work_items: 8\n')
             daemon.start()
         check(cluster.wait_for_leader(), 'the old daemons elect a leader')
-        check(cluster.restart('n1', tools['musterd']) and cluster.make_leader('n2'),
-              'an old member leads an upgraded one')
-        code, text = once(cluster, 'n1', 'first')
-        check(code == 75 and 'older release' in text, f'which starts no job: {code} {text}')
-        check(wait(lambda: once(cluster, 'n3', 'first') == ran), 'an old member does')
-        check(cluster.make_leader('n1'), 'the upgraded member leads')
-        check(once(cluster, 'n1', 'first') == skipped, 'Redis remembers the old period')
-        check(once(cluster, 'n2', 'second') == ran, 'an old member starts a job')
-        cluster.master.ask('FLUSHALL')
-        check([once(cluster, n, 'second') for n in cluster.daemons] == [skipped] * 3,
-              'which no member repeats after data loss')
-        mark = time.monotonic()
-        check(cluster.make_leader('n3')
-              and wait(lambda: cluster.said('ledger_inherited', 'n3', mark)),
-              'an old leader inherits the ledger with that period')
+        check(cluster.restart('n1', tools['musterd']), 'n1 is upgraded')
+        jobs = []
+        for leader in 'n2', 'n1', 'n3', 'n1':
+            check(cluster.make_leader(leader), f'{leader} leads')
+            for caller in 'n1', 'n2':
+                jobs.append(f'job{len(jobs)}')
+                check(once(cluster, caller, jobs[-1]) == RAN, f'and {caller} starts a job')
+            check({once(cluster, 'n3', job) for job in jobs} == {SKIPPED}, 'no job runs again')
 
 
-def test_cron_jobs_of_two_voters_that_state_store(folder, options):
-    ran, skipped = (0, 'ran\n'), (0, '')
+@pytest.mark.parametrize('voters, authority', [(1, None), (2, 'store'), (2, 'voters'), (3, None)])
+def test_cron_jobs_survive(folder, options, voters, authority):
     tools = {**TOOLS, 'old': options.old_musterd}
-    with old_cluster(folder, tools, 2, None) as cluster:
+    with old_cluster(folder, tools, voters, authority) as cluster:
         for daemon in cluster.daemons.values():
-            append(daemon, 'work_items: 8\nwork_remembered: 101d\n')
+            append(daemon, 'work_items: 8\n')
             daemon.start()
         leader = cluster.wait_for_leader()
-        check(wait(lambda: once(cluster, leader, 'first') == ran), 'the release starts a job')
+        check(once(cluster, leader, 'first') == RAN, 'the release starts a job')
         for name in sorted(cluster.daemons, key=lambda n: n == leader):
-            append(cluster.daemons[name], 'authority: store\n')
             check(cluster.restart(name, tools['musterd']), f'{name} joins with this version')
-        check(cluster.make_leader('n2'), 'an upgraded member leads')
-        check(once(cluster, 'n3', 'first') == skipped, 'Redis remembers the old period')
-        check(once(cluster, 'n3', 'second') == ran, 'jobs still start')
-        check(cluster.daemons['n3'].stop() == 0 and once(cluster, 'n2', 'third') == ran,
-              'also while the other voter is down')
+        check(once(cluster, 'n2', 'second') == RAN, 'jobs still start')
         cluster.master.ask('FLUSHALL')
-        check([once(cluster, 'n2', job) for job in ('second', 'third')] == [skipped] * 2,
-              'and the leader repeats none after data loss')
+        check([once(cluster, 'n2', job) for job in ('first', 'second')] == [SKIPPED] * 2,
+              'and none runs again after data loss')

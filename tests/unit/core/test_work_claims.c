@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Claims that cannot have their period, those beside members of release 0.9.0, and records that
- * must not release a period. */
+/* Claims that cannot have their period, and records that must not release a period. */
 #include "core/work/work_claim.h"
 #include "tests/lib/work_steps_fixture.h"
 
@@ -18,25 +17,11 @@ static void store_ledger(void)
     wait_for(POLL_EVERY);
 }
 
-TEST_IN(timed_bench, claim_that_an_older_leader_assigns_is_refused)
-{
-    offer("id=a action=muster.claim");
-    show("A 1 5 100 n1 1 2");
-    assert_int_equal(b->actions, 0);
-    assert_int_equal(noted(NOTE(REFUSED))->arg[0], MUSTER_WORK_REFUSED_OLD_LEADER);
-    assert_int_equal(noted(NOTE(ENDED))->arg[2], MUSTER_RESULT_FAILED);
-}
-
-TEST_IN(timed_bench, claim_of_an_older_member_is_assigned_only_when_its_period_is_stored)
-{
-    lead_with_foreign_claim("O 0 0 0 - 0 0");
-    assert_shown("a", "O 0 ");
-    store_ledger();
-    assert_shown("a", "A 1 ");
-}
-
 TEST_IN(timed_bench, only_the_withdrawal_of_a_granted_claim_releases_its_period)
 {
+    const struct muster_claimed_period own =
+        muster_period_of("a", MUSTER_WORK_INTENTS | 2, 0, b->now);
+    assert_int_equal(muster_periods_reserve(&b->periods, b->now, &own), MUSTER_PERIOD_RESERVED);
     lead_with_foreign_claim("O 0 0 0 - 0 0");
     store_ledger();
     show("O 1 0 0 - 0 0");
@@ -122,13 +107,4 @@ TEST_IN(timed_bench, confirmed_claim_is_taken_back_if_another_has_got_its_period
     confirm_foreign_claim();
     assert_int_equal(b->records, 0);
     assert_true(muster_periods_has(&b->periods, &rival));
-}
-
-TEST_IN(timed_bench, claim_that_an_older_leader_assigns_again_is_not_called_refused)
-{
-    offer("id=a action=muster.claim");
-    show("O 1 0 0 - 0 0");
-    show("A 2 5 100 n1 1 2");
-    assert_int_equal(b->actions, 0);
-    assert_int_equal(noted(NOTE(ENDED))->arg[2], MUSTER_RESULT_UNKNOWN);
 }
