@@ -226,7 +226,9 @@ extern "C" {
       "this member does not run the leader's action for itself, because it is in dry run")     \
     X(MODE_VOTE, mode_vote, (circuit, mode),                                                       \
       "this member's vote on the cluster's breaker and mode has left CLOSED and PRIMARY, has "     \
-      "changed, or has returned there")
+      "changed, or has returned there")                                                            \
+    X(JOB_FORGOTTEN, job_forgotten, (entries),                                                     \
+      "an operator has removed a job's entries from the ledger (text: its key)")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */

@@ -74,6 +74,15 @@ paths:
           description: Success
           content: {application/json: {schema: {$ref: "#/components/schemas/WhyNot"}}}
         default: {$ref: "#/components/responses/Error"}
+  /jobs:
+    get:
+      operationId: jobs
+      summary: List the cron jobs that take a place in the ledger
+      responses:
+        "200":
+          description: Success
+          content: {application/json: {schema: {$ref: "#/components/schemas/Jobs"}}}
+        default: {$ref: "#/components/responses/Error"}
   /history:
     get:
       operationId: history
@@ -203,6 +212,22 @@ paths:
                 action: {$ref: "#/components/schemas/Name"}
                 idempotent: {type: boolean, default: false}
                 parameters: {$ref: "#/components/schemas/Text"}
+      responses: *outcomes
+  /forget:
+    post:
+      operationId: forget
+      summary: Remove a cron job from the ledger, so that it can run again; done when that is stored
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [key]
+              properties:
+                key: {$ref: "#/components/schemas/Name"}
       responses: *outcomes
   /claim:
     post:
@@ -414,7 +439,7 @@ components:
     Status:
       type: object
       required: [cluster, member, leader, epoch, role, leader_seconds, lease_seconds, ready,
-                 not_ready, voters, voters_live, store, health, program, recovery, policy,
+                 not_ready, warning, voters, voters_live, store, health, program, recovery, policy,
                  voters_spare, witness, log_level, version, uptime_seconds]
       properties:
         cluster: {type: string}
@@ -426,6 +451,7 @@ components:
         lease_seconds: {type: [number, "null"], description: "Time left on this member's lease"}
         ready: {type: boolean}
         not_ready: {type: [string, "null"], description: "Why the check failed"}
+        warning: {type: [string, "null"], description: "Set if a sole voter has begun from nothing"}
         voters: {type: integer}
         voters_live: {type: integer}
         voters_spare: {type: integer, description: How many more voters can fail.}
@@ -503,6 +529,27 @@ components:
               silent_seconds: {type: [number, "null"], description: "Time since last heartbeat"}
               health: {$ref: "#/components/schemas/Health"}
               phase: {type: [string, "null"], description: "As the member last published it"}
+    Jobs:
+      type: object
+      required: [cluster, member, leader, epoch, places, jobs]
+      properties:
+        cluster: {type: string}
+        member: {type: string, description: "The responding member"}
+        leader: {type: [string, "null"], description: "Null if no leader is known"}
+        epoch: {type: [integer, "null"], description: "The leader's epoch"}
+        places: {type: integer}
+        jobs:
+          type: [array, "null"]
+          description: Null unless this member leads and has read the ledger
+          items:
+            type: object
+            required: [key, name, period_seconds, kept_seconds, merged_jobs]
+            properties:
+              key: {type: string}
+              name: {type: [string, "null"], description: "Null if the ledger does not have it"}
+              period_seconds: {type: [integer, "null"]}
+              kept_seconds: {type: number, description: "Time until its place is free"}
+              merged_jobs: {type: [integer, "null"], description: "How many jobs share this entry"}
     Consensus:
       type: object
       required: [cluster, member, leader, epoch, outcome, circuit, mode, voting, needed, agreement,

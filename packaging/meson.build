@@ -98,7 +98,7 @@ if live_dep.found()
   install_data('muster.tmpfiles', install_dir: 'lib/tmpfiles.d', rename: 'muster.conf')
   install_data('muster.logrotate', install_dir: get_option('sysconfdir') / 'logrotate.d',
     rename: 'muster')
-  install_data('musterd-actions.conf', install_dir: docdir)
+  install_data('musterd-actions.conf', 'one-machine.yaml', install_dir: docdir)
 endif
 
 # ---- what the programs print: manual pages, completion, schemas ----

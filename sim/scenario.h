@@ -321,7 +321,7 @@ struct muster_entry {
             const char *id, *action,
                 *params; /* with `count`, ".1", ".2", … are appended to the id */
             bool idempotent;
-            muster_dur wait; /* of a claim's caller; 0: no limit */
+            muster_dur wait, period; /* of a claim's caller and job; 0: none */
         } work;
         struct {
             const struct muster_doc *words; /* a list: the program and its arguments */

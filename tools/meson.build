@@ -215,7 +215,8 @@ if live_dep.found()
   musterctl_exe = executable('musterctl', admin_client_sources,
     files('musterctl/api_client.c', 'musterctl/ask_questions.c', 'musterctl/cluster_survey.c',
       'musterctl/cluster_view.c', 'musterctl/ctl_arguments.c', 'musterctl/give_commands.c',
-      'musterctl/main.c', 'musterctl/merged_history.c', 'musterctl/run_once.c',
+      'musterctl/ledger_jobs.c', 'musterctl/main.c', 'musterctl/merged_history.c',
+      'musterctl/run_once.c',
       'musterctl/terminal_text.c', 'musterctl/top.c'),
     dependencies: [config_dep, jansson_dep, curl_dep], install: true)
 endif

@@ -2,6 +2,7 @@
 /* Work within a member: see node_work.h. */
 #include "core/node/node_work.h"
 
+#include "core/node/node_jobs.h"
 #include "core/node/node_rest.h"
 
 static enum muster_work_ledger ledger_of(const struct muster_node *n, uint64_t epoch)
@@ -69,4 +70,28 @@ void node_work_advance(struct muster_node *n, struct muster_effects *out)
 {
     struct muster_work_turn t = work_turn_of(n, out);
     muster_work_advance(n->work, &t);
+}
+
+/* ---- cron jobs ---- */
+
+const struct muster_claimed_periods *muster_node_periods(const struct muster_node *n,
+                                                         muster_time now)
+{
+    const struct muster_standing s = n->kind->standing(n->coordinator, now);
+    const bool is_ready = s.leads && ledger_of(n, s.epoch) == MUSTER_WORK_LEDGER_READY;
+    return is_ready ? &node_intents(n)->periods : NULL;
+}
+
+void node_work_forget(struct muster_node *n, struct muster_bytes key, struct muster_effects *out)
+{
+    char room[sizeof "ffffffffffffffff"];
+    struct muster_text text = muster_text_in(room, sizeof room);
+    uint64_t job;
+    if (!muster_node_periods(n, n->now) || muster_text_parse_hex(key, &job) != 0)
+        return;
+    (void)wake(n);
+    const uint32_t entries = muster_periods_remove(&node_intents(n)->periods, job);
+    node_intents(n)->news |= entries > 0;
+    muster_text_add_bytes(&text, key);
+    muster_put_note_text(out, MUSTER_NOTE_JOB_FORGOTTEN, room, entries);
 }

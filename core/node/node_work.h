@@ -19,5 +19,7 @@ void node_work_take(struct muster_node *n, const struct muster_input *in,
                     struct muster_effects *out);
 /* Let n->work do what is due. */
 void node_work_advance(struct muster_node *n, struct muster_effects *out);
+/* Take MUSTER_VERB_FORGET. It needs muster_node_periods and a valid key, or does nothing. */
+void node_work_forget(struct muster_node *n, struct muster_bytes key, struct muster_effects *out);
 
 #endif

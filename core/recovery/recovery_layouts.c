@@ -79,11 +79,12 @@ static const struct muster_layout muster_policy_inbox_layout =
 
 static const struct muster_layout muster_claimed_period_layout =
     MUSTER_LAYOUT(struct muster_claimed_period,
-                  KEPT(struct muster_claimed_period, job, period, holder, until, version, closes));
+                  KEPT(struct muster_claimed_period, job, period, holder, until, version, closes,
+                       length, name));
 
 static const struct muster_layout muster_claimed_periods_layout =
     MUSTER_LAYOUT(struct muster_claimed_periods,
-                  KEPT(struct muster_claimed_periods, news, doubt_until),
+                  KEPT(struct muster_claimed_periods, news, doubt_until, was_written, removal),
                   INDEX(struct muster_claimed_periods, count, MUSTER_PERIODS_MAX),
                   PART(struct muster_claimed_periods, at, muster_claimed_period_layout));
 

@@ -44,8 +44,8 @@
     X(DRY_RUN, "this member is in dry run, and runs no work items")                                \
     X(NO_LEDGER, "a claim needs the ledger: 'hold_history: true' on the voters, and neither "      \
                  "'wire: astra' nor a custom orchestrator")                                        \
-    X(OLD_LEADER, "the leader runs an older release, which does not store periods; upgrade it")    \
-    X(LEDGER_FULL, "the ledger holds the current periods of 100 jobs, and has no room for more")   \
+    X(OLD_LEADER, "its leader stored no periods") /* only in old journals and traces */            \
+    X(LEDGER_FULL, "jobs with this period have filled the ledger; see 'musterctl jobs'")           \
     X(CLOSED, "later periods of this job have been claimed, and this one may have run; check the " \
               "clocks of the hosts")                                                               \
     X(FORGOTTEN, "the ledger was damaged or overfull during this period, so the job may have run")

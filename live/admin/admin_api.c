@@ -3,6 +3,7 @@
 #include "live/admin/admin_api.h"
 
 #include "config/node/daemon_fields.h"
+#include "core/node/node_jobs.h"
 #include "core/work/work_record.h"
 #include "live/admin/admin_snapshot.h"
 #include "live/admin/admin_sockets.h"
@@ -49,7 +50,13 @@ struct muster_admin {
 
 static void update(struct muster_admin *a)
 {
-    muster_node_report(muster_live_host_self(a->parts.host), muster_live_clock(), &a->now.report);
+    const struct muster_node *node = muster_live_host_self(a->parts.host);
+    muster_node_report(node, muster_live_clock(), &a->now.report);
+    const struct muster_claimed_periods *jobs = muster_node_periods(node, a->now.report.now);
+    a->now.knows_jobs = jobs != NULL;
+    if (jobs)
+        memcpy(&a->now.jobs, jobs,
+               offsetof(struct muster_claimed_periods, at) + jobs->count * sizeof *jobs->at);
     admin_count_changes(&a->now.counters, &a->now.report);
     a->now.has_health = muster_live_reload_config(a->parts.reload)->health[0] != 0;
     a->now.log_level = muster_live_log_level(a->parts.log);
@@ -147,6 +154,18 @@ static void check_reload(const struct muster_admin *a, struct admin_command *c)
     const struct muster_reload_result *result = muster_live_reload_result(a->parts.reload);
     if (result)
         admin_command_end(c, result->is_taken ? ADMIN_DONE : ADMIN_REFUSED, "%s", result->text);
+}
+
+static void check_forget(const struct muster_admin *a, struct admin_command *c)
+{
+    const struct muster_node_report *r = c->report;
+    if (c->awaited && a->now.knows_jobs && a->now.jobs.removal <= r->standing.ledger_stored)
+        admin_command_end(c, ADMIN_DONE, "job %s is removed from the ledger", c->request->subject);
+    else if (!c->awaited && r->lease_until == 0)
+        admin_command_end(c, ADMIN_REFUSED, "this member does not lead%s%s",
+                          r->leader[0] ? "; ask " : "", r->leader);
+    else if (!c->awaited)
+        admin_command_end(c, ADMIN_REFUSED, "this member knows no job %s", c->request->subject);
 }
 
 static void set_log_level(struct muster_admin *a, struct admin_command *c)
@@ -258,6 +277,8 @@ static void check_commands(struct muster_admin *a)
             continue;
         if (c->request->route == ADMIN_RELOAD)
             check_reload(a, c);
+        if (c->request->route == ADMIN_FORGET)
+            check_forget(a, c);
         if (c->request->status == 0)
             admin_command_check(c);
         if (c->request->status != 0)
@@ -274,7 +295,11 @@ void muster_admin_record(struct muster_admin *a, const struct muster_record *r)
 {
     if (!a)
         return;
+    const bool had_first_epoch = a->now.counters.has_first_epoch;
     admin_count_record(&a->now.counters, r);
+    if (!had_first_epoch && admin_start_warning(&a->now))
+        muster_live_log_say(a->parts.log, MUSTER_LIVE_WARNING, "started_from_nothing",
+                            admin_start_warning(&a->now));
     for (struct admin_command *c = a->commands; c < a->commands + COMMANDS_MAX; c++)
         if (c->request && c->request->status == 0)
             admin_command_record(c, r);

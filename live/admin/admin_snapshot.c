@@ -33,6 +33,9 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
     if (s->forming)
         return "this new voter has no vote yet; it waits for the other members, and a new "
                "cluster needs 'bootstrap' in the config";
+    if (s->unfit && r->voter_count == 1 && r->has_store)
+        return "this sole voter has no valid state; at its first start run 'musterctl voter-init "
+               "0', and otherwise fix the disk, or give voter-init a floor above every epoch";
     if (s->unfit)
         return "this voter has no valid state on its disk; fix the disk, or use voter-init";
     if (r->members[r->index].needs_election)
@@ -41,6 +44,15 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
     if (r->members[r->index].owes_promise)
         return "this voter does not back the leader yet; it waits until older leases are over";
     return NULL;
+}
+
+const char *admin_start_warning(const struct admin_snapshot *s)
+{
+    if (!s->report.has_store || s->report.voter_count > 1 || !s->counters.has_first_epoch ||
+        s->counters.notes[MUSTER_NOTE_VOTER_INITIALISED] > 0)
+        return NULL;
+    return "this sole voter found no epoch on its disk or in Redis, and began at 1; unless this is "
+           "its first start, epochs and cron jobs can repeat (muster docs deployment)";
 }
 
 const char *admin_why_not_leading(const struct muster_node_report *r)

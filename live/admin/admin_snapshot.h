@@ -4,6 +4,7 @@
 #ifndef MUSTER_LIVE_ADMIN_ADMIN_SNAPSHOT_H
 #define MUSTER_LIVE_ADMIN_ADMIN_SNAPSHOT_H
 
+#include "core/recovery/claimed_periods.h"
 #include "live/admin/counters.h"
 
 #include <stdatomic.h>
@@ -16,6 +17,8 @@ struct admin_snapshot {
     bool has_health;        /* the config names a health file */
     struct muster_node_report report;
     struct admin_counters counters;
+    bool knows_jobs; /* it leads, and has read the ledger */
+    struct muster_claimed_periods jobs;
 };
 
 /* Give up a reference; the last one frees it. s may be null. */
@@ -23,6 +26,9 @@ void admin_snapshot_release(struct admin_snapshot *s);
 
 /* Why the member does not take its full part in the cluster, as a sentence; null: it does. */
 const char *admin_why_not_ready(const struct muster_node_report *r);
+/* A warning if this is a sole voter that has begun from nothing, without an operator's command;
+ * else null. */
+const char *admin_start_warning(const struct admin_snapshot *s);
 /* Why traffic for the leader must not go to this member, as a sentence; null: it may. */
 const char *admin_why_not_leading(const struct muster_node_report *r);
 

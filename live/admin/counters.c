@@ -190,6 +190,9 @@ static void count_note(struct admin_counters *c, const struct muster_record *r, 
 {
     c->notes[note]++;
     switch (note) {
+    case MUSTER_NOTE_CAMPAIGN:
+        c->has_first_epoch |= r->campaign.epoch == 0;
+        break;
     case MUSTER_NOTE_LEASE_EXTENDED:
         count_renewal(c, r);
         break;

@@ -58,6 +58,7 @@ struct admin_counters {
     uint64_t notes[MUSTER_NOTE_COUNT];
     uint64_t leaderships_lost[MUSTER_LOST_COUNT];
     uint64_t work_results[MUSTER_RESULT_COUNT];
+    bool has_first_epoch; /* it has campaigned without any epoch from its disk or Redis */
     uint64_t store_requests, store_failures, disk_failures;
     struct admin_histogram histograms[ADMIN_HISTOGRAMS];
     struct admin_action_counts actions[MUSTER_ACTIONS_MAX];

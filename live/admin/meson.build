@@ -14,6 +14,7 @@ live_sources += admin_client_sources + files(
   'history_query.c',
   'http_connections.c',
   'http_server.c',
+  'job_answers.c',
   'legacy_metrics.c',
   'metrics.c',
   'routes.c',

@@ -3,6 +3,7 @@
 #include "live/admin/metrics.h"
 
 #include "core/version.h"
+#include "live/admin/job_answers.h"
 #include "live/admin/legacy_metrics.h"
 
 #include <ctype.h>
@@ -217,6 +218,7 @@ char *admin_metrics_text(const struct admin_snapshot *s, const struct admin_http
     write_health_numbers(&e, &s->report);
     write_unfinished_work(&e, s);
     write_work(&e, &s->counters);
+    admin_write_job_metrics(&e, s);
     write_events(&e, &s->counters);
     if (http)
         write_server(&e, http);

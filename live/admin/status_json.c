@@ -3,6 +3,7 @@
 #include "live/admin/status_json.h"
 
 #include "core/version.h"
+#include "live/admin/job_answers.h"
 #include "live/admin/json_values.h"
 
 static void put(json_t *object, const char *key, json_t *value)
@@ -235,6 +236,7 @@ static json_t *status(const struct admin_snapshot *s)
     put_span(answer, "lease_seconds", r->now, r->lease_until);
     put(answer, "ready", json_boolean(!admin_why_not_ready(r)));
     put_text(answer, "not_ready", admin_why_not_ready(r));
+    put_text(answer, "warning", admin_start_warning(s));
     put(answer, "voters", json_integer(r->voter_count));
     put(answer, "voters_live", json_integer(admin_voters_live(r)));
     put(answer, "voters_spare", json_integer(admin_voters_spare(r)));
@@ -318,6 +320,14 @@ static json_t *why_not(const struct muster_node_report *r)
     return answer;
 }
 
+static json_t *jobs(const struct admin_snapshot *s)
+{
+    json_t *answer = new_answer(&s->report);
+    put(answer, "places", json_integer(MUSTER_PERIODS_MAX));
+    put(answer, "jobs", admin_jobs_json(s));
+    return answer;
+}
+
 json_t *admin_status_json(enum admin_route route, const struct admin_snapshot *s,
                           unsigned *ret_status)
 {
@@ -333,6 +343,8 @@ json_t *admin_status_json(enum admin_route route, const struct admin_snapshot *s
         return members(s);
     case ADMIN_CONSENSUS:
         return consensus(s);
+    case ADMIN_JOBS:
+        return jobs(s);
     case ADMIN_WHY_NOT:
         return why_not(&s->report);
     default:

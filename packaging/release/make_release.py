@@ -22,7 +22,8 @@ from third_party import Package, download_sources, notices, packages_of
 MACHINE = platform.machine()
 STEM = f"muster-{VERSION}"
 LIBRARY_SOURCES = f"{STEM}-library-sources-{MACHINE}.tar"
-SERVICE_FILES = "musterd.service", "muster.sysusers", "muster.tmpfiles", "muster.logrotate"
+SERVICE_FILES = ("musterd.service", "one-machine.yaml", "muster.sysusers", "muster.tmpfiles",
+                 "muster.logrotate")
 
 
 def say(text: str) -> None:

@@ -113,6 +113,7 @@ fi
 
 %files -n musterd
 %license LICENSE
+%doc packaging/one-machine.yaml
 %config(noreplace) %{_sysconfdir}/logrotate.d/muster
 %{_bindir}/muster?*
 %{_prefix}/lib/systemd/system/musterd.service

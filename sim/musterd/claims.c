@@ -30,8 +30,12 @@ bool musterd_is_claim_id(const struct muster_scenario *s, struct muster_bytes id
 {
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
-        if (musterd_submits_claim(e) &&
-            muster_text_equal(e->count > 1 ? without_round(id) : id, e->work.id))
+        if (!musterd_submits_claim(e))
+            continue;
+        struct muster_bytes rest = id, job = id;
+        if (e->work.period > 0)
+            (void)muster_text_split(&rest, ':', &job);
+        if (muster_text_equal(e->count > 1 ? without_round(job) : job, e->work.id))
             return true;
     }
     return false;

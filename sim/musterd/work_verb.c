@@ -19,6 +19,11 @@ static const struct muster_field item_fields[] = {
           "on every node): the caller leaves after this long",
           INTO(muster_entry, work.wait), .least = MUSTER_MICROSECOND, .most = 300 * MUSTER_SECOND,
           .otherwise = "no limit"),
+    FIELD("period", TIME,
+          "with `action: " MUSTER_WORK_CLAIM "`: the job's period, in whole seconds, counted from "
+          "the start of the run",
+          INTO(muster_entry, work.period), .least = MUSTER_SECOND,
+          .most = 100 * 86400 * MUSTER_SECOND, .otherwise = "a single period"),
     {0},
 };
 
@@ -45,8 +50,11 @@ static uint32_t read_work(struct loader *l, const struct muster_doc *node,
         check_action(l, action, MUSTER_WORK_CLAIM);
     if (musterd_submits_claim(e) && (e->work.idempotent || e->work.params))
         COMPLAIN(l, value->mark, "a claim takes neither 'idempotent' nor 'params'");
-    else if (!musterd_submits_claim(e) && e->work.wait > 0)
-        COMPLAIN(l, value->mark, "'wait' needs 'action: " MUSTER_WORK_CLAIM "'");
+    else if (!musterd_submits_claim(e) && (e->work.wait > 0 || e->work.period > 0))
+        COMPLAIN(l, value->mark, "'%s' needs 'action: " MUSTER_WORK_CLAIM "'",
+                 e->work.wait > 0 ? "wait" : "period");
+    else if (e->work.period > 0 && (e->work.period % MUSTER_SECOND || strchr(e->work.id, ':')))
+        COMPLAIN(l, value->mark, "'period' needs whole seconds, and an id without ':'");
     take_subjects(l, node, "on", MUSTER_SELECT_LEADER, &e->who);
     return 1;
 }
@@ -87,6 +95,12 @@ static uint32_t submit(struct muster_world *w, uint32_t p, const struct muster_e
             muster_text_add(&t, w->process[p].name);
         else
             muster_text_add_u64(&t, p + 1);
+    }
+    if (e->work.period > 0) {
+        muster_text_add(&t, ":");
+        muster_text_add_hex(&t, e->work.period / MUSTER_SECOND, 0);
+        muster_text_add(&t, ":");
+        muster_text_add_hex(&t, w->now / e->work.period, 0);
     }
     muster_text_add(&t, " action=");
     muster_text_add(&t, e->work.action);

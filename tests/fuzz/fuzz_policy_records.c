@@ -50,7 +50,7 @@ static void check_periods(struct muster_bytes ledger)
     struct muster_claimed_periods periods = {0}, again = {0};
     struct muster_text t = muster_text_in(text, sizeof text);
     muster_periods_inherit(&periods, NOW, ledger, 0, false);
-    (void)muster_periods_write(&periods, NOW, sizeof text, &t);
+    (void)muster_periods_write(&periods, NOW, sizeof text - MUSTER_PERIODS_TEXT_MIN, 0, &t);
     muster_periods_inherit(&again, NOW, muster_text_written(&t), 0, false);
     assert(again.count == periods.count);
     for (uint32_t i = 0; i < periods.count; i++)

@@ -166,6 +166,8 @@ void ctl_show_status(const struct ctl_survey *s, const json_t *answer)
         ctl_say("ready     yes");
     else
         ctl_say("ready     no: %s", ctl_text(answer, "not_ready"));
+    if (has(answer, "warning"))
+        ctl_say("warning   %s", ctl_text(answer, "warning"));
     ctl_say("voters    %s of %s live", ctl_count(answer, "voters_live").text,
             ctl_count(answer, "voters").text);
     if (has(answer, "voters_spare"))

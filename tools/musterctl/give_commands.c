@@ -9,7 +9,6 @@
 #include <limits.h>
 
 #define OPERANDS_MAX 3
-#define WAIT_USUAL_S 30
 
 /* Who gets a command when several members are named, and --member chooses none. ONE_FOR_ALL:
  * one member that passes it on, and each that does not follow the others. */
@@ -157,7 +156,7 @@ static void split_off_member(json_t *body)
 
 /* ---- the answers ---- */
 
-static enum ctl_exit show_outcome(const struct ctl_exchange *x, bool as_json)
+enum ctl_exit ctl_show_outcome(const struct ctl_exchange *x, bool as_json)
 {
     const enum ctl_exit trouble = ctl_report_trouble(x);
     if (x->status == 0 && x->was_sent) {
@@ -212,7 +211,8 @@ static enum ctl_exit send_command(const struct ctl_survey *s, const struct comma
     ctl_send(&(struct ctl_request){path, body, s->token.text, wait_s + CTL_TIMEOUT_S}, exchanges,
              count);
     for (size_t i = 0; i < count; i++) {
-        const enum ctl_exit one = show_outcome(&exchanges[i], s->arguments->options[OPTION_JSON]);
+        const enum ctl_exit one =
+            ctl_show_outcome(&exchanges[i], s->arguments->options[OPTION_JSON]);
         if (code == CTL_OK || (code == CTL_PENDING && one != CTL_OK))
             code = one;
         json_decref(exchanges[i].answer);
@@ -224,7 +224,7 @@ static enum ctl_exit send_command(const struct ctl_survey *s, const struct comma
 enum ctl_exit ctl_give_command(struct ctl_survey *s)
 {
     const struct command *c = commands;
-    long wait_s = WAIT_USUAL_S;
+    long wait_s = CTL_WAIT_USUAL_S;
     while (strcmp(c->name, s->arguments->command) != 0)
         c++;
     if (!ctl_number_option(s->arguments, OPTION_WAIT, 0, CTL_WAIT_MOST_S, &wait_s))

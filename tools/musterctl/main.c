@@ -22,6 +22,7 @@ static const char usage[] =
     "  why-not                 explain what blocks leadership and each action\n"
     "  history                 show its history; --limit N, --kind K, --action A\n"
     "  consensus               show votes on circuit and fallback mode\n"
+    "  jobs                    list the jobs of 'once' that the ledger holds\n"
     "  leader                  print the leader's name; exit 1 if there is none\n"
     "  ready                   exit 0 if all members that are asked are ready\n\n"
     "commands for the leader:\n"
@@ -32,7 +33,8 @@ static const char usage[] =
     "  trigger ACTION [REASON]  run an action, and wait for its end\n"
     "  request ACTION MEMBER [REASON]  ask the policy for an action\n"
     "  tell MESSAGE [MEMBER] [TEXT]  send the policy a message\n"
-    "  work ID ACTION [TEXT]   submit a work item; --idempotent\n\n"
+    "  work ID ACTION [TEXT]   submit a work item; --idempotent\n"
+    "  forget JOB|KEY…         remove jobs from the ledger, so they can run again\n\n"
     "commands for all members that are asked:\n"
     "  phase NAME              set the cluster's mission phase\n"
     "  dry-run on|off          record recovery actions without running them\n"
@@ -66,6 +68,7 @@ static const struct {
     {"list", ctl_list},       {"top", ctl_top},         {"status", ctl_status},
     {"why-not", ctl_why_not}, {"history", ctl_history}, {"consensus", ctl_consensus},
     {"leader", ctl_leader},   {"ready", ctl_ready},     {"once", ctl_once},
+    {"jobs", ctl_jobs},       {"forget", ctl_forget},
 };
 
 static enum ctl_exit dispatch(struct ctl_survey *s)

@@ -184,7 +184,7 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(waits_for_deadline) X(vote_kept) X(votes_heard) X(worse_storm_blocks) X(stranger_named) \
     X(one_identity) X(subscription_watched) X(past_votes_ignored) \
     X(twin_leaves_lock) X(health_failover_kept) X(claim_once) X(policy_is_sound) \
-    X(policy_state_kept) X(anomalies_forwarded) X(grants_have_outcomes) \
+    X(policy_state_kept) X(anomalies_forwarded) X(grants_have_outcomes) X(claim_has_room) \
     X(policy_state_inherited) X(unknown_not_retried) X(situation_is_true) \
     X(delegation_once) X(delegation_in_time) X(delegation_fenced) X(delegation_truthful) \
     X(delegation_within_lease) X(limits_at_target) X(action_within_lease) X(stranger_stays_out)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Stories after which members disagree on whether a work item has run. */
+#include "core/recovery/claimed_periods.h"
 #include "core/work/work_claim.h"
 #include "sim/musterd/stories/story_parts.h"
 
@@ -189,4 +190,36 @@ void story_overtaken_claim(struct muster_plan *p, const struct muster_plan_frame
             ? add_entry(p, kind, at, stay, CUT(who, "store"))
             : add_entry(p, kind, at, stay, WORD(muster_fault_names[kind], who));
     set_moment(lost, steps[muster_random_below(r, sizeof steps / sizeof *steps)], 0);
+}
+
+static struct muster_plan_entry *add_jobs(struct muster_plan *p, muster_time at, const char *id,
+                                          const char *period)
+{
+    return add_entry(p, MUSTER_FAULT_WORK, at, 0,
+                     MAP("work", WORD("id", id), WORD("action", MUSTER_WORK_CLAIM),
+                         WORD("period", period)),
+                     WORD("on", "any"));
+}
+
+/* One-off jobs fill the ledger. A job with another period comes, often the leader changes, and the
+ * first jobs are called again. */
+void story_full_ledger(struct muster_plan *p, const struct muster_plan_frame *f,
+                       struct muster_random *r)
+{
+    static const char *const periods[] = {"1h", "1d", "7d", "100d"};
+    const uint32_t jobs = MUSTER_PERIODS_MAX + 10, crowded = (uint32_t)muster_random_below(r, 4);
+    const uint32_t other = (crowded + 1 + (uint32_t)muster_random_below(r, 3)) % 4;
+    const muster_dur filling = 10 * p->pace, failover = 10 * p->pace;
+    const muster_time at = draw_led_start(p, filling + 4 * p->pace + failover, r);
+    const muster_time full = at + filling + 2 * p->pace;
+    (void)f;
+    struct muster_plan_entry *e = add_jobs(p, at, "once", periods[crowded]);
+    e->every = filling / jobs;
+    e->count = jobs;
+    (void)add_jobs(p, full, "regular", periods[other]);
+    if (one_in(r, 2))
+        add_entry(p, MUSTER_FAULT_CRASH, full + 2 * p->pace, p->pace, WORD("crash", "leader"));
+    e = add_jobs(p, full + failover, "once", periods[crowded]);
+    e->every = filling / jobs;
+    e->count = 10;
 }

@@ -31,7 +31,8 @@ ODD_TEXTS = ('', ' ', 'a\nphase SAFE_MODE', 'a\r', 'a\x00b', '\x1b[2J', '\x7f', 
              '%s%n', "'; DROP TABLE history; --", '<b>x</b>', '$(x)', 'é' * 16, 'x' + '😀' * 60,
              '\ud800', 'a' * 256, 'a idempotent=yes', 'x"} 1\n', 'a:b,')
 ODD_VALUES = (-1, 1.5, 1e308, 2**63 - 1, 2**64, True, [], {}, {'a': 'é' * 200}, {'a': '\n'})
-GOOD = {'action': 'circuit_restart', 'type': 'comm_fault', 'id': 'w', 'name': 'NOMINAL_OPS',
+GOOD = {'key': 'a1',
+        'action': 'circuit_restart', 'type': 'comm_fault', 'id': 'w', 'name': 'NOMINAL_OPS',
         'enabled': False, 'floor': 1, 'level': 'info', 'seconds': 60, 'member': 'n1',
         'message': 'start'}
 

@@ -205,3 +205,53 @@ def test_cron_jobs(folder):
             site.start(name)
         for part in (long_names, periods, abandoned, retries, failures, refusals):
             part(site)
+
+
+def test_full_ledger(folder):
+    def jobs():
+        return json.loads(end(site.ctl('.', 'jobs', '--json'))[1])['jobs']
+
+    def fill_ratio(name):
+        text = subprocess.check_output(['curl', '-s', '--unix-socket', 'api.sock',
+                                        'localhost/metrics'], cwd=site.folder / name, text=True)
+        return re.findall(r'(?m)^muster_once_ledger_fill_ratio (.*)', text)
+
+    def change_leader():
+        old = site.leader()
+        expect(site.ctl('.', 'ready', '--wait', '60'), 0, '', 'all members are ready')
+        expect(site.ctl('.', 'switchover'), 0, 'leads', 'a switchover')
+        check(wait(lambda: end(site.ctl('.', 'jobs'))[0] == 0, PATIENCE), 'the successor has jobs')
+        return old
+
+    with contextlib.ExitStack() as stack:
+        site = Site(folder, stack)
+        for name in NAMES:
+            site.start(name)
+        leader = site.leader()
+        for batch in range(4):
+            calls = [site.once(leader, f'm{batch}-{i}') for i in range(25)]
+            check(set(map(end, calls)) == {(7, 'ran\n')}, '25 one-off jobs run')
+        check(fill_ratio(leader) == ['1'], 'the metric shows a full ledger')
+        expect(site.once(leader, 'more'), 78, 'musterctl jobs', 'one more of them is refused')
+        site.runs_once(NAMES, 'bill', 'a daily job runs', period='1d')
+        follower = change_leader()
+        check(fill_ratio(follower) == [], 'a follower has no such metric')
+        expect(site.ctl(follower, 'jobs'), 1, 'does not lead', 'and lists nothing')
+        table = end(site.ctl('.', 'jobs'))[1]
+        for line in r'\(2 merged jobs\) +100d', r'm3-24 +100d00h +10[01]d', '100 of 100 places':
+            check(re.search(line, table), f'the list has {line}: {table}')
+        calls = [site.once(leader, f'm0-{i}') for i in range(25)]
+        check(sorted(end(call)[0] for call in calls) == [0] * 23 + [78] * 2, 'none runs again')
+
+        expect(site.ctl('.', 'forget', 'm1-*', 'typo'), 1, "no job 'typo'", 'an unknown name')
+        check(len(jobs()) == 100, 'removes nothing')
+        merged = next(job['key'] for job in jobs() if job['merged_jobs'])
+        expect(site.ctl('.', 'forget', 'm1-*', merged), 0, 'done', 'a pattern and a key')
+        site.redis.ask('FLUSHALL')
+        check(wait(lambda: end(site.ctl('.', 'ready', '--wait', '60'))[0] == 0), 'data loss')
+        site.daemons[site.leader()].kill()
+        check(wait(lambda: end(site.ctl('.', 'jobs'))[0] == 0, PATIENCE), 'and a crash')
+        check(len(jobs()) == 74, 'do not bring the removed jobs back')
+        site.runs_once(['.'], 'more', 'the refused job runs')
+        site.runs_once(['.'], 'm1-0', 'and so does a removed one')
+        check(end(site.once('.', 'm2-0')) == SILENT, 'but no other')

@@ -6,6 +6,7 @@ import os
 import signal
 import stat
 import shlex
+import shutil
 import subprocess
 import time
 from pathlib import Path
@@ -65,8 +66,8 @@ def checked(home, config):
     return done.returncode, done.stdout
 
 
-def changed_defaults(output):
-    return [line.split()[2] for line in output.splitlines() if line.startswith('new ')]
+def notes(output):
+    return [line.split()[2] for line in output.splitlines() if line.startswith('note ')]
 
 
 @pytest.mark.parametrize('more, refused', [
@@ -96,19 +97,18 @@ def test_scenario_runs_a_daemon_without_runs_on_or_authority(home):
     subprocess.run([TOOLS['muster'], 'run', 'scenario.yaml', '--seed', '1'], cwd=home, check=True)
 
 
-def test_check_names_every_change_at_once(home):
+def test_check_names_every_missing_key_at_once(home):
     pair = TRIO.replace(', n3', '') + "api: {listen: '127.0.0.1:0'}\n"
     code, output = checked(home, pair + HEALTH + "actions: {safe_mode: ['true']}\n")
     errors = [line for line in output.splitlines() if ' error: ' in line]
     assert code == 65 and len(errors) == 2, output
     assert any('authority' in e for e in errors) and any('runs_on' in e for e in errors)
-    assert changed_defaults(output) == ['token_file:', 'max_age:', 'on_exit:']
     service = "while_leading: ['true']\nhealth: {file: health.json, max_age: none}\n" + DEFAULT
-    assert changed_defaults(checked(home, TRIO + service)[1]) == ['runs_on:']
-    assert changed_defaults(checked(home, TRIO + service + ON_LEADER)[1]) == []
+    assert notes(checked(home, TRIO + service)[1]) == ['runs_on:']
+    assert notes(checked(home, TRIO + service + ON_LEADER)[1]) == []
     for limit in 'blast_radius: {share: 50%}', 'advanced: {max_actions_per_hour: 1}':
         output = checked(home, TRIO + service + ON_LEADER + limit)[1]
-        assert changed_defaults(output) == ['orchestrator:'] and 'no effect' not in output
+        assert 'no effect' not in output
 
 
 @pytest.mark.parametrize('more, is_named', [('work_items: 8\nhold_history: false\n', True),
@@ -116,21 +116,60 @@ def test_check_names_every_change_at_once(home):
                                             ('hold_history: false\n', False)])
 def test_check_says_when_cron_jobs_stop(home, more, is_named):
     code, output = checked(home, TRIO + "while_leading: ['true']\n" + more)
-    assert code != 65 and changed_defaults(output) == ['hold_history:'] * is_named, output
+    assert code != 65 and notes(output) == ['hold_history:'] * is_named, output
     assert ("'musterctl once' starts no job" in output) == is_named
 
 
 @pytest.mark.parametrize('members, more, named', [
-    ('[n1]', '', ['authority:']), ('[n1, n2]', 'voters: 1', ['authority:']),
-    ('[n2, n1]', 'voters: 1', []), ('[n1]', 'authority: voters', []),
-    ('[n1]', 'authority: store', []),
-    ('[n1, n2, n3]', 'work_items: 2\ndry_run_mode: true', ['dry_run_mode:']),
-    ('[n1, n2, n3]', 'work_items: 2\ndry_run_mode: false', []),
-    ('[n1, n2, n3]', 'dry_run_mode: true', [])])
-def test_check_names_a_sole_voter_and_work_in_a_dry_run(home, members, more, named):
+    ('[n1]', '', ['bootstrap:']), ('[n1, n2]', 'voters: 1', ['bootstrap:']),
+    ('[n2, n1]', 'voters: 1', []), ('[n1]', 'bootstrap: false', []), ('[n1, n2, n3]', '', [])])
+def test_check_says_that_a_sole_voter_can_start_over(home, members, more, named):
     config = TRIO.replace('[n1, n2, n3]', members) + "while_leading: ['true']\n" + more
     code, output = checked(home, config)
-    assert code != 65 and changed_defaults(output) == named, output
+    assert code != 65 and notes(output) == named, output
+
+
+def ctl(home, *words):
+    return subprocess.run([TOOLS['musterctl'], '--api', home / 'state', *words], text=True,
+                          capture_output=True, timeout=2 * PATIENCE, check=False)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('authority', ['voters', 'store'])
+def test_sole_voter_says_when_it_starts_from_nothing(home, redis, authority):
+    def warns():
+        with running(home, sole_voter(redis) + f'authority: {authority}\n' + HEALTH) as daemon:
+            assert daemon.wait_for('leader_elected', within=PATIENCE)
+            levels = [e['level'] for e in daemon.lines() if e['event'] == 'started_from_nothing']
+            assert levels == ['warning'] * ('can repeat' in ctl(home, 'status').stdout)
+            daemon.process.terminate()
+            daemon.process.wait(PATIENCE)
+            return bool(levels)
+    assert warns()
+    shutil.rmtree(home / 'state')
+    assert not warns()
+    redis.ask('FLUSHALL')
+    assert not warns()
+    shutil.rmtree(home / 'state')
+    redis.ask('FLUSHALL')
+    assert warns()
+
+
+@pytest.mark.ci
+def test_packaged_config_waits_for_voter_init(home, redis):
+    config = (ROOT / 'packaging/one-machine.yaml').read_text().replace('/var/lib/muster/', '')
+    config = config.replace('127.0.0.1', f'127.0.0.1, port: {redis.port}, password: secret')
+    for floor in '0', '1000':  # the first start, and the loss of everything
+        with running(home, config + 'lease_ttl: 3s\nheartbeat_every: 300ms\n') as daemon:
+            assert daemon.wait_for('voter_unfit', 'musterctl voter-init 0', PATIENCE)
+            assert wait(lambda: 'voter-init 0' in ctl(home, 'status').stdout, PATIENCE)
+            assert ctl(home, 'once', 'bill', '1d', '--wait', '5', '--', 'true').returncode == 75
+            assert ctl(home, 'voter-init', floor).returncode == 0
+            assert ctl(home, 'once', 'report', '1d', '--', 'echo', 'ran').stdout == 'ran\n'
+            status = json.loads(ctl(home, 'status', '--json').stdout)
+            assert status['epoch'] == int(floor) + 1 and status['warning'] is None
+        shutil.rmtree(home / 'state')
+        redis.ask('FLUSHALL')
 
 
 def test_old_recording_of_a_sole_voter_keeps_its_authority(home, redis):

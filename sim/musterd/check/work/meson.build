@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Work items.
 sim_sources += files(
+  'claim_has_room.c',
   'claim_once.c',
   'refused_work_void.c',
   'unrun_work_kept.c',
