@@ -9,7 +9,8 @@
  * epochs above the highest one it knows, and that of a leader whom the others have already elected.
  *
  * If the others remember a voter with another disk, that voter has lost its disk, and an operator
- * must run voter-init.
+ * must run voter-init. A blank voter takes over what the store still shows of a stopped cluster, so
+ * that also holds if all voters are blank.
  *
  * With `bootstrap: all` a new cluster is founded in the same way: all voters of three must be
  * present once, and four of five. With `bootstrap: true` a majority founds it as soon as the store
