@@ -206,7 +206,7 @@ class Continuing(Exploring):
         # The files identify the scenario as it was then.
         self.write("members.yaml", MEMBERS.replace("version: 2", "version: 1"))
         whole = states(self.explore(*words).stdout)[1]
-        for release in (f"0.{minor}.0" for minor in range(2, 10)):
+        for release in (f"0.{minor}.0" for minor in range(2, 11)):
             # Written with these options and `--states 200`.
             packed = Path(__file__).parent / f"progress/members-{release}.gz"
             saved = gzip.decompress(packed.read_bytes())

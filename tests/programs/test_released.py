@@ -260,9 +260,7 @@ class Release08(SinceRelease08, RealCase):
     release = "0.8.0"
 
 
-class Release09(SinceRelease08, RealCase):
-    release, stretch_seed = "0.9.0", 19
-
+class SinceRelease09(SinceRelease08):
     def test_a_trace_with_named_calls_opens_whole(self):
         self.assert_opens_whole("calls", "the order is stored twice")
         self.assertIn("[calls: POST /items]", self.muster(0, "logs", "calls.jsonl", "--network"))
@@ -279,6 +277,25 @@ class Release09(SinceRelease08, RealCase):
     def test_a_fault_matrix_resumes(self):
         words = ["fuzz", "calls.yaml", "--runs", 1, "--shrink-time", 0, "-j1", "--corpus"]
         self.assertIn("5 tried only by earlier", self.muster(None, *words, "calls-corpus"))
+
+
+class Release09(SinceRelease09, RealCase):
+    release, stretch_seed = "0.9.0", 19
+
+
+class Release010(SinceRelease09, RealCase):
+    release, stretch_seed = "0.10.0", 85
+    lines_reached = "11 lines reached without faults"
+
+    @pytest.mark.ci
+    def test_the_reason_of_a_finding_decides_what_it_excuses(self):
+        words = ["fuzz", "program.yaml", "--runs", 4, "-j1", "--shrink-time", 0, "--known"]
+        finding = self.folder / "program-findings/shrunk.yaml"
+        self.assertIn("format: 5", finding.read_text())
+        self.muster(0, *words, finding)
+        program = self.folder / "store.sh"
+        program.write_text(program.read_text().replace("corrupt state", "unknown version"))
+        self.assertIn("unknown version", self.muster(1, *words, finding))
 
 
 class Scenarios(RealCase):

@@ -157,7 +157,7 @@ def take_over(cluster, tools, state):
     check(any(before.values()) and after == before, f'the history is still there: {after}')
 
 
-@pytest.mark.parametrize('release', ['0.1.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0'])
+@pytest.mark.parametrize('release', ['0.1.0', *(f'0.{minor}.0' for minor in range(5, 11))])
 def test_takeover(folder, options, release):
     if options.record:
         os.mkdir(os.path.join(folder, 'old'))

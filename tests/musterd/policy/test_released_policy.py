@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Policies take over the state directories of every release, and the last one's compile."""
+import contextlib
 import json
+import sqlite3
 import subprocess
 
 import pytest
 
 from build_directory import BUILD
-from live_checks import wait
+from live_checks import TOOLS, wait
 from policy_cluster import DRAIN, PolicyCluster
 from policy_program import build_simulator
 from releases import LAST_RELEASE, RELEASED, assert_replays_or_names_release, extract, unpack
@@ -60,7 +62,8 @@ def test_a_drain_continues(cluster):
 @pytest.mark.needs('musterd', 'musterctl')
 @pytest.mark.parametrize('release, runs_on, commanded, commands', [
     ('0.7.0', 'leader', 'n2', []), ('0.8.0', 'subject', 'n2', COMMANDS),
-    ('0.9.0', 'subject', 'n1', COMMANDS)], ids=['0.7.0', '0.8.0', '0.9.0'])
+    ('0.9.0', 'subject', 'n1', COMMANDS), ('0.10.0', 'subject', 'n1', COMMANDS)],
+    ids=['0.7.0', '0.8.0', '0.9.0', '0.10.0'])
 def test_a_rollout_continues_with_the_remaining_zone(cluster, release, runs_on, commanded,
                                                      commands):
     restore(cluster, f'{release}/policy-state.tar.gz')
@@ -74,8 +77,10 @@ def test_a_rollout_continues_with_the_remaining_zone(cluster, release, runs_on, 
 
 @pytest.mark.realtime
 @pytest.mark.needs('musterd', 'musterctl')
-def test_the_failover_example_remembers_its_failover(cluster):
-    restore(cluster, '0.9.0/failover-state.tar.gz')
+@pytest.mark.parametrize('release, n2', [('0.9.0', ['standby']),
+                                         ('0.10.0', ['stray', 'following', 'standby'])])
+def test_the_failover_example_remembers_its_failover(cluster, release, n2):
+    restore(cluster, f'{release}/failover-state.tar.gz')
     for name, writable, streaming in ('n1', 0, 0), ('n2', 0, 1), ('n3', 1, 0):
         (cluster.path / f'{name}.json').write_text(json.dumps({
             'system': {'status': 'FAILED' if name == 'n1' else 'HEALTHY'},
@@ -86,5 +91,42 @@ def test_the_failover_example_remembers_its_failover(cluster):
     leader = wait(cluster.leader, 40)
     state = wait(lambda: json.loads(cluster.status(leader, '--json'))['policy']['state'], 40)
     assert not state['lost']
-    assert {name: fields['stage'] for name, fields in state['members'].items()} == {
-        'n1': 'fenced', 'n2': 'standby', 'n3': 'primary'}
+    stages = {name: fields['stage'] for name, fields in state['members'].items()}
+    assert stages.pop('n2') in n2 and stages == {'n1': 'fenced', 'n3': 'primary'}
+
+
+def claim(cluster, job, seconds):
+    return json.loads(subprocess.check_output(
+        ['curl', '-s', '--unix-socket', 'n1/api.sock', 'localhost/claim', '-d',
+         json.dumps({'id': job, 'seconds': seconds})], cwd=cluster.path))
+
+
+@pytest.mark.realtime
+@pytest.mark.needs('musterd', 'musterctl')
+@pytest.mark.parametrize('keeps_redis', [True, False])
+def test_identity_orders_cron_jobs_and_history_survive(cluster, keeps_redis):
+    def recovery(name):
+        status = json.loads(cluster.status(name, '--json') or '{}').get('recovery', {})
+        return [status.get(key) for key in ('phase', 'paused', 'dry_run')]
+
+    restore(cluster, '0.10.0/orders-state.tar.gz')
+    with contextlib.closing(sqlite3.connect(cluster.path / 'n1/history.db')) as history:
+        assert history.execute('PRAGMA user_version').fetchone() == (2,)
+    records = json.loads((RELEASED / '0.10.0/orders-redis.json').read_text())
+    for key, value, ttl in records if keeps_redis else ():
+        cluster.master.ask('SET', key, value, *(['PX', str(ttl)] if ttl > 0 else []))
+    cluster.start('orchestrator: enhanced\nwork_items: 32\n', program=TOOLS['musterd'])
+    assert wait(lambda: cluster.control('.', 'jobs')[0] == 0, 40)
+    for name in cluster.daemons:
+        assert wait(lambda: recovery(name) == ['SAFE_MODE', True, True], 40), recovery(name)
+    assert wait(lambda: len(cluster.logged('cluster_identity')) == 3)
+    assert {event['identity'] for event in cluster.logged('cluster_identity')} == {'0x5138d4e'}
+    rows = json.loads(cluster.control('n1', 'history', '--kind', 'work', '--limit', '1000',
+                                      '--json')[1])['history']
+    assert [row['result'] for row in rows] == ['success'] * 100
+
+    assert '100 of 100 places' in cluster.control('.', 'jobs')[1]
+    assert claim(cluster, 'backup:15180:5000', 86400)['taken']
+    assert claim(cluster, 'bill:15180:5000', 86400)['outcome'] == 'done'
+    for job in 0, 1, 98:
+        assert claim(cluster, f'migrate-{job}:83d600:d0', 8640000)['outcome'] == 'refused'
