@@ -17,6 +17,7 @@
 #define SEPARATORS " \t\"'=:@,;&<>"
 #define WORDS_SIZE 128
 #define WORD_MIN   6 /* a shorter word or number is in any log */
+#define PHRASE_MIN 16 /* bytes of a value without digits that may be a passphrase */
 #define DEPTH_MAX  2
 
 static bool is_one_of(char c, const char *set)
@@ -233,15 +234,18 @@ void credentials_add_variable(struct credential_search *x, const char *name, con
     credentials_add_from(x, value, false);
 }
 
-void credentials_add_generated(struct credential_search *x, const char *text)
+void credentials_add_unnamed(struct credential_search *x, const char *text)
 {
+    if (strlen(text) >= PHRASE_MIN && !strpbrk(text, "/.:,\r\n"))
+        add(x, text);
     for (const char *at = text; *(at += strspn(at, SEPARATORS "\r\n"));) {
         const char *word = copy(x, at, strcspn(at, SEPARATORS "\r\n"));
         const size_t size = strlen(word);
         for (size_t i = 0; i < size; i += 1 + strspn(word + i, LOWER UPPER DIGITS)) {
-            const size_t part = muster_generated_word(word + i, size - i);
-            if (part > 0) /* a program may print the host or the path of a URL on its own */
-                add(x, strchr(word, '/') == word ? copy(x, word + i, part) : word);
+            const char *part = copy(x, word + i, strspn(word + i, LOWER UPPER DIGITS));
+            /* A program may print the host or the path of a URL on its own. */
+            if (strlen(part) >= WORD_MIN && strpbrk(part, DIGITS) && !has_only(part, DIGITS))
+                add(x, word[0] == '/' ? part : word);
         }
         at += size;
     }

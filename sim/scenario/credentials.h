@@ -31,7 +31,7 @@ void credentials_add_stated(struct credential_search *x, const char *value);
 void credentials_add_from(struct credential_search *x, const char *text, bool is_file);
 /* Add those in the value of a variable, and the value itself if it is named like a credential. */
 void credentials_add_variable(struct credential_search *x, const char *name, const char *value);
-/* Add the words of a text that look generated (logins.h), whatever they are called. */
-void credentials_add_generated(struct credential_search *x, const char *text);
+/* Add what may be a credential under any name: a word with letters and digits, or a long phrase. */
+void credentials_add_unnamed(struct credential_search *x, const char *text);
 
 #endif

@@ -131,7 +131,7 @@ static void search_env_files(struct credential_search x)
     x.root = both;
     for (const struct muster_doc *one = env->first; one; one = one->next) {
         credentials_add_variable(&x, one->key, one->text);
-        credentials_add_generated(&x, one->text);
+        credentials_add_unnamed(&x, one->text);
     }
 }
 

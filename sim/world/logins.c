@@ -63,7 +63,9 @@ size_t muster_login_end(enum muster_login_kind kind, const char *text, size_t si
     return from;
 }
 
-size_t muster_generated_word(const char *text, size_t size)
+/* The size of the letters and digits at the start of a text if they look generated, like "9f3a1c77"
+ * but unlike "orders2024"; otherwise 0. */
+static size_t generated_word(const char *text, size_t size)
 {
     size_t length = 0, changes = 0;
     bool was_digit = false;
@@ -89,7 +91,7 @@ static bool hides_at_sign(const char *text, size_t size, size_t authority, size_
         continue;
     bool is_login = !ends_with(text, scheme, "http") && !ends_with(text, scheme, "https");
     for (; path < size && path - authority < LOGIN_MAX && !strchr("@?# \"", text[path]); path++)
-        is_login = is_login || muster_generated_word(text + path, size - path) > 0;
+        is_login = is_login || generated_word(text + path, size - path) > 0;
     return is_login && path < size && text[path] == '@';
 }
 

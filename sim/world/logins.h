@@ -29,8 +29,5 @@ struct muster_login muster_login_find(const char *text, size_t size, size_t from
 size_t muster_login_end(enum muster_login_kind kind, const char *text, size_t size, size_t from);
 /* The size of a scheme such as "Bearer " at the start of a text, or 0. */
 size_t muster_login_scheme(const char *text, size_t size);
-/* The size of the letters and digits at the start of a text if they look generated, like "9f3a1c77"
- * but unlike "orders2024"; otherwise 0. */
-size_t muster_generated_word(const char *text, size_t size);
 
 #endif

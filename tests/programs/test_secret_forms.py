@@ -73,15 +73,16 @@ def test_the_env_files_of_the_project_have_secrets(project):
     secret = {'.env': 'API_TOKEN=firstword', 'app/.env.local': 'PAY=sk_live_Zq81XwPlm44Tt # a',
               'app/api/.env.production': 'DB="pg://u:thirdword@db/x"',
               'app/.envrc': 'export HOOK=https://hooks.example/T1/9f3a1c77e0'}
-    plain = ['orders2024', 'eu-west-1', 'webshop', 'postgres', 'python3.11', 'hooks.example']
+    plain = ['eu-west-1', 'webshop', 'postgres', 'hooks.example']
     project.write('.git/HEAD', '')
-    project.write('app/.env', 'A=orders2024\nB=eu-west-1\nDB_USER=webshop\nDB_PASSWORD=webshop\n'
-                              'PGPASSWORD=postgres\nC=python3.11\n')
+    project.write('app/.env', 'A=hunter22\nB=eu-west-1\nDB_USER=webshop\nDB_PASSWORD=webshop\n'
+                              'PGPASSWORD=postgres\nC=correct-horse-battery\n')
     for name, text in secret.items():
         project.write(name, text)
     (project.path / 'app/.env.d').mkdir()
     os.mkfifo(project.path / 'app/.env.pipe')
-    words = ['firstword', 'sk_live_Zq81XwPlm44Tt', 'thirdword', '9f3a1c77e0']
+    words = ['firstword', 'sk_live_Zq81XwPlm44Tt', 'thirdword', '9f3a1c77e0', 'hunter22',
+             'correct-horse-battery']
     project.write('app/lines', '\n'.join(words + plain) + '\n')
     assert printed(project, [], {'directory': 'app'}) == ['*' * len(x) for x in words] + plain
 
