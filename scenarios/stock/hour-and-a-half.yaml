@@ -19,7 +19,8 @@ cluster:
           - {action: enter_safe_mode, condition: "recurrence_count >= 2"}
     recovery_actions:
       reduce_power_load: {timeout: 30, max_retries: 1}
-    advanced: {max_actions_per_hour: 4, max_safe_mode_entries_per_day: 1, verify_recovery_success: false}
+    advanced: {max_actions_per_hour: 4, max_safe_mode_entries_per_day: 1, verify_recovery_success: false,
+               anomaly_active_seconds: 8m}
 health:
   n2: [{at: 10m, failed_components: 2}, {at: 80m, healthy: true}]
 disk: {file_kib: 1024}

@@ -24,6 +24,6 @@ expect:
   - {by: 110s, after: 82s, leader: any}
   - {by: 100s, after: 82s, event: wire_settled, at_least: 3}
   - {at: 149s, leader: any}
-  - {at: 149s, event: leader_elected, count: 2}
+  - {at: 149s, event: leader_elected, count: 3} # the third lets n1 back the leader
   - {by: 240s, after: 182s, leader: any}
 always: [one_valid_lease, one_leader_per_epoch, lease_has_majority, no_stale_effect]

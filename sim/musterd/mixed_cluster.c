@@ -37,6 +37,17 @@ static void follow_config(struct muster_plan *p, const struct muster_plan_frame 
     muster_scenario_free(s);
 }
 
+/* The health files go stale: at any time, or just after a decision. */
+static void add_withdrawal(struct muster_plan *p, struct muster_random *r)
+{
+    const bool follows = one_in(r, 2);
+    struct muster_plan_entry *e = add_entry(
+        p, MUSTER_FAULT_ANOMALY, follows ? p->first : draw_led_start(p, 0, r), 0,
+        MAP("anomaly", WORD("type", p->anomaly[0]), WORD("over", "true")), WORD("on", "all"));
+    if (follows)
+        set_moment(e, NOTE(ACTION_PREPARED), 0);
+}
+
 /* Most options matter only if something calls for an action, often on several members at once. */
 static void add_workload(struct muster_plan *p, const struct muster_plan_frame *f,
                          struct muster_random *r)
@@ -49,10 +60,8 @@ static void add_workload(struct muster_plan *p, const struct muster_plan_frame *
     }
     for (uint32_t left = p->allowed & FAULT(ANOMALY) ? below(r, 3) : 0; left > 0; left--)
         add_report(p, p->anomaly[0], "0.85", draw_led_start(p, 4 * p->pace, r));
-    if ((p->allowed & FAULT(ANOMALY)) && one_in(r, 3)) /* as when the health files go stale */
-        add_entry(p, MUSTER_FAULT_ANOMALY, draw_led_start(p, 0, r), 0,
-                  MAP("anomaly", WORD("type", p->anomaly[0]), WORD("over", "true")),
-                  WORD("on", "all"));
+    if ((p->allowed & FAULT(ANOMALY)) && one_in(r, 3))
+        add_withdrawal(p, r);
     for (uint32_t left = p->allowed & FAULT(WORK) ? below(r, WORK_ITEMS) : 0; left > 0; left--)
         plan_add_drawn(p, f, MUSTER_FAULT_WORK, r);
 }
