@@ -1,5 +1,6 @@
 # The command line as a library, for programs with processes of their own, and ours.
-stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'bridges', 'changed-authority',
+stock_names = ['absent-voter', 'all-bridges', 'astra', 'at-once', 'blank-disks', 'bridges',
+  'changed-authority',
   'changing-leaders', 'claims', 'detector', 'electorate', 'emptied-store', 'far-candidate',
   'far-store', 'forgetful-store',
   'forgotten-lease', 'founding', 'handover', 'hour-and-a-half', 'joining-voter', 'lasting-faults',

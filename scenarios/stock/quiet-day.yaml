@@ -30,6 +30,6 @@ disk: {file_kib: 1024}
 targets:
   power: {runs: reduce_power_load, result: fail, takes: 3s}
 timeline:
-  - {at: 1m, anomaly: {type: power_fault, severity: 0.9}, on: all, every: 50m, count: 30}
+  - {at: 1m, anomaly: {type: power_fault, severity: 0.9, persists: true}, on: all, every: 50m, count: 30}
 fuzz: {surroundings: true, often: [anomaly, health, crash], length: 1s..1h}
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered, chains_followed]
