@@ -2,6 +2,7 @@
 /* Property: the leader decides on the anomalies that other members have, and on no others. */
 #include "sim/musterd/check/disturbances.h"
 #include "sim/musterd/check/orders.h"
+#include "sim/world.h"
 
 /* A type that was reported to a member. Times are true time. */
 struct anomaly {
@@ -14,22 +15,31 @@ struct anomaly {
 struct process {
     struct muster_check_intents prepared;
     uint32_t count;
-    struct anomaly anomaly[MUSTER_ANOMALIES_MAX];
+    struct anomaly anomaly[MUSTER_CHECK_ANOMALIES];
 };
 
 struct cluster {
-    uint32_t count; /* of all members; beyond a leader's places, nothing is demanded */
+    uint32_t count; /* of all members; beyond a leader's places, no decision is demanded */
 };
 
-static bool forwards(const struct muster_world *w, uint32_t process)
+static bool forwards(const struct muster_config *c)
 {
-    return muster_to_one_config(w, process) && muster_to_enhanced(w, process) &&
-           muster_check_config(w)->enhanced->forward_anomalies;
+    return c && c->enhanced && c->enhanced->forward_anomalies;
 }
 
+static bool may_forward(const struct muster_world *w, uint32_t process)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    for (uint32_t i = 0; muster_to_members(w, process) && i < s->config_count; i++)
+        if (forwards(s->configs[i]))
+            return true;
+    return false;
+}
+
+/* There are more anomalies than this property can follow. */
 static bool is_crowded(const struct muster_world *w)
 {
-    return ((const struct cluster *)muster_shared(w))->count > MUSTER_ANOMALIES_MAX;
+    return ((const struct cluster *)muster_shared(w))->count > MUSTER_CHECK_ANOMALIES;
 }
 
 static struct anomaly *find_anomaly(struct process *p, struct muster_bytes type)
@@ -63,13 +73,24 @@ HANDLER(on_command, struct process, p)
     a->withdrawn = MUSTER_NEVER;
 }
 
+static muster_dur longest_life(const struct muster_world *w)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    muster_dur longest = 0;
+    for (uint32_t i = 0; i < s->config_count; i++) {
+        const struct muster_config *c = s->configs[i];
+        longest = c->enhanced ? muster_time_max(longest, c->enhanced->active_for) : longest;
+    }
+    return longest;
+}
+
 /* The anomaly that a record of the leader refers to; null after a violation. */
 static struct anomaly *judge_cause(struct muster_world *w, const struct muster_record *r,
                                    uint32_t subject, struct muster_bytes type)
 {
-    const struct muster_config *c = config_of(w, r);
+    const struct muster_config *c = muster_check_slowest_config(w);
     struct anomaly *a = find_anomaly(muster_state_of(w, subject), type);
-    const muster_dur lasts = muster_check_with_drift(c, c->enhanced->active_for);
+    const muster_dur lasts = muster_check_with_drift(c, longest_life(w));
     const muster_time calm = muster_world_calm_since(w); /* until then, its news may be held up */
     const muster_time ended =
         a ? muster_time_min(muster_time_add(muster_time_max(a->reported, calm), lasts),
@@ -134,8 +155,10 @@ static void judge_owed(struct muster_world *w, uint32_t leader, uint32_t member)
 
 static void end(void *self, struct muster_world *w)
 {
-    const uint32_t count =
-        forwards(w, MUSTER_NOBODY) && !is_crowded(w) ? muster_world_members(w) : 0;
+    const bool must_decide = muster_to_one_config(w, MUSTER_NOBODY) &&
+                             forwards(muster_check_config(w)) &&
+                             ((const struct cluster *)self)->count <= MUSTER_ANOMALIES_MAX;
+    const uint32_t count = must_decide ? muster_world_members(w) : 0;
     for (uint32_t leader = 0; leader < count; leader++)
         for (uint32_t i = 0; i < count && muster_leads(w, leader); i++)
             if (i != leader && muster_check_is_steady(w, i, 0) &&
@@ -159,12 +182,12 @@ const struct muster_property muster_check_anomalies_forwarded = {
             "member, and acts on none that this member does not have",
     .explain = "Only the leader can run a cluster action, so it must learn of a follower's "
                "anomaly. Checked against the reports that each member received: a leader must "
-               "decide within about five heartbeats and a lease, once faults have ended. Not "
-               "checked with over 16 anomalies in the cluster. A violation means that a status "
-               "was not published, was attributed to the wrong member, or did not expire.",
+               "decide within about five heartbeats and a lease, once faults have ended, "
+               "unless configs differ or the cluster has over 16 anomalies. A violation means that "
+               "a status was not published, was attributed to the wrong member, or did not expire.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
-    .applies = forwards,
+    .applies = may_forward,
     .shared = sizeof(struct cluster),
     .per_process = sizeof(struct process),
     .on = on,
