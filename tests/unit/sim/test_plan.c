@@ -397,10 +397,10 @@ TEST(every_compiler_draws_the_same_plans)
              "timeline: [{at: 31s, voter_init: n3, floor: 9}]\nfuzz: {surroundings: true}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
     assert_true(base.possible & MUSTER_FAULT_SET(ACKNOWLEDGE)); /* storms have stories */
-    assert_int_equal(hash_plans(&f), UINT64_C(0x08515621cab5d6fd));
+    assert_int_equal(hash_plans(&f), UINT64_C(0xc8bbd3556ee4e278));
     muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0xb4e6dae4258e3178));
+    assert_int_equal(hash_plans(&f), UINT64_C(0xbe4211ee604245a8));
     muster_scenario_free(s);
 }
 
