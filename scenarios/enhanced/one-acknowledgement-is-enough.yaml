@@ -8,7 +8,11 @@ duration: 300s
 cluster:
   nodes: 5
   voters: 3
-  config: {poll_interval: 5s, blast_radius: {}, cooldowns: {safe_mode: 10s}, advanced: {verify_recovery_success: false}}
+  config:
+    poll_interval: 5s
+    blast_radius: {}
+    cooldowns: {safe_mode: 10s}
+    advanced: {verify_recovery_success: false, max_actions_per_hour: 30, max_safe_mode_entries_per_day: 30}
 targets: {modes: {runs: safe_mode}}
 timeline:
   - {at: 60s, health: &failed {n3: {failed_components: 3}, n4: {failed_components: 3}, n5: {failed_components: 3}}}
@@ -20,3 +24,4 @@ expect:
   - {after: 100s, by: 101s, event: orders_held, count: 1}
   - {after: 100s, by: 130s, event: target_started}
   - {after: 220s, by: 300s, event: target_started, count: 0}
+  - {after: 200s, result: skipped_blast_radius, action: safe_mode, at_least: 1}

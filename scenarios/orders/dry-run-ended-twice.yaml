@@ -1,6 +1,5 @@
-# A leader is told that a dry run is over, and once more just after it stood still, when it is not sure that it leads.
-# The second word has no date, and must not take that of the first away: the former leader, which was away, still thinks
-# that there is a dry run.
+# A leader is told that a dry run is over, and once more just after a stall, when it is not sure that it leads. The former
+# leader was away and has missed both commands. Its dry run must not come back.
 version: 2
 name: dry-run-ended-twice
 description: R16, a dry run that a leader was told is over does not come back

@@ -19,3 +19,5 @@ timeline:
   - {at: 40s, dry_run: false, on: leader}
   - {at: 42s, stop: leader}
   - {at: 52s, anomaly: {type: power_fault, severity: 0.75}, on: leader}
+expect:
+  - {at: 51s, state: {dry_run: "off"}, of: leader}

@@ -19,7 +19,7 @@ timeline:
   - {at: 60s, phase: SAFE_MODE, on: n3}
 expect:
   - {at: 61s, state: {phase: SAFE_MODE}, of: n3}
-  - {by: 70s, event: orders_held, of: n3, count: 0}
+  - {event: orders_held, of: n3, count: 1}
   - {after: 70s, event: orders_held, of: n3, count: 1}
   - {at: 140s, state: {phase: SAFE_MODE, besides: NOMINAL_OPS}, of: all}
 always: [phase_reaches_all]

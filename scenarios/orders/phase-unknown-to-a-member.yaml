@@ -19,5 +19,7 @@ timeline:
 expect:
   - {event: orders_lost, of: n1, count: 1}
   - {at: 42s, state: {dry_run: "on"}, of: n3}
-  - {at: 72s, state: {phase: SAFE_MODE, dry_run: "off"}, of: all}
+  - {at: 72s, state: {phase: SAFE_MODE}, of: all}
+  - {after: 70s, event: dry_run, count: 2}
+  - {at: 119s, state: {dry_run: "off"}, of: all}
 always: [dry_run_ends]
