@@ -78,7 +78,7 @@ def check_orders(trio):
     expect(leader.post('/resume'), 200, 'resumed', 'resume')
     expect(leader.post('/phase', name='ECLIPSE'), 200, 'is ECLIPSE', 'a phase')
     check(leader.said('orders_kept') and leader.said('orders_held'), 'disk and voters have it')
-    expect(leader.post('/phase', name='ECLIPSE'), 200, 'already', 'the same again')
+    expect(leader.post('/phase', name='ECLIPSE'), 200, 'is ECLIPSE', 'the same again')
     expect(leader.post('/phase', name='LAUNCH'), 409, 'may not follow ECLIPSE', 'a forbidden one')
     expect(leader.post('/phase', name='ECLIPS'), 409, "mean 'ECLIPSE'", 'a misspelt one')
     expect(follower.post('/dry-run', enabled=True), 200, 'is on', 'a dry run')

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Three daemons whose members are restarted one by one, with another lease_ttl or version."""
+import json
+import os
+import subprocess
 import time
 
 from cluster import Cluster, Relay
@@ -43,6 +46,20 @@ class RollingCluster(Cluster):
     def said(self, event, node, since=0.0, text=''):
         return next((e for e in list(self.events) if e['event'] == event and e['node'] == node
                      and e['seen'] > since and text in e.get('text', '')), None)
+
+    def ctl(self, names, *words, musterctl=None):
+        """Run musterctl against these members, as in 'n1,n2'; its exit code and output."""
+        api = ','.join(os.path.join(self.folder, name) for name in names.split(','))
+        done = subprocess.run([musterctl or self.tools['musterctl'], '--api', api, *words],
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                              timeout=90, check=False)
+        return done.returncode, done.stdout
+
+    def recovery(self, name):
+        """The part of a member's status that has its phase, dry run and pause."""
+        code, text = self.ctl(name, 'status', '--json')
+        assert code == 0, text
+        return json.loads(text)['recovery']
 
     def wait_for_leader(self):
         return wait(self.leader, self.bound())

@@ -116,11 +116,15 @@ def run_orders(folder, tools):
         check(seen(cluster, 'orders_held', dry_run='1'), 'a dry run is held, too')
         cluster.daemons[old].kill()
         new = wait_for_leader(cluster)
-        check(new and seen(cluster, 'orders_held', node=new, dry_run='1'),
+        check(new and seen(cluster, 'orders_kept', node=new, dry_run='1'),
               f'{new} follows {old}, which was killed, and goes on with its dry run')
-        cluster.daemons[new].order('trigger safe_mode by hand')
-        check(seen(cluster, 'action_skipped', node=new, action='safe_mode',
-                   result='skipped_dry_run'), 'it runs nothing')
+        for _ in range(10):  # it refuses as a follower until it has caught up
+            cluster.daemons[new].order('trigger safe_mode by hand')
+            if skipped := seen(cluster, 'action_skipped', 1, node=new, action='safe_mode',
+                               result='skipped_dry_run'):
+                break
+        check(skipped and not seen(cluster, 'action_started', 0.1, action='safe_mode'),
+              'it runs nothing')
         cluster.daemons[old].start()
         check(seen(cluster, 'phase', node=old, text='NOMINAL_OPS', **{'from': '0'}),
               f'{old} starts again, in the phase that it was in')
