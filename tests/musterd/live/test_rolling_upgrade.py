@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """One, two or three daemons of the previous release are upgraded one by one, the leader last.
 
-Votes, epochs, a cooldown and the history must survive, and the old recordings must replay, or name
-their release. No two singleton services may overlap, and all members must agree on one identity.
+Votes, epochs, a cooldown, the history, operator commands and cron periods must survive, and the old
+recordings must replay, or name their release. No two singleton services may overlap, and all
+members must agree on one identity.
 `tools/upgrade` builds the release and calls this.
 """
 import contextlib
@@ -26,9 +27,8 @@ SERVICE = """exec 9>> "$0.lock"
 if flock -n 9; then echo alone; else echo overlap; fi >> "$0.log"
 exec sleep "$1"
 """
-# The number of voters, and the `authority` line before and after the upgrade.
-UPGRADES = ((1, None, None), (2, 'store', 'store'), (2, 'voters', 'voters'), (3, None, None),
-            (3, 'store', 'store'))
+# The number of voters, and the `authority` line.
+UPGRADES = ((1, None), (2, 'store'), (2, 'voters'), (3, None), (3, 'store'))
 
 
 def history(cluster):
@@ -78,17 +78,18 @@ def check_services(cluster, what):
 
 
 def check_identity(cluster, what):
-    wait(lambda: all(cluster.said('cluster_identity', n) for n in cluster.daemons), 40)
-    said = [(e['node'], e['identity']) for e in cluster.events if e['event'] == 'cluster_identity']
-    check(sorted(node for node, _ in said) == sorted(cluster.daemons)
-          and len({identity for _, identity in said}) == 1,
-          f'{what}: all members log one identity: {said}')
+    def said():
+        return [(e['node'], e['identity']) for e in list(cluster.events)
+                if e['event'] == 'cluster_identity']
+    check(wait(lambda: sorted(node for node, _ in said()) == sorted(2 * [*cluster.daemons]), 40)
+          and len({identity for _, identity in said()}) == 1,
+          f'{what}: all members log the same identity before and after: {said()}')
     check(not any(cluster.said('wrong_cluster', n) for n in cluster.daemons),
           f'{what}: nobody finds itself in the wrong cluster')
 
 
-def upgrade(cluster, tools, old_authority, authority):
-    what = f'{len(cluster.daemons)} voters, authority {old_authority} to {authority}'
+def upgrade(cluster, tools, authority):
+    what = f'{len(cluster.daemons)} voters, authority {authority}'
     for daemon in cluster.daemons.values():
         daemon.start()
     acted = wait(lambda: cluster.accepted() and any(r[1] == 'ended' for r in history(cluster)), 60)
@@ -96,8 +97,6 @@ def upgrade(cluster, tools, old_authority, authority):
         return
     before, effects, leader = history(cluster), cluster.accepted(), cluster.wait_for_leader()
     for name in sorted(cluster.daemons, key=lambda n: n == leader):
-        if authority != old_authority:
-            append(cluster.daemons[name], f'authority: {authority}\n')
         mark = time.monotonic()
         check(cluster.restart(name, tools['musterd']), f'{what}: {name} joins with this version')
     check(wait(lambda: any(cluster.said('leader_elected', n, mark) for n in cluster.daemons), 40),
@@ -119,23 +118,19 @@ def upgrade(cluster, tools, old_authority, authority):
             assert_replays_or_names_release(tools['muster'], recording, LAST_RELEASE)
         check(subprocess.call([tools['muster'], 'replay', new]) == 0,
               f'{what}: {os.path.basename(new)} replays')
-    untried = ('promise_only_rises',) if len(cluster.daemons) == 1 else ()  # it promises once
     judge(cluster, tools, what,
-          ('lease_has_majority', 'promise_only_rises') if authority == 'store' else untried)
+          ('lease_has_majority', 'promise_only_rises') if authority == 'store' else ())
 
 
-@pytest.mark.parametrize('voters, old_authority, authority', UPGRADES)
-def test_rolling_upgrade(folder, options, voters, old_authority, authority):
+@pytest.mark.parametrize('voters, authority', UPGRADES)
+def test_rolling_upgrade(folder, options, voters, authority):
     tools = {**TOOLS, 'old': options.old_musterd}
-    with old_cluster(folder, tools, voters, old_authority) as cluster:
-        upgrade(cluster, tools, old_authority, authority)
+    with old_cluster(folder, tools, voters, authority) as cluster:
+        upgrade(cluster, tools, authority)
 
 
 def once(cluster, name, job):
-    done = subprocess.run([TOOLS['musterctl'], '--api', os.path.join(cluster.folder, name), 'once',
-                           job, '100d', '--wait', '60', '--', 'echo', 'ran'],
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-    return done.returncode, done.stdout
+    return cluster.ctl(name, 'once', job, '100d', '--wait', '60', '--', 'echo', 'ran')
 
 
 RAN, SKIPPED = (0, 'ran\n'), (0, '')
@@ -173,3 +168,76 @@ def test_cron_jobs_survive(folder, options, voters, authority):
         cluster.master.ask('FLUSHALL')
         check([once(cluster, 'n2', job) for job in ('first', 'second')] == [SKIPPED] * 2,
               'and none runs again after data loss')
+
+
+PHASES = """work_items: 8
+phases: {NORMAL: {}, UPGRADE: {}}
+initial_phase: NORMAL
+transitions: {NORMAL: [UPGRADE], UPGRADE: [NORMAL]}
+"""
+
+
+def check_commands(cluster, what, phase, is_on):
+    """A member that has just started must obey at once, so the check waits only for an end."""
+    def obeyed():
+        states = {name: cluster.recovery(name) for name in cluster.daemons}
+        return {name: (s['phase'], s['besides'], s['dry_run'], s['paused'])
+                for name, s in states.items()}
+    wanted = dict.fromkeys(cluster.daemons, (phase, [], is_on, is_on))
+    if not is_on:
+        wait(lambda: obeyed() == wanted)
+    found = obeyed()
+    check(found == wanted, f'{what}: phase, other phases, dry run and pause are {found}')
+
+
+def restart_without_redis_data(cluster):
+    for daemon in cluster.daemons.values():
+        assert daemon.stop() == 0
+    cluster.master.ask('FLUSHALL')
+    mark = time.monotonic()
+    for daemon in cluster.daemons.values():
+        daemon.start()
+    assert wait(lambda: all(cluster.said('joined', name, mark) for name in cluster.daemons), 40)
+    assert cluster.wait_for_leader()
+
+
+@pytest.mark.parametrize('voters, authority', UPGRADES)
+def test_commands_and_periods_survive(folder, options, voters, authority):
+    old_ctl = os.path.join(os.path.dirname(options.old_musterd), 'musterctl')
+    tools = {**TOOLS, 'old': options.old_musterd}
+    with old_cluster(folder, tools, voters, authority) as cluster:
+        everyone = ','.join(cluster.daemons)
+        cluster.set_health('n2')
+        for daemon in cluster.daemons.values():
+            append(daemon, PHASES)
+            daemon.start()
+        leader = cluster.wait_for_leader()
+        assert once(cluster, leader, 'daily') == RAN
+        for command in ('phase', 'UPGRADE'), ('dry-run', 'on'), ('pause', 'upgrade'):
+            code, text = cluster.ctl(everyone, *command, musterctl=old_ctl)
+            assert code == 0, text
+        assert wait(lambda: all(cluster.recovery(name)['paused'] for name in cluster.daemons))
+        cluster.set_health('n2', failed=3)
+
+        def check_step(what):
+            check_commands(cluster, what, 'UPGRADE', True)
+            for name in cluster.daemons:
+                check(once(cluster, name, 'daily') == SKIPPED, f'{what}: {name} skips the period')
+
+        for name in sorted(cluster.daemons, key=lambda n: n == leader):
+            assert cluster.restart(name, tools['musterd']) and cluster.wait_for_leader()
+            check_step(f'{name} is upgraded')
+        restart_without_redis_data(cluster)
+        check_step('only the disks remain')
+        check(not cluster.accepted(), 'the fault of n2 has started no action')
+
+        cluster.set_health('n2')
+        for command in ('phase', 'NORMAL'), ('dry-run', 'off'), ('resume',):
+            code, text = cluster.ctl(cluster.wait_for_leader(), *command)
+            check(code == 0, f'{command} is confirmed: {text}')
+        check_commands(cluster, 'all has ended', 'NORMAL', False)
+        restart_without_redis_data(cluster)
+        check_commands(cluster, 'nothing returns', 'NORMAL', False)
+        cluster.set_health('n2', failed=3)
+        check(wait(cluster.accepted, 40), 'recovery works again')
+        check(once(cluster, 'n2', 'other') == RAN, 'and so do cron jobs')
