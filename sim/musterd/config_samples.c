@@ -32,7 +32,7 @@ const struct musterd_sample musterd_samples[] = {
     {"quorum_threshold", {"0.7", "1"}},
     {"witness", {"true"}, .members = 3}, /* only the second member is one */
     {"work_items", {"16"}},
-    {"work_timeout", {"2s"}, .always = true},
+    {"work_timeout", {"3s"}, .always = true}, /* above what a target takes without a fault */
     {"work_remembered", {"20s"}},
     {"enabled", .rare = "false"},
     {"poll_interval", {"1s", "3s"}, .always = true},
