@@ -192,34 +192,35 @@ void story_overtaken_claim(struct muster_plan *p, const struct muster_plan_frame
     set_moment(lost, steps[muster_random_below(r, sizeof steps / sizeof *steps)], 0);
 }
 
-static struct muster_plan_entry *add_jobs(struct muster_plan *p, muster_time at, const char *id,
-                                          const char *period)
+/* Returns when the last of the jobs has been called, and a little more. */
+static muster_time add_jobs(struct muster_plan *p, muster_time at, const char *id,
+                            const char *period, uint32_t count)
 {
-    return add_entry(p, MUSTER_FAULT_WORK, at, 0,
-                     MAP("work", WORD("id", id), WORD("action", MUSTER_WORK_CLAIM),
-                         WORD("period", period)),
-                     WORD("on", "any"));
+    struct muster_plan_entry *e = add_entry(
+        p, MUSTER_FAULT_WORK, at, 0,
+        MAP("work", WORD("id", id), WORD("action", MUSTER_WORK_CLAIM), WORD("period", period)),
+        WORD("on", "any"));
+    e->every = count > 1 ? p->pace / 16 : 0;
+    e->count = count;
+    return at + count * e->every + p->pace;
 }
 
-/* One-off jobs fill the ledger. A job with another period comes, often the leader changes, and the
- * first jobs are called again. */
+/* One-off jobs fill the ledger. Jobs with two other periods come, often so many that the first are
+ * no longer the most. The leader may change, and the first jobs are called again. */
 void story_full_ledger(struct muster_plan *p, const struct muster_plan_frame *f,
                        struct muster_random *r)
 {
-    static const char *const periods[] = {"1h", "1d", "7d", "100d"};
-    const uint32_t jobs = MUSTER_PERIODS_MAX + 10, crowded = (uint32_t)muster_random_below(r, 4);
-    const uint32_t other = (crowded + 1 + (uint32_t)muster_random_below(r, 3)) % 4;
-    const muster_dur filling = 10 * p->pace, failover = 10 * p->pace;
-    const muster_time at = draw_led_start(p, filling + 4 * p->pace + failover, r);
-    const muster_time full = at + filling + 2 * p->pace;
+    static const char *const periods[] = {"1h", "1d", "100d", "1h", "1d"};
+    const char *const *period = periods + muster_random_below(r, 3);
+    const uint32_t others = one_in(r, 2) ? 1 : MUSTER_PERIODS_MAX / 2 + 5;
+    muster_time at = draw_led_start(p, 24 * p->pace, r);
     (void)f;
-    struct muster_plan_entry *e = add_jobs(p, at, "once", periods[crowded]);
-    e->every = filling / jobs;
-    e->count = jobs;
-    (void)add_jobs(p, full, "regular", periods[other]);
-    if (one_in(r, 2))
-        add_entry(p, MUSTER_FAULT_CRASH, full + 2 * p->pace, p->pace, WORD("crash", "leader"));
-    e = add_jobs(p, full + failover, "once", periods[crowded]);
-    e->every = filling / jobs;
-    e->count = 10;
+    at = add_jobs(p, at, "once", period[0], MUSTER_PERIODS_MAX + 10);
+    at = add_jobs(p, at, "other", period[1], others);
+    at = add_jobs(p, at, "third", period[2], 1 + (uint32_t)muster_random_below(r, 2));
+    if (one_in(r, 2)) {
+        add_entry(p, MUSTER_FAULT_CRASH, at, p->pace, WORD("crash", "leader"));
+        at += 10 * p->pace;
+    }
+    (void)add_jobs(p, at, "once", period[0], 10);
 }
