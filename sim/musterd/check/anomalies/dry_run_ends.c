@@ -40,13 +40,43 @@ HANDLER(on_command, struct process, p)
     x->is_commanded |= on;
 }
 
+/* Whether all members have been up for long enough to have learned everything from each other. */
+static bool all_have_heard(const struct muster_world *w, muster_time since)
+{
+    for (uint32_t i = 0; i < muster_world_members(w); i++) {
+        const struct muster_observed *o = muster_world_observed(w, i);
+        const struct process *p = muster_state_of(w, i);
+        if (!muster_is_up(w, i) || !o->joined || o->refuses || o->drains || o->up_since > since ||
+            p->is_open || !muster_check_shares_commands(w, i))
+            return false;
+    }
+    return muster_world_calm_since(w) <= since;
+}
+
+/* The time before which news has reached every member by `now`. */
+static muster_time heard_by(const struct muster_world *w, muster_time now)
+{
+    const struct muster_config *c = muster_check_slowest_config(w);
+    return muster_time_since(now, muster_check_time_to_hear(c) +
+                                      muster_check_with_drift(c, c->renew_deadline));
+}
+
+/* Whether every `on` was known to all members when this `off` was given. */
+static bool is_surely_last(const struct muster_world *w, const struct process *cluster,
+                           const struct muster_command *off)
+{
+    const muster_time since = heard_by(w, off->at);
+    return cluster->settled <= since && all_have_heard(w, since);
+}
+
 HANDLER(on_confirmed, struct process, p)
 {
     struct process *x = cluster_of(w, r);
     const struct muster_command *own = &p->commands.own;
     if (r->orders_held.verb != MUSTER_VERB_DRY_RUN)
         return;
-    if (strcmp(own->value, "off") != 0 || r->orders_held.dry_run) {
+    if (strcmp(own->value, "off") != 0 ||
+        (r->orders_held.dry_run && !is_surely_last(w, x, own))) {
         x->is_commanded = true;
         x->settled = r->time;
     } else if (own->at > x->settled && muster_check_shares_commands(w, r->process)) {
@@ -83,26 +113,11 @@ HANDLER_DOES(on_kept, struct process, p, p->commands.is_kept = true)
 
 /* ---- the verdict ---- */
 
-/* Whether all members have been up for long enough to have learned everything from each other. */
-static bool all_have_heard(const struct muster_world *w, muster_time since)
-{
-    for (uint32_t i = 0; i < muster_world_members(w); i++) {
-        const struct muster_observed *o = muster_world_observed(w, i);
-        const struct process *p = muster_state_of(w, i);
-        if (!muster_is_up(w, i) || !o->joined || o->refuses || o->drains || o->up_since > since ||
-            p->is_open || !muster_check_shares_commands(w, i))
-            return false;
-    }
-    return muster_world_calm_since(w) <= since;
-}
-
 HANDLER(on_timer, const struct process, p)
 {
     const struct process *x = cluster_of(w, r);
-    const struct muster_config *c = config_of(w, r), *slowest = muster_check_slowest_config(w);
-    const muster_time since = muster_time_since(
-        r->time, muster_check_time_to_hear(slowest) +
-                     muster_check_with_drift(slowest, slowest->renew_deadline));
+    const struct muster_config *c = config_of(w, r);
+    const muster_time since = heard_by(w, r->time);
     const muster_time last = muster_time_max(x->phase.at, x->commands.cluster.last.at);
     if (last == 0 || last > since || x->is_commanded || c->enhanced->dry_run || p->lacks_phase ||
         lacks(c, muster_text_bytes(x->phase.value)) || !all_have_heard(w, since) ||

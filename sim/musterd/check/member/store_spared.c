@@ -65,8 +65,12 @@ static void allow(const struct muster_world *w, uint64_t more)
 
 HANDLER_DOES(on_command, void, own, allow(w, BY_ORDER))
 
-/* After a stall a member trusts nothing that it knew (R13). */
-HANDLER_DOES(on_stalled, struct process, p, p->more += BY_STALL)
+/* After a stall a member trusts nothing that it knew (R13). A leader renews, which all echo. */
+HANDLER(on_stalled, struct process, p)
+{
+    p->more += BY_STALL;
+    allow(w, BY_POLL);
+}
 
 /* Only a fault resets a connection, and a store that has restarted knows no script. */
 HANDLER_DOES(on_reset, struct process, p, p->more += BY_RESET)
@@ -131,7 +135,7 @@ const struct muster_property muster_check_store_spared = {
         "members with defaults; unthrottled retries send hundreds. Each start or end of a cluster "
         "action or claim, new policy state and new leader adds 4 for a ledger and 2 per member, an "
         "operator command adds 16, and a restart, stall, connection reset or loss of keys 4, in "
-        "that window and the next. Work and status traffic is excluded. A violation means that a "
+        "that window and the next. Another member's stall adds 2. Work and status traffic is excluded. A violation means that a "
         "failed command is retried immediately.",
     .by_default = true,
     .applies = muster_to_members,

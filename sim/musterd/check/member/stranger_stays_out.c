@@ -45,6 +45,8 @@ HANDLER(on_command, struct process, p)
         return;
     const uint32_t stranger = is_stranger(w, r->process) ? 1U + r->process : 0;
     struct value *known = find(s, r->data);
+    if (stranger)
+        muster_judged(w);
     if (known && known->stranger != stranger)
         known->stranger = 0;
     else if (!known && s->count < VALUES_MAX)

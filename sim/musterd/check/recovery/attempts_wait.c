@@ -107,10 +107,13 @@ ATTEMPT_HANDLER(on_came_back, struct process, p)
         circuit->failures++;
     else
         return;
-    if (circuit->failures >= muster_check_options(config_of(w, r))->breaker.failure_threshold) {
-        circuit->open = true;
-        circuit->opened = run->back;
-    }
+    const struct muster_breaker_config *breaker = &muster_check_options(config_of(w, r))->breaker;
+    if (circuit->failures < breaker->failure_threshold)
+        return;
+    circuit->opened = run->back;
+    if (circuit->open && breaker->probe_timeout != 0) /* a probe has failed once it is overdue */
+        circuit->opened = muster_time_min(run->back, run->handed + breaker->probe_timeout);
+    circuit->open = true;
 }
 
 HANDLER(on_ended, void, own)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Property: the ledger does not lift the block of a storm that got worse after it was written. */
+/* Property: an acknowledgement does not lift the block of a later or a worse storm. */
 #include "core/recovery/blast_radius.h"
 #include "sim/musterd/check/disturbances.h"
 #include "sim/musterd/check/orders.h"
@@ -7,6 +7,7 @@
 struct cluster {
     uint64_t verbs;
     uint64_t acknowledged; /* 1 + the fewest healthy members that were acknowledged; 0: none */
+    muster_time commanded; /* true time: when an operator last acknowledged, at any member */
 };
 
 struct process {
@@ -14,6 +15,7 @@ struct process {
     bool is_healthy;           /* by the last answer of its health source */
     muster_time healthy_until; /* true time: when that was last so */
     bool is_blocked;           /* by its last note about the storm */
+    muster_time blocked_since; /* true time */
     muster_time lifted;        /* true time: when its block last ended without an operator */
     /* During this block it fell ill, and left fewer healthy members than were acknowledged. */
     muster_time worsened; /* own clock; 0: it did not */
@@ -70,12 +72,25 @@ HANDLER(on_gone, struct process, p)
     p->worsened = 0;
 }
 
+HANDLER(on_command, void, own)
+{
+    if (r->in_command.verb == MUSTER_VERB_ACKNOWLEDGE)
+        ((struct cluster *)muster_shared(w))->commanded = r->time;
+}
+
 /* The note has a text where an operator's word has caused it. */
 HANDLER(on_storm, struct process, p)
 {
     struct cluster *x = muster_shared(w);
     const bool is_ordered = r->data.size > 0, was_blocked = p->is_blocked;
     p->is_blocked = r->storm.storm == MUSTER_STORM_ON || r->storm.storm == MUSTER_STORM_OVER;
+    if (!was_blocked)
+        p->blocked_since = r->time;
+    else if (is_ordered && !(x->verbs & (VERBS_THAT_DELAY | VERB(PARTITION))))
+        JUDGE(w, r, p->blocked_since <= x->commanded + muster_check_time_to_hear(config_of(w, r)),
+              "takes a storm for acknowledged that began " SECONDS
+              " after the last acknowledgement",
+              SECONDS_OF(p->blocked_since - x->commanded));
     if (is_ordered || !was_blocked)
         p->worsened = 0;
     else if (!p->is_blocked)
@@ -98,6 +113,7 @@ HANDLER(on_inherited, const struct process, p)
 
 static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},
+    {INPUT(COMMAND), on_command},
     {NOTE(STORM), on_storm},
     {NOTE(LEDGER_INHERITED), on_inherited},
     {NOTE(STOPPED), on_gone},
@@ -109,12 +125,13 @@ static const uint8_t tags[] = {MUSTER_TAG_SAMPLE, 0};
 
 const struct muster_property muster_check_worse_storm_blocks = {
     .name = "worse_storm_blocks",
-    .rule = "a storm that got worse after its acknowledgement blocks the next leader",
+    .rule = "an acknowledgement covers neither a later storm nor one that has got worse",
     .explain =
         "An operator acknowledges a specific healthy count, which the next leader inherits in the "
         "ledger (rule R16). A further drop while nobody leads is a new, unacknowledged storm. "
         "Checked when a member inherits the ledger, if it became unhealthy after reading it and "
-        "so brought the count below any acknowledged one; only until a fault delays messages. A "
+        "so brought the count below any acknowledged one, and when an acknowledgement lifts a "
+        "block; only until a fault delays messages. A "
         "violation means that one acknowledgement covers all later storms.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
