@@ -135,8 +135,8 @@ const struct muster_property muster_check_store_spared = {
         "members with defaults; unthrottled retries send hundreds. Each start or end of a cluster "
         "action or claim, new policy state and new leader adds 4 for a ledger and 2 per member, an "
         "operator command adds 16, and a restart, stall, connection reset or loss of keys 4, in "
-        "that window and the next. Another member's stall adds 2. Work and status traffic is excluded. A violation means that a "
-        "failed command is retried immediately.",
+        "that window and the next. Another member's stall adds 2. Work and status traffic is "
+        "excluded. A violation means that a failed command is retried immediately.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),
