@@ -19,6 +19,10 @@ uint64_t muster_check_verbs(const struct muster_world *w, const struct muster_re
  */
 void muster_check_add_verbs(void *own, struct muster_world *w, const struct muster_record *r);
 
+/* The time until which a member's report may have been held up, given the set of all verbs so far.
+ * It is 0 unless one of them delays messages or moves a clock. */
+muster_time muster_check_delayed_until(const struct muster_world *w, uint64_t verbs);
+
 /* Whether a process is so near to the store, and its disk so fast, that a renewal with this config
  * has time for a dozen round trips. */
 bool muster_check_is_near(const struct muster_world *w, uint32_t process,

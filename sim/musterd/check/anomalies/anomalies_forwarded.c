@@ -19,6 +19,7 @@ struct process {
 };
 
 struct cluster {
+    uint64_t verbs; /* of the timeline so far */
     uint32_t count; /* of all members; beyond a leader's places, no decision is demanded */
 };
 
@@ -91,7 +92,8 @@ static struct anomaly *judge_cause(struct muster_world *w, const struct muster_r
     const struct muster_config *c = muster_check_slowest_config(w);
     struct anomaly *a = find_anomaly(muster_state_of(w, subject), type);
     const muster_dur lasts = muster_check_with_drift(c, longest_life(w));
-    const muster_time calm = muster_world_calm_since(w); /* until then, its news may be held up */
+    const struct cluster *x = muster_shared(w);
+    const muster_time calm = muster_check_delayed_until(w, x->verbs);
     const muster_time ended =
         a ? muster_time_min(muster_time_add(muster_time_max(a->reported, calm), lasts),
                             muster_time_max(a->withdrawn, calm))
@@ -172,6 +174,7 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_PREPARED), on_begun},
     {NOTE(ACTION_STARTED), on_begun},
     {NOTE(ACTION_ENDED), on_ended},
+    {EVENT(FIRED), muster_check_add_verbs},
     {EVENT(RESTART), on_restart},
     {0},
 };

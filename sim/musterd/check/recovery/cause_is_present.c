@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an action for a fault begins only while there is reason to think that it stands. */
 #include "core/node/status_exchange.h"
+#include "sim/musterd/check/disturbances.h"
 #include "sim/musterd/check/orders.h"
 
 struct process {
@@ -59,7 +60,9 @@ static void judge_decision(struct muster_world *w, const struct muster_record *r
         return;
     }
     const struct process *other = muster_state_of(w, (uint32_t)subject);
-    const muster_time from = muster_time_max(other->told_until, muster_world_calm_since(w));
+    const uint64_t *verbs = muster_shared(w);
+    const muster_time from =
+        muster_time_max(other->told_until, muster_check_delayed_until(w, *verbs));
     JUDGE(w, r,
           muster_time_since(r->time, from) <=
               muster_check_time_to_hear(muster_check_slowest_config(w)),
@@ -90,6 +93,7 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_STARTED), on_started},
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(STOPPED), on_silent},
+    {EVENT(FIRED), muster_check_add_verbs},
     {EVENT(CRASH), on_silent},
     {EVENT(PAUSE), on_silent},
     {EVENT(RESUME), on_resume},
@@ -107,12 +111,13 @@ const struct muster_property muster_check_cause_is_present = {
         "Checked for actions that no operator requested. A member's own action must be justified "
         "by its latest health sample. An action for another member requires that member to have "
         "run with failed components, or a low accuracy that it forwards, within five heartbeats, "
-        "unless a fault delayed the update. "
+        "unless a fault of links, Redis, scheduling or clocks may have delayed the update. "
         "steps_called_for covers anomalies. A violation means that a member acts on a stale "
         "sample or record.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,
+    .shared = sizeof(uint64_t),
     .per_process = sizeof(struct process),
     .tags = tags,
     .on = on,
