@@ -90,6 +90,25 @@ void story_given_up_action(struct muster_plan *p, const struct muster_plan_frame
     set_moment(again, NOTE(LEDGER_INHERITED), draw_length(r, MUSTER_MILLISECOND, p->pace / 2));
 }
 
+/* An operator asks one member for its local actions again and again, and the member restarts. */
+void story_spent_limit(struct muster_plan *p, const struct muster_plan_frame *f,
+                       struct muster_random *r)
+{
+    static const char *const actions[] = {"circuit_restart", "cache_purge"};
+    const char *who = draw_member(f, r);
+    const muster_dur span = p->calm - p->first;
+    if (plan_room(p) < 3)
+        return;
+    for (uint32_t i = 0; i < 2; i++) {
+        struct muster_plan_entry *e = add_entry(p, MUSTER_FAULT_TRIGGER, p->first + i * span / 64,
+                                                0, WORD("trigger", actions[i]), WORD("on", who));
+        e->every = span / 32 / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
+        e->count = 31;
+    }
+    const muster_time at = p->first + draw_length(r, span / 4, span * 3 / 4);
+    add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, p->pace / 8, p->pace, r), WORD("crash", who));
+}
+
 /* A fault of the leader or the subject, soon after a step of their exchange. */
 static void add_interruption(struct muster_plan *p, const struct muster_plan_frame *f,
                              const char *subject, muster_time at, struct muster_random *r)

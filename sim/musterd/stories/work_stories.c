@@ -218,7 +218,7 @@ void story_full_ledger(struct muster_plan *p, const struct muster_plan_frame *f,
     at = add_jobs(p, at, "once", period[0], MUSTER_PERIODS_MAX + 10);
     at = add_jobs(p, at, "other", period[1], others);
     at = add_jobs(p, at, "third", period[2], 1 + (uint32_t)muster_random_below(r, 2));
-    if (one_in(r, 2)) {
+    if (one_in(r, 2) && p->allowed & FAULT(CRASH)) {
         add_entry(p, MUSTER_FAULT_CRASH, at, p->pace, WORD("crash", "leader"));
         at += 10 * p->pace;
     }
