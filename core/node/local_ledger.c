@@ -2,6 +2,10 @@
 /* The local ledger on disk: see local_ledger.h. */
 #include "core/node/local_ledger.h"
 
+#include "core/recovery/intents.h"
+
+_Static_assert(MUSTER_LEDGER_TEXT_MAX <= MUSTER_LOCAL_LEDGER_MAX, "the text fits its place");
+
 void muster_local_ledger_init(struct muster_local_ledger *l, muster_dur again)
 {
     const struct muster_durable_setup setup = {MUSTER_LOCAL_LEDGER_FILE, MUSTER_LOCAL_LEDGER_PLACE,

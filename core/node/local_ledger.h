@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The local ledger: what a member must know of its own local actions after a restart, such as
- * cooldowns.
+ * cooldowns and limits.
  *
  * It is a text of the orchestrator (recovery/orchestrator.h) in a file of the member's own disk
  * (core/base/durable.h), with a stamp: the time while the member was down counts. No action waits

@@ -166,6 +166,7 @@ struct muster_intents {
     struct muster_run run[MUSTER_RUNS_MAX];
     struct muster_cooldowns cooldowns;
     struct muster_limits limits;
+    struct muster_limits local_runs; /* the local actions of `limits` that have ended */
     struct muster_assumed_runs assumed;
     struct muster_blast blast;
     struct muster_breaker breaker[MUSTER_ACTIONS_MAX]; /* by action */
@@ -327,8 +328,8 @@ void muster_intents_describe(const struct muster_intents *intents, struct muster
 bool muster_intents_to_ledger(const struct muster_intents *intents, muster_time now,
                               struct muster_text *t);
 /* Write a new version of a ledger when a cooldown is over. Without it a reboot of all machines
- * would begin that cooldown again. leads: also of cluster actions. Returns when the next cooldown
- * is over; MUSTER_NEVER: none runs. */
+ * would begin that cooldown again. The same holds when a local action leaves a limit's window.
+ * leads: also of cluster actions. Returns the next such time; MUSTER_NEVER: there is none. */
 muster_time muster_intents_tell_free(struct muster_intents *intents, muster_time now, bool leads);
 /* True if no ledger has news, and no cooldown runs whose end would be news. */
 bool muster_intents_have_told_all(const struct muster_intents *intents, muster_time now);

@@ -132,6 +132,39 @@ void muster_limits_lower(struct muster_limits *l, const struct muster_limits *ot
             l->until[i][n] = muster_time_min(l->until[i][n], other->until[i][n]);
 }
 
+void muster_limits_raise(struct muster_limits *l, const struct muster_limits *other)
+{
+    for (uint32_t i = 0; i < MUSTER_LIMIT_COUNT; i++)
+        for (uint32_t n = 0; n < MUSTER_LIMIT_MAX; n++)
+            l->until[i][n] = muster_time_max(l->until[i][n], other->until[i][n]);
+}
+
+void muster_limits_add(struct muster_limits *l, const struct muster_limits *other)
+{
+    for (uint32_t i = 0; i < MUSTER_LIMIT_COUNT; i++)
+        for (uint32_t n = 0; n < MUSTER_LIMIT_MAX; n++)
+            insert(l->until[i], other->until[i][n]);
+}
+
+bool muster_limits_expire(struct muster_limits *l, muster_time now)
+{
+    if (muster_limits_next_expiry(l) > now)
+        return false;
+    for (uint32_t i = 0; i < MUSTER_LIMIT_COUNT; i++)
+        for (uint32_t n = 0; n < MUSTER_LIMIT_MAX; n++)
+            l->until[i][n] = l->until[i][n] > now ? l->until[i][n] : 0;
+    return true;
+}
+
+muster_time muster_limits_next_expiry(const struct muster_limits *l)
+{
+    muster_time next = MUSTER_NEVER;
+    for (uint32_t i = 0; i < MUSTER_LIMIT_COUNT; i++)
+        for (uint32_t n = 0; n < MUSTER_LIMIT_MAX && l->until[i][n] != 0; n++)
+            next = muster_time_min(next, l->until[i][n]);
+    return next;
+}
+
 uint32_t muster_limits_used(const struct muster_limits *l, muster_time now, enum muster_limit limit)
 {
     assert(limit < MUSTER_LIMIT_COUNT);

@@ -74,6 +74,14 @@ void muster_limits_undo(struct muster_limits *l, muster_time from, bool safe_mod
 void muster_limits_move(struct muster_limits *l, muster_time from, muster_time now, bool safe_mode);
 /* Count no more than `other`, a better account of the same actions. */
 void muster_limits_lower(struct muster_limits *l, const struct muster_limits *other);
+/* Count no less than `other`, an account of some of the same actions. */
+void muster_limits_raise(struct muster_limits *l, const struct muster_limits *other);
+/* Count the actions of `other` too, which are not yet counted. */
+void muster_limits_add(struct muster_limits *l, const struct muster_limits *other);
+/* Forget the actions that have left their windows. True: there was one. */
+bool muster_limits_expire(struct muster_limits *l, muster_time now);
+/* The first time at which muster_limits_expire finds an action; MUSTER_NEVER: none is counted. */
+muster_time muster_limits_next_expiry(const struct muster_limits *l);
 
 /* Merge with a text that another member has written about the same actions and that was read
  * `passed` ago. An action with age 0 may have started after the text was written, so it counts as

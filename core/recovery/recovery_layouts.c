@@ -100,6 +100,7 @@ static const struct muster_layout muster_intents_layout =
                   PART(struct muster_intents, run, muster_run_layout),
                   PART(struct muster_intents, cooldowns, muster_cooldowns_layout),
                   PART(struct muster_intents, limits, muster_limits_layout),
+                  PART(struct muster_intents, local_runs, muster_limits_layout),
                   PART(struct muster_intents, assumed, muster_assumed_runs_layout),
                   PART(struct muster_intents, blast, muster_blast_layout),
                   PART(struct muster_intents, breaker, muster_breaker_layout),

@@ -270,6 +270,63 @@ TEST_AFTER(set_up_options, the_local_ledger_changes_with_local_actions_alone)
     assert_string_equal(local_ledger(LATER + S(1)), "ended 1 circuit_restart 1000 open 0");
 }
 
+#define HOUR       S(3600)
+#define ONE_OF_TWO "ended 0 open 1 cache_purge 7 limits actions 1 0 safe_mode 0"
+
+static int set_up_limits(void **state)
+{
+    (void)set_up_options(state);
+    options.limited = true;
+    restart_at(&place);
+    return 0;
+}
+
+static bool recall(muster_time now, const char *text, muster_dur passed)
+{
+    return muster_intents_recall(&r.intents, now, muster_text_bytes(text), passed);
+}
+
+static uint32_t used(muster_time now)
+{
+    return muster_limits_used(&r.intents.limits, now, MUSTER_LIMIT_ACTIONS);
+}
+
+TEST_AFTER(set_up_limits, the_local_ledger_has_a_local_run_until_its_hour_is_over)
+{
+    (void)start(LATER, SAFE, 0);
+    succeed(LATER, start(LATER, RESTART, 0));
+    assert_non_null(strstr(local_ledger(LATER + S(1)), "open 0 limits actions 1 1000 safe_mode 0"));
+    assert_int_equal(muster_intents_tell_free(&r.intents, LATER + HOUR - 1, false), LATER + HOUR);
+    const uint64_t version = local_version();
+    assert_int_equal(muster_intents_tell_free(&r.intents, LATER + HOUR, false), MUSTER_NEVER);
+    assert_int_equal(local_version(), version + 1);
+}
+
+TEST_AFTER(set_up_limits, a_recalled_run_counts_from_its_end_and_an_open_one_from_now)
+{
+    assert_true(recall(LATER, ONE_OF_TWO, S(10)));
+    assert_int_equal(used(LATER + HOUR - S(10) - 1), 2);
+    assert_int_equal(used(LATER + HOUR - S(10)), 1);
+    assert_int_equal(used(LATER + HOUR), 0);
+    assert_non_null(strstr(local_ledger(LATER), " open 0 limits actions 2 0 10000 safe_mode 0"));
+}
+
+TEST_AFTER(set_up_limits, a_late_local_ledger_adds_to_this_life_but_not_to_an_inherited_ledger)
+{
+    (void)start(LATER, RESTART, 0);
+    inherit(LATER, "ended 0 open 0 storm 0 0 limits actions 2 1 1 safe_mode 0", 0);
+    assert_true(recall(LATER, ONE_OF_TWO, 0));
+    assert_int_equal(used(LATER), 3);
+}
+
+TEST_AFTER(set_up_limits, a_local_ledger_without_limits_opens_and_damaged_limits_fill_nothing)
+{
+    assert_false(recall(LATER, "ended 0 open 0 limits actions 1", 0));
+    assert_true(recall(LATER, "ended 1 circuit_restart 1000 open 0", 0));
+    assert_int_equal(ask(LATER, RESTART).result, MUSTER_RESULT_SKIPPED_COOLDOWN);
+    assert_int_equal(used(LATER), 0);
+}
+
 /* ---- texts of others ---- */
 
 TEST_AFTER(set_up_options, one_wrong_word_in_a_ledger_cools_down_the_cluster_actions_alone)

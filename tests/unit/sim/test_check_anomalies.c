@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Properties of the enhanced orchestrator: each holds on the edge and fires beyond it. */
+#include "core/node/local_ledger.h"
 #include "core/orders/orders_file.h"
 #include "tests/lib/check_enhanced.h"
 
@@ -31,6 +32,25 @@ TEST(hour_and_day_slide)
     enhanced.intents.limits.max_actions_per_hour = 0;
     STARTED(S(10), 0, 1, PURGE, 0);
     fires("n1 started intent 1 beyond 'max_actions_per_hour: 0'");
+}
+
+TEST(a_stored_local_action_counts_after_a_restart)
+{
+    for (int is_stored = 0; is_stored < 2; is_stored++) {
+        open_enhanced(&muster_check_limits_kept);
+        enhanced.intents.limits.max_actions_per_hour = 1;
+        STARTED(S(10), 0, 1, PURGE, 0);
+        SEE(S(10), 0, EFFECT(DISK), MUSTER_DISK_WRITE, MUSTER_LOCAL_LEDGER_FILE);
+        if (is_stored)
+            SEE(S(11), 0, INPUT(DISK), MUSTER_DISK_SYNC, MUSTER_LOCAL_LEDGER_FILE);
+        SEE(S(12), 0, MUSTER_EVENT_RESTART, 0);
+        SEE(S(13), 0, INPUT(DISK), MUSTER_DISK_READ, MUSTER_LOCAL_LEDGER_FILE);
+        STARTED(S(14), 0, 2, PURGE, 0);
+        if (is_stored)
+            fires("n1 started intent 2 beyond 'max_actions_per_hour: 1'");
+        else
+            holds();
+    }
 }
 
 TEST(share_counts_targets_and_a_storm_stops_all)

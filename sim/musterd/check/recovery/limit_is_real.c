@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an action waits for a limit only while enough actions may have run to fill it. */
+#include "core/node/local_ledger.h"
 #include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
+#include "sim/world/virtual_disk.h"
 
 /* An action that was prepared or started. */
 struct action {
@@ -10,6 +12,9 @@ struct action {
     uint16_t process;
     bool is_safe_mode;
     enum { PREPARED, STARTED, GIVEN_UP } state;
+    /* Of a local action: how much its member's next life can know of when it ended. */
+    enum { NOT_LOCAL, OPEN, ENDED, WRITTEN, STORED } end;
+    bool had_reboot; /* so its next life cannot know how old that knowledge is */
 };
 
 struct cluster {
@@ -47,6 +52,8 @@ static struct action *add(const struct muster_world *w, const struct muster_reco
     struct action *a = RING_ADD(&x->actions);
     *a = (struct action){intent, r->time, r->process,
                          muster_check_is_safe_mode(config_of(w, r), action), PREPARED};
+    if (config_of(w, r)->recovery.action[action].scope == MUSTER_SCOPE_LOCAL)
+        a->end = OPEN;
     return a;
 }
 
@@ -69,8 +76,57 @@ ATTEMPT_HANDLER(on_result, void, own)
             a->time = r->time;
 }
 
+/* Advance the local actions of the record's process. intent: 0 for all. */
+static void advance(const struct muster_world *w, const struct muster_record *r, uint64_t intent,
+                    unsigned from, unsigned to)
+{
+    struct cluster *x = cluster_of(w, r);
+    for (struct action *a = x->actions.at; a < x->actions.at + RING_KEPT(&x->actions); a++)
+        if (a->process == r->process && a->end == from && (intent == 0 || a->intent == intent))
+            a->end = to;
+}
+
+HANDLER(on_write, void, own)
+{
+    if (r->out_disk.file == MUSTER_LOCAL_LEDGER_FILE && r->out_disk.operation == MUSTER_DISK_WRITE)
+        advance(w, r, 0, ENDED, WRITTEN);
+}
+
+/* A local action counts as just ended if the disk may lack its end, or after a reboot. */
+static void recall(const struct muster_world *w, const struct muster_record *r)
+{
+    struct cluster *x = cluster_of(w, r);
+    for (struct action *a = x->actions.at; a < x->actions.at + RING_KEPT(&x->actions); a++) {
+        if (a->process != r->process || a->end == NOT_LOCAL || (a->end == STORED && !a->had_reboot))
+            continue;
+        a->time = r->time;
+        a->end = ENDED;
+        a->had_reboot = false;
+    }
+}
+
+HANDLER(on_disk, void, own)
+{
+    if (r->in_disk.file != MUSTER_LOCAL_LEDGER_FILE)
+        return;
+    if (r->status != MUSTER_STATUS_OK)
+        advance(w, r, 0, WRITTEN, ENDED);
+    else if (r->in_disk.operation == MUSTER_DISK_SYNC)
+        advance(w, r, 0, WRITTEN, STORED);
+    else if (r->in_disk.operation == MUSTER_DISK_READ)
+        recall(w, r);
+}
+
+HANDLER(on_crash, void, own)
+{
+    struct cluster *x = cluster_of(w, r);
+    for (struct action *a = x->actions.at; a < x->actions.at + RING_KEPT(&x->actions); a++)
+        a->had_reboot |= a->process == r->process && r->crash.disk != MUSTER_DISK_CACHED;
+}
+
 HANDLER(on_ended, void, own)
 {
+    advance(w, r, r->action_ended.intent, OPEN, ENDED);
     struct action *a = find_prepared(w, r, r->action_ended.intent);
     if (a)
         a->state = GIVEN_UP;
@@ -132,6 +188,9 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(ACTION_SKIPPED), on_skipped},
     {NOTE(LEDGER_INHERITED), on_inherited},
+    {EFFECT(DISK), on_write},
+    {INPUT(DISK), on_disk},
+    {EVENT(CRASH), on_crash},
     {EVENT(DISK_FAULT), on_disk_fault},
     {0},
 };
@@ -143,9 +202,10 @@ const struct muster_property muster_check_limit_is_real = {
     .explain =
         "A limit reached too early blocks recovery for an hour or a day. The check recounts "
         "runs, each until a window after its last attempt. A prepared and abandoned action counts "
-        "only if a leader has since read a ledger and cannot know its fate. A violation means "
-        "that an action is counted twice, counted without having run, or kept in its window too "
-        "long.",
+        "only if a leader has since read a ledger and cannot know its fate. A local action "
+        "counts from its member's next start if its end was not stored, or after a reboot. A "
+        "violation means that an action is counted twice, counted without having run, or kept in "
+        "its window too long.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_enhanced,
