@@ -60,6 +60,15 @@ static const char *split_name(const char *name, char words[static WORDS_SIZE])
     return words + last;
 }
 
+/* As in DBPASS. */
+static bool ends_in_pass(const char *word)
+{
+    const size_t size = strlen(word), suffix = strlen("pass");
+    return size > suffix && strcmp(word + size - suffix, "pass") == 0 &&
+           !is_listed(word, " bypass compass encompass surpass trespass overpass underpass "
+                            "lowpass highpass bandpass multipass onepass askpass ");
+}
+
 static bool names_credential(const char *name, bool is_lone_word_enough)
 {
     static const char *const parts[] = {
@@ -85,6 +94,7 @@ static bool names_credential(const char *name, bool is_lone_word_enough)
     return is_lone && !is_lone_word_enough
                ? false
                : is_listed(last, " pass pw pin key cookie auth salt jwt pat ") ||
+                     ends_in_pass(last) ||
                      (!is_lone && strcmp(last, "pwd") == 0);
 }
 

@@ -20,18 +20,63 @@ struct reading {
     struct muster_memory *memory;
 };
 
+static void add_variables(struct reading *x, const char *text)
+{
+    for (const struct muster_env_variable *v = muster_env_file_parse(text, x->memory); v;
+         v = v->next)
+        muster_doc_append(x->variables, v->name ? v->name : "",
+                          muster_doc_scalar(v->value, true, x->memory), x->memory);
+}
+
+/* The first word of a line, without the quotes and escapes that a shell removes. */
+static const char *shell_word(const char *at, struct muster_memory *m)
+{
+    char *word = muster_memory_take(m, strlen(at) + 1), *to = word;
+    for (char quote = 0; *at && (quote || !strchr(" \t;", *at)); at++) {
+        if (quote ? *at == quote : strchr("'\"", *at) != NULL) {
+            quote = quote ? 0 : *at;
+            continue;
+        }
+        at += *at == '\\' && at[1] && (!quote || (quote == '"' && strchr("\"\\$`", at[1])));
+        *to++ = *at;
+    }
+    return word;
+}
+
+/* A shell that sources the file reads other values than a library does, and an assignment that was
+ * commented out still has its secret. */
+static void add_other_readings(struct reading *x, const char *text)
+{
+    static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
+    for (const char *next = text; *(next += strspn(next, " \t\r\n"));) {
+        const char *line = muster_memory_copy(x->memory, next, strcspn(next, "\r\n"));
+        const char *name = line + strspn(line, "# \t");
+        next += strlen(line);
+        if (strncmp(name, "export ", strlen("export ")) == 0)
+            name += strlen("export") + strspn(name + strlen("export"), " \t");
+        const size_t size = strspn(name, letters);
+        if (size == 0 || name[size + strspn(name + size, " \t")] != '=')
+            continue;
+        if (*line == '#')
+            add_variables(x, name);
+        if (name[size] == '=' && strpbrk(name, "'\"\\"))
+            muster_doc_append(
+                x->variables, muster_memory_copy(x->memory, name, size),
+                muster_doc_scalar(shell_word(name + size + 1, x->memory), true, x->memory),
+                x->memory);
+    }
+}
+
 static void read_file(struct reading *x, const char *path)
 {
     struct muster_sources sources = {0};
     struct muster_source *file = muster_source_open(&sources, path, &(struct muster_diagnostics){0},
                                                     (struct muster_mark){0});
-    if (file)
+    if (file) {
         (void)muster_saved_text_tidy(file->text, file->size);
-    for (const struct muster_env_variable *v =
-             muster_env_file_parse(file ? file->text : "", x->memory);
-         v; v = v->next)
-        muster_doc_append(x->variables, v->name ? v->name : "",
-                          muster_doc_scalar(v->value, true, x->memory), x->memory);
+        add_variables(x, file->text);
+        add_other_readings(x, file->text);
+    }
     muster_sources_free(&sources);
 }
 

@@ -87,6 +87,18 @@ def test_the_env_files_of_the_project_have_secrets(project):
     assert printed(project, [], {'directory': 'app'}) == ['*' * len(x) for x in words] + plain
 
 
+def test_an_env_file_is_also_read_as_a_shell_does_and_in_its_comments(project):
+    project.write('app/.env', '\n'.join([
+        r"A_PASSWORD='it'\''sbadger'", """export B_PASSWORD='don'"'"'ttellanyone' # c""",
+        r'C_PASSWORD=back\ slashsecret', 'DBPASS=joinedlemur', '#OLD_PASSWORD=commentedyak',
+        '# export OLD_TOKEN = "former otter"', 'BYPASS=plainword', '# see the handbook']))
+    words = ["it'sbadger", "don'ttellanyone", 'back slashsecret', 'joinedlemur', 'commentedyak',
+             'former otter']
+    plain = ['plainword', 'see the handbook']
+    project.write('app/lines', '\n'.join(words + plain) + '\n')
+    assert printed(project, [], {'directory': 'app'}) == ['*' * len(x) for x in words] + plain
+
+
 def test_lists_colors_and_slashes_do_not_hide_a_login(project):
     lines = printed(project, [
         '{"set-cookie":["a=1; Path=/","b=Zq81"],"c":"kept"}', 'Set-Cookie:[a=1 b=Zq81] kept',
