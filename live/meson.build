@@ -25,6 +25,7 @@ live_sources = files(
   'actions/action_job.c',
   'actions/action_output.c',
   'actions/action_seal.c',
+  'actions/action_secrets.c',
   'actions/action_task.c',
   'cgroup.c',
   'check_notes.c',

@@ -10,6 +10,7 @@
 #include "live/actions/action_environment.h"
 #include "live/actions/action_job.h"
 #include "live/actions/action_seal.h"
+#include "live/actions/action_secrets.h"
 #include "live/actions/action_task.h"
 
 #include <assert.h>
@@ -302,6 +303,8 @@ static void end_run(void *owner)
         return;
     }
     enum muster_result result = result_of(run);
+    muster_live_mask_params(run->params, job->output.at, job->output.used);
+    muster_live_mask_params(run->params, job->report.wrong_line, job->report.wrong_size);
     if (job->report.wrong)
         say_wrong_line(run);
     if (result != MUSTER_RESULT_SUCCESS)
@@ -453,6 +456,10 @@ static void on_start(uv_timer_t *timer)
         return;
     }
     const struct muster_live_command *command = muster_live_command_for(&x->config, run->action);
+    if (!command && run->effect.action.attempt == 0) { /* it has no target to seal */
+        report_result(run, MUSTER_RESULT_SUCCESS);
+        return;
+    }
     if (!command) {
         cannot_start(run, "no command under 'actions' for this action", ", and no 'default'");
         return;

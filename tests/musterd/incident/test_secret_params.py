@@ -115,13 +115,16 @@ def test_a_recording_is_masked_for_whoever_reads_it(project):
         'include': 'rules.yaml', 'node': 'n1', 'state': 'n1', 'coordinator': {'type': 'local'},
         'lease_ttl': '2s', 'heartbeat_every': '500ms', 'health': {'file': 'health.json'},
         'recording': 'n1.jsonl',
-        'actions': {'default': ['sh', '-c', 'printenv MUSTER_PARAMS > new; mv new got']}})
+        'actions': {'default': ['sh', '-c', 'printenv MUSTER_PARAMS | tee x; mv x got; false']}})
     with subprocess.Popen([built('tools/musterd'), '--config', 'n1.yaml'], cwd=project.path,
-                          env=os.environ | VARIABLES) as daemon:
+                          env=os.environ | VARIABLES, text=True, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT) as daemon:
         deadline = time.monotonic() + 60
         while not project.glob('got') and time.monotonic() < deadline and daemon.poll() is None:
             time.sleep(0.1)
         daemon.terminate()
+        log = daemon.communicate()[0]
+    assert 'db_pin' in log and not re.findall('Zq81|4821337', log)
     assert json.loads(project.read('got'))['pager'] == 'Zq81aaaa'
     (project.path / 'out').mkdir()
     output = project.exits([0, 2], 'new', '--recording', 'n1.jsonl', 'out/incident.yaml')

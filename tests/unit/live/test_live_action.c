@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The executor: how commands are started and how their ends are told. */
 #include "live/actions/action_environment.h"
+#include "live/actions/action_output.h"
 #include "live/actions/action_seal.h"
+#include "live/actions/action_secrets.h"
 #include "tests/lib/executor_fixture.h"
 
 #include <signal.h>
@@ -245,6 +247,32 @@ TEST_IN(set_up, command_that_cannot_start_fails_and_is_logged)
                 was_said("folder for n2 (intent 3, attempt 1): cannot start"));
     assert_true(was_said("unheard-of for n2 (intent 4, attempt 1): no command under 'actions' "
                          "for this action, and no 'default'\n"));
+}
+
+TEST_IN(set_up, action_without_a_command_is_sealed_in_silence)
+{
+    struct muster_effect seal = local_effect(1);
+    seal.action.attempt = 0;
+    begin("unheard-of", seal);
+    await(1);
+    assert_int_equal(f.end[0].action.result, MUSTER_RESULT_SUCCESS);
+    assert_false(was_said("action_not_started"));
+}
+
+TEST(params_are_masked_also_if_escaped_in_a_url_or_cut_off)
+{
+    static const char params[] = "{\"to\":\"pager\",\"db\":{\"pw\":\"ab\\\"cd\"},\"pin\":48151,"
+                                 "\"urls\":[\"pg://u:cheetah@h\"]}";
+    char text[] = "to pager ab\"cd ab\\\"cd 48151 bad login cheetah", tail[MUSTER_LIVE_TAIL_MAX];
+    muster_live_mask_params(params, text, strlen(text));
+    assert_string_equal(text, "to ***** ***** ****** ***** bad login *******");
+    memset(tail, ' ', sizeof tail);
+    memcpy(tail, "etah ok", strlen("etah ok") + 1);
+    muster_live_mask_params(params, tail, sizeof tail);
+    assert_string_equal(tail, "**** ok");
+    char item[] = "denied: otter";
+    muster_live_mask_params("token=otter", item, strlen(item));
+    assert_string_equal(item, "denied: *****");
 }
 
 TEST_IN(set_up, default_command_serves_every_other_action)
