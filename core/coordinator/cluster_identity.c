@@ -62,6 +62,15 @@ static uint32_t find_owner(const struct muster_redis_coordinator *c,
 bool identity_is_wrong(const struct muster_redis_coordinator *c, const struct muster_lease_view *v,
                        struct muster_effects *out)
 {
+    if (c->members.identity == NONE && c->settings.other_cluster != NONE) {
+        muster_put_note_text(out, MUSTER_NOTE_WRONG_CLUSTER,
+                             "the cluster in this Redis has other voters than this member's "
+                             "config, so this member takes no part: check 'store' and 'members', "
+                             "and give each cluster its own Redis or 'cluster' name (muster docs "
+                             "deployment)",
+                             NONE, c->settings.other_cluster);
+        return true;
+    }
     const uint32_t other = find_owner(c, v);
     if (other == c->place->count)
         return false;

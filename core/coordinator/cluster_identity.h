@@ -15,7 +15,9 @@
  *
  * A blank disk takes any identity, so the identity does not prove that a member belongs here. A
  * voter's state does, because only the other voters or an operator give it one (newcomer.h). A
- * member that needs no such state has to join, which shows that no other process has its name. */
+ * member that needs no such state has to join, which shows that no other process has its name.
+ * A member without an identity refuses before it writes anything if the settings in the store name
+ * other voters than its config does (neighbours.h). */
 #ifndef MUSTER_CORE_COORDINATOR_CLUSTER_IDENTITY_H
 #define MUSTER_CORE_COORDINATOR_CLUSTER_IDENTITY_H
 
@@ -29,6 +31,15 @@ static inline bool identity_is_proven(const struct muster_redis_coordinator *c)
         return has_joined;
     const bool was_admitted = !c->disk_is_new || (!c->lease.trusts_store && c->place->voters > 1);
     return (muster_lease_is_fit(&c->lease) || c->adopts) && (has_joined || was_admitted);
+}
+/* True if a voter's last record had other voters in the same generation, so that this cluster
+ * cannot have given it a vote. Only a member that has one itself can tell who is wrong. */
+static inline bool identity_is_disproved(const struct muster_redis_coordinator *c, uint32_t i)
+{
+    const struct muster_member_record *r = &c->members.at[i].record;
+    return r->electorate != c->lease.electorate.digest &&
+           r->generation == c->lease.electorate.generation && i < c->place->voters &&
+           i != c->place->index && !c->lease.trusts_store && muster_lease_is_fit(&c->lease);
 }
 /* True if the last poll has shown that a member of another cluster wrote this record. */
 bool identity_is_of_stranger(const struct muster_redis_coordinator *c,

@@ -32,6 +32,7 @@ extern "C" {
 #define MUSTER_TAG_STATUS       0x4d /* and 0x4e: requests (node/status_exchange.h) */
 #define MUSTER_TAG_DELEGATION   0x50 /* requests (node/node_delegation.h) */
 #define MUSTER_TAG_PHASE        0x51 /* to 0x53: requests (node/order_exchange.h) */
+#define MUSTER_TAG_JOB_NAMES    0x54 /* requests (node/job_names.h) */
 
 /* The result of the last health sample, for `health_failover`. */
 enum muster_health_check {
@@ -110,6 +111,7 @@ struct muster_member_view {
     bool is_witness;
     bool has_orders; /* its record says that it may know of an operator's command */
     bool backs;      /* its record has a promise for this member's attempt */
+    bool is_foreign; /* it has other voters, so it is not live, and its orders do not count */
 };
 
 /* A decision of the current leader that a quorum of the voters agrees with. */

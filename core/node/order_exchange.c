@@ -247,6 +247,8 @@ static struct key read_key(const struct muster_node *n, struct muster_bytes text
 static void take_key(struct muster_node *n, uint32_t member, struct muster_bytes text,
                      struct survey *s)
 {
+    if (n->kind->member(n->coordinator, n->now, member).is_foreign)
+        return;
     const struct key k = read_key(n, text);
     const bool is_own = member == n->place.index, is_voter = member < n->place.voters;
     for (uint32_t kind = 0; kind < MUSTER_ORDER_KINDS; kind++)

@@ -104,6 +104,19 @@ TEST_IN(with_voting_peers, confirmed_order_is_replaced_by_a_later_one)
     assert_true(node_says(n, "phase=LAUNCH dry_run=off"));
 }
 
+TEST_IN(with_voting_peers, order_of_a_voter_with_other_voters_is_not_obeyed)
+{
+    n->peer[2].electorate_off = 1;
+    start_with(CONFIG);
+    set_key(2, "P 0 phase 1 LAUNCH" V5);
+    wait_a_heartbeat();
+    assert_true(node_says(n, "phase=NOMINAL_OPS"));
+    n->peer[2].electorate_off = 0;
+    wait_a_heartbeat();
+    wait_a_heartbeat();
+    assert_true(node_says(n, "phase=LAUNCH"));
+}
+
 TEST_IN(set_up, equal_keys_of_the_past_confirm_nothing)
 {
     start_with(CONFIG);

@@ -127,7 +127,7 @@ TEST(phase_that_only_a_voter_without_a_state_was_told_may_not_spread)
     open_enhanced(&muster_check_stranger_stays_out);
     world.config.authority = MUSTER_AUTHORITY_VOTERS;
     command(S(1), 2, MUSTER_VERB_PHASE, "NOMINAL_OPS");
-    says_nothing();
+    holds();
     said(S(2), NOTE(PHASE), 0, 0, 0, "NOMINAL_OPS");
     fires("n1 obeys 'NOMINAL_OPS', which only n3 was told, and that member has no vote yet");
 }

@@ -15,6 +15,7 @@ struct value {
 struct state {
     struct value value[VALUES_MAX];
     uint32_t count;
+    bool has_several; /* voters have elected a leader, so a sole voter cannot give itself a vote */
 };
 
 struct process {
@@ -94,12 +95,19 @@ HANDLER(on_job, void, own)
 HANDLER(on_disk, struct process, p)
 {
     struct state *s = muster_shared(w);
-    if (p->has_voted || !muster_check_shows_vote(r))
+    if (p->has_voted || !muster_check_shows_vote(r) ||
+        (s->has_several && muster_world_place(w, r->process)->voters == 1))
         return;
     p->has_voted = true;
     for (uint32_t i = 0; i < s->count; i++)
         if (s->value[i].stranger == 1U + r->process)
             s->value[i].stranger = 0;
+}
+
+HANDLER(on_elected, void, own)
+{
+    struct state *s = muster_shared(w);
+    s->has_several |= muster_world_place(w, r->process)->voters > 1;
 }
 
 HANDLER_DOES(on_crash, struct process, p, p->has_voted &= r->crash.disk != DISK_LOST)
@@ -111,6 +119,7 @@ static const struct muster_on on[] = {
     {NOTE(DRY_RUN), on_dry_run},
     {NOTE(WORK_STARTED), on_job},
     {NOTE(DELEGATION_ACCEPTED), on_job},
+    {NOTE(LEADER_ELECTED), on_elected},
     {INPUT(DISK), on_disk},
     {EVENT(DURABLE), on_disk},
     {EVENT(CRASH), on_crash},
@@ -123,7 +132,8 @@ const struct muster_property muster_check_stranger_stays_out = {
             "operator has given it a vote",
     .explain =
         "A process of another cluster that is pointed at this Redis by mistake has a member's name "
-        "and a blank disk (rule R24). No other member may obey a phase or a dry run that only it "
+        "and a blank disk (rule R24), and perhaps a config in which it is the only voter. "
+        "No other member may obey a phase or a dry run that only it "
         "was told, and it may start no cron job, no work item and no action of the leader. A "
         "violation means that a staging machine can end production's SAFE_MODE, or use up the "
         "period of its daily job.",
