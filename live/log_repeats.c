@@ -34,6 +34,7 @@ static const struct rule {
     {"health_known", END, "health"},
     {"action_not_started", TROUBLE, "action"},
     {"action_not_done", TROUBLE, "action"},
+    {"work_refused", TROUBLE, NULL},
     {"stalled", TROUBLE, "stall"},
     /* A member without a majority tries to lead again and again. */
     {"campaign", TROUBLE, "election"},

@@ -7,6 +7,9 @@
 #include "tools/musterctl/terminal_text.h"
 
 #include <limits.h>
+#include <sys/param.h>
+#include <time.h>
+#include <unistd.h>
 
 #define OPERANDS_MAX 3
 
@@ -221,6 +224,23 @@ static enum ctl_exit send_command(const struct ctl_survey *s, const struct comma
     return code;
 }
 
+/* With --wait, the daemon may still be starting. Returns the seconds that are left. */
+static long await_member(struct ctl_survey *s, long wait_s)
+{
+    const time_t start = time(NULL);
+    long left_s = wait_s;
+    ctl_survey_run(s, CTL_TIMEOUT_S);
+    /* The last round gives a member that has just appeared a second to read its disk. */
+    for (bool was_absent = !s->chosen; was_absent && s->arguments->options[OPTION_WAIT] &&
+                                       !s->has_overflow && left_s > 0;) {
+        was_absent = !s->chosen;
+        (void)sleep(1);
+        ctl_survey_run(s, CTL_TIMEOUT_S);
+        left_s = MAX(0, MIN(left_s - 1, wait_s - (long)(time(NULL) - start)));
+    }
+    return left_s;
+}
+
 enum ctl_exit ctl_give_command(struct ctl_survey *s)
 {
     const struct command *c = commands;
@@ -232,7 +252,7 @@ enum ctl_exit ctl_give_command(struct ctl_survey *s)
     json_t *body = live_need(json_object());
     enum ctl_exit code = CTL_USAGE;
     if (check_arguments(c, s->arguments) && fill_body(body, c, s->arguments)) {
-        ctl_survey_run(s, CTL_TIMEOUT_S);
+        wait_s = await_member(s, wait_s);
         code = ctl_survey_check(s);
     }
     if (code == CTL_OK) {

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """What real daemons do, and refuse to do, when their config leaves a setting out."""
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -163,13 +164,24 @@ def test_packaged_config_waits_for_voter_init(home, redis):
         with running(home, config + 'lease_ttl: 3s\nheartbeat_every: 300ms\n') as daemon:
             assert daemon.wait_for('voter_unfit', 'musterctl voter-init 0', PATIENCE)
             assert wait(lambda: 'voter-init 0' in ctl(home, 'status').stdout, PATIENCE)
-            assert ctl(home, 'once', 'bill', '1d', '--wait', '5', '--', 'true').returncode == 75
+            refused = ctl(home, 'once', 'bill', '1d', '--wait', '5', '--', 'true')
+            assert refused.returncode == 75 and 'voter-init' in refused.stderr
             assert ctl(home, 'voter-init', floor).returncode == 0
             assert ctl(home, 'once', 'report', '1d', '--', 'echo', 'ran').stdout == 'ran\n'
             status = json.loads(ctl(home, 'status', '--json').stdout)
             assert status['epoch'] == int(floor) + 1 and status['warning'] is None
         shutil.rmtree(home / 'state')
         redis.ask('FLUSHALL')
+
+
+@pytest.mark.ci
+def test_voter_init_waits_for_a_daemon_that_is_starting(home, redis):
+    config = sole_voter(redis).replace('bootstrap: true', 'bootstrap: false') + HEALTH + DEFAULT
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        early = pool.submit(ctl, home, 'voter-init', '0', '--wait', '25')
+        time.sleep(1)
+        with running(home, config):
+            assert early.result().returncode == 0, early.result()
 
 
 def test_old_recording_of_a_sole_voter_keeps_its_authority(home, redis):
