@@ -10,6 +10,7 @@ stock_names = ['absent-voter', 'all-bridges', 'astra', 'at-once', 'blank-disks',
   'rare-polls', 'rebuilt-cluster', 'replaced-voter', 'restored-record',
   'subject-actions', 'subject-twins',
   'self-test', 'self-test-orders', 'several-at-once', 'slow-work', 'smaller-electorate',
+  'rare-cycles', 'shared-cooldown', 'staging-voter',
   'stalls', 'storms', 'stuck-leader', 'trusted-lease', 'trusted-operator', 'trusted-store',
   'twin', 'unhealthy-node', 'unhealthy-program', 'unseen-authority',
   'votes', 'wider-drift', 'without-vote', 'work', 'work-load', 'zones']

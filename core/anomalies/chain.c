@@ -298,7 +298,7 @@ static void answer_again(struct muster_enhanced_recovery *e, struct muster_turn 
     x->answer = MUSTER_NAME_NONE;
 }
 
-static bool has_anomalies(const struct muster_enhanced_recovery *e)
+bool chain_has_anomalies(const struct muster_enhanced_recovery *e)
 {
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++)
         if (chain_is_taken(&e->anomaly[i]))
@@ -306,20 +306,61 @@ static bool has_anomalies(const struct muster_enhanced_recovery *e)
     return false;
 }
 
+/* The action that an anomaly waits for; MUSTER_NAME_NONE: none. */
+static uint32_t awaited_action(const struct muster_enhanced_recovery *e,
+                               const struct muster_anomaly *x)
+{
+    if (x->answer != MUSTER_NAME_NONE)
+        return x->answer;
+    if (x->chain == MUSTER_CHAIN_DUE)
+        return step_of(e, x)->action;
+    for (uint32_t i = 0; x->blocked != 0 && i < chain_policy(e, x)->count; i++)
+        if (x->blocked >> i & 1)
+            return e->cfg->step[chain_policy(e, x)->first + i].action;
+    return MUSTER_NAME_NONE;
+}
+
+/* List the anomalies so that members take turns: the one whose last run of the awaited action is
+ * oldest comes first. Returns how many there are. */
+static uint32_t list_in_turn(struct muster_enhanced_recovery *e,
+                             struct muster_anomaly *list[MUSTER_ANOMALIES_MAX])
+{
+    uint32_t since[MUSTER_ANOMALIES_MAX], count = 0;
+    for (struct muster_anomaly *x = e->anomaly; x < e->anomaly + MUSTER_ANOMALIES_MAX; x++) {
+        if (!chain_is_taken(x))
+            continue;
+        const uint32_t runs = e->cfg->forward_anomalies
+                                  ? muster_recent_runs_since(&e->base.intents.recent,
+                                                             awaited_action(e, x),
+                                                             chain_subject(e, x))
+                                  : 0;
+        uint32_t at = count++;
+        for (; at > 0 && since[at - 1] < runs; at--) {
+            list[at] = list[at - 1];
+            since[at] = since[at - 1];
+        }
+        list[at] = x;
+        since[at] = runs;
+    }
+    return count;
+}
+
 void chain_advance(struct muster_enhanced_recovery *e, struct muster_turn *t)
 {
-    if (!has_anomalies(e))
+    if (!chain_has_anomalies(e))
         return;
     drop_inactive(e, t);
-    for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
-        struct muster_anomaly *x = &e->anomaly[i];
-        if (chain_is_taken(x) && x->answer != MUSTER_NAME_NONE && t->notes_left > 0 &&
+    struct muster_anomaly *list[MUSTER_ANOMALIES_MAX];
+    const uint32_t count = list_in_turn(e, list);
+    for (uint32_t i = 0; i < count; i++) {
+        struct muster_anomaly *x = list[i];
+        if (x->answer != MUSTER_NAME_NONE && t->notes_left > 0 &&
             is_due(e, t, x, x->answer_due, &x->answer_block, x->answer))
             answer_again(e, t, x);
     }
-    for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
-        struct muster_anomaly *x = &e->anomaly[i];
-        if (chain_is_taken(x) && x->chain == MUSTER_CHAIN_RESTS && x->blocked != 0)
+    for (uint32_t i = 0; i < count; i++) {
+        struct muster_anomaly *x = list[i];
+        if (x->chain == MUSTER_CHAIN_RESTS && x->blocked != 0)
             take_blocked_step(e, t, x);
         while (chain_is_taken(x) && x->chain == MUSTER_CHAIN_DUE &&
                is_due(e, t, x, x->due, &x->block, step_of(e, x)->action) && take_step(e, t, x))

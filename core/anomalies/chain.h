@@ -29,6 +29,7 @@ uint32_t chain_find_policy(const struct muster_enhanced_config *cfg, struct must
 void chain_advance(struct muster_enhanced_recovery *e, struct muster_turn *t);
 /* Give up each prepared action whose anomaly has ended while the voters stored the ledger. */
 void chain_cancel_outdated(struct muster_enhanced_recovery *e, muster_time now);
+bool chain_has_anomalies(const struct muster_enhanced_recovery *e);
 /* When chain_advance has something to do next. That may be now if the last call has used up the
  * notes of its turn. */
 muster_time chain_deadline(const struct muster_enhanced_recovery *e);

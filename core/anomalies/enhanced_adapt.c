@@ -56,6 +56,7 @@ void muster_enhanced_recovery_adapt(struct muster_enhanced_recovery *e,
     assert(before->enhanced->phases.phase_count == e->cfg->phases.phase_count);
     muster_basic_recovery_adapt(&e->base, &before->recovery, now);
     e->vote_ttl = cfg->vote_ttl;
+    e->base.intents.options.takes_turns = e->cfg->forward_anomalies;
     orders_adapt(e, before->enhanced->dry_run);
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++)
         if (chain_is_taken(&e->anomaly[i]))

@@ -70,7 +70,8 @@
  *
  * With forward_anomalies the leader also answers the anomalies in the other members' status. Each
  * has its own chain, whose conditions and verification refer to that member, and which leaves out
- * local actions. They take only free places, and are the first to be dropped.
+ * local actions. They take only free places, and are the first to be dropped. Of the members that
+ * wait for one action, it goes to the one that has not had it for longest.
  */
 #ifndef MUSTER_CORE_ANOMALIES_ENHANCED_STATE_H
 #define MUSTER_CORE_ANOMALIES_ENHANCED_STATE_H

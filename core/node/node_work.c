@@ -70,6 +70,9 @@ void node_work_advance(struct muster_node *n, struct muster_effects *out)
 {
     struct muster_work_turn t = work_turn_of(n, out);
     muster_work_advance(n->work, &t);
+    if (t.periods)
+        muster_job_names_advance(&n->job_names, &n->cfg, t.periods, n->now, t.standing->epoch,
+                                 t.standing->ledger_stored, out);
 }
 
 /* ---- cron jobs ---- */

@@ -15,6 +15,12 @@ enum { JOB_DIGITS = 8, PERIOD_DIGITS = 6, HOLDER_DIGITS = 8, TIME_DIGITS = 4, FL
 
 static const char alphabet[] = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ+/";
 
+static uint64_t job_of(const char *id, size_t size)
+{
+    struct muster_random mixed = {muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, id, size)};
+    return muster_random_next(&mixed) & MOST(JOB_DIGITS);
+}
+
 struct muster_claimed_period muster_period_of(const char *id, uint64_t intent, uint64_t seconds,
                                               muster_time now)
 {
@@ -29,12 +35,10 @@ struct muster_claimed_period muster_period_of(const char *id, uint64_t intent, u
         period = 1 + number;
         seconds = length > seconds ? length : seconds;
     }
-    struct muster_random mixed = {
-        muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, id, job_size)};
     const muster_dur needed = muster_time_min(seconds, MOST(TIME_DIGITS)) * MUSTER_SECOND;
     const muster_dur lifetime = needed + needed / 100 /* for drift */ + MUSTER_PERIODS_MARGIN;
     struct muster_claimed_period claim = {
-        .job = muster_random_next(&mixed) & MOST(JOB_DIGITS),
+        .job = job_of(id, job_size),
         .period = period,
         .holder = (intent & MOST(HOLDER_DIGITS)) | 1,
         .until = muster_time_add(now, muster_time_min(lifetime, LIFETIME_MAX)),
@@ -169,14 +173,20 @@ static bool merge_two(struct muster_claimed_periods *p, uint32_t spared)
     return true;
 }
 
-static bool may_be_merged(const struct muster_claimed_periods *p,
-                          const struct muster_claimed_period *claim)
+const struct muster_claimed_period *muster_periods_merged_into(
+    const struct muster_claimed_periods *p, const struct muster_claimed_period *claim)
 {
     for (const struct muster_claimed_period *e = p->at; e < p->at + p->count; e++)
         if (muster_period_merged_jobs(e) > 0 && (e->length == claim->length || e->length == 0) &&
             e->period >= claim->period)
-            return find_predecessor(p, claim) == p->count;
-    return false;
+            return find_predecessor(p, claim) == p->count ? e : NULL;
+    return NULL;
+}
+
+static bool may_be_merged(const struct muster_claimed_periods *p,
+                          const struct muster_claimed_period *claim)
+{
+    return muster_periods_merged_into(p, claim) != NULL;
 }
 
 static bool is_closed(const struct muster_claimed_periods *p, muster_time now,
@@ -276,6 +286,24 @@ bool muster_periods_takes_place(const struct muster_claimed_periods *p, uint32_t
         if (e->job == p->at[i].job && e->period > p->at[i].period)
             return false;
     return p->at[i].until > now;
+}
+
+void muster_periods_name(struct muster_claimed_periods *p, struct muster_bytes name)
+{
+    for (struct muster_claimed_period *e = p->at; e < p->at + p->count; e++) {
+        char id[MUSTER_NAME_MAX + sizeof ":ffffff:"];
+        struct muster_text t = muster_text_in(id, sizeof id);
+        if (e->name[0] || name.size > MUSTER_NAME_MAX)
+            continue;
+        muster_text_add_bytes(&t, name);
+        if (e->period > 0) {
+            muster_text_add(&t, ":");
+            muster_text_add_hex(&t, e->length, 1);
+            muster_text_add(&t, ":");
+        }
+        if (job_of(id, strlen(id)) == e->job)
+            memcpy(e->name, name.at, name.size);
+    }
 }
 
 /* ---- the ledger ---- */

@@ -21,8 +21,9 @@
  *   @once:<seconds of doubt: 4>{<job: 8><period: 6><holder: 8><seconds left: 4><closes: 1>} 0
  *   @jobs:<seconds of doubt: 4>{<length: 4>}{<size: 1><name>} 0
  *
- * The second has the names that fit. Release 0.10.0 knows only the first, and no merged entries,
- * so beside one of those the first doubt is total, and the second one counts.
+ * The second has the names that fit (node/job_names.h keeps all). Release 0.10.0 knows only the
+ * first, and no merged entries, so beside one of those the first doubt is total, and the second one
+ * counts.
  *
  * Arguments named `now` are lease clock. */
 #ifndef MUSTER_CORE_RECOVERY_CLAIMED_PERIODS_H
@@ -87,6 +88,12 @@ void muster_periods_release(struct muster_claimed_periods *p,
  * new version due. stored: the newest stored version of this leader's ledger. */
 bool muster_periods_settle(struct muster_claimed_periods *p,
                            const struct muster_claimed_period *claim, uint64_t stored);
+
+/* The merged entry that closes the claim's period; null: there is none. */
+const struct muster_claimed_period *muster_periods_merged_into(
+    const struct muster_claimed_periods *p, const struct muster_claimed_period *claim);
+/* Give this name to the entries that have none, if their hash shows that it is theirs. */
+void muster_periods_name(struct muster_claimed_periods *p, struct muster_bytes name);
 
 /* Remove all entries of a job, which may then run again. Returns how many it had. */
 uint32_t muster_periods_remove(struct muster_claimed_periods *p, uint64_t job);

@@ -67,6 +67,7 @@ struct muster_intents_options {
     bool bounded;             /* `blast` applies */
     bool backs_off;           /* waits between attempts; else they follow at once */
     bool breaks;              /* every action is behind a breaker */
+    bool takes_turns;         /* the recent runs decide which member is served next */
     struct muster_limits_config limits;
     struct muster_blast_config blast;
     struct muster_history_bounds history;

@@ -21,7 +21,8 @@ static inline bool is_cluster(const struct muster_intents *intents, const struct
 
 static inline bool keeps_recent_runs(const struct muster_intents *intents)
 {
-    return intents->policy || muster_has_member_cooldowns(intents->cfg);
+    return intents->policy || intents->options.takes_turns ||
+           muster_has_member_cooldowns(intents->cfg);
 }
 
 static inline void add_recent_run(struct muster_recent_runs *recent, muster_time now,

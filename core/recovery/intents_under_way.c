@@ -126,6 +126,8 @@ const char *muster_intents_remedy(const struct muster_intents *intents, const st
 {
     if (result == MUSTER_RESULT_SKIPPED_COOLDOWN && (intents->assumed.actions >> action & 1))
         return "the end of the cooldown: a former leader prepared it and may have run it";
+    if (result == MUSTER_RESULT_SKIPPED_BLAST_RADIUS && !intents->blast.seen)
+        return "heartbeats of more members: this one has not heard enough to count the healthy";
     if (result == MUSTER_RESULT_SKIPPED_DISABLED && intents->cfg->enabled &&
         intents->cfg->action[action].enabled)
         return intents->cfg->action[action].runs_on == MUSTER_RUNS_ON_SELF

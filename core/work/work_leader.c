@@ -39,6 +39,15 @@ static bool can_store(const struct muster_work_turn *t)
     return t->ledger == MUSTER_WORK_LEDGER_READY && !t->standing->lacks_holders;
 }
 
+static enum muster_work_refusal why_no_room(const struct muster_work_turn *t,
+                                            const struct muster_claimed_period *claim)
+{
+    const struct muster_claimed_period *merged = muster_periods_merged_into(t->periods, claim);
+    if (!merged || merged->until <= t->now)
+        return MUSTER_WORK_REFUSED_LEDGER_FULL;
+    return merged->length > 0 ? MUSTER_WORK_REFUSED_MERGED : MUSTER_WORK_REFUSED_MERGED_ANY;
+}
+
 /* True: the offered claim cannot have its period, and *ret_next says so. Reserves nothing. */
 static bool is_denied(const struct muster_work_turn *t, const struct muster_work_record *r,
                       struct muster_work_record *ret_next)
@@ -57,7 +66,7 @@ static bool is_denied(const struct muster_work_turn *t, const struct muster_work
     case MUSTER_PERIOD_FORGOTTEN:
         return refuse_claim(r, MUSTER_WORK_REFUSED_FORGOTTEN, ret_next);
     case MUSTER_PERIOD_NO_ROOM:
-        return refuse_claim(r, MUSTER_WORK_REFUSED_LEDGER_FULL, ret_next);
+        return refuse_claim(r, why_no_room(t, &claim), ret_next);
     }
     return false;
 }

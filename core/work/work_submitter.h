@@ -38,7 +38,7 @@
     X(MALFORMED, "needs id=ID action=NAME [idempotent=yes|no] [parameters]")                       \
     X(DUPLICATE, "an item with this id is open here")                                              \
     X(FULL, "as many items are open as work_items allows")                                         \
-    X(NOT_READY, "the journal is not read yet, or this voter has lost its disk")                   \
+    X(NOT_READY, "the journal is not read yet, or this voter has no state and needs voter-init")   \
     X(DRAINING, "shutting down: submit it to the next leader")                                     \
     X(DISK, "the disk did not take it")                                                            \
     X(DRY_RUN, "this member is in dry run, and runs no work items")                                \
@@ -48,7 +48,13 @@
     X(LEDGER_FULL, "jobs with this period have filled the ledger; see 'musterctl jobs'")           \
     X(CLOSED, "later periods of this job have been claimed, and this one may have run; check the " \
               "clocks of the hosts")                                                               \
-    X(FORGOTTEN, "the ledger was damaged or overfull during this period, so the job may have run")
+    X(FORGOTTEN, "the ledger was damaged or overfull during this period, so the job may have "     \
+                 "run")                                                                            \
+    X(MERGED, "it may have run as one of the jobs that a full ledger has merged into one entry")   \
+    X(MERGED_ANY, "it may have run as one of the jobs of unknown period that a full ledger has "   \
+                  "merged into one entry")                                                         \
+    X(STRANGER, "this member takes no part: another process has its name, or another cluster "     \
+                "uses this Redis")
 
 enum muster_work_refusal {
 #define X(id, text) MUSTER_WORK_REFUSED_##id,

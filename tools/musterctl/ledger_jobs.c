@@ -61,11 +61,35 @@ enum ctl_exit ctl_jobs(struct ctl_survey *s)
     return code;
 }
 
-/* A pattern never matches a key, so that `*` removes only what the operator can recognize. */
+/* A pattern never matches a key. Only `*` is sure to match an entry without a name. */
 static bool is_named(const json_t *job, const char *operand)
 {
     const char *name = json_string_value(json_object_get(job, "name"));
-    return strcmp(ctl_text(job, "key"), operand) == 0 || (name && fnmatch(operand, name, 0) == 0);
+    return strcmp(ctl_text(job, "key"), operand) == 0 || strcmp(operand, "*") == 0 ||
+           (name && fnmatch(operand, name, 0) == 0);
+}
+
+static bool is_chosen(const json_t *job, const struct ctl_arguments *a)
+{
+    for (int k = 0; k < a->operand_count; k++)
+        if (is_named(job, a->operands[k]))
+            return true;
+    return false;
+}
+
+/* Returns whether an entry without a name stays, after a message. */
+static bool report_nameless(const json_t *jobs, const struct ctl_arguments *a, const char *operand)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < json_array_size(jobs); i++)
+        count += !json_is_string(json_object_get(json_array_get(jobs, i), "name")) &&
+                 !is_chosen(json_array_get(jobs, i), a);
+    if (count > 0)
+        ctl_complain("%zu merged or nameless %s may also match '%s' and %s; 'musterctl jobs' lists "
+                     "the keys by which you can remove them",
+                     count, count == 1 ? "entry" : "entries", operand,
+                     count == 1 ? "stays" : "stay");
+    return count > 0;
 }
 
 /* Nothing is removed unless every operand names a job. */
@@ -77,6 +101,7 @@ static bool are_all_found(const json_t *jobs, const struct ctl_arguments *a)
             i++;
         if (i == json_array_size(jobs)) {
             ctl_complain("the ledger has no job '%s'; 'musterctl jobs' lists them", a->operands[k]);
+            (void)report_nameless(jobs, a, a->operands[k]);
             return false;
         }
     }
@@ -107,13 +132,12 @@ enum ctl_exit ctl_forget(struct ctl_survey *s)
     const json_t *jobs = json_object_get(answer, "jobs");
     if (code == CTL_OK && !are_all_found(jobs, a))
         code = CTL_NO;
-    for (size_t i = 0; code == CTL_OK && i < json_array_size(jobs); i++) {
-        int k = 0;
-        while (k < a->operand_count && !is_named(json_array_get(jobs, i), a->operands[k]))
-            k++;
-        if (k < a->operand_count)
+    for (size_t i = 0; code == CTL_OK && i < json_array_size(jobs); i++)
+        if (is_chosen(json_array_get(jobs, i), a))
             code = forget_job(s, json_array_get(jobs, i), wait_s);
-    }
+    for (int k = 0; code == CTL_OK && k < a->operand_count; k++)
+        if (strpbrk(a->operands[k], "*?[") && report_nameless(jobs, a, a->operands[k]))
+            code = CTL_NO;
     json_decref(answer);
     return code;
 }

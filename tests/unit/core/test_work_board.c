@@ -202,7 +202,7 @@ TEST_IN(open_bench, one_that_has_not_joined_or_is_refused_leaves_the_board_alone
     assert_int_equal(muster_work_deadline(b->work, &b->standing), MUSTER_NEVER);
     b->standing = (struct muster_standing){.joined = true, .refused = true};
     wait_for(S(60));
-    refuse(A, MUSTER_WORK_REFUSED_DRAINING);
+    refuse(A, MUSTER_WORK_REFUSED_STRANGER);
     b->standing = (struct muster_standing){.joined = true, .leaving = true};
     wait_for(S(60));
     assert_int_equal(b->reads, reads);

@@ -76,7 +76,7 @@ TEST_IN(timed_bench, refusal_begins_with_the_id)
     offer(A);
     refuse_a(A, MUSTER_WORK_REFUSED_DUPLICATE);
     b->standing.refused = true;
-    refuse_a(A, MUSTER_WORK_REFUSED_DRAINING);
+    refuse_a(A, MUSTER_WORK_REFUSED_STRANGER);
 }
 
 TEST_IN(timed_bench, item_that_has_ended_is_not_described_as_open)

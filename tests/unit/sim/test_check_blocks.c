@@ -18,7 +18,7 @@ static void sample(muster_time t, uint16_t p, const char *health)
     show_data(t, p, INPUT(REPLY), MUSTER_ENDPOINT_HEALTH, 0, muster_flat_written(&f));
 }
 
-/* Two of three members are needed. n2 and n3 count as healthy for 59 s after they fell ill. */
+/* Two of three members are needed. n2 and n3 count as healthy for 29 s after they fell ill. */
 static void open_storm(const char *health)
 {
     open_enhanced(&muster_check_storm_noticed);
@@ -36,9 +36,9 @@ TEST(action_long_after_most_members_fell_ill_is_noticed)
                                        "system=DEGRADED failed=1"};
     for (int i = 0; i < 3; i++) {
         open_storm(sick[i]);
-        STARTED(S(69), 0, 7, PURGE, 0);
+        STARTED(S(39), 0, 7, PURGE, 0);
         holds();
-        STARTED(S(70), 0, 8, PURGE, 0);
+        STARTED(S(40), 0, 8, PURGE, 0);
         fires("n1 started intent 8 in a storm: 1 members were healthy lately, and 2 are needed");
     }
 }

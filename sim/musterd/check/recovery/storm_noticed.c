@@ -52,11 +52,10 @@ HANDLER(on_storm, void, own)
         x->acknowledged = 1 + r->storm.healthy;
 }
 
-/* The members that were healthy within the time that it takes to hear and count them. */
+/* The members that were healthy within the time that it takes to hear of them. */
 static uint32_t count_healthy(const struct muster_world *w, const struct muster_config *c)
 {
-    const muster_dur lately =
-        muster_check_time_to_hear(c) + muster_check_with_drift(c, c->recovery.poll_interval);
+    const muster_dur lately = muster_check_time_to_hear(c);
     uint32_t count = 0;
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         const struct process *p = muster_state_of(w, i);
@@ -111,8 +110,8 @@ const struct muster_property muster_check_storm_noticed = {
         "When many members fail at once the cause is a common one, and recovering them one by one "
         "does harm. A member is not healthy if it is down, if its system is FAILED or unknown, or "
         "if a component has failed. The healthy members are counted again, by what their health "
-        "sources really answered; each still counts for five heartbeats, two polls and a "
-        "poll_interval. Checked until a fault delays messages, and for cluster actions also after "
+        "sources really answered; each still counts for five heartbeats, two polls and two "
+        "requests. Checked until a fault delays messages, and for cluster actions also after "
         "partitions. A violation means that a sick member counts as healthy, or that an old "
         "record counts as a new one.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,

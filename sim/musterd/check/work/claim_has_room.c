@@ -58,7 +58,9 @@ HANDLER(on_command, struct cluster, x)
 
 HANDLER(on_refused, struct cluster, x)
 {
-    if (r->work_refused.reason != MUSTER_WORK_REFUSED_LEDGER_FULL)
+    const uint64_t reason = r->work_refused.reason;
+    if (reason != MUSTER_WORK_REFUSED_LEDGER_FULL && reason != MUSTER_WORK_REFUSED_MERGED &&
+        reason != MUSTER_WORK_REFUSED_MERGED_ANY)
         return;
     const struct muster_bytes id = muster_check_refused_id(r);
     const uint64_t ids = muster_check_get(&x->facts, period_of(id), IDS);
