@@ -275,13 +275,13 @@ void chain_withdraw(struct muster_enhanced_recovery *e, struct muster_bytes text
 
 /* ---- anomalies of other members ---- */
 
-/* A member whose source is stale has unknown health, and its record no longer lists the anomaly. */
+/* The member's fresh record no longer lists the anomaly. A missing record tells nothing. */
 static bool is_withdrawn(const struct muster_anomaly *x, const struct muster_member_status *m)
 {
     for (uint32_t k = 0; k < m->anomaly_count; k++)
         if (strcmp(x->name, m->anomaly[k].type) == 0)
             return false;
-    return m->status == MUSTER_IS_UNKNOWN && m->published_ago != MUSTER_NEVER;
+    return m->published_ago != MUSTER_NEVER;
 }
 
 /* The place that it has, else a free one, else null. */
