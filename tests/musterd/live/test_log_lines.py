@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """What musterd's log says, and how often.
 
-A healthy member warns of nothing, numbers have names, and a lasting trouble is told once. With
---minute it also waits for the line that sums the first minute of a trouble up.
+A healthy sole voter warns only of its first start, numbers have names, and a lasting trouble is
+told once. With --minute it also waits for the line that sums the first minute of a trouble up.
 """
 import collections
 import os
@@ -56,9 +56,10 @@ def healthy(folder, redis):
     check(all(words in said for words in ("as 'store'", 'log: {file: PATH}', 'JSON', "'actions'")),
           'it says what the keys of the package are called here')
     code = daemon.stop()
-    warnings = [e for e in daemon.lines() if e['level'] != 'info']
-    check(code == 0 and 'NOSCRIPT' in redis.ask('INFO', 'errorstats') and not warnings,
-          f'from a new Redis to an orderly stop it warns of nothing {warnings or ""}')
+    warnings = [e['event'] for e in daemon.lines() if e['level'] != 'info']
+    check(code == 0 and 'NOSCRIPT' in redis.ask('INFO', 'errorstats')
+          and warnings == ['started_from_nothing'],
+          f'from a new Redis to an orderly stop it warns only of its blank start: {warnings}')
 
 
 def names(folder):
