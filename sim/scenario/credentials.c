@@ -79,11 +79,17 @@ static bool names_credential(const char *name, bool is_lone_word_enough)
                                              " sort key",    " leader key",    " idempotency key"};
     char words[WORDS_SIZE];
     const char *last = split_name(name, words);
+    /* Whoever knows the address of a webhook can post to it. */
+    const bool is_webhook = strstr(words, "webhook") || strstr(words, " web hook");
+    if (is_webhook && is_listed(last, " url uri endpoint "))
+        return true;
     if (is_listed(last, " file path dir url uri endpoint host port method mode type encryption "
                         "length size count limit ttl timeout expiry lifetime seconds ms name user "
                         "username prefix header stdin enabled required tokens tokenizer ") ||
         strstr(words, " fencing"))
         return false;
+    if (is_webhook)
+        return true;
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
         if (strstr(words, parts[i]))
             return true;
@@ -208,6 +214,10 @@ static void add_part(const struct credential_search *x, const char *at, size_t s
     const char *part = copy(x, at, size);
     if (is_whole || (size >= WORD_MIN && !is_one_of(part[size - 1], SEPARATORS)))
         add(x, part);
+    /* A request to such a URL has only its path. */
+    const char *url = strstr(part, "://"), *path = url ? strchr(url + strlen("://"), '/') : NULL;
+    if (path && strlen(path) >= PHRASE_MIN)
+        add(x, path);
     for (at = part; *(at += strspn(at, SEPARATORS));) {
         const char *word = copy(x, at, strcspn(at, SEPARATORS));
         const bool is_mixed = strpbrk(word, DIGITS) && !has_only(word, DIGITS "./");

@@ -99,6 +99,19 @@ def test_an_env_file_is_also_read_as_a_shell_does_and_in_its_comments(project):
     assert printed(project, [], {'directory': 'app'}) == ['*' * len(x) for x in words] + plain
 
 
+def test_the_address_of_a_webhook_is_a_credential(project):
+    names = ['SLACK_WEBHOOK', 'WEBHOOK_URL', 'alertWebHookUri', 'WEBHOOK_OPS', 'TEAMSWEBHOOK']
+    urls = [f'https://hooks.example.com/services/TABC/{word}'
+            for word in ('badger', 'lemur', 'otter', 'weasel', 'marmot')]
+    plain = {'WEBHOOK_HOST': 'hooks.example.com', 'DOCS_URL': 'https://example.com/manual'}
+    project.write('app/.env', ''.join(f'{name}={value}\n'
+                                      for name, value in [*zip(names, urls), *plain.items()]))
+    words = [*urls, '/services/TABC/badger']
+    project.write('app/lines', '\n'.join([*words, *plain.values()]) + '\n')
+    assert printed(project, [], {'directory': 'app'}) == [
+        *('*' * len(x) for x in words), *plain.values()]
+
+
 def test_lists_colors_and_slashes_do_not_hide_a_login(project):
     lines = printed(project, [
         '{"set-cookie":["a=1; Path=/","b=Zq81"],"c":"kept"}', 'Set-Cookie:[a=1 b=Zq81] kept',
