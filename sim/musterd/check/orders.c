@@ -2,6 +2,7 @@
 /* Actions, and what operators tell a process about them: see orders.h. */
 #include "sim/musterd/check/orders.h"
 
+#include "core/lease/voter_state.h"
 #include "core/recovery/action_names.h"
 #include "core/work/work_record.h"
 #include "sim/scenario.h"
@@ -60,6 +61,20 @@ muster_time muster_check_free_since(const struct muster_world *w, uint32_t proce
     for (uint32_t p = 0; p < muster_world_members(w); p++)
         since = muster_time_max(since, muster_world_observed(w, p)->resumed_at);
     return muster_time_max(since, o->up_since);
+}
+
+void muster_check_await_vote(const struct muster_world *w, const struct muster_record *r,
+                             muster_time *until)
+{
+    const bool ends = r->kind == INPUT(COMMAND)
+                          ? r->in_command.verb == MUSTER_VERB_DRY_RUN
+                          : r->kind == NOTE(VOTER_UNFIT) || muster_check_shows_vote(r);
+    const bool has_read = r->kind == INPUT(DISK) && r->in_disk.operation == MUSTER_DISK_READ &&
+                          r->in_disk.file == MUSTER_VOTER_STATE_FILE;
+    if (ends)
+        *until = muster_time_min(*until, r->time);
+    else if (has_read && *until == 0 && muster_check_needs_vote(w, r->process))
+        *until = MUSTER_NEVER;
 }
 
 muster_dur muster_check_time_to_act(const struct muster_config *c)

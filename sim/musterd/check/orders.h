@@ -24,6 +24,11 @@ muster_time muster_check_free_since(const struct muster_world *w, uint32_t proce
                                     uint32_t action);
 /* How long it may take then: a lease, and two pauses of a chain. */
 muster_dur muster_check_time_to_act(const struct muster_config *c);
+/* A voter that finds no state on its disk starts no action until it has a vote, knows that it has
+ * lost one, or gets a dry-run command. Keeps in *until when that wait ended: 0 if there was none,
+ * and MUSTER_NEVER while it lasts. Takes commands, disk replies, durable writes and voter_unfit. */
+void muster_check_await_vote(const struct muster_world *w, const struct muster_record *r,
+                             muster_time *until);
 /* For how long the last record of a member may be on its way, and count in a decision. */
 muster_dur muster_check_time_to_hear(const struct muster_config *c);
 /* Whether a refusal says that something is in the way which goes away again, and no rule about this

@@ -22,6 +22,7 @@ struct anomaly {
 };
 
 struct process {
+    muster_time formed;    /* see muster_check_await_vote */
     struct anomaly *told; /* newest report; null: none, or its place was taken */
     struct anomaly *due;  /* and one that stands, and has to be asked about anew: at once */
     muster_time changed;  /* 1 + when phase or dry run did last */
@@ -70,6 +71,7 @@ static void judge_call(struct muster_world *w, uint32_t process, const struct an
                                         muster_time_add(a->last_told, c->enhanced->active_for));
     muster_time from =
         muster_time_max(call->since, muster_check_free_since(w, process, call->action));
+    from = muster_time_max(from, p->formed);
     if (muster_time_since(until, from) <= muster_check_time_to_act(c))
         return;
     muster_judged(w);
@@ -120,9 +122,12 @@ static struct anomaly *place_of(struct process *p, struct muster_bytes type)
     return place;
 }
 
+HANDLER_DOES(on_vote, struct process, p, muster_check_await_vote(w, r, &p->formed))
+
 HANDLER(on_command, struct process, p)
 {
     const struct muster_enhanced_config *e = config_of(w, r)->enhanced;
+    muster_check_await_vote(w, r, &p->formed);
     judge_due(w, r->process);
     if (r->in_command.verb == MUSTER_VERB_ANOMALY_OVER) {
         struct anomaly *over = place_of(p, muster_check_read_report(r->data).type);
@@ -252,6 +257,9 @@ static const struct muster_on on[] = {
     {NOTE(DRY_RUN), on_dry_run},
     {NOTE(PHASE), on_phase},
     {NOTE(STORM), on_storm},
+    {INPUT(DISK), on_vote},
+    {EVENT(DURABLE), on_vote},
+    {NOTE(VOTER_UNFIT), on_vote},
     {EVENT(CRASH), on_new_life},
     {EVENT(RESTART), on_new_life},
     {0},

@@ -35,6 +35,7 @@ struct run {
 };
 
 struct process {
+    muster_time formed;  /* see muster_check_await_vote */
     muster_time changed; /* dry run or phase */
     struct chain chain[CHAINS];
     struct run run[MUSTER_RUNS_MAX];
@@ -56,12 +57,14 @@ static uint32_t action_of(const struct muster_enhanced_config *e, const struct c
 static void judge_step(struct muster_world *w, uint32_t process, const struct chain *x)
 {
     const struct muster_config *c = muster_check_config_of(w, process);
+    const struct process *p = muster_state_of(w, process);
     if (x->progress != DUE)
         return;
     uint32_t action = action_of(c->enhanced, x);
     muster_time until = muster_time_min(muster_world_now(w),
                                         muster_time_add(x->last_told, c->enhanced->active_for));
     muster_time from = muster_time_max(x->since, muster_check_free_since(w, process, action));
+    from = muster_time_max(from, p->formed);
     if (muster_time_since(until, from) <= muster_check_time_to_act(c))
         return;
     muster_judged(w);
@@ -115,9 +118,12 @@ static bool is_answered(const struct chain *x, const struct muster_check_report 
            x->severity_ppm >= x->policy->severity_threshold_ppm;
 }
 
+HANDLER_DOES(on_vote, struct process, p, muster_check_await_vote(w, r, &p->formed))
+
 HANDLER(on_command, struct process, p)
 {
     const struct muster_enhanced_config *e = config_of(w, r)->enhanced;
+    muster_check_await_vote(w, r, &p->formed);
     if (r->in_command.verb == MUSTER_VERB_ANOMALY_OVER) {
         struct chain *over = place_of(p, muster_check_read_report(r->data).type);
         judge_step(w, r->process, over);
@@ -362,6 +368,9 @@ static const struct muster_on on[] = {
     {NOTE(PHASE), on_orders_changed},
     {NOTE(LEADER_LOST), on_cut_short},
     {NOTE(DRAINING), on_cut_short},
+    {INPUT(DISK), on_vote},
+    {EVENT(DURABLE), on_vote},
+    {NOTE(VOTER_UNFIT), on_vote},
     {EVENT(CRASH), on_new_life},
     {EVENT(RESTART), on_new_life},
     {0},
