@@ -4,7 +4,7 @@
 
 #include "live/instance/instance_inside.h"
 #include "live/lead_result.h"
-#include "live/notify.h"
+#include "live/os/notify.h"
 
 #include <errno.h>
 #include <limits.h>

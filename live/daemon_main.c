@@ -5,7 +5,7 @@
 #include "core/version.h"
 #include "live/check_notes.h"
 #include "live/daemon.h"
-#include "live/inherited.h"
+#include "live/os/inherited.h"
 #include "live/reload_report.h"
 
 #include <limits.h>

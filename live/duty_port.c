@@ -4,9 +4,9 @@
 
 #include "core/config.h"
 #include "live/actions/action_environment.h"
-#include "live/guarded.h"
+#include "live/os/guarded.h"
 #include "live/port_memory.h"
-#include "live/program_path.h"
+#include "live/os/program_path.h"
 
 #include <assert.h>
 #include <limits.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The port for PROGRAM effects: runs `while_leading` and `on_change` (live/guarded.h).
+/* The port for PROGRAM effects: runs `while_leading` and `on_change` (live/os/guarded.h).
  *
  * A command is an argument vector; no shell is involved. Its environment is the member's, plus
  *   MUSTER_ROLE     leader or follower
@@ -18,7 +18,7 @@
 #ifndef MUSTER_LIVE_DUTY_PORT_H
 #define MUSTER_LIVE_DUTY_PORT_H
 
-#include "live/ports.h"
+#include "live/os/ports.h"
 
 /* True if the guard and every program can be executed. Else `text` says which cannot. */
 bool muster_live_duty_can_run(const struct muster_live_duty_config *duty, char *text, size_t size);

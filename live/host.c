@@ -5,9 +5,9 @@
 #include "core/flat.h"
 #include "live/health/health_file.h"
 #include "live/port_memory.h"
-#include "live/reason_limit.h"
+#include "live/log/reason_limit.h"
 #include "live/reserve.h"
-#include "live/tap.h"
+#include "live/log/tap.h"
 
 #include <assert.h>
 #include <errno.h>

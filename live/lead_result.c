@@ -2,7 +2,7 @@
 /* The exit code of muster-lead: see lead_result.h. */
 #include "live/lead_result.h"
 
-#include "live/guard_protocol.h"
+#include "live/os/guard_protocol.h"
 
 void muster_lead_result_see(struct muster_lead_result *result, const struct muster_record *r)
 {

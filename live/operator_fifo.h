@@ -12,7 +12,7 @@
 #ifndef MUSTER_LIVE_OPERATOR_FIFO_H
 #define MUSTER_LIVE_OPERATOR_FIFO_H
 
-#include "live/ports.h"
+#include "live/os/ports.h"
 
 /* Bytes without the line break: room for an anomaly with its metadata or a work item with
  * parameters. */

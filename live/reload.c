@@ -11,7 +11,7 @@
 #include "live/duty_port.h"
 #include "live/health/health_probe.h"
 #include "live/port_memory.h"
-#include "live/program_path.h"
+#include "live/os/program_path.h"
 #include "live/redis/login_probe.h"
 #include "live/reserve.h"
 

@@ -16,8 +16,8 @@
 
 #include "config/daemon/daemon_config.h"
 #include "live/host.h"
-#include "live/log.h"
-#include "live/recorder.h"
+#include "live/log/log.h"
+#include "live/log/recorder.h"
 #include "live/reload_report.h"
 
 struct muster_live_reload;

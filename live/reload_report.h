@@ -7,7 +7,7 @@
 #ifndef MUSTER_LIVE_RELOAD_REPORT_H
 #define MUSTER_LIVE_RELOAD_REPORT_H
 
-#include "live/log.h"
+#include "live/log/log.h"
 
 #define MUSTER_RELOAD_VARIABLE "MUSTER_RELOAD_RESULT"
 #define MUSTER_RELOAD_TEXT_MAX 2048 /* bytes of a result, with the final 0 */

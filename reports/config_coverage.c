@@ -5,9 +5,9 @@
 #include "config/yaml/inert_text.h"
 #include "core/base/crc32c.h"
 #include "sim/musterd/coverage/rule_situations.h"
-#include "sim/runner/subprocess.h"
-#include "sim/scenario/relocate.h"
-#include "sim/scenario/short_finding.h"
+#include "sim/os/subprocess.h"
+#include "sim/scenario/stored/relocate.h"
+#include "sim/scenario/stored/short_finding.h"
 
 #include <limits.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 #include "config/yaml/inert_text.h"
 #include "reports/json_text.h"
 #include "reports/report.h"
-#include "sim/runner/atomic_file.h"
+#include "sim/os/atomic_file.h"
 
 #include <errno.h>
 #include <inttypes.h>

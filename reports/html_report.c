@@ -6,7 +6,7 @@
 #include "config/yaml/memory.h"
 #include "reports/html_frame.h"
 #include "reports/shown_path.h"
-#include "sim/runner/atomic_file.h"
+#include "sim/os/atomic_file.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -5,9 +5,9 @@
 #include "config/yaml/inert_text.h"
 #include "reports/json_text.h"
 #include "sim/hosts/lua/script.h"
-#include "sim/runner/subprocess.h"
+#include "sim/os/subprocess.h"
 #include "sim/runner/watchdog.h"
-#include "sim/world/redaction.h"
+#include "sim/secrets/redaction.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

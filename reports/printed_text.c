@@ -4,8 +4,8 @@
 
 #include "config/yaml/color_codes.h"
 #include "config/yaml/memory.h"
-#include "sim/runner/subprocess.h"
-#include "sim/runner/temporary_file.h"
+#include "sim/os/subprocess.h"
+#include "sim/os/temporary_file.h"
 
 #include <assert.h>
 #include <fcntl.h>

@@ -2,7 +2,7 @@
 /* Joins the recordings of several members: see recordings.h. */
 #include "config/yaml/memory.h"
 #include "reports/recordings.h"
-#include "sim/runner/temporary_file.h"
+#include "sim/os/temporary_file.h"
 
 #include <errno.h>
 #include <fcntl.h>

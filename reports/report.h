@@ -7,7 +7,7 @@
 #define MUSTER_REPORTS_REPORT_H
 
 #include "sim/coverage/coverage.h"
-#include "sim/runner/outcome.h"
+#include "sim/os/outcome.h"
 #include "sim/world.h"
 #include "trace/reasons.h"
 

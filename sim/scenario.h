@@ -333,7 +333,7 @@ struct muster_entry {
             uint32_t call;    /* in the order of the words of the key; 0: any */
             uint32_t point;   /* 0: before the call; 1: after it */
             const char *file; /* a glob; null: any */
-            /* At places in the code instead of calls; see sim/world/stall_places.h. */
+            /* At places in the code instead of calls; see sim/world/timeline/stall_places.h. */
             const char *place; /* null: none is named */
             uint32_t pass;
             uint32_t places; /* how many are sampled; MUSTER_ANY: the sample decides; 0: none */
@@ -347,7 +347,7 @@ struct muster_entry {
     uint32_t nth;                             /* the first matching event that counts; 0 as 1 */
     uint32_t new_address; /* crash, stop, restart: 1 if the next start has one */
     bool skips_setup;     /* `after: setup` */
-    bool until_progress;  /* see sim/world/majority_wait.h */
+    bool until_progress;  /* see sim/judge/recovery/majority_wait.h */
 };
 
 enum muster_expect_kind {

@@ -13,7 +13,7 @@
 extern "C" {
 #endif
 
-struct loader;      /* sim/scenario/scenario_inside.h */
+struct loader;      /* sim/scenario/load/scenario_inside.h */
 struct entry_state; /* sim/world/world_inside.h */
 struct muster_world;
 
@@ -50,7 +50,7 @@ struct muster_timeline_verb {
     enum muster_hits hits;
     uint32_t (*act)(struct muster_world *w, uint32_t process, const struct muster_entry *e);
     void (*undo)(struct muster_world *w, uint32_t process, const struct muster_entry *e);
-    /* Unused: layers resolve overlapping faults (sim/world/layers.h). */
+    /* Unused: layers resolve overlapping faults (sim/world/machines/layers.h). */
     bool (*replaces)(const struct muster_entry *later, const struct muster_entry *earlier);
     /* The same of what is not about processes; null: act and undo. False: it matched nothing. */
     bool (*begin)(struct muster_world *w, const struct muster_entry *e, struct entry_state *state);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The settings of the daemon's ports (live/ports.h). They are plain data, so that `muster lint`
+/* The settings of the daemon's ports (live/os/ports.h). They are plain data, so that `muster lint`
  * can load a config without the daemon's libraries. */
 #ifndef MUSTER_CONFIG_DAEMON_PORT_CONFIGS_H
 #define MUSTER_CONFIG_DAEMON_PORT_CONFIGS_H

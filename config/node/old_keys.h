@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Migrates the keys that earlier releases named differently, or that no longer exist. This is the
- * part of sim/scenario/migration.h that the daemon needs, too. */
+ * part of sim/scenario/stored/migration.h that the daemon needs, too. */
 #ifndef MUSTER_CONFIG_NODE_OLD_KEYS_H
 #define MUSTER_CONFIG_NODE_OLD_KEYS_H
 

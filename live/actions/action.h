@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The executor on a real machine runs each action as a command, under a guard (live/guarded.h),
+/* The executor on a real machine runs each action as a command, under a guard (live/os/guarded.h),
  * or hands it to the application as a task (live/actions/action_task.h).
  *
  * Every ACTION effect ends in exactly one ACTION input. The executor reads the lease clock once
@@ -36,7 +36,7 @@
 #ifndef MUSTER_LIVE_ACTION_H
 #define MUSTER_LIVE_ACTION_H
 
-#include "live/ports.h"
+#include "live/os/ports.h"
 
 #define MUSTER_LIVE_RUNNING_MAX   24 /* 8 actions, 8 work items and 8 seals */
 #define MUSTER_LIVE_EXIT_FENCED   76

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A running action: a guarded command (live/guarded.h) that leads a session, and its output.
+/* A running action: a guarded command (live/os/guarded.h) that leads a session, and its output.
  *
  * Standard input is /dev/null. Standard output and error share one pipe. Descriptor 3 is the result
  * pipe. The command inherits no other descriptor that is marked close-on-exec. Pipes that a
@@ -9,7 +9,7 @@
 #define MUSTER_LIVE_ACTION_JOB_H
 
 #include "live/actions/action_output.h"
-#include "live/guarded.h"
+#include "live/os/guarded.h"
 
 #define MUSTER_LIVE_RESULT_FD 3
 

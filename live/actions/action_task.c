@@ -2,7 +2,7 @@
 /* Both sides of a task: see action_task.h. */
 #include "live/actions/action_task.h"
 
-#include "live/clock.h"
+#include "live/os/clock.h"
 #include "live/forks.h"
 #include "live/port_memory.h"
 

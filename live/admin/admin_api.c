@@ -13,7 +13,7 @@
 #include "live/admin/socket_path.h"
 #include "live/admin/token_file.h"
 #include "live/port_memory.h"
-#include "live/work_warning.h"
+#include "live/log/work_warning.h"
 #include "live/worker.h"
 
 #include <poll.h>

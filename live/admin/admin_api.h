@@ -14,7 +14,7 @@
 #define MUSTER_LIVE_ADMIN_ADMIN_API_H
 
 #include "live/host.h"
-#include "live/log.h"
+#include "live/log/log.h"
 #include "live/reload.h"
 
 #define MUSTER_ADMIN_WHY_MAX 1400

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads rows of the history (live/history_table.h) for /history. */
+/* Reads rows of the history (live/disk/history_table.h) for /history. */
 #ifndef MUSTER_LIVE_ADMIN_HISTORY_QUERY_H
 #define MUSTER_LIVE_ADMIN_HISTORY_QUERY_H
 

@@ -2,7 +2,7 @@
 /* The connections of one listener: see http_connections.h. */
 #include "live/admin/http_connections.h"
 
-#include "live/clock.h"
+#include "live/os/clock.h"
 #include "live/port_memory.h"
 
 #include <sys/socket.h>

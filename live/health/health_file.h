@@ -22,7 +22,7 @@
 #define MUSTER_LIVE_HEALTH_FILE_H
 
 #include "live/health/health_json.h"
-#include "live/ports.h"
+#include "live/os/ports.h"
 
 #define MUSTER_HEALTH_PATH_MAX     1023
 #define MUSTER_HEALTH_REQUESTS_MAX 32 /* at a time; the simulator has the same limit */

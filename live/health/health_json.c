@@ -5,7 +5,7 @@
 #include "config/diagnostics.h"
 #include "config/yaml/saved_text.h"
 #include "core/recovery/policy_numbers.h"
-#include "live/saved_json.h"
+#include "live/os/saved_json.h"
 
 #include <stdio.h>
 #include <stdlib.h>

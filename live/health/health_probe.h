@@ -5,7 +5,7 @@
 #define MUSTER_LIVE_HEALTH_PROBE_H
 
 #include "live/health/health_sample.h"
-#include "live/ports.h"
+#include "live/os/ports.h"
 
 struct muster_health_probe;
 

@@ -3,7 +3,7 @@
 #include "live/health/health_report.h"
 
 #include "live/health/health_json.h"
-#include "live/saved_json.h"
+#include "live/os/saved_json.h"
 
 #include <ctype.h>
 #include <stdio.h>

@@ -4,7 +4,7 @@
 #ifndef MUSTER_LIVE_HEALTH_REQUEST_H
 #define MUSTER_LIVE_HEALTH_REQUEST_H
 
-#include "live/ports.h"
+#include "live/os/ports.h"
 
 struct muster_health_request;
 

@@ -13,11 +13,11 @@
 #include "live/admin/admin_api.h"
 #include "live/admin/admin_request.h"
 #include "live/admin/admin_snapshot.h"
-#include "live/exit_evidence.h"
+#include "live/disk/exit_evidence.h"
 #include "live/forks.h"
-#include "live/history_table.h"
+#include "live/disk/history_table.h"
 #include "live/instance.h"
-#include "live/recovery_log.h"
+#include "live/log/recovery_log.h"
 #include "live/reserve.h"
 
 #include <pthread.h>

@@ -7,8 +7,8 @@
 #include "core/node/status_exchange.h"
 #include "core/version.h"
 #include "live/health/health_probe.h"
-#include "live/history_notes.h"
-#include "live/work_warning.h"
+#include "live/disk/history_notes.h"
+#include "live/log/work_warning.h"
 
 #include <stdio.h>
 #include <string.h>

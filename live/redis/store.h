@@ -47,7 +47,7 @@
 #ifndef MUSTER_LIVE_STORE_H
 #define MUSTER_LIVE_STORE_H
 
-#include "live/ports.h"
+#include "live/os/ports.h"
 
 #define MUSTER_STORE_REQUESTS_MAX 32        /* at a time; the next one is REFUSED */
 #define MUSTER_STORE_REPLY_MAX    (1 << 20) /* bytes of a flat reply; a longer one is UNKNOWN */

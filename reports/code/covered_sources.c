@@ -3,7 +3,7 @@
 #include "reports/code/covered_sources.h"
 
 #include "reports/json_text.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <glob.h>
 #include <inttypes.h>

@@ -8,7 +8,7 @@
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_key.h"
 #include "sim/runner/watchdog.h"
-#include "sim/world/redaction.h"
+#include "sim/secrets/redaction.h"
 #include "sim/world/scenario_hash.h"
 
 #include <stdlib.h>

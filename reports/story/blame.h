@@ -8,7 +8,7 @@
 #ifndef MUSTER_REPORTS_STORY_BLAME_H
 #define MUSTER_REPORTS_STORY_BLAME_H
 
-#include "sim/runner/outcome.h"
+#include "sim/os/outcome.h"
 #include "sim/trace/trace.h"
 
 struct muster_registry;

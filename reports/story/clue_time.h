@@ -3,7 +3,7 @@
 #ifndef MUSTER_REPORTS_STORY_CLUE_TIME_H
 #define MUSTER_REPORTS_STORY_CLUE_TIME_H
 
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <inttypes.h>
 

@@ -11,7 +11,7 @@
 #include "reports/story/open_waits.h"
 #include "reports/story/stopped_calls.h"
 #include "reports/story/suspect_files.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 #include "sim/trace/stored_failure.h"
 #include "trace/clue_topics.h"
 

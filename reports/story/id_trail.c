@@ -9,7 +9,7 @@
 #include "reports/story/named_id.h"
 #include "reports/story/teller.h"
 #include "sim/history/workload.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 
 #include "reports/story/clue_time.h"
 #include "sim/history/operations.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <jansson.h>
 #include <stdlib.h>

@@ -3,9 +3,9 @@
 #include "reports/story/lasting_errors.h"
 
 #include "reports/logs/log_lines.h"
-#include "sim/hosts/command/command_excerpt.h"
-#include "sim/hosts/command/stack_trace.h"
-#include "sim/runner/external_tool.h"
+#include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/hosts/command/output/stack_trace.h"
+#include "sim/os/external_tool.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #include "reports/printable.h"
 #include "reports/story/clue_time.h"
 #include "sim/history/workload.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 #include "trace/clue_topics.h"
 
 #include <string.h>

@@ -4,7 +4,7 @@
 
 #include "config/yaml/path_beside.h"
 #include "reports/logs/wording.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <string.h>
 

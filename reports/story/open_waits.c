@@ -3,7 +3,7 @@
 #include "reports/story/open_waits.h"
 
 #include "reports/story/clue_time.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <assert.h>
 #include <inttypes.h>

@@ -10,7 +10,7 @@
 #include "reports/story/suspect_files.h"
 #include "reports/story/teller.h"
 #include "sim/hosts/command/command_process.h"
-#include "sim/world/call_stack.h"
+#include "sim/match/call_stack.h"
 #include "trace/message_type.h"
 
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #include "core/flat.h"
 #include "reports/printable.h"
 #include "reports/story/teller.h"
-#include "sim/world/call_stack.h"
+#include "sim/match/call_stack.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 
 #include "reports/story/clue_time.h"
 #include "reports/story/teller.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <ctype.h>
 #include <string.h>

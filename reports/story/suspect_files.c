@@ -6,7 +6,7 @@
 #include "reports/story/id_trail.h"
 #include "reports/story/impossible_read.h"
 #include "reports/story/named_id.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 #include "sim/runner/run_cache.h"
 #include "sim/world/scenario_hash.h"
 #include "trace/clue_topics.h"

@@ -6,8 +6,8 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/musterd/check/check.h"
-#include "sim/world/forbidden_events.h"
-#include "sim/world/recovery_wait.h"
+#include "sim/judge/forbidden_events.h"
+#include "sim/judge/recovery/recovery_wait.h"
 
 #define X(name)     &muster_check_##name,
 #define SCRIPT_RUNS &muster_script_runs,

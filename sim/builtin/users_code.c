@@ -5,7 +5,7 @@
 #include "core/recovery/policy_state.h"
 #include "sim/builtin/registry.h"
 #include "sim/musterd/custom_build.h"
-#include "sim/world/private_traits.h"
+#include "sim/world/observe/private_traits.h"
 
 /* A renamed core counts, too. */
 static bool runs_core(const struct muster_scenario *s)

@@ -2,7 +2,7 @@
 /* See table.h. Open addressing with linear probing. */
 #include "sim/check/table.h"
 
-#include "sim/world/observed.h"
+#include "sim/world/observe/observed.h"
 
 #include <assert.h>
 

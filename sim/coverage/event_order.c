@@ -5,7 +5,7 @@
 #include "core/base/crc32c.h"
 #include "core/flat.h"
 #include "sim/coverage/word_class.h"
-#include "sim/world/goals.h"
+#include "sim/world/observe/goals.h"
 #include "trace/message_type.h"
 
 #define WORDS_MAX 8 /* of a log line; the rest tends to be data */

@@ -5,7 +5,7 @@
 #include "core/base/crc32c.h"
 #include "core/base/text.h"
 #include "sim/coverage/word_class.h"
-#include "sim/world/call_stack.h"
+#include "sim/match/call_stack.h"
 
 #include <assert.h>
 #include <stdio.h>

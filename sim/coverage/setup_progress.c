@@ -3,7 +3,7 @@
 #include "sim/coverage/setup_progress.h"
 
 #include "sim/scenario/group_changes.h"
-#include "sim/world/shared_start.h"
+#include "sim/run/shared_start.h"
 
 static bool has_setup(const struct muster_scenario *s, uint32_t node)
 {

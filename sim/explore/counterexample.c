@@ -2,9 +2,9 @@
 /* Counterexamples: see counterexample.h. */
 #include "sim/explore/counterexample.h"
 
-#include "sim/scenario/document_parts.h"
-#include "sim/world/run_order.h"
-#include "sim/world/steering.h"
+#include "sim/document/document_parts.h"
+#include "sim/run/run_order.h"
+#include "sim/world/timeline/steering.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>

@@ -3,8 +3,8 @@
  * length tells the others among how many steps to place theirs. */
 #include "sim/explore/drawn_runs.h"
 
-#include "sim/world/merge_mistakes.h"
-#include "sim/world/steering.h"
+#include "sim/judge/merge_mistakes.h"
+#include "sim/world/timeline/steering.h"
 
 #define LATE_MOST  16 /* in a run, where the bound allows more */
 #define LATE_AMONG 4  /* a late latency is one of the first so many that its event draws */

@@ -4,7 +4,7 @@
 #ifndef MUSTER_SIM_EXPLORE_IDLE_CUTS_H
 #define MUSTER_SIM_EXPLORE_IDLE_CUTS_H
 
-#include "sim/world/steering.h"
+#include "sim/world/timeline/steering.h"
 
 /* Whether a cut acts only through what it stops: no entry of the timeline waits for its records. */
 bool idle_cuts_are_silent(const struct muster_world *w);

@@ -5,7 +5,7 @@
 #define MUSTER_SIM_EXPLORE_MOVES_H
 
 #include "sim/explore/walk.h"
-#include "sim/world/steering.h"
+#include "sim/world/timeline/steering.h"
 
 #define MOVES_MAX (2 * READY_MAX + MUSTER_PROCESSES_MAX * 3 * (1 + MUSTER_BOUND_LENGTHS_MAX))
 

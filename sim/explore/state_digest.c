@@ -5,7 +5,7 @@
 
 #include "sim/explore/world_digest.h"
 #include "sim/explore/zero_blocks.h"
-#include "sim/world/audience.h"
+#include "sim/world/observe/audience.h"
 #include "sim/world/digest_words.h"
 
 #define BLOCK 8 /* words of a member's memory that are looked at together */

@@ -10,8 +10,8 @@
 #include "sim/explore/sparse_snapshot.h"
 #include "sim/explore/state_digest.h"
 #include "sim/explore/symmetry.h"
-#include "sim/world/check_tally.h"
-#include "sim/world/merge_mistakes.h"
+#include "sim/judge/check_tally.h"
+#include "sim/judge/merge_mistakes.h"
 
 #define GAP       12
 #define STRIDE    24 /* repeated steps between two snapshots */

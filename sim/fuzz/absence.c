@@ -4,7 +4,7 @@
  * before the last outage ends, so that its victim is needed while it is behind. */
 #include "sim/fuzz/outages.h"
 
-#include "sim/world/majority_wait.h"
+#include "sim/judge/recovery/majority_wait.h"
 
 #define ABSENCE_ONE_IN 2 /* inputs */
 #define STAGES_MAX     4 /* of a moving outage, each with its own kind and delay */

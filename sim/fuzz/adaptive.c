@@ -2,7 +2,7 @@
 /* Faults that strike just after events. */
 #include "sim/fuzz/adaptive.h"
 
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/plan/plan_inside.h"
 
 /* Choose a family first, so that the many kinds of Redis and disk faults do not dominate. */
 static uint32_t draw_kind(muster_fault_set among, struct muster_random *r)

@@ -5,7 +5,7 @@
 #define MUSTER_SIM_FUZZ_ADAPTIVE_H
 
 #include "sim/fuzz/baseline.h"
-#include "sim/fuzz/plan.h"
+#include "sim/fuzz/plan/plan.h"
 
 /* ---- adaptive.c ---- */
 

@@ -2,7 +2,7 @@
 /* See avoidance.h. */
 #include "sim/fuzz/avoidance.h"
 
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/plan/plan_inside.h"
 
 #define CERTAIN 65536 /* a probability of 1 */
 /* A setting with so many false starts is hardly drawn any more, unless all settings fail. Waiting

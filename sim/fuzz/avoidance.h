@@ -8,7 +8,7 @@
 #ifndef MUSTER_SIM_FUZZ_AVOIDANCE_H
 #define MUSTER_SIM_FUZZ_AVOIDANCE_H
 
-#include "sim/fuzz/plan.h"
+#include "sim/fuzz/plan/plan.h"
 
 #define MUSTER_AVOIDANCE_RUNS 64 /* that it remembers, as the bits of a word */
 /* A setting is a key of `fuzz.config` with a class of values: an item of a list, or an end or a

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* DNS faults and address changes, for the names that the baseline looks up. */
 #include "sim/fuzz/baseline.h"
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/plan/plan_inside.h"
 #include "sim/scenario/group_changes.h"
 
 #include <string.h>

@@ -4,8 +4,8 @@
 
 #include "sim/coverage/operation_kinds.h"
 #include "sim/history/workload.h"
-#include "sim/scenario/document_parts.h"
-#include "sim/world/requests.h"
+#include "sim/document/document_parts.h"
+#include "sim/world/observe/requests.h"
 
 /* Other seeds may take longer, so faults leave the preparation a quarter more time. */
 #define MARGIN_DIVISOR 4

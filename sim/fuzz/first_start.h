@@ -25,7 +25,7 @@ struct muster_first_start {
     uint16_t count[MUSTER_MEMBERS_MAX][MUSTER_START_KINDS]; /* of records before any step */
 
     bool has_command; /* an `exec` entry that must succeed has done so */
-    uint64_t failed, succeeded; /* sources of requests, as in sim/world/requests.h */
+    uint64_t failed, succeeded; /* sources of requests, as in sim/world/observe/requests.h */
 };
 
 /* Take any record of the baseline into account. until: the end of the period for faults. Returns

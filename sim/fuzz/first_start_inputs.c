@@ -3,7 +3,7 @@
  *
  * Their faults wait for events, because each seed takes its own time. They aim before or after the
  * set-up steps, which need not survive an interruption. */
-#include "sim/fuzz/columns.h"
+#include "sim/fuzz/matrix/columns.h"
 #include "sim/fuzz/services.h"
 
 #include "sim/history/workload.h"

@@ -2,7 +2,7 @@
 /* Learns targets from runs: see guide.h. */
 #include "sim/fuzz/guide.h"
 
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/plan/plan_inside.h"
 
 void muster_guide_open(struct muster_guide *g, const struct muster_plan_frame *f)
 {

@@ -8,7 +8,7 @@
 #include "sim/coverage/operation_kinds.h"
 #include "sim/coverage/reached_lines.h"
 #include "sim/fuzz/adaptive.h"
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/plan/plan_inside.h"
 
 #define MUSTER_GUIDE_ROUND   13  /* the first inputs, which have plain faults */
 #define MUSTER_GUIDE_YOUNG   128 /* inputs */

@@ -3,7 +3,7 @@
 #ifndef MUSTER_SIM_FUZZ_PATTERNS_H
 #define MUSTER_SIM_FUZZ_PATTERNS_H
 
-#include "sim/fuzz/columns.h"
+#include "sim/fuzz/matrix/columns.h"
 
 /* The columns of shares: what a frame runs, and how many inputs its search has had. */
 enum muster_stage {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Single faults that fit the baseline: its time scales, and the resources that it uses. */
 #include "sim/fuzz/adaptive.h"
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/plan/plan_inside.h"
 
 #include <inttypes.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Long outages, bursts, interrupted reconnections and missed writes: see services.h. */
-#include "sim/fuzz/columns.h"
+#include "sim/fuzz/matrix/columns.h"
 #include "sim/fuzz/services.h"
 
 #include "sim/history/workload.h"

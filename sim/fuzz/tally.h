@@ -3,7 +3,7 @@
 #ifndef MUSTER_SIM_FUZZ_TALLY_H
 #define MUSTER_SIM_FUZZ_TALLY_H
 
-#include "sim/fuzz/plan.h"
+#include "sim/fuzz/plan/plan.h"
 
 #define MUSTER_TALLY_SAMPLES 128
 

@@ -2,7 +2,7 @@
 /* The property that keeps a run from passing when its load has done nothing. */
 #include "sim/history/workload.h"
 
-#include "sim/world/recovery_wait.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 struct command_results {

@@ -4,7 +4,7 @@
 
 #include "sim/history/anomaly.h"
 #include "sim/history/recorder_inside.h"
-#include "sim/world/goals.h"
+#include "sim/world/observe/goals.h"
 #include "sim/world/limit_reached.h"
 #include "trace/failure_evidence.h"
 

@@ -2,7 +2,7 @@
 /* See lua_values.h. */
 #include "sim/history/lua_values.h"
 
-#include "sim/redis/lua_json.h"
+#include "sim/redis/lua/lua_json.h"
 
 static void convert(lua_State *l, lua_CFunction codec)
 {

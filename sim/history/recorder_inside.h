@@ -7,7 +7,7 @@
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
-#include "sim/world/recovery_wait.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 /* A sequential client: it has at most one open operation. */

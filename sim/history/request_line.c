@@ -5,7 +5,7 @@
 #include "config/yaml/fields.h"
 #include "config/yaml/memory_format.h"
 #include "sim/history/http_request.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 
 #include <ctype.h>
 #include <string.h>

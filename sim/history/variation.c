@@ -2,7 +2,7 @@
 /* See variation.h. */
 #include "sim/history/variation.h"
 
-#include "sim/world/network.h"
+#include "sim/world/machines/network.h"
 
 #define USUAL_RATE 2 /* that of `every` */
 

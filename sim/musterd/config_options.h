@@ -9,7 +9,7 @@
 #define MUSTER_SIM_MUSTERD_CONFIG_OPTIONS_H
 
 #include "core/base/field.h"
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/plan/plan_inside.h"
 
 #define MUSTERD_KEYS_MAX   160
 #define MUSTERD_VALUES_MAX 5

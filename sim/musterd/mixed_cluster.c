@@ -3,7 +3,7 @@
 #include "sim/musterd/config_options.h"
 #include "sim/musterd/musterd.h"
 #include "sim/musterd/stories/story_parts.h"
-#include "sim/scenario/stored_finding.h"
+#include "sim/scenario/stored/stored_finding.h"
 
 #include <stdio.h>
 

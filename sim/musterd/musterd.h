@@ -4,7 +4,7 @@
 #define MUSTER_SIM_MUSTERD_MUSTERD_H
 
 #include "core/anomalies/enhanced_state.h"
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/plan/plan_inside.h"
 
 extern const struct muster_system musterd_system;
 

@@ -4,8 +4,8 @@
 #include "core/recovery/policy_commands.h"
 #include "sim/musterd/musterd.h"
 #include "sim/verbs/verb_helpers.h"
-#include "sim/world/health_state.h"
-#include "sim/world/initial_config.h"
+#include "sim/world/machines/health_state.h"
+#include "sim/world/machines/initial_config.h"
 
 /* The policy of one of the scenario's configs, if it decides; else null. */
 static const struct muster_policy *policy_at(const struct muster_scenario *s, uint32_t config)

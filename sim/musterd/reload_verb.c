@@ -3,7 +3,7 @@
 #include "config/node/reload_rules.h"
 #include "core/node/node.h"
 #include "sim/musterd/musterd.h"
-#include "sim/world/config_names.h"
+#include "sim/match/config_names.h"
 #include "sim/verbs/verb_helpers.h"
 
 static bool has_same_actions(const struct muster_recovery_config *a,

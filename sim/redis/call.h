@@ -9,8 +9,8 @@
 #define MUSTER_SIM_REDIS_CALL_H
 
 #include "sim/redis/durability.h"
-#include "sim/redis/keyspace.h"
-#include "sim/redis/lua.h"
+#include "sim/redis/keys/keyspace.h"
+#include "sim/redis/lua/lua.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* CONFIG: the parameters of a Redis without persistence. What is set is told again, and changes
  * nothing else. */
-#include "sim/redis/session.h"
+#include "sim/redis/clients/session.h"
 
 struct parameter {
     const char *name, *value;

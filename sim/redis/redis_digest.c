@@ -3,7 +3,7 @@
 #include "sim/redis/redis_digest.h"
 
 #include "sim/redis/call.h"
-#include "sim/redis/keyspace_tree.h"
+#include "sim/redis/keys/keyspace_tree.h"
 
 #define KEYSPACE_MIX UINT64_C(0x9e3779b97f4a7c15)
 

@@ -8,7 +8,7 @@
 #include "sim/runner/run_judge.h"
 #include "sim/runner/run_key.h"
 #include "sim/runner/snapshots.h"
-#include "sim/scenario/stored_finding.h"
+#include "sim/scenario/stored/stored_finding.h"
 #include "sim/world/scenario_hash.h"
 
 #include <assert.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Carries out the run that answers a question (sim/world/question.h), in another process. It begins
+/* Carries out the run that answers a question (sim/judge/question.h), in another process. It begins
  * where the asking run has begun: at a snapshot of the same time, or from scratch. This and
  * run_judge.h are one mechanism. */
 #ifndef MUSTER_SIM_RUNNER_CONTROL_RUN_H

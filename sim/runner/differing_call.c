@@ -4,8 +4,8 @@
 
 #include "sim/hosts.h"
 #include "sim/runner/changed_files.h"
-#include "sim/world/run_order.h"
-#include "sim/world/redaction.h"
+#include "sim/run/run_order.h"
+#include "sim/secrets/redaction.h"
 
 #include <stdlib.h>
 #include <string.h>

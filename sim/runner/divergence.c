@@ -2,7 +2,7 @@
 /* Compares two runs record by record: see divergence.h. */
 #include "sim/runner/divergence.h"
 #include "sim/hosts.h"
-#include "sim/world/redaction.h"
+#include "sim/secrets/redaction.h"
 #include "trace/line.h"
 
 #include <stdio.h>

@@ -6,7 +6,7 @@
 #include "sim/history/history_properties.h"
 #include "sim/runner/snapshots.h"
 #include "sim/scenario/spared_files.h"
-#include "sim/scenario/stored_finding.h"
+#include "sim/scenario/stored/stored_finding.h"
 #include "sim/world/scenario_hash.h"
 
 #include <errno.h>

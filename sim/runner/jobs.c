@@ -3,10 +3,10 @@
 #include "config/yaml/memory_shortage.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/budget.h"
-#include "sim/runner/host_capacity.h"
+#include "sim/os/host_capacity.h"
 #include "sim/runner/scrambled_messages.h"
 #include "sim/runner/snapshots.h"
-#include "sim/runner/temporary_file.h"
+#include "sim/os/temporary_file.h"
 #include "sim/runner/watchdog.h"
 #include "sim/shrink/symptom.h"
 

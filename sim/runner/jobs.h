@@ -5,7 +5,7 @@
 #define MUSTER_SIM_RUNNER_JOBS_H
 
 #include "sim/runner/run_scenario.h"
-#include "sim/runner/subprocess.h"
+#include "sim/os/subprocess.h"
 
 #include <signal.h>
 

@@ -3,7 +3,7 @@
 #include "sim/runner/run_cache.h"
 
 #include "sim/runner/run_key.h"
-#include "sim/runner/subprocess.h"
+#include "sim/os/subprocess.h"
 #include "sim/world/scenario_hash.h"
 
 #include <stdatomic.h>

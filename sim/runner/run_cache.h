@@ -4,7 +4,7 @@
 #ifndef MUSTER_SIM_RUNNER_RUN_CACHE_H
 #define MUSTER_SIM_RUNNER_RUN_CACHE_H
 
-#include "sim/runner/temporary_file.h"
+#include "sim/os/temporary_file.h"
 #include "sim/trace/trace.h"
 
 /* Call this before the first fork. Further calls have no effect. Until then nothing is cached. */

@@ -3,7 +3,7 @@
 #include "sim/runner/run_costs.h"
 
 #include "sim/runner/run_key.h"
-#include "sim/runner/subprocess.h"
+#include "sim/os/subprocess.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -7,7 +7,7 @@
 #ifndef MUSTER_SIM_RUNNER_RUN_COSTS_H
 #define MUSTER_SIM_RUNNER_RUN_COSTS_H
 
-#include "sim/world/run_order.h"
+#include "sim/run/run_order.h"
 
 struct muster_run_cost {
     uint64_t runs;

@@ -14,9 +14,9 @@
 #include "sim/runner/watchdog.h"
 #include "sim/shrink/one_try.h"
 #include "sim/trace/stored_failure.h"
-#include "sim/world/recovery_wait.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/scenario_hash.h"
-#include "sim/world/spins.h"
+#include "sim/judge/recovery/spins.h"
 #include "sim/world/world_inside.h"
 
 void muster_judge_open(void)

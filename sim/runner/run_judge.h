@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns runs into verdicts, for every command. A run only simulates, and ends with open questions
- * (sim/world/question.h). This module decides which of them need another run, carries that out,
+ * (sim/judge/question.h). This module decides which of them need another run, carries that out,
  * and remembers what it has learned (run_cache.h).
  *
  * judgment.h then decides whether the input of a search passes, fails or is not judged.
@@ -13,7 +13,7 @@
 #define MUSTER_SIM_RUNNER_JUDGE_H
 
 #include "sim/shrink/search.h"
-#include "sim/world/run_order.h"
+#include "sim/run/run_order.h"
 
 /* Call this before the first fork. Without it, verdicts are the same, but nothing is remembered. */
 void muster_judge_open(void);

@@ -4,7 +4,7 @@
 
 #include "sim/control.h"
 #include "sim/history/workload.h"
-#include "sim/scenario/finding_key.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/spared_files.h"
 #include "sim/world/scenario_hash.h"
 

@@ -6,10 +6,10 @@
 #include "sim/runner/run_judge.h"
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/scrambled_messages.h"
-#include "sim/world/check_tally.h"
-#include "sim/world/must_reach.h"
-#include "sim/world/recovery_wait.h"
-#include "sim/world/spins.h"
+#include "sim/judge/check_tally.h"
+#include "sim/judge/must_reach.h"
+#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/recovery/spins.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -5,9 +5,9 @@
 
 #include "sim/coverage/coverage.h"
 #include "sim/runner/divergence.h"
-#include "sim/runner/outcome.h"
+#include "sim/os/outcome.h"
 #include "sim/trace/trace.h"
-#include "sim/world/run_order.h"
+#include "sim/run/run_order.h"
 
 /* Why a search has not judged an input; each has a row in judgment.c. */
 enum muster_unjudged {

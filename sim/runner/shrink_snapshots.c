@@ -5,7 +5,7 @@
 #include "sim/control.h"
 #include "sim/runner/run_judge.h"
 #include "sim/runner/snapshots.h"
-#include "sim/scenario/finding_key.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/shrink/one_try.h"
 
 #include <assert.h>

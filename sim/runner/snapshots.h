@@ -16,7 +16,7 @@
 #define MUSTER_SIM_RUNNER_SNAPSHOTS_H
 
 #include "sim/runner/jobs.h"
-#include "sim/world/run_order.h"
+#include "sim/run/run_order.h"
 
 #define MUSTER_SNAPSHOT_JOB_MAX (128 << 10) /* bytes */
 

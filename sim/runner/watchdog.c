@@ -2,7 +2,7 @@
 /* Ends a process that hangs. A timer ticks once a second. Counting ticks instead of reading a clock
  * avoids false alarms after the machine has slept or the program was stopped. */
 #include "sim/runner/watchdog.h"
-#include "sim/runner/outcome.h"
+#include "sim/os/outcome.h"
 #include "sim/world.h"
 
 #include <inttypes.h>

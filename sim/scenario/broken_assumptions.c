@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Faults that break what properties take for granted, where the scenario does not give it up. */
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 #include "sim/verb.h"
 
 #include <stdio.h>

@@ -3,11 +3,11 @@
  *
  * Each change is a source of its own, named "--with …". So complaints name it, and a trace, which
  * has all sources in it, can be replayed. */
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 
 #include "config/node/include.h"
 #include "config/yaml/secrets.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/scenario/group_changes.h"
 
 #include <stdio.h>

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads which keys of a config the fuzzer draws, and makes the config for drawn values. */
 #include "sim/scenario/config_choices.h"
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 
 #include "config/node/include.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/scenario/group_changes.h"
-#include "sim/world/initial_config.h"
+#include "sim/world/machines/initial_config.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #include "sim/control.h"
 
 #include "sim/history/workload.h"
-#include "sim/scenario/finding_key.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/world/scenario_hash.h"
 
 /* The fuzzer injects one of `cluster.commands` by its name, and lets it fail. */

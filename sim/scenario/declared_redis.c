@@ -3,8 +3,8 @@
 #include "sim/scenario/declared_redis.h"
 
 #include "config/yaml/fields.h"
-#include "sim/scenario/document_parts.h"
-#include "sim/scenario/mentioned_variables.h"
+#include "sim/document/document_parts.h"
+#include "sim/document/mentioned_variables.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -4,7 +4,7 @@
 #ifndef MUSTER_SIM_SCENARIO_ENTRY_TRIGGER_H
 #define MUSTER_SIM_SCENARIO_ENTRY_TRIGGER_H
 
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "trace/record.h"
 
 #define MUSTER_TRIGGER_PATH_SIZE  128

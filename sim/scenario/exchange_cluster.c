@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `--with FILE` where the file has a `cluster`: other members in the same scenario. */
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 
 #include "config/node/include.h"
 #include "config/yaml/document_edit.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which keys each fault supports: see fault_keys.h. */
 #include "sim/scenario/fault_keys.h"
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 #include "sim/verb.h"
 
 #include <stdio.h>

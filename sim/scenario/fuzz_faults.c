@@ -3,7 +3,7 @@
 #include "sim/scenario/fuzz_faults.h"
 
 #include "config/yaml/fields.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #include "config/node/include.h"
 #include "config/yaml/fields.h"
 #include "sim/hosts.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 
 static bool is_mapping(const struct muster_doc *node)
 {

@@ -2,7 +2,7 @@
 /* See key_variable.h. */
 #include "sim/scenario/key_variable.h"
 
-#include "sim/scenario/mentioned_variables.h"
+#include "sim/document/mentioned_variables.h"
 
 #include <string.h>
 

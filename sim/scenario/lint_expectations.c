@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Warns about expectations that cannot fail, or that mean less than they seem to. */
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 
 #include "sim/expected_window.h"
 #include "sim/scenario/idle_checks.h"
 #include "sim/shared_machines.h"
-#include "sim/world/event_filter.h"
-#include "sim/world/event_names.h"
+#include "sim/world/observe/event_filter.h"
+#include "sim/match/event_names.h"
 
 #include <stdio.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Warns about keys that load, but have no effect on this kind of process or without another key.
  * The keys of faults are in fault_keys.c. */
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 
 #include <string.h>
 

@@ -7,7 +7,7 @@
 
 #include "config/yaml/saved_text.h"
 #include "sim/hosts.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/scenario/env_file.h"
 
 #include <dirent.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A scenario with another script in place of its process, changed where the name stands: all lines
  * keep their numbers, and a trace has the change in it. */
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Warnings: what loads, and yet does nothing. */
-#include "sim/scenario/document_parts.h"
-#include "sim/scenario/scenario_inside.h"
+#include "sim/document/document_parts.h"
+#include "sim/scenario/load/scenario_inside.h"
 #include "sim/expected_window.h"
 #include "sim/verb.h"
-#include "sim/world/redaction.h"
+#include "sim/secrets/redaction.h"
 
 #include <string.h>
 

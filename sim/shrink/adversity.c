@@ -5,7 +5,7 @@
  * often fails with the same message as the bug, so no run can tell that such a step was wrong. */
 #include "sim/shrink/search_inside.h"
 
-#include "sim/scenario/finding_key.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/system.h"
 
 #include <string.h>

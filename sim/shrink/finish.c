@@ -7,7 +7,7 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
-#include "sim/scenario/finding_key.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/shrink/failure_rate.h"
 #include "sim/trace/stored_failure.h"
 

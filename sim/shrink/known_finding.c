@@ -6,11 +6,11 @@
 #include "config/yaml/saved_text.h"
 #include "core/base/crc32c.h"
 #include "sim/luck.h"
-#include "sim/scenario/finding_key.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/trace/stored_failure.h"
-#include "sim/world/must_reach.h"
-#include "sim/world/redaction.h"
+#include "sim/judge/must_reach.h"
+#include "sim/secrets/redaction.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -4,7 +4,7 @@
 #define MUSTER_SIM_SHRINK_ONE_TRY_H
 
 #include "sim/shrink/search.h"
-#include "sim/world/run_order.h"
+#include "sim/run/run_order.h"
 
 #define MUSTER_TRY_POISON 0xa5 /* of the arena */
 

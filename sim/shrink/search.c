@@ -4,7 +4,7 @@
 
 #include "config/yaml/document_write.h"
 #include "sim/hosts.h"
-#include "sim/scenario/finding_key.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/time_option.h"
 #include "trace/failure_evidence.h"
 

@@ -4,7 +4,7 @@
 #ifndef MUSTER_SIM_SHRINK_SEARCH_INSIDE_H
 #define MUSTER_SIM_SHRINK_SEARCH_INSIDE_H
 
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/shrink/search.h"
 
 #define AHEAD      16      /* tries of one batch of removals; more would often be wasted */

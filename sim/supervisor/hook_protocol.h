@@ -29,7 +29,7 @@ enum hook_request {
     /* A place that is about to run, and those of its marks that apply. If the result has a delay,
      * the hook sends its stack, sleeps, and sends a null stack. */
     HOOK_REACH,
-    /* The thread's stack (sim/world/call_stack.h) and its size, valid until the next. */
+    /* The thread's stack (sim/match/call_stack.h) and its size, valid until the next. */
     HOOK_STACK,
     /* A warning and its size. */
     HOOK_WARN,

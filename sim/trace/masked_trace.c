@@ -2,11 +2,11 @@
 /* See masked_trace.h. */
 #include "sim/trace/masked_trace.h"
 
-#include "sim/runner/temporary_file.h"
-#include "sim/scenario/credentials.h"
-#include "sim/scenario/document_parts.h"
-#include "sim/scenario/relocate.h"
-#include "sim/scenario/secret_values.h"
+#include "sim/os/temporary_file.h"
+#include "sim/scenario/stored/credentials.h"
+#include "sim/document/document_parts.h"
+#include "sim/scenario/stored/relocate.h"
+#include "sim/scenario/stored/secret_values.h"
 
 #include <errno.h>
 #include <fcntl.h>

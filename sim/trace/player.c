@@ -8,8 +8,8 @@
 #include "sim/trace/checkpoints.h"
 #include "sim/trace/player.h"
 
-#include "sim/world/config_names.h"
-#include "sim/world/redaction.h"
+#include "sim/match/config_names.h"
+#include "sim/secrets/redaction.h"
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -7,9 +7,9 @@
 #include "sim/trace/trace.h"
 
 #include "sim/hosts.h"
-#include "sim/scenario/relocate.h"
+#include "sim/scenario/stored/relocate.h"
 #include "sim/system.h"
-#include "sim/world/redaction.h"
+#include "sim/secrets/redaction.h"
 #include "trace/host_machine.h"
 
 #include <errno.h>

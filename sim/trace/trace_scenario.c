@@ -3,7 +3,7 @@
 #include "core/banned.h"
 
 #include "core/base/text.h"
-#include "sim/scenario/relocate.h"
+#include "sim/scenario/stored/relocate.h"
 #include "sim/trace/trace.h"
 
 /* Let messages refer to the sources in the trace, because the loader's copies are freed. */

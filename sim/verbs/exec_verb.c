@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `exec`: runs a one-off command on a node, beside its program. The host does the work. */
 #include "sim/history/workload.h"
-#include "sim/scenario/load_finally.h"
+#include "sim/scenario/load/load_finally.h"
 #include "sim/verbs/verb_helpers.h"
 
 static const struct muster_field exec_fields[] = {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* link, reset: how a link behaves, and connections that break. */
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/verbs/verb_helpers.h"
-#include "sim/world/event_filter.h"
-#include "sim/world/store_client.h"
+#include "sim/world/observe/event_filter.h"
+#include "sim/world/machines/store_client.h"
 
 #include <string.h>
 

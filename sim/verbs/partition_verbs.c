@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* partition, heal: which ways through the network are blocked. */
 #include "sim/verbs/verb_helpers.h"
-#include "sim/world/fault_targets.h"
-#include "sim/world/goals.h"
+#include "sim/world/timeline/fault_targets.h"
+#include "sim/world/observe/goals.h"
 
 #define SIDES_MAX 16
 

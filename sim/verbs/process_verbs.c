@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* crash, restart, pause, resume, slow, stop, twin: the life of a process; and its name. */
 #include "sim/verbs/verb_helpers.h"
-#include "sim/world/fault_targets.h"
+#include "sim/world/timeline/fault_targets.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 /* `stall`: delays threads of an unmodified program. The host does the work. */
 #include "sim/verbs/verb_helpers.h"
 
-#include "sim/world/stall_places.h"
+#include "sim/world/timeline/stall_places.h"
 
 #define COUNT_MAX 1000000
 

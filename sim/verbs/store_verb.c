@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* store: crash, failover, loss, errors, and how the store comes back. */
 #include "sim/verbs/verb_helpers.h"
-#include "sim/world/store_backend.h"
+#include "sim/world/machines/store_backend.h"
 
 #define X(id, name, what) name,
 static const char *const store_faults[] = {MUSTER_STORE_FAULTS(X) NULL};

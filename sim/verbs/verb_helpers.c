@@ -2,8 +2,8 @@
 /* See verb_helpers.h. */
 #include "sim/verbs/verb_helpers.h"
 
-#include "sim/scenario/document_parts.h"
-#include "sim/world/config_names.h"
+#include "sim/document/document_parts.h"
+#include "sim/match/config_names.h"
 
 #include <stdio.h>
 

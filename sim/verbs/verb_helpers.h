@@ -3,10 +3,10 @@
 #ifndef MUSTER_SIM_VERBS_VERB_HELPERS_H
 #define MUSTER_SIM_VERBS_VERB_HELPERS_H
 
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 #include "sim/verb.h"
-#include "sim/world/entry_effects.h"
-#include "sim/world/network.h"
+#include "sim/world/timeline/entry_effects.h"
+#include "sim/world/machines/network.h"
 #include "sim/world/world_inside.h"
 
 #define WARN(d, mark, ...) muster_complain(d, MUSTER_SEVERITY_WARNING, mark, __VA_ARGS__)

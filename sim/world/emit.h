@@ -5,7 +5,7 @@
 #define MUSTER_SIM_WORLD_EMIT_H
 
 #include "sim/history/op_recorder.h"
-#include "sim/world/audience.h"
+#include "sim/world/observe/audience.h"
 
 /* world.c: update the claim of the process, the numbers, and the facts for properties. */
 void world_keep_facts(struct muster_world *w, struct muster_record *r);

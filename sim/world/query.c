@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Answers queries about a world, takes the verdicts of properties, and makes snapshots. */
 #include "sim/history/op_recorder.h"
-#include "sim/redis/key_parts.h"
-#include "sim/redis/keyspace.h"
+#include "sim/redis/keys/key_parts.h"
+#include "sim/redis/keys/keyspace.h"
 #include "sim/world/draws.h"
-#include "sim/world/faults_end.h"
+#include "sim/world/timeline/faults_end.h"
 #include "sim/world/world_inside.h"
 
 #include <stdarg.h>

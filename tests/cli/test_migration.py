@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Files of earlier releases mean what they meant: see sim/scenario/migration.h."""
+"""Files of earlier releases mean what they meant: see sim/scenario/stored/migration.h."""
 import json
 import re
 

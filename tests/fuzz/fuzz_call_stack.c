@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Any bytes as a list of places, and after a newline as a call stack. */
-#include "sim/world/call_stack.h"
+#include "sim/match/call_stack.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

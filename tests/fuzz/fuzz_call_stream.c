@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Any bytes as a client's connection. 0xff ends a write, and 0xfe a reply. If the first byte is
  * '2', the preface of HTTP/2 takes its place. */
-#include "sim/hosts/native/call_stream.h"
+#include "sim/wire/call_stream.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Any bytes as the output of a test runner, and as a JUnit report. */
-#include "sim/hosts/command/command_exit_quote.h"
+#include "sim/hosts/command/output/command_exit_quote.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

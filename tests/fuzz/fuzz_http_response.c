@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Any bytes as a server's response, whole and byte by byte. */
-#include "sim/hosts/native/http_response.h"
+#include "sim/wire/http_response.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A pattern, a newline and a line: matches lie in the line, in order, and contain their groups. */
-#include "sim/hosts/command/pattern.h"
+#include "sim/match/pattern.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

@@ -7,7 +7,7 @@
  * the server: @m4 its mode, @t250 time passes, @f1 forget a client, @s sweep, @r restart. */
 #include "core/base/text.h"
 #include "sim/redis/durability.h"
-#include "sim/redis/keyspace_tree.h"
+#include "sim/redis/keys/keyspace_tree.h"
 #include "sim/redis/redis.h"
 #include "sim/redis/redis_digest.h"
 #include "tests/fuzz/fuzz_target.h"

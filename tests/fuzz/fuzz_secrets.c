@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Any bytes as a template, and as packets that surround one of its secrets. */
-#include "sim/scenario/credentials.h"
+#include "sim/scenario/stored/credentials.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A shard's state that parses is one that the merge can count. */
-#include "sim/fuzz/matrix.h"
-#include "sim/runner/shard_checks.h"
-#include "sim/runner/shard_state.h"
+#include "sim/fuzz/matrix/matrix.h"
+#include "sim/campaign/shard_checks.h"
+#include "sim/campaign/shard_state.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Any bytes as the output of a program that prints stack traces. */
-#include "sim/hosts/command/stack_trace.h"
+#include "sim/hosts/command/output/stack_trace.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

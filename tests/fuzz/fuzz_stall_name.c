@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The `place` of a stall, of any bytes: the parts of an accepted name lie within it. */
-#include "sim/world/stall_places.h"
+#include "sim/world/timeline/stall_places.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

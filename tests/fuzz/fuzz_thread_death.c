@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Any bytes as the output of a program whose threads die. */
-#include "sim/hosts/command/thread_death.h"
+#include "sim/hosts/command/output/thread_death.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

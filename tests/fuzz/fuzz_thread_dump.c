@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A dump without a deadlock adds nothing to the message. */
-#include "sim/hosts/command/thread_dump.h"
+#include "sim/hosts/command/output/thread_dump.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A template of any bytes: only a reference to a variable that is set changes it. */
-#include "sim/hosts/command/command_variables.h"
+#include "sim/hosts/command/config/command_variables.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

@@ -9,7 +9,7 @@
 #include "sim/musterd/check/parsed_records.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
-#include "sim/world/ask_property.h"
+#include "sim/world/observe/ask_property.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>

@@ -4,8 +4,8 @@
 #define MUSTER_TESTS_LIB_DISK_FIXTURE_H
 
 #include "core/base/text.h"
-#include "live/disk.h"
-#include "live/history_table.h"
+#include "live/disk/disk.h"
+#include "live/disk/history_table.h"
 #include "tests/lib/faulty_io.h"
 #include "tests/lib/scratch.h"
 

@@ -5,7 +5,7 @@
 #define MUSTER_TESTS_LIB_HISTORY_FIXTURE_H
 
 #include "core/recovery/history.h"
-#include "live/history_table.h"
+#include "live/disk/history_table.h"
 #include "tests/lib/faulty_io.h"
 #include "tests/lib/scratch.h"
 

@@ -5,7 +5,7 @@
 #define MUSTER_TESTS_LIB_SHRINK_FIXTURE_H
 
 #include "sim/shrink/search.h"
-#include "sim/world/private_traits.h"
+#include "sim/world/observe/private_traits.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>

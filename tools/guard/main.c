@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* muster-guard runs a program, a hook or an action, and stops it and its descendants in time
  * whatever becomes of the member (R17). It decides nothing: it keeps to the limits that it got last
- * (live/guard_protocol.h).
+ * (live/os/guard_protocol.h).
  *
  * It is two nested subreapers with shared state: member, muster-guard, muster-reaper, command. The
  * inner one does the work. The member itself cannot be the outer one, because it could not tell the
@@ -15,8 +15,8 @@
  *   a process is stopped    its timer sends SIGCONT, so it continues in time
  */
 #include "core/version.h"
-#include "live/clock.h"
-#include "live/guard_protocol.h"
+#include "live/os/clock.h"
+#include "live/os/guard_protocol.h"
 #include "tools/guard/process_tree.h"
 
 #include <assert.h>

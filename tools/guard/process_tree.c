@@ -2,7 +2,7 @@
 /* A command and all its descendants: see process_tree.h. */
 #include "tools/guard/process_tree.h"
 
-#include "live/descendants.h"
+#include "live/os/descendants.h"
 
 #include <errno.h>
 #include <fcntl.h>

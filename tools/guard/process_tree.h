@@ -8,8 +8,8 @@
 #ifndef MUSTER_TOOLS_GUARD_PROCESS_TREE_H
 #define MUSTER_TOOLS_GUARD_PROCESS_TREE_H
 
-#include "live/cgroup.h"
-#include "live/guard_protocol.h"
+#include "live/os/cgroup.h"
+#include "live/os/guard_protocol.h"
 
 struct process_tree {
     enum muster_guard_kind kind;

@@ -2,10 +2,10 @@
 /* muster-lead is a member that runs the program of its command line while it leads. */
 #include "core/version.h"
 #include "live/daemon.h"
-#include "live/guard_protocol.h"
-#include "live/inherited.h"
+#include "live/os/guard_protocol.h"
+#include "live/os/inherited.h"
 #include "live/port_memory.h"
-#include "live/program_path.h"
+#include "live/os/program_path.h"
 
 #include <getopt.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster cache` lists or removes unpacked container images. */
 #include "sim/hosts/images/image.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 static const struct muster_option options[] = {
     {"--clear", NULL, "remove all unpacked images", .type = MUSTER_OPTION_FLAG},

@@ -2,7 +2,7 @@
 /* `muster completion` prints what a shell needs to complete commands and options. It is made from
  * the tables that also read the command line, so it knows the commands of any program that is
  * linked with the library. */
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #include <ctype.h>
 #include <stdio.h>

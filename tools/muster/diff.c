@@ -5,8 +5,8 @@
 #include "reports/diff_runs.h"
 #include "reports/report.h"
 #include "sim/trace/trace.h"
-#include "tools/muster/options.h"
-#include "tools/muster/trace_file.h"
+#include "tools/muster/cli/options.h"
+#include "tools/muster/cli/trace_file.h"
 
 #include <stdlib.h>
 

@@ -5,10 +5,10 @@
 #include "reports/report.h"
 #include "sim/fuzz/patterns.h"
 #include "sim/hosts/command/command_process.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 #include "sim/runner/guards.h"
 #include "tools/muster/fault_guide.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/summary_names.h"
 
 #include <string.h>

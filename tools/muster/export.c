@@ -2,11 +2,11 @@
 /* `muster export` writes a trace in a form that another tool opens. */
 #include "reports/export/export.h"
 #include "reports/report.h"
-#include "tools/muster/options.h"
-#include "tools/muster/output_checks.h"
-#include "tools/muster/paths.h"
-#include "tools/muster/scenario_file.h"
-#include "tools/muster/trace_file.h"
+#include "tools/muster/cli/options.h"
+#include "tools/muster/cli/output_checks.h"
+#include "tools/muster/cli/paths.h"
+#include "tools/muster/cli/scenario_file.h"
+#include "tools/muster/cli/trace_file.h"
 
 #include <stdlib.h>
 #include <string.h>

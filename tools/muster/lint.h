@@ -4,7 +4,7 @@
 #define MUSTER_TOOLS_LINT_H
 
 #include "core/config.h"
-#include "tools/muster/paths.h"
+#include "tools/muster/cli/paths.h"
 
 #include <stdint.h>
 

@@ -5,8 +5,8 @@
 #include "config/node/node_config.h"
 #include "reports/report.h"
 #include "tools/muster/lint.h"
-#include "tools/muster/options.h"
-#include "tools/muster/standard_input.h"
+#include "tools/muster/cli/options.h"
+#include "tools/muster/cli/standard_input.h"
 
 #include <stdlib.h>
 #include <string.h>

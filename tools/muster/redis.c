@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster redis` serves the simulated Redis to any Redis client. */
 #include "sim/redis/server/serve.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #define PORT_USUAL 6379
 #define OWN(kind, field) MUSTER_OPTION_INTO(kind, muster_serve_options, field)

@@ -5,14 +5,14 @@
 #include "reports/report.h"
 #include "reports/report_file.h"
 #include "reports/shown_path.h"
-#include "sim/scenario/relocate.h"
+#include "sim/scenario/stored/relocate.h"
 #include "sim/scenario/time_option.h"
-#include "tools/muster/code_coverage.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/options.h"
-#include "tools/muster/output_checks.h"
-#include "tools/muster/paths.h"
-#include "tools/muster/trace_file.h"
+#include "tools/muster/results/code_coverage.h"
+#include "tools/muster/results/failure.h"
+#include "tools/muster/cli/options.h"
+#include "tools/muster/cli/output_checks.h"
+#include "tools/muster/cli/paths.h"
+#include "tools/muster/cli/trace_file.h"
 
 #include <stdlib.h>
 #include <string.h>

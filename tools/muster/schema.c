@@ -6,7 +6,7 @@
 #include "config/node/enhanced_fields.h"
 #include "config/node/node_config.h"
 #include "core/base/config_fields.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #include <string.h>
 

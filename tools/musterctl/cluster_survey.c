@@ -13,7 +13,7 @@
 #include <sys/stat.h>
 
 #define USUAL_FOLDER "/var/lib/muster"
-#define STATE_FILE   "slots" /* every state folder has it (live/disk_files.c) */
+#define STATE_FILE   "slots" /* every state folder has it (live/disk/disk_files.c) */
 
 static const char *option_or_variable(const char *option, const char *variable)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Crashes of unmodified programs, aimed at their file operations. A site is a routine kind of
  * operation with its call stack; the sweep visits all sites in turn, many in each run. */
-#include "sim/fuzz/columns.h"
+#include "sim/fuzz/matrix/columns.h"
 
 #define POWER_LOSS (FAULT(CRASH) | FAULT(CRASH_TORN))
 #define STRIKES    12 /* in one input, at most */

@@ -3,7 +3,7 @@
 #include "sim/hosts/command/child.h"
 
 #include "config/yaml/memory.h"
-#include "sim/hosts/command/command_excerpt.h"
+#include "sim/hosts/command/output/command_excerpt.h"
 #include "sim/hosts/command/guard.h"
 
 #include <assert.h>

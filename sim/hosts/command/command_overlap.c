@@ -4,10 +4,10 @@
 #include "sim/hosts/command/command_process.h"
 
 #include "sim/world.h"
-#include "sim/world/explaining_faults.h"
-#include "sim/world/faults_end.h"
-#include "sim/world/goals.h"
-#include "sim/world/recovery_wait.h"
+#include "sim/world/timeline/explaining_faults.h"
+#include "sim/world/timeline/faults_end.h"
+#include "sim/world/observe/goals.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "trace/failure_evidence.h"
 
 #include <inttypes.h>

@@ -4,7 +4,7 @@
 
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_late_jobs.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/shared_machines.h"
 #include "sim/world.h"
 #include "sim/world/limit_reached.h"

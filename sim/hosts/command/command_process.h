@@ -5,7 +5,7 @@
 #define MUSTER_SIM_COMMAND_COMMAND_PROCESS_H
 
 #include "core/base/field.h"
-#include "sim/hosts/command/command_mounts.h"
+#include "sim/hosts/command/config/command_mounts.h"
 #include "sim/hosts/lua/script.h"
 
 #define MUSTER_SERVICE_CONFIGS_MAX   ((1 + MUSTER_CONFIGS_MAX) * (1 + MUSTER_MEMBERS_MAX))

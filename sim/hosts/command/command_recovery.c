@@ -3,7 +3,7 @@
 #include "sim/hosts/command/command_recovery.h"
 
 #include "sim/hosts/command/command_verdicts.h"
-#include "sim/world/recovery_wait.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 #include "trace/failure_evidence.h"
 

@@ -3,7 +3,7 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_COMMAND_VERDICTS_H
 #define MUSTER_SIM_HOSTS_COMMAND_COMMAND_VERDICTS_H
 
-#include "sim/hosts/command/command_exit_quote.h"
+#include "sim/hosts/command/output/command_exit_quote.h"
 #include "sim/hosts/command/command_process.h"
 
 #include <sys/wait.h>

@@ -2,7 +2,7 @@
 /* Guards: see guard.h. */
 #include "sim/hosts/command/guard.h"
 
-#include "sim/runner/subprocess.h"
+#include "sim/os/subprocess.h"
 
 #include <dirent.h>
 #include <errno.h>

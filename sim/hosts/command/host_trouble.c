@@ -2,7 +2,7 @@
 /* See host_trouble.h. */
 #include "sim/hosts/command/host_trouble.h"
 
-#include "sim/world/machine_problems.h"
+#include "sim/judge/machine_problems.h"
 #include "sim/world/world_inside.h"
 
 #include <signal.h>

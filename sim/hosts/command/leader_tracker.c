@@ -2,7 +2,7 @@
 /* See leader_tracker.h. */
 #include "sim/hosts/command/leader_tracker.h"
 
-#include "sim/hosts/command/command_output.h"
+#include "sim/hosts/command/output/command_output.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/world/outside.h"
 #include "sim/world/world_inside.h"

@@ -4,7 +4,7 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_LEADER_TRACKER_H
 #define MUSTER_SIM_HOSTS_COMMAND_LEADER_TRACKER_H
 
-#include "sim/hosts/command/command_matches.h"
+#include "sim/hosts/command/output/command_matches.h"
 
 struct leader_belief {
     bool leads;     /* as the world has been told */

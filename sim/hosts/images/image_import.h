@@ -6,7 +6,7 @@
 
 #include "config/yaml/path_beside.h"
 #include "sim/hosts/images/image.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <assert.h>
 #include <errno.h>

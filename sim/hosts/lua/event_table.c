@@ -5,7 +5,7 @@
 #include "sim/hosts/lua/member.h"
 #include "sim/hosts/lua/value_text.h"
 #include "sim/world.h"
-#include "sim/world/observed.h"
+#include "sim/world/observe/observed.h"
 #include "trace/words.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
 /* See machine.h. */
 #include "sim/hosts/lua/machine.h"
 #include "sim/hosts/lua/value_text.h"
-#include "sim/redis/lua_library.h"
+#include "sim/redis/lua/lua_library.h"
 
 #include <assert.h>
 #include <stdarg.h>

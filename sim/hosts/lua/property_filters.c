@@ -5,10 +5,10 @@
 #include "sim/hosts/lua/ignored_events.h"
 #include "sim/hosts/lua/mentioned_events.h"
 #include "sim/redis/call.h"
-#include "sim/scenario/scenario_inside.h"
-#include "sim/world/event_filter.h"
-#include "sim/world/goals.h"
-#include "sim/world/mistakes.h"
+#include "sim/scenario/load/scenario_inside.h"
+#include "sim/world/observe/event_filter.h"
+#include "sim/world/observe/goals.h"
+#include "sim/world/observe/mistakes.h"
 
 #define FIRST_CUSTOM (MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM)
 

@@ -3,10 +3,10 @@
 #include "sim/hosts/lua/rule_names.h"
 
 #include "sim/hosts/lua/event_table.h"
-#include "sim/scenario/document_parts.h"
-#include "sim/scenario/scenario_inside.h"
-#include "sim/world/event_names.h"
-#include "sim/world/goals.h"
+#include "sim/document/document_parts.h"
+#include "sim/scenario/load/scenario_inside.h"
+#include "sim/match/event_names.h"
+#include "sim/world/observe/goals.h"
 #include "trace/words.h"
 
 #include <ctype.h>

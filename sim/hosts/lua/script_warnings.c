@@ -2,7 +2,7 @@
 /* Warnings about the config of a script. The script alone knows what its values mean, so muster
  * refuses none; but a key that it never reads, and a time without its unit, are typing mistakes. */
 #include "sim/hosts/lua/script.h"
-#include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/load/scenario_inside.h"
 
 #include <ctype.h>
 #include <string.h>

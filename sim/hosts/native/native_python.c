@@ -2,7 +2,7 @@
 /* See native_python.h. */
 #include "sim/hosts/native/native_python.h"
 
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_PYTHON_H
 #define MUSTER_SIM_HOSTS_NATIVE_NATIVE_PYTHON_H
 
-#include "sim/hosts/command/command_variables.h"
+#include "sim/hosts/command/config/command_variables.h"
 #include "sim/hosts/native/native_run.h"
 
 /* Have each interpreter that starts with the finished environment *e import a module, unless it

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Serves the world's own Redis instances over virtual TCP, so that programs meet the same
  * replication, persistence and faults as models do. A master and its replicas share one address. */
-#include "sim/hosts/native/native_lifecycle.h"
+#include "sim/hosts/native/nodes/native_lifecycle.h"
 
 #include "sim/hosts/command/redis_commands.h"
 #include "sim/redis/identity.h"
 #include "sim/redis/server/key_events.h"
 #include "sim/world/limit_reached.h"
-#include "sim/world/store_effects.h"
+#include "sim/world/machines/store_effects.h"
 
 #include <stdlib.h>
 

@@ -5,7 +5,7 @@
 
 #include "sim/hosts/real/stores.h"
 #include "sim/scenario/start_date.h"
-#include "sim/world/virtual_disk.h"
+#include "sim/world/machines/virtual_disk.h"
 
 #include <stdio.h>
 

@@ -3,7 +3,7 @@
 #include "sim/hosts/real/real_run.h"
 
 #include "config/yaml/path_beside.h"
-#include "sim/runner/atomic_file.h"
+#include "sim/os/atomic_file.h"
 
 #include <errno.h>
 #include <stdarg.h>

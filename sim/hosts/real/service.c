@@ -2,12 +2,12 @@
 /* Members that are programs of the user's: starts them, reads their output, notices their end. */
 #include "sim/hosts/real/service.h"
 
-#include "sim/hosts/command/command_daemon.h"
-#include "sim/hosts/command/command_variables.h"
+#include "sim/hosts/command/config/command_daemon.h"
+#include "sim/hosts/command/config/command_variables.h"
 #include "sim/hosts/real/playable.h"
 #include "sim/hosts/real/service_state.h"
 #include "sim/world/limit_reached.h"
-#include "sim/world/mistakes.h"
+#include "sim/world/observe/mistakes.h"
 #include "sim/world/outside.h"
 #include "trace/failure_evidence.h"
 

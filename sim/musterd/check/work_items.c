@@ -3,7 +3,7 @@
 #include "sim/musterd/check/check.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
-#include "sim/world/entry_reach.h"
+#include "sim/world/timeline/entry_reach.h"
 
 #define WHENEVER_ROUNDS 64 /* how often an entry that fires each time is reckoned with */
 #define ITEMS_MAX       (UINT64_C(1) << 18)

@@ -5,7 +5,7 @@
 #include "config/yaml/memory_format.h"
 #include "core/anomalies/enhanced_config.h"
 #include "sim/musterd/coverage/rule_situations.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 
 #include <inttypes.h>
 

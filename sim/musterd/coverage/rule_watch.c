@@ -5,8 +5,8 @@
 #include "core/anomalies/enhanced_state.h"
 #include "sim/musterd/check/orders.h"
 #include "sim/musterd/coverage/condition_parts.h"
-#include "sim/world/config_names.h"
-#include "sim/world/initial_config.h"
+#include "sim/match/config_names.h"
+#include "sim/world/machines/initial_config.h"
 
 #define RUNS     (2 * MUSTER_RUNS_MAX)
 #define BIT(i)   (UINT64_C(1) << (i))

@@ -6,7 +6,7 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
 #include "sim/musterd/incident/trial.h"
-#include "sim/world/redaction.h"
+#include "sim/secrets/redaction.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Members that are musterd: starts them, keeps their health files, passes an operator's commands
- * on, and turns each step that they tell of (live/tap.h) into records. */
+ * on, and turns each step that they tell of (live/log/tap.h) into records. */
 #include "sim/musterd/real/daemons.h"
 
 #include "core/version.h"

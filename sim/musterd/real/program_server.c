@@ -5,7 +5,7 @@
 #include "core/config.h"
 #include "sim/musterd/real/daemon_files.h"
 #include "sim/musterd/real/target_server.h"
-#include "sim/world/entry_effects.h"
+#include "sim/world/timeline/entry_effects.h"
 #include "sim/world/world_inside.h"
 
 #include <errno.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The programs of `while_leading` and `on_change` for real daemons, which run them under the real
  * guard. Each is a stub (target_client.c) that reports its start and any SIGTERM, and is told when
- * to exit. They behave as in sim/world/programs.h. */
+ * to exit. They behave as in sim/world/machines/programs.h. */
 #ifndef MUSTER_SIM_MUSTERD_REAL_PROGRAM_SERVER_H
 #define MUSTER_SIM_MUSTERD_REAL_PROGRAM_SERVER_H
 

@@ -5,7 +5,7 @@
 #include "core/flat.h"
 #include "core/node/seal.h"
 #include "sim/musterd/real/daemon_files.h"
-#include "sim/world/action_labels.h"
+#include "sim/world/machines/action_labels.h"
 
 #include <errno.h>
 #include <fcntl.h>

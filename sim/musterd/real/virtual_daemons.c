@@ -9,10 +9,10 @@
 #include "sim/scenario/time_option.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
-#include "sim/world/action_labels.h"
-#include "sim/world/check_tally.h"
-#include "sim/world/expectations.h"
-#include "sim/world/mistakes.h"
+#include "sim/world/machines/action_labels.h"
+#include "sim/judge/check_tally.h"
+#include "sim/judge/expectations.h"
+#include "sim/world/observe/mistakes.h"
 #include "sim/world/outside.h"
 
 #include <errno.h>

@@ -3,7 +3,7 @@
  *
  * A line for each step; the last one is `conformance: N passed, N failed`. What cannot be made here
  * (a Redis, a small file system) is left out, with a word. */
-#include "live/clock.h"
+#include "live/os/clock.h"
 #include "live/host.h"
 #include "tests/lib/built_guard.h"
 #include "tests/lib/redis_server.h"

@@ -16,8 +16,8 @@
 #include "sim/musterd/check/check.h"
 #include "sim/musterd/check/parsed_records.h"
 #include "sim/trace/trace.h"
-#include "sim/world/ask_property.h"
-#include "sim/world/faults_end.h"
+#include "sim/world/observe/ask_property.h"
+#include "sim/world/timeline/faults_end.h"
 
 #include <stdarg.h>
 #include <stdio.h>

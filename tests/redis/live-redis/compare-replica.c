@@ -3,7 +3,7 @@
  * hold the same keys after each command. Streams that leave a difference are shrunk.
  *
  * Usage: compare-replica SEED COMMANDS */
-#include "sim/redis/keyspace_tree.h"
+#include "sim/redis/keys/keyspace_tree.h"
 #include "sim/redis/redis_digest.h"
 #include "sim/redis/server/served_store.h"
 #include "tests/redis/live-redis/smaller.h"

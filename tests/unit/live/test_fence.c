@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What muster-fence remembers: decisions, the state as text, its files. */
-#include "live/clock.h"
-#include "live/fence_file.h"
+#include "live/os/clock.h"
+#include "live/disk/fence_file.h"
 #include "tests/lib/unit_test.h"
 
 #include <errno.h>

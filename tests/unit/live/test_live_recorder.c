@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "live/recorder.h"
+#include "live/log/recorder.h"
 #include "tests/lib/unit_test.h"
 
 static char content[32768];

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which lines of a lasting trouble the log writes, and when. */
 #include "core/base/text.h"
-#include "live/log_repeats.h"
+#include "live/log/log_repeats.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>

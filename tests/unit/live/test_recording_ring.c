@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A recording keeps to its size, each of its segments replays by itself, and a disk that is full or
  * slow stops nobody. The member is one of a simulated cluster, so that hours take seconds. */
-#include "live/recorder.h"
-#include "live/segments.h"
+#include "live/log/recorder.h"
+#include "live/log/segments.h"
 #include "sim/trace/player.h"
 #include "tests/lib/faulty_io.h"
 #include "tests/lib/simulate.h"

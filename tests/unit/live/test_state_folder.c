@@ -3,8 +3,8 @@
  * simulated one; what it writes goes into a real folder, as the daemon's disk writes it. */
 #include "core/node/node.h"
 #include "core/recovery/history.h"
-#include "live/disk_files.h"
-#include "live/history_notes.h"
+#include "live/disk/disk_files.h"
+#include "live/disk/history_notes.h"
 #include "sim/world.h"
 #include "tests/lib/scratch.h"
 #include "tests/lib/simulate.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which writes of a client begin a call, and its name. */
 #include "core/base/text.h"
-#include "sim/hosts/native/call_bursts.h"
-#include "sim/hosts/native/call_names.h"
-#include "sim/hosts/native/call_stream.h"
+#include "sim/hosts/native/watch/call_bursts.h"
+#include "sim/wire/call_names.h"
+#include "sim/wire/call_stream.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>

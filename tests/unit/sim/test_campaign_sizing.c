@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a campaign derives from its machine and from the cost of its baseline. */
-#include "sim/runner/host_capacity.h"
-#include "sim/runner/run_profile.h"
+#include "sim/os/host_capacity.h"
+#include "sim/campaign/run_profile.h"
 #include "tests/lib/scratch.h"
 
 static void put(const char *name, const char *text)

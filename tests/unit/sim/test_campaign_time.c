@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* When a fuzzing campaign with a time limit ends. */
-#include "sim/runner/fuzz.h"
+#include "sim/campaign/fuzz.h"
 #include "tests/lib/unit_test.h"
 
 static struct muster_fuzz x;

@@ -2,7 +2,7 @@
 /* Properties of storms and cooldowns: they stop actions for as long as they must, and no longer. */
 #include "core/node/local_ledger.h"
 #include "core/records/ledger.h"
-#include "sim/world/virtual_disk.h"
+#include "sim/world/machines/virtual_disk.h"
 #include "tests/lib/check_enhanced.h"
 #include "tests/lib/check_timeline.h"
 

@@ -2,7 +2,7 @@
 /* The history on disk: which lines a TRIM takes, and the property that judges what is there. */
 #include "core/base/text.h"
 #include "core/recovery/intents.h"
-#include "sim/world/history_lines.h"
+#include "sim/world/machines/history_lines.h"
 #include "tests/lib/check_world.h"
 
 /* Append a line as core/recovery/history.c writes it, as far as readers care; returns

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Plans of the fuzzer: drawn and mutated by the thousand, each is a scenario without a complaint,
  * and reads back as it was written. */
-#include "sim/fuzz/plan.h"
+#include "sim/fuzz/plan/plan.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #include "core/random.h"
 #include "reports/report.h"
 #include "tests/lib/unit_test.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #define SAMPLES 20000
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The fake Redis: semantics, expiry, modes, replication, scripts, snapshots. */
-#include "sim/redis/keyspace_tree.h"
+#include "sim/redis/keys/keyspace_tree.h"
 #include "sim/redis/redis_digest.h"
 #include "tests/lib/redis_fixture.h"
 

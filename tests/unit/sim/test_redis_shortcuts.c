@@ -173,7 +173,7 @@ TEST_IN(set_up, a_server_without_a_stream_only_replies)
     EXPECT_STREAM("");
 }
 
-/* ---- plain scripts (sim/redis/lua_compile.c) ---- */
+/* ---- plain scripts (sim/redis/lua/lua_compile.c) ---- */
 
 #define LIST "EVAL|local all = {#KEYS} for i = 1, #ARGV + 1 do all[i + 1] = ARGV[i] end return all|"
 

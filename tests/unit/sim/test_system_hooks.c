@@ -2,7 +2,7 @@
 /* The hooks of sim/system.h, on a system other than musterd: the example Raft. */
 #include "examples/raft/raft.h"
 #include "sim/explore/state_digest.h"
-#include "sim/fuzz/plan.h"
+#include "sim/fuzz/plan/plan.h"
 #include "sim/shrink/search.h"
 #include "tests/lib/unit_test.h"
 

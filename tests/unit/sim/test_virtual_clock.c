@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Virtual clocks: readings, the first instant of a reading, drift and steps. */
-#include "sim/world/virtual_clock.h"
+#include "sim/world/machines/virtual_clock.h"
 
 #include "sim/world/named_random.h"
 #include "tests/lib/unit_test.h"

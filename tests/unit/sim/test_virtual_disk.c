@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The virtual disk: what is durable, what a crash leaves, faults. */
-#include "sim/world/virtual_disk.h"
+#include "sim/world/machines/virtual_disk.h"
 #include "tests/lib/unit_test.h"
 
 #include <string.h>

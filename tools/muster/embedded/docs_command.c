@@ -4,7 +4,7 @@
 #include "config/yaml/path_beside.h"
 #include "tools/muster/embedded/docs_search.h"
 #include "tools/muster/embedded/embedded_files.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #include <stdio.h>
 #include <string.h>

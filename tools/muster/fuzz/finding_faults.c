@@ -8,9 +8,9 @@
 #include "sim/runner/experiment.h"
 #include "sim/runner/snapshots.h"
 #include "sim/runner/watchdog.h"
-#include "sim/scenario/finding_key.h"
-#include "sim/scenario/stored_finding.h"
-#include "sim/world/virtual_disk.h"
+#include "sim/scenario/stored/finding_key.h"
+#include "sim/scenario/stored/stored_finding.h"
+#include "sim/world/machines/virtual_disk.h"
 
 #define SHOWN_MAX 4
 

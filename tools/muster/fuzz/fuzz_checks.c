@@ -6,11 +6,11 @@
 #include "config/yaml/inert_text.h"
 #include "reports/story/clues.h"
 #include "sim/hosts/command/command_process.h"
-#include "sim/world/merge_mistakes.h"
-#include "sim/world/must_reach.h"
-#include "sim/runner/check_trials.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/repeat_run.h"
+#include "sim/judge/merge_mistakes.h"
+#include "sim/judge/must_reach.h"
+#include "sim/search/check_trials.h"
+#include "tools/muster/results/failure.h"
+#include "tools/muster/results/repeat_run.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

@@ -1,24 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster fuzz`: prepares a campaign (sim/runner/fuzz.h), and prints its progress and results. */
+/* `muster fuzz`: prepares a campaign (sim/campaign/fuzz.h), and prints its progress and results. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "config/yaml/inert_text.h"
 #include "reports/coverage_report.h"
 #include "reports/printed_text.h"
 #include "reports/story/clues.h"
-#include "sim/runner/atomic_file.h"
+#include "sim/os/atomic_file.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/outside_state.h"
-#include "sim/scenario/finding_key.h"
-#include "sim/scenario/search_keys.h"
-#include "sim/scenario/stored_finding.h"
+#include "sim/scenario/stored/finding_key.h"
+#include "sim/document/search_keys.h"
+#include "sim/scenario/stored/stored_finding.h"
 #include "sim/shrink/failure_rate.h"
 #include "reports/story/blame.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/output_checks.h"
-#include "tools/muster/repeat_run.h"
-#include "tools/muster/search_progress.h"
-#include "tools/muster/trace_file.h"
+#include "tools/muster/results/failure.h"
+#include "tools/muster/cli/output_checks.h"
+#include "tools/muster/results/repeat_run.h"
+#include "tools/muster/cli/search_progress.h"
+#include "tools/muster/cli/trace_file.h"
 
 #include <errno.h>
 #include <fcntl.h>

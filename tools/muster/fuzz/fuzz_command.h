@@ -4,11 +4,11 @@
 #define MUSTER_TOOLS_FUZZ_COMMAND_H
 
 #include "reports/json_text.h"
-#include "sim/runner/fuzz.h"
-#include "tools/muster/config_coverage_files.h"
-#include "tools/muster/result_files.h"
-#include "tools/muster/suite.h"
-#include "tools/muster/written_run.h"
+#include "sim/campaign/fuzz.h"
+#include "tools/muster/results/config_coverage_files.h"
+#include "tools/muster/results/result_files.h"
+#include "tools/muster/cli/suite.h"
+#include "tools/muster/results/written_run.h"
 
 struct muster_fuzz_command {
     struct muster_fuzz campaign;

@@ -5,7 +5,7 @@
 
 #include "sim/history/workload.h"
 #include "sim/runner/budget.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #define DEBATABLE                                                                                  \
     (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(TWIN) | FAULT(CLOCK_STEP) | FAULT(CLOCK_WALL) | \

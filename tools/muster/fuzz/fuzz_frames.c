@@ -3,7 +3,7 @@
  */
 #include "tools/muster/fuzz/fuzz_command.h"
 #include "tools/muster/run/run_real.h"
-#include "tools/muster/stock.h"
+#include "tools/muster/cli/stock.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "config/yaml/inert_text.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 #include "sim/runner/run_costs.h"
 
 #include <inttypes.h>

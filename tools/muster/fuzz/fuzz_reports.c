@@ -4,7 +4,7 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "sim/runner/budget.h"
-#include "tools/muster/failure.h"
+#include "tools/muster/results/failure.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -8,12 +8,12 @@
 #include "config/yaml/memory_format.h"
 #include "sim/musterd/coverage/rule_timeline.h"
 #include "sim/musterd/coverage/rule_watch.h"
-#include "sim/runner/atomic_file.h"
+#include "sim/os/atomic_file.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "tools/muster/fuzz/rule_scenario.h"
-#include "tools/muster/search_progress.h"
+#include "tools/muster/cli/search_progress.h"
 
 #include <ctype.h>
 #include <errno.h>

@@ -3,8 +3,8 @@
  * trials of their checks. Real programs are slow, so only their first seed precedes the search. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
-#include "sim/runner/check_trials.h"
-#include "tools/muster/search_progress.h"
+#include "sim/search/check_trials.h"
+#include "tools/muster/cli/search_progress.h"
 
 #include <stdlib.h>
 

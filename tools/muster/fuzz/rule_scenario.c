@@ -4,8 +4,8 @@
 
 #include "config/node/include.h"
 #include "config/yaml/path_beside.h"
-#include "sim/scenario/document_parts.h"
-#include "sim/scenario/relocate.h"
+#include "sim/document/document_parts.h"
+#include "sim/scenario/stored/relocate.h"
 
 #include <limits.h>
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 #define MUSTER_TOOLS_COMPOSE_H
 
 #include "config/yaml/document_edit.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 #include "tools/muster/new/new_client.h"
 
 #include <jansson.h>

@@ -3,7 +3,7 @@
 #include "tools/muster/new/compose.h"
 
 #include "config/yaml/path_beside.h"
-#include "sim/scenario/relocate.h"
+#include "sim/scenario/stored/relocate.h"
 
 #include <limits.h>
 #include <sys/stat.h>

@@ -3,7 +3,7 @@
 #include "tools/muster/new/compose.h"
 
 #include "config/yaml/inert_text.h"
-#include "sim/scenario/relocate.h"
+#include "sim/scenario/stored/relocate.h"
 #include "tools/muster/new/new_program.h"
 #include "tools/muster/new/outside_values.h"
 

@@ -4,10 +4,10 @@
 
 #include "config/yaml/memory_format.h"
 #include "sim/history/http_request.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/scenario/key_variable.h"
 #include "tools/muster/new/outside_values.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #include <ctype.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@
 #include "config/yaml/saved_text.h"
 #include "tools/muster/new/compose.h"
 #include "tools/muster/new/new_program.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #include <errno.h>
 

@@ -3,9 +3,9 @@
 #include "tools/muster/new/new_example.h"
 #include "config/yaml/inert_text.h"
 #include "config/yaml/memory.h"
-#include "tools/muster/options.h"
-#include "tools/muster/paths.h"
-#include "tools/muster/scenario_file.h"
+#include "tools/muster/cli/options.h"
+#include "tools/muster/cli/paths.h"
+#include "tools/muster/cli/scenario_file.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -4,9 +4,9 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
-#include "sim/runner/external_tool.h"
-#include "sim/scenario/document_parts.h"
-#include "sim/scenario/relocate.h"
+#include "sim/os/external_tool.h"
+#include "sim/document/document_parts.h"
+#include "sim/scenario/stored/relocate.h"
 
 #include <glob.h>
 #include <limits.h>

@@ -3,7 +3,7 @@
 #include "tools/muster/new/outside_values.h"
 
 #include "config/yaml/path_beside.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #include <arpa/inet.h>
 #include <string.h>

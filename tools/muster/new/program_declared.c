@@ -5,7 +5,7 @@
 #include "tools/muster/new/program_draft.h"
 
 #include "config/yaml/path_beside.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #ifndef MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
 #define MUSTER_TOOLS_MUSTER_NEW_PROGRAM_DRAFT_H
 
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 #include "tools/muster/new/new_program.h"
 #include "tools/muster/new/procfile.h"
 #include "tools/muster/new/trial_run.h"

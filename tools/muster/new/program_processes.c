@@ -3,7 +3,7 @@
  * a machine of its own, so that network faults apply, but is still found at localhost. */
 #include "tools/muster/new/program_draft.h"
 
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 
 #include <string.h>
 

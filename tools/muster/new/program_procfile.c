@@ -5,11 +5,11 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "config/yaml/saved_text.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/scenario/env_file.h"
-#include "sim/scenario/relocate.h"
+#include "sim/scenario/stored/relocate.h"
 #include "tools/muster/new/outside_values.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #include <ctype.h>
 #include <errno.h>

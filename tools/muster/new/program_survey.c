@@ -4,8 +4,8 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
-#include "sim/scenario/mentioned_variables.h"
-#include "tools/muster/options.h"
+#include "sim/document/mentioned_variables.h"
+#include "tools/muster/cli/options.h"
 
 #include <ctype.h>
 #include <inttypes.h>

@@ -7,14 +7,14 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 #include "sim/runner/run_judge.h"
 #include "sim/shared_machines.h"
-#include "sim/scenario/stored_finding.h"
+#include "sim/scenario/stored/stored_finding.h"
 #include "sim/supervisor/http_status.h"
-#include "sim/world/preparation.h"
-#include "sim/world/redaction.h"
-#include "tools/muster/options.h"
+#include "sim/world/timeline/preparation.h"
+#include "sim/secrets/redaction.h"
+#include "tools/muster/cli/options.h"
 
 #include <stdlib.h>
 #include <sys/resource.h>

@@ -2,7 +2,7 @@
 /* The stack of a program that has crashed; see replay_inspect.h. */
 #include "config/yaml/inert_text.h"
 #include "sim/hosts.h"
-#include "sim/world/call_stack.h"
+#include "sim/match/call_stack.h"
 #include "tools/muster/replay/replay_inspect.h"
 
 #include <inttypes.h>

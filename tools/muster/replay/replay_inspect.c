@@ -7,10 +7,10 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/hosts/command/inspection.h"
 #include "sim/runner/run_scenario.h"
-#include "sim/runner/subprocess.h"
+#include "sim/os/subprocess.h"
 #include "sim/runner/watchdog.h"
-#include "sim/world/redaction.h"
-#include "tools/muster/options.h"
+#include "sim/secrets/redaction.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/replay/replay_differences.h"
 #include "tools/muster/replay/replay_options.h"
 

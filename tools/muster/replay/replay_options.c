@@ -3,9 +3,9 @@
  * show. */
 #include "reports/report.h"
 #include "sim/runner/watchdog.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/replay/replay_options.h"
-#include "tools/muster/trace_file.h"
+#include "tools/muster/cli/trace_file.h"
 
 #include <string.h>
 

@@ -4,12 +4,12 @@
 
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/changed_files.h"
-#include "sim/runner/temporary_file.h"
+#include "sim/os/temporary_file.h"
 #include "sim/system.h"
-#include "tools/muster/repeat_run.h"
+#include "tools/muster/results/repeat_run.h"
 #include "tools/muster/replay/replay_differences.h"
 #include "tools/muster/run/run_real.h"
-#include "tools/muster/trace_file.h"
+#include "tools/muster/cli/trace_file.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -4,11 +4,11 @@
 
 #include "config/yaml/inert_text.h"
 #include "sim/hosts.h"
-#include "sim/runner/temporary_file.h"
-#include "tools/muster/options.h"
-#include "tools/muster/repeat_run.h"
-#include "tools/muster/scenario_file.h"
-#include "tools/muster/trace_file.h"
+#include "sim/os/temporary_file.h"
+#include "tools/muster/cli/options.h"
+#include "tools/muster/results/repeat_run.h"
+#include "tools/muster/cli/scenario_file.h"
+#include "tools/muster/cli/trace_file.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -2,7 +2,7 @@
 /* `muster replay --step` steps through a trace: by single keys in a terminal, by lines from a pipe.
  */
 #include "reports/report.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/replay/replay_options.h"
 
 #include <stdlib.h>

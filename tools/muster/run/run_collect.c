@@ -5,7 +5,7 @@
 #include "sim/hosts.h"
 #include "sim/hosts/command/collection.h"
 #include "sim/hosts/command/command_process.h"
-#include "tools/muster/options.h"
+#include "tools/muster/cli/options.h"
 
 #include <dirent.h>
 #include <errno.h>

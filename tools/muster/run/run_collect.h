@@ -4,7 +4,7 @@
 #define MUSTER_TOOLS_MUSTER_RUN_RUN_COLLECT_H
 
 #include "sim/runner/run_scenario.h"
-#include "tools/muster/suite.h"
+#include "tools/muster/cli/suite.h"
 
 /* Check that the suite has something to collect, and create the directory. Returns 0, or an exit
  * code after a message. */

@@ -3,13 +3,13 @@
 #include "tools/muster/run/run_finding.h"
 
 #include "sim/hosts.h"
-#include "sim/runner/nearby_stalls.h"
-#include "sim/scenario/finding_key.h"
-#include "sim/scenario/migration.h"
-#include "sim/scenario/origin.h"
+#include "sim/campaign/nearby_stalls.h"
+#include "sim/scenario/stored/finding_key.h"
+#include "sim/scenario/stored/migration.h"
+#include "sim/scenario/stored/origin.h"
 #include "sim/shrink/known_finding.h"
-#include "sim/world/must_reach.h"
-#include "tools/muster/written_run.h"
+#include "sim/judge/must_reach.h"
+#include "tools/muster/results/written_run.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

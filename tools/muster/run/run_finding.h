@@ -3,8 +3,8 @@
 #ifndef MUSTER_TOOLS_RUN_FINDING_H
 #define MUSTER_TOOLS_RUN_FINDING_H
 
-#include "sim/runner/nearby_search.h"
-#include "tools/muster/failure.h"
+#include "sim/campaign/nearby_search.h"
+#include "tools/muster/results/failure.h"
 #include "tools/muster/run/run_options.h"
 
 /* Whether all the finding's own seeds have run and passed, and it asks for a search or comes from

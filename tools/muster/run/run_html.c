@@ -4,9 +4,9 @@
 #include "reports/json_text.h"
 #include "sim/shrink/symptom.h"
 #include "reports/logs/baseline_run.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/options.h"
-#include "tools/muster/repeat_run.h"
+#include "tools/muster/results/failure.h"
+#include "tools/muster/cli/options.h"
+#include "tools/muster/results/repeat_run.h"
 #include "tools/muster/run/run_html.h"
 #include "tools/muster/run/run_real.h"
 

@@ -4,8 +4,8 @@
 #define MUSTER_TOOLS_RUN_OPTIONS_H
 
 #include "reports/report.h"
-#include "tools/muster/shared_options.h"
-#include "tools/muster/suite.h"
+#include "tools/muster/cli/shared_options.h"
+#include "tools/muster/cli/suite.h"
 
 struct muster_run_request {
     struct muster_shared_options shared;

@@ -5,7 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "reports/logs/log_lines.h"
 #include "sim/runner/jobs.h"
-#include "sim/world/redaction.h"
+#include "sim/secrets/redaction.h"
 
 #include <fcntl.h>
 #include <inttypes.h>

@@ -5,7 +5,7 @@
 #include "reports/logs/excerpt.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/jobs.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/document/document_parts.h"
 #include "sim/system.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #include "tools/muster/run/run_state.h"
 
 #include "reports/logs/log_lines.h"
-#include "tools/muster/failure.h"
+#include "tools/muster/results/failure.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -4,11 +4,11 @@
 #define MUSTER_TOOLS_RUN_STATE_H
 
 #include "sim/musterd/coverage/rule_watch.h"
-#include "sim/runner/nearby_search.h"
-#include "tools/muster/check_list.h"
-#include "tools/muster/config_coverage_files.h"
-#include "tools/muster/found_warnings.h"
-#include "tools/muster/last_failed.h"
+#include "sim/campaign/nearby_search.h"
+#include "tools/muster/results/check_list.h"
+#include "tools/muster/results/config_coverage_files.h"
+#include "tools/muster/results/found_warnings.h"
+#include "tools/muster/results/last_failed.h"
 #include "tools/muster/run/run_options.h"
 #include "tools/muster/run/run_progress.h"
 #include "tools/muster/run/run_real.h"

@@ -4,9 +4,9 @@
 #include "tools/muster/test/test_command.h"
 
 #include "sim/hosts/command/test_runners/cargo_layout.h"
-#include "sim/runner/external_tool.h"
-#include "sim/runner/temporary_file.h"
-#include "tools/muster/scenario_file.h"
+#include "sim/os/external_tool.h"
+#include "sim/os/temporary_file.h"
+#include "tools/muster/cli/scenario_file.h"
 
 #include <string.h>
 

@@ -5,14 +5,14 @@
 #include "config/yaml/inert_text.h"
 #include "reports/logs/wording.h"
 #include "sim/runner/budget.h"
-#include "sim/runner/external_tool.h"
-#include "sim/runner/nearby_stalls.h"
+#include "sim/os/external_tool.h"
+#include "sim/campaign/nearby_stalls.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/snapshots.h"
-#include "sim/scenario/credentials.h"
-#include "sim/scenario/stored_finding.h"
-#include "sim/world/redaction.h"
-#include "tools/muster/search_progress.h"
+#include "sim/scenario/stored/credentials.h"
+#include "sim/scenario/stored/stored_finding.h"
+#include "sim/secrets/redaction.h"
+#include "tools/muster/cli/search_progress.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -5,8 +5,8 @@
 
 #include "sim/hosts.h"
 #include "sim/hosts/command/test_support.h"
-#include "sim/runner/external_tool.h"
-#include "sim/runner/temporary_file.h"
+#include "sim/os/external_tool.h"
+#include "sim/os/temporary_file.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -6,10 +6,10 @@
 #include "config/yaml/path_beside.h"
 #include "reports/printed_text.h"
 #include "sim/runner/budget.h"
-#include "sim/world/merge_mistakes.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/output_checks.h"
-#include "tools/muster/result_files.h"
+#include "sim/judge/merge_mistakes.h"
+#include "tools/muster/results/failure.h"
+#include "tools/muster/cli/output_checks.h"
+#include "tools/muster/results/result_files.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -6,8 +6,8 @@
 
 #include "reports/report.h"
 #include "sim/runner/jobs.h"
-#include "sim/scenario/document_parts.h"
-#include "tools/muster/shared_options.h"
+#include "sim/document/document_parts.h"
+#include "tools/muster/cli/shared_options.h"
 
 #define TEST_PLAIN_SEED      1 /* it has no stalls */
 #define TEST_EXIT_FAILED     1

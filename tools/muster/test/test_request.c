@@ -2,7 +2,7 @@
 /* Reads the options of `muster test`. */
 #include "tools/muster/test/test_command.h"
 
-#include "sim/runner/nearby_stalls.h"
+#include "sim/campaign/nearby_stalls.h"
 
 #include <string.h>
 

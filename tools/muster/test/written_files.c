@@ -6,8 +6,8 @@
 #include "tools/muster/test/test_command.h"
 
 #include "config/yaml/inert_text.h"
-#include "sim/runner/atomic_file.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/atomic_file.h"
+#include "sim/os/external_tool.h"
 #include "sim/supervisor/supervisor.h"
 
 #include <ctype.h>

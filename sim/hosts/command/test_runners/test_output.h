@@ -5,7 +5,7 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_TEST_RUNNERS_TEST_OUTPUT_H
 #define MUSTER_SIM_HOSTS_COMMAND_TEST_RUNNERS_TEST_OUTPUT_H
 
-#include "sim/hosts/command/command_failed_tests.h"
+#include "sim/hosts/command/output/command_failed_tests.h"
 
 /* Who learns of a test: the identity of a failure, and the quote in its message. Bits. */
 enum test_reader { TEST_IDENTITY = 1, TEST_QUOTE = 2 };

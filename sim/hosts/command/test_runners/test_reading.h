@@ -3,8 +3,8 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_TEST_RUNNERS_TEST_READING_H
 #define MUSTER_SIM_HOSTS_COMMAND_TEST_RUNNERS_TEST_READING_H
 
-#include "sim/hosts/command/command_excerpt.h"
-#include "sim/hosts/command/test_outcome.h"
+#include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/hosts/command/output/test_outcome.h"
 #include "sim/hosts/command/test_runners/test_output.h"
 
 #include <fnmatch.h>

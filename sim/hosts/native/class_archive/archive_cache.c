@@ -3,9 +3,9 @@
  * by a hash of its recipe, and its modification time is roughly that of its last use. */
 #include "sim/hosts/native/class_archive/class_archive.h"
 
-#include "sim/runner/atomic_file.h"
+#include "sim/os/atomic_file.h"
 #include "sim/runner/budget.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/external_tool.h"
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>

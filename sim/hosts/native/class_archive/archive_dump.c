@@ -6,8 +6,8 @@
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/native/class_archive/class_list.h"
 #include "sim/hosts/native/class_archive/jar_file.h"
-#include "sim/runner/atomic_file.h"
-#include "sim/runner/external_tool.h"
+#include "sim/os/atomic_file.h"
+#include "sim/os/external_tool.h"
 #include "sim/supervisor/node_files.h"
 #include "sim/supervisor/supervisor.h"
 

@@ -5,8 +5,8 @@
 
 #include "config/yaml/path_beside.h"
 #include "sim/hosts/native/class_archive/jar_file.h"
-#include "sim/runner/external_tool.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/os/external_tool.h"
+#include "sim/document/document_parts.h"
 #include "sim/supervisor/node_files.h"
 
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "sim/scenario.h"
 #include "sim/world.h"
 #include "sim/world/digest_words.h"
-#include "sim/world/open_requests.h"
+#include "sim/world/observe/open_requests.h"
 
 #define INSTANCES    (1 + MUSTER_REPLICAS_MAX)
 #define RECORD_SLACK (100 * MUSTER_MILLISECOND) /* the store's clock may run slower */

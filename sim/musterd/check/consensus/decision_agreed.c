@@ -7,7 +7,7 @@
 #include "sim/musterd/check/store_traffic.h"
 #include "sim/scenario.h"
 #include "sim/world/digest_words.h"
-#include "sim/world/open_requests.h"
+#include "sim/world/observe/open_requests.h"
 
 #define ANSWERS 4 /* of either question; 0: UNKNOWN */
 

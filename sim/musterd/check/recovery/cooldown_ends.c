@@ -5,7 +5,7 @@
 #include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/disturbances.h"
 #include "sim/musterd/check/orders.h"
-#include "sim/world/virtual_disk.h"
+#include "sim/world/machines/virtual_disk.h"
 
 /* The news of an action that has had time to reach all disks that keep its cooldown. */
 enum stored { NOTHING, ITS_END, THAT_IT_IS_OVER };

@@ -5,7 +5,7 @@
 #include "sim/musterd/check/orders.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
-#include "sim/world/history_lines.h"
+#include "sim/world/machines/history_lines.h"
 
 #define KEPT      16                     /* two batches, and more lines than a DURABLE shows */
 #define TRIM_LATE (3600 * MUSTER_SECOND) /* of what is too old to stay: disks may be slow */

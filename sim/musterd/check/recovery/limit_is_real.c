@@ -3,7 +3,7 @@
 #include "core/node/local_ledger.h"
 #include "sim/musterd/check/attempt_records.h"
 #include "sim/musterd/check/orders.h"
-#include "sim/world/virtual_disk.h"
+#include "sim/world/machines/virtual_disk.h"
 
 /* An action that was prepared or started. */
 struct action {

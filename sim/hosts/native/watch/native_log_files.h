@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Fails a run in which a program prints nothing, but writes a line that `never` forbids to a file.
+ * Patterns read only standard output and error, so that check could not have failed. */
+#ifndef MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_LOG_FILES_H
+#define MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_LOG_FILES_H
+
+#include "sim/hosts/native/native_run.h"
+
+/* Takes any event. */
+void native_log_files_see(struct native_run *run, const struct muster_supervisor_event *e);
+/* Read the files, at the end of the run. */
+void native_log_files_finish(struct native_run *run);
+
+#endif

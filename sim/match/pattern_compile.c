@@ -1,0 +1,378 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Parses a pattern by recursive descent, and emits its steps. */
+#include "sim/match/pattern.h"
+
+#include "core/base/text.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define STEPS_MAX 8192
+#define UNBOUNDED UINT32_MAX
+#define BYTES     256
+
+/* regcomp copies a repeated expression, even for `+`, so nesting takes exponential memory. */
+#define LIBC_NESTING_MAX 8
+#define LIBC_COPIES_MAX  1000000
+
+/* The most that any part of an expression has. */
+struct repetitions {
+    uint32_t depth;
+    uint64_t copies;
+};
+
+struct parser {
+    struct muster_pattern *p;
+    const char *at, *error;
+    uint32_t room, open_groups;
+    bool ignores_case;
+    bool uses_perl, needs_libc;
+    struct repetitions nested; /* of the expression being read */
+};
+
+static bool take(struct parser *x, const char *text)
+{
+    const bool found = strncmp(x->at, text, strlen(text)) == 0;
+    x->at += found ? strlen(text) : 0;
+    return found;
+}
+
+static bool is_one_of(char c, const char *list)
+{
+    return c && strchr(list, c);
+}
+
+/* ---- steps ---- */
+
+static void insert(struct parser *x, uint32_t at, struct pattern_step step)
+{
+    struct muster_pattern *p = x->p;
+    assert(at <= p->steps);
+    if (p->steps == x->room) {
+        x->room = 2 * x->room + 32;
+        struct pattern_step *larger = muster_memory_take(&p->memory, x->room * sizeof step);
+        p->step = p->steps > 0 ? memcpy(larger, p->step, p->steps * sizeof step) : larger;
+    }
+    memmove(p->step + at + 1, p->step + at, (p->steps++ - at) * sizeof step);
+    p->step[at] = step;
+}
+
+static void emit(struct parser *x, enum pattern_operation operation, uint32_t argument)
+{
+    insert(x, x->p->steps,
+           (struct pattern_step){.operation = operation,
+                                 .next = 1,
+                                 .argument = argument,
+                                 .is_captured = x->open_groups > 0});
+}
+
+static struct pattern_step branch(int enter, int leave, bool is_lazy)
+{
+    return (struct pattern_step){.operation = PATTERN_BRANCH,
+                                 .next = is_lazy ? leave : enter,
+                                 .other = is_lazy ? enter : leave};
+}
+
+/* ---- sets of bytes ---- */
+
+static const struct {
+    const char *name;
+    char letter;
+    const char *ranges;
+} classes[] = {
+    {"[:digit:]", 'd', "09"},       {"[:word:]", 'w', "09AZaz__"}, {"[:space:]", 's', "\t\r  "},
+    {"[:blank:]", 'h', "\t\t  "},   {"[:alpha:]", 0, "AZaz"},      {"[:alnum:]", 0, "09AZaz"},
+    {"[:upper:]", 0, "AZ"},         {"[:lower:]", 0, "az"},        {"[:xdigit:]", 0, "09AFaf"},
+    {"[:punct:]", 0, "!/:@[`{~"},   {"[:print:]", 0, " ~"},        {"[:graph:]", 0, "!~"},
+    {"[:cntrl:]", 0, "\1\37\177\177"},
+};
+
+/* \w or \W, or within brackets also [:alpha:]. False if none of these is next. */
+static bool read_class(struct parser *x, bool *set, bool in_brackets)
+{
+    for (size_t i = 0; i < sizeof classes / sizeof *classes; i++) {
+        const bool is_escape = x->at[0] == '\\' && (x->at[1] | 0x20) == classes[i].letter;
+        const bool negates = is_escape && x->at[1] < 'a';
+        if (!is_escape && !(in_brackets && take(x, classes[i].name)))
+            continue;
+        x->uses_perl |= is_escape && (in_brackets || is_one_of(x->at[1], "DhH"));
+        x->at += is_escape ? 2 : 0;
+        for (int c = 0; c < BYTES; c++) {
+            bool is_member = false;
+            for (const char *range = classes[i].ranges; *range; range += 2)
+                is_member |= c >= range[0] && c <= range[1];
+            set[c] |= is_member != negates;
+        }
+        return true;
+    }
+    return false;
+}
+
+static int hex_digit(char c)
+{
+    return c >= '0' && c <= '9' ? c - '0' : is_one_of(c, "abcdefABCDEF") ? (c & 7) + 9 : -1;
+}
+
+/* In POSIX a backslash within brackets is itself, as in [/\]. It stays so where it can. */
+static bool escapes_in_brackets(const char *after)
+{
+    if (*after != ']')
+        return is_one_of(*after, "\\[^-");
+    for (after++; *after && *after != '[' && *after != ']'; after++)
+        after += after[0] == '\\' && after[1];
+    return *after == ']';
+}
+
+static uint8_t read_byte(struct parser *x, bool in_brackets)
+{
+    static const char letters[] = "tnrfve", controls[] = "\t\n\r\f\v\033";
+    assert(*x->at);
+    if (!take(x, "\\"))
+        return (uint8_t)*x->at++;
+    if (x->at[0] == 'x' && hex_digit(x->at[1]) >= 0 && hex_digit(x->at[2]) >= 0) {
+        x->uses_perl = true;
+        x->at += 3;
+        return (uint8_t)(hex_digit(x->at[-2]) * 16 + hex_digit(x->at[-1]));
+    }
+    if (is_one_of(*x->at, letters)) {
+        x->uses_perl = true;
+        return (uint8_t)controls[strchr(letters, *x->at++) - letters];
+    }
+    if (!*x->at)
+        x->error = "it ends with a backslash";
+    else if (is_one_of(*x->at, "pP") && x->at[1] == '{')
+        x->error = "Unicode classes are not supported; use \\S or a negated set";
+    if (x->error || (in_brackets && !escapes_in_brackets(x->at)))
+        return '\\';
+    x->needs_libc |= is_one_of(*x->at, "123456789");
+    return (uint8_t)*x->at++;
+}
+
+static void read_brackets(struct parser *x, bool *set)
+{
+    for (bool is_first = true; !x->error && (is_first || !take(x, "]")); is_first = false) {
+        if (!*x->at) {
+            x->error = "a [ is not closed";
+        } else if (!read_class(x, set, true)) {
+            x->needs_libc |= x->at[0] == '[' && is_one_of(x->at[1], ":.=");
+            const uint8_t low = read_byte(x, true);
+            const bool is_range = x->at[0] == '-' && x->at[1] && x->at[1] != ']';
+            x->at += is_range;
+            const uint8_t high = is_range ? read_byte(x, true) : low;
+            if (high < low)
+                x->error = "a range ends before it starts";
+            for (int c = low; c <= high; c++)
+                set[c] = true;
+        }
+    }
+}
+
+static void read_set(struct parser *x)
+{
+    bool *set = muster_memory_take(&x->p->memory, BYTES * sizeof *set);
+    bool negates = take(x, "[^");
+    if (negates || take(x, "["))
+        read_brackets(x, set);
+    else if (take(x, "."))
+        negates = true;
+    else if (!read_class(x, set, false))
+        set[read_byte(x, false)] = true;
+    for (int c = 'a'; x->ignores_case && c <= 'z'; c++)
+        set[c] = set[c - 0x20] = set[c] || set[c - 0x20];
+    for (int c = 0; negates && c < BYTES; c++)
+        set[c] = !set[c];
+    emit(x, PATTERN_BYTE, 0);
+    x->p->step[x->p->steps - 1].set = set;
+}
+
+/* ---- repetition ---- */
+
+/* Repeat the steps from `start` on. */
+static void repeat(struct parser *x, uint32_t start, uint32_t min, uint32_t max, bool is_lazy)
+{
+    struct muster_pattern *p = x->p;
+    const uint32_t size = p->steps - start, copies = max != UNBOUNDED ? max : min > 0 ? min : 1;
+    x->needs_libc |= start + (uint64_t)copies * (size + 1) > STEPS_MAX;
+    if (x->needs_libc || size == 0)
+        return;
+    struct muster_memory scratch = {0};
+    struct pattern_step *body = muster_memory_take(&scratch, size * sizeof *body);
+    memcpy(body, p->step + start, size * sizeof *body);
+    p->steps = start;
+    /* Like glibc, prefer more repetitions of a group to longer ones: x{0,2} is (x?x)?. */
+    const bool counts_first = size > 1 && max != UNBOUNDED && !is_lazy;
+    for (uint32_t i = 0; i < copies; i++) {
+        const uint32_t rest = (copies - i) * (size + 1) + (max == UNBOUNDED);
+        for (uint32_t k = copies - i; counts_first && i == min && k > 0; k--)
+            insert(x, p->steps, branch(1, (int)(k * (size + 1)), false));
+        if (i >= min && !counts_first)
+            insert(x, p->steps, branch(1, (int)rest, is_lazy));
+        for (uint32_t k = 0; k < size; k++)
+            insert(x, p->steps, body[k]);
+    }
+    if (max == UNBOUNDED)
+        insert(x, p->steps, branch(-(int)size, 1, is_lazy));
+    muster_memory_free(&scratch);
+}
+
+static uint32_t read_count(struct parser *x, uint32_t absent)
+{
+    const char *start = x->at;
+    uint32_t count = 0;
+    for (; *x->at >= '0' && *x->at <= '9' && count <= UINT16_MAX; x->at++)
+        count = 10 * count + (uint32_t)(*x->at - '0');
+    return x->at > start ? count : absent;
+}
+
+/* A brace that starts no count is itself, as in a pattern for JSON. */
+static bool is_quantifier(const char *at)
+{
+    return is_one_of(at[0], "*+?") || (at[0] == '{' && is_one_of(at[1], "0123456789,"));
+}
+
+static void read_quantifier(struct parser *x, uint32_t start)
+{
+    const char kind = *x->at++;
+    uint32_t min = kind == '+', max = kind == '?' ? 1 : UNBOUNDED;
+    if (kind == '{') {
+        min = read_count(x, 0);
+        max = take(x, ",") ? read_count(x, UNBOUNDED) : min;
+        if (!take(x, "}") || max < min)
+            x->error = "expected a count such as {2} or {2,5}";
+    }
+    /* A fixed count has nothing to be lazy about, so x{2}? is optional, as in POSIX. */
+    const bool is_lazy = min != max && take(x, "?");
+    x->p->is_lazy |= is_lazy;
+    const uint32_t copies = max == UNBOUNDED ? min + 1 : max;
+    if (copies > 1 && x->nested.copies <= LIBC_COPIES_MAX) {
+        x->nested.depth++;
+        x->nested.copies *= copies;
+    }
+    if (!x->error)
+        repeat(x, start, min, max, is_lazy);
+}
+
+/* ---- expressions ---- */
+
+static void read_alternatives(struct parser *x, bool in_group);
+
+static void read_group(struct parser *x)
+{
+    const bool ignored_case = x->ignores_case, folds = take(x, "?i:");
+    const bool captures = !folds && !take(x, "?:");
+    x->uses_perl |= !captures;
+    x->ignores_case |= folds;
+    if (*x->at == '?')
+        x->error = "lookaround and named groups are not supported, only (?:...) and (?i)";
+    x->p->groups += captures;
+    const uint32_t slot = 2 * (uint32_t)x->p->groups;
+    emit(x, captures ? PATTERN_SAVE : PATTERN_JUMP, slot);
+    x->open_groups += captures;
+    read_alternatives(x, true);
+    x->open_groups -= captures;
+    emit(x, captures ? PATTERN_SAVE : PATTERN_JUMP, slot + 1);
+    x->ignores_case = ignored_case;
+    if (!x->error && !take(x, ")"))
+        x->error = "a ( is not closed";
+}
+
+static void read_repeated_atom(struct parser *x)
+{
+    const uint32_t start = x->p->steps;
+    const struct repetitions before = x->nested;
+    x->nested = (struct repetitions){.copies = 1};
+    (take(x, "(") ? read_group : read_set)(x);
+    while (!x->error && is_quantifier(x->at))
+        read_quantifier(x, start);
+    if (x->nested.depth < before.depth)
+        x->nested.depth = before.depth;
+    if (x->nested.copies < before.copies)
+        x->nested.copies = before.copies;
+}
+
+static void read_piece(struct parser *x)
+{
+    static const char escapes[] = "bB<>`'AzZ", assertions[] = "bB<>^$^$$";
+    if (is_quantifier(x->at)) {
+        x->error = "a quantifier has nothing to repeat";
+    } else if (take(x, "(?i)")) {
+        x->ignores_case = x->uses_perl = true;
+    } else if (is_one_of(*x->at, "^$")) {
+        emit(x, PATTERN_ASSERT, (uint8_t)*x->at++);
+    } else if (x->at[0] == '\\' && is_one_of(x->at[1], escapes)) {
+        emit(x, PATTERN_ASSERT, (uint8_t)assertions[strchr(escapes, x->at[1]) - escapes]);
+        x->uses_perl |= is_one_of(x->at[1], "AzZ");
+        x->at += 2;
+    } else {
+        read_repeated_atom(x);
+    }
+}
+
+static void read_alternatives(struct parser *x, bool in_group)
+{
+    struct muster_pattern *p = x->p;
+    const uint32_t start = x->p->steps;
+    while (!x->error && *x->at && *x->at != '|' && !(in_group && *x->at == ')'))
+        read_piece(x);
+    if (x->error || !take(x, "|"))
+        return;
+    insert(x, start, branch(1, (int)(p->steps - start) + 2, false));
+    emit(x, PATTERN_JUMP, 0);
+    const uint32_t jump = p->steps - 1;
+    read_alternatives(x, in_group);
+    p->step[jump].next = (int)(p->steps - jump);
+}
+
+static void compile_with_libc(struct muster_pattern *p, const char *text)
+{
+    char posix[sizeof "[0-9]" * MUSTER_PATTERN_MAX];
+    struct muster_text t = muster_text_in(posix, sizeof posix);
+    for (const char *at = text; *at; at++) {
+        const bool escapes = at[0] == '\\' && at[1];
+        const char same[] = {at[0], (char)(escapes ? at[1] : 0), 0};
+        muster_text_add(&t, escapes && at[1] == 'd' ? "[0-9]" : same);
+        at += escapes;
+    }
+    const int error = regcomp(&p->fallback, posix, REG_EXTENDED);
+    if (error)
+        (void)regerror(error, &p->fallback, p->error, sizeof p->error);
+    p->step = NULL;
+    p->steps = 0;
+    p->groups = p->fallback.re_nsub;
+}
+
+bool muster_pattern_compile(struct muster_pattern *p, const char *text)
+{
+    struct parser x = {.p = p, .at = text};
+    assert(strlen(text) <= MUSTER_PATTERN_MAX);
+    *p = (struct muster_pattern){0};
+    read_alternatives(&x, false);
+    emit(&x, PATTERN_MATCH, 0);
+    if (x.needs_libc && (x.uses_perl || p->is_lazy))
+        x.error = "with a backreference or a huge count, use only POSIX syntax, \\d, \\s and \\w";
+    if (x.needs_libc && (x.nested.depth > LIBC_NESTING_MAX || x.nested.copies > LIBC_COPIES_MAX))
+        x.error = "its nested repetitions need too much memory; escape a literal +, or use * for a "
+                  "large count";
+    if (x.error)
+        (void)snprintf(p->error, sizeof p->error, "%s", x.error);
+    else if (x.needs_libc)
+        compile_with_libc(p, text);
+    if (p->error[0]) {
+        muster_memory_free(&p->memory);
+        return false;
+    }
+    for (uint32_t i = 0; i < p->steps; i++)
+        if (p->step[i].operation == PATTERN_BRANCH)
+            p->step[i].argument = p->branches++;
+    p->group = muster_memory_take(&p->memory, (p->groups + 2) * sizeof *p->group);
+    p->slot = muster_memory_take(&p->memory, 2 * (p->groups + 2) * sizeof *p->slot);
+    return true;
+}
+
+void muster_pattern_free(struct muster_pattern *p)
+{
+    if (!p->step)
+        regfree(&p->fallback);
+    muster_memory_free(&p->line_memory);
+    muster_memory_free(&p->memory);
+}

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Matches by backtracking, but takes each branch at most once per position. A second visit could
+ * only find what the first one did, even from a later start or in the search for the next match. */
+#include "sim/match/pattern.h"
+
+#include <assert.h>
+#include <string.h>
+
+/* A path to try later, or, if `step` is negative, the value to restore in slot ~step. */
+struct pattern_job {
+    int step;
+    regoff_t at;
+};
+
+static void push(struct muster_pattern *p, int step, regoff_t at)
+{
+    if (p->jobs == p->job_room) {
+        p->job_room = 2 * p->job_room + 64;
+        struct pattern_job *larger = muster_memory_take(&p->memory, p->job_room * sizeof *larger);
+        p->job = p->jobs > 0 ? memcpy(larger, p->job, p->jobs * sizeof *larger) : larger;
+    }
+    p->job[p->jobs++] = (struct pattern_job){step, at};
+}
+
+static size_t row_size(const struct muster_pattern *p)
+{
+    return (p->branches + 7) / 8;
+}
+
+/* False if the branch was taken here before. */
+static bool visit(struct muster_pattern *p, uint32_t branch, regoff_t at)
+{
+    if (!p->visited)
+        p->visited = muster_memory_take(&p->line_memory, (p->size + 1) * row_size(p));
+    uint8_t *byte = &p->visited[(size_t)at * row_size(p) + branch / 8];
+    const uint8_t before = *byte;
+    *byte |= (uint8_t)(1U << branch % 8);
+    return *byte != before;
+}
+
+static bool is_word(char c)
+{
+    return c == '_' || (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
+}
+
+static bool holds(uint32_t assertion, const char *line, regoff_t at)
+{
+    const bool before = at > 0 && is_word(line[at - 1]), after = is_word(line[at]);
+    switch (assertion) {
+    case '^':
+        return at == 0;
+    case '$':
+        return !line[at];
+    case '<':
+        return !before && after;
+    case '>':
+        return before && !after;
+    default:
+        return (before != after) == (assertion == 'b');
+    }
+}
+
+/* Follow one path, and leave its alternatives as jobs. Returns whether it matches. */
+static bool follow(struct muster_pattern *p, const struct pattern_step *s, regoff_t at)
+{
+    for (;; s += s->next) {
+        switch (s->operation) {
+        case PATTERN_BYTE:
+            p->needs_more |= !p->line[at] && s->is_captured;
+            if (!p->line[at] || !s->set[(uint8_t)p->line[at++]])
+                return false;
+            break;
+        case PATTERN_BRANCH:
+            if (!visit(p, s->argument, at))
+                return false;
+            push(p, (int)(s - p->step) + s->other, at);
+            break;
+        case PATTERN_JUMP:
+            break;
+        case PATTERN_SAVE:
+            push(p, ~(int)s->argument, p->slot[s->argument]);
+            p->slot[s->argument] = at;
+            break;
+        case PATTERN_ASSERT:
+            p->needs_more |= !p->line[at] && p->groups > 0;
+            if (!holds(s->argument, p->line, at))
+                return false;
+            break;
+        case PATTERN_MATCH:
+            p->slot[1] = at;
+            return true;
+        }
+    }
+}
+
+static bool match_at(struct muster_pattern *p, regoff_t start)
+{
+    bool found = false;
+    p->slot[0] = start;
+    p->jobs = 0;
+    for (push(p, 0, start); p->jobs > 0 && !(found && p->is_lazy);) {
+        const struct pattern_job job = p->job[--p->jobs];
+        if (job.step < 0) {
+            p->slot[~job.step] = job.at;
+        } else if (follow(p, &p->step[job.step], job.at) &&
+                   (!found || p->slot[1] > p->group[0].rm_eo)) {
+            found = true;
+            for (size_t i = 0; i < p->groups + 2; i++)
+                p->group[i] = (regmatch_t){.rm_so = p->slot[2 * i], .rm_eo = p->slot[2 * i + 1]};
+        }
+    }
+    return found;
+}
+
+static bool search_with_libc(struct muster_pattern *p, regoff_t from)
+{
+    if (regexec(&p->fallback, p->line + from, p->groups + 2, p->group, from ? REG_NOTBOL : 0) != 0)
+        return false;
+    for (regmatch_t *g = p->group; g <= p->group + p->groups; g++)
+        if (g->rm_so >= 0)
+            *g = (regmatch_t){.rm_so = g->rm_so + from, .rm_eo = g->rm_eo + from};
+    p->needs_more |= p->groups > 0 && !p->line[p->group[0].rm_eo];
+    return true;
+}
+
+static bool search(struct muster_pattern *p, regoff_t from)
+{
+    assert(from >= 0 && (size_t)from <= p->size);
+    if (!p->step)
+        return search_with_libc(p, from);
+    const bool *first = p->step[0].set;
+    for (size_t i = 0; i < 2 * (p->groups + 2); i++)
+        p->slot[i] = -1;
+    if (p->visited) /* branches here led to the previous match; all later ones lead nowhere */
+        memset(p->visited + (size_t)from * row_size(p), 0, row_size(p));
+    for (regoff_t at = from; (size_t)at <= p->size; at++)
+        if ((!first || first[(uint8_t)p->line[at]]) && match_at(p, at))
+            return true;
+    return false;
+}
+
+bool muster_pattern_first(struct muster_pattern *p, const char *line)
+{
+    muster_memory_free(&p->line_memory);
+    p->visited = NULL;
+    p->line = line;
+    p->size = strlen(line);
+    p->needs_more = false;
+    return search(p, 0);
+}
+
+bool muster_pattern_next(struct muster_pattern *p)
+{
+    return search(p, p->group[0].rm_eo) && p->group[0].rm_so < p->group[0].rm_eo;
+}

@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: Apache-2.0
+# Puts one run together, and carries out the order for it.
+sim_sources += files(
+  'run_order.c',
+  'shared_start.c',
+)

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Loads the keys `finally` and `recovery`. */
+#include "sim/scenario/load/load_finally.h"
+
+#include "sim/history/workload.h"
+#include "sim/document/search_keys.h"
+#include "sim/judge/recovery/recovery_wait.h"
+
+const struct muster_field muster_finally_fields[] = {
+    FIELD("on", WHO, "nodes or groups that run the command, one after another",
+          .otherwise = "the first node", .example = "n1"),
+    FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
+          .otherwise = "the program of an idle group", .example = "[pytest, checks/]"),
+    FIELD("run", TEXT, "the name of one of `cluster.commands`"),
+    FIELD("within", TIME, "a failing command is retried for this long",
+          INTO(muster_entry, lasts), .least = 1, .most = TIME_MAX, .otherwise = "one attempt"),
+    FIELD("timeout", TIME, "an attempt is killed, and has failed, after this time",
+          INTO(muster_entry, exec.timeout), .least = 1, .most = TIME_MAX,
+          .otherwise = "the longest of `within`, four times `duration`, and 2m"),
+    FIELD("expects_errors", BOOLEAN,
+          "exit code 0 counts even after HTTP 5xx or a shell's error message"),
+    {0},
+};
+
+const struct muster_doc *load_command_words(struct loader *l, const struct muster_doc *run)
+{
+    const struct muster_doc *words =
+        run->kind == MUSTER_NODE_SCALAR ? muster_field_value(l->commands, run->text) : run;
+    if (!words)
+        COMPLAIN(l, run->mark,
+                 "'%.60s' is not in 'cluster.commands'; write a command as a list, such as "
+                 "[./migrate, up]",
+                 run->text);
+    return words;
+}
+
+/* A role could match no node, or another one at each attempt. */
+void load_fixed_nodes(struct loader *l, const struct muster_doc *on, const char *subject,
+                      struct muster_selection *who)
+{
+    *who = selection_of(l, (struct muster_selector){MUSTER_SELECT_MEMBER, 0});
+    if (!on || !load_selection(l, on, false, who))
+        return;
+    for (uint32_t i = 0; i < who->count; i++) {
+        const enum muster_select_kind kind = who->at[i].selector.kind;
+        if (kind != MUSTER_SELECT_MEMBER && kind != MUSTER_SELECT_GROUP &&
+            kind != MUSTER_SELECT_ALL)
+            COMPLAIN(l, on->mark, "%s runs on nodes, groups or 'all', not on a role", subject);
+    }
+}
+
+static void load_check(struct loader *l, const struct muster_doc *item, struct muster_entry *e)
+{
+    *e = (struct muster_entry){.mark = item->mark, .text = render(l, item), .verb = MUSTER_DO_EXEC};
+    if (!muster_fields_read(muster_finally_fields, item,
+                            "a mapping such as {on: n1, run: [./check]}", e, l->d))
+        return;
+    const struct muster_doc *run = muster_field_value(item, "run");
+    e->exec.words = run ? load_command_words(l, run) : NULL;
+    if (e->exec.timeout == 0)
+        e->exec.timeout = muster_time_max(e->lasts, recovery_wait_limit(l->s));
+    load_fixed_nodes(l, muster_field_value(item, "on"), "a final check", &e->who);
+}
+
+static void check_survivors(struct loader *l, const struct muster_doc *list)
+{
+    struct muster_selection who = {0};
+    if (!list->first)
+        COMPLAIN(l, list->mark, "list at least one node, or write 'recovery: false'");
+    if (!list->first || !load_selection(l, list, false, &who))
+        return;
+    for (uint32_t i = 0; i < who.count; i++)
+        if (who.at[i].selector.kind != MUSTER_SELECT_MEMBER &&
+            who.at[i].selector.kind != MUSTER_SELECT_GROUP)
+            COMPLAIN(l, list->mark, "'recovery' lists nodes or groups by name, or is true");
+}
+
+static void load_recovery(struct loader *l, const struct muster_doc *root)
+{
+    const struct muster_doc *node = muster_field_value(root, "recovery");
+    const struct muster_workload *load = l->s->workload;
+    const bool is_implied = l->s->final_count > 0 || l->s->step_count > 0 ||
+                            (load && (load->command_count > 0 || load->write));
+    bool is_required = true;
+    if (node && node->kind == MUSTER_NODE_SEQUENCE)
+        check_survivors(l, node);
+    else if (node ? muster_doc_boolean(node, &is_required, l->d) != 0
+                  : !is_implied && !l->s->tolerance)
+        return;
+    l->s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
+    if (node && is_required && !muster_recovery_applies(root) &&
+        !muster_host_of(l->s)->script_suffix && !l->s->rules)
+        COMPLAIN(l, node->key_mark,
+                 "'recovery' needs 'process: command', a Lua script, or a 'workload' with "
+                 "'clients'; otherwise name a property under 'eventually'");
+}
+
+void load_finally(struct loader *l, const struct muster_doc *root)
+{
+    const struct muster_doc *list =
+        muster_field_part(muster_scenario_fields, root, "finally", l->d);
+    if (list && list->first && !muster_host_of(l->s)->check_recovery) {
+        COMPLAIN(l, list->key_mark, "'finally' needs 'process: command' with 'time: virtual'");
+    } else if (list && list->first) {
+        struct muster_entry *all = muster_memory_take(&l->memory, list->children * sizeof *all);
+        for (const struct muster_doc *item = list->first; item; item = item->next)
+            load_check(l, item, &all[l->s->final_count++]);
+        l->s->finals = all;
+    }
+    load_recovery(l, root);
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns the scenarios and findings of earlier releases into today's explicit keys. The loader does
+ * this to every scenario, wherever its text comes from, so no other code asks for a version or for
+ * a finding's format. config/node/old_keys.h has the keys of musterd's config.
+ *
+ * Each result is its argument or a copy in *m. Nodes keep their positions, and an added key has
+ * that of `version`. What is malformed stays as it is, for the loader to report. */
+#ifndef MUSTER_SIM_SCENARIO_STORED_MIGRATION_H
+#define MUSTER_SIM_SCENARIO_STORED_MIGRATION_H
+
+#include "config/document.h"
+#include "config/yaml/memory.h"
+
+#define MUSTER_SCENARIO_VERSION 2 /* of every file that muster writes */
+
+/* Rename the old keys of one file, before it is merged with files that may use the current ones. */
+const struct muster_doc *muster_migrate_file(const struct muster_doc *root, struct muster_memory *m,
+                                             struct muster_diagnostics *d);
+
+/* State the defaults of version 1 in a scenario, after its includes and options have been merged.
+ * In a finding of an earlier release, also state the variables that its programs had.
+ * An unknown version is an error in *d. */
+const struct muster_doc *muster_migrate_scenario(const struct muster_doc *root,
+                                                 struct muster_memory *m,
+                                                 struct muster_diagnostics *d);
+
+/* The scenario `base` as a finding or a copy, `root`, sees it. A file of today's version has been
+ * written against the migrated scenario. Any other is combined with the scenario as it is, and the
+ * result is migrated. Either argument may be null. */
+const struct muster_doc *muster_migrate_base(const struct muster_doc *base,
+                                             const struct muster_doc *root,
+                                             struct muster_memory *m);
+
+/* Migrate musterd's configs in a scenario, after their includes have been merged, so that no file
+ * written from it has old keys or a Redis login. It is silent, because loading a config has
+ * reported them. */
+const struct muster_doc *muster_migrate_configs(const struct muster_doc *root,
+                                                struct muster_memory *m);
+
+/* As muster_scenario_resolve, but without the migration, so that a stored hash of the result stays
+ * valid. Null if the scenario does not load. */
+const struct muster_doc *muster_scenario_as_written(const char *path,
+                                                    struct muster_sources *sources,
+                                                    struct muster_memory *memory);
+
+/* The release that wrote a finding, such as "0.6.0", if it scheduled programs differently than this
+ * one does, or had other rules for musterd's core. Otherwise null. */
+const char *muster_finding_older_release(const struct muster_doc *root);
+
+#endif

@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See search_progress.h. */
+#include "tools/muster/cli/search_progress.h"
+
+#include "reports/report.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <string.h>
+#include <unistd.h>
+
+#define TERMINAL_EVERY (200 * MUSTER_MILLISECOND)
+#define LOG_EVERY      (10 * MUSTER_SECOND)
+#define LINE_SIZE      256
+
+static bool is_terminal;
+
+static bool is_due(void)
+{
+    static muster_time next;
+    const muster_time now = muster_runner_now();
+    if (now < next)
+        return false;
+    const bool is_first = next == 0;
+    is_terminal = isatty(STDERR_FILENO);
+    next = now + (is_terminal ? TERMINAL_EVERY : LOG_EVERY);
+    return is_terminal || !is_first;
+}
+
+void muster_search_progress_clear(void)
+{
+    if (is_terminal)
+        fputs("\r\033[K", stderr);
+}
+
+static void show(const char *line)
+{
+    static char previous[LINE_SIZE];
+    if (!is_terminal && strcmp(line, previous) == 0)
+        return;
+    snprintf(previous, sizeof previous, "%s", line);
+    const uint32_t width = muster_report_width(stderr); /* a wrapped line cannot be erased */
+    muster_search_progress_clear();
+    fprintf(stderr, "%.*s%s", width > 0 ? (int)width - 1 : LINE_SIZE, line,
+            is_terminal ? "" : "\n");
+}
+
+static void show_shrinking(const struct muster_shrink_pool *pool, const char *what)
+{
+    const struct muster_shrink_stats *s = &pool->stats;
+    char line[LINE_SIZE], sizes[96] = "";
+    if (s->accepted > 0)
+        snprintf(sizes, sizeof sizes, ", nodes %u -> %u, entries %u -> %u",
+                 (unsigned)s->nodes_before, (unsigned)s->nodes, (unsigned)s->entries_before,
+                 (unsigned)s->entries);
+    snprintf(line, sizeof line, "%s %s: run %" PRIu64 "%s",
+             pool->is_sampling ? "measuring the rate of" : "shrinking", what, s->runs, sizes);
+    show(line);
+}
+
+static void show_campaign(const struct muster_fuzz *x)
+{
+    const muster_dur wall = muster_runner_now() - x->started + 1;
+    const double rate = (double)x->runs * (double)MUSTER_SECOND / (double)wall;
+    char line[LINE_SIZE], elapsed[32];
+    muster_report_duration(wall, elapsed, sizeof elapsed);
+    snprintf(line, sizeof line,
+             "%s%s: %" PRIu64 " %s (%.*f/%s), %" PRIu64 " failed (%u distinct), "
+             "%u coverage points, corpus %" PRIu64,
+             x->draws ? "" : "rerunning stored inputs, ", elapsed, x->runs,
+             x->runs == 1 ? "run" : "runs", rate < 10 ? 1 : 0, rate < 1 ? rate * 60 : rate,
+             rate < 1 ? "min" : "s", x->failed, (unsigned)x->ways, (unsigned)x->cells,
+             x->kept_count);
+    show(line);
+}
+
+void muster_search_progress_step(const char *format, ...)
+{
+    static muster_time began;
+    char line[LINE_SIZE];
+    va_list arguments;
+    began = began ? began : muster_runner_now();
+    if (muster_runner_now() - began < TERMINAL_EVERY || !is_due()) /* most steps are over by then */
+        return;
+    muster_report_duration(muster_runner_now() - began, line, sizeof line);
+    size_t used = strlen(line);
+    used += (size_t)snprintf(line + used, sizeof line - used, ": ");
+    va_start(arguments, format);
+    (void)vsnprintf(line + used, sizeof line - used, format, arguments);
+    va_end(arguments);
+    show(line);
+}
+
+void muster_search_progress_fuzz(const struct muster_fuzz *x,
+                                 const struct muster_shrink_pool *shrinking)
+{
+    if (x->learns) {
+        muster_search_progress_step("running %s without added faults",
+                                    x->frames[x->frame_of[0]].name);
+        return;
+    }
+    if (!is_due())
+        return;
+    if (shrinking && x->request.shrinks)
+        show_shrinking(shrinking, x->findings[x->settled].property);
+    else
+        show_campaign(x);
+}
+
+void muster_search_progress_shrink(const struct muster_shrink_pool *pool)
+{
+    if (is_due())
+        show_shrinking(pool, "the failure");
+}
+
+void muster_search_progress_test(uint64_t runs, uint64_t seed)
+{
+    char line[LINE_SIZE];
+    snprintf(line, sizeof line, "searching: run %" PRIu64 ", seed %" PRIu64, runs, seed);
+    if (is_due())
+        show(line);
+}

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See program_obstacles.h. */
+#include "tools/muster/results/program_obstacles.h"
+
+#include "config/yaml/inert_text.h"
+#include "sim/hosts/command/command_process.h"
+#include "sim/scenario/start_date.h"
+#include "trace/clue_topics.h"
+
+#include <ctype.h>
+
+/* What a line says about a certificate. Many clients do not print why they reject one. */
+enum { REJECTED = 1, EARLY = 2 };
+
+/* Only letters count, so that this also finds CERT_NOT_YET_VALID and NotValidYet. */
+static unsigned certificate_errors(struct muster_bytes line)
+{
+    static const struct {
+        const char *letters;
+        unsigned error;
+    } phrases[] = {{"notyetvalid", EARLY},
+                   {"notvalidyet", EARLY},
+                   {"notyetactivated", EARLY},
+                   {"validitycheckfailed", EARLY},
+                   {"validitystartsinthefuture", EARLY},
+                   {"certificateverifyfailed", REJECTED},
+                   {"certificateverificationfailed", REJECTED},
+                   {"badcertificate", REJECTED},
+                   {"certificateexpired", REJECTED},
+                   {"certexpired", REJECTED},
+                   {"nottimevalid", REJECTED}};
+    unsigned errors = 0;
+    char letters[4096];
+    size_t count = 0;
+    for (size_t i = 0; i < line.size && count + 1 < sizeof letters; i++)
+        if (isalpha(line.at[i]))
+            letters[count++] = (char)tolower(line.at[i]);
+    letters[count] = 0;
+    for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
+        if (strstr(letters, phrases[i].letters))
+            errors |= phrases[i].error;
+    return errors;
+}
+
+void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uint64_t date)
+{
+    const struct muster_record *r;
+    uint32_t count = 0;
+    if (!t->text || strcmp(t->process, muster_process_command.name) != 0)
+        return;
+    unsigned errors = certificate_errors(muster_text_bytes(t->evidence.quote));
+    for (size_t i = 0; (r = muster_trace_at(t, i)); i++) {
+        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED)
+            errors |= certificate_errors(r->data);
+        if (r->kind != MUSTER_EVENT_OBSTACLE || r->process >= t->name_count || r->data.size == 0 ||
+            muster_record_is_clue(r, MUSTER_CLUE))
+            continue;
+        if (count++ == 0)
+            muster_inert_printf(out, "\n    The last refused calls and missing files of %s:\n",
+                                t->names[r->process]);
+        muster_inert_printf(out, "      %.*s\n", (int)r->data.size, (const char *)r->data.at);
+    }
+    if ((errors & EARLY) || (errors && date == MUSTER_DEFAULT_DATE))
+        fprintf(out,
+                "\n    A certificate %s valid yet. The clock starts on 2026-01-01 by default;\n"
+                "    to start today, add `clocks: {date: now}`.\n",
+                (errors & EARLY) ? "is not" : "may not be");
+}

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Explains what in the simulated machine may have made a real program fail. */
+#ifndef MUSTER_TOOLS_MUSTER_RESULTS_PROGRAM_OBSTACLES_H
+#define MUSTER_TOOLS_MUSTER_RESULTS_PROGRAM_OBSTACLES_H
+
+#include "sim/trace/trace.h"
+
+#include <stdio.h>
+
+/* Print the refused calls and missing special files of a verified trace, and a hint if its output
+ * has a certificate error that `date`, the scenario's, may explain. Prints nothing for a run that
+ * passed. */
+void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uint64_t date);
+
+#endif
