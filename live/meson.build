@@ -15,7 +15,8 @@ endif
 
 # What muster-fence and muster-guard need, and nothing but libc with it.
 fence_lib = static_library('muster-fence-state',
-  files('os/cgroup.c', 'os/clock.c', 'os/descendants.c', 'disk/fence.c', 'disk/fence_file.c', 'os/file_io.c'),
+  files('os/cgroup.c', 'os/clock.c', 'os/descendants.c', 'os/file_io.c',
+    'disk/fence.c', 'disk/fence_file.c'),
   include_directories: root_inc, dependencies: core_dep)
 fence_dep = declare_dependency(link_with: fence_lib, dependencies: core_dep)
 

@@ -527,7 +527,6 @@ struct muster_scenario {
     const struct muster_property *const *rules;
 
     const struct muster_tolerance *tolerance; /* `tolerates`; null: the key is missing */
-    bool is_impatient; /* set by a search: see recovery_wait_is_overdue */
     bool selects_subject; /* an entry or expectation has that selector */
     const uint16_t *machine; /* sim/shared_machines.h; null: each member has its own */
     const struct muster_entry *steps; /* of `prepare`, as `exec` entries; null: no preparation */

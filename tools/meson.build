@@ -24,7 +24,7 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
   files(
     'muster/results/all_seeds.c',
     'muster/results/check_list.c',
-    'muster/results/check_rows.c',
+    'muster/results/fuzz_notes.c',
     'muster/results/written_run.c',
     'muster/results/code_coverage.c',
     'muster/results/config_coverage_files.c',

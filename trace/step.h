@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One step of a process as a datagram: an input, and the effects that it had. musterd sends these
- * to `muster run --real` (live/log/tap.h). The form is that of memory, so both must be one version on
- * one machine. */
+ * to `muster run --real` (live/log/tap.h). The form is that of memory, so both must be one version
+ * on one machine. */
 #ifndef MUSTER_TRACE_STEP_H
 #define MUSTER_TRACE_STEP_H
 

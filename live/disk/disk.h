@@ -4,9 +4,9 @@
  * The disk has a thread of its own, which carries out one operation after the other; each ends in a
  * DISK input. Every file but file 1 is a plain file, synced with fdatasync; the folder is synced
  * with fsync when a file is created. File 1, the history, is an SQLite table
- * (live/disk/history_table.h): APPEND takes one or more lines in the format of core/recovery/history.h,
- * SYNC commits them, READ returns the newest lines that fit, oldest first, and TRIM is for the
- * history alone.
+ * (live/disk/history_table.h): APPEND takes one or more lines in the format of
+ * core/recovery/history.h, SYNC commits them, READ returns the newest lines that fit, oldest first,
+ * and TRIM is for the history alone.
  *
  * ENOSPC and EDQUOT are reported as NOSPACE, every other failure as IOERROR. After a failed sync
  * the kernel may have dropped the data, and it reports that only once. So a failed sync is never

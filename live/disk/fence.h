@@ -2,9 +2,9 @@
 /* The state of a target that fences and deduplicates (R14), as muster-fence keeps it.
  *
  * `muster-fence --state FILE COMMAND …` turns a command into such a target. Under a lock
- * (live/disk/fence_file.h) it reads the state, calls muster_fence_admit, makes the new state durable,
- * runs the command, and makes its outcome durable. An attempt that started but has no outcome is
- * never repeated: it may have partly executed.
+ * (live/disk/fence_file.h) it reads the state, calls muster_fence_admit, makes the new state
+ * durable, runs the command, and makes its outcome durable. An attempt that started but has no
+ * outcome is never repeated: it may have partly executed.
  *
  * The state is a small text:
  *   muster-fence 1

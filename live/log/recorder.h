@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The recording of a member: traces of one process, for `muster replay`.
  *
- * A recording is a ring of segments (live/log/segments.h). Each is a trace that needs no other file: it
- * contains a generated scenario with the members' names and the core's config, and all but the
- * first begin with the state of the process as text. Passwords never reach the core, but
- * the `params` of actions do. Its readers mask those (sim/trace/masked_trace.h).
+ * A recording is a ring of segments (live/log/segments.h). Each is a trace that needs no other
+ * file: it contains a generated scenario with the members' names and the core's config, and all but
+ * the first begin with the state of the process as text. Passwords never reach the core, but the
+ * `params` of actions do. Its readers mask those (sim/trace/masked_trace.h).
  *
  * What belongs to an input is handed to the disk's thread before the next input is handled. So the
  * recording of a killed daemon lacks at most its end, and replays up to there. The member never

@@ -44,7 +44,8 @@ static bool collect(const struct muster_scenario *s, const struct muster_trace *
     brief.recovery = MUSTER_RECOVERY_UNSTATED;
     brief.duration = muster_time_min(s->duration, muster_trace_at(t, t->count - 1)->time + MARGIN);
     struct muster_run_result result;
-    const struct muster_experiment e = {&brief, t->seed, MUSTER_FOR_CONTROL, .skipped = UINT32_MAX,
+    const struct muster_experiment e = {&brief, t->seed, MUSTER_FOR_CONTROL,
+                                        .shortcuts = MUSTER_NO_OTHER_RUNS,
                                         .options.without_faults = true,
                                         .observer = {on_record, all, sizeof *all, run_briefly},
                                         .wait = muster_experiment_wait_interruptibly,

@@ -6,7 +6,7 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/musterd/check/check.h"
-#include "sim/judge/forbidden_events.h"
+#include "sim/judge/expect/forbidden_events.h"
 #include "sim/judge/recovery/recovery_wait.h"
 
 #define X(name)     &muster_check_##name,

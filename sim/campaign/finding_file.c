@@ -238,7 +238,7 @@ static struct muster_finding_file *shrunk_copy(const struct muster_finding_file 
     shrunk->shrunk = *result;
     shrunk->text = result->text;
     shrunk->failure.seed = result->seed;
-    shrunk->failure.hash = result->is_impatient ? 0 : o->hash;
+    shrunk->failure.hash = result->shortcuts & MUSTER_SHORT_WAITS ? 0 : o->hash;
     shrunk->failure.failed_at = o->failed_at;
     memcpy(shrunk->failure.text, o->text, sizeof o->text);
     memcpy(shrunk->failure.identity, o->identity, sizeof o->identity);

@@ -6,7 +6,7 @@
 #include "sim/runner/budget.h"
 #include "sim/os/host_capacity.h"
 #include "sim/runner/snapshots.h"
-#include "sim/judge/merge_mistakes.h"
+#include "sim/judge/all_runs/merge_mistakes.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -67,7 +67,7 @@ static bool generate_input(struct muster_fuzz *x, uint32_t input)
     x->orders[input].early_end = muster_fuzz_early_end(x, input);
     muster_fuzz_list_hangs(x, input);
     x->orders[input].harmless = x->baselines[x->frame_of[input]].harmless;
-    x->orders[input].skips_controls = has_lost_items(x, x->frame_of[input]);
+    x->orders[input].shortcuts = has_lost_items(x, x->frame_of[input]) ? MUSTER_NO_ITEM_CONTROL : 0;
     if (x->plans[input].pattern == MUSTER_PATTERN_BASELINE)
         x->orders[input].known_hash = x->baselines[x->frame_of[input]].hash;
     return true;

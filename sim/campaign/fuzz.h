@@ -20,7 +20,6 @@
 #include "sim/fuzz/turns.h"
 #include "sim/campaign/finding_file.h"
 #include "sim/runner/jobs.h"
-#include "sim/search/judgment.h"
 #include "sim/campaign/run_profile.h"
 #include "sim/campaign/shard_checks.h"
 #include "sim/campaign/shard_state.h"
@@ -66,7 +65,7 @@ struct muster_fuzz_order {
     /* Hashes of the symptoms of the frame's liveness findings, new or known, up to the first 0. A
      * run that shows one of them again need not wait for recovery in full. */
     uint32_t hangs[MUSTER_FUZZ_HANGS_MAX];
-    bool skips_controls; /* lost items are a finding already, so they need no further control */
+    uint8_t shortcuts;   /* enum muster_shortcut, for its first run */
     uint64_t known_hash; /* of a failed baseline, which this input repeats; else 0 */
     struct harmless_signs harmless; /* as in its baseline */
 };
@@ -103,7 +102,7 @@ struct muster_fuzz_observations {
     struct muster_unjudged_demands demands;
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
     uint64_t shown[MUSTER_EXAMPLES_MAX]; /* hashes of the notes that it shows; 0 ends them */
-    bool gave_up_early; /* in the wait for recovery, so its failure is only counted */
+    uint8_t shortcuts; /* that it has taken; with MUSTER_GIVES_UP_EARLY, a failure only counts */
     struct muster_hidden_failures hidden; /* if its failure is known, or may not be judged */
     struct muster_known_finding *hiding;  /* whose failure it has, besides that reported */
     bool needs_full_length;             /* its early end has given no verdict */
@@ -584,9 +583,13 @@ const char *muster_fuzz_save_input(struct muster_fuzz *x, uint32_t input, const 
 
 /* ---- fuzz_unjudged.c ---- */
 
-/* In a worker, once an input has run. s: its scenario. */
-struct muster_input_traits muster_fuzz_traits_of(struct muster_fuzz *x, uint32_t input,
-                                                 const struct muster_scenario *s);
+/* These two are for a worker, once an input has run. s: its scenario. The second sets r->unjudged,
+ * which may take a control run. */
+struct input_facts muster_fuzz_facts_of(const struct muster_fuzz *x, uint32_t input,
+                                        const struct muster_scenario *s,
+                                        const struct muster_run_result *r);
+void muster_fuzz_judge_input(struct muster_fuzz *x, uint32_t input, const struct muster_scenario *s,
+                             struct muster_run_result *r);
 /* In the parent: save the input, tell the user, and ask less from now on. */
 void muster_fuzz_learn_unjudged(struct muster_fuzz *x, uint32_t input);
 

@@ -3,7 +3,7 @@
  * files are written only at the end. */
 #include "sim/campaign/fuzz.h"
 
-#include "sim/judge/check_tally.h"
+#include "sim/judge/all_runs/check_tally.h"
 
 #include <stdlib.h>
 

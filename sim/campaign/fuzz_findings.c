@@ -220,7 +220,8 @@ static void count_failure(struct muster_fuzz *x, uint32_t input, const struct fa
     x->turns[x->frame_of[input]].failed++;
     if (i < x->finding_count)
         (void)enqueue(x, input, i,
-                      x->seen[input].gave_up_early ? MUSTER_FAULT_SET_ALL : failure->faults);
+                      x->seen[input].shortcuts & MUSTER_GIVES_UP_EARLY ? MUSTER_FAULT_SET_ALL
+                                                                       : failure->faults);
     else
         add_finding(x, input, failure);
 }

@@ -5,13 +5,14 @@
 #include "sim/campaign/recent_activity.h"
 #include "sim/runner/run_judge.h"
 #include "sim/runner/snapshots.h"
-#include "sim/judge/check_tally.h"
-#include "sim/judge/exercised.h"
+#include "sim/judge/all_runs/check_tally.h"
+#include "sim/judge/all_runs/exercised.h"
 #include "sim/judge/recovery/flood_guard.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/judge/recovery/recovery_wait.h"
-#include "sim/judge/recovery/spins.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/verdict.h"
+#include "sim/judge/end_of_properties.h"
 
 #include <assert.h>
 #include <string.h>
@@ -185,7 +186,7 @@ static void watch_budget(struct watch *x, const struct muster_world *w,
     if (w->failed || *x->stage != MUSTER_STAGE_RUNNING || r->time >= w->scenario->duration ||
         !muster_fuzz_is_too_costly(x->fuzz, x->input, seen->starts, muster_world_work(w)))
         return;
-    if (world_check_history_so_far((struct muster_world *)(uintptr_t)w, false) ||
+    if (judge_history_so_far((struct muster_world *)(uintptr_t)w, false) ||
         (w->host->is_flooding && w->host->is_flooding(w->outside))) {
         *x->stage = MUSTER_STAGE_SUSPECTED;
         return;
@@ -203,7 +204,7 @@ static void watch_stage(struct watch *x, const struct muster_world *w,
     if (r->time > w->scenario->duration + OVERDUE_AFTER)
         *x->stage = MUSTER_STAGE_OVERDUE;
     else if (*x->is_late && r->kind > MUSTER_EVENT_OP_INVOKE && r->kind <= MUSTER_EVENT_OP_INFO &&
-             world_check_history_so_far((struct muster_world *)(uintptr_t)w, false))
+             judge_history_so_far((struct muster_world *)(uintptr_t)w, false))
         *x->stage = MUSTER_STAGE_SUSPECTED;
 }
 
@@ -338,7 +339,7 @@ void muster_fuzz_accept_baseline(struct muster_fuzz *x, const struct muster_worl
     x->seen[0].is_written_baseline = s;
     /* It can serve as a control, but a plan has no changes of luck. */
     if (s && w->scenario->change_count == s->change_count && !w->failed)
-        muster_judge_remember_pass(s, s->seed_first, &w->verdict);
+        muster_judge_remember_pass(s, s->seed_first, judge_verdict(w));
     muster_scenario_free(s);
 }
 
@@ -363,7 +364,7 @@ struct input_job {
     uint32_t input, earlier_cells;
     muster_time early_end; /* 0, or the duration of the first run */
     muster_dur duration;   /* of the input */
-    bool is_impatient;
+    uint8_t shortcuts;     /* that the run may take */
     enum muster_purpose purpose;
     bool is_kept; /* as in a run order, like the next */
     struct muster_run_work baseline;
@@ -375,18 +376,15 @@ static struct muster_run_order order_of(const struct input_job *job, struct must
                                         struct muster_shared_start *start, struct watch *watch)
 {
     struct muster_fuzz *x = job->fuzz;
-    const struct muster_fuzz_order *order = &x->orders[job->input];
-    const bool skips = order->skips_controls && !job->is_kept;
     static struct muster_shrink_outcome outcome; /* the baseline can serve as a control */
     memset(&outcome, 0, x->learns ? sizeof outcome : 0);
     s->duration = job->early_end > 0 ? job->early_end : job->duration;
-    s->is_impatient = job->is_impatient;
     return (struct muster_run_order){
         s, s->seed_first, start ? start->arena : &x->runner.first, start, POISON, on_record, watch,
         .baseline = job->baseline,
         .harmless = &x->seen[job->input].harmless,
         .purpose = job->purpose,
-        .skipped = skips ? MUSTER_TOPIC(LOST_ITEMS) : 0,
+        .shortcuts = job->shortcuts & (job->is_kept ? ~MUSTER_NO_ITEM_CONTROL : ~0),
         .is_kept = job->is_kept,
         .outcome = x->learns ? &outcome : NULL,
         .stage = watch->stage};
@@ -412,23 +410,22 @@ static bool run_scenario(struct input_job *job, struct muster_scenario *s,
     report_work(seen, &watch, w, &v, &job->result);
     if (seen->stopped_at > 0)
         return false;
-    const bool is_brief = job->early_end > 0 || s->is_impatient;
-    seen->gave_up_early = w->recovery && w->recovery->gave_up_early;
+    const bool is_brief = job->early_end > 0 || job->shortcuts & MUSTER_SHORT_WAITS;
+    seen->shortcuts = w->shortcuts_taken;
     if (is_brief && !seen->is_flooded)
-        seen->needs_full_length = seen->gave_up_early
+        seen->needs_full_length = seen->shortcuts & MUSTER_GIVES_UP_EARLY
                                       ? !muster_fuzz_is_listed_hang(x, input, s, &job->result)
                                       : job->early_end > 0 && !is_conclusive(w, &v);
-    if (spin_was_found(w)) { /* the same for all of them, whichever worker has waited */
-        seen->gave_up_early = true;
+    if (judge_has_found(w, ROW_SPIN)) { /* the same for all, whichever worker has waited */
+        seen->shortcuts |= MUSTER_PRESUMED_SPINS;
         seen->needs_full_length = job->early_end > 0 && !is_conclusive(w, &v) &&
                                   !muster_fuzz_is_listed_hang(x, input, s, &job->result);
     }
     if (x->learns || (is_brief && seen->needs_full_length))
         return false;
-    const struct muster_input_traits traits = muster_fuzz_traits_of(x, input, s);
+    const struct input_facts facts = muster_fuzz_facts_of(x, input, s, &job->result);
     if (!x->text[input] && v.code != MUSTER_RUN_PASSED &&
-        (muster_fuzz_known_for(x, input, s, &job->result) ||
-         muster_judge_may_abstain(&traits, &job->result)))
+        (muster_fuzz_known_for(x, input, s, &job->result) || judge_may_abstain(&facts)))
         seen->hidden = muster_world_hidden_failures((struct muster_world *)(uintptr_t)w, &v);
     report_judged(seen, x->frames[x->frame_of[input]].scenario, s, &v);
     if (x->tallies && !x->text[input])
@@ -473,7 +470,7 @@ static bool needs_repeat(const void *data)
         job->result.evidence.reason == MUSTER_REASON_LASTING_DAMAGE && x->draws)
         return false; /* it will not be judged */
     return order->is_checked ||
-           !(job->result.code == MUSTER_REPORT_PASSED || seen->gave_up_early ||
+           !(job->result.code == MUSTER_REPORT_PASSED || seen->shortcuts & MUSTER_GIVES_UP_EARLY ||
              (job->early_end > 0 && seen->needs_full_length) ||
              muster_fuzz_is_duplicate(x, job->input, job->scenario, &job->result));
 }
@@ -483,7 +480,7 @@ static bool needs_repeat(const void *data)
 static bool is_whole_failure(const struct input_job *job)
 {
     const struct muster_fuzz_observations *seen = &job->fuzz->seen[job->input];
-    return job->result.code != MUSTER_REPORT_PASSED && !seen->gave_up_early &&
+    return job->result.code != MUSTER_REPORT_PASSED && !(seen->shortcuts & MUSTER_GIVES_UP_EARLY) &&
            !(job->early_end > 0 && seen->needs_full_length);
 }
 
@@ -493,7 +490,7 @@ static void repeats(void *data, const void *from_snapshot)
     job->purpose = MUSTER_FOR_REPEAT;
     job->fuzz->seen[job->input].was_repeated = true;
     job->is_kept = is_whole_failure(from_snapshot);
-    job->is_impatient &= !job->is_kept;
+    job->shortcuts = job->is_kept ? 0 : job->shortcuts;
     job->early_end = job->is_kept ? 0 : job->early_end;
 }
 
@@ -506,6 +503,7 @@ static bool agrees(void *data, const void *from_snapshot)
     struct muster_run_result *r = &job->result;
     if (other->result.hash == r->hash && other->result.code == r->code)
         return true;
+    job->fuzz->runner.shortcuts = job->shortcuts & MUSTER_SHORT_WAITS;
     muster_runner_repeat(&job->fuzz->runner, job->scenario, job->scenario->seed_first, r);
     return r->difference[0] || r->hung;
 }
@@ -532,15 +530,14 @@ static void run_and_confirm(struct input_job data, const char *text,
     job.until = data.is_kept ? 0 : muster_fuzz_shared_until(x, data.input, &job.slack);
     job.scenario = job.until > 0 ? s : NULL;
     if (!muster_snapshots_run(&job) && data.can_repeat && needs_repeat(&data)) {
-        if (is_whole_failure(&data)) {
-            s->duration = data.duration;
-            s->is_impatient = false;
-        }
+        const bool is_whole = is_whole_failure(&data);
+        s->duration = is_whole ? data.duration : s->duration;
+        x->runner.shortcuts = is_whole ? 0 : data.shortcuts & MUSTER_SHORT_WAITS;
         muster_runner_repeat(&x->runner, s, s->seed_first, &data.result);
         x->seen[data.input].was_repeated = true;
     }
     s->duration = data.duration;
-    s->is_impatient = false;
+    x->runner.shortcuts = 0;
     *result = data.result;
 }
 
@@ -555,7 +552,8 @@ struct muster_known_finding *muster_fuzz_simulate(struct muster_fuzz *x, uint32_
     seen->was_repeated = x->orders[input].known_hash != 0;
     seen->cpu = 0;
     seen->harmless = x->orders[input].harmless;
-    seen->needs_full_length = seen->gave_up_early = false;
+    seen->needs_full_length = false;
+    seen->shortcuts = 0;
     memset(&d, 0, sizeof d);
     const char *text = muster_fuzz_text_of(x, input, room);
     struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, x->registry, &d);
@@ -569,14 +567,15 @@ struct muster_known_finding *muster_fuzz_simulate(struct muster_fuzz *x, uint32_
                             .purpose = x->learns ? MUSTER_FOR_BASELINE : MUSTER_FOR_INPUT,
                             .is_kept = order->known_hash != 0};
     /* A failure after an early end is repeated in any case. */
-    job.is_impatient = order->hangs[0] || order->early_end > 0;
+    job.shortcuts =
+        order->shortcuts | (order->hangs[0] || order->early_end > 0 ? MUSTER_SHORT_WAITS : 0);
     if (x->draws) /* a stored input runs to its end, like `muster run` */
         job.baseline = x->baselines[x->frame_of[input]].work;
     x->runner.harmless = &seen->harmless;
     run_and_confirm(job, text, result);
     if (seen->needs_full_length && result->code != MUSTER_REPORT_DIVERGED) {
         job.early_end = 0;
-        job.is_impatient = false;
+        job.shortcuts = order->shortcuts;
         if (!result->hung) /* only an input may presume a spin that it has seen */
             job.purpose = MUSTER_FOR_REPEAT;
         run_and_confirm(job, text, result);
@@ -584,8 +583,7 @@ struct muster_known_finding *muster_fuzz_simulate(struct muster_fuzz *x, uint32_
     x->runner.harmless = NULL;
     if (result->code != MUSTER_REPORT_PASSED)
         seen->cpu = muster_time_since(muster_jobs_cpu(), before);
-    const struct muster_input_traits traits = muster_fuzz_traits_of(x, input, s);
-    muster_judge_input(&traits, result);
+    muster_fuzz_judge_input(x, input, s, result);
     seen->spent = muster_time_since(muster_jobs_cpu() + muster_snapshots_borrowed_cpu(),
                                     before + borrowed);
     struct muster_known_finding *known = muster_fuzz_known_for(x, input, s, result);

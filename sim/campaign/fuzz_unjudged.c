@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Describes an input to the judge, and learns from one that was not judged: see judgment.h. */
+/* Describes an input to the judge, and learns from one that was not judged: see input_rules.h. */
 #include "sim/fuzz/services.h"
 #include "sim/campaign/fuzz.h"
+#include "sim/document/mentioned_variables.h"
+#include "sim/history/workload.h"
+#include "sim/runner/run_judge.h"
+#include "sim/shrink/symptom.h"
 
 #include <inttypes.h>
 
@@ -15,27 +19,71 @@ static muster_fault_set kinds_of(const struct muster_plan *p)
     return kinds;
 }
 
-struct muster_input_traits muster_fuzz_traits_of(struct muster_fuzz *x, uint32_t input,
-                                                 const struct muster_scenario *s)
+struct input_facts muster_fuzz_facts_of(const struct muster_fuzz *x, uint32_t input,
+                                        const struct muster_scenario *s,
+                                        const struct muster_run_result *r)
 {
     const struct muster_plan_frame *f = &x->frames[x->frame_of[input]];
     const struct muster_plan *p = &x->plans[input];
-    struct muster_input_traits traits = {
+    struct input_facts facts = {
         .is_generated = f->real_programs && !x->text[input],
         .is_baseline = x->learns,
         .is_under_suspicion = x->seen[input].stage != MUSTER_STAGE_RUNNING,
-        .gave_up_early = x->seen[input].gave_up_early,
-        .scenario = s,
-        .arena = &x->runner.first};
-    if (!traits.is_generated)
-        return traits;
+        .reads_one_item = s->workload && s->workload->read &&
+                          service_mentions_variable(s->workload->read, "ID"),
+        .shortcuts = x->seen[input].shortcuts,
+        .cause = r->cause,
+        .reason = r->evidence.reason,
+        .is_excusable = muster_evidence_is_excusable(&r->evidence, r->code == MUSTER_REPORT_UNMET)};
+    if (!facts.is_generated)
+        return facts;
     const muster_fault_set wipes = kinds_of(p) & MUSTER_STORE_WIPES;
-    traits.own_entries = muster_fuzz_own_entries(f);
-    traits.is_stretched = plan_is_stretched(p, f);
-    traits.has_burst = plan_has_burst(p);
-    traits.has_wipe = wipes != 0;
-    traits.has_unasked_wipe = wipes != 0 && muster_faults_unasked(f->scenario, wipes);
-    return traits;
+    facts.is_stretched = plan_is_stretched(p, f);
+    facts.has_burst = plan_has_burst(p);
+    facts.has_wipe = wipes != 0;
+    facts.has_unasked_wipe = wipes != 0 && muster_faults_unasked(f->scenario, wipes);
+    return facts;
+}
+
+static bool has_finished(int32_t code, const struct muster_evidence *e)
+{
+    return code == MUSTER_REPORT_VIOLATED && muster_evidence_has_finished(e);
+}
+
+/* Whether the input has the same failure without the faults that the search has added. */
+static bool fails_without_faults(struct muster_fuzz *x, uint32_t input,
+                                 const struct muster_scenario *s,
+                                 const struct muster_run_result *result)
+{
+    static struct muster_shrink_outcome o;
+    char own[MUSTER_SYMPTOM_SIZE], usual[MUSTER_SYMPTOM_SIZE];
+    memset(&o, 0, sizeof o);
+    muster_judge_control(s, muster_fuzz_own_entries(&x->frames[x->frame_of[input]]), s->seed_first,
+                         &x->runner.first, &o);
+    if (o.code == MUSTER_RUN_PASSED)
+        return false;
+    /* A run ends with the first program that finishes. Which of several that is may vary. */
+    if (has_finished(result->code, &result->evidence) && has_finished(o.code, &o.evidence) &&
+        o.failed_at <= result->failed_at + MUSTER_SECOND)
+        return true;
+    /* A check may end with the same line whatever it has found. */
+    if (result->evidence.reason == MUSTER_REASON_COMMAND_FAILED &&
+        !muster_identity_is_whole(result->identity) && result->evidence.count != o.evidence.count)
+        return false;
+    muster_symptom_write(s, MUSTER_FAILURE_OF(result), own);
+    muster_symptom_write(s, MUSTER_FAILURE_OF(&o), usual);
+    return strcmp(own, usual) == 0;
+}
+
+void muster_fuzz_judge_input(struct muster_fuzz *x, uint32_t input, const struct muster_scenario *s,
+                             struct muster_run_result *r)
+{
+    struct input_facts facts = muster_fuzz_facts_of(x, input, s, r);
+    r->unjudged = r->code == MUSTER_REPORT_PASSED ? MUSTER_JUDGED : judge_input(&facts);
+    if (r->unjudged != MUSTER_UNJUDGED_ASK)
+        return;
+    facts.control = fails_without_faults(x, input, s, r) ? CONTROL_FAILS_ALIKE : CONTROL_DIFFERS;
+    r->unjudged = judge_input(&facts);
 }
 
 void muster_fuzz_learn_unjudged(struct muster_fuzz *x, uint32_t input)

@@ -9,7 +9,7 @@
 #include "sim/campaign/nearby_stalls.h"
 #include "sim/scenario/stored/finding_key.h"
 #include "sim/shrink/failure_rate.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 
 #include <stdlib.h>
 

@@ -7,7 +7,7 @@
 #include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/stored/stored_finding.h"
 #include "sim/shrink/known_finding.h"
-#include "sim/judge/check_tally.h"
+#include "sim/judge/all_runs/check_tally.h"
 #include "sim/world/timeline/stall_places.h"
 
 #include <err.h>

@@ -4,7 +4,7 @@
 #ifndef MUSTER_SIM_CAMPAIGN_SHARD_CHECKS_H
 #define MUSTER_SIM_CAMPAIGN_SHARD_CHECKS_H
 
-#include "sim/judge/check_tally.h"
+#include "sim/judge/all_runs/check_tally.h"
 
 #include <stdio.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Helpers of the shipped properties. A property has a handler for each kind of record that it wants
  * (struct muster_on in sim/process.h). Whether a process leads, since when it is up, and which
- * actions it has open the world keeps for all properties (sim/world/observe/observed.h). Here are short
- * names for the rest. Not for others. */
+ * actions it has open the world keeps for all properties (sim/world/observe/observed.h). Here are
+ * short names for the rest. Not for others. */
 #ifndef MUSTER_SIM_CHECK_HANDLERS_H
 #define MUSTER_SIM_CHECK_HANDLERS_H
 

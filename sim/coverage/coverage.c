@@ -2,7 +2,7 @@
 /* Coverage: the numbers and names of cells, and the observer that finds the cells of a run. */
 #include "sim/coverage/coverage.h"
 
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 
 #include <assert.h>
 #include <stdio.h>

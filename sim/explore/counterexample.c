@@ -6,6 +6,7 @@
 #include "sim/run/run_order.h"
 #include "sim/world/timeline/steering.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/end_of_properties.h"
 
 #include <stdio.h>
 
@@ -71,7 +72,7 @@ static bool finish_try(struct shortening *x)
     struct muster_memory memory = {0};
     const struct muster_world *w = muster_order_run(x->setup, x->tried, x->arena, &memory);
     const bool fails =
-        w && w->failed && strcmp(w->verdict.property, x->property) == 0 && w->steering.misfits == 0;
+        w && w->failed && strcmp(w->failure.property, x->property) == 0 && w->steering.misfits == 0;
     muster_memory_free(&memory);
     if (fails)
         memcpy(x->best, x->tried, muster_order_size(x->tried->count));

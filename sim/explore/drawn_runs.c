@@ -3,8 +3,9 @@
  * length tells the others among how many steps to place theirs. */
 #include "sim/explore/drawn_runs.h"
 
-#include "sim/judge/merge_mistakes.h"
+#include "sim/judge/all_runs/merge_mistakes.h"
 #include "sim/world/timeline/steering.h"
+#include "sim/judge/end_of_properties.h"
 
 #define LATE_MOST  16 /* in a run, where the bound allows more */
 #define LATE_AMONG 4  /* a late latency is one of the first so many that its event draws */
@@ -126,7 +127,7 @@ enum muster_walk_end muster_drawn_runs_run(struct muster_drawn_runs *x, struct m
             x->setup.at_end(x->setup.cookie, x->w);
         if (!steering_finish(x->w, x->setup.bound.until))
             return MUSTER_WALK_FAILED;
-        muster_mistakes_merge(&counts->mistakes, &x->w->verdict.mistakes);
+        muster_mistakes_merge(&counts->mistakes, &x->w->mistakes);
     }
     return MUSTER_WALK_DONE;
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Draws runs within the bound of a search (walk.h): for a bound that is too large to exhaust, and
- * as a check of the search. It therefore shares nothing with the search but sim/world/timeline/steering.h.
- * It merges and skips nothing, and a fault may strike a member before an event of any member. */
+ * as a check of the search. It therefore shares nothing with the search but
+ * sim/world/timeline/steering.h. It merges and skips nothing, and a fault may strike a member
+ * before an event of any member. */
 #ifndef MUSTER_SIM_EXPLORE_DRAWN_RUNS_H
 #define MUSTER_SIM_EXPLORE_DRAWN_RUNS_H
 

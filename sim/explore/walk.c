@@ -10,8 +10,9 @@
 #include "sim/explore/sparse_snapshot.h"
 #include "sim/explore/state_digest.h"
 #include "sim/explore/symmetry.h"
-#include "sim/judge/check_tally.h"
-#include "sim/judge/merge_mistakes.h"
+#include "sim/judge/all_runs/check_tally.h"
+#include "sim/judge/all_runs/merge_mistakes.h"
+#include "sim/judge/end_of_properties.h"
 
 #define GAP       12
 #define STRIDE    24 /* repeated steps between two snapshots */
@@ -286,7 +287,7 @@ static enum muster_walk_end finish_run(struct muster_walk *k, struct muster_trai
     muster_exercised_add(k->setup.counts->exercised, k->w);
     if (k->setup.tally)
         muster_check_tally_add_variant(k->setup.tally, k->w->arena);
-    muster_mistakes_merge(&k->setup.counts->mistakes, &k->w->verdict.mistakes);
+    muster_mistakes_merge(&k->setup.counts->mistakes, &k->w->mistakes);
     return end;
 }
 

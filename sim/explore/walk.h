@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A depth-first search through every run of a scenario within a bound.
  *
- * At each state the search may let any ready event happen (sim/world/timeline/steering.h), with the least or
- * the greatest value for each latency that it draws; lose it; or strike its member with a fault.
- * Where the search stands is a trail: plain data without pointers, so that it can be split between
- * processes, written to a file, and taken up again. */
+ * At each state the search may let any ready event happen (sim/world/timeline/steering.h), with the
+ * least or the greatest value for each latency that it draws; lose it; or strike its member with a
+ * fault. Where the search stands is a trail: plain data without pointers, so that it can be split
+ * between processes, written to a file, and taken up again. */
 #ifndef MUSTER_SIM_EXPLORE_WALK_H
 #define MUSTER_SIM_EXPLORE_WALK_H
 
 #include "sim/explore/seen_states.h"
 #include "sim/luck.h"
-#include "sim/judge/exercised.h"
+#include "sim/judge/all_runs/exercised.h"
 
 #define MUSTER_BOUND_FAULTS_MAX  16
 #define MUSTER_BOUND_LENGTHS_MAX 8

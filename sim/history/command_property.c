@@ -2,7 +2,6 @@
 /* The property that keeps a run from passing when its load has done nothing. */
 #include "sim/history/workload.h"
 
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 struct command_results {
@@ -24,7 +23,7 @@ static void on_command_end(void *self, struct muster_world *w, const struct must
     const uint64_t i = r->workload_failed.command;
     if (i >= MUSTER_WORKLOAD_COMMANDS_MAX) /* it is of a test template */
         return;
-    if (w->recovery && w->recovery->last_step > 0)
+    if (w->hooks->load_demand(w).is_late)
         x->is_late[i] |= r->kind == MUSTER_EVENT_WORKLOAD_SUCCEEDED;
     else if (r->kind == MUSTER_EVENT_WORKLOAD_SUCCEEDED)
         x->has_succeeded[i] = true;

@@ -12,7 +12,7 @@
 void recorder_reject(struct muster_world *w, const char *format, ...)
 {
     const struct muster_workload *load = w->scenario->workload;
-    char text[2 * sizeof w->verdict.text];
+    char text[2 * FAILURE_TEXT_SIZE];
     va_list ap;
     va_start(ap, format);
     (void)vsnprintf(text, sizeof text, format, ap);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The history of a run and its clients, in the arena. Private to sim/history.
+/* The history of a run and its clients, in the arena. Private to sim/history and to the judge of
+ * final operations.
  * op_recorder.c and workload.c are one mechanism: a completion schedules the next invocation. */
 #ifndef MUSTER_SIM_HISTORY_RECORDER_INSIDE_H
 #define MUSTER_SIM_HISTORY_RECORDER_INSIDE_H
@@ -7,8 +8,8 @@
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
+#include "sim/world/observe/requests.h"
 
 /* A sequential client: it has at most one open operation. */
 struct history_client {
@@ -79,6 +80,12 @@ bool workload_follows_finals(const struct muster_world *w);
 
 /* workload.c */
 bool workload_start(struct muster_world *w);
+/* Schedule a client's next turn. */
+void workload_wake_at(struct muster_world *w, uint32_t client, muster_time at);
+/* Clients that the workload drives come first. Returns how many of them may do final reads. */
+uint32_t workload_count_readers(const struct muster_world *w);
+/* Whether a client has final operations left. */
+bool workload_has_final_work(const struct muster_world *w, uint32_t client);
 /* Add an operation that has just completed to the table of requests. error: JSON, or null. */
 void workload_report(struct muster_world *w, const struct muster_op *op, const char *error);
 void workload_completed(struct muster_world *w, const struct muster_op *op);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A run has one verdict, but several checks can fail at its end. This names the others, so that a
- * known or excused failure hides none. A run with `finding.hidden` judges one of them first.
- * verdict.c implements it. */
+ * known or excused failure hides none. A run with `finding.hidden` judges one of them first. */
 #ifndef MUSTER_SIM_JUDGE_HIDDEN_FAILURES_H
 #define MUSTER_SIM_JUDGE_HIDDEN_FAILURES_H
 
@@ -23,7 +22,9 @@ struct muster_hidden_failures {
  * from being checked. The verdict stays, but those checks count as judged, also in its copy *v. */
 struct muster_hidden_failures muster_world_hidden_failures(struct muster_world *w,
                                                            struct muster_verdict *v);
-/* Whether this run looks past a failure of a property's final check or source with this index. */
-bool world_looks_past(const struct muster_world *w, const char *property, uint32_t index);
+/* Whether a run looks past a failure of a property's final check or source with this index. */
+bool judge_looks_past(const struct muster_scenario *s, const char *property, uint32_t index);
+/* The failure that a scenario's `finding.hidden` names; its `from` is 0 if there is none. */
+struct muster_hidden_failure judge_sought_failure(const struct muster_scenario *s);
 
 #endif

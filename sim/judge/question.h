@@ -4,10 +4,11 @@
 #ifndef MUSTER_SIM_JUDGE_QUESTION_H
 #define MUSTER_SIM_JUDGE_QUESTION_H
 
+#include "sim/shortcuts.h"
 #include "sim/world.h"
 
 /* A run asks at most one question on each. */
-enum muster_topic {
+enum muster_topic : uint8_t {
     MUSTER_ASK_LOST_ITEMS,        /* do `write` and `read` go wrong without faults, too? */
     MUSTER_ASK_WITHOUT_FINALS,    /* would requests recover without the final checks? */
     MUSTER_ASK_REQUESTS_CONTROL,  /* do they fail without faults, too? */
@@ -24,7 +25,16 @@ enum muster_topic {
     MUSTER_ASK_SIGNS_CONTROL,     /* and do they show without faults by then? */
     MUSTER_TOPICS,
 };
-#define MUSTER_TOPIC(name) (1U << MUSTER_ASK_##name) /* a set with one topic */
+
+struct muster_topic_traits {
+    uint8_t skipped_by;  /* the shortcut that leaves it out, besides MUSTER_NO_OTHER_RUNS; or 0 */
+    bool is_order;       /* its data is a survey that orders samples of requests … */
+    bool is_light;       /* … in short rounds, which stay below a rate limit, … */
+    bool sustains_load;  /* … or under the unbroken load */
+    bool repeats_survey; /* its answer is the survey that the other run takes by itself */
+    bool is_about_signs; /* of lasting damage, which are no failure yet */
+};
+extern const struct muster_topic_traits muster_topics[MUSTER_TOPICS];
 
 enum muster_answer {
     MUSTER_OPEN,
@@ -33,24 +43,14 @@ enum muster_answer {
     MUSTER_SKIPPED,    /* there was no other run; what this one has seen stands */
 };
 
-/* It belongs to the host, and lives until the run's last question is settled. */
+/* It belongs to the judge, and lives until the run's last question is settled. */
 struct muster_question {
     enum muster_topic topic;
     struct muster_scenario scenario; /* to run, with the same seed */
     void *data;                      /* that run's input, and then its result; has no pointers */
     size_t size;
-    /* Called when that run has stopped. Null: it fills `data` itself. */
-    void (*observe)(const struct muster_world *w, void *data);
-    /* Called where that run would end, and then at each step until it returns false.
-     * May be null. */
-    bool (*prolongs)(void *host, void *data);
     enum muster_answer answer;
     char problem[256]; /* MUSTER_UNFINISHED: the failure */
-};
-
-struct muster_questions {
-    struct muster_question *asked[MUSTER_TOPICS], *open; /* each may be null */
-    uint32_t checks;                                     /* that need no further answer */
 };
 
 /* End the nodes of a run, and return its next open question; null: there is none. The caller sets

@@ -1,275 +1,212 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Judges a run that has ended. Every command gets its verdicts from muster_world_finish: what a
- * search demands in addition, it writes into the scenario (sim/document/search_keys.h). */
-#include "sim/history/history_properties.h"
-#include "sim/history/op_recorder.h"
-#include "sim/history/workload.h"
-#include "sim/judge/exercised.h"
-#include "sim/world/timeline/faults_end.h"
-#include "sim/judge/recovery/flood_guard.h"
-#include "sim/judge/hidden_failures.h"
-#include "sim/judge/machine_problems.h"
-#include "sim/judge/merge_mistakes.h"
-#include "sim/world/observe/private_traits.h"
-#include "sim/judge/question.h"
-#include "sim/judge/recovery/recovery_wait.h"
-#include "sim/world/timeline/steering.h"
-#include "sim/world/world_inside.h"
+/* Evaluates the rows of a run, and makes its verdict: see verdict.h. */
+#include "sim/judge/end_of_properties.h"
+#include "sim/judge/all_runs/exercised.h"
+#include "sim/judge/expect/expectations.h"
+#include "sim/judge/judgment.h"
+#include "sim/world/observe/mistakes.h"
 
 #include <stdio.h>
 
-static void end_property(struct muster_world *w, uint32_t i)
+bool judge_create(struct muster_world *w)
 {
-    const struct use *u = &w->use[i];
-    w->judging = i;
-    if (u->in_force && u->property->end)
-        u->property->end(u->self, w);
+    w->judgment = muster_arena_reserve(w->arena, sizeof *w->judgment);
+    return w->judgment;
 }
 
-bool steering_finish(struct muster_world *w, muster_time until)
+struct judgment *judgment_of(struct muster_world *w)
 {
-    /* A prefix of a history can already violate linearizability. */
-    for (uint32_t i = 0; w->recorder && until < w->end && i < w->use_count && !w->failed; i++) {
-        w->now = until;
-        if (w->use[i].property == &muster_history_properties[MUSTER_RULE_LINEARIZABLE])
-            end_property(w, i);
-    }
-    for (uint32_t i = 0; until >= w->end && i < w->use_count && !w->failed; i++) {
-        w->now = w->end;
-        if (w->use[i].property->class == MUSTER_SAFETY)
-            end_property(w, i);
-    }
-    return !w->failed;
+    if (!w->is_judging)
+        w->judgment->state = (struct judgment_state){};
+    w->is_judging = true;
+    return w->judgment;
 }
 
-bool world_check_history_so_far(struct muster_world *w, bool fails_run)
+/* ---- outcomes ---- */
+
+static uint32_t failed_rows(const struct muster_world *w)
 {
-    const uint32_t judging = w->judging;
-    bool is_violated = false;
-    for (uint32_t i = 0; w->recorder && i < w->use_count && !w->failed && !is_violated; i++) {
-        w->judging = i;
-        is_violated = w->use[i].in_force && muster_history_check_so_far(w, fails_run);
-    }
-    w->judging = judging;
-    return is_violated;
+    const bool has_report = w->failure.cause != MUSTER_CAUSE_NONE;
+    return (w->is_judging ? w->judgment->state.failed : 0) | (uint32_t)has_report << ROW_RUN;
 }
 
-const char *muster_unexercised_reason(const struct muster_world *w, uint32_t property)
+bool judge_has_found(const struct muster_world *w, enum judge_row row)
 {
-    const struct use *u = &w->use[property];
-    if (u->property->traits & MUSTER_GIVES_EXCUSE)
-        return u->self && *(const char *)u->self ? u->self : NULL;
-    return u->property == &muster_workload_runs ? muster_workload_runs_unexercised(u->self)
-                                                : recovery_wait_unexercised(w, u->property);
+    return failed_rows(w) >> row & 1;
 }
 
-static void fail_unexercised(struct muster_world *w, const struct use *u)
+const struct world_failure *judge_failure(const struct muster_world *w)
 {
-    char text[sizeof w->verdict.text];
-    const char *name = u->property->name;
-    const char *reason = muster_unexercised_reason(w, (uint32_t)(u - w->use));
-    const char *lack = u->in_force ? muster_history_unexercised(w, u->property) : "";
-    const bool is_postponed = lack && lack[0] && world_is_disturbed(w);
-    if (reason)
-        (void)snprintf(text, sizeof text, "`%s` could not be checked: %s", name, reason);
-    else
-        (void)snprintf(text, sizeof text,
-                       "%s is named by the scenario but was never exercised%s%s", name,
-                       u->in_force ? lack : ": the scenario drops an assumption that it needs",
-                       is_postponed ? "; final operations wait until every fault has ended" : "");
-    world_fail(w, MUSTER_CAUSE_UNEXERCISED, name, text, (struct muster_mark){0});
+    const enum judge_row row = judge_rank(failed_rows(w));
+    return row == JUDGE_ROWS ? nullptr : row == ROW_RUN ? &w->failure : &w->judgment->outcome[row];
 }
 
-const struct muster_evidence *world_failure_so_far(const struct muster_world *w)
+void judgment_keep(struct muster_world *w, enum judge_row row, const struct world_failure *f)
 {
-    if (w->failed)
-        return &w->verdict.evidence;
-    return w->recovery && w->recovery->stage == RECOVERY_WAIT_CHECK_FAILED ? &w->recovery->evidence
-                                                                           : NULL;
-}
-
-void world_blame(struct muster_world *w, enum muster_failure_cause cause, const char *property,
-                 const char *problem, const struct muster_evidence *e)
-{
-    char text[4 * sizeof w->verdict.text]; /* world_fail_with marks the cut */
-    const char *failed = w->verdict.property ? w->verdict.property : "the run";
-    (void)snprintf(text, sizeof text, "%s. This may have caused the failure of %s: %s", problem,
-                   w->failed ? failed : "a final check",
-                   w->failed ? w->verdict.text : w->recovery->text);
-    w->failed = false;
-    world_fail_with(w, cause, property, e, text, (struct muster_mark){0});
-}
-
-static void judge_warnings(struct muster_world *w)
-{
-    const struct muster_mistakes *all = &w->verdict.mistakes;
-    char text[sizeof w->verdict.text];
-    for (uint32_t i = 0; w->scenario->strict && i < all->count; i++)
-        if (muster_mistake_is_of_one_run(&all->at[i]))
-            world_fail_with(w, MUSTER_CAUSE_UNMET, "strict",
-                            EVIDENCE(WARNING, .quote = all->at[i].text),
-                            muster_mistake_describe(&all->at[i], text, sizeof text),
-                            (struct muster_mark){0});
-}
-
-/* With what the wait for recovery has found out about it. */
-static void end_property_alone(struct muster_world *w, uint32_t i)
-{
-    end_property(w, i);
-    if (w->recovery && w->recovery->deferred.property == w->use[i].property)
-        recovery_wait_finish(w);
-}
-
-static struct muster_hidden_failure hidden_of(const struct muster_world *w)
-{
-    const struct muster_doc *finding = muster_doc_get(w->scenario->root, "finding");
-    const struct muster_doc *from = muster_doc_get(finding, "hidden");
-    struct muster_hidden_failure x = {""};
-    uint64_t number = 0;
-    if (!from || !from->text ||
-        muster_text_parse_u64(muster_text_bytes(from->text), &number) != 0)
-        return x;
-    (void)snprintf(x.property, sizeof x.property, "%s", muster_doc_get(finding, "property")->text);
-    x.from = (uint32_t)number;
-    return x;
-}
-
-/* `use_count` if there is no such property. */
-static uint32_t index_of(const struct muster_world *w, const char *name)
-{
-    uint32_t i = 0;
-    while (i < w->use_count && strcmp(w->use[i].property->name, name) != 0)
-        i++;
-    return i;
-}
-
-bool world_looks_past(const struct muster_world *w, const char *property, uint32_t index)
-{
-    const struct muster_hidden_failure x = hidden_of(w);
-    return x.from > 0 && (strcmp(x.property, property) != 0 || index + 1 < x.from);
-}
-
-static void add_hidden(struct muster_hidden_failures *all, const char *property, uint32_t from)
-{
-    if (all->count == MUSTER_HIDDEN_FAILURES_MAX)
+    struct judgment *j = judgment_of(w);
+    if (judge_has_found(w, row))
         return;
-    struct muster_hidden_failure *x = &all->at[all->count++];
-    (void)snprintf(x->property, sizeof x->property, "%s", property);
-    x->from = from;
+    j->state.failed |= UINT32_C(1) << row;
+    j->outcome[row] = *f;
+    w->failed |= row <= LAST_ROW_THAT_STOPS;
 }
 
-/* A failed final check ends the run, and a rejected `read` the judging of requests. */
-static void add_unchecked(const struct muster_world *w, bool was_rejected,
-                          struct muster_hidden_failures *all)
+void judge_report_trouble(struct muster_world *w, enum muster_failure_cause cause, const char *text)
 {
-    const struct recovery_wait *x = w->recovery;
-    const bool has_ended_early = x->stage == RECOVERY_WAIT_CHECK_FAILED;
-    if (has_ended_early && x->check.index + 1 < w->scenario->final_count)
-        add_hidden(all, muster_finally_property.name, x->check.index + 2);
-    if ((has_ended_early || was_rejected) && w->scenario->workload &&
-        recovery_wait_has_had_fault(w))
-        add_hidden(all, muster_recovery_property.name, 1);
-    if (x->request_wait.second_violation > 0)
-        add_hidden(all, muster_recovery_property.name, x->request_wait.second_violation + 1);
+    const bool is_of_machine = cause == MUSTER_CAUSE_MACHINE;
+    struct world_failure f;
+    assert(is_of_machine || cause == MUSTER_CAUSE_SUPERVISOR);
+    world_describe_failure(w, cause, is_of_machine ? "machine" : "supervisor", EVIDENCE(NONE), text,
+                           (struct muster_mark){}, &f);
+    judgment_keep(w, is_of_machine ? ROW_HOST_TROUBLE : ROW_SUPERVISOR, &f);
 }
 
-struct muster_hidden_failures muster_world_hidden_failures(struct muster_world *w,
-                                                           struct muster_verdict *v)
+void judge_explain(struct muster_world *w, const char *text, const char *quote)
 {
-    struct muster_hidden_failures found = {0};
-    assert(w->stopped && w->failed);
-    if (w->now < w->end)
-        return found;
-    const uint32_t failed = index_of(w, v->property);
-    w->sink = NULL; /* its listeners are gone */
-    for (uint32_t i = v->cannot_start ? 0 : failed + 1; i < w->use_count; i++) {
-        const struct muster_property *p = w->use[i].property;
-        if (v->cannot_start && p == &muster_history_properties[MUSTER_RULE_NO_LOST])
-            continue; /* that is why `read` was rejected */
-        w->failed = false;
-        end_property_alone(w, i);
-        if (w->failed)
-            add_hidden(&found, p->name, 1);
-    }
-    if (w->recovery)
-        add_unchecked(w, v->cannot_start, &found);
-    w->failed = true;
-    muster_exercised_add(v->judged, w);
-    w->verdict = *v;
-    return found;
+    const enum judge_row row = judge_rank(failed_rows(w));
+    assert(row < JUDGE_ROWS);
+    struct world_failure *f = row == ROW_RUN ? &w->failure : &w->judgment->outcome[row], better;
+    struct muster_evidence e = f->evidence;
+    const size_t length = strlen(e.quote);
+    if (quote)
+        (void)snprintf(e.quote + length, sizeof e.quote - length, "%s%s", length ? "; " : "",
+                       quote);
+    world_describe_failure(w, f->cause, f->property, &e, text, f->mark, &better);
+    f->evidence = better.evidence;
+    memcpy(f->text, better.text, sizeof f->text);
 }
 
-/* All final checks come first, so that neither an unexercised property nor one that has reached a
- * limit hides a violation. */
-static void finish_properties(struct muster_world *w)
+/* ---- rows ---- */
+
+static void take_notes(struct muster_world *w, const struct judge_note *note)
 {
-    const bool had_failed = w->failed;
-    const struct muster_hidden_failure first = hidden_of(w);
-    const uint32_t hidden = first.from > 0 ? index_of(w, first.property) : w->use_count;
-    if (hidden < w->use_count && !had_failed)
-        end_property_alone(w, hidden);
-    struct muster_verdict undecided = {0};
-    for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
-        if (i != hidden)
-            end_property(w, i);
-        if (w->failed && w->verdict.cause == MUSTER_CAUSE_LIMIT) {
-            undecided = undecided.property ? undecided : w->verdict;
-            w->failed = false;
-        }
-    }
-    recovery_wait_finish(w);
-    if (!w->failed && undecided.property) {
-        w->verdict = undecided;
-        w->failed = true;
-    }
-    if (w->failed && !had_failed)
-        recovery_wait_add_caveat(w);
-    for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
-        const struct use *u = &w->use[i];
-        const bool must_fail =
-            u->property == w->scenario->expect_failure && !w->scenario->fails_sometimes;
-        if ((u->named || must_fail) && u->judged == 0 && !w->scenario->lenient)
-            fail_unexercised(w, u);
-    }
+    for (; note; note = note->next)
+        if (note->is_warning)
+            (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED, note->text, 0);
+        else if (note->kind == MUSTER_GOAL_CONDITION)
+            muster_goal(w, note->text, note->is_reached);
+        else if (note->kind == MUSTER_GOAL_FAILURE)
+            muster_fail_unless(w, note->is_reached, "%s", note->text);
+        else
+            muster_remark(w, note->is_reached, "%s", note->text);
 }
 
-/* With expect_failure the run passes only if the named property is violated first. */
-static void judge_expected_failure(struct muster_world *w)
+static void take_lessons(struct muster_world *w, const struct judge_result *r)
 {
-    const struct muster_property *expected = w->scenario->expect_failure;
-    struct muster_verdict *v = &w->verdict;
-    if (!expected)
+    struct judgment_state *x = &judgment_of(w)->state;
+    x->is_expected |= r->is_expected;
+    x->second_violation = r->second_violation ? r->second_violation : x->second_violation;
+    if (r->caveat)
+        (void)snprintf(x->caveat, sizeof x->caveat, "%s", r->caveat);
+    if (r->identity)
+        (void)snprintf(x->identity, sizeof x->identity, "%s", r->identity);
+    w->shortcuts_taken |= r->shortcuts;
+    if (!w->recovery)
         return;
-    if (!w->failed && !w->scenario->fails_sometimes) {
-        char text[160];
-        snprintf(text, sizeof text, "%s was expected to fail, but was not violated",
-                 expected->name);
-        world_fail(w, MUSTER_CAUSE_NO_FAILURE, "expect_failure", text, (struct muster_mark){0});
-    } else if (w->failed && !v->never_judged && v->property &&
-               strcmp(v->property, expected->name) == 0 &&
-               (v->code == MUSTER_RUN_SAFETY) == (expected->class == MUSTER_SAFETY)) {
-        v->expected_failure = true;
-        v->code = MUSTER_RUN_PASSED;
-        v->cause = MUSTER_CAUSE_NONE;
-    }
+    w->recovery->waivers |= r->waivers;
+    for (uint32_t i = 0; r->spent_commands && i < MUSTER_WORKLOAD_COMMANDS_MAX; i++)
+        w->recovery->majority.command[i].fails_without_faults |= r->spent_commands >> i & 1;
+    for (uint32_t i = 0; r->harmless && i < r->harmless->count; i++)
+        harmless_signs_add(w->recovery->harmless, r->harmless->at[i]);
 }
+
+static void take_failure(struct muster_world *w, enum judge_row row, const struct judge_result *r)
+{
+    struct world_failure f;
+    if (r->node) {
+        w->host->fail_node(w->outside, r->node->index, &r->evidence, r->text);
+        return;
+    }
+    if (r->cannot_start)
+        world_cannot_start(w);
+    world_describe_failure(w, r->cause, r->property, &r->evidence, r->text, r->mark, &f);
+    judgment_keep(w, row, &f);
+}
+
+/* Returns the question that the row's rule asks, in *m; null if it has decided. */
+static const struct muster_question *evaluate(struct muster_world *w, enum judge_row row,
+                                              struct judge_facts *f, struct muster_memory *m)
+{
+    struct judge_result r = {};
+    f->is_stopped = w->failed;
+    f->failure = judge_failure(w);
+    f->shortcuts_taken = w->shortcuts_taken;
+    f->has_open_failure = f->failure || (f->wait && f->wait->deferred.property);
+    judge_rows[row].rule(&(struct judge_case){f, judgment_of(w)->state.answers, m, &r});
+    if (r.decision == JUDGE_ASK)
+        return r.question;
+    take_notes(w, r.notes);
+    take_lessons(w, &r);
+    if (r.decision != JUDGE_PASS)
+        take_failure(w, row, &r);
+    return nullptr;
+}
+
+static void evaluate_stage(struct muster_world *w, enum judge_stage stage, struct judge_facts *f)
+{
+    struct muster_memory m = {};
+    for (enum judge_row row = 0; row < JUDGE_ROWS; row++)
+        if (judge_rows[row].stage == stage && evaluate(w, row, f, &m))
+            assert(!"only the rows of STAGE_QUESTIONS may ask");
+    muster_memory_free(&m);
+}
+
+void judge_programs(struct muster_world *w, enum judge_stage stage,
+                    const struct program_facts *programs, const struct node_facts *node)
+{
+    struct judge_facts f = judge_facts_of(w);
+    assert(stage >= STAGE_NODE_STOPS && stage <= STAGE_CLOSED);
+    f.node = node;
+    if (programs)
+        judge_facts_add_programs(&f, w, programs);
+    evaluate_stage(w, stage, &f);
+}
+
+/* ---- questions ---- */
 
 struct muster_question *muster_world_next_question(struct muster_world *w)
 {
     if (!w->outside || w->stopped)
-        return NULL;
+        return nullptr;
     if (!w->is_closed)
         w->host->close(w->outside);
     w->is_closed = true;
-    return w->host->conclude ? w->host->conclude(w->outside) : NULL;
+    if (!w->host->facts)
+        return nullptr;
+    struct judgment_state *x = &judgment_of(w)->state;
+    struct judge_facts f = judge_facts_of(w);
+    judge_facts_add_programs(&f, w, w->host->facts(w->outside));
+    for (; x->next_question < JUDGE_ROWS; x->next_question++) {
+        const struct muster_question *q = judge_rows[x->next_question].stage == STAGE_QUESTIONS
+                                              ? evaluate(w, x->next_question, &f, &x->memory)
+                                              : nullptr;
+        if (q)
+            return (struct muster_question *)(uintptr_t)(x->answers[q->topic] = q);
+    }
+    memset(x->answers, 0, sizeof x->answers);
+    muster_memory_free(&x->memory);
+    w->host->release(w->outside);
+    w->outside = nullptr;
+    return nullptr;
+}
+
+static void observe(const struct muster_world *w, struct muster_question *q)
+{
+    const struct request_survey *survey = w->recovery ? w->recovery->request_wait.survey : nullptr;
+    if (q->topic == MUSTER_ASK_PREPARATION)
+        *(bool *)q->data = w->failed && strcmp(judge_failure(w)->property, MUSTER_UNPREPARED) == 0;
+    else if (muster_topics[q->topic].repeats_survey && survey)
+        memcpy(q->data, survey, sizeof *survey);
+    else
+        w->host->observe(w->outside, q);
 }
 
 enum muster_failure_cause muster_world_answer(struct muster_world *w, struct muster_question *q)
 {
     struct muster_verdict v;
     assert(w->question == q && q->answer == MUSTER_OPEN);
-    if (w->outside && q->observe)
-        q->observe(w, q->data);
+    if (w->outside)
+        observe(w, q);
     w->failed = true; /* nothing else about this run needs checking */
     muster_world_finish(w, &v);
     q->answer = v.code == MUSTER_RUN_PASSED ? MUSTER_ANSWERED : MUSTER_UNFINISHED;
@@ -277,26 +214,84 @@ enum muster_failure_cause muster_world_answer(struct muster_world *w, struct mus
     return v.cause;
 }
 
+/* ---- the verdict ---- */
+
+static void describe_failure(struct muster_world *w, struct muster_verdict *v)
+{
+    const struct judgment_state *x = &w->judgment->state;
+    const enum judge_row row = judge_rank(failed_rows(w));
+    const struct world_failure *f = judge_failure(w);
+    const struct muster_cause_traits traits = muster_cause_traits(f->cause);
+    if (x->caveat[0] && row >= ROW_PROPERTY && row <= ROW_PROPERTY_LIMIT) {
+        char text[FAILURE_TEXT_SIZE + sizeof x->caveat + 2];
+        (void)snprintf(text, sizeof text, "%s; %s", f->text, x->caveat);
+        judge_explain(w, text, nullptr);
+    }
+    v->expected_failure = x->is_expected;
+    v->code = x->is_expected ? MUSTER_RUN_PASSED : (enum muster_outcome_code)traits.code;
+    v->cause = x->is_expected ? MUSTER_CAUSE_NONE : f->cause;
+    v->never_judged = f->cause == MUSTER_CAUSE_UNEXERCISED;
+    v->property = f->property;
+    v->mark = f->mark;
+    v->evidence = f->evidence;
+    v->failed_at = f->at;
+    v->failed_record = f->record;
+    memcpy(v->text, f->text, sizeof v->text);
+    if (row == ROW_SPIN)
+        memcpy(v->identity, x->identity, sizeof x->identity);
+    else if (traits.is_bug && (!w->identified || w->identified->name == f->property))
+        memcpy(v->identity, w->identity, sizeof v->identity);
+}
+
+static void decide(struct muster_world *w)
+{
+    struct property_facts properties[MUSTER_JUDGED_MAX];
+    for (struct muster_question *q; (q = muster_world_next_question(w));)
+        q->answer = MUSTER_SKIPPED;
+    w->stopped = true;
+    expect_finish(w);
+    properties_end(w);
+    struct judge_facts f = judge_facts_of(w);
+    judge_facts_add_end(&f, w, properties);
+    evaluate_stage(w, STAGE_END, &f);
+    evaluate_stage(w, STAGE_LAST, &f);
+
+    struct muster_verdict *v = &w->judgment->verdict;
+    *v = (struct muster_verdict){.hash = w->hash,
+                                 .events = w->events,
+                                 .records = w->numbers,
+                                 .ended = w->now,
+                                 .mistakes = w->mistakes,
+                                 .cannot_start = w->cannot_start};
+    if (judge_failure(w)) {
+        w->failed = true;
+        describe_failure(w, v);
+    }
+    for (uint32_t i = 0; i < w->use_count; i++)
+        v->not_judged += !w->use[i].in_force;
+    muster_exercised_add(v->judged, w);
+    numbers_finish(w, &v->numbers);
+}
+
+void judge_adopt(struct muster_world *w, const struct muster_verdict *v)
+{
+    judgment_of(w)->verdict = *v;
+    w->judgment->verdict.mistakes = w->mistakes;
+    w->hash = v->hash;
+    w->now = v->ended;
+    w->failed |= v->property != nullptr;
+    w->stopped = true;
+}
+
+const struct muster_verdict *judge_verdict(const struct muster_world *w)
+{
+    assert(w->stopped);
+    return &w->judgment->verdict;
+}
+
 void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
 {
-    if (!w->stopped) {
-        for (struct muster_question *q; (q = muster_world_next_question(w));)
-            q->answer = MUSTER_SKIPPED;
-        w->stopped = true;
-        expect_finish(w); /* each of these does nothing if the run has failed */
-        finish_properties(w);
-        timeline_finish(w);
-        judge_warnings(w);
-        world_judge_machine(w);
-        judge_expected_failure(w);
-        for (uint32_t i = 0; i < w->use_count; i++)
-            w->verdict.not_judged += w->use[i].in_force ? 0 : 1;
-        muster_exercised_add(w->verdict.judged, w);
-        w->verdict.hash = w->hash;
-        w->verdict.events = w->events;
-        w->verdict.records = w->numbers;
-        w->verdict.ended = w->now;
-        numbers_finish(w, &w->verdict.numbers);
-    }
-    *verdict = w->verdict;
+    if (!w->stopped)
+        decide(w);
+    *verdict = *judge_verdict(w);
 }

@@ -3,7 +3,6 @@
 #include "sim/os/subprocess.h"
 
 #include "sim/os/outcome.h"
-#include "sim/runner/watchdog.h"
 
 #include <errno.h>
 #include <fcntl.h>

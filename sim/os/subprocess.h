@@ -3,8 +3,13 @@
 #ifndef MUSTER_SIM_OS_SUBPROCESS_H
 #define MUSTER_SIM_OS_SUBPROCESS_H
 
+#include <signal.h>
 #include <stdbool.h>
 #include <sys/types.h>
+
+/* A child that makes no record for so many seconds ends itself with this signal. */
+#define MUSTER_WATCHDOG_SECONDS 10
+#define MUSTER_WATCHDOG_SIGNAL  SIGXCPU
 
 /* Like fork(), but buffered output is not printed twice. quiet: the child has no standard error and
  * dumps no core, for a run whose crash is reported elsewhere. */

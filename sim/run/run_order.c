@@ -12,6 +12,11 @@ const struct muster_arena *muster_world_arena(const struct muster_world *w)
     return w->arena;
 }
 
+uint8_t muster_world_shortcuts(const struct muster_world *w)
+{
+    return w->shortcuts_taken;
+}
+
 /* What these runs find is reported only after another run has confirmed it. */
 static bool may_presume(enum muster_purpose purpose)
 {
@@ -26,13 +31,14 @@ struct muster_run_end muster_run_execute(const struct muster_run_order *order,
     struct muster_world *w =
         muster_world_start(order->arena, order->poison, order->scenario, order->seed, order->start,
                            order->sink, order->cookie);
-    if (w)
+    if (w) {
         w->question = order->question;
+        w->shortcuts = order->shortcuts | (may_presume(order->purpose) ? MUSTER_PRESUMED_SPINS : 0);
+    }
     if (w && w->recovery) {
         w->flood.baseline = order->baseline;
         w->recovery->harmless = order->harmless;
-        w->spin = (struct spin_memory){order->is_known_spin, may_presume(order->purpose),
-                                                 order->purpose == MUSTER_FOR_REPEAT};
+        w->spin = (struct spin_memory){order->is_known_spin, order->purpose == MUSTER_FOR_REPEAT};
     }
     const muster_time last = order->until ? order->until : MUSTER_NEVER;
     /* Computing takes no virtual time, so a run can last for hours. */

@@ -43,13 +43,13 @@ struct muster_run_order {
      * short. May be null. */
     bool (*is_enough)(void *cookie, muster_time now);
     struct muster_question *question; /* that the run answers; may be null */
+    uint8_t shortcuts;                /* that it may take: enum muster_shortcut */
     struct muster_run_work baseline;  /* see flood_guard.h */
     bool (*is_known_spin)(uint64_t key); /* see struct spin_memory; may be null */
     struct harmless_signs *harmless;     /* is consulted and added to; may be null */
 
     /* For sim/runner/run_judge.h. */
     enum muster_purpose purpose;
-    uint32_t skipped; /* a set of topics, on which questions need no answer */
     bool is_kept;     /* cache the trace and the shrinker's outcome, for all later steps */
     struct muster_shrink_outcome *outcome; /* receives that, and it is cached; may be null */
     _Atomic uint8_t *stage; /* receives MUSTER_STAGE_SUSPECTED; may be null, or shared memory */
@@ -61,6 +61,8 @@ struct muster_run_end {
 };
 
 const struct muster_arena *muster_world_arena(const struct muster_world *w);
+/* The shortcuts on which the result of a run rests so far. */
+uint8_t muster_world_shortcuts(const struct muster_world *w);
 
 /* real_clock: in ns; may be null for an order without `patience`. */
 struct muster_run_end muster_run_execute(const struct muster_run_order *order,

@@ -158,7 +158,6 @@ static void replace_scenario(struct muster_shared_start *x, const struct muster_
     to->spared = s->spared;
     to->lenient = s->lenient;
     to->strict = s->strict;
-    to->is_impatient = s->is_impatient;
     to->name = s->name;
     to->path = s->path;
     to->root = s->root;

@@ -49,6 +49,7 @@ static void run_from_scratch(const struct muster_run_order *asker, const struct 
 {
     const muster_dur before = muster_jobs_cpu();
     const struct muster_experiment e = {s, asker->seed, MUSTER_FOR_CONTROL,
+                                        .shortcuts = asker->shortcuts & MUSTER_SHORT_WAITS,
                                         .observer = {NULL, &x, sizeof x, find_answer}};
     (void)muster_experiment_run(&e, NULL);
     const int64_t cpu = (int64_t)muster_time_since(muster_jobs_cpu(), before);
@@ -76,6 +77,7 @@ struct job {
         bool optional, until_progress;
     } entry[MUSTER_SHARED_ENTRIES_MAX];
     uint64_t seed;
+    uint8_t shortcuts;
     _Alignas(max_align_t) char reply[]; /* its data begin as the question's */
 };
 
@@ -116,7 +118,6 @@ static void apply_changes(const void *data, struct muster_scenario *s, struct mu
     s->recovery = to->recovery;
     s->duration = to->duration;
     s->events_max = to->events_max;
-    s->is_impatient = to->is_impatient;
 }
 
 /* Fill job->entry. False if the changes do not turn the text into the job's scenario. */
@@ -165,6 +166,7 @@ static void run_job(void *data, const char *text, struct muster_shared_start *st
     q.data = memcpy(muster_memory_take(&m, q.size + 1), reply->data, q.size);
     find_answer(&(struct inquiry){job->inquiry.question ? &q : NULL, reply},
                 &(struct muster_run_order){s, job->seed, start->arena, start,
+                                           .shortcuts = job->shortcuts,
                                            .purpose = MUSTER_FOR_CONTROL},
                 NULL);
 }
@@ -198,7 +200,8 @@ static bool run_like_asker(const struct muster_run_order *asker, const struct mu
         return false;
     struct muster_memory m = {0};
     struct job *job = muster_memory_take(&m, size);
-    *job = (struct job){asker, x, .scenario = *s, .seed = asker->seed};
+    *job = (struct job){asker, x, .scenario = *s, .seed = asker->seed,
+                        .shortcuts = asker->shortcuts & MUSTER_SHORT_WAITS};
     memcpy(job->reply, x.reply, reply_size);
     if (s->workload) {
         job->load_until = s->workload->until;

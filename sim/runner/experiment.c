@@ -116,7 +116,7 @@ static void simulate(void *data, const char *text, struct muster_shared_start *s
         muster_memory_short();
     struct muster_run_order order = {&s, e->seed, start ? start->arena : &arena, start,
                                      .sink = e->observer.on_record, .cookie = job->data,
-                                     .purpose = e->purpose, .skipped = e->skipped};
+                                     .purpose = e->purpose, .shortcuts = e->shortcuts};
     job->result = (struct muster_run_result){.seed = e->seed};
     if (e->observer.run)
         e->observer.run(job->data, &order, &job->result);

@@ -42,7 +42,7 @@ struct muster_experiment {
     const struct muster_scenario *scenario;
     uint64_t seed;
     enum muster_purpose purpose;
-    uint32_t skipped; /* a set of topics, on which questions need no answer */
+    uint8_t shortcuts; /* that it may take: enum muster_shortcut */
     struct muster_experiment_options options;
     struct muster_observer observer;
 

@@ -14,10 +14,9 @@
 #include "sim/runner/watchdog.h"
 #include "sim/shrink/one_try.h"
 #include "sim/trace/stored_failure.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/scenario_hash.h"
-#include "sim/judge/recovery/spins.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/verdict.h"
 
 void muster_judge_open(void)
 {
@@ -27,9 +26,9 @@ void muster_judge_open(void)
 
 /* ---- outcomes ---- */
 
-static uint64_t key_of_outcome(uint64_t run, bool has_shortcut, bool is_impatient)
+static uint64_t key_of_outcome(uint64_t run, bool has_shortcut, uint8_t allowed)
 {
-    return muster_hash_mix(run, "outcome", has_shortcut ? 1 + is_impatient : 0);
+    return muster_hash_mix(run, "outcome", has_shortcut ? 1 + (allowed & MUSTER_SHORT_WAITS) : 0);
 }
 
 /* A model's runs are so many and so short that only failures and controls are worth the space. */
@@ -43,7 +42,7 @@ static void remember(const struct muster_run_order *order, bool has_shortcut,
     /* The lines of a script move when its scenario is written again. */
     if (!is_cheap && is_lasting && !strstr(o->evidence.quote, s->path))
         muster_cache_add(
-            key_of_outcome(muster_run_key(s, order->seed), has_shortcut, s->is_impatient), o,
+            key_of_outcome(muster_run_key(s, order->seed), has_shortcut, order->shortcuts), o,
             sizeof *o);
 }
 
@@ -53,7 +52,7 @@ void muster_judge_remember_pass(const struct muster_scenario *s, uint64_t seed,
     static struct muster_shrink_outcome o;
     assert(v->code == MUSTER_RUN_PASSED);
     o = (struct muster_shrink_outcome){.loaded = true, .events = v->events, .members = s->members};
-    muster_cache_add(key_of_outcome(muster_run_key(s, seed), false, false), &o, sizeof o);
+    muster_cache_add(key_of_outcome(muster_run_key(s, seed), false, 0), &o, sizeof o);
 }
 
 /* The result must be that of a simulation, because what is cached depends on the number of jobs. */
@@ -62,11 +61,11 @@ bool muster_judge_recall(const struct muster_scenario *s, const struct muster_sh
 {
     static struct muster_shrink_outcome known;
     const uint64_t run = muster_run_key(s, t->seed);
-    bool is_known = muster_cache_find(key_of_outcome(run, false, false), &known, sizeof known) &&
-                    !(t->is_impatient && known.has_hung);
-    if (!is_known && (t->is_impatient || t->skips_controls))
+    bool is_known = muster_cache_find(key_of_outcome(run, false, 0), &known, sizeof known) &&
+                    !(t->shortcuts & MUSTER_SHORT_WAITS && known.has_hung);
+    if (!is_known && t->shortcuts & (MUSTER_SHORT_WAITS | MUSTER_NO_ITEM_CONTROL))
         is_known =
-            muster_cache_find(key_of_outcome(run, true, t->is_impatient), &known, sizeof known);
+            muster_cache_find(key_of_outcome(run, true, t->shortcuts), &known, sizeof known);
     if (!is_known || known.events >= s->events_max)
         return false;
     known.limits = o->limits;
@@ -98,11 +97,11 @@ static bool is_known_spin(uint64_t key)
 
 static void remember_spin(const struct muster_world *w)
 {
-    if (!spin_was_found(w))
+    if (!judge_has_found(w, ROW_SPIN))
         return;
     const struct spin_memory *spin = &w->spin;
-    muster_cache_add(w->recovery->gave_up_early ? spin->presumed_key : spin->run_key, &(bool){true},
-                     sizeof(bool));
+    const bool is_presumed = w->shortcuts_taken & MUSTER_GIVES_UP_EARLY;
+    muster_cache_add(is_presumed ? spin->presumed_key : spin->run_key, &(bool){true}, sizeof(bool));
     muster_cache_add(spin->group_key, &(bool){true}, sizeof(bool));
 }
 
@@ -119,7 +118,7 @@ static bool passes(struct muster_world *w)
 {
     const bool asks = muster_world_next_question(w);
     muster_world_finish(w, &(struct muster_verdict){0});
-    return !asks && !w->failed && !(w->recovery && w->recovery->gave_up_early);
+    return !asks && !w->failed && !w->shortcuts_taken;
 }
 
 bool muster_judge_answer(const struct muster_run_order *order, struct muster_verdict *v)
@@ -129,8 +128,8 @@ bool muster_judge_answer(const struct muster_run_order *order, struct muster_ver
     if (!w || (q && muster_world_answer(w, q) == MUSTER_CAUSE_MACHINE))
         return false;
     if (!q && passes(w))
-        muster_judge_remember_pass(order->scenario, order->seed, &w->verdict);
-    *v = w->verdict;
+        muster_judge_remember_pass(order->scenario, order->seed, judge_verdict(w));
+    *v = *judge_verdict(w);
     return true;
 }
 
@@ -205,7 +204,7 @@ static void make_keys(const struct muster_world *w, const struct muster_question
     keys[0] = muster_run_key(s, w->first_seed);
     keys[1] = muster_hash_mix(muster_hash_document(asker, muster_doc_get(s->root, "workload")), "",
                               s->duration);
-    const uint64_t kind = 4 * q->topic + 2 * is_distrusted(s) + s->is_impatient;
+    const uint64_t kind = 4 * q->topic + 2 * is_distrusted(s) + (w->shortcuts & MUSTER_SHORT_WAITS);
     for (int i = 0; i < 2; i++)
         keys[i] = muster_hash_mix(muster_hash_mix(keys[i], "", kind), "",
                                   muster_crc32c(0, q->data, q->size));
@@ -214,7 +213,7 @@ static void make_keys(const struct muster_world *w, const struct muster_question
 /* A sign is no failure yet, so it belongs to the search. Only new inputs have a baseline. */
 static bool is_too_late(const struct muster_run_order *order, const struct muster_question *q)
 {
-    return q->topic >= MUSTER_ASK_SIGNS_USUAL && order->purpose == MUSTER_FOR_INPUT &&
+    return muster_topics[q->topic].is_about_signs && order->purpose == MUSTER_FOR_INPUT &&
            order->baseline.time > 0 && muster_budget_is_spent();
 }
 
@@ -261,20 +260,21 @@ static bool settle_questions(const struct muster_run_order *order, struct muster
                              struct controls *controls)
 {
     struct muster_world *w = end.world;
-    bool has_presumed = false;
+    const uint8_t allowed = order->shortcuts | (end.is_cut_short ? MUSTER_NO_OTHER_RUNS : 0);
     for (struct muster_question *q; (q = muster_world_next_question(w));) {
         const bool is_only_a_sign = q->topic == MUSTER_ASK_SIGNS_USUAL;
         if (!is_only_a_sign)
             suspect(order);
-        if (end.is_cut_short || order->skipped >> q->topic & 1)
+        if (allowed & (MUSTER_NO_OTHER_RUNS | muster_topics[q->topic].skipped_by))
             q->answer = MUSTER_SKIPPED;
         else if (is_too_late(order, q))
             give_up(q);
         else
             answer(w, q, order, controls);
-        has_presumed |= q->answer == MUSTER_SKIPPED && !is_only_a_sign;
+        if (q->answer == MUSTER_SKIPPED && !is_only_a_sign)
+            w->shortcuts_taken |= MUSTER_NO_OTHER_RUNS;
     }
-    return has_presumed || (w->recovery && w->recovery->gave_up_early);
+    return w->shortcuts_taken;
 }
 
 /* ---- a run ---- */
@@ -357,7 +357,8 @@ struct muster_run_end muster_judge_run(const struct muster_run_order *order,
     }
     muster_watchdog_begin(order->arena);
     const struct muster_run_end end = muster_run_execute(&heard, muster_runner_now);
-    if (end.world && end.world->failed && muster_cause_traits(end.world->verdict.cause).is_bug)
+    if (end.world && judge_failure(end.world) &&
+        muster_cause_traits(judge_failure(end.world)->cause).is_bug)
         suspect(order);
     struct controls controls;
     controls.count = 0;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns runs into verdicts, for every command. A run only simulates, and ends with open questions
+/* Gets the verdicts of runs, for every command. A run only simulates, and ends with open questions
  * (sim/judge/question.h). This module decides which of them need another run, carries that out,
  * and remembers what it has learned (run_cache.h).
  *
- * judgment.h then decides whether the input of a search passes, fails or is not judged.
+ * sim/judge/input_rules.h then decides whether the input of a search passes, fails or is not
+ * judged.
  *
  * The rule is that a command simulates a scenario and seed at most twice. So the second run of a
  * failure keeps all that later steps need: its trace, and the shrinker's view of it.

@@ -7,7 +7,7 @@
 
 /* Equal for runs that are the same simulation with the same checks, whatever their names, comments
  * and order of sections. It covers what control runs change in a loaded scenario, but neither
- * `is_impatient` nor a lowered `events_max`, which only end a run sooner. */
+ * its shortcuts nor a lowered `events_max`, which only end a run sooner. */
 uint64_t muster_run_key(const struct muster_scenario *s, uint64_t seed);
 
 #endif

@@ -6,10 +6,10 @@
 #include "sim/runner/run_judge.h"
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/scrambled_messages.h"
-#include "sim/judge/check_tally.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/check_tally.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/judge/recovery/recovery_wait.h"
-#include "sim/judge/recovery/spins.h"
+#include "sim/judge/verdict.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -103,7 +103,7 @@ const struct muster_world *muster_run_seed(const struct muster_run_order *order,
         return NULL;
     }
     muster_run_result_set(result, verdict);
-    result->hung |= spin_was_found(end.world) && verdict->code != MUSTER_RUN_PASSED;
+    result->hung |= judge_has_found(end.world, ROW_SPIN) && verdict->code != MUSTER_RUN_PASSED;
     if (end.is_cut_short)
         muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "abandoned",
                                "it outlasted the time of the whole search; it may hang, or its "
@@ -119,7 +119,7 @@ static bool run_second(struct muster_runner *r, const struct muster_scenario *s,
     const struct muster_run_order order = {s, seed, &r->second, .poison = POISON_SECOND,
                                            .sink = muster_run_log_compare, .cookie = &r->log,
                                            .purpose = MUSTER_FOR_REPEAT, .is_kept = is_kept,
-                                           .harmless = r->harmless};
+                                           .harmless = r->harmless, .shortcuts = r->shortcuts};
     if (!muster_judge_run(&order, verdict).world)
         return false; /* the first run did not fit either */
     muster_run_log_end(&r->log, s);

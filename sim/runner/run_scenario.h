@@ -8,19 +8,7 @@
 #include "sim/os/outcome.h"
 #include "sim/trace/trace.h"
 #include "sim/run/run_order.h"
-
-/* Why a search has not judged an input; each has a row in judgment.c. */
-enum muster_unjudged {
-    MUSTER_JUDGED,
-    MUSTER_UNJUDGED_COST,
-    MUSTER_UNJUDGED_FLOOD,
-    MUSTER_UNJUDGED_UNPREPARED,
-    MUSTER_UNJUDGED_SIGN,
-    MUSTER_UNJUDGED_WIPE,
-    MUSTER_UNJUDGED_LENGTH,
-    MUSTER_UNJUDGED_BURST,
-    MUSTER_UNJUDGED_KINDS,
-};
+#include "sim/judge/input_rules.h"
 
 /* The result of a run. Without pointers, because workers send it through a pipe. */
 struct muster_run_result {
@@ -81,6 +69,7 @@ struct muster_runner {
     struct muster_coverage *coverage;  /* receives the coverage of all runs; may be null */
     struct muster_check_tally *tally;  /* receives what all runs exercise; may be null */
     struct harmless_signs *harmless;   /* as in the order of each run; may be null */
+    uint8_t shortcuts;                 /* likewise, for the second of two runs */
     struct muster_run_log log;         /* of a first run that is to be compared with a second */
     /* Sees the records of a first run, unless nothing else needs them, as in most seeds of a model.
      * May be null. */

@@ -61,11 +61,10 @@ static void simulate(struct muster_shrink_pool *p, const struct muster_shrink_tr
         p->registry, *t,
         .order = {s, t->seed, &p->arena, .poison = MUSTER_TRY_POISON, .until = t->until,
                   .purpose = p->is_sampling ? MUSTER_FOR_RATE : MUSTER_FOR_SHRINKING,
-                  .skipped = (t->skips_signs ? MUSTER_TOPIC(SIGNS_USUAL) : 0) |
-                             (t->skips_controls ? MUSTER_TOPIC(LOST_ITEMS) : 0),
-                  .outcome = o}};
+                  .shortcuts = t->shortcuts, .outcome = o}};
     if (t->is_control)
         data.order = (struct muster_run_order){s, t->seed, &p->arena, .purpose = MUSTER_FOR_CONTROL,
+                                               .shortcuts = t->shortcuts & MUSTER_SHORT_WAITS,
                                                .outcome = o};
     const bool shares_start = p->uses_snapshots && (!p->is_sampling || t->shares_setup);
     const struct muster_snapshot_job job = {shares_start ? s : NULL,

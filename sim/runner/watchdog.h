@@ -6,11 +6,7 @@
 
 #include "sim/arena.h"
 #include "sim/trace/player.h"
-
-#include <signal.h>
-
-#define MUSTER_WATCHDOG_SECONDS 10      /* seconds without a new record */
-#define MUSTER_WATCHDOG_SIGNAL  SIGXCPU /* ends the process, after a line on standard error */
+#include "sim/os/subprocess.h"
 
 /* Watch the world in this arena until muster_watchdog_end. One at a time. */
 void muster_watchdog_begin(const struct muster_arena *a);

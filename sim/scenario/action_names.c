@@ -1,18 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names of actions: an expectation of one that does not exist could never fail. */
 #include "sim/scenario/load/scenario_inside.h"
+#include "sim/judge/all_runs/idle_checks.h"
 
 #include <string.h>
-
-bool may_run_action(const struct muster_scenario *s, const char *action)
-{
-    const struct muster_system *system = muster_system_of(s);
-    for (uint32_t c = 0; system->action_name && c < s->config_count; c++)
-        for (uint32_t i = 0; system->action_name(s->configs[c], i); i++)
-            if (strcmp(system->action_name(s->configs[c], i), action) == 0)
-                return true;
-    return !system->action_name;
-}
 
 void check_action(struct loader *l, const struct muster_doc *node, const char *more)
 {

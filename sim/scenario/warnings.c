@@ -5,6 +5,7 @@
 #include "sim/expected_window.h"
 #include "sim/verb.h"
 #include "sim/secrets/redaction.h"
+#include "sim/judge/all_runs/idle_checks.h"
 
 #include <string.h>
 

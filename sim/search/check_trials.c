@@ -345,7 +345,7 @@ enum muster_jobs_end muster_check_trials_run(struct muster_check_tally *tally,
         return MUSTER_JOBS_DONE;
     /* No control is needed, because the scenario has passed as it is written. */
     struct trials x = {s, &tally->goals,
-                       {NULL, s->seed_first, MUSTER_FOR_BASELINE, .skipped = UINT32_MAX,
+                       {NULL, s->seed_first, MUSTER_FOR_BASELINE, .shortcuts = MUSTER_NO_OTHER_RUNS,
                         .snapshot.registry = registry, .say = say, .tick = tick, .cookie = tally}};
     /* Without a history, both trials are the same run until their faults. */
     const bool has_opened =

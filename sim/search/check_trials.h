@@ -6,7 +6,7 @@
 #define MUSTER_SIM_SEARCH_CHECK_TRIALS_H
 
 #include "sim/runner/jobs.h"
-#include "sim/judge/check_tally.h"
+#include "sim/judge/all_runs/check_tally.h"
 
 /* Each takes the tally of a scenario. The first three are for one whose written run has not failed.
  *

@@ -7,7 +7,7 @@
 #include "sim/runner/experiment.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
-#include "sim/judge/merge_mistakes.h"
+#include "sim/judge/all_runs/merge_mistakes.h"
 #include "trace/failure_evidence.h"
 
 #include <assert.h>

@@ -4,5 +4,4 @@ runner_sources += files(
   'check_trials.c',
   'crash_points.c',
   'explore_workers.c',
-  'judgment.c',
 )

@@ -394,7 +394,7 @@ static void write_result(struct search *s, struct muster_memory *m,
 void shrink_describe(const struct search *s, struct muster_shrink_result *ret)
 {
     ret->outcome = s->outcome;
-    ret->is_impatient = s->best.try.is_impatient;
+    ret->shortcuts = s->best.try.shortcuts;
     ret->needs_first_start = s->needs_first_start;
     ret->rate = s->rate;
     ret->stats = s->stats;

@@ -9,7 +9,7 @@
 #include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/trace/stored_failure.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/secrets/redaction.h"
 
 #include <stdio.h>

@@ -13,11 +13,12 @@
 #include "sim/shrink/users_code.h"
 #include "sim/system.h"
 #include "sim/judge/recovery/flood_guard.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/world/timeline/preparation.h"
 #include "sim/world/observe/private_traits.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/timeline/stall_places.h"
+#include "sim/judge/verdict.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -260,7 +261,7 @@ static void copy_verdict(const struct muster_try_observer *x, struct muster_worl
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
                 v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
     o->has_hung = v.code == MUSTER_RUN_UNMET && v.ended >= s->duration + recovery_wait_limit(s);
-    o->has_hung |= v.code == MUSTER_RUN_UNMET && recovery_wait_found_degraded(w);
+    o->has_hung |= v.code == MUSTER_RUN_UNMET && judge_has_found(w, ROW_REQUESTS);
     o->has_hung |= v.code == MUSTER_RUN_UNMET && v.evidence.reason == MUSTER_REASON_LASTING_DAMAGE;
     o->hits_first_start = world_preparation(w).is_disturbed;
     o->prepared = world_preparation(w).ended;
@@ -344,8 +345,6 @@ struct muster_scenario *muster_shrink_load(const struct muster_shrink_try *t,
     o->warnings = d->warnings;
     if (s && t->events_max > 0 && t->events_max < s->events_max)
         s->events_max = t->events_max;
-    if (s)
-        s->is_impatient = t->is_impatient;
     muster_sources_free(&sources);
     muster_memory_free(&memory);
     if ((o->limits & ~t->limits) == 0)
@@ -367,7 +366,8 @@ void muster_shrink_run(const struct muster_shrink_try *t, const struct muster_re
                       : *s;
     struct muster_try_observer *x = muster_try_observe(&run, o, &m);
     const struct muster_run_order order = {&run, t->seed, a, NULL, MUSTER_TRY_POISON,
-                                           muster_try_record, x, .until = t->until};
+                                           muster_try_record, x, .until = t->until,
+                                           .shortcuts = t->shortcuts};
     const struct muster_run_end end = muster_run_execute(&order, NULL);
     if (end.world)
         muster_world_finish(end.world, &v);

@@ -152,8 +152,7 @@ static bool add_batch(struct search *s, const struct muster_doc *root, struct sa
             .seed = set_up > 0 ? s->best.try.seed : seeds[i],
             .events_max = s->goal.events_max,
             .limits = s->goal.limits,
-            .is_impatient = s->goal.is_impatient,
-            .skips_controls = s->goal.skips_controls,
+            .shortcuts = s->goal.shortcuts,
             .shares_setup = set_up > 0};
     }
     const uint32_t ran =

@@ -58,10 +58,9 @@ static void set_try(const struct search *s, struct candidate *c, uint64_t seed)
     c->try.events_max = s->goal.events_max;
     c->try.limits = s->goal.limits;
     c->try.until = s->goal.until;
-    c->try.is_impatient = s->goal.is_impatient;
-    c->try.skips_signs = s->outcome.code != MUSTER_RUN_PASSED &&
-                         s->outcome.evidence.reason != MUSTER_REASON_LASTING_DAMAGE;
-    c->try.skips_controls = s->goal.skips_controls;
+    const bool seeks_other_failure = s->outcome.code != MUSTER_RUN_PASSED &&
+                                     s->outcome.evidence.reason != MUSTER_REASON_LASTING_DAMAGE;
+    c->try.shortcuts = s->goal.shortcuts | (seeks_other_failure ? MUSTER_NO_SIGNS : 0);
     c->try.seed = seed;
     c->try.text = muster_document_write(c->root, &style, &c->memory, &c->try.size);
 }
@@ -111,7 +110,8 @@ static void free_batch(struct search *s)
 
 static uint64_t hash_of(const struct muster_shrink_try *t)
 {
-    uint64_t hash = UINT64_C(0xcbf29ce484222325) ^ t->seed ^ (uint64_t)t->is_impatient << 63;
+    uint64_t hash = UINT64_C(0xcbf29ce484222325) ^ t->seed ^
+                    (uint64_t)(t->shortcuts & MUSTER_SHORT_WAITS) << 63;
     for (size_t i = 0; i < t->size; i++)
         hash = (hash ^ (uint8_t)t->text[i]) * UINT64_C(0x100000001b3);
     return hash != 0 ? hash : 1;
@@ -447,7 +447,8 @@ static void run_first_control(struct search *s)
         memcpy(s->goal.excused, o.property, sizeof o.property);
     s->goal.needs_fault = strcmp(s->goal.excused, s->goal.property) != 0 &&
                           !(s->goal.expectation && shrink_names_at_event(s));
-    s->goal.skips_controls = s->goal.needs_fault && s->request->takes_shortcuts;
+    if (s->goal.needs_fault && s->request->takes_shortcuts) /* each try has a control of its own */
+        s->goal.shortcuts |= MUSTER_NO_ITEM_CONTROL;
     if (s->outcome.hits_first_start && run_control(s, &s->best, is_any, &o) && o.prepared > 0 &&
         !o.hits_first_start)
         s->needs_first_start = !shrink_leave_first_start(s, o.prepared) && !s->over;
@@ -469,11 +470,13 @@ static void run_rounds(struct search *s, bool is_slow, struct muster_memory *m)
 static bool shrink_impatiently(struct search *s, struct muster_memory *m)
 {
     const uint64_t accepted = s->stats.accepted;
-    s->goal.is_impatient = s->request->takes_shortcuts && s->outcome.has_hung;
-    if (s->goal.is_impatient)
-        run_rounds(s, true, m);
-    s->goal.is_impatient = s->stats.accepted > accepted;
-    return s->goal.is_impatient;
+    if (!s->request->takes_shortcuts || !s->outcome.has_hung)
+        return false;
+    s->goal.shortcuts |= MUSTER_SHORT_WAITS;
+    run_rounds(s, true, m);
+    if (s->stats.accepted == accepted)
+        s->goal.shortcuts &= ~MUSTER_SHORT_WAITS;
+    return s->stats.accepted > accepted;
 }
 
 /* False if no step is safe. An expectation must fail by itself, and hold without faults: otherwise

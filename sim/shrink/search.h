@@ -41,6 +41,7 @@
 #include "sim/arena.h"
 #include "sim/shrink/signature.h"
 #include "sim/world.h"
+#include "sim/shortcuts.h"
 
 #ifdef __cplusplus
 extern "C" {
@@ -134,10 +135,8 @@ struct muster_shrink_try {
     uint64_t events_max; /* a run stops after so many; 0: the scenario's own limit */
     uint32_t limits; /* MUSTER_SHRINK_*: the features that it may have; with others it is not run */
     muster_time until; /* a run that has not failed by then counts as passed; 0: it runs on */
-    bool is_impatient; /* it gives up early in the wait for recovery */
-    bool skips_signs;  /* of lasting damage, because another failure is sought */
+    uint8_t shortcuts; /* that its run may take: enum muster_shortcut */
     bool is_control;     /* it runs without the faults that are not among `finding.own_entries` */
-    bool skips_controls; /* it has a control of its own, so lost items need no other */
     bool shares_setup;   /* in a sample: its fresh seed is in its `schedule` */
 };
 
@@ -224,7 +223,7 @@ struct muster_shrink_result {
     struct muster_shrink_outcome outcome; /* outcome of the last run */
     struct muster_shrink_stats stats;
     struct muster_shrink_rate rate;
-    bool is_impatient; /* `outcome` is that of a try that gave up early */
+    uint8_t shortcuts; /* of the try that `outcome` is from */
     bool needs_first_start; /* the same faults do not cause this failure after the preparation */
 };
 

@@ -30,7 +30,7 @@ struct goal {
     muster_dur quiet;   /* … after at least so long without a fault … */
     uint32_t members;   /* … and with no larger share of the members down than `down` of these */
     uint32_t changes;   /* for liveness: at least so many */
-    bool is_impatient, skips_controls; /* as in a try */
+    uint8_t shortcuts; /* as in a try */
     bool is_named_crash; /* it has a place or a message, so its symptom must stay in any case */
     bool may_hit_first_start;
 };

@@ -91,8 +91,8 @@ struct muster_trace {
     struct muster_evidence evidence; /* its records exist */
 };
 
-/* True if a trace is the recording of a member (live/log/recorder.h), not a simulated run. The header
- * tells it, because a member that has died or still runs has written no last line. */
+/* True if a trace is the recording of a member (live/log/recorder.h), not a simulated run. The
+ * header tells it, because a member that has died or still runs has written no last line. */
 static inline bool muster_trace_is_recording(const struct muster_trace *t)
 {
     return strcmp(t->scenario, "recording.yaml") == 0;

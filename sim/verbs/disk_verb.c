@@ -182,7 +182,7 @@ static uint32_t strike(struct muster_world *w, uint32_t p, const struct muster_e
 static void repair(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
     if (e->disk.fault == MUSTER_DISK_FAULT_SLOW) /* operations that have begun stay slow */
-        w->faults_end = muster_time_max(w->faults_end, w->process[p].disk_free);
+        world_fault_lasts(w, w->process[p].disk_free);
     struct process *x = &w->process[p];
     const uint32_t parameter = setting_of(e).parameter;
     if (parameter == NODE_DISK_DAMAGED)

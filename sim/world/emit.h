@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_WORLD_EMIT_H
 #define MUSTER_SIM_WORLD_EMIT_H
 
-#include "sim/history/op_recorder.h"
 #include "sim/world/observe/audience.h"
 
 /* world.c: update the claim of the process, the numbers, and the facts for properties. */
@@ -32,9 +31,9 @@ __attribute__((always_inline)) static inline uint64_t emit_record(struct muster_
         if (interest & INTEREST_TIMELINE)
             timeline_on_record(w, r);
         if (interest & INTEREST_EXPECT)
-            expect_on_record(w, r);
+            w->hooks->show_to_expectations(w, r);
         if (interest & INTEREST_WORKLOAD)
-            muster_history_on_record(w, r);
+            w->hooks->show_to_clients(w, r);
     }
     return r->number;
 }

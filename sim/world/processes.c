@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the processes: delivers inputs, carries out effects, starts and stops them. */
 #include "core/health/health.h"
-#include "sim/history/op_recorder.h"
 #include "sim/match/config_names.h"
 #include "sim/world/machines/disk_operations.h"
 #include "sim/world/emit.h"
@@ -195,7 +194,7 @@ static void carry_out(struct muster_world *w, struct process *x, uint32_t p,
         break;
     case MUSTER_OUT_NOTE:
         if (e->note == MUSTER_NOTE_OP_REPORTED)
-            muster_history_report(w, p, e->data, number);
+            w->hooks->report_operation(w, p, e->data, number);
         break;
     }
 }
@@ -470,7 +469,7 @@ void process_retire(struct muster_world *w, uint32_t p)
     w->paused -= x->paused;
     x->running = x->paused = false;
     x->request_mask = 0;
-    w->faults_end = muster_time_max(w->faults_end, store_client_sent(x));
+    world_fault_lasts(w, store_client_sent(x));
     x->slow_until = 0;
     x->wake = MUSTER_NEVER;
     x->claim.leads = false;
@@ -478,10 +477,10 @@ void process_retire(struct muster_world *w, uint32_t p)
     drop_backlog(w, x);
     action_orphan(w, p);
     if (w->recorder)
-        muster_history_orphan(w, p);
+        w->hooks->orphan_clients(w, p);
     entry_acted(w, x->stop_by);
     if (x->start_due) { /* its shutdown has outlasted the `for` of a stop */
-        w->faults_end = muster_time_max(w->faults_end, w->now);
+        world_fault_lasts(w, w->now);
         process_schedule_start(w, p, w->now);
     }
 }
@@ -516,7 +515,7 @@ void process_resume(struct muster_world *w, uint32_t p)
     struct process *x = &w->process[p];
     x->paused = false;
     w->paused--;
-    w->faults_end = muster_time_max(w->faults_end, w->now);
+    world_fault_lasts(w, w->now);
     if (w->outside)
         w->host->pause(w->outside, p, false);
     world_say(w, MUSTER_EVENT_RESUME, (uint16_t)p, 0, 0, 0, 0, NULL);

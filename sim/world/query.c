@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Answers queries about a world, takes the verdicts of properties, and makes snapshots. */
-#include "sim/history/op_recorder.h"
 #include "sim/redis/keys/key_parts.h"
 #include "sim/redis/keys/keyspace.h"
 #include "sim/world/draws.h"
@@ -24,7 +23,7 @@ static __attribute__((format(printf, 3, 0))) void
 violate(struct muster_world *w, struct muster_evidence e, const char *format, va_list ap)
 {
     struct use *u = &w->use[w->judging];
-    char text[sizeof w->verdict.text];
+    char text[FAILURE_TEXT_SIZE];
     if (u->failed || !u->in_force)
         return;
     u->failed = true;
@@ -322,7 +321,7 @@ bool muster_world_look(const struct muster_arena *a, struct muster_world_moment 
     const struct muster_world *w = (const struct muster_world *)(const void *)a->base;
     if (a->used < sizeof *w || w->arena != a || w->outside) /* a host detects its own hangs */
         return false;
-    if (w->recorder && muster_history_is_checking(w))
+    if (w->recorder && w->hooks->is_checking_history(w))
         return false;
     *ret = (struct muster_world_moment){.records = w->numbers, .now = w->now};
     if (w->inside == 0)

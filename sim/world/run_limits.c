@@ -195,7 +195,7 @@ void limits_check(struct muster_world *w)
 
 void muster_limit_reached(struct muster_world *w, const char *format, ...)
 {
-    char text[sizeof w->verdict.text];
+    char text[FAILURE_TEXT_SIZE];
     va_list ap;
     va_start(ap, format);
     (void)vsnprintf(text, sizeof text, format, ap);
@@ -207,7 +207,7 @@ void world_full(struct muster_world *w, enum world_limit limit, uint32_t process
 {
     const char *name = process < w->process_count ? w->process[process].name : "the world";
     char text[256] = "";
-    if (w->failed)
+    if (world_has_report(w))
         return;
     switch (limit) {
     case MUSTER_FULL_QUEUE:

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The event loop of a world: creates it, runs events and emits records. */
-#include "sim/history/op_recorder.h"
-#include "sim/history/workload.h"
 #include "sim/world/machines/action_harm.h"
 #include "sim/world/machines/action_labels.h"
 #include "sim/world/emit.h"
@@ -11,8 +9,6 @@
 #include "sim/world/machines/initial_config.h"
 #include "sim/world/machines/network.h"
 #include "sim/world/outside.h"
-#include "sim/judge/recovery/recovery_wait.h"
-#include "sim/secrets/redaction.h"
 #include "sim/world/run_limits.h"
 #include "sim/world/timeline/steering.h"
 #include "sim/world/machines/store_client.h"
@@ -154,50 +150,6 @@ uint64_t world_say(struct muster_world *w, uint16_t kind, uint16_t process, uint
     return world_emit(w, &r);
 }
 
-void world_fail(struct muster_world *w, enum muster_failure_cause cause, const char *property,
-                const char *text, struct muster_mark mark)
-{
-    world_fail_with(w, cause, property, EVIDENCE(NONE), text, mark);
-}
-
-void world_fail_with(struct muster_world *w, enum muster_failure_cause cause, const char *property,
-                     const struct muster_evidence *e, const char *text, struct muster_mark mark)
-{
-    if (w->failed)
-        return;
-    w->failed = true;
-    struct muster_verdict *v = &w->verdict;
-    v->cause = cause;
-    v->code = (enum muster_outcome_code)muster_cause_traits(cause).code;
-    v->never_judged = cause == MUSTER_CAUSE_UNEXERCISED;
-    if (!muster_cause_traits(cause).is_bug || (w->identified && w->identified->name != property))
-        v->identity[0] = 0;
-    v->property = property;
-    v->mark = mark;
-    v->evidence = *e;
-    muster_redact_failure(w->scenario->redaction, v->evidence.subject);
-    muster_redact_failure(w->scenario->redaction, v->evidence.quote);
-    v->failed_at = w->now;
-    v->failed_record = w->numbers;
-    const int size = snprintf(v->text, sizeof v->text, "%s", text);
-    muster_redact_failure(w->scenario->redaction, v->text);
-    if (size < (int)sizeof v->text - 1)
-        return;
-    size_t kept = sizeof v->text - sizeof "…"; /* mark the cut, between two characters */
-    while (kept > 0 && (v->text[kept] & 0xc0) == 0x80)
-        kept--;
-    memcpy(v->text + kept, "…", sizeof "…");
-}
-
-void world_identify(struct muster_world *w, const struct muster_property *p, const char *identity)
-{
-    if (w->failed)
-        return;
-    w->identified = p;
-    (void)snprintf(w->verdict.identity, sizeof w->verdict.identity, "%s", identity);
-    muster_redact_failure(w->scenario->redaction, w->verdict.identity);
-}
-
 /* ---- creation ---- */
 
 /* Facts come from notes, from the world's records and from actions. */
@@ -330,9 +282,10 @@ void process_request_start(struct muster_world *w, uint32_t p)
     w->faults_end = w->now;
 }
 
-static void start_members(struct muster_world *w)
+void world_start_members(struct muster_world *w)
 {
     const struct muster_latency *start = &w->scenario->start;
+    health_create(w);
     for (uint32_t p = 0; p < w->process_count; p++) {
         struct muster_random r = muster_random_named(w->seed, w->process[p].name, 6);
         muster_time at = muster_random_between(&r, start->min, start->max);
@@ -361,14 +314,15 @@ bool world_tables(struct muster_world *w, struct muster_arena *a)
     return w->effects && w->scratch && w->spare && room && w->pool.event;
 }
 
-struct muster_world *muster_world_create(struct muster_arena *a, const struct muster_scenario *s,
-                                         uint64_t seed)
+struct muster_world *world_create(struct muster_arena *a, const struct muster_scenario *s,
+                                  uint64_t seed, const struct world_hooks *hooks)
 {
     assert(a->used == 0);
     struct muster_world *w = muster_arena_take(a, sizeof *w);
     if (!w || !world_tables(w, a))
         return NULL;
     w->scenario = s;
+    w->hooks = hooks;
     w->host = muster_host_of(s);
     w->system = muster_system_of(s);
     w->arena = a;
@@ -384,11 +338,7 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
     if (!network_create(w) || !properties_create(w) || !timeline_create(w))
         return NULL;
     luck_plan_from(w, 0, 0);
-    if (!expect_create(w) || !recovery_wait_create(w))
-        return NULL;
-    health_create(w);
-    start_members(w);
-    return !s->workload || !s->workload->has_model || muster_history_create(w) ? w : NULL;
+    return w;
 }
 
 void muster_world_sink(struct muster_world *w, muster_record_sink sink, void *cookie)
@@ -455,10 +405,10 @@ __attribute__((always_inline)) static inline void dispatch(struct muster_world *
         programs_wake(w, e->process);
         break;
     case EV_EXPECT:
-        expect_on_time(w);
+        w->hooks->wake_expectations(w);
         break;
     case EV_WORKLOAD:
-        muster_workload_wake(w, (uint32_t)e->tag);
+        w->hooks->wake_client(w, (uint32_t)e->tag);
         break;
     case EV_FREE:
         assert(false);
@@ -491,7 +441,7 @@ __attribute__((always_inline)) static inline void run_entry(struct muster_world 
 {
     muster_time before = w->now;
     assert(entry.time >= before);
-    if (entry.time >= w->expect_due && !expect_catch_up(w, entry.time))
+    if (entry.time >= w->expect_due && !w->hooks->catch_up(w, entry.time))
         return;
     w->now = entry.time;
     uint32_t slot = muster_queue_slot(entry);
@@ -523,21 +473,7 @@ bool muster_outside_run(struct muster_world *w, muster_time until)
         luck_run(w, until);
     else
         world_run_events(w, until);
-    if (expect_catch_up(w, until) && w->now < until)
+    if (w->hooks->catch_up(w, until) && w->now < until)
         w->now = until;
-    return !w->failed && w->now < w->end;
-}
-
-bool muster_world_run(struct muster_world *w, muster_time until)
-{
-    if (w->host->open && !w->outside && !w->failed && !w->stopped)
-        w->host->open(w);
-    do {
-        if (w->outside)
-            w->host->run(w->outside, muster_time_min(until, w->end));
-        else
-            (void)muster_outside_run(w, until);
-    } while (w->recovery && !w->failed && !w->stopped && w->now == w->end &&
-             recovery_wait_extend(w) && w->now < until);
     return !w->failed && w->now < w->end;
 }

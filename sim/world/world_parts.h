@@ -32,10 +32,8 @@ struct request_table {
 /* See spins.h. Zeroed: no spin is known. */
 struct spin_memory {
     bool (*is_known)(uint64_t key); /* may be null */
-    bool may_presume; /* that a long computation in a group that has spun before is that spin */
-    bool is_repeat;   /* it may presume what the first run has */
+    bool is_repeat;                 /* it may presume what the first run has */
     uint64_t run_key, presumed_key, group_key; /* of the latest long computation */
-    bool is_finding;                           /* that was a spin, and the run has failed for it */
 };
 
 #endif

@@ -20,7 +20,8 @@ def names_in(pattern, *globs):
 @pytest.mark.ci
 def test_it_knows_every_verdict_check_and_pattern(project):
     names = names_in(r'MUSTER_CAUSE_\w+,\s+"(\w+)"', 'sim/**/*.c', 'tools/muster/**/*.c')
-    names |= names_in(r'add\(\s*x, MUSTER_CHECK_(?!NOTE)\w+, "(\w+)"', 'tools/muster/results/check_rows.c')
+    names |= names_in(r'add\(\s*x, MUSTER_CHECK_(?!NOTE)\w+, "(\w+)"',
+                      'sim/judge/all_runs/check_rows.c')
     names |= names_in(r'\{"(\w+)", ', 'sim/trace/stored_failure.c', 'sim/fuzz/patterns.c')
     assert {'timeline', 'strict', 'expect_failure', 'checks', 'torn_write_xfs', 'burst'} <= names
     pages = set()

@@ -307,6 +307,12 @@ unit_programs = {
       'check_worse_storm',
     ],
   },
+  'judge': { # rules on made-up facts
+    'directory': 'judge',
+    'dependencies': sim_dep,
+    'sources': '../lib/judge_fixture.c',
+    'tests': ['damage_rules', 'end_rules', 'load_rules', 'node_rules', 'search_rules'],
+  },
   'coverage': {
     'directory': 'sim',
     'dependencies': reports_dep,

@@ -3,7 +3,7 @@
 #include "sim/fuzz/plan/plan_inside.h"
 
 #include "sim/world/observe/event_filter.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 
 #include <string.h>
 

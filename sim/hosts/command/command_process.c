@@ -11,6 +11,7 @@
 #include "sim/world/outside.h"
 #include "trace/failure_evidence.h"
 #include "trace/inline_xxhash.h"
+#include "sim/world/observe/private_traits.h"
 
 #include <inttypes.h>
 
@@ -103,7 +104,7 @@ static const uint16_t failures[] = {NOTE(MUSTER_SERVICE_FAILED), 0};
 
 const struct muster_property muster_service_runs = {
     .name = "service_runs",
-    .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
+    .traits = MUSTER_HOLDS_IN_SHORTER_RUN | MUSTER_ONLY_RUNS,
     .rule = "every member starts, runs until it is told to stop (unless it may exit), and then "
             "stops (if `slow_stop: fail`)",
     .explain = "A member could not be started, "
@@ -230,6 +231,7 @@ static const uint16_t command_ends[] = {MUSTER_EVENT_EXEC_SUCCEEDED, MUSTER_EVEN
 
 const struct muster_property muster_service_commands_succeed = {
     .name = "commands_succeed",
+    .traits = MUSTER_JUDGES_COMMANDS,
     .rule = "every command of an `exec` entry or a test template exits with 0, unless it may fail, "
             "and no workload command breaks one of its `invariants`",
     .explain = "A one-off command failed or timed out, which `may_fail: true` allows. Or a "

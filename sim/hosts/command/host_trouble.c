@@ -2,7 +2,7 @@
 /* See host_trouble.h. */
 #include "sim/hosts/command/host_trouble.h"
 
-#include "sim/judge/machine_problems.h"
+#include "sim/judge/verdict.h"
 #include "sim/world/world_inside.h"
 
 #include <signal.h>
@@ -41,10 +41,10 @@ static bool has_hit_memory_limit(const struct muster_world *w)
         "memory allocation", "insufficient memory", "bad_alloc",      "memory exhausted",
         "not reserve",       "failed to reserve",   "failed to map",  "hs_err_pid",
         "start new thread",  "pthread_create",      "Fatal process OOM"};
-    if (!w->failed || !(is_limited(RLIMIT_AS) || is_limited(RLIMIT_DATA)))
+    if (!judge_failure(w) || !(is_limited(RLIMIT_AS) || is_limited(RLIMIT_DATA)))
         return false;
     for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
-        if (strcasestr(w->verdict.evidence.quote, phrases[i]))
+        if (strcasestr(judge_failure(w)->evidence.quote, phrases[i]))
             return true;
     return false;
 }
@@ -53,11 +53,13 @@ static bool has_hit_memory_limit(const struct muster_world *w)
 static bool has_hit_filter(const struct muster_world *w)
 {
 #ifdef __linux__
-    const struct muster_evidence *e = &w->verdict.evidence;
+    if (!judge_failure(w))
+        return false;
+    const struct muster_evidence *e = &judge_failure(w)->evidence;
     const bool has_died = e->has_status ? muster_evidence_signal(e) == SIGSYS ||
                                               e->status == (128 + SIGSYS) << 8
                                         : strstr(e->quote, strsignal(SIGSYS)) != NULL;
-    return w->failed && has_died && prctl(PR_GET_SECCOMP) != 0;
+    return has_died && prctl(PR_GET_SECCOMP) != 0;
 #else
     (void)w;
     return false;
@@ -73,5 +75,5 @@ void host_trouble_check(struct muster_world *w, const char *directory, const cha
     if (!error && has_hit_filter(w))
         error = "a program died of SIGSYS: the host's seccomp filter forbids a system call";
     if (error)
-        world_overrule(w, MUSTER_CAUSE_MACHINE, "machine", error);
+        judge_report_trouble(w, MUSTER_CAUSE_MACHINE, error);
 }

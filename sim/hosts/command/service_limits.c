@@ -5,7 +5,7 @@
 #include "sim/check/handlers.h"
 #include "sim/history/history_properties.h"
 #include "sim/history/workload.h"
-#include "sim/judge/forbidden_events.h"
+#include "sim/judge/expect/forbidden_events.h"
 #include "sim/judge/recovery/recovery_wait.h"
 
 const struct muster_service_config *service_config_of(const struct muster_scenario *s)

@@ -9,6 +9,7 @@
 #include "sim/world/observe/event_filter.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/observe/mistakes.h"
+#include "sim/judge/all_runs/idle_checks.h"
 
 #define FIRST_CUSTOM (MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM)
 

@@ -4,7 +4,7 @@
 
 #include "sim/hosts/lua/member.h"
 #include "sim/world/observe/goals.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/world/world_inside.h"
 
 enum { HOLDS = 1, MESSAGE, FIRST_LINE }; /* the arguments of a check */
@@ -45,7 +45,7 @@ static int check(lua_State *l)
 {
     const char *name = lua_tostring(l, lua_upvalueindex(1));
     struct muster_world *w = world_of(l, name);
-    if (!w || w->failed)
+    if (!w || world_has_report(w))
         return 0;
     const uint32_t caller = w->judging;
     const uint32_t own = muster_scenario_property_index(w->scenario, name);

@@ -104,7 +104,7 @@ static void send_value(struct client *c, struct muster_bytes flat, struct muster
     muster_resp_write(wire, flat, muster_redis_protocol(c->redis, c->number));
     muster_supervisor_send(c->connection, wire->at, wire->used);
     /* To the world, an input would be the first step of a node that is waking up. */
-    if (c->node->now.phase == NATIVE_DOWN ||
+    if (c->node->now.phase == NODE_IS_DOWN ||
         c->node->run->leaders.node[c->node->index].is_waking ||
         traffic_reply(c->server->w->scenario, (struct muster_bytes){wire->at, wire->used},
                       &c->server->shown, &r.data, &size) != 0)

@@ -10,8 +10,8 @@
 #include "sim/hosts/real/service.h"
 #include "sim/hosts/real/stores.h"
 #include "sim/trace/trace.h"
-#include "sim/judge/check_tally.h"
-#include "sim/judge/exercised.h"
+#include "sim/judge/all_runs/check_tally.h"
+#include "sim/judge/all_runs/exercised.h"
 
 #include <errno.h>
 #include <string.h>

@@ -4,10 +4,7 @@
 
 #include "sim/judge/hidden_failures.h"
 #include "sim/world/world_inside.h"
-
-/* Each attempt costs real time, so pauses grow with the time already spent. */
-#define PAUSE_MIN     (250 * MUSTER_MILLISECOND)
-#define PAUSE_DIVISOR 2
+#include "sim/judge/thresholds.h"
 
 bool final_check_is(const struct muster_world *w, const struct muster_entry *e)
 {
@@ -21,10 +18,12 @@ void final_check_ended(struct muster_world *w, uint32_t node, const char *proble
     struct recovery_wait *x = w->recovery;
     assert(x->stage == RECOVERY_WAIT_CHECKING && x->check.is_running);
     const muster_time deadline = x->check.began + w->scenario->finals[x->check.index].lasts;
-    const muster_dur pause = muster_time_max(PAUSE_MIN, (w->now - x->check.began) / PAUSE_DIVISOR);
+    const muster_dur pause =
+        muster_time_max(CHECK_PAUSE_MIN, (w->now - x->check.began) / CHECK_PAUSE_DIVISOR);
     x->check.is_running = false;
     const bool goes_on =
-        w->scenario->is_trial || world_looks_past(w, muster_finally_property.name, x->check.index);
+        w->scenario->is_trial ||
+        judge_looks_past(w->scenario, muster_finally_property.name, x->check.index);
     if (!problem || (goes_on && w->now >= deadline)) {
         muster_member_set_add(&x->check.passed, node);
         x->check.began = 0;

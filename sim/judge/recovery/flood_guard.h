@@ -14,8 +14,5 @@
 struct muster_run_work muster_world_work(const struct muster_world *w);
 /* The host calls this between the turns of its programs. It may end the run. */
 void flood_guard_poll(struct muster_world *w);
-/* verdict.c: whether the history already violates a property, however the run goes on. Without
- * fails_run, the run is not affected. */
-bool world_check_history_so_far(struct muster_world *w, bool fails_run);
 
 #endif

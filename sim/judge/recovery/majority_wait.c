@@ -6,13 +6,13 @@
 #include "sim/world/observe/goals.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/thresholds.h"
 
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
-#define NAME_ENDS    " \t,|"
-#define FAILED_READS 8 /* fewer may all have gone to an absent node */
+#define NAME_ENDS " \t,|"
 
 /* What shows that there is no progress: a detail for the evidence, and a clause. */
 struct lack {
@@ -175,7 +175,7 @@ static bool has_moving_outage(const struct muster_scenario *s)
 void majority_review(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
-    if (!majority_is_awaited(w) || recovery_wait_has_begun(w) || !s->tolerance ||
+    if (!majority_is_awaited(w) || world_is_prolonged(w) || !s->tolerance ||
         !has_moving_outage(s))
         return;
     struct recovery_wait *x = w->recovery;
@@ -495,12 +495,8 @@ static void end(void *self, struct muster_world *w)
     const struct muster_evidence *e =
         EVIDENCE(NO_PROGRESS, .detail = x->majority.lack, .quote = command,
                  .subject = x->majority.is_half_connected ? "half_connected" : NULL);
-    if (!x->majority.failure[0])
-        return;
-    /* Requests were sampled only later, once the nodes were back. */
-    if (x->is_degraded && x->deferred.property == &muster_recovery_property)
-        x->deferred.property = NULL;
-    recovery_wait_defer(w, &muster_majority_property, e, text);
+    if (x->majority.failure[0])
+        recovery_wait_defer(w, &muster_majority_property, e, text);
 }
 
 const struct muster_property muster_majority_property = {

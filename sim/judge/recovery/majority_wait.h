@@ -35,7 +35,7 @@ struct majority_wait {
     muster_time judged_at;
     struct majority_command {
         bool is_lacking;
-        bool fails_without_faults; /* the host sets this */
+        bool fails_without_faults; /* the rule for requests says so */
     } command[MUSTER_WORKLOAD_COMMANDS_MAX];
     bool was_demanded, lacks_only_commands;
     bool is_premature;   /* a node was lost before the system was prepared */

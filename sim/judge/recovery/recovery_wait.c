@@ -8,26 +8,14 @@
 #include "sim/verb.h"
 #include "sim/world/timeline/faults_end.h"
 #include "sim/world/observe/goals.h"
-#include "sim/judge/machine_problems.h"
 #include "sim/judge/question.h"
 #include "sim/world/world_inside.h"
 #include "trace/failure_evidence.h"
+#include "sim/judge/thresholds.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
-
-#define STEP            (100 * MUSTER_MILLISECOND)
-#define TRIAL_PAUSE     MUSTER_SECOND /* each trial copies a Lua state */
-#define LIMIT_FACTOR    4
-#define LIMIT_MIN       (120 * MUSTER_SECOND) /* twice the longest of the usual timeouts */
-#define TRIAL_LIMIT     (30 * MUSTER_SECOND)
-#define SHORT_DIVISOR   12 /* of the limit, in an impatient run */
-#define QUIET_MIN       MUSTER_SECOND /* a program that has just started has had no time to fail */
-
-/* A link that is at least this bad counts as broken. */
-#define BROKEN_LOSS_PPM (MUSTER_PPM / 2)
-#define BROKEN_LATENCY  (500 * MUSTER_MILLISECOND)
 
 void recovery_report(struct recovery_status *status, enum recovery_level level,
                      const struct muster_evidence *e, const char *format, ...)
@@ -90,14 +78,14 @@ bool recovery_wait_has_condition(const struct muster_world *w)
     return c;
 }
 
-bool recovery_wait_found_degraded(const struct muster_world *w)
+struct load_demand recovery_wait_load_demand(const struct muster_world *w)
 {
-    return w->recovery && w->recovery->is_degraded;
-}
-
-bool recovery_wait_has_begun(const struct muster_world *w)
-{
-    return w->recovery && w->end > w->scenario->duration;
+    const struct recovery_wait *x = w->recovery;
+    if (!x)
+        return (struct load_demand){};
+    return (struct load_demand){majority_is_awaited(w), x->majority.judged_at,
+                                x->request_wait.is_active && !x->request_wait.precedes_finals,
+                                x->last_step > 0};
 }
 
 bool recovery_wait_has_had_fault(const struct muster_world *w)
@@ -113,8 +101,8 @@ static muster_dur time_for_late_items(const struct muster_scenario *s)
 muster_dur recovery_wait_limit(const struct muster_scenario *s)
 {
     const struct muster_stretch stretch = muster_stretch_of(s->root);
-    const muster_dur usual = LIMIT_FACTOR * muster_stretch_undo(stretch, s->duration);
-    const muster_dur least = muster_time_max(LIMIT_MIN, 2 * time_for_late_items(s));
+    const muster_dur usual = WAIT_FACTOR * muster_stretch_undo(stretch, s->duration);
+    const muster_dur least = muster_time_max(WAIT_MIN, 2 * time_for_late_items(s));
     return muster_time_max(usual, least) + stretch.by; /* a back-off grows with an outage */
 }
 
@@ -126,10 +114,10 @@ static muster_time start_of_wait(const struct muster_world *w, muster_time fault
 
 bool recovery_wait_is_overdue(struct muster_world *w, muster_time since)
 {
-    const struct muster_scenario *s = w->scenario;
-    const muster_dur limit = recovery_wait_limit(s) / (s->is_impatient ? SHORT_DIVISOR : 1);
+    const uint8_t short_waits = w->shortcuts & MUSTER_SHORT_WAITS;
+    const muster_dur limit = recovery_wait_limit(w->scenario) / (short_waits ? SHORT_DIVISOR : 1);
     const bool is_overdue = w->now >= start_of_wait(w, since) + limit;
-    w->recovery->gave_up_early |= is_overdue && s->is_impatient;
+    w->shortcuts_taken |= is_overdue ? short_waits : 0;
     return is_overdue;
 }
 
@@ -271,13 +259,6 @@ static muster_time end_of_disturbance(const struct muster_world *w)
     return muster_time_max(muster_world_calm_since(w), w->recovery->majority.judged_at);
 }
 
-void recovery_wait_note_busy(struct muster_world *w)
-{
-    if (w->recovery->request_wait.was_busy)
-        muster_remark(w, false, "the wait for requests was short, because the programs are busy; "
-                                "if they need longer, raise `duration`");
-}
-
 static void conclude(struct recovery_wait *x, enum recovery_wait_stage stage, const char *reason,
                      const char *detail)
 {
@@ -305,7 +286,8 @@ static void give_up(struct muster_world *w, const struct recovery_status *status
     if (!had_fault) /* or shrinking would take such a run for one that the faults have broken */
         (void)snprintf(e->detail, sizeof e->detail, "%.30s%swithout_faults",
                        status->evidence.detail, status->evidence.detail[0] ? "_" : "");
-    recovery_wait_note_busy(w);
+    if (w->recovery->request_wait.was_busy)
+        muster_remark(w, false, REQUEST_WAIT_WAS_SHORT);
 }
 
 static bool holds(struct muster_world *w, struct recovery_condition *c)
@@ -317,7 +299,7 @@ static bool holds(struct muster_world *w, struct recovery_condition *c)
     w->judging = c->property;
     if (c->holds_at_end(w->use[c->property].self, w))
         return true;
-    c->next_trial = w->now + TRIAL_PAUSE;
+    c->next_trial = w->now + CONDITION_PAUSE;
     return false;
 }
 
@@ -343,7 +325,7 @@ static bool check_system(struct muster_world *w, struct recovery_status *status)
                             "%s does not hold%s", c->name, c->reason);
     const bool is_up = status->level == RECOVERY_DONE;
     if (w->recorder)
-        muster_workload_check_recovery(w, status);
+        final_operations_check(w, status);
     return is_up;
 }
 
@@ -360,7 +342,7 @@ static bool awaits_reads(struct muster_world *w)
 {
     const struct request_wait *x = &w->recovery->request_wait;
     return w->recorder && x->ended > 0 && !x->precedes_finals &&
-           w->now < x->ended + recovery_wait_limit(w->scenario) && muster_workload_reads_again(w);
+           w->now < x->ended + recovery_wait_limit(w->scenario) && final_operations_read_again(w);
 }
 
 /* Final checks may need the effect of a request. So may a final read, if an empty store refuses it.
@@ -414,7 +396,7 @@ static void await_recovery(struct muster_world *w)
     const bool is_up = check_system(w, &status);
     const char *excuse = status.is_inexcusable ? NULL : lasting ? lasting : recovery_wait_excuse(w);
     if (w->scenario->is_trial && status.level != RECOVERY_DONE &&
-        w->now < faults_end + TRIAL_LIMIT + 2 * time_for_late_items(s))
+        w->now < faults_end + TRIAL_WAIT + 2 * time_for_late_items(s))
         return;
     if (is_up && !excuse && finals_need_load(w, status.level == RECOVERY_DONE) &&
         awaits_requests(w, true))
@@ -457,7 +439,7 @@ static bool awaits_progress(struct muster_world *w)
             return awaits;
         waits = true;
         if (c->is_recovery && w->recorder) /* this repeats the final operations */
-            muster_workload_check_recovery(w, &(struct recovery_status){RECOVERY_STUCK});
+            final_operations_check(w, &(struct recovery_status){RECOVERY_STUCK});
     }
     x->was_late |= waits;
     return waits || awaits;
@@ -492,7 +474,7 @@ static bool keeps_waiting(struct muster_world *w)
         return false;
     }
     if (x->awaits_host &&
-        !recovery_wait_has_begun(w)) /* a test template expects all faults to end */
+        !world_is_prolonged(w)) /* a test template expects all faults to end */
         timeline_keep_quiet(w, MUSTER_NEVER);
     request_wait_count_from(w, end_of_disturbance(w));
     if (request_wait_sustains_load(w) && !request_wait_advance(w, false))
@@ -510,15 +492,11 @@ bool recovery_wait_extend(struct muster_world *w)
 {
     const struct muster_question *q = w->question;
     if (w->recovery->is_prolonged || !keeps_waiting(w)) {
-        w->recovery->is_prolonged = q && q->prolongs && q->prolongs(w->outside, q->data);
+        w->recovery->is_prolonged = q && muster_topics[q->topic].is_about_signs &&
+                                    w->host->watch_signs(w->outside, q->data);
         if (!w->recovery->is_prolonged)
             return false;
     }
-    w->end += STEP;
+    w->end += WAIT_STEP;
     return true;
-}
-
-muster_time recovery_wait_endless_loop_since(const struct muster_world *w)
-{
-    return w->recovery->has_endless_loop ? w->recovery->loops_since : 0;
 }

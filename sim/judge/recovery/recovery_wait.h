@@ -11,8 +11,7 @@
  *   4. a property that has its own limit (recovery_wait_watch).
  *
  * A scenario that demands recovery has it probed. Any other only waits for what is visibly open at
- * `duration`. This is one mechanism with final_checks.c, and with the final reads of workload.c,
- * op_recorder.c and recorder_inside.h.
+ * `duration`. This is one mechanism with final_checks.c and final_operations.c.
  *
  * The outcome is reported only when the run ends, and after all other properties: a system that has
  * lost data and also hangs fails for the lost data. */
@@ -23,6 +22,7 @@
 #include "sim/judge/recovery/repair_wait.h"
 #include "sim/judge/recovery/request_wait.h"
 #include "trace/failure_evidence.h"
+#include "sim/world/world_hooks.h"
 
 #define RECOVERY_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
 
@@ -73,7 +73,7 @@ struct recovery_condition {
 };
 
 /* What a run was not held to, as bits. Commands list these among the checks that are off. */
-enum recovery_wait_waiver {
+enum recovery_wait_waiver : uint16_t {
     WAIVER_SPARED_FOLLOWERS = 1, /* from the final operations of a history */
     WAIVER_SPENT_COMMAND = 2,    /* a source of requests has stopped succeeding by itself */
     WAIVER_EXCUSED_COMMAND = 4,  /* or after a fault that excuses the system */
@@ -89,7 +89,6 @@ struct recovery_wait {
     enum recovery_wait_stage stage;
     muster_time first_fault;       /* or command that is no set-up; MUSTER_NEVER: none so far */
     uint32_t late_command;         /* 1 + the index of the latest such command; 0: none */
-    char caveat[400];              /* what a control run adds to a failure at the end of the run */
     char text[RECOVERY_TEXT_SIZE]; /* why the run has not passed */
     struct muster_evidence evidence; /* of that, if it is a failure */
     struct {
@@ -103,7 +102,7 @@ struct recovery_wait {
     struct recovery_condition *conditions;
     bool is_demanded;                 /* by `recovery`, `finally` or a workload of commands */
     bool lacks_node, is_deserted;     /* of those that had to recover, one or all stay down */
-    uint8_t waivers;                  /* enum recovery_wait_waiver */
+    enum recovery_wait_waiver waivers;
     muster_time last_step;            /* when step 3 began; 0: it has not */
     struct muster_member_set damaged; /* nodes that lost synced data, or were duplicated */
     struct {
@@ -116,8 +115,6 @@ struct recovery_wait {
     struct repair_wait repair;
     muster_time loops_since; /* step 3 has seen a loop of theirs ever since; 0: there is none */
     bool has_endless_loop;   /* it has given up on that */
-    bool gave_up_early; /* see recovery_wait_is_overdue, and spins.h */
-    bool is_degraded;   /* requests still failed after the wait for them */
     bool was_late;      /* step 3 had to wait */
     bool only_watches;  /* step 3 was done when step 4 began to wait */
     bool is_prolonged;  /* all steps are done, and only a question keeps the run going */
@@ -155,35 +152,35 @@ bool recovery_wait_has_recovered(const struct muster_world *w);
 bool recovery_wait_spares(const struct muster_world *w, uint32_t node);
 /* Whether no node or link stays changed. Otherwise the run without faults is no standard. */
 bool recovery_wait_is_restored(const struct muster_world *w);
-bool recovery_wait_found_degraded(
-    const struct muster_world *w); /* its `is_degraded`, if it has one */
-bool recovery_wait_has_begun(const struct muster_world *w);
 bool recovery_wait_has_had_fault(const struct muster_world *w); /* see `first_fault` */
+struct load_demand recovery_wait_load_demand(const struct muster_world *w); /* a hook */
 /* How long a run waits for recovery, and for one command of `finally`. */
 muster_dur recovery_wait_limit(const struct muster_scenario *s);
-/* Whether a run that is stuck since the end of its faults must fail now. An impatient scenario does
- * so much sooner, and its caller must confirm that failure, or know it from another run. */
+/* Whether a run that is stuck since the end of its faults must fail now. With MUSTER_SHORT_WAITS it
+ * does so much sooner. */
 bool recovery_wait_is_overdue(struct muster_world *w, muster_time since);
-/* A request has missed its deadline: add a note if that was the earlier one. */
-void recovery_wait_note_busy(struct muster_world *w);
 /* Whether a fault other than an outage without `for` keeps a correct system from working. */
 bool recovery_wait_is_impaired(const struct muster_world *w);
 
-/* Since when step 3 has waited in vain for a loop to end; 0: it has not. The host judges that. */
-muster_time recovery_wait_endless_loop_since(const struct muster_world *w);
-
-/* ---- recovery_verdict.c ---- */
+/* ---- recovery_property.c ---- */
 
 /* Violate a property when the run ends, unless another has failed by then. The first call wins. */
 void recovery_wait_defer(struct muster_world *w, const struct muster_property *p,
                          const struct muster_evidence *e, const char *text);
-/* Call this once all properties have ended. */
-void recovery_wait_finish(struct muster_world *w);
-/* Append `caveat` to the message of a run that has failed. */
-void recovery_wait_add_caveat(struct muster_world *w);
+/* Append a clause to the reason why the system has not recovered, and a quote to its evidence. */
+void recovery_wait_explain(struct muster_world *w, const char *clause, const char *quote);
 /* Why one of the two properties was not exercised; null for any other. */
 const char *recovery_wait_unexercised(const struct muster_world *w,
                                       const struct muster_property *p);
+
+/* ---- final_operations.c ---- */
+
+/* After `duration`: repeat the final reads of a history that came before the last fault, and report
+ * those that have yet to succeed. */
+void final_operations_check(struct muster_world *w, struct recovery_status *status);
+/* If a `write` has succeeded since the final reads, each client tries its read once more. Returns
+ * whether one has yet to end. */
+bool final_operations_read_again(struct muster_world *w);
 
 /* ---- final_checks.c ---- */
 

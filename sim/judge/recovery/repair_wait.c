@@ -5,12 +5,9 @@
 #include "sim/world/observe/goals.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/thresholds.h"
 
 #include <stdio.h>
-
-#define MINUTE        (60 * MUSTER_SECOND)
-#define COOLDOWN_LONG (10 * MINUTE) /* twice the default */
-#define COOLDOWN_MAX  (60 * MINUTE) /* with a longer one, an operator must act */
 
 void repair_note_actions(struct muster_world *w, const char *names)
 {

@@ -8,38 +8,9 @@
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/judge/recovery/request_sources.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/thresholds.h"
 
 #include <stdio.h>
-
-/* So many answers in a row end a doubt: */
-#define STREAK_AFTER_OUTAGE  4  /* if none has failed since the first */
-#define STREAK_AFTER_RELAPSE 12 /* else more than this, plus twice the longest gap in failures */
-#define STREAK_MAX           40 /* by chance, one broken key in eight allows 0.5% of these */
-#define STREAK_AFTER_STORM   24 /* by chance, a success rate of 70% allows 0.02% of these */
-#define STREAK_UNDER_LOAD    20 /* plus the failures, which come in blocks there */
-
-#define EVIDENCE_MIN 12  /* requests after the last fault, if the load sends them in PAUSE_MAX */
-#define SAMPLE_SIZE  48  /* tells 25% from 75% by four standard errors */
-#define CONTROL_MAX  400 /* requests */
-#define UNSENT_AFTER 32  /* operations of other functions: the generator has dropped this one */
-#define LIGHT_ROUND  8   /* operations at most, in a round that is to stay below a rate limit */
-#define COMPARED_MIN 16  /* requests, to tell that as many fail as before the faults */
-
-/* Failures on each node: */
-#define ROUND_FAILURES  2                     /* end a round before the deadline */
-#define SAMPLE_FAILURES 10                    /* in a row end a later one, as at a rate limit */
-#define STOPPED_AFTER   (3 * SAMPLE_FAILURES) /* in a row, and so for two minutes */
-#define PAUSE_MAX       (60 * MUSTER_SECOND)  /* keeps usual sessions alive */
-#define SHIFTING_STEP   (37082 * MUSTER_MILLISECOND) /* the golden section of a minute */
-
-/* Holds and leases often last five or ten minutes. Only a program that idles cheaply gets them. */
-#define EXTRA_PATIENCE (9 * 60 * MUSTER_SECOND)
-#define CHEAP_WAITS    20000
-#define CONTROL_TIME   (30 * 60 * MUSTER_SECOND)
-#define STORM_END_MIN  (30 * MUSTER_SECOND) /* a retry storm ends this soon after its load */
-#define STORM_SIGN_MIN (2 * MUSTER_SECOND)  /* of a load, to have enough requests */
-
-static const struct request_gap DOUBTFUL = {80, 1};
 
 /* ---- sources ---- */
 
@@ -71,16 +42,13 @@ static uint32_t smaller(uint32_t a, uint32_t b)
 static struct request_survey *order_of(const struct muster_world *w)
 {
     const struct muster_question *q = w->question;
-    return q && q->topic >= MUSTER_ASK_REQUESTS_CONTROL && q->topic <= MUSTER_ASK_FULL_LOAD_CONTROL
-               ? q->data
-               : NULL;
+    return q && muster_topics[q->topic].is_order ? q->data : NULL;
 }
 
 /* Whether this run takes its sample in short rounds, which stay below a rate limit. */
 static bool is_light(const struct muster_world *w)
 {
-    return order_of(w) && (w->question->topic == MUSTER_ASK_LIGHT_LOAD ||
-                           w->question->topic == MUSTER_ASK_LIGHT_CONTROL);
+    return w->question && muster_topics[w->question->topic].is_light;
 }
 
 /* Whether this run repeats rounds that have worked, unlike the unbroken load. */
@@ -113,7 +81,7 @@ static enum request_damage find_damage(const struct muster_world *w, uint32_t so
     const struct request_rate after =
         requests_rate(source_tally_on(w, source, MUSTER_ANY, q.from, 0));
     if (before.relapses > 0 && after.requests >= COMPARED_MIN && t.streak > 0 &&
-        !requests_fall_short(after, requests_rate(before), DOUBTFUL))
+        !requests_fall_short(after, requests_rate(before), DOUBTFUL_GAP))
         return DAMAGE_NONE;
     return DAMAGE_PARTIAL;
 }
@@ -192,7 +160,7 @@ static bool lacks_evidence(const struct muster_world *w)
     const struct request_wait *x = &w->recovery->request_wait;
     const uint64_t history = REQUESTS_OF_HISTORY & ~REQUESTS_OF(REQUEST_OTHER);
     uint32_t parts = 0, fewest = EVIDENCE_MIN;
-    if (order_of(w) || x->precedes_finals || w->now >= x->began + PAUSE_MAX)
+    if (order_of(w) || x->precedes_finals || w->now >= x->began + ROUND_PAUSE_MAX)
         return false;
     for (uint32_t i = 0; i <= load->command_count; i++) {
         const bool is_history = i == load->command_count;
@@ -246,7 +214,7 @@ static void record_sample(const struct muster_world *w, uint32_t source, muster_
 
 bool request_wait_sustains_load(const struct muster_world *w)
 {
-    return order_of(w) && w->question->topic >= MUSTER_ASK_FULL_LOAD;
+    return w->question && muster_topics[w->question->topic].sustains_load;
 }
 
 /* In a run that follows an order. */
@@ -345,7 +313,7 @@ static bool may_be_storm(const struct muster_world *w, uint32_t source)
     const struct request_rate rate = {late.requests, late.answers};
     return late.requests >= 3 && 10 * late.answers <= 7 * late.requests &&
            late.streak < STREAK_AFTER_OUTAGE &&
-           (before.relapses == 0 || requests_fall_short(rate, requests_rate(before), DOUBTFUL));
+           (before.relapses == 0 || requests_fall_short(rate, requests_rate(before), DOUBTFUL_GAP));
 }
 
 static void conclude_healed(const struct muster_world *w, uint32_t source, struct request_sample *s)
@@ -410,9 +378,9 @@ static void conclude(struct muster_world *w)
 /* ---- rounds ---- */
 
 /* How long the last round runs before its sample. Entries may have expired in the pause. */
-static muster_dur warm_up(const struct muster_scenario *s)
+static muster_dur warm_up(const struct muster_world *w)
 {
-    return s->is_impatient ? 0 : usual_duration(s) / 2;
+    return w->shortcuts & MUSTER_SHORT_WAITS ? 0 : usual_duration(w->scenario) / 2;
 }
 
 /* A control run's requests succeed, so it ends its early rounds after as many of those. */
@@ -435,7 +403,7 @@ static bool has_failed_round(const struct muster_world *w, uint32_t source, bool
 static void schedule_round(struct muster_world *w)
 {
     struct request_wait *x = &w->recovery->request_wait;
-    const muster_time last_round = muster_time_since(x->survey->from, warm_up(w->scenario));
+    const muster_time last_round = muster_time_since(x->survey->from, warm_up(w));
     const bool is_last = x->survey->from > 0 && w->now >= last_round && !is_light(w);
     if (is_last && w->now <= x->survey->from)
         x->round = muster_time_min(x->round, w->now);
@@ -453,9 +421,10 @@ static void schedule_round(struct muster_world *w)
         return;
     /* Rounds a minute apart would always meet the same phase of a regular refusal. */
     const muster_dur waited = w->now - x->began;
-    const bool shifts = !order_of(w) && waited > PAUSE_MAX && waited / PAUSE_MAX % 3 != 0;
-    x->round = shifts ? muster_time_max(x->round + SHIFTING_STEP, w->now + PAUSE_MAX / 2)
-                      : w->now + muster_time_min(waited + MUSTER_SECOND, PAUSE_MAX);
+    const bool shifts =
+        !order_of(w) && waited > ROUND_PAUSE_MAX && waited / ROUND_PAUSE_MAX % 3 != 0;
+    x->round = shifts ? muster_time_max(x->round + SHIFTING_STEP, w->now + ROUND_PAUSE_MAX / 2)
+                      : w->now + muster_time_min(waited + MUSTER_SECOND, ROUND_PAUSE_MAX);
 }
 
 /* ---- the wait ---- */
@@ -499,7 +468,7 @@ bool request_wait_is_overdue(struct muster_world *w)
     if (w->now >= x->since + recovery_wait_limit(w->scenario) + EXTRA_PATIENCE)
         return true;
     x->was_busy = w->waits->count - x->waits_before >= CHEAP_WAITS;
-    return x->was_busy || w->scenario->is_impatient;
+    return x->was_busy || w->shortcuts & MUSTER_SHORT_WAITS;
 }
 
 static bool applies(const struct muster_world *w)
@@ -514,7 +483,7 @@ static bool advance_samples(struct muster_world *w)
 {
     struct request_survey *survey = w->recovery->request_wait.survey;
     if (survey->from == 0 && request_wait_is_overdue(w)) {
-        survey->from = w->now + warm_up(w->scenario);
+        survey->from = w->now + warm_up(w);
         schedule_round(w);
     }
     return survey->from > 0 && w->now >= survey->from &&

@@ -5,15 +5,19 @@
  * and a growing pause follows, which waits out the program's timers cheaply. The round at the
  * deadline goes on: to warm up, and then for a sample. What still fails is the result, a survey.
  *
- * Only another run can show that the faults are to blame. The host asks for it, with a survey as
- * the order (question.h), and judges both. That run has rounds too, and the same time for its
- * sample.
+ * Only another run can show that the faults are to blame. programs/request_rules.c asks for it,
+ * with a survey as the order, and judges both. That run has rounds too, and the same time for
+ * its sample.
  *
  * request_wait.h and recovery_wait.h are one mechanism. */
 #ifndef MUSTER_SIM_JUDGE_RECOVERY_REQUEST_WAIT_H
 #define MUSTER_SIM_JUDGE_RECOVERY_REQUEST_WAIT_H
 
 #include "sim/world/observe/requests.h"
+
+#define REQUEST_WAIT_WAS_SHORT                                                                     \
+    "the wait for requests was short, because the programs are busy; if they need longer, raise "  \
+    "`duration`"
 
 enum request_damage {
     DAMAGE_NONE,
@@ -56,7 +60,6 @@ struct request_wait {
     muster_time began, ended;        /* of the latest wait; 0: not yet */
     muster_time round;               /* when the current one began, or the next will */
     uint32_t rows_seen;
-    uint32_t second_violation; /* the source of that, for hidden_failures.h; 0: none */
 };
 
 /* Call this at each step of the wait. faults_end: when the last one did. */

@@ -8,8 +8,5 @@
 /* After a fault, a thread in this group computes for long. Returns whether that is a spin that the
  * command has seen before. point: the hash of all system calls so far. */
 bool spin_is_known(struct muster_world *w, const char *group, uint64_t point);
-/* That was a spin, and the faults have caused it. Turns the supervisor's failure into a finding. */
-void spin_blame(struct muster_world *w, const char *identity, const char *text);
-bool spin_was_found(const struct muster_world *w);
 
 #endif

@@ -5,7 +5,7 @@
 #include "sim/hosts/real/conductor.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
-#include "sim/judge/check_tally.h"
+#include "sim/judge/all_runs/check_tally.h"
 
 #include <err.h>
 #include <signal.h>

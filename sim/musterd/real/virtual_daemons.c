@@ -10,10 +10,11 @@
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
 #include "sim/world/machines/action_labels.h"
-#include "sim/judge/check_tally.h"
-#include "sim/judge/expectations.h"
+#include "sim/judge/all_runs/check_tally.h"
+#include "sim/judge/expect/expectations.h"
 #include "sim/world/observe/mistakes.h"
 #include "sim/world/outside.h"
+#include "sim/judge/verdict.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -164,15 +165,10 @@ static bool take_result(struct muster_world *w, FILE *file)
         source = source->next;
     result->verdict.mark.source = source;
     result->verdict.property = result->property[0] ? result->property : NULL;
-    result->verdict.mistakes = w->verdict.mistakes;
     for (uint32_t p = 0; p < w->scenario->members; p++)
         w->process[p].running = result->running[p];
     w->faults_end = result->calm_since;
-    w->verdict = result->verdict;
-    w->hash = w->verdict.hash;
-    w->now = w->verdict.ended;
-    w->failed = w->verdict.property != NULL;
-    w->stopped = true; /* the verdict is final */
+    judge_adopt(w, &result->verdict);
     return true;
 }
 

@@ -6,8 +6,8 @@
 #include "sim/scenario/load/scenario_inside.h"
 #include "sim/document/search_keys.h"
 #include "sim/match/event_names.h"
-#include "sim/judge/forbidden_events.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/expect/forbidden_events.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/judge/recovery/recovery_wait.h"
 
 #include <string.h>

@@ -141,8 +141,6 @@ struct muster_link_config link_before(const struct muster_scenario *s,
                                       const struct muster_link_rule *rule);
 
 /* action_names.c */
-/* False if the system lists its actions, and this one is not in its first config. */
-bool may_run_action(const struct muster_scenario *s, const char *action);
 /* Complain of an action that the system cannot know.
  * more: one further word that will do; may be null. */
 void check_action(struct loader *l, const struct muster_doc *node, const char *more);

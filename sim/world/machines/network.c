@@ -207,7 +207,7 @@ static void release_held(struct muster_world *w, uint32_t from, uint32_t to)
     if (h->opens <= w->now) /* else packets held back earlier have not arrived yet */
         h->opens = w->now + draw_release(w, from, to);
     w->held_until = muster_time_max(w->held_until, h->opens);
-    w->faults_end = muster_time_max(w->faults_end, h->opens);
+    world_fault_lasts(w, h->opens);
     for (uint32_t slot = list_take(w, &h->packets); slot != NO_SLOT;
          slot = list_take(w, &h->packets))
         world_push(w, h->opens, MUSTER_CLASS_DELIVERY, slot);

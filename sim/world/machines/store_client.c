@@ -189,7 +189,7 @@ static void close_connection(struct muster_world *w, uint32_t p, struct connecti
         return;
     store_forget(w, p, (uint32_t)(c - x->to));
     if (c->silent) /* a consequence of the fault is over: the process has found out */
-        w->faults_end = muster_time_max(w->faults_end, w->now);
+        world_fault_lasts(w, w->now);
     c->silent = false;
     c->arrives = muster_time_max(c->arrives, c->sent_until);
     c->sent_until = c->received_until = c->queued_until = 0;

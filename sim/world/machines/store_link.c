@@ -285,7 +285,7 @@ static void deliver_reply(struct muster_world *w, const struct event *e, struct 
         world_say(w, MUSTER_EVENT_RESET, (uint16_t)p, from, 0, 0, 0, NULL);
         store_disconnect(w, p, store_master_of(w, instance), t, cause);
         /* The fault strikes only now, and the store is out of reach until the next connection. */
-        w->faults_end = muster_time_max(w->faults_end, muster_time_max(t, c->connect_at));
+        world_fault_lasts(w, muster_time_max(t, c->connect_at));
         return;
     }
     c->received_until = muster_time_max(t, c->received_until);
@@ -485,7 +485,7 @@ void store_command(struct muster_world *w, uint32_t slot)
     muster_time turn = e->late ? w->now : queue_command(w, e, c);
     if (turn > w->now) {
         e->late = true;
-        w->faults_end = muster_time_max(w->faults_end, turn);
+        world_fault_lasts(w, turn);
         world_push(w, turn, MUSTER_CLASS_DELIVERY, slot);
         return;
     }

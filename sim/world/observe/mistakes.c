@@ -53,7 +53,7 @@ static bool is_mistake(struct muster_bytes command, const char *error)
 struct muster_mistake *mistake_add(struct muster_world *w, enum muster_mistake_kind kind,
                                    const char *text, uint32_t line)
 {
-    struct muster_mistakes *all = &w->verdict.mistakes;
+    struct muster_mistakes *all = &w->mistakes;
     struct muster_mistake *m = all->at;
     char shown[sizeof m->text];
     snprintf(shown, sizeof shown, "%s", text);

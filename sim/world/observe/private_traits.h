@@ -12,5 +12,9 @@
 #define MUSTER_HOLDS_IN_ANY_CLUSTER 512
 /* It sees no records, and is checked only when another property of the script calls it. */
 #define MUSTER_IS_CALLED 1024
+/* It holds for any program that starts and then waits. */
+#define MUSTER_ONLY_RUNS 2048
+/* It judges the commands of `exec` entries. */
+#define MUSTER_JUDGES_COMMANDS 4096
 
 #endif

@@ -3,22 +3,11 @@
 #include "sim/world/observe/requests.h"
 
 #include "sim/world/timeline/faults_end.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>
 
-_Static_assert(REQUEST_COMMANDS == MUSTER_WORKLOAD_COMMANDS_MAX, "each command is a source");
 _Static_assert(REQUEST_OTHER < 64, "a set of sources is one word");
-
-struct request_row {
-    muster_time began, ended;
-    const char *error;
-    uint16_t node;
-    uint8_t source, outcome;
-    bool was_disturbed; /* a fault began or ended while it was open, or after the previous row */
-    bool spans_fault;   /* the former */
-};
 
 uint32_t requests_source_of(struct muster_world *w, const char *function)
 {
@@ -58,7 +47,7 @@ void requests_report(struct muster_world *w, uint32_t source, uint32_t node, mus
     }
     const muster_time fault_end = requests_last_fault_end(w);
     const bool is_preparing = w->preparation.stage == PREPARATION_REQUESTS;
-    const bool keeps_error = error && w->outside && (recovery_wait_has_begun(w) || is_preparing);
+    const bool keeps_error = error && w->outside && (world_is_prolonged(w) || is_preparing);
     t->row[t->count] = (struct request_row){
         .began = began,
         .ended = w->now,
@@ -99,7 +88,11 @@ static void add(struct request_tally *t, const struct request_row *r)
 
 struct request_tally requests_tally(const struct muster_world *w, struct request_query q)
 {
-    const struct request_table *table = &w->requests;
+    return request_table_tally(&w->requests, q);
+}
+
+struct request_tally request_table_tally(const struct request_table *table, struct request_query q)
+{
     const bool is_any_node = muster_member_set_count(q.nodes) == 0;
     struct request_tally t = {0};
     uint32_t i = table->count;

@@ -24,6 +24,15 @@ enum request_outcome {
     REQUEST_FAILED,
 };
 
+struct request_row {
+    muster_time began, ended;
+    const char *error;
+    uint16_t node;
+    uint8_t source, outcome;
+    bool was_disturbed; /* a fault began or ended while it was open, or after the previous row */
+    bool spans_fault;   /* the former */
+};
+
 struct request_query {
     uint64_t sources;
     struct muster_member_set nodes; /* that sent them; empty: any */
@@ -60,6 +69,7 @@ uint32_t requests_source_of(struct muster_world *w, const char *function);
 void requests_report(struct muster_world *w, uint32_t source, uint32_t node, muster_time began,
                      enum request_outcome outcome, const char *error);
 struct request_tally requests_tally(const struct muster_world *w, struct request_query q);
+struct request_tally request_table_tally(const struct request_table *table, struct request_query q);
 /* What began before this time does not show that the system has recovered. */
 muster_time requests_last_fault_end(const struct muster_world *w);
 /* Whether a source has at some time worked on all these nodes, with no fault in between. */

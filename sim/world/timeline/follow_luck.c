@@ -39,7 +39,7 @@ static void follow_order(struct muster_world *w, const struct muster_luck *luck,
             steering_take(w, &ready, &usual);
             continue;
         }
-        if (!step || !expect_catch_up(w, step->at))
+        if (!step || !w->hooks->catch_up(w, step->at))
             return;
         w->now = step->at;
         w->steering.step++;

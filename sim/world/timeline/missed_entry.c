@@ -23,11 +23,11 @@ static int explain_no_leader(const struct muster_world *w, const struct muster_e
         w->system->explain_no_leader(w->scenario->config, w->now, &t);
     }
     const int n = snprintf(text, size, "nobody leads at %s%s", now, t.length > 0 ? reason : "");
-    for (uint32_t i = 0; i < w->verdict.mistakes.count; i++)
-        if (w->verdict.mistakes.at[i].kind == MUSTER_MISTAKE_COMMAND)
+    for (uint32_t i = 0; i < w->mistakes.count; i++)
+        if (w->mistakes.at[i].kind == MUSTER_MISTAKE_COMMAND)
             return n + snprintf(text + n, size - (size_t)n,
                                 "; Redis refuses what members ask: %.80s",
-                                w->verdict.mistakes.at[i].text);
+                                w->mistakes.at[i].text);
     if (e->when != 0)
         return n + snprintf(text + n, size - (size_t)n, "; say `optional: true` if that may be");
     char first[32], last[34] = "";

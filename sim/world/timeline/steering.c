@@ -188,7 +188,7 @@ bool steering_ready(struct muster_world *w, muster_time until, struct ready_even
     while (q->count > 0 && steering_is_void(w, q->heap[0]))
         muster_queue_pop(q);
     if (w->failed || q->count == 0 || q->heap[0].time > until ||
-        !expect_catch_up(w, q->heap[0].time))
+        !w->hooks->catch_up(w, q->heap[0].time))
         return false;
     if (q->heap[0].time > w->now)
         w->instant_events = 0;
@@ -243,7 +243,7 @@ static uint64_t announce(struct muster_world *w, const char *verb, uint32_t p, m
         muster_text_add_duration(&t, lasts);
     }
     muster_text_add(&t, "}");
-    w->faults_end = muster_time_max(w->faults_end, w->now);
+    world_fault_lasts(w, w->now);
     return world_say(w, MUSTER_EVENT_FIRED, MUSTER_NOBODY, w->scenario->entry_count, 0, 0, 0, text);
 }
 

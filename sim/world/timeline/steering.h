@@ -51,9 +51,6 @@ uint64_t steering_stream(const struct muster_world *w, struct muster_queue_entry
 
 /* world.c: run the events up to a time in their usual order. */
 void world_run_events(struct muster_world *w, muster_time until);
-/* All events up to `until` have run. If the scenario ends there, make the final checks of its
- * safety properties. False if the run has failed. */
-bool steering_finish(struct muster_world *w, muster_time until);
 /* world.c: run one entry that has been taken from the queue. */
 void world_run_entry(struct muster_world *w, struct muster_queue_entry entry);
 

@@ -5,7 +5,6 @@
 #include "sim/world/observe/event_filter.h"
 #include "sim/world/timeline/faults_end.h"
 #include "sim/world/outside.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/machines/store_client.h"
 #include "sim/world/world_inside.h"
 
@@ -161,18 +160,18 @@ void timeline_fire(struct muster_world *w, const struct event *due)
     const uint64_t cause = due->cause;
     const struct muster_entry *e = &w->scenario->timeline[entry];
     struct entry_state *state = &w->entry[entry];
-    if (recovery_wait_has_begun(w))
+    if (world_is_prolonged(w))
         return;
     state->postponed = w->now < w->quiet_until;
     if (state->postponed) {
         schedule_entry(w, entry, w->quiet_until, EV_ENTRY, cause)->arg[0] = subject;
         return;
     }
-    recovery_wait_note_entry(w, entry);
+    w->hooks->entry_is_due(w, entry);
     state->skipped |= state->active;
     if (state->active)
         return; /* `whenever`: not again while it is active */
-    if (majority_is_held(w, entry)) { /* the outage moves on */
+    if (w->hooks->is_held(w, entry)) { /* the outage moves on */
         release(w, entry);
         timeline_end(w, entry);
     }
@@ -187,7 +186,7 @@ void timeline_fire(struct muster_world *w, const struct event *due)
     if (e->verb == MUSTER_DO_EXEC && state->rounds > 0)
         w->repeated_exec_at = w->now;
     else if (e->verb != MUSTER_DO_WORK && e->verb != MUSTER_DO_NAME)
-        w->faults_end = muster_time_max(w->faults_end, w->now);
+        world_fault_lasts(w, w->now);
     if (++state->rounds < e->count)
         schedule_entry(w, entry, w->now + e->every, EV_ENTRY, cause)->arg[0] = subject;
     w->because = state->record;
@@ -203,13 +202,13 @@ void timeline_fire(struct muster_world *w, const struct event *due)
         return;
     }
     state->has_matched = true;
-    recovery_wait_note_fault(w, entry);
+    w->hooks->entry_has_acted(w, entry);
     if (e->lasts > 0) {
         state->active = true;
         w->active_faults++;
         schedule_entry(w, entry, w->now + e->lasts, EV_ENTRY_END, state->record);
     }
-    majority_review(w);
+    w->hooks->faults_have_changed(w);
 }
 
 /* The time when the consequences of a fault are over: delayed inputs and timers, disk operations
@@ -233,7 +232,7 @@ static muster_time calm_from(const struct muster_world *w)
 void timeline_fault_is_over(struct muster_world *w)
 {
     w->active_faults--;
-    w->faults_end = muster_time_max(w->faults_end, calm_from(w));
+    world_fault_lasts(w, calm_from(w));
 }
 
 void timeline_end(struct muster_world *w, uint32_t entry)
@@ -247,7 +246,7 @@ void timeline_end(struct muster_world *w, uint32_t entry)
     state->active = false;
     state->changed_at = w->now;
     timeline_fault_is_over(w);
-    majority_review(w);
+    w->hooks->faults_have_changed(w);
 }
 
 void timeline_end_soon(struct muster_world *w, uint32_t entry)
@@ -296,22 +295,3 @@ void timeline_keep_quiet(struct muster_world *w, muster_time until)
 }
 
 /* Fail the run if an entry never fired: the scenario has not tested its fault. */
-void timeline_finish(struct muster_world *w)
-{
-    const struct muster_scenario *s = w->scenario;
-    for (uint32_t i = 0; i < s->entry_count && !w->failed; i++) {
-        const struct muster_entry *e = &s->timeline[i];
-        if ((e->when == 0 && !w->entry[i].postponed) || e->whenever || e->optional ||
-            w->entry[i].fired)
-            continue;
-        char text[256], seen[48] = "";
-        if (w->entry[i].postponed)
-            snprintf(seen, sizeof seen, " (the test template held it back)");
-        else if (w->entry[i].matches < e->nth)
-            snprintf(seen, sizeof seen, " (matching events: %u)", w->entry[i].matches);
-        snprintf(text, sizeof text,
-                 "this entry never fired%s; say `optional: true` if that may be: %s", seen,
-                 e->text);
-        world_fail(w, MUSTER_CAUSE_TIMELINE, "timeline", text, e->mark);
-    }
-}

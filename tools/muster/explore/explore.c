@@ -14,7 +14,7 @@
 #include "sim/document/search_keys.h"
 #include "sim/scenario/time_option.h"
 #include "sim/system.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "tools/muster/explore/explore_crashes.h"
 #include "tools/muster/explore/explore_options.h"
 #include "tools/muster/explore/explore_progress.h"

@@ -5,6 +5,9 @@
 #include "config/yaml/inert_text.h"
 #include "sim/os/subprocess.h"
 #include "tools/muster/cli/options.h"
+#include "sim/builtin/registry.h"
+#include "sim/hosts/command/output/command_matches.h"
+#include "tools/muster/results/fuzz_notes.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -32,17 +35,29 @@ static bool is_repeated(const struct muster_check *c, const struct muster_warnin
     return c->is_item && muster_warnings_know(warnings, c->mark, NULL);
 }
 
+/* Add what only the hosts and the fuzzer know. */
+static void collect(struct muster_check_list *list, const struct muster_check_runs *runs)
+{
+    const struct muster_scenario *s = runs->tally->scenario;
+    muster_checks_collect(list, runs);
+    for (struct muster_check *c = list->first; c; c = c->next) {
+        c->is_minor = c->is_minor && muster_property_is_of_musterd(c->property);
+        if (c->is_pattern)
+            c->mark = service_matches_locate(s, c->name);
+    }
+    if (runs->scope == MUSTER_CHECKS_OF_FUZZING)
+        muster_checks_add_fuzz_notes(list, s);
+}
+
 const struct muster_check *muster_checks_judge(struct muster_check_list *list,
                                                const struct muster_check_runs *runs,
                                                struct muster_warnings *warnings)
 {
-    const struct muster_check *failed = NULL;
     const char *name = runs->label ? runs->label : runs->tally->scenario->name;
-    muster_checks_collect(list, runs);
+    collect(list, runs);
+    const struct muster_check *failed = muster_checks_find_failure(list, runs);
     for (const struct muster_check *c = list->first; c; c = c->next) {
-        if (c->fails && !failed && runs->is_complete && !runs->has_failed) {
-            failed = c;
-        } else if (c->warns && runs->is_complete && !is_repeated(c, warnings)) {
+        if (c != failed && c->warns && runs->is_complete && !is_repeated(c, warnings)) {
             muster_warnings_put(warnings, c->mark, c->reason, c->entry);
             if (runs->scope != MUSTER_CHECKS_OF_SEEDS)
                 muster_options_say("warning: %s: %s%s%s", name, c->reason, c->is_item ? ": " : "",

@@ -6,7 +6,7 @@
 #include "config/yaml/source_text.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/runner/outside_state.h"
-#include "sim/judge/merge_mistakes.h"
+#include "sim/judge/all_runs/merge_mistakes.h"
 #include "tools/muster/cli/options.h"
 #include "tools/muster/cli/suite.h"
 

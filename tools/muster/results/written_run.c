@@ -7,7 +7,7 @@
 #include "sim/campaign/fuzz.h"
 #include "sim/runner/snapshots.h"
 #include "sim/document/search_keys.h"
-#include "sim/judge/merge_mistakes.h"
+#include "sim/judge/all_runs/merge_mistakes.h"
 #include "sim/secrets/redaction.h"
 #include "tools/muster/cli/options.h"
 #include "tools/muster/cli/search_progress.h"

@@ -8,7 +8,7 @@
 #include "sim/scenario/stored/migration.h"
 #include "sim/scenario/stored/origin.h"
 #include "sim/shrink/known_finding.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "tools/muster/results/written_run.h"
 
 #include <inttypes.h>

@@ -6,9 +6,10 @@
 #include "sim/hosts/command/output/forbidden_lines.h"
 #include "sim/match/pattern.h"
 #include "sim/document/document_parts.h"
-#include "sim/judge/forbidden_events.h"
+#include "sim/judge/expect/forbidden_events.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/verdict.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -39,16 +40,16 @@ static bool has_note(const struct config_matches *m, uint32_t note)
 /* A run that ends early says nothing about a pattern, unless it has failed for lack of a match. */
 static bool was_due(const struct muster_world *w, const char *key, const char *name)
 {
-    const struct muster_evidence *e = &w->verdict.evidence;
+    const struct world_failure *f = judge_failure(w);
     const bool is_leads = strcmp(key, "leads") == 0;
-    if (!w->failed || w->verdict.code != MUSTER_RUN_UNMET)
+    if (!f || muster_cause_traits(f->cause).code != MUSTER_RUN_UNMET)
         return !w->failed;
+    const struct muster_evidence *e = &f->evidence;
     if (w->now >= w->end)
         return true;
     if (e->reason == MUSTER_REASON_EVENT_COUNT && e->record[0] == 0) /* not one too many */
         return strcmp(e->subject, *name ? name : is_leads ? "leader_elected" : "job_done") == 0;
-    return is_leads && (e->reason == MUSTER_REASON_NO_LEADER ||
-                        w->verdict.cause == MUSTER_CAUSE_TIMELINE);
+    return is_leads && (e->reason == MUSTER_REASON_NO_LEADER || f->cause == MUSTER_CAUSE_TIMELINE);
 }
 
 static const struct muster_doc *pattern_of(const struct muster_service_config *c, const char *key,

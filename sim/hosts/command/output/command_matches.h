@@ -26,6 +26,5 @@ void service_matches_declare(const struct service_matches *m, struct muster_worl
 struct muster_mark service_matches_locate(const struct muster_scenario *s, const char *goal);
 
 /* The goal of a scenario whose `write` and `read` run on idle nodes. */
-#define SERVICE_REQUEST_GOAL "a request reaches a server"
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "config/yaml/fields.h"
 #include "sim/match/pattern.h"
-#include "sim/judge/forbidden_events.h"
+#include "sim/judge/expect/forbidden_events.h"
 #include "sim/world/observe/goals.h"
 
 #define OWNER_SIZE 64

@@ -194,7 +194,7 @@ static void replace_disk(struct native_node *n)
 static bool has_running_neighbor(const struct native_node *n)
 {
     for (const struct native_node *x = n + 1; x < n->run->node + n->run->scenario->members; x++)
-        if (x->machine == n && x->now.phase > NATIVE_WAITING)
+        if (x->machine == n && x->now.phase > NODE_WAITS)
             return true;
     return false;
 }
@@ -213,15 +213,15 @@ void native_alter_disk(void *self, uint32_t node, const struct muster_entry *e)
         n->disk.was_rendered = n->rendered;
     } else {
         muster_buffer_append(&n->disk.waiting, &index, sizeof index);
-        if (n->now.phase <= NATIVE_WAITING && !has_running_neighbor(n))
+        if (n->now.phase <= NODE_WAITS && !has_running_neighbor(n))
             replace_disk(n);
     }
 }
 
 bool native_is_setting_up(const struct native_node *n)
 {
-    return n->now.phase == NATIVE_SETTING_UP ||
-           (n->now.phase == NATIVE_RUNNING && native_is_initializing(n) && !n->is_committed);
+    return n->now.phase == NODE_SETS_UP ||
+           (n->now.phase == NODE_RUNS && native_is_initializing(n) && !n->is_committed);
 }
 
 static void lose_unsynced(const struct native_node *n, bool is_torn)

@@ -8,6 +8,7 @@
 #include "sim/world/observe/event_filter.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/verdict.h"
 
 #include <stdlib.h>
 
@@ -166,7 +167,7 @@ void native_failpoints_update(struct native_run *run)
     for (struct native_failpoint *f = run->failpoints; f; f = f->next) {
         const bool is_spent = has_triggered(run, f) && !run->scenario->timeline[f->entry].whenever;
         const bool waits = f->filter->place && !is_spent && native_now() >= f->from &&
-                           native_now() <= f->until && !recovery_wait_has_begun(run->world);
+                           native_now() <= f->until && !world_is_prolonged(run->world);
         if (waits != f->is_armed)
             watch(run, f);
         f->is_armed = waits;
@@ -193,7 +194,7 @@ void native_failpoint_entered(struct native_run *run, const struct muster_superv
 /* In a lenient run, a fault may have kept the program from starting. */
 static void check_places(struct native_run *run, const struct native_failpoint *f, const char *list)
 {
-    char text[sizeof run->world->verdict.text];
+    char text[FAILURE_TEXT_SIZE];
     struct muster_text problem = muster_text_in(text, sizeof text);
     struct muster_code_place place;
     bool is_uncertain;
@@ -203,7 +204,7 @@ static void check_places(struct native_run *run, const struct native_failpoint *
         list = muster_place_read(list, &place);
     } while (native_has_place(run, &place, &problem, &is_uncertain));
     if (run->world->failed)
-        memcpy(run->world->verdict.text, text, sizeof text);
+        judge_explain(run->world, text, NULL);
     else if ((run->scenario->lenient && run->saw_fault) || is_uncertain)
         service_warn(run->world, "%s", text);
     else
@@ -214,9 +215,10 @@ void native_failpoints_finish(struct native_run *run)
 {
     const struct muster_world *w = run->world;
     for (const struct native_failpoint *f = run->failpoints; f; f = f->next) {
-        const struct muster_mark *failed = &w->verdict.mark;
-        const bool has_failed = failed->line == f->mark.line && failed->column == f->mark.column &&
-                                failed->source == f->mark.source;
+        const struct world_failure *x = judge_failure(w);
+        const bool has_failed = x && x->mark.line == f->mark.line &&
+                                x->mark.column == f->mark.column &&
+                                x->mark.source == f->mark.source;
         if (has_triggered(run, f) || !(w->failed ? has_failed : w->now == w->end))
             continue;
         check_places(run, f, f->filter->place);

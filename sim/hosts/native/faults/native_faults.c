@@ -151,7 +151,7 @@ void native_slow(void *self, uint32_t node, muster_dur delay)
 {
     struct native_run *run = self;
     muster_supervisor_slow((int)node, (int64_t)delay);
-    if (delay > 0 && run->node[node].now.phase != NATIVE_DOWN && run->entry)
+    if (delay > 0 && run->node[node].now.phase != NODE_IS_DOWN && run->entry)
         muster_outside_acted(run->world, run->entry);
 }
 

@@ -169,7 +169,7 @@ static int64_t reached(void *self, int node, int thread, const struct muster_sup
     muster_dur delay = 0;
     (void)thread;
     *keep = false;
-    for (struct armed_entry *a = all->entries; a && !recovery_wait_has_begun(run->world);
+    for (struct armed_entry *a = all->entries; a && !world_is_prolonged(run->world);
          a = a->next) {
         const struct muster_stall_passes passes = passes_of(a, p);
         if (passes.last == 0)

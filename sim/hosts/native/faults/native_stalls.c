@@ -58,7 +58,7 @@ static bool catches(const struct native_trap *trap, const struct muster_supervis
 int64_t native_stall_delay(void *self, const struct muster_supervisor_site *site)
 {
     struct native_node *n = &((struct native_run *)self)->node[site->node];
-    const bool is_spared = n->now.stall.trap || recovery_wait_has_begun(n->run->world);
+    const bool is_spared = n->now.stall.trap || world_is_prolonged(n->run->world);
     struct native_trap *trap = is_spared ? NULL : n->traps;
     while (trap && !catches(trap, site))
         trap = trap->next;
@@ -87,7 +87,7 @@ void native_stalled(struct native_node *n, const struct muster_supervisor_event 
         return; /* an earlier event of this step has ended the incarnation */
     r.cause = trap->fired;
     muster_outside_acted(w, trap->entry);
-    w->faults_end = muster_time_max(w->faults_end, n->now.stall.until);
+    world_fault_lasts(w, n->now.stall.until);
     n->run->leaders.node[n->index].is_waking = true; /* this thread may be the one to step down */
     if (n->now.kill_at)
         n->now.kill_at += r.thread_stalled.delay;

@@ -68,8 +68,7 @@ struct native_item *items_get(struct native_run *run, uint32_t number)
 
 void items_reject(struct native_run *run, const struct muster_doc *command, const char *text)
 {
-    if (!run->world->failed) /* no search is of use until the user has changed the command */
-        run->world->verdict.cannot_start = true;
+    world_cannot_start(run->world); /* no search is of use until the user changes the command */
     world_fail_with(run->world, MUSTER_CAUSE_UNMET, "workload",
                     EVIDENCE(UNUSABLE_READ, .subject = command->key), text, command->mark);
 }
@@ -155,9 +154,9 @@ static void report_items(struct native_node *n, struct native_item_client *c)
         json_array_append_new(list, json_sprintf(MUSTER_ITEM_FORMAT, c->stray));
     if (missing > 0 && c->evidence)
         native_clue(n, MUSTER_CLUE_ITEM, c->evidence);
-    if (missing > run->items.missing) {
-        run->items.missing = missing;
-        run->items.acknowledged = owed;
+    if (missing > run->facts.items.missing) {
+        run->facts.items.missing = missing;
+        run->facts.items.acknowledged = owed;
     }
     if (missing == 0 && c->began >= muster_world_calm_since(run->world) &&
         operation_of(run, c->operation)->final && !recovery_wait_has_condition(run->world)) {
@@ -522,67 +521,4 @@ void native_items_ended(struct native_node *n, int program, int status)
 {
     if (items_client_of(n, program))
         on_exit_status(n, items_client_of(n, program), status);
-}
-
-/* ---- commands that go wrong without faults ---- */
-
-static void observe_loss(const struct muster_world *w, void *loss)
-{
-    *(struct native_loss *)loss = ((const struct native_run *)w->outside)->items;
-}
-
-/* What is lost without faults. Null if that is not known, or not yet. */
-static const struct native_loss *loss_in_control(struct native_run *run)
-{
-    struct muster_question ask = {MUSTER_ASK_LOST_ITEMS,
-                                  muster_without_faults(run->scenario, &run->memory),
-                                  .size = sizeof run->items, .observe = observe_loss};
-    if (!muster_spread_bursts(&ask.scenario, &run->memory) &&
-        (!run->saw_fault || !muster_has_faults(run->scenario)))
-        return &run->items;
-    const struct muster_question *q = native_ask(run, &ask);
-    if (q && q->answer == MUSTER_UNFINISHED)
-        muster_remark(run->world, false, "`write` and `read` could not be checked without faults, "
-                                         "because that run fails: %s", q->problem);
-    return q && q->answer == MUSTER_ANSWERED ? q->data : NULL;
-}
-
-static const char *explain_loss(struct native_run *run, const struct native_loss *loss)
-{
-    const bool reads_one = service_mentions_variable(run->scenario->workload->read, "ID");
-    if (loss->missing == loss->acknowledged)
-        return muster_tool_format(
-            &run->memory,
-            "`read` prints no acknowledged id even without faults. Check that `write` stores `$ID` "
-            "and fails on an error, and that `read` prints it as plain text%s. If visibility is "
-            "delayed, raise `workload.within`", reads_one ? "" : ", without paging");
-    return muster_tool_format(
-        &run->memory,
-        "`read` omits some acknowledged ids even without faults. %sIf visibility is delayed, raise "
-        "`workload.within`. %sOtherwise the server drops writes",
-        reads_one ? ""
-                  : "If the server uses paging, raise the page size, or read one item by `$ID`. ",
-        reads_one ? "" : "For a queue, set `model: queue`. ");
-}
-
-void native_items_judge(struct native_run *run)
-{
-    struct recovery_wait *x = run->world->recovery;
-    if (run->items.missing == 0 || run->world->failed ||
-        world_looks_past(run->world, "no_lost_items", 0))
-        return;
-    const struct native_loss *loss = loss_in_control(run);
-    if (!loss || loss->missing == 0)
-        return;
-    /* More items can overfill a page, but a read of one item has none. */
-    struct muster_scenario spread = *run->scenario;
-    if (loss->missing < loss->acknowledged && muster_spread_bursts(&spread, &run->memory) &&
-        service_mentions_variable(run->scenario->workload->read, "ID"))
-        return;
-    if (x->late_command > 0)
-        (void)snprintf(x->caveat, sizeof x->caveat,
-                       "this needs no other fault than `exec` entries such as %s",
-                       run->scenario->timeline[x->late_command - 1].text);
-    else
-        items_reject(run, run->scenario->workload->read, explain_loss(run, loss));
 }

@@ -14,7 +14,6 @@
 
 #include <jansson.h>
 
-#define UNFINISHED "the faults kept `prepare` from ending, so nothing was tested; inject them later"
 #define POLL (100 * MUSTER_MILLISECOND)
 /* Each attempt costs real time, so pauses grow with the time already spent. */
 #define PAUSE_MIN     (250 * MUSTER_MILLISECOND)
@@ -167,7 +166,7 @@ static void advance_steps(struct native_run *run)
         return;
     }
     if (find_unready(run) || run->world->active_faults > 0 ||
-        run->node[x->step->node].now.phase < NATIVE_RUNNING)
+        run->node[x->step->node].now.phase < NODE_RUNS)
         return;
     x->began = x->problem ? x->began : native_now();
     x->is_running = true;
@@ -310,7 +309,7 @@ static void advance_settling(struct native_run *run)
 static void reject(struct native_run *run, const char *text)
 {
     struct muster_world *w = run->world;
-    w->verdict.cannot_start |= !w->failed;
+    world_cannot_start(w);
     world_fail_with(w, MUSTER_CAUSE_UNMET, MUSTER_UNPREPARED, EVIDENCE(UNPREPARED), text,
                     muster_doc_get(run->scenario->root, "prepare")->key_mark);
 }
@@ -386,32 +385,12 @@ void native_preparation_finish(struct native_run *run)
                               "prepared", time_text(run, run->preparation->first_fault)));
 }
 
-static void observe_failure(const struct muster_world *w, void *is_unprepared)
-{
-    *(bool *)is_unprepared = w->failed && strcmp(w->verdict.property, MUSTER_UNPREPARED) == 0;
-}
-
-void native_preparation_judge(struct native_run *run)
+void native_preparation_report(struct native_run *run)
 {
     const struct native_preparation *x = run->preparation;
-    const struct muster_world *w = run->world;
-    const enum preparation_stage stage = state_of(run)->stage;
-    const bool has_ended = stage == PREPARATION_OVER || stage == PREPARATION_SETTLING;
-    if (has_ended)
-        muster_fail_unless(run->world, true, UNFINISHED);
-    if (w->failed || w->now < w->end || has_ended)
+    if (!x || !x->step)
         return;
-    if (x->was_interrupted && x->problem && !find_unready(run)) {
-        reject(run, TEXT(run, "a fault interrupted a step that may not be repeatable, and %s",
-                         describe_steps(run)));
-        return;
-    }
-    const struct muster_question *q = native_ask(
-        run, &(struct muster_question){MUSTER_ASK_PREPARATION,
-                                       muster_without_faults(run->scenario, &run->memory),
-                                       .size = sizeof(bool), .observe = observe_failure});
-    if (q && *(const bool *)q->data)
-        reject(run, TEXT(run, "even without faults, %s", q->problem));
-    else if (q && x->step && w->recovery->stage != RECOVERY_WAIT_NOT_RECOVERED)
-        muster_fail_unless(run->world, false, UNFINISHED);
+    run->facts.preparation.has_open_step = true;
+    run->facts.preparation.was_interrupted = x->was_interrupted && x->problem && !find_unready(run);
+    run->facts.preparation.obstacle = describe_steps(run);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Prepares the system of a scenario with `prepare`, in the stages of sim/world/timeline/preparation.h: runs
- * its steps until they succeed, waits for requests to work and for the nodes to settle, and writes
- * the disks back.
+/* Prepares the system of a scenario with `prepare`, in the stages of
+ * sim/world/timeline/preparation.h: runs its steps until they succeed, waits for requests to work
+ * and for the nodes to settle, and writes the disks back.
  *
  * It never delays a fault. One that comes before the end hits the first start: the steps then wait
  * for the system to return, and it violates `recovery` if they never succeed. Without a fault,
@@ -35,7 +35,7 @@ void native_preparation_check_recovery(const struct native_run *run,
                                        struct recovery_status *status);
 /* The run has ended: leave a clue if a fault has hit the first start. */
 void native_preparation_finish(struct native_run *run);
-/* A check of native_questions.c: whether the faults are why a step has never succeeded. */
-void native_preparation_judge(struct native_run *run);
+/* Fill in the facts about a step that has never succeeded. */
+void native_preparation_report(struct native_run *run);
 
 #endif

@@ -30,7 +30,7 @@ static const char *const prefixes[WORKER_LOAD] = {
 
 static void reject(struct native_run *run, const char *text)
 {
-    run->world->verdict.cannot_start |= !run->world->failed;
+    world_cannot_start(run->world);
     muster_outside_fail(run->world, MUSTER_CAUSE_UNMET, "workload", text);
 }
 
@@ -268,7 +268,7 @@ static void advance_check(struct native_run *run)
             native_workers_kill(run, WORKER_DRIVERS | WORKER_BIT(ANYTIME));
     } else if (all->stage != WORKLOAD_DRAINING) {
         wait->awaits_host = check && (check->is_running || !check->has_started) &&
-                                run->node[check->node].now.phase >= NATIVE_RUNNING;
+                                run->node[check->node].now.phase >= NODE_RUNS;
     } else if (wait->stage == RECOVERY_WAIT_CHECKING &&
                wait->check.index == run->scenario->final_count) {
         all->stage = WORKLOAD_CHECKING;
@@ -285,7 +285,7 @@ static void advance_check(struct native_run *run)
 static bool can_begin(const struct native_run *run)
 {
     for (uint32_t p = 0; p < run->scenario->members; p++)
-        if (run->workload->test.is_on[p] && run->node[p].now.phase < NATIVE_RUNNING)
+        if (run->workload->test.is_on[p] && run->node[p].now.phase < NODE_RUNS)
             return false;
     return run->workload->test.is_set_up;
 }
@@ -302,7 +302,7 @@ bool native_template_tick(struct native_run *run)
 {
     struct native_workload *all = run->workload;
     const muster_time quiet = all->test.quiet_until;
-    if (recovery_wait_has_begun(run->world)) {
+    if (world_is_prolonged(run->world)) {
         advance_check(run);
     } else if (all->stage == WORKLOAD_STARTING && can_begin(run)) {
         all->stage = WORKLOAD_PREPARING;

@@ -126,7 +126,7 @@ static bool is_available(const struct native_run *run, const struct native_worke
                                                              : run->scenario->duration;
     return x->due <= native_now() && !preparation_holds_load(&run->world->preparation) &&
            (native_now() < until || (x->role == WORKER_LOAD && is_awaited(run, x))) &&
-           node->phase >= NATIVE_RUNNING && !node->is_paused && !node->kill_at;
+           node->phase >= NODE_RUNS && !node->is_paused && !node->kill_at;
 }
 
 /* A serial driver runs beside no other driver, and makes later ones wait for a while. */

@@ -12,7 +12,7 @@
 #include "sim/hosts/native/load/native_preparation.h"
 #include "sim/hosts/native/watch/native_replies.h"
 #include "sim/shrink/symptom.h"
-#include "sim/judge/must_reach.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
@@ -187,7 +187,7 @@ static void conclude(struct native_node *n, struct native_command *c, const char
             requests_report(n->run->world, worker->command, n->index, c->started,
                             problem ? REQUEST_FAILED : REQUEST_SUCCEEDED, problem ? text : NULL);
         native_worker_ended(n->run, worker, !problem);
-    } else if (recovery_wait_has_begun(n->run->world) && !e->exec.may_fail && !e->optional) {
+    } else if (world_is_prolonged(n->run->world) && !e->exec.may_fail && !e->optional) {
         n->run->world->recovery->waivers |= WAIVER_LATE_EXEC;
     }
     *c = (struct native_command){0};
@@ -333,7 +333,7 @@ void native_exec_ended(struct native_node *n, int program, int status)
     struct native_command *c = find(n, program);
     if (c && status == SERVICE_NOT_EXECUTED && !c->entry->exec.may_fail) {
         struct muster_world *w = n->run->world;
-        w->verdict.cannot_start = true;
+        world_cannot_start(w);
         service_not_executed(w, n->index,
                              final_check_is(w, c->entry)            ? "finally"
                              : native_step_number(n->run, c->entry) ? MUSTER_UNPREPARED

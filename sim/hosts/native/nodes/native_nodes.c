@@ -16,6 +16,7 @@
 #include "sim/world/limit_reached.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
+#include "sim/hosts/native/watch/native_facts.h"
 
 #include <string.h>
 #include <sys/wait.h>
@@ -44,7 +45,7 @@ static muster_time deadline(const struct native_node *n, muster_dur after)
 /* The program has succeeded. Its node stays up for commands. */
 static void complete(struct native_node *n)
 {
-    n->now.phase = NATIVE_FINISHED;
+    n->now.phase = NODE_HAS_FINISHED;
     native_dns_set_running(n, false);
     if (native_may_finish(n)) { /* as a container, it ends with its first process */
         n->restarts.finished = n->config;
@@ -71,11 +72,11 @@ static void launch(struct native_node *n)
         complete(n);
         return;
     }
-    if (n->now.phase == NATIVE_WAITING)
+    if (n->now.phase == NODE_WAITS)
         native_container_start(n);
     const bool sets_up = n->config->setup.word[0] && !n->is_set_up;
     const bool is_idle = n->config->is_idle;
-    n->now.phase = sets_up ? NATIVE_SETTING_UP : is_idle ? NATIVE_FINISHED : NATIVE_RUNNING;
+    n->now.phase = sets_up ? NODE_SETS_UP : is_idle ? NODE_HAS_FINISHED : NODE_RUNS;
     n->now.quote = (struct service_exit_quote){0};
     n->has_launched = true;
     native_dns_set_running(n, true);
@@ -99,7 +100,7 @@ void native_start(void *self, uint32_t node, const struct muster_input *in)
 {
     struct native_node *n = node_of(self, node);
     n->config = muster_service_config_of(n->run->world, node);
-    n->now = (struct native_incarnation){.phase = NATIVE_WAITING};
+    n->now = (struct native_incarnation){.phase = NODE_WAITS};
     n->early_messages.used = 0;
     if (!n->restarts.is_automatic && n->restarts.finished != n->config)
         n->restarts.count = n->hooks_done = 0;
@@ -151,13 +152,13 @@ static void record_line(struct native_node *n, const char *line, size_t size, ui
 
 static bool is_message(const struct native_node *n, enum muster_supervisor_stream stream)
 {
-    return n->config->protocol == MUSTER_SERVICE_MAELSTROM && n->now.phase == NATIVE_RUNNING &&
+    return n->config->protocol == MUSTER_SERVICE_MAELSTROM && n->now.phase == NODE_RUNS &&
            stream == MUSTER_STREAM_STDOUT;
 }
 
 static void match_line(struct native_node *n, struct service_line line)
 {
-    if (n->now.phase != NATIVE_RUNNING)
+    if (n->now.phase != NODE_RUNS)
         return;
     service_matcher_read(&n->matcher, line, on_match, n);
     if (n->matcher.warning)
@@ -172,7 +173,7 @@ void native_unfinished(void *self, int node, enum muster_supervisor_stream strea
     struct native_node *n = node_of(self, (uint32_t)node);
     if (stream != MUSTER_STREAM_CHANNEL)
         match_line(n, (struct service_line){line, stream, true, native_now()});
-    else if (n->now.phase != NATIVE_DOWN)
+    else if (n->now.phase != NODE_IS_DOWN)
         native_read_assertions(n, line, true);
 }
 
@@ -181,7 +182,7 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
 {
     struct native_node *n = node_of(self, (uint32_t)node);
     const bool is_side = native_is_side_program(n, program);
-    if (n->now.phase == NATIVE_DOWN ||
+    if (n->now.phase == NODE_IS_DOWN ||
         (stream != MUSTER_STREAM_CHANNEL && native_ready_printed(n, program, line)))
         return;
     if (native_now() >= n->now.second_ends) {
@@ -237,7 +238,7 @@ static void close_connections(struct native_node *n, bool of_machine)
 
 void native_crash(struct native_node *n, enum muster_disk_crash how)
 {
-    native_judge_incarnation(n);
+    native_note_going_down(n);
     if (n->run->scenario->machine)
         close_connections(n, how != MUSTER_DISK_CACHED);
     muster_supervisor_kill((int)n->index, how != MUSTER_DISK_CACHED);
@@ -270,7 +271,7 @@ void native_stop(void *self, uint32_t node, const struct muster_input *in)
         (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_COMMAND,
                                                       .in_command.verb = in->command.verb});
     native_deadlocks_stopping(n);
-    if (n->now.phase == NATIVE_RUNNING)
+    if (n->now.phase == NODE_RUNS)
         muster_supervisor_signal((int)node, n->now.program, muster_service_stop_signal(n->config));
 }
 
@@ -292,7 +293,7 @@ static void exit_on_disk_fault(struct native_node *n, int status)
 static bool stays_up_after_exit(const struct native_node *n)
 {
     const struct muster_world *w = n->run->world;
-    return recovery_wait_has_begun(w) &&
+    return world_is_prolonged(w) &&
            (!native_restarts(n, 0) || w->recovery->stage == RECOVERY_WAIT_CHECKING);
 }
 
@@ -343,12 +344,12 @@ static const char *why_it_stays_down(const struct native_node *n, int status)
 void native_ended(void *self, int node, int program, int status)
 {
     struct native_node *n = node_of(self, (uint32_t)node);
-    const bool sets_up = n->now.phase == NATIVE_SETTING_UP;
+    const bool sets_up = n->now.phase == NODE_SETS_UP;
     char how[CHILD_END_ROOM];
     native_ready_ended(n, program, status);
     native_exec_ended(n, program, status);
     native_hook_ended(n, program, status);
-    if (n->now.phase == NATIVE_FINISHED && !n->config->is_idle)
+    if (n->now.phase == NODE_HAS_FINISHED && !n->config->is_idle)
         muster_supervisor_release_volumes(node);
     if (program != n->now.program)
         return;
@@ -378,7 +379,7 @@ void native_ended(void *self, int node, int program, int status)
         complete(n);
         native_test_passed(n);
     } else if (status == 0 && stays_up_after_exit(n)) {
-        n->now.phase = NATIVE_FINISHED;
+        n->now.phase = NODE_HAS_FINISHED;
         native_dns_set_running(n, false);
         n->now.restart_at = native_restarts(n, 0) ? deadline(n, native_restart_delay(n)) : 0;
         leader_set(&n->run->leaders, n->index, false, 0);
@@ -462,7 +463,7 @@ static void restart(struct native_node *n)
         n->now.restart_at = deadline(n, DISK_POLL);
         return;
     }
-    if (n->now.phase == NATIVE_FINISHED)
+    if (n->now.phase == NODE_HAS_FINISHED)
         muster_outside_died(n->run->world, n->index);
     n->restarts.is_automatic = true;
     muster_outside_restart(n->run->world, n->index);
@@ -472,7 +473,7 @@ static void restart(struct native_node *n)
 static bool has_left(const struct native_node *n)
 {
     const struct layer *layers = n->run->world->process[n->index].layers;
-    return n->now.phase == NATIVE_DOWN && layers_value(layers, NODE_DOWN, false) &&
+    return n->now.phase == NODE_IS_DOWN && layers_value(layers, NODE_DOWN, false) &&
            layers_end(layers, NODE_DOWN) == MUSTER_NEVER;
 }
 
@@ -489,35 +490,34 @@ void native_node_tick(struct native_node *n)
         restart(n);
     if (has_left(n))
         muster_supervisor_release_volumes((int)n->index);
-    if (n->now.phase == NATIVE_DOWN || n->now.is_paused)
+    if (n->now.phase == NODE_IS_DOWN || n->now.is_paused)
         return;
-    if (n->now.kill_at && n->now.phase != NATIVE_RUNNING)
+    if (n->now.kill_at && n->now.phase != NODE_RUNS)
         finish_stop(n);
     if (expires(n, &n->now.kill_at))
         end_slow_stop(n);
     if (n->run->leaders.node[n->index].is_waking && !n->config->leads.url && !n->now.stall.trap)
         watch_waking(n);
     const struct native_node *blocker =
-        n->now.phase == NATIVE_WAITING ? native_find_blocker(n) : NULL;
+        n->now.phase == NODE_WAITS ? native_find_blocker(n) : NULL;
     if (n->run->world->recovery)
         n->run->world->recovery->majority.blocker[n->index] =
             (uint16_t)(blocker ? 1 + blocker->index : 0);
-    if (n->now.phase == NATIVE_WAITING && !blocker)
+    if (n->now.phase == NODE_WAITS && !blocker)
         launch(n);
-    if (n->now.phase >= NATIVE_RUNNING) {
+    if (n->now.phase >= NODE_RUNS) {
         native_hooks_tick(n);
         native_ready_tick(n);
         native_exec_tick(n);
         native_items_tick(n);
         native_http_tick(n);
     }
-    if (n->now.phase == NATIVE_RUNNING)
+    if (n->now.phase == NODE_RUNS)
         native_probe_tick(n);
 }
 
 void native_node_finish(struct native_node *n)
 {
-    char text[160];
     for (size_t i = 0; i < SERVICE_UNFINISHED_MAX; i++) {
         const char *line = n->matcher.stream[i].unfinished;
         if (line)
@@ -527,34 +527,12 @@ void native_node_finish(struct native_node *n)
         service_not_executed(n->run->world, n->index, n->run->scenario->expect_failure->name);
     service_judge_child(&n->incarnations, n->run->world, n->index);
     native_restarts_finish(n);
-    if (n->now.hook.program && !n->started_up && !native_skips_readiness(n->run))
-        native_fail_with(n, EVIDENCE(NOT_READY, .detail = "hook"),
-                         "`post_start` hook %u of %s did not finish", n->hooks_done + 1, n->name);
+    native_judge_node(n, STAGE_NODE_STOPS);
     native_test_finish(n);
-    native_judge_last_incarnation(n);
-    if (n->now.phase == NATIVE_RUNNING && !n->now.is_paused)
+    if (n->now.phase != NODE_IS_DOWN)
+        native_warn_of_lost_output(n);
+    native_judge_node(n, STAGE_NODE_HAS_STOPPED);
+    if (n->now.phase == NODE_RUNS && !n->now.is_paused)
         service_matcher_flush(&n->matcher, native_now(), on_match, n);
-    if (n->was_ready || n->now.phase == NATIVE_DOWN || native_skips_readiness(n->run))
-        return;
-    const struct native_node *blocker = native_find_blocker(n);
-    if (is_message(n, MUSTER_STREAM_STDOUT)) {
-        native_fail_with(n, EVIDENCE(NOT_READY, .detail = "init"),
-                         "%s did not answer `init` or `topology`; does it flush its output?",
-                         n->name);
-    } else if (!blocker || (blocker->was_ready && blocker->started_up)) {
-        native_fail_with(n,
-                         EVIDENCE(NOT_READY,
-                                  .detail = n->now.phase == NATIVE_RUNNING ? "start" : "setup",
-                                  .quote = n->now.readiness.words),
-                         "%s never became ready: %s%s%s", n->name,
-                         n->now.phase == NATIVE_RUNNING ? "its `ready` condition was not met"
-                         : blocker                      ? "the run ended before its start"
-                         : "its setup did not finish", n->now.readiness.problem,
-                         n->run->saw_fault ? "; if faults delayed it, raise `duration`" : "");
-    } else if (blocker->now.phase == NATIVE_DOWN) {
-        (void)snprintf(text, sizeof text,
-                       "%s never started, because %s went down before it was ready", n->name,
-                       blocker->name);
-        muster_outside_fail(n->run->world, MUSTER_CAUSE_TIMELINE, "timeline", text);
-    }
+    native_judge_node(n, STAGE_NODE_IS_FLUSHED);
 }

@@ -139,7 +139,7 @@ static muster_time final_probes_begin(const struct native_node *n)
     if (!w->recovery->is_demanded)
         return muster_time_max(muster_time_since(duration, SERVICE_FINAL_PROBES + slowness),
                                w->now >= duration ? muster_world_calm_since(w) : 0);
-    return recovery_wait_has_begun(w) && !world_is_disturbed(w)
+    return world_is_prolonged(w) && !world_is_disturbed(w)
                ? muster_time_max(w->scenario->duration, muster_world_calm_since(w))
                : MUSTER_NEVER;
 }

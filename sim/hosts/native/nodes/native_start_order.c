@@ -53,7 +53,7 @@ struct native_node *native_find_blocker(const struct native_node *n)
 void native_hooks_tick(struct native_node *n)
 {
     const struct muster_doc *hook = n->config->post_start ? n->config->post_start->first : NULL;
-    assert(n->now.phase >= NATIVE_RUNNING);
+    assert(n->now.phase >= NODE_RUNS);
     for (uint32_t i = 0; hook && i < n->hooks_done; i++)
         hook = hook->next;
     if (!hook && !n->started_up) {

@@ -153,7 +153,7 @@ void native_test_passed(const struct native_node *n)
     if (!n->config->is_test || s->expect_count > 0 || s->final_count > 0 || s->workload)
         return;
     for (uint32_t p = 0; p < s->members; p++)
-        if (run->node[p].config->is_test && run->node[p].now.phase != NATIVE_FINISHED)
+        if (run->node[p].config->is_test && run->node[p].now.phase != NODE_HAS_FINISHED)
             return;
     run->world->end = muster_time_min(run->world->end, native_now());
 }
@@ -162,7 +162,7 @@ void native_test_passed(const struct native_node *n)
 
 static bool runs_test(const struct native_node *n)
 {
-    return n->config->is_test && n->now.phase == NATIVE_RUNNING && !n->now.is_paused &&
+    return n->config->is_test && n->now.phase == NODE_RUNS && !n->now.is_paused &&
            !n->run->world->failed;
 }
 
@@ -189,7 +189,7 @@ static void report_hang(struct native_node *n, const char *what)
     while (!muster_supervisor_is_stuck() && native_now() < until &&
            muster_supervisor_step((int64_t)until))
         continue;
-    char *dump = muster_supervisor_dump(), text[sizeof n->run->world->verdict.text];
+    char *dump = muster_supervisor_dump(), text[FAILURE_TEXT_SIZE];
     struct muster_text deadlock = muster_text_in(text, sizeof text);
     muster_text_add(&deadlock, "is in a deadlock: ");
     const size_t label = deadlock.length;

@@ -17,7 +17,7 @@ void native_test_reports_see(struct native_node *n, const struct muster_supervis
 {
     const char *path = e->file.path;
     const char *suffix = strrchr(path, '.');
-    if (n->now.phase == NATIVE_DOWN || !suffix || strcmp(suffix, ".xml") != 0)
+    if (n->now.phase == NODE_IS_DOWN || !suffix || strcmp(suffix, ".xml") != 0)
         return;
     const int program = muster_supervisor_program_of(e->node, e->thread);
     if (!native_is_side_program(n, program) && !n->config->ready.exits && !native_may_finish(n))

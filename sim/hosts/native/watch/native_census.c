@@ -36,14 +36,6 @@ static void update_leadership(const struct native_run *run, uint32_t node)
     x->leads = leads;
 }
 
-const struct census_habit *census_find(const struct census *c, uint32_t node, uint32_t name)
-{
-    for (const struct census_habit *h = c->habit; h < c->habit + c->habit_count; h++)
-        if (h->name == name && h->node == node)
-            return h;
-    return NULL;
-}
-
 static struct census_habit *find_or_add(struct census *c, uint32_t node, uint32_t name)
 {
     const struct census_habit *known = census_find(c, node, name);
@@ -65,12 +57,6 @@ static void count(const struct native_run *run, struct census_habit *h, const ch
         (void)snprintf(h->text, sizeof h->text, "%s", text);
     h->count_before_faults += !run->saw_fault;
     h->last = native_now();
-}
-
-uint32_t census_recent_calls(const struct census *c, const struct census_habit *h)
-{
-    const uint64_t passed = c->now / CENSUS_WINDOW - h->last / CENSUS_WINDOW;
-    return passed <= 1 ? h->in_window[1 - passed] : 0;
 }
 
 static void count_call(struct native_run *run, const struct muster_supervisor_event *e)

@@ -64,7 +64,7 @@ void native_clues_exited(struct native_node *n, int status)
     bool is_up;
     const char *missing = find_missing(n, &is_up);
     if (!missing || !n->run->saw_fault || service_is_fatal(status) || n->config->is_test ||
-        n->now.phase != NATIVE_RUNNING || n->restarts.count > 0)
+        n->now.phase != NODE_RUNS || n->restarts.count > 0)
         return;
     native_clue(n, MUSTER_CLUE_DEPENDENCY,
                 muster_tool_format(&n->run->memory,

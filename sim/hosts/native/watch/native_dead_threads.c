@@ -32,7 +32,7 @@ void native_dead_threads_read(struct native_node *n, const char *line)
 {
     struct dead_threads *all = n->now.dead_threads;
     struct thread_death report;
-    if (n->config->is_test || n->now.phase != NATIVE_RUNNING)
+    if (n->config->is_test || n->now.phase != NODE_RUNS)
         return;
     if (!thread_death_begin(&report, line)) {
         if (all)

@@ -8,25 +8,24 @@
 #include "sim/supervisor/thread_states.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
+#include "sim/judge/verdict.h"
 
 static void report(struct native_node *n, const char *deadlock, const char *threads,
                    const char *stacks)
 {
     struct muster_world *w = n->run->world;
-    char *text = w->failed ? w->verdict.text : w->recovery->text;
-    const size_t size = w->failed ? sizeof w->verdict.text : sizeof w->recovery->text;
     char line[512];
     for (const char *at = stacks; !w->failed && *at; at += strspn(at, "\n")) {
         (void)snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\n"), at);
         native_record_stack_line(n, line);
         at += strcspn(at, "\n");
     }
-    if (w->failed || w->recovery->stage == RECOVERY_WAIT_NOT_RECOVERED) {
-        service_text_append(text, size, "; ");
-        service_text_append(text, size, deadlock);
-        struct muster_evidence *e = w->failed ? &w->verdict.evidence : &w->recovery->evidence;
-        service_text_append(e->quote, sizeof e->quote, e->quote[0] ? "; " : "");
-        service_text_append(e->quote, sizeof e->quote, threads);
+    if (judge_failure(w)) {
+        judge_explain(
+            w, muster_tool_format(&n->run->memory, "%s; %s", judge_failure(w)->text, deadlock),
+            threads);
+    } else if (w->failed || w->recovery->stage == RECOVERY_WAIT_NOT_RECOVERED) {
+        recovery_wait_explain(w, deadlock, threads);
     } else {
         native_fail_with(n, EVIDENCE(DEADLOCK, .quote = threads), "%s", deadlock);
     }
@@ -34,7 +33,7 @@ static void report(struct native_node *n, const char *deadlock, const char *thre
 
 static bool judge(struct native_node *n, const char *dump, bool fails_anyway)
 {
-    char text[sizeof n->run->world->verdict.text];
+    char text[FAILURE_TEXT_SIZE];
     struct muster_text t = muster_text_in(text, sizeof text);
     muster_text_add(&t, n->name);
     muster_text_add(&t, " is in a deadlock: ");
@@ -54,7 +53,7 @@ void native_deadlocks_finish(struct native_run *run)
     if (run->is_collecting || (!fails && config->check.word[0]))
         return;
     for (struct native_node *n = run->node; n < run->node + run->scenario->members; n++) {
-        if (n->config->is_test || n->now.phase == NATIVE_DOWN || n->now.is_paused ||
+        if (n->config->is_test || n->now.phase == NODE_IS_DOWN || n->now.is_paused ||
             n != n->machine)
             continue;
         if (judge(n, muster_supervisor_last_dump((int)n->index, fails), fails))

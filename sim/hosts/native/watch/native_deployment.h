@@ -65,8 +65,8 @@ struct recovery_status;
 void native_singleton_take(struct native_node *daemon, uint16_t kind, uint64_t code);
 bool native_singleton_is_in_crash_loop(const struct native_run *run);
 void native_singleton_check_recovery(const struct native_run *run, struct recovery_status *status);
-/* Fail a complete run in which it has never kept running, or loops without a fault. */
-void native_singleton_finish(struct native_run *run);
+/* Fill in the facts about it. */
+void native_singleton_report(struct native_run *run);
 
 /* ---- native_services.c ---- */
 

@@ -47,7 +47,7 @@ static void update(struct native_run *run, const char *key, const struct native_
     for (uint32_t p = 0; p < run->scenario->members; p++)
         if (&run->node[p] != owner && competes_for(&run->node[p], key))
             leader_set(&run->leaders, p, false, 0);
-    if (owner && owner->now.phase == NATIVE_RUNNING && competes_for(owner, key))
+    if (owner && owner->now.phase == NODE_RUNS && competes_for(owner, key))
         leader_set(&run->leaders, owner->index, true, 0);
 }
 

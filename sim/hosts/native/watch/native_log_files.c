@@ -26,7 +26,7 @@ void native_log_files_see(struct native_run *run, const struct muster_supervisor
         (uint32_t)e->node >= run->scenario->members)
         return;
     struct native_node *n = &run->node[e->node];
-    if (n->now.phase != NATIVE_RUNNING || (n->log_files && n->log_files->has_printed) ||
+    if (n->now.phase != NODE_RUNS || (n->log_files && n->log_files->has_printed) ||
         !forbidden_lines_apply(run->scenario, n->config))
         return;
     if (!n->log_files)
@@ -61,25 +61,15 @@ static const char *find_event(const struct native_node *n, const char *path, uin
     return event;
 }
 
-void native_log_files_finish(struct native_run *run)
+void native_log_files_report(struct native_run *run)
 {
-    struct muster_world *w = run->world;
-    if (muster_outside_has_failed(w))
-        return;
     for (const struct native_node *n = run->node; n < run->node + run->scenario->members; n++) {
-        const struct native_log_files *x = n->log_files;
-        for (uint32_t i = 0; x && !x->has_printed && i < x->count; i++) {
-            const char *event = find_event(n, x->file[i].path, x->file[i].written);
-            if (!event)
-                continue;
-            const char *text = muster_tool_format(
-                &run->memory,
-                "%s printed nothing, but wrote a line that matches `events.%s` to %s; `never` "
-                "reads only standard output and error, so let the program log there",
-                n->name, event, x->file[i].path);
-            muster_outside_fail_with(w, MUSTER_CAUSE_UNMET, "never",
-                                     EVIDENCE(CANNOT_JUDGE, .node = n->name, .subject = event,
-                                              .detail = "log_file"), text);
+        const struct native_log_files *x = muster_outside_has_failed(run->world) ? NULL
+                                                                                 : n->log_files;
+        struct node_symptoms *found = &run->symptoms[n->index];
+        for (uint32_t i = 0; x && !x->has_printed && !found->logged_event && i < x->count; i++) {
+            found->logged_event = find_event(n, x->file[i].path, x->file[i].written);
+            found->log_file = x->file[i].path;
         }
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fails a run in which a program prints nothing, but writes a line that `never` forbids to a file.
+/* Notices a program that prints nothing, but writes a line that `never` forbids to a file.
  * Patterns read only standard output and error, so that check could not have failed. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_LOG_FILES_H
 #define MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_LOG_FILES_H
@@ -8,7 +8,7 @@
 
 /* Takes any event. */
 void native_log_files_see(struct native_run *run, const struct muster_supervisor_event *e);
-/* Read the files, at the end of the run. */
-void native_log_files_finish(struct native_run *run);
+/* Read the files at the end of the run, and add what they show to run->symptoms. */
+void native_log_files_report(struct native_run *run);
 
 #endif

@@ -5,7 +5,6 @@
 #include "sim/hosts/native/native_run.h"
 #include "sim/redis/unsupported.h"
 #include "sim/world/timeline/faults_end.h"
-#include "sim/judge/machine_problems.h"
 
 #include <string.h>
 
@@ -64,29 +63,4 @@ void native_missing_see_reply(struct native_node *n, struct muster_bytes command
                    (int)muster_time_min(command.size, 32), (const char *)command.at);
     meet(n, feature);
     n->missing.is_of_redis = true;
-}
-
-static bool explains(const struct native_node *n, const struct muster_evidence *e)
-{
-    if (e->node[0] && strcmp(e->node, n->name) != 0)
-        return false;
-    if (e->reason == MUSTER_REASON_EXITED || e->reason == MUSTER_REASON_CRASH_LOOP)
-        return n->missing.has_ended_program;
-    if (e->reason == MUSTER_REASON_NOT_READY)
-        return n->missing.feature[0] && !n->was_ready && !n->run->saw_fault;
-    const bool is_of_command = e->reason == MUSTER_REASON_COMMAND_FAILED ||
-                               e->reason == MUSTER_REASON_BROKEN_INVARIANT ||
-                               e->reason == MUSTER_REASON_UNPREPARED;
-    return is_of_command && n->missing.has_ended_command;
-}
-
-void native_missing_judge(struct native_run *run)
-{
-    const struct muster_evidence *e = world_failure_so_far(run->world);
-    const struct native_node *n = run->node, *end = n + run->scenario->members;
-    while (e && n < end && !explains(n, e))
-        n++;
-    if (e && n < end)
-        world_blame(run->world, MUSTER_CAUSE_SUPERVISOR, "supervisor", n->missing.feature,
-                    EVIDENCE(UNSUPPORTED, .node = n->name, .subject = n->missing.feature));
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps a feature that the simulation lacks from being blamed on a program. If a program exits soon
- * after it has met such a feature, and the run fails for that exit, the run has no verdict. A
- * program that has outlived the feature once can do without it, so later failures are its own.
+/* Notices when a program exits soon after it has met a feature that the simulation lacks. A program
+ * that has outlived the feature once can do without it, so later failures are its own.
  *
  * native_missing.h and native_run.h are one mechanism. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_MISSING_H
@@ -26,7 +25,5 @@ void native_missing_see(struct native_run *run, const struct muster_supervisor_e
 /* The simulated Redis has answered the node. command: its name; reply: in the flat encoding. */
 void native_missing_see_reply(struct native_node *n, struct muster_bytes command,
                               struct muster_bytes reply);
-/* Call this once the run is over. It may replace the verdict. */
-void native_missing_judge(struct native_run *run);
 
 #endif

@@ -15,6 +15,8 @@
 #include "sim/world/observe/mistakes.h"
 #include "sim/world/outside.h"
 #include "trace/failure_evidence.h"
+#include "sim/hosts/native/watch/native_facts.h"
+#include "sim/judge/programs/readiness.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -78,7 +80,9 @@ void native_fail_with(struct native_node *n, const struct muster_evidence *e, co
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    native_judge_start(n);
+    const struct node_facts facts = native_node_facts(n);
+    if (readiness_has_not_begun(&facts))
+        world_cannot_start(n->run->world);
     native_record_obstacles(n);
     muster_outside_report(n->run->world, e);
     native_note(n, MUSTER_SERVICE_FAILED, text);
@@ -90,7 +94,7 @@ void native_set_ready(struct native_node *n)
     if (n->now.is_ready)
         return;
     if (!n->was_ready)
-        native_judge_first_readiness(n);
+        native_note_first_readiness(n);
     if (native_is_initializing(n))
         muster_supervisor_log_disk((int)n->index, !n->config->is_idle);
     n->now.is_ready = n->was_ready = n->is_initialized = true;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides whether a node has recovered, for sim/judge/recovery/recovery_wait.h. */
+/* Reports what keeps a node from having recovered, to sim/judge/recovery/recovery_wait.h. */
 #include "sim/hosts/native/load/native_workload.h"
 
 #include "sim/hosts/command/command_recovery.h"
@@ -9,6 +9,8 @@
 #include "sim/document/search_keys.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
+#include "sim/hosts/native/watch/native_facts.h"
+#include "sim/judge/programs/readiness.h"
 
 static void check_restarts(const struct native_node *n, struct recovery_status *status)
 {
@@ -16,7 +18,7 @@ static void check_restarts(const struct native_node *n, struct recovery_status *
     if (service_is_in_crash_loop(&n->incarnations, w))
         recovery_report(status, RECOVERY_LOOPING, &n->crash_loop,
                         "%s is still in a crash loop: it %s", n->name, n->last_exit);
-    else if (n->now.phase == NATIVE_DOWN || n->now.kill_at)
+    else if (n->now.phase == NODE_IS_DOWN || n->now.kill_at)
         recovery_report(status, RECOVERY_UNCERTAIN, NULL, "%s has not started again", n->name);
     else if (n->last_exit[0] && !n->restarts.finished &&
              !service_has_outlived_failures(&n->incarnations, w))
@@ -27,7 +29,7 @@ static void check_readiness(struct native_node *n, struct recovery_status *statu
 {
     const struct native_readiness *r = &n->now.readiness;
     const char *probe = r->problem;
-    if (n->now.phase == NATIVE_WAITING) {
+    if (n->now.phase == NODE_WAITS) {
         recovery_report(status, RECOVERY_UNCERTAIN, NULL, "%s still waits for another group",
                         n->name);
     } else if (!n->now.is_ready) {
@@ -57,11 +59,11 @@ static bool is_worth_waiting_for(const struct native_node *n)
     if (n->config->is_test || w->now < w->scenario->duration ||
         (!n->run->saw_fault && !n->was_ready))
         return false;
-    if (service_checks_recovery(w->scenario) || recovery_wait_has_begun(w))
+    if (service_checks_recovery(w->scenario) || world_is_prolonged(w))
         return true;
     return n->run->saw_fault && (service_is_in_crash_loop(&n->incarnations, w) ||
                                  native_singleton_is_in_crash_loop(n->run) ||
-                                 (n->now.phase != NATIVE_DOWN && !n->now.is_ready));
+                                 (n->now.phase != NODE_IS_DOWN && !n->now.is_ready));
 }
 
 /* Whether `service_runs` or `services_recover` would fail, which lost data does not excuse. */
@@ -75,8 +77,9 @@ static bool is_inexcusable(const struct native_node *n, enum recovery_level leve
         all_return &= !recovery_wait_spares(n->run->world, p);
     if (level >= RECOVERY_STUCK && all_return && service_checks_recovery(s))
         return true;
+    const struct node_facts facts = native_node_facts(n);
     return s->recovery != MUSTER_RECOVERY_WAIVED &&
-           (native_is_hung(n) || (!n->was_ready && n->now.phase >= NATIVE_SETTING_UP));
+           (readiness_is_hung(s, &facts) || (!n->was_ready && n->now.phase >= NODE_SETS_UP));
 }
 
 void native_check_recovery(void *self, uint32_t node, struct recovery_status *status)
@@ -92,7 +95,7 @@ void native_check_recovery(void *self, uint32_t node, struct recovery_status *st
     if (n->incarnations.succeeded > muster_world_calm_since(n->run->world))
         return;
     check_restarts(n, status);
-    if (n->now.phase != NATIVE_DOWN)
+    if (n->now.phase != NODE_IS_DOWN)
         check_readiness(n, status);
     status->is_inexcusable |= is_inexcusable(n, status->level);
     native_singleton_check_recovery(n->run, status);

@@ -7,30 +7,17 @@
 #include "sim/document/document_parts.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/supervisor/node_files.h"
-#include "sim/world/observe/goals.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/programs/load_rules.h"
 
 #include <string.h>
-
-#define NOT_SERVED 400
-#define WAIVER     "; if that is intended, add `expects_errors: true` to it"
-
-/* The successes of one command, on all its nodes. */
-struct native_evidence {
-    struct native_evidence *next;
-    const struct muster_doc *item;
-    const char *name;
-    bool is_load;                         /* and no final check */
-    uint32_t lowest_status;               /* UINT32_MAX: it has had no reply */
-    bool has_connected, has_run_cleanly; /* in at least one of them */
-};
 
 /* 0 unless the data begins a final response. */
 static uint32_t status_of(const struct muster_supervisor_event *e)
 {
     const unsigned status = http_status_of(e->data, e->size);
     if (status == 301 || status == 307 || status == 308)
-        return NOT_SERVED; /* unlike 302 and 303, these never report a result */
+        return HTTP_NOT_SERVED; /* unlike 302 and 303, these never report a result */
     return status >= 200 && status <= 599 ? status : 0;
 }
 
@@ -82,33 +69,20 @@ void native_replies_see(struct native_run *run, const struct muster_supervisor_e
     }
 }
 
-bool native_expects_errors(const struct muster_doc *item)
-{
-    const struct muster_doc *key = muster_doc_get(item, "expects_errors");
-    struct muster_diagnostics ignored = {0};
-    bool value = false;
-    return key && muster_doc_boolean(key, &value, &ignored) == 0 && value;
-}
-
-const struct muster_doc *native_workload_item(const struct native_run *run, uint32_t command)
-{
-    const struct muster_doc *workload = muster_doc_get(run->scenario->root, "workload");
-    return muster_doc_child(muster_doc_get(workload, "commands"), command);
-}
-
 static void add_success(struct native_run *run, const struct native_command *c,
                         const struct muster_doc *item, bool is_load, uint32_t index)
 {
-    struct native_evidence *x = run->evidence;
-    while (x && x->item != item)
-        x = x->next;
+    const struct command_facts *known = run->facts.commands;
+    while (known && known->item != item)
+        known = known->next;
+    struct command_facts *x = (struct command_facts *)(uintptr_t)known;
     if (!x) {
         x = muster_memory_take(&run->memory, sizeof *x);
         const char *kind = is_load ? "workload command" : "final check";
-        *x = (struct native_evidence){run->evidence, item,
-                                      muster_tool_format(&run->memory, "%s %u", kind, index + 1),
-                                      is_load, .lowest_status = UINT32_MAX};
-        run->evidence = x;
+        *x = (struct command_facts){run->facts.commands, item,
+                                    muster_tool_format(&run->memory, "%s %u", kind, index + 1),
+                                    is_load, .lowest_status = UINT32_MAX};
+        run->facts.commands = x;
     }
     x->has_connected |= c->has_sent || !c->was_refused;
     x->has_run_cleanly |= !c->has_script_error;
@@ -124,33 +98,15 @@ const char *native_replies_judge(struct native_run *run, const struct native_com
         return NULL;
     const uint32_t index = is_load ? worker->command : (uint32_t)(c->entry - run->scenario->finals);
     const struct muster_doc *item =
-        is_load ? native_workload_item(run, index)
+        is_load ? item_of_workload_command(run->scenario->root, index)
                 : muster_doc_child(muster_doc_get(run->scenario->root, "finally"), index);
-    if (!item || native_expects_errors(item))
+    if (!item || item_expects_errors(item))
         return NULL;
     if (c->status >= 500)
         return muster_tool_format(&run->memory,
-                                  "exited with 0, but got only server errors (HTTP %u)" WAIVER,
+                                  "exited with 0, but got only server errors (HTTP %u)"
+                                  EXPECTS_ERRORS_ADVICE,
                                   c->status);
     add_success(run, c, item, is_load, index);
     return NULL;
-}
-
-/* A final check may well verify that a port is closed, or that an item is gone. */
-void native_replies_finish(struct native_run *run)
-{
-    for (const struct native_evidence *x = run->evidence; x; x = x->next) {
-        void (*const say)(struct muster_world *, bool, const char *, ...) =
-            x->is_load ? muster_fail_unless : muster_remark;
-        const char *waiver = x->is_load ? WAIVER : "";
-        say(run->world, x->has_connected,
-            "%s exited with 0, but all its connections were refused%s", x->name, waiver);
-        if (x->lowest_status != UINT32_MAX)
-            say(run->world, x->lowest_status < NOT_SERVED,
-                "%s exited with 0, but all its requests were redirected or rejected (HTTP 4xx)%s",
-                x->name, waiver);
-        muster_fail_unless(run->world, x->has_run_cleanly,
-                           "%s exited with 0, but always printed an error such as 'not found', "
-                           "which `muster logs` shows" WAIVER, x->name);
-    }
 }

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Notices a run that has only started its servers: no client used them, and nothing was checked,
- * or `write` and `read` have only used the files of their own node. */
+/* Notices whether a run has servers, requests that reach them, and checks of its own. */
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/history/workload.h"
-#include "sim/hosts/command/output/command_matches.h"
 #include "sim/supervisor/listeners.h"
-#include "sim/world/observe/goals.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
@@ -66,38 +63,14 @@ static bool has_own_checks(const struct native_run *run)
     return false;
 }
 
-/* Whether requests have succeeded while some node runs a program. */
-static bool has_ignored_servers(const struct native_run *run)
+void native_requests_report(struct native_run *run)
 {
-    bool has_program = false;
-    for (uint32_t p = 0; p < run->scenario->members; p++)
-        has_program |= !run->node[p].config->is_idle;
-    return has_program &&
-           requests_tally(run->world, (struct request_query){REQUESTS_OF_HISTORY}).successes > 0;
-}
-
-void native_requests_finish(struct native_run *run)
-{
+    struct program_facts *f = &run->facts;
     struct muster_listener any;
-    bool has_server = has_remote_clients(run);
-    if (run->world->failed || (!has_server && has_own_checks(run)))
-        return;
-    for (uint32_t p = 0; p < run->scenario->members; p++)
-        has_server |= run->node[p].config->ready.port > 0 ||
-                      muster_supervisor_listener((int)p, 0, &any);
-    if (has_remote_clients(run) && !run->saw_request && has_ignored_servers(run)) {
-        run->world->verdict.cannot_start = true;
-        world_fail_with(run->world, MUSTER_CAUSE_UNMET, "workload",
-                        EVIDENCE(CANNOT_JUDGE, .detail = "no_request"),
-                        "nothing was tested: `write` and `read` worked, but sent no request; "
-                        "if they use a program's files, name its node under `clients`",
-                        run->scenario->workload->write->mark);
-        return;
-    }
-    if (has_remote_clients(run))
-        muster_goal(run->world, SERVICE_REQUEST_GOAL, run->saw_request);
-    else if (has_server || run->saw_request)
-        muster_remark(run->world, run->saw_request,
-                      "only start-up was tested: no request reached a server, and the scenario "
-                      "has no checks; `muster docs workloads` shows how to add them");
+    f->saw_request = run->saw_request;
+    f->has_remote_clients = has_remote_clients(run);
+    f->has_own_checks = has_own_checks(run);
+    for (uint32_t p = 0; p < run->scenario->members && !run->world->failed; p++)
+        f->has_server |= run->node[p].config->ready.port > 0 ||
+                         muster_supervisor_listener((int)p, 0, &any);
 }

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Judges the program of `while_leading` like a server with a restart policy, although it moves from
- * machine to machine: see native_deployment.h. */
+/* Follows the program of `while_leading` like a server with a restart policy, although it moves
+ * from machine to machine: see native_deployment.h. */
 #include "sim/hosts/native/watch/native_deployment.h"
 
 #include "sim/judge/recovery/recovery_wait.h"
+#include "config/yaml/memory_format.h"
 
 #define NOTE(id)    (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
 #define STABLE_TIME (10 * MUSTER_SECOND) /* an earlier exit is a failure even with code 0 */
@@ -66,21 +67,17 @@ void native_singleton_check_recovery(const struct native_run *run, struct recove
                         x->code, x->daemon->machine->name);
 }
 
-void native_singleton_finish(struct native_run *run)
+void native_singleton_report(struct native_run *run)
 {
     const struct native_singleton *x = singleton_of(run);
-    const struct muster_world *w = run->world;
-    if (!x || muster_outside_has_failed(w) || x->incarnations.failures == 0 ||
-        service_has_outlived_failures(&x->incarnations, w))
+    if (!x || x->incarnations.failures == 0)
         return;
-    const bool is_looping = native_singleton_is_in_crash_loop(run);
-    const bool is_down = x->incarnations.started == MUSTER_NEVER;
-    if (!x->has_run && x->failed_early && (is_looping || is_down))
-        native_fail_with(x->daemon, EVIDENCE(NEVER_WORKS, .subject = "while_leading"),
-                         "the program of `while_leading` never kept running: " LAST_EXIT, x->code,
-                         x->daemon->machine->name);
-    else if (is_looping && !run->saw_fault)
-        native_fail_with(x->daemon, EVIDENCE(CRASH_LOOP, .subject = "while_leading"),
-                         "the program of `while_leading` is in a crash loop: " LAST_EXIT, x->code,
-                         x->daemon->machine->name);
+    run->facts.singleton = (struct singleton_facts){
+        .has_failed = !service_has_outlived_failures(&x->incarnations, run->world),
+        .has_run = x->has_run,
+        .failed_early = x->failed_early,
+        .is_looping = native_singleton_is_in_crash_loop(run),
+        .is_down = x->incarnations.started == MUSTER_NEVER,
+        .last_exit = muster_tool_format(&run->memory, LAST_EXIT, x->code, x->daemon->machine->name),
+        .daemon = x->daemon->index};
 }

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the host of real programs reports about a run, for the rules in this directory. The host
+ * owns all that these structs point to. */
+#ifndef MUSTER_SIM_JUDGE_PROGRAMS_PROGRAM_FACTS_H
+#define MUSTER_SIM_JUDGE_PROGRAMS_PROGRAM_FACTS_H
+
+#include "sim/judge/programs/census.h"
+#include "trace/reasons.h"
+
+/* A goal of scenarios whose `write` and `read` can reach a program only over the network. */
+#define SERVICE_REQUEST_GOAL "a request reaches a server"
+
+enum node_phase : uint8_t {
+    NODE_IS_DOWN,
+    NODE_WAITS, /* for another group */
+    NODE_SETS_UP,
+    NODE_RUNS,
+    NODE_HAS_FINISHED, /* `ready.exits`: the program has succeeded, and the node stays up */
+};
+
+/* The state of one node. Texts are empty if there is nothing to say, unless they may be null. */
+struct node_facts {
+    uint32_t index;
+    const char *name;
+    enum node_phase phase;
+    bool is_test, is_paused, will_restart;
+    bool has_launched, is_ready, was_ready;
+    bool is_probed;          /* its `ready` is a condition that a running program meets */
+    bool awaits_init;        /* a Maelstrom node runs, and must answer that */
+    bool has_met_disk_error; /* in this incarnation */
+    bool is_in_crash_loop;
+    uint32_t open_hook; /* the number of the `post_start` hook that keeps it from starting; or 0 */
+    muster_time started;      /* its latest incarnation */
+    muster_dur first_startup; /* from launch to ready */
+    /* Why the latest probe has failed: as "; " and a clause, and as the parts of evidence. */
+    const char *problem, *problem_detail, *problem_words;
+    struct {
+        const char *name; /* of the node that its start waits for; null: none */
+        bool has_started, is_down;
+    } blocker;
+
+    /* Of the whole run, at the same time: */
+    muster_time now, undisturbed_since;
+    bool saw_fault, are_all_up;
+};
+
+/* What a node has met or done that may explain a failure. Each pointer may be null. */
+struct node_symptoms {
+    const char *missing_feature; /* a sentence about the latest one that the simulation lacks */
+    bool has_ended_program, has_ended_command; /* soon after that */
+    const char *spin, *endless_loop;           /* where, and a clause that says what it does */
+    const char *logged_event, *log_file; /* it has printed nothing, but logged one of `never` */
+};
+
+/* How a node compares with the others, for the signs of lasting damage. */
+struct node_kin {
+    struct muster_member_set rivals; /* in its election */
+    struct muster_member_set alike;  /* nodes that can stand in for it */
+    uint32_t group;
+    uint8_t may_stay; /* a bit for each enum damage_kind that its config allows */
+    bool can_lead, is_active, has_group_config;
+    /* The first thread that has died after a fault, or null; and how many the node had with it. */
+    const char *dead_thread, *thread_error;
+    uint32_t threads_before;
+};
+
+/* The successes of one workload command or final check, on all its nodes. */
+struct command_facts {
+    const struct command_facts *next;
+    const struct muster_doc *item;
+    const char *name;
+    bool is_load;                        /* and no final check */
+    uint32_t lowest_status;              /* of HTTP; UINT32_MAX: it has had no reply */
+    bool has_connected, has_run_cleanly; /* in at least one of them */
+};
+
+/* Of the `workload.read` that lacked the most ids. */
+struct item_loss {
+    uint32_t acknowledged, missing;
+};
+
+/* What the programs of a control run do at its end. */
+struct control_loops {
+    struct muster_member_set loops;
+    bool has_spun;
+};
+
+struct program_facts {
+    bool saw_fault;
+    const struct node_facts *nodes; /* by index, like the next two */
+    const struct node_symptoms *symptoms;
+    const struct node_kin *kin; /* null, like the census, if the run did not reach its end */
+    const struct census *census;
+    bool has_lost_node; /* one was down then, and would not have restarted */
+
+    bool has_program; /* a node runs one, and does not only host commands */
+    bool has_server, saw_request, has_remote_clients, has_own_checks;
+    const struct command_facts *commands;
+    struct item_loss items;
+
+    struct {
+        bool has_open_step;
+        bool was_interrupted; /* a fault has hit that step, which still fails on ready nodes */
+        const char *obstacle; /* a clause that says why the steps have not ended */
+    } preparation;
+
+    struct singleton_facts {
+        bool has_failed; /* and has not clearly outlived its failures */
+        bool has_run;    /* an incarnation has lasted */
+        bool failed_early, is_looping, is_down;
+        const char *last_exit; /* a clause */
+        uint32_t daemon;       /* the node that ran it then */
+    } singleton; /* the program of `while_leading` */
+};
+
+#endif
