@@ -14,8 +14,8 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(muster_needs REQUIRED IMPORTED_TARGET GLOBAL yaml-0.1 jansson zlib)
 pkg_search_module(muster_lua REQUIRED IMPORTED_TARGET GLOBAL lua5.1 lua-5.1 lua51)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  pkg_check_modules(musterd_needs IMPORTED_TARGET GLOBAL yaml-0.1 jansson libuv>=1.41 hiredis
-    sqlite3 openssl>=1.1.1 libmicrohttpd>=0.9.74 libcurl>=7.66)
+  pkg_check_modules(musterd_needs IMPORTED_TARGET GLOBAL yaml-0.1 jansson libuv>=1.44 hiredis
+    sqlite3 openssl>=3.0 libmicrohttpd>=0.9.75 libcurl>=7.88)
 endif()
 
 set(folder "${CMAKE_CURRENT_BINARY_DIR}/meson")

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # The same ports on a real machine. Left out, with a word, where one of its libraries is missing.
 live_dep = dependency('', required: false)
-uv_dep = dependency('libuv', version: '>=1.41', required: get_option('live'))
+uv_dep = dependency('libuv', version: '>=1.44', required: get_option('live'))
 hiredis_dep = dependency('hiredis', required: get_option('live'))
 sqlite_dep = dependency('sqlite3', required: get_option('live'))
-openssl_dep = dependency('openssl', version: '>=1.1.1', required: get_option('live'))
-http_dep = dependency('libmicrohttpd', version: '>=0.9.74', required: get_option('live'))
-curl_dep = dependency('libcurl', version: '>=7.66', required: get_option('live'))
+openssl_dep = dependency('openssl', version: '>=3.0', required: get_option('live'))
+http_dep = dependency('libmicrohttpd', version: '>=0.9.75', required: get_option('live'))
+curl_dep = dependency('libcurl', version: '>=7.88', required: get_option('live'))
 if not (uv_dep.found() and hiredis_dep.found() and sqlite_dep.found() and openssl_dep.found() and
     http_dep.found() and curl_dep.found())
   message('libuv, hiredis, sqlite3, openssl, libmicrohttpd or libcurl is not installed: no musterd')
@@ -17,7 +17,7 @@ endif
 fence_lib = static_library('muster-fence-state',
   files('os/cgroup.c', 'os/clock.c', 'os/descendants.c', 'os/file_io.c',
     'disk/fence.c', 'disk/fence_file.c'),
-  include_directories: root_inc, dependencies: core_dep)
+  include_directories: root_inc, c_args: hardened_args, dependencies: core_dep)
 fence_dep = declare_dependency(link_with: fence_lib, dependencies: core_dep)
 
 live_sources = files(
@@ -100,7 +100,7 @@ daemon_deps = [yaml_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_d
   curl_dep]
 bindir = get_option('prefix') / get_option('bindir')
 live_lib = static_library('muster-live', live_sources, include_directories: root_inc,
-  c_args: [library_args, '-DMUSTER_BINDIR="' + bindir + '"'],
+  c_args: [library_args, hardened_args, '-DMUSTER_BINDIR="' + bindir + '"'],
   dependencies: [trace_dep, daemon_deps])
 live_dep = declare_dependency(link_with: live_lib, include_directories: root_inc,
   dependencies: [trace_dep, daemon_deps])

@@ -24,7 +24,7 @@ if host_machine.system() == 'darwin'
   shared_name = 'libmuster.' + abi_version + '.dylib'
 else
   export_args = ['-Xlinker', '--version-script=' + exports.full_path()] # -Wl splits at commas
-  export_args += cc.get_supported_link_arguments('-Wl,-Bsymbolic-functions')
+  export_args += '-Wl,-Bsymbolic-functions'
   shared_name = 'libmuster.so.' + abi_version
 endif
 # A sanitizer of clang leaves its names to the program; -Ddefault_library=static suits -static.
@@ -74,7 +74,7 @@ cmake_values = {
   'LIBDIR': get_option('libdir'),
   'INCLUDEDIR': get_option('includedir'),
 }
-foreach name : has_simulator ? ['muster-config.cmake', 'muster-config-version.cmake'] : []
+foreach name : ['muster-config.cmake', 'muster-config-version.cmake']
   configure_file(input: 'cmake' / name + '.in', output: name, configuration: cmake_values,
     install_dir: cmake_dir)
 endforeach

@@ -24,7 +24,7 @@ reports_lib = static_library('muster-reports', html_frame_source, story_source,
   'cobertura.c', 'config_coverage.c', 'xml_text.c', 'code/covered_sources.c',
   'code/line_coverage.c',
   'diff_runs.c', 'recordings.c', 'report_file.c'),
-  include_directories: root_inc, c_args: [library_args, tuned_args],
+  include_directories: root_inc, c_args: library_args,
   dependencies: [runner_dep, xxhash_dep, jansson_dep, zlib_dep])
 reports_dep = declare_dependency(link_with: reports_lib, include_directories: root_inc,
   dependencies: [runner_dep, xxhash_dep, jansson_dep, zlib_dep])

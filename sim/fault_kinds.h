@@ -99,12 +99,12 @@ enum muster_reply_fault {
 };
 
 /* A set of kinds, with a bit for each. */
-#if defined(__SIZEOF_INT128__) && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
+#if __BYTE_ORDER__ != __ORDER_LITTLE_ENDIAN__
+#error "the simulator needs a little-endian target"
+#elif defined(__SIZEOF_INT128__)
 __extension__ typedef unsigned __int128 muster_fault_set __attribute__((aligned(8)));
-#elif defined(__BITINT_MAXWIDTH__) && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
-__extension__ typedef unsigned _BitInt(128) muster_fault_set;
 #else
-typedef uint64_t muster_fault_set; /* too small, but analyzers without those types can parse it */
+__extension__ typedef unsigned _BitInt(128) muster_fault_set;
 #endif
 static_assert(MUSTER_FAULT_COUNT <= 8 * sizeof(muster_fault_set), "a set has a bit for each kind");
 

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # The virtual world. Its state lives in one arena; scenarios and traces live outside of it.
-# A disabler leaves out every target that depends on it.
-lua_dep = has_simulator ? dependency('lua5.1', 'lua-5.1', 'lua51') : disabler()
+lua_dep = dependency('lua5.1', 'lua-5.1', 'lua51')
 jansson_dep = dependency('jansson')
 
 sim_sources = files()
@@ -92,7 +91,7 @@ subdir('wire')
 subdir('world')
 sim_lib = static_library('muster-sim', sim_sources,
   include_directories: root_inc,
-  c_args: [library_args, tuned_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
+  c_args: [library_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
   dependencies: [trace_dep, lua_dep, jansson_dep, xxhash_dep])
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [trace_dep, lua_dep, jansson_dep])

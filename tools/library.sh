@@ -22,9 +22,7 @@ for word; do
     fi
 done
 "$@"
-# Link-time optimisation makes some static functions global, under names with a dot.
-[ -z "$objcopy" ] ||
-    "$objcopy" --wildcard --keep-global-symbol='muster_*' --localize-symbol='*.*' "$object"
+[ -z "$objcopy" ] || "$objcopy" --wildcard --keep-global-symbol='muster_*' "$object"
 rm -f "$output"
 "$ar" rcs "$output" "$object"
 rm -f "$object"

@@ -183,22 +183,23 @@ objcopy = host_machine.system() == 'darwin' ? '' : find_program('objcopy')
 muster_archive = custom_target('muster-library', output: 'libmuster.a', input: library_parts,
   install: standalone, install_dir: get_option('libdir'),
   command: [find_program('library.sh'), '@OUTPUT@', find_program('ar'), objcopy, cc.cmd_array(),
-    to_machine_code, '--', '@INPUT@', bundles_zlib ? zlib_archive : []])
+    '--', '@INPUT@', bundles_zlib ? zlib_archive : []])
 muster_dep = declare_dependency(link_with: muster_archive, include_directories: root_inc,
   dependencies: [library_deps, bundles_zlib ? [] : zlib_dep])
 meson.override_dependency('muster', muster_dep)
 
 # The daemon, and what makes any command a target that fences.
+hardened = {'c_args': hardened_args, 'link_args': hardened_args}
 if live_dep.found()
   guard_exe = executable('muster-guard', files('guard/main.c', 'guard/process_tree.c'),
-    dependencies: fence_dep, install: true)
+    dependencies: fence_dep, install: true, kwargs: hardened)
   # link_depends: neither member starts without the guard.
   musterd_exe = executable('musterd', 'musterd/main.c', dependencies: live_dep, install: true,
-    link_depends: guard_exe)
+    link_depends: guard_exe, kwargs: hardened)
   fence_exe = executable('muster-fence', files('fence/command.c', 'fence/main.c'),
-    dependencies: fence_dep, install: true)
+    dependencies: fence_dep, install: true, kwargs: hardened)
   lead_exe = executable('muster-lead', 'lead/main.c', dependencies: live_dep, install: true,
-    link_depends: guard_exe)
+    link_depends: guard_exe, kwargs: hardened)
 
   # For custom daemons. It is static only, so that a package upgrade cannot change the core under a
   # policy that was simulated with another.
@@ -206,7 +207,7 @@ if live_dep.found()
     input: [live_lib, trace_lib, config_lib, core_lib], depends: guard_exe,
     install: standalone, install_dir: get_option('libdir'),
     command: [find_program('library.sh'), '@OUTPUT@', find_program('ar'), objcopy, cc.cmd_array(),
-      to_machine_code, '--', '@INPUT@'])
+      '--', '@INPUT@'])
   musterd_dep = declare_dependency(link_with: musterd_archive, include_directories: root_inc,
     dependencies: daemon_deps, link_args: ['-lm', '-pthread'])
   meson.override_dependency('musterd', musterd_dep)
@@ -220,5 +221,5 @@ if live_dep.found()
       'musterctl/ledger_jobs.c', 'musterctl/main.c', 'musterctl/merged_history.c',
       'musterctl/run_once.c',
       'musterctl/terminal_text.c', 'musterctl/top.c'),
-    dependencies: [config_dep, jansson_dep, curl_dep], install: true)
+    dependencies: [config_dep, jansson_dep, curl_dep], install: true, kwargs: hardened)
 endif

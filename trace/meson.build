@@ -13,8 +13,7 @@ trace_lib = static_library('muster-trace',
     'failure_evidence.c', 'host_machine.c',
     'write.c'),
   objects: wide_hash, include_directories: root_inc,
-  c_args: [library_args, tuned_args, wide_hash_args, '-include', 'core/banned.h',
-    '-DMUSTER_BANNED_SIM'],
+  c_args: [library_args, wide_hash_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
   dependencies: [config_dep, xxhash_dep])
 trace_dep = declare_dependency(link_with: trace_lib, include_directories: root_inc,
   dependencies: config_dep)

@@ -68,9 +68,8 @@ static void perform(struct muster_health_request *r, CURL *curl)
     curl_easy_setopt(curl, CURLOPT_CONNECT_ONLY, (long)is_tcp);
     curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)(r->config.timeout / MUSTER_MILLISECOND));
     curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
-#if CURL_AT_LEAST_VERSION(7, 87, 0) /* do not wait for a name lookup after the timeout */
+    /* Do not wait for a name lookup after the timeout. */
     curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L);
-#endif
     curl_easy_setopt(curl, CURLOPT_PROXY, "");
     curl_easy_setopt(curl, CURLOPT_USERAGENT, "musterd");
     curl_easy_setopt(curl, CURLOPT_OPENSOCKETFUNCTION, open_socket);

@@ -7,7 +7,7 @@ Summary:        Simulator that tests software which must have one leader
 License:        Apache-2.0
 Source0:        %{name}-%{version}.tar.gz
 
-BuildRequires:  gcc
+BuildRequires:  gcc >= 16
 BuildRequires:  meson >= 1.0.0
 BuildRequires:  python3
 BuildRequires:  /usr/bin/esbuild
@@ -19,8 +19,8 @@ BuildRequires:  pkgconfig(libarchive)
 BuildRequires:  pkgconfig(libdw)
 BuildRequires:  pkgconfig(libnghttp2)
 BuildRequires:  pkgconfig(libcurl)
-BuildRequires:  pkgconfig(libmicrohttpd) >= 0.9.74
-BuildRequires:  pkgconfig(libuv) >= 1.41
+BuildRequires:  pkgconfig(libmicrohttpd) >= 0.9.75
+BuildRequires:  pkgconfig(libuv) >= 1.44
 BuildRequires:  pkgconfig(libxxhash)
 BuildRequires:  pkgconfig(openssl)
 BuildRequires:  pkgconfig(sqlite3)

@@ -160,7 +160,7 @@ if has_supervisor
       files(port / 'vdso_symbols.ld')])
   supervisor_lib = static_library('muster-supervisor', supervisor_sources,
     include_directories: root_inc, dependencies: [xxhash_dep, dependency('threads'),
-    cc.find_library('resolv'), dependency('libdw', version: '>=0.176'), dependency('libelf'),
+    cc.find_library('resolv'), dependency('libdw', version: '>=0.188'), dependency('libelf'),
     dependency('zlib')])
   supervisor_dep = declare_dependency(link_with: supervisor_lib, include_directories: root_inc)
 endif

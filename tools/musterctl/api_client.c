@@ -59,9 +59,8 @@ static void begin_transfer(struct transfer *t, const struct ctl_request *r,
     (void)curl_easy_setopt(curl, CURLOPT_USERAGENT, "musterctl");
     (void)curl_easy_setopt(curl, CURLOPT_PROXY, ""); /* a proxy would see the token */
     (void)curl_easy_setopt(curl, CURLOPT_TIMEOUT, r->timeout_s);
-#if CURL_AT_LEAST_VERSION(7, 87, 0) /* do not wait for a name lookup after the timeout */
+    /* Do not wait for a name lookup after the timeout. */
     (void)curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L);
-#endif
     (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, on_data);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEDATA, t);

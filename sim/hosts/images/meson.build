@@ -4,7 +4,7 @@ has_images = false
 if not has_supervisor or not real_dep.found()
   subdir_done()
 endif
-archive_dep = dependency('libarchive', version: '>=3.3.3', required: get_option('images'))
+archive_dep = dependency('libarchive', version: '>=3.6', required: get_option('images'))
 crypto_dep = dependency('libcrypto', required: get_option('images'))
 has_images = archive_dep.found() and crypto_dep.found()
 images_lib = static_library('muster-images', 'image_config.c',
