@@ -14,12 +14,12 @@ stock_names = ['absent-voter', 'all-bridges', 'astra', 'at-once', 'blank-disks',
   'stalls', 'storms', 'stuck-leader', 'trusted-lease', 'trusted-operator', 'trusted-store',
   'twin', 'unhealthy-node', 'unhealthy-program', 'unseen-authority',
   'votes', 'wider-drift', 'without-vote', 'work', 'work-load', 'zones']
-stock_files = []
+stock_rows = ''
 foreach name : stock_names
-  stock_files += files('..' / 'scenarios' / 'stock' / name + '.yaml')
+  stock_rows += '{"@0@", (const char[]){\n#embed "scenarios/stock/@0@.yaml"\n, 0}},\n'.format(name)
 endforeach
-stock_source = custom_target('stock', input: stock_files, output: 'stock.c',
-  command: [find_program('embed-stock'), '@OUTPUT@', '@INPUT@'])
+stock_source = configure_file(input: 'stock.c.in', output: 'stock.c',
+  configuration: {'ROWS': stock_rows})
 muster_lib = static_library('muster-tool', stock_source, incident_sources,
   files(
     'muster/results/all_seeds.c',
@@ -137,7 +137,7 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
     'muster/cli/trace_file.c',
     'muster/results/warning_list.c',
   ),
-  c_args: library_args,
+  c_args: [library_args, embed_args],
   include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep, xxhash_dep])
 # Only our own program serves the fake Redis and runs real processes: the library needs no libuv.
 main_files = files('muster/main.c', 'muster/embedded/docs_command.c',

@@ -7,7 +7,7 @@
 #include <string.h>
 
 static const char loader[] = {
-#include <sitecustomize.inc>
+#embed "sim/hosts/native/python/sitecustomize.py" suffix(, 0)
 };
 
 const char *native_write_hook(struct native_node *n, const char *file, const char *source)

@@ -18,7 +18,7 @@
 #define CATCH_DIVISOR 8 /* threads to be held are caught in this first part of `for` */
 
 static const char python_hook[] = {
-#include <muster_stalls.inc>
+#embed "sim/hosts/native/python/muster_stalls.py" suffix(, 0)
 };
 
 struct pass_counter {

@@ -22,10 +22,10 @@
 #define NODE_HOOK "coverage.cjs"
 
 static const char python_hook[] = {
-#include <muster_coverage.inc>
+#embed "sim/hosts/native/python/muster_coverage.py" suffix(, 0)
 };
 static const char node_hook[] = {
-#include <node_coverage.inc>
+#embed "sim/hosts/native/node/node_coverage.js" suffix(, 0)
 };
 
 static struct muster_real_folder results;
