@@ -300,11 +300,11 @@ static enum waiting tend_primary(struct muster_situation *s, uint32_t primary)
     struct cluster *cluster = s->state;
     const struct muster_policy_member *p = &s->members[primary];
     const bool is_up = answers(p) && (reports(p, WRITABLE, 1) || !is_fresh(s, p));
-    bool works = is_up && !reports(p, COMMITS, 0); /* the probe of 0.8.0 lacks this number */
+    bool works = is_up && reports(p, COMMITS, 1);
     /* A standby can show that only the primary's daemon is down. */
     for (uint32_t i = 0; i < s->member_count; i++)
         works |= p->status == MUSTER_IS_SILENT && *stage(s, i) == STANDBY &&
-                 reports(&s->members[i], STREAMING, 1) && !reports(&s->members[i], COMMITS, 0);
+                 reports(&s->members[i], STREAMING, 1) && reports(&s->members[i], COMMITS, 1);
     if (works)
         cluster->failovers = 0;
     const bool is_broken = stays_broken(s, primary, !works);

@@ -13,6 +13,6 @@ targets:
     harms: subject  # its server is down while its data is replaced
     sets: {numbers: {writable: 0, streaming: UNKNOWN}}  # that depends on another machine
 health:
-  n1: [{at: 0s, numbers: {writable: 1, position: 500}}]
-  n2: [{at: 0s, numbers: {writable: 0, position: 400}}]
-  n3: [{at: 0s, numbers: {writable: 0, position: 500}}]
+  n1: [{at: 0s, numbers: {writable: 1, position: 500, commits: 1}}]
+  n2: [{at: 0s, numbers: {writable: 0, position: 400, commits: 1}}]
+  n3: [{at: 0s, numbers: {writable: 0, position: 500, commits: 1}}]

@@ -84,7 +84,8 @@ def test_the_failover_example_remembers_its_failover(cluster, release, n2):
     for name, writable, streaming in ('n1', 0, 0), ('n2', 0, 1), ('n3', 1, 0):
         (cluster.path / f'{name}.json').write_text(json.dumps({
             'system': {'status': 'FAILED' if name == 'n1' else 'HEALTHY'},
-            'numbers': {'position': 500, 'writable': writable, 'streaming': streaming}}))
+            'numbers': {'position': 500, 'writable': writable, 'streaming': streaming,
+                        'commits': 1}}))
     actions = dict.fromkeys(['fence', 'promote', 'follow'],
                             {'runs_on': 'subject', 'cooldown_per': 'member'})
     cluster.start(f'policy: {{name: failover}}\nrecovery_actions: {json.dumps(actions)}\n')
