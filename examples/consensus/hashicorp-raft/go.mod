@@ -5,7 +5,7 @@ go 1.27
 replace kv => ../go
 
 require (
-	github.com/hashicorp/raft v1.7.3
+	github.com/hashicorp/raft v1.7.3 // 1.8.0 needs a go-metrics with which raft-boltdb does not compile
 	github.com/hashicorp/raft-boltdb/v2 v2.3.1
 	kv v0.0.0
 )

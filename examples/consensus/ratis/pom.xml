@@ -1,4 +1,4 @@
-<!-- Only the dependencies: build-node compiles the node. -->
+<!-- Only the dependencies and the required versions: build-node compiles the node. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>muster</groupId>
@@ -26,7 +26,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
-      <version>2.0.18</version>
+      <version>2.0.20</version>
     </dependency>
     <dependency> <!-- for patches -->
       <groupId>org.apache.ratis</groupId>
@@ -35,4 +35,18 @@
       <classifier>sources</classifier>
     </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <configuration>
+          <rules>
+            <requireJavaVersion><version>25</version></requireJavaVersion>
+            <requireMavenVersion><version>3.10</version></requireMavenVersion>
+          </rules>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
