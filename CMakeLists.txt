@@ -2,7 +2,7 @@
 # For CMake projects that take muster in by FetchContent or add_subdirectory. meson does the build;
 # this file gives it the targets muster::muster (libmuster.a) and muster::program. Where the
 # daemon's dependencies exist, it adds muster::daemon (libmusterd.a) and muster::guard.
-cmake_minimum_required(VERSION 3.18...4.4)
+cmake_minimum_required(VERSION 4.4)
 project(muster LANGUAGES C)
 
 set(MUSTER_MESON_OPTIONS "-Doptimization=2;-Ddebug=false" CACHE STRING

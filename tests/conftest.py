@@ -3,13 +3,12 @@
 import contextlib
 import os
 import shutil
-import sys
 import tempfile
 import unittest.mock
 
 import pytest
 
-from build_directory import BUILD, built, has_option, has_target, introspect
+from build_directory import BUILD, SYSTEM_PYTHON, built, has_option, has_target, introspect
 from user_project import Project
 
 NOT_APPLICABLE = 'not applicable: '  # starts the reason of a skip that no package would prevent
@@ -24,17 +23,18 @@ DIRECTORY_NEEDS = {'programs': 'muster-native', 'verdicts': 'muster-native',
 collect_ignore = ['mutate/test_mistakes.py']  # imports libclang; tools/test-mutate names it
 
 
-def path_with_this_python():
-    """`python3` must see our packages. A version manager's shim would not, and starts slowly.
-    Directories without a Python stay in front, so that their compilers and runtimes are tested."""
+def path_with_system_python():
+    """As a program under test, `python3` is the one that sees Debian's packages. Directories
+    without a `python3` stay in front, so that their compilers and runtimes are tested."""
     path = os.get_exec_path()
     others = [entry for entry in path if not shutil.which('python3', path=entry)]
-    return os.pathsep.join(dict.fromkeys([*others, os.path.dirname(sys.executable), *path]))
+    return os.pathsep.join(dict.fromkeys([*others, os.path.dirname(SYSTEM_PYTHON), *path]))
 
 
 @contextlib.contextmanager
 def sub_test(case, *message, **parameters):
-    """Before version 9, pytest does not name a failed subtest, and ends a test at a skipped one."""
+    """For Debian's pytest in the guest of tools/test-arm64. Before version 9, pytest does not name
+    a failed subtest, and ends a test at a skipped one."""
     try:
         yield
     except unittest.SkipTest as skip:
@@ -63,7 +63,7 @@ def pytest_configure(config):
     config.add_cleanup(cache.cleanup)
     os.environ.update({name: built(path) for name, path in PROGRAMS.items()},
                       MUSTER_TEST_BUILD=str(BUILD), CC=' '.join(compiler),
-                      XDG_CACHE_HOME=cache.name, PATH=path_with_this_python())
+                      XDG_CACHE_HOME=cache.name, PATH=path_with_system_python())
     os.environ.setdefault('MALLOC_PERTURB_', '165')  # exposes reads of freed or fresh memory
     if not hasattr(pytest, 'Subtests'):
         unittest.TestCase.subTest = sub_test

@@ -10,7 +10,7 @@
 # Long tests have a priority, so that they start first. Timeouts assume an idle machine.
 add_test_setup('plain', exclude_suites: ['tooling', 'subset'], is_default: true)
 add_test_setup('all', timeout_multiplier: 3)
-python = find_program('/usr/bin/python3', 'python3') # the first sees Debian's packages
+pytest = find_program('../tools/pytest')
 pytest_programs = [programs, installed_targets, get_variable('libraft_exe', [])]
 
 subdir('unit')
@@ -72,7 +72,7 @@ if is_variable('muster_exe')
 endif
 
 # For a plain `meson test`. In tools/test, pytest runs Meson's tests instead: see meson_cases.py.
-test('pytest', python, args: ['-m', 'pytest', '-n4', '-m', 'not tooling and not release'],
+test('pytest', pytest, args: ['-n4', '-m', 'not tooling and not release'],
   workdir: meson.project_source_root(), env: {'MUSTER_TEST_BUILD': meson.project_build_root()},
   depends: pytest_programs, suite: 'pytest', timeout: 7200, priority: 3)
 
@@ -112,7 +112,7 @@ tooling_tests += {
   'kubernetes': [['release', 'realtime'], '../tools/test-kubernetes', []],
   'coverage-floors': ['release', '../tools/coverage', []],
   'fuzzed-parsers': ['release', '../tools/fuzz', '10'],
-  'idle-daemon': ['release', python.full_path(), ['-m', 'pytest', '-m', 'tooling',
+  'idle-daemon': ['release', '../tools/pytest', ['-m', 'tooling',
     meson.current_source_dir() / 'musterd/live/test_health_probes.py']],
   'build-release': [['release', 'release-files'], '../tools/release', release_files],
   'release-files': [['release', 'release-files'], '../tools/test-release', release_files],

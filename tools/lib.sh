@@ -12,22 +12,22 @@ BUILD_PACKAGES="gcc libc6-dev meson ninja-build pkg-config libyaml-dev libjansso
 libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-dev \
 esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev libarchive-dev libdw-dev \
 libnghttp2-dev dpkg-dev"
-PYTEST_PACKAGES="python3-pytest python3-pytest-xdist python3-pytest-timeout python3-yaml \
-python3-jsonschema"
-SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools mount"
+# Debian's Python and its pytest are programs under test. Our own packages are in
+# tests/requirements.txt.
+SHORT_TEST_PACKAGES="python3-pytest python3-yaml libcmocka-dev redis-tools mount binutils"
 # shellcheck disable=SC2034
-TEST_PACKAGES="$SHORT_TEST_PACKAGES clang patch binutils zsh fish tshark libraft-dev openssl \
-systemd logrotate strace gdb lcov g++ cmake mandoc doxygen python3-redis libfaketime iproute2 \
+TEST_PACKAGES="$SHORT_TEST_PACKAGES clang-22 patch zsh fish tshark libraft-dev openssl \
+systemd logrotate strace gdb lcov g++ make mandoc doxygen python3-redis libfaketime iproute2 \
 e2fsprogs musl-tools curl procps python3-pip python3-coverage gcovr default-jdk-headless \
 libguava-java libzstd-dev libacl1-dev liblzma-dev libbz2-dev"
 # shellcheck disable=SC2034
-FUZZ_PACKAGES="clang libclang-rt-dev"
+FUZZ_PACKAGES="clang-22 libclang-rt-22-dev"
 # shellcheck disable=SC2034
-TIDY_PACKAGES="clang-tidy cppcheck"
+TIDY_PACKAGES="clang-tidy-22"
 # shellcheck disable=SC2034
-MUTATE_PACKAGES="libcmocka-dev python3-clang"
+MUTATE_PACKAGES="libcmocka-dev python3-clang-22"
 # shellcheck disable=SC2034
-LINT_PACKAGES="flake8 mypy shellcheck lua-check python3-pytest python3-redis python3-typeshed"
+LINT_PACKAGES="shellcheck lua-check"
 # shellcheck disable=SC2034
 SLOW_TEST_PACKAGES="skopeo umoci mariadb-server python3-pymysql \
 python3-psycopg2 valgrind"
@@ -36,10 +36,17 @@ python3-psycopg2 valgrind"
 RELEASE_TEST_PACKAGES="maven build-essential debhelper git lintian mmdebstrap python3-venv zstd \
 qemu-system-x86 qemu-system-arm qemu-user gcc-aarch64-linux-gnu libc6-dev-arm64-cross \
 python3-lmdb python3-plyvel slurmctld slurmd slurm-client munge golang-go delve ruby"
-# Packages are built with Debian's own toolchain, as debuild does: their dependencies, their license
-# notices and their reproducibility rest on dpkg knowing every file that goes into them.
+# Apart from the compiler, packages are built with Debian's own tools, as debuild does: their
+# dependencies, license notices and reproducibility rest on dpkg knowing the files that go in.
 # shellcheck disable=SC2034
 DEBIAN_PATH=/usr/sbin:/usr/bin:/sbin:/bin
+# Debian 12 has none of these versions. A machine that lacks one gets it from conda-forge.
+GCC_VERSION=16.2.0
+BINUTILS_VERSION=2.46.1
+PYTHON_VERSION=3.15.1
+CMAKE_VERSION=4.4.4
+# Exported, because tests replace XDG_CACHE_HOME.
+export MUSTER_TOOLCHAIN="${MUSTER_TOOLCHAIN:-${XDG_CACHE_HOME:-$HOME/.cache}/muster-toolchain}"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {
@@ -66,12 +73,6 @@ marker_for_input() (
 # Print a compiler's command. Meson only adds ccache to a compiler that it has chosen itself.
 cached() {
     if command -v ccache >/dev/null; then echo "ccache $1"; else echo "$1"; fi
-}
-
-# Become the Python that Debian's packages are for, which may not be the first in PATH.
-system_python() {
-    [ ! -x /usr/bin/python3 ] || exec /usr/bin/python3 "$@"
-    exec python3 "$@"
 }
 
 # Print those of the given packages that are not installed, separated by blanks.
@@ -143,6 +144,142 @@ servers_need() (
     done
 ) 9<"$tools/lib.sh"
 
+# Whether a command prints at least this version, which it leaves in $found:
+# has_version LEAST COMMAND…
+has_version() {
+    least=$1
+    shift
+    found=$("$@" 2>/dev/null | grep -oE '[0-9]+(\.[0-9]+)+' | head -n 1) || found=
+    printf '%s\n' "$least" "$found" | sort -CV
+}
+
+# Set $installed to a directory in $MUSTER_TOOLCHAIN. Unless it is complete, a function first fills
+# it: install_once NAME FUNCTION
+install_once() {
+    installed=$MUSTER_TOOLCHAIN/$1
+    [ ! -e "$installed/complete" ] || return 0
+    mkdir -p "$MUSTER_TOOLCHAIN"
+    {
+        flock 7
+        if [ ! -e "$installed/complete" ]; then
+            rm -rf "$installed"
+            "$2"
+            touch "$installed/complete"
+        fi
+    } 7>"$installed.lock"
+}
+
+# Install packages of conda-forge in $installed: from_conda_forge TITLE [OPTION…] PACKAGE…
+from_conda_forge() {
+    title=$1
+    shift
+    if ! command -v micromamba >/dev/null; then
+        say "muster needs $title, which is not on the PATH. Install it, or install micromamba," \
+            "with which this script fetches it. See docs/reference/installation.md#compilers"
+        exit $UNAVAILABLE
+    fi
+    packages_need ca-certificates
+    say "installing $title from conda-forge in $installed"
+    micromamba create -qy -r "$MUSTER_TOOLCHAIN/mamba" -p "$installed" --override-channels \
+        -c conda-forge "$@" >&2 </dev/null && return
+    say "could not install $title"
+    exit $UNAVAILABLE
+}
+
+# Write the command $installed/commands/NAME. Only that directory goes on the PATH, so the rest of
+# an installation hides no program of the system: add_command NAME PROGRAM [OPTIONS]
+add_command() {
+    mkdir -p "$installed/commands"
+    printf '#!/bin/sh\nexec "%s" %s "$@"\n' "$2" "${3-}" >"$installed/commands/$1"
+    chmod +x "$installed/commands/$1"
+}
+
+# Without conda-forge's own sysroot, so that programs use the system's headers and libraries.
+install_gcc() {
+    platform=linux-$(uname -m | sed s/x86_64/64/)
+    set -- "binutils_impl_$platform=$BINUTILS_VERSION" "ld_impl_$platform=$BINUTILS_VERSION"
+    for package in "gcc_impl_$platform" "gxx_impl_$platform" "libgcc-devel_$platform" \
+        "libstdcxx-devel_$platform" libgcc libstdcxx libgomp libsanitizer; do
+        set -- "$@" "$package=$GCC_VERSION"
+    done
+    from_conda_forge "GCC 16" --no-deps "$@"
+    programs=$installed/bin/$(uname -m)-conda-linux-gnu
+    # Every program would get an RPATH into this directory. Only sanitizers and C++ need one.
+    sed -i 's/%{!static:-rpath /%{fsanitize=*:-rpath /' "$installed"/lib/gcc/*/*/specs
+    for program in cc gcc; do add_command $program "$programs-$program" --sysroot=/; done
+    for program in c++ g++; do
+        add_command $program "$programs-$program" "--sysroot=/ '-Wl,-rpath,$installed/lib'"
+    done
+    for program in gcov gcc-ar; do add_command $program "$programs-$program"; done
+}
+
+# Make GCC 16 the compiler, unless CC names one or `cc` is recent enough.
+gcc_need() {
+    [ -z "${CC-}" ] || return 0
+    macros=$(cc -dM -E - </dev/null 2>/dev/null) || macros=
+    ! echo "$macros" | grep -qE '__GNUC__ (1[6-9]|[2-9].)|__clang_major__ (2[2-9]|[3-9].)' ||
+        return 0
+    if ! compiler=$(command -v gcc-16); then
+        install_once "gcc-$GCC_VERSION" install_gcc
+        PATH=$installed/commands:$PATH
+        compiler=$installed/commands/cc
+    fi
+    CC=$(cached "$compiler") # a full path, so that a plain `ninja` finds it too
+    export CC
+}
+
+# Set CC to a command that also works with $DEBIAN_PATH.
+package_compiler_need() {
+    gcc_need
+    export CC="${CC:-$(cached "$(command -v cc)")}"
+}
+
+install_python() {
+    from_conda_forge "Python 3.15" "python=$PYTHON_VERSION"
+}
+
+install_python_packages() {
+    base_python=python3.15
+    if ! $base_python -c 'import ensurepip' 2>/dev/null; then
+        base_python=$(install_once "python-$PYTHON_VERSION" install_python &&
+            echo "$installed/bin/python3.15")
+    fi
+    say "installing the packages of tests/requirements.txt in $installed"
+    if ! { "$base_python" -m venv "$installed" &&
+        "$installed/bin/python" -m pip install -q -r "$root/tests/requirements.txt" >&2; }; then
+        say "could not install the packages of tests/requirements.txt"
+        exit $UNAVAILABLE
+    fi
+    # For tools/mutate. The bindings must have the version of Debian's libclang.
+    ln -s /usr/lib/python3/dist-packages/clang "$installed/lib/python3.15/site-packages"
+    add_command python3.15 "$installed/bin/python"
+}
+
+# Make `python3.15`, which runs our scripts and tests, a Python with tests/requirements.txt.
+python_need() {
+    install_once "venv-$(sha256sum <"$root/tests/requirements.txt" | cut -c 1-12)" \
+        install_python_packages
+    PATH=$installed/commands:$PATH
+}
+
+# Become that Python.
+our_python() {
+    python_need
+    exec python3.15 "$@"
+}
+
+install_cmake() {
+    from_conda_forge "CMake 4.4" "cmake=$CMAKE_VERSION"
+    for program in cmake ctest; do add_command $program "$installed/bin/$program"; done
+}
+
+# Put CMake 4.4 or later on the PATH.
+cmake_need() {
+    ! has_version 4.4 cmake --version || return 0
+    install_once "cmake-$CMAKE_VERSION" install_cmake
+    PATH=$installed/commands:$PATH
+}
+
 # Exit unless these toolchains are recent enough: toolchains_need [go] [node] [rustc]
 # Only the longer tests need them. Debian's are too old, so they cannot be installed here.
 toolchains_need() (
@@ -152,14 +289,14 @@ toolchains_need() (
             node) least=26 option=--version ;;
             rustc) least=1.100 option=--version ;;
         esac
-        found=$("$name" "$option" 2>/dev/null | grep -oE '[0-9]+(\.[0-9]+)+' | head -n 1)
-        printf '%s\n' "$least" "$found" | sort -CV && continue
+        ! has_version "$least" "$name" "$option" || continue
         say "these tests need $name $least or later on the PATH, which has ${found:-none}"
         exit $UNAVAILABLE
     done
 )
 
-# For `-m32`. gcc-multilib itself conflicts with the cross compiler of tools/test-arm64.
+# For `-m32`, with which clang uses Debian's libgcc. gcc-multilib itself conflicts with the cross
+# tools of tools/test-arm64.
 m32_packages() {
     [ "$(uname -m)" = x86_64 ] || return 0
     echo libc6-dev-i386 "lib32gcc-$(/usr/bin/gcc -dumpversion 2>/dev/null || echo 12)-dev"
@@ -214,6 +351,7 @@ build_step() {
 build_tree() {
     folder=$1
     shift
+    gcc_need
     began=$(date +%s)
     if [ ! -f "$folder/build.ninja" ]; then
         say "configuring $folder"
@@ -231,6 +369,8 @@ build_tree() {
 # names its folder, which must not be rebuilt while other tests use it.
 build_for_test() {
     build=${MUSTER_TEST_BUILD:-$root/build}
+    gcc_need
+    python_need
     [ -n "${MUSTER_TEST_BUILD-}" ] || build_tree "$build"
 }
 
@@ -249,7 +389,5 @@ run_pytest() (
         esac
         set -- "$@" "$word"
     done
-    # shellcheck disable=SC2086 # a list of names without blanks
-    packages_need $PYTEST_PACKAGES
-    MUSTER_TEST_BUILD=$build system_python -m pytest -m '' "$@"
+    MUSTER_TEST_BUILD=$build our_python -m pytest -m '' "$@"
 )

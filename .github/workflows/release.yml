@@ -28,9 +28,11 @@ jobs:
       - name: Update the libraries that the release contains
         run: |
           apt-get update && apt-get upgrade -y
-          apt-get install -y --no-install-recommends git ca-certificates
+          apt-get install -y --no-install-recommends git ca-certificates bzip2
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
+      - uses: mamba-org/setup-micromamba@v3 # with it, the scripts fetch GCC and Python
+        with: {micromamba-version: 2.9.0-0, micromamba-binary-path: /usr/local/bin/micromamba}
       - name: Compare the tag with the version
         if: github.ref_type == 'tag'
         run: |

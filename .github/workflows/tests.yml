@@ -54,8 +54,8 @@ jobs:
           restore-keys: |
             build-${{ matrix.parts }}-
             build-
-      - if: matrix.parts == 'release'
-        uses: mamba-org/setup-micromamba@v3
+      - uses: mamba-org/setup-micromamba@v3 # with it, the scripts fetch GCC, Python and CMake
+        with: {micromamba-version: 2.9.0-0, micromamba-binary-path: /usr/local/bin/micromamba}
       - env:
           PARTS: ${{ matrix.parts }}
           CCACHE_MAXSIZE: 500M

@@ -15,12 +15,14 @@ NAME = "muster-sim"
 SUMMARY = "Deterministic simulation testing for distributed systems"
 README = f"{SUMMARY}.\n\nStart with `muster docs tutorial`; `muster docs ci` covers test runners.\n"
 PYTHON_STEM = f"{NAME.replace('-', '_')}-{VERSION}"
-PYTHON_METADATA = File(f"""Metadata-Version: 2.1
+# The plugin runs in the Python of the project under test, so the wheel accepts older ones too.
+PYTHON_METADATA = File(f"""Metadata-Version: 2.4
 Name: {NAME}
 Version: {VERSION}
 Summary: {SUMMARY}
-License: Apache-2.0
+License-Expression: Apache-2.0
 Classifier: Framework :: Pytest
+Classifier: Programming Language :: Python :: 3.15
 Requires-Python: >=3.8
 
 {README}""".encode())

@@ -38,6 +38,7 @@ def check_dependencies() -> None:
     if missing:
         sys.exit(f"muster is compiled from C, and cannot find: {', '.join(missing.values())}\n"
                  f"On Debian or Ubuntu: apt-get install {' '.join(missing)}\n"
+                 "The compiler must be GCC 16 or clang 22; name it in CC.\n"
                  "The wheel of a release needs none of these.")
 
 

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""License notices and source code for the Debian libraries that a release contains."""
+"""License notices and source code for the libraries that a release contains."""
 from __future__ import annotations
 
 import getpass
+import os
 import re
+import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -22,8 +24,9 @@ HEADER_ONLY = Path("/usr/include/xxhash.h")
 COMMON_LICENSES = Path("/usr/share/common-licenses")
 INTRODUCTION = """\
 muster {version} is under the Apache License 2.0 (see LICENSE). This package also contains the
-libraries below, as built by Debian and without changes. Each is covered by its own license,
-which follows the list. Those marked * are used under the GNU Lesser General Public License.
+libraries below, without changes. libgcc comes from the compiler, and Debian has built the others.
+Each is covered by its own license, which follows the list. Those marked * are used under the GNU
+Lesser General Public License.
 
 The source code is distributed beside this package. Pass it on whenever you pass this on:
 
@@ -49,7 +52,17 @@ class Package(NamedTuple):
         return not NOTICE_ONLY.fullmatch(self.source)
 
 
+def compiler_runtime() -> Path:
+    """The directory of the compiler's libgcc, which is named after GCC's version."""
+    command = [*shlex.split(os.environ.get("CC") or "cc"), "-print-libgcc-file-name"]
+    return Path(subprocess.check_output(command, text=True).strip()).parent.resolve()
+
+
 def packages_of(libraries: Iterable[Path]) -> list[Package]:
+    """The result always has libgcc, which dpkg need not know."""
+    runtime = compiler_runtime()
+    libgcc = Package(f"gcc-{runtime.name.partition('.')[0]}", runtime.name, "libgcc")
+    libraries = [path for path in libraries if path.parent.resolve() != runtime]
     # dpkg knows some files under /lib, and others under /usr/lib.
     patterns = {re.sub("^(/usr)?", "*", str(path.resolve())) for path in (*libraries, HEADER_ONLY)}
     owners = subprocess.check_output(["dpkg-query", "--search", *patterns], text=True)
@@ -58,7 +71,7 @@ def packages_of(libraries: Iterable[Path]) -> list[Package]:
     rows = subprocess.check_output(
         ["dpkg-query", "--show", "-f", "${source:Package} ${source:Version} ${Package}\n", *names],
         text=True)
-    return sorted(Package(*row.split()) for row in rows.splitlines())
+    return sorted([libgcc, *(Package(*row.split()) for row in rows.splitlines())])
 
 
 def notices(packages: list[Package], sources: str) -> File:
@@ -68,7 +81,9 @@ def notices(packages: list[Package], sources: str) -> File:
     for package in packages:
         text += (f"  {'*' if package.needs_source() else ' '} {package.name}, "
                  f"from {package.source} {package.version}\n")
-        notice = Path("/usr/share/doc", package.name, "copyright").read_text("utf-8", "replace")
+        # Every version of libgcc has the terms that come with Debian's.
+        directory = "libgcc-s1" if package.name == "libgcc" else package.name
+        notice = Path("/usr/share/doc", directory, "copyright").read_text("utf-8", "replace")
         titles.setdefault(notice, package.source)
     # Debian's notices refer to these. Version 3 of the LGPL incorporates the GPL.
     cited = {"GPL-3", "LGPL-3", *re.findall(r"common-licenses/([\w.-]*\w)", "".join(titles))}

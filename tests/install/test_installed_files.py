@@ -116,7 +116,7 @@ class Project(unittest.TestCase):
     def test_cmake_refuses_a_version_with_another_interface(self):
         for version in ('0.1', '99'):
             pathlib.Path('CMakeLists.txt').write_text(
-                'cmake_minimum_required(VERSION 3.18)\nproject(ring C)\n'
+                'cmake_minimum_required(VERSION 4.4)\nproject(ring C)\n'
                 f'find_package(muster {version} REQUIRED)\n')
             with self.assertRaisesRegex(AssertionError, 'considered but not accepted'):
                 run('cmake', '-B', 'build', '-G', 'Ninja')

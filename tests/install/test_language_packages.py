@@ -9,6 +9,7 @@ import shutil
 import signal
 import subprocess
 import sys
+import sysconfig
 import time
 from pathlib import Path
 
@@ -50,7 +51,9 @@ print(write_npm_package(out, out / "program", {}))''', directory).splitlines()]
 @pytest.fixture(scope='module')
 def python(tmp_path_factory):
     top = tmp_path_factory.mktemp('wheel')
-    run(top, sys.executable, '-m', 'venv', '--without-pip', '--system-site-packages', 'venv')
+    run(top, sys.executable, '-m', 'venv', '--without-pip', 'venv')
+    packages, = top.glob('venv/lib/*/site-packages')
+    (packages / 'ours.pth').write_text(sysconfig.get_path('purelib'))  # for pip and pytest
     run(top, 'venv/bin/python', '-m', 'pip', 'install', '--no-index', pack(top)[0])
     return top / 'venv/bin/python'
 

@@ -128,6 +128,7 @@ def test_lgpl_libraries_come_with_license_and_source(prefix):
         assert {'glibc', 'elfutils', 'acl'} <= set(versions)
         assert all(f'{name}_{version}.dsc' in names for name, version in versions.items())
         assert 'GNU LESSER GENERAL PUBLIC LICENSE' in text and 'PUC-Rio' in text
+        assert 'libgcc, from gcc-' in text and 'GCC RUNTIME LIBRARY EXCEPTION' in text
     assert any(name.startswith('libmicrohttpd_') for name in names)
 
 
@@ -282,7 +283,8 @@ def test_daemon_uses_the_hosts_nss_and_cas(debian, servers, trust_store, request
 
 
 def test_pip_compiles_from_a_git_url(tmp_path):
-    run(sys.executable, '-m', 'venv', '--system-site-packages', 'venv', cwd=tmp_path)
+    run(sys.executable, '-m', 'venv', 'venv', cwd=tmp_path)
+    run('venv/bin/pip', 'install', f'pytest=={pytest.__version__}', cwd=tmp_path)
     pip = tmp_path / 'venv/bin/pip', 'install', '--no-index', f'git+{ROOT.as_uri()}'
     assert 'apt-get install libyaml-dev' in run('env', 'PKG_CONFIG_LIBDIR=/none', *pip, code=1)
     run(*pip)

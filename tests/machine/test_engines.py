@@ -104,6 +104,7 @@ def test_the_compose_cluster_fails_over_and_survives_an_engine_restart(docker):
     docker.sh('mkdir cluster; cp -R /share/packaging cluster; dpkg -x /share/musterd.deb cluster')
     docker.write('cluster/packaging/container/build-for-image', '#!/bin/sh -e\n'
                  'mkdir -p $1/usr; cp -R /src/usr/bin $1/usr; echo libuv1 >$1/packages', '755')
+    docker.sh('sed -i /micromamba/d cluster/packaging/container/Containerfile')
     compose = f'cd cluster/packaging/container; {COMPOSE}'
     docker.sh(f'''
         docker tag base debian:12; docker tag base debian:12-slim

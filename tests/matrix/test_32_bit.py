@@ -26,13 +26,14 @@ cpu_family = 'x86'
 cpu = 'i686'
 endian = 'little'
 """
-SYSTEM_GCC = '/usr/bin/gcc'  # tools/test installs a 32-bit libgcc only for this one
+# Only Debian's gcc has a 32-bit libgcc, and clang can link with it.
+CLANG = ['clang-22', '--no-default-config']
 UNIT_TESTS = ['flat', 'layout', 'lease', 'ledger', 'node', 'random', 'text']
 
 
-def configure(build, compiler):
+def configure(build, *compiler):
     """The names of the default targets."""
-    (build / 'cross.ini').write_text(CROSS_FILE % [compiler, *FLAGS])
+    (build / 'cross.ini').write_text(CROSS_FILE % [*compiler, *FLAGS])
     subprocess.run(['meson', 'setup', build, ROOT, '--cross-file', build / 'cross.ini',
                     '-Dtests=false', '-Dlive=enabled', '-Dwerror=true'], check=True)
     targets = json.loads((build / 'meson-info/intro-targets.json').read_text())
@@ -57,13 +58,13 @@ def test_the_daemon_compiles_with_gcc(tmp_path):
 
 
 def test_the_simulator_compiles_with_clang(tmp_path):
-    assert 'muster' in configure(tmp_path, 'clang')
+    assert 'muster' in configure(tmp_path, *CLANG)
     check_syntax(tmp_path, 'sim', 'reports', 'tools')
 
 
 def test_unit_tests_of_the_core_pass(tmp_path):
-    configure(tmp_path, SYSTEM_GCC)  # for its generated header
-    subprocess.run([SYSTEM_GCC, *FLAGS, '-std=c2x', '-D_GNU_SOURCE', f'-I{ROOT}', f'-I{tmp_path}',
+    configure(tmp_path, *CLANG)  # for its generated header
+    subprocess.run([*CLANG, *FLAGS, '-std=c2x', '-D_GNU_SOURCE', f'-I{ROOT}', f'-I{tmp_path}',
                     *ROOT.glob('core/**/*.c'), Path(__file__).with_name('small_cmocka.c'),
                     ROOT / 'tests/lib/unit_test.c', *ROOT.glob('tests/lib/scripted_node*.c'),
                     *(ROOT / f'tests/unit/core/test_{name}.c' for name in UNIT_TESTS),

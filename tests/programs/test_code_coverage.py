@@ -6,10 +6,10 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 
 import pytest
 
+from build_directory import SYSTEM_PYTHON
 from code_case import APP, C, LIBRARY, CodeCase, line_of
 from image_case import IMAGE_LOADER, saved, tar, tiny_layer
 from test_program_keys import shell
@@ -88,7 +88,7 @@ class CompiledCode(CoverageCase):
 
     @pytest.mark.ci
     def test_line_tables_without_descriptions_of_functions(self):
-        self.check("clang -gline-tables-only journal.c -o app", "journal.c")
+        self.check("clang-22 -gline-tables-only journal.c -o app", "journal.c")
 
     def test_functions_without_lines(self):
         self.build("cc journal.c -o app")
@@ -128,10 +128,10 @@ class CompiledCode(CoverageCase):
 class Scripts(CoverageCase):
     def test_python(self):
         self.build("mkdir own && echo 'print(77)' >own/sitecustomize.py")
-        self.write({"run": [sys.executable, "threaded_journal.py"]}, *CRASHES)
+        self.write({"run": [SYSTEM_PYTHON, "threaded_journal.py"]}, *CRASHES)
         self.play(0, *COVER)
         self.assert_journal("threaded_journal.py")
-        self.write({"run": shell(f"PYTHONPATH=own {sys.executable} -c pass")})
+        self.write({"run": shell(f"PYTHONPATH=own {SYSTEM_PYTHON} -c pass")})
         self.play(0, *COVER)
         self.assertEqual(self.printed(), ["77"])
 
@@ -153,7 +153,7 @@ class Scripts(CoverageCase):
 
     def test_annotations_are_not_unreached_code(self):
         """They are functions from Python 3.14 on."""
-        self.cover_script(shutil.which("python3.14") or sys.executable, "p.py",
+        self.cover_script(shutil.which("python3.14") or SYSTEM_PYTHON, "p.py",
                           "def add(\n    a: int,\n) -> int:\n    return a\nadd(1)\n")
         self.assertEqual(set(self.reached()["p.py"].values()), {"no_fault"})
 

@@ -5,10 +5,10 @@ The samples are also the fuzz target's seeds. They are the output of pytest 7.2,
 Go 1.26, Jest 29 and jest-junit, with shorter paths."""
 import json
 import shutil
-import sys
 
 import pytest
 
+from build_directory import SYSTEM_PYTHON
 from real_case import ROOT, RealCase
 
 SAMPLES = ROOT / "tests/fuzz/corpus/exit_quote"
@@ -123,7 +123,7 @@ class FailedTests(RealCase):
     @pytest.mark.ci
     def test_the_installed_pytest(self):
         (self.folder / "test_a.py").write_text("def test_b():\n    assert 1 + 1 == 3\n")
-        self.assertEqual(self.quote(f"{sys.executable} -m pytest test_a.py", "finally",
+        self.assertEqual(self.quote(f"{SYSTEM_PYTHON} -m pytest test_a.py", "finally",
                                     env={"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}),
                          "test_a.py::test_b: assert (1 + 1) == 3")
 

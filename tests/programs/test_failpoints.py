@@ -60,7 +60,7 @@ class Languages(CodeCase):
     @pytest.mark.ci
     def test_cpp(self):
         self.check("g++ -g -O2 journal.cc -o app", "journal.cc", "store::Log::")
-        self.check("clang++ -g journal.cc -o app", "journal.cc", "store::Log::")
+        self.check("clang++-22 -g journal.cc -o app", "journal.cc", "store::Log::")
         self.check("g++ journal.cc -o app", None, "store::Log::")
 
     @pytest.mark.ci

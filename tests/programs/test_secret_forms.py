@@ -5,11 +5,12 @@ import html
 import json
 import os
 import re
-import sys
 import urllib.parse
 
 import pytest
 from test_secrets import unpacked
+
+from build_directory import SYSTEM_PYTHON
 
 VALUE = 'Zq81 p@ss/"w&\'é\U0001f511+7x'
 SLEEP = ['sleep', '99']
@@ -302,7 +303,7 @@ threading.Thread(target=work).start()
 time.sleep(.001)
 sys.exit(0 if done else sys.argv[1])
 ''')
-    output = project.exits([1], 'test', '--', sys.executable, 'racy.py', 'Zq81aaaa')
+    output = project.exits([1], 'test', '--', SYSTEM_PYTHON, 'racy.py', 'Zq81aaaa')
     finding, = project.glob('findings/*.yaml')
     assert '$(DEPLOY_TOKEN)' in finding.read_text()
     output += project.fails('run', finding)

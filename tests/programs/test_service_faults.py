@@ -4,11 +4,11 @@
 A member says `now` to let a fault strike, and exits when it has seen the effect.
 """
 
-import sys
 import time
 
 import pytest
 
+from build_directory import SYSTEM_PYTHON
 from real_case import SECOND, RealCase
 
 pytestmark = [pytest.mark.ci, pytest.mark.realtime]
@@ -198,7 +198,7 @@ class Leaders(RealCase):
     def serve_folders(self, member, **keys):
         """Each member answers /leader with 200 while its folder has that file."""
         self.write(f'cd "$MUSTER_STATE"; {member}\n'
-                   f"exec {sys.executable} -m http.server -b 127.0.0.1 $PORT 2>/dev/null",
+                   f"exec {SYSTEM_PYTHON} -m http.server -b 127.0.0.1 $PORT 2>/dev/null",
                    {"leads": {"url": "/leader", "status": 200}}, 2, always=["one_leader"], **keys)
         return self.play(1)
 

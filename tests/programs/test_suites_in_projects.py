@@ -7,12 +7,13 @@ import re
 import shutil
 import socket
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
-PYTHON = sys.executable
+from build_directory import SYSTEM_PYTHON
+
+PYTHON = SYSTEM_PYTHON
 PYTEST = (PYTHON, '-m', 'pytest', '-q', '--tb=short')
 LOCK_ORDER = (Path(__file__).parents[1] / 'verdicts/races/lock_order.c').read_text()
 RACE = '''import threading

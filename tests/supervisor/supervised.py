@@ -3,17 +3,18 @@
 import os
 import pathlib
 import subprocess
-import sys
 import tempfile
 import textwrap
 import unittest
+
+from build_directory import SYSTEM_PYTHON
 
 HERE = pathlib.Path(__file__).resolve().parent
 CC = os.environ.get('CC', 'cc').split()
 CFLAGS = '-D_GNU_SOURCE', f'-I{HERE.parents[1]}'
 OLD_ARM64_KERNEL = 'use Linux 6.12 or later'  # ends a warning that every run there has
 NOBODY = {'user': 65534, 'group': 65534, 'extra_groups': []} if os.geteuid() == 0 else {}
-PYTHON = (sys.executable, '-BSu')
+PYTHON = (SYSTEM_PYTHON, '-BSu')
 # Where an instrumented build writes its reports.
 INSTRUMENTATION = {name: os.environ[name] for name in ('ASAN_OPTIONS', 'UBSAN_OPTIONS')
                    if name in os.environ}

@@ -5,14 +5,15 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 
 import pytest
 
 import host_file_probes
 from host_file_probes import OLD, PROBES, prepare
 
-PYTHON = [sys.executable, '-S']
+from build_directory import SYSTEM_PYTHON
+
+PYTHON = [SYSTEM_PYTHON, '-S']
 KEEP_RUNNING = ['sh', '-c', '"$@" && exec sleep 999', '-']
 READER = r"""#include <fcntl.h>
 #include <stdio.h>

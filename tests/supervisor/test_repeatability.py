@@ -46,7 +46,7 @@ class Layout(Compiled):
         for sanitizer in ('memory', 'thread'):
             with self.subTest(sanitizer):
                 try:
-                    probe = self.build(source, f'-fsanitize={sanitizer}', compiler=['clang'])
+                    probe = self.build(source, f'-fsanitize={sanitizer}', compiler=['clang-22'])
                 except (OSError, subprocess.CalledProcessError):
                     self.skipTest('needs clang and its runtime libraries')
                 maps = subprocess.getoutput('for i in 1 2 3 4; do grep vdso /proc/self/maps; done')

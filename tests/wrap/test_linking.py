@@ -78,7 +78,7 @@ class Cplusplus(Linking):
             headers = file.read().split()
         self.assertIn("sim/process.h", headers)
         self.write("all.cc", "".join(f'#include "{header}"\n' for header in headers))
-        for compiler, standard in ("g++", "c++11"), ("g++", "c++20"), ("clang++", "c++17"):
+        for compiler, standard in ("g++", "c++11"), ("g++", "c++20"), ("clang++-22", "c++17"):
             self.execute([compiler, "-std=" + standard, *FLAGS, "-fsyntax-only", "all.cc"], 0)
 
     def test_a_program_links_and_runs(self):

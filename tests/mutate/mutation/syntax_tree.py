@@ -6,7 +6,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from clang import cindex  # type: ignore[import]
+from clang import cindex  # type: ignore[import-not-found]
 
 from .change import Function, read_source
 from .commands import Failure
