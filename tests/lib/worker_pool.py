@@ -87,7 +87,7 @@ class Pool:
     def add_node(self, node: Worker) -> None:
         self.pending[node] = deque()
 
-    def add_node_collection(self, node: Worker, collection: list[str]) -> None:
+    def add_node_collection(self, node: Worker, collection: list[str], *_: Any) -> None:
         self.indexes[node] = {name: index for index, name in enumerate(collection)}
 
     def schedule(self) -> None:
