@@ -5,8 +5,8 @@
 #include "core/config.h"
 #include "live/actions/action_environment.h"
 #include "live/os/guarded.h"
-#include "live/port_memory.h"
 #include "live/os/program_path.h"
+#include "live/port_memory.h"
 
 #include <assert.h>
 #include <limits.h>

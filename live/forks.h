@@ -9,7 +9,6 @@
 #ifndef MUSTER_LIVE_FORKS_H
 #define MUSTER_LIVE_FORKS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Register the handlers for fork(), once. False if memory is short. */

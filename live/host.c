@@ -4,10 +4,10 @@
 
 #include "core/flat.h"
 #include "live/health/health_file.h"
-#include "live/port_memory.h"
 #include "live/log/reason_limit.h"
-#include "live/reserve.h"
 #include "live/log/tap.h"
+#include "live/port_memory.h"
+#include "live/reserve.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -13,9 +13,9 @@
 
 #include "config/process.h"
 #include "live/actions/action.h"
-#include "live/os/clock.h"
 #include "live/disk/disk.h"
 #include "live/duty_port.h"
+#include "live/os/clock.h"
 #include "live/redis/store.h"
 #include "trace/record.h"
 

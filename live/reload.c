@@ -10,8 +10,8 @@
 #include "core/node/status_exchange.h"
 #include "live/duty_port.h"
 #include "live/health/health_probe.h"
-#include "live/port_memory.h"
 #include "live/os/program_path.h"
+#include "live/port_memory.h"
 #include "live/redis/login_probe.h"
 #include "live/reserve.h"
 
@@ -357,10 +357,9 @@ static bool old_login_works(const struct muster_live_reload *r)
 }
 
 /* A Redis outage must not prevent a reload, but a working login is never given up on trust. */
-static void on_old_login_tried(void *cookie, enum muster_login_result result, const char *why)
+static void on_old_login_tried(void *cookie, enum muster_login_result result, const char *)
 {
     struct muster_live_reload *r = cookie;
-    (void)why;
     if (result == MUSTER_LOGIN_NO_ANSWER)
         muster_complain(r->diagnostics, MUSTER_SEVERITY_WARNING, nowhere,
                         "the Redis login could not be tested: %s", r->login_error);

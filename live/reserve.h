@@ -14,7 +14,6 @@
 #ifndef MUSTER_LIVE_RESERVE_H
 #define MUSTER_LIVE_RESERVE_H
 
-#include <stdbool.h>
 #include <uv.h>
 
 struct live_reserve;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads and writes coverage, as JSON and as a table. */
-#include "reports/coverage_report.h"
 #include "config/yaml/inert_text.h"
+#include "reports/coverage_report.h"
 #include "reports/json_text.h"
 #include "reports/report.h"
 #include "sim/os/atomic_file.h"

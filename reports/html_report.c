@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes a report: see html_report.h. Each part is gzipped, and in base64, which needs no escapes.
  */
-#include "reports/html_report.h"
 #include "config/yaml/base64.h"
 #include "config/yaml/memory.h"
 #include "reports/html_frame.h"
+#include "reports/html_report.h"
 #include "reports/shown_path.h"
 #include "sim/os/atomic_file.h"
 

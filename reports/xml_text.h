@@ -3,7 +3,6 @@
 #ifndef MUSTER_REPORTS_XML_TEXT_H
 #define MUSTER_REPORTS_XML_TEXT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 /* As character data, or as the inside of an attribute's quotes. */

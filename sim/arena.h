@@ -31,11 +31,11 @@ void muster_arena_unmap(struct muster_arena *a);
 
 /* Take zeroed memory, aligned to 16. Null if the arena is full. Memory that was never used is not
  * touched, so a sparse table costs only its used pages. */
-void *muster_arena_take(struct muster_arena *a, size_t size);
+__attribute__((warn_unused_result)) void *muster_arena_take(struct muster_arena *a, size_t size);
 
 /* Take memory from the back, aligned to 64: neither zeroed nor part of a snapshot. For scratch
  * space and for tables whose owner copies the used part itself. Null if the arena is full. */
-void *muster_arena_reserve(struct muster_arena *a, size_t size);
+__attribute__((warn_unused_result)) void *muster_arena_reserve(struct muster_arena *a, size_t size);
 
 /* Give everything back. poison: overwrite the used memory with this byte, so that code which reads
  * uninitialized memory makes two runs differ. muster_arena_take zeroes memory all the same; only

@@ -49,7 +49,7 @@ static const char *const names[] = {
             NULL,
 };
 
-_Static_assert(MUSTER_EVENT_WORLD_END <= MUSTER_EVENT_NOTE, "world events run into the notes");
+static_assert(MUSTER_EVENT_WORLD_END <= MUSTER_EVENT_NOTE, "world events run into the notes");
 
 const struct muster_event_type *muster_event_type(uint16_t kind)
 {

@@ -297,7 +297,7 @@ static void load_log(struct loader *l, const struct muster_doc *root)
 static void load_api(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *api = muster_field_part(muster_daemon_fields, root, "api", l->d);
-    _Static_assert(MUSTER_ADMIN_PATH_MAX == MUSTER_LIVE_PATH_MAX, "load_path fills them");
+    static_assert(MUSTER_ADMIN_PATH_MAX == MUSTER_LIVE_PATH_MAX, "load_path fills them");
     load_path(l, muster_field_value(api, "socket"), l->c->api.socket);
     load_path(l, muster_field_value(api, "token_file"), l->c->api.token_file);
     muster_admin_config_load(&l->c->api, api, l->d);

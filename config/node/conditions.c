@@ -12,7 +12,7 @@
 #define NAMES_MAX      160
 #define CANDIDATES_MAX (NAMES_MAX + MUSTER_LEVEL_COUNT)
 
-_Static_assert(NAMES_MAX > MUSTER_ACTIONS_MAX + MUSTER_ANOMALY_TYPES_MAX + 32,
+static_assert(NAMES_MAX > MUSTER_ACTIONS_MAX + MUSTER_ANOMALY_TYPES_MAX + 32,
                "every word that may be offered has room");
 
 /* The source's text from a mark to the end; null when it has no position. */

@@ -86,7 +86,7 @@ static void load_policy(struct enhanced_load *e, const struct muster_doc *node)
 
 void load_policies(struct enhanced_load *e, const struct muster_doc *policies)
 {
-    _Static_assert(MUSTER_POLICIES_MAX <= MUSTER_ANOMALY_TYPES_MAX, "every policy is a type");
+    static_assert(MUSTER_POLICIES_MAX <= MUSTER_ANOMALY_TYPES_MAX, "every policy is a type");
     if (!policies || muster_doc_is_null(policies) ||
         muster_doc_expect(policies, MUSTER_NODE_MAPPING,
                           "a mapping such as {power_fault: {escalation_chain: […]}}", e->d) != 0)

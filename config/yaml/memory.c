@@ -14,7 +14,7 @@
 struct muster_chunk {
     struct muster_chunk *older;
     size_t size, used;
-    _Alignas(16) unsigned char room[];
+    alignas(16) unsigned char room[];
 };
 
 volatile bool *muster_memory_shortage;

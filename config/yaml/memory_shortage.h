@@ -3,7 +3,6 @@
 #ifndef MUSTER_CONFIG_YAML_MEMORY_SHORTAGE_H
 #define MUSTER_CONFIG_YAML_MEMORY_SHORTAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* If not null, this flag is set before that exit. It belongs in shared memory, and lets a parent

@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -64,8 +65,7 @@ static int64_t take_exponent(const char **text)
 
 static void add_digit(uint64_t *value, uint64_t base, uint64_t digit, bool *huge)
 {
-    *huge |= *value > (UINT64_MAX - digit) / base;
-    *value = *value * base + digit;
+    *huge |= ckd_mul(value, *value, base) || ckd_add(value, *value, digit);
 }
 
 /* Add a digit at a place: 1 for ones, 0 for tenths, -1 for hundredths. Places come in order. */
@@ -124,17 +124,15 @@ static uint64_t greatest_divisor(uint64_t a, uint64_t b)
 enum scaled { SCALED_OK, SCALED_HUGE, SCALED_FINE };
 static enum scaled scale(const struct decimal *n, uint64_t unit, uint64_t *ret_value)
 {
-    if (n->huge || n->whole > UINT64_MAX / unit)
+    uint64_t whole;
+    if (n->huge || ckd_mul(&whole, n->whole, unit))
         return SCALED_HUGE;
-    uint64_t whole = n->whole * unit, common = greatest_divisor(unit, n->scale);
+    const uint64_t common = greatest_divisor(unit, n->scale);
     if (n->fraction % (n->scale / common) != 0)
         return SCALED_FINE;
     /* below the unit, because the fraction is below its scale */
     uint64_t rest = n->fraction / (n->scale / common) * (unit / common);
-    if (rest > UINT64_MAX - whole)
-        return SCALED_HUGE;
-    *ret_value = whole + rest;
-    return SCALED_OK;
+    return ckd_add(ret_value, whole, rest) ? SCALED_HUGE : SCALED_OK;
 }
 
 /* ---- durations ---- */
@@ -186,9 +184,8 @@ static int read_duration(const struct muster_doc *node, const char *text, bool b
         const enum scaled scaled = scale(&n, unit, &part);
         if (scaled == SCALED_FINE)
             return refuse(node, d, "a whole number of nanoseconds");
-        if (scaled == SCALED_HUGE || part > UINT64_MAX - sum)
+        if (scaled == SCALED_HUGE || ckd_add(&sum, sum, part))
             return refuse(node, d, "a duration that fits; the longest is 584 years");
-        sum += part;
         previous = unit;
         if (!*rest) {
             *value = sum;

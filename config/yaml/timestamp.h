@@ -3,7 +3,6 @@
 #ifndef MUSTER_CONFIG_YAML_TIMESTAMP_H
 #define MUSTER_CONFIG_YAML_TIMESTAMP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define MUSTER_TIMESTAMP_SIZE sizeof "2026-01-01T00:00:00Z"

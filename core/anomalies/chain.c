@@ -7,9 +7,9 @@
 #include <assert.h>
 #include <string.h>
 
-_Static_assert(MUSTER_HISTORY_TEXT_MAX >= MUSTER_NAME_MAX, "a record tells an anomaly's type");
-_Static_assert(MUSTER_ACTIONS_MAX <= 64, "what failed is a bit of the facts");
-_Static_assert(MUSTER_POLICY_STEPS_MAX <= 64, "a blocked step is a bit of the anomaly");
+static_assert(MUSTER_HISTORY_TEXT_MAX >= MUSTER_NAME_MAX, "a record tells an anomaly's type");
+static_assert(MUSTER_ACTIONS_MAX <= 64, "what failed is a bit of the facts");
+static_assert(MUSTER_POLICY_STEPS_MAX <= 64, "a blocked step is a bit of the anomaly");
 
 bool chain_is_active(const struct muster_enhanced_recovery *e, const struct muster_anomaly *x,
                      muster_time now)

@@ -9,8 +9,8 @@
 #define CRITICAL_PPM UINT32_C(900000)
 
 /* Each value on the stack is one bit of a word. */
-_Static_assert(MUSTER_CONDITION_TOKENS_MAX <= 64, "the stack is a 64-bit word");
-_Static_assert(MUSTER_ANOMALY_TYPES_MAX <= 64, "the facts have 64 bits for types");
+static_assert(MUSTER_CONDITION_TOKENS_MAX <= 64, "the stack is a 64-bit word");
+static_assert(MUSTER_ANOMALY_TYPES_MAX <= 64, "the facts have 64 bits for types");
 
 static const char *const level_texts[] = {
 #define X(name) #name,

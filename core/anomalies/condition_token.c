@@ -3,6 +3,7 @@
 #include "core/anomalies/condition_inside.h"
 
 #include <assert.h>
+#include <stdckdint.h>
 
 #define DECIMALS 6 /* a millionth */
 
@@ -59,10 +60,7 @@ static bool is_number(struct muster_bytes word)
 
 static bool append_digit(uint64_t *value, uint64_t digit)
 {
-    if (*value > (UINT64_MAX - digit) / 10)
-        return false;
-    *value = *value * 10 + digit;
-    return true;
+    return !ckd_mul(value, *value, 10) && !ckd_add(value, *value, digit);
 }
 
 int muster_token_number(struct muster_bytes text, uint64_t *value_ppm)

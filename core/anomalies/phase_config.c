@@ -4,7 +4,7 @@
 
 #include <assert.h>
 
-_Static_assert(MUSTER_PHASES_MAX <= 32, "a phase keeps those that may follow in 32 bits");
+static_assert(MUSTER_PHASES_MAX <= 32, "a phase keeps those that may follow in 32 bits");
 
 enum { LAUNCH, DEPLOYMENT, NOMINAL_OPS, PAYLOAD_OPS, SAFE_MODE };
 

@@ -13,7 +13,7 @@ void muster_replication_init(struct muster_replication *h, const struct muster_c
 {
     const struct muster_durable_setup setup = {MUSTER_LEDGER_FILE, MUSTER_LEDGER_PLACE, tag,
                                                cfg->renew_every};
-    _Static_assert(MUSTER_DURABLE_HEAD + MUSTER_LEDGER_HEAD + MUSTER_LEDGER_MAX +
+    static_assert(MUSTER_DURABLE_HEAD + MUSTER_LEDGER_HEAD + MUSTER_LEDGER_MAX +
                            MUSTER_DURABLE_STAMP <=
                        MUSTER_LEDGER_PLACE,
                    "a ledger fits into its place");

@@ -8,9 +8,9 @@
 #include <string.h>
 
 /* muster_fallback_judge compares modes as numbers. */
-_Static_assert(MUSTER_MODE_UNKNOWN < MUSTER_MODE_PRIMARY, "modes go from good to bad");
-_Static_assert(MUSTER_MODE_PRIMARY < MUSTER_MODE_HEURISTIC, "modes go from good to bad");
-_Static_assert(MUSTER_MODE_HEURISTIC < MUSTER_MODE_SAFE, "modes go from good to bad");
+static_assert(MUSTER_MODE_UNKNOWN < MUSTER_MODE_PRIMARY, "modes go from good to bad");
+static_assert(MUSTER_MODE_PRIMARY < MUSTER_MODE_HEURISTIC, "modes go from good to bad");
+static_assert(MUSTER_MODE_HEURISTIC < MUSTER_MODE_SAFE, "modes go from good to bad");
 
 static const char *const cause_texts[] = {
 #define X(name, text) text,

@@ -9,7 +9,7 @@
 #define CAP      (8 * MUSTER_SECOND)
 #define GROWTH   3 /* of a decorrelated wait over the last one, at most */
 
-_Static_assert(MUSTER_INTEGER_MAX < MUSTER_NEVER / GROWTH, "no sum or product of waits wraps");
+static_assert(MUSTER_INTEGER_MAX < MUSTER_NEVER / GROWTH, "no sum or product of waits wraps");
 
 void muster_retry_defaults(struct muster_retry_config *cfg)
 {

@@ -14,7 +14,7 @@ void muster_voter_state_encode(const struct muster_voter_state *s,
     const uint64_t words[] = {s->cluster,     s->disk_high,  s->disk_low, s->electorate,
                               s->epoch,       s->attempt,    s->known,    s->pause.epoch,
                               s->pause.count, s->generation, s->settled,  s->length};
-    _Static_assert(sizeof words == MUSTER_VOTER_STATE_SIZE, "a word each");
+    static_assert(sizeof words == MUSTER_VOTER_STATE_SIZE, "a word each");
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
         muster_word_put(record + 8 * i, words[i]);
 }

@@ -7,7 +7,7 @@
 
 #include <assert.h>
 
-_Static_assert((int)MUSTER_ASK_COUNT <= MUSTER_ASTRA_TAG, "tags tell the two wires apart");
+static_assert((int)MUSTER_ASK_COUNT <= MUSTER_ASTRA_TAG, "tags tell the two wires apart");
 
 static const struct muster_coordinator_kind *const native_kind = &muster_coordinator_redis;
 

@@ -26,7 +26,7 @@ struct muster_bridge {
     struct muster_astra_member side;
     bool settled;
     muster_time all_since; /* when every voter was first seen on the native wire; 0: not yet */
-    _Alignas(16) unsigned char native[]; /* a struct muster_redis_coordinator */
+    alignas(16) unsigned char native[]; /* a struct muster_redis_coordinator */
 };
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "core/recovery/intents.h"
 
-_Static_assert(MUSTER_LEDGER_TEXT_MAX <= MUSTER_LOCAL_LEDGER_MAX, "the text fits its place");
+static_assert(MUSTER_LEDGER_TEXT_MAX <= MUSTER_LOCAL_LEDGER_MAX, "the text fits its place");
 
 void muster_local_ledger_init(struct muster_local_ledger *l, muster_dur again)
 {

@@ -13,7 +13,7 @@
 
 #include <assert.h>
 
-_Static_assert(MUSTER_PHASES_MAX <= MUSTER_REPORT_PHASES_MAX, "a report names every phase");
+static_assert(MUSTER_PHASES_MAX <= MUSTER_REPORT_PHASES_MAX, "a report names every phase");
 
 static void copy_name(char *to, size_t size, const char *name)
 {

@@ -9,7 +9,7 @@
 #define OPEN_MAX (3 * (14 + MUSTER_NAME_MAX))
 #define TEXT_MAX (16 + MUSTER_ORDERS_LONG_MAX + OPEN_MAX)
 
-_Static_assert(MUSTER_DURABLE_HEAD + TEXT_MAX <= MUSTER_ORDERS_PLACE,
+static_assert(MUSTER_DURABLE_HEAD + TEXT_MAX <= MUSTER_ORDERS_PLACE,
                "the longest text fits into its place");
 
 /* The contents of one place. */

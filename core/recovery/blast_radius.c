@@ -11,7 +11,7 @@
 #define HEALTHY_MIN_PPM 510000
 #define ZONES           1
 
-_Static_assert(MUSTER_MEMBERS_MAX == UINT8_MAX + 1, "each byte is the number of a zone");
+static_assert(MUSTER_MEMBERS_MAX == UINT8_MAX + 1, "each byte is the number of a zone");
 
 void muster_blast_defaults(struct muster_blast_config *cfg)
 {

@@ -39,12 +39,11 @@ static bool read_some(struct muster_live_job *job, struct muster_live_pipe *pipe
     return true;
 }
 
-static void on_readable(uv_poll_t *poll, int status, int events)
+static void on_readable(uv_poll_t *poll, int status, int)
 {
     struct muster_live_job *job = poll->data;
     bool is_output = poll == &job->output_pipe.poll;
     bool open = false;
-    (void)events;
     if (status == 0)
         read_some(job, is_output ? &job->output_pipe : &job->report_pipe, &open);
     if (!open)

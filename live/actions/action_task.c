@@ -2,8 +2,8 @@
 /* Both sides of a task: see action_task.h. */
 #include "live/actions/action_task.h"
 
-#include "live/os/clock.h"
 #include "live/forks.h"
+#include "live/os/clock.h"
 #include "live/port_memory.h"
 
 #include <assert.h>

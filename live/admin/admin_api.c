@@ -12,8 +12,8 @@
 #include "live/admin/http_server.h"
 #include "live/admin/socket_path.h"
 #include "live/admin/token_file.h"
-#include "live/port_memory.h"
 #include "live/log/work_warning.h"
+#include "live/port_memory.h"
 #include "live/worker.h"
 
 #include <poll.h>

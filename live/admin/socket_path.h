@@ -3,7 +3,6 @@
 #ifndef MUSTER_LIVE_ADMIN_SOCKET_PATH_H
 #define MUSTER_LIVE_ADMIN_SOCKET_PATH_H
 
-#include <stdbool.h>
 #include <sys/un.h>
 
 #define MUSTER_ADMIN_SOCKET_NAME "api.sock" /* in the state folder */

@@ -3,7 +3,6 @@
 #ifndef MUSTER_LIVE_ADMIN_TOKEN_FILE_H
 #define MUSTER_LIVE_ADMIN_TOKEN_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define MUSTER_TOKEN_LEAST 16 /* bytes */

@@ -2,8 +2,8 @@
 /* The files in the disk's folder: opened, read, written and synced. */
 #include "live/disk/disk_files.h"
 
-#include "live/os/file_io.h"
 #include "live/forks.h"
+#include "live/os/file_io.h"
 #include "live/os/guard_protocol.h"
 
 #include <assert.h>

@@ -2,8 +2,8 @@
 /* Evidence that the previous daemon has exited: see exit_evidence.h. */
 #include "live/disk/exit_evidence.h"
 
-#include "live/os/clock.h"
 #include "live/forks.h"
+#include "live/os/clock.h"
 #include "live/os/guard_protocol.h"
 
 #include <fcntl.h>

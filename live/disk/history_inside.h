@@ -4,8 +4,8 @@
 #ifndef MUSTER_LIVE_DISK_HISTORY_INSIDE_H
 #define MUSTER_LIVE_DISK_HISTORY_INSIDE_H
 
-#include "live/os/clock.h"
 #include "live/disk/history_table.h"
+#include "live/os/clock.h"
 
 #include <sqlite3.h>
 

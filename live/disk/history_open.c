@@ -55,7 +55,7 @@ static const char *const set_up_table[] = {
     "ALTER TABLE history ADD COLUMN boot TEXT;"
     "PRAGMA user_version = 2;",
 };
-_Static_assert(MUSTER_LIVE_HISTORY_VERSION == sizeof set_up_table / sizeof set_up_table[0],
+static_assert(MUSTER_LIVE_HISTORY_VERSION == sizeof set_up_table / sizeof set_up_table[0],
                "what an older table lacks is to be added here");
 
 /* Rows are written once, so a small cache is enough. The size limit truncates SQLite's log after a

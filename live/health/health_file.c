@@ -3,9 +3,9 @@
 #include "live/health/health_file.h"
 
 #include "core/flat.h"
-#include "live/os/file_io.h"
 #include "live/health/health_numbers.h"
 #include "live/health/health_probe.h"
+#include "live/os/file_io.h"
 #include "live/port_memory.h"
 #include "live/worker.h"
 

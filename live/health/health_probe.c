@@ -2,11 +2,11 @@
 /* The schedule of a health probe, and probes by command: see health_probe.h. */
 #include "live/health/health_probe.h"
 
-#include "live/os/guarded.h"
 #include "live/health/health_request.h"
 #include "live/health/probe_output.h"
-#include "live/port_memory.h"
+#include "live/os/guarded.h"
 #include "live/os/program_path.h"
+#include "live/port_memory.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -38,9 +38,8 @@ void instance_calls_make(struct muster_instance *m)
 
 /* ---- health ---- */
 
-static void call_health(struct muster_instance *m, struct instance_call *call)
+static void call_health(struct muster_instance *m, struct instance_call *)
 {
-    (void)call;
     const char *json = m->options.health(m->options.cookie);
     if (instance_is_forked(m))
         return;

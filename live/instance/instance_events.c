@@ -38,10 +38,9 @@ static const char *outcome_of(const struct admin_request *r)
     return text_in(r, "outcome", text_in(r, "error", NULL) ? "refused" : "unknown");
 }
 
-static void call_reply(struct muster_instance *m, struct instance_call *call)
+static void call_reply(struct muster_instance *, struct instance_call *call)
 {
     struct event *e = (struct event *)call->request;
-    (void)m;
     if (e->reply.done)
         e->reply.done(e->reply.cookie, outcome_of(&e->request),
                       text_in(&e->request, "message", ""));

@@ -6,8 +6,8 @@
 #include "core/health/witness_health.h"
 #include "core/node/status_exchange.h"
 #include "core/version.h"
-#include "live/health/health_probe.h"
 #include "live/disk/history_notes.h"
+#include "live/health/health_probe.h"
 #include "live/log/work_warning.h"
 
 #include <stdio.h>

@@ -12,8 +12,8 @@
 #define MUSTER_LIVE_LOG_LOG_H
 
 #include "core/config.h"
-#include "live/os/clock.h"
 #include "live/log/log_repeats.h"
+#include "live/os/clock.h"
 #include "live/os/ports.h"
 #include "trace/words.h"
 

@@ -2,8 +2,8 @@
 /* Writes a ring of segments on a thread of its own. */
 #include "live/log/segments.h"
 
-#include "live/os/file_io.h"
 #include "live/forks.h"
+#include "live/os/file_io.h"
 
 #include <errno.h>
 #include <fcntl.h>

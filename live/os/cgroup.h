@@ -7,7 +7,6 @@
 #define MUSTER_LIVE_OS_CGROUP_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <sys/types.h>
 
 struct muster_cgroup {

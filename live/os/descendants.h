@@ -3,7 +3,6 @@
 #ifndef MUSTER_LIVE_OS_DESCENDANTS_H
 #define MUSTER_LIVE_OS_DESCENDANTS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 struct muster_descendant {

@@ -2,11 +2,11 @@
 /* Runs a command under muster-guard: see guarded.h. */
 #include "live/os/guarded.h"
 
+#include "live/forks.h"
 #include "live/os/cgroup.h"
 #include "live/os/descendants.h"
-#include "live/forks.h"
-#include "live/port_memory.h"
 #include "live/os/program_path.h"
+#include "live/port_memory.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -110,10 +110,9 @@ static void reap_guard(uv_timer_t *timer)
     on_guard_gone(timer);
 }
 
-static void on_readable(uv_poll_t *poll, int status, int events)
+static void on_readable(uv_poll_t *poll, int status, int)
 {
     struct muster_guarded *g = poll->data;
-    (void)events;
     if (read_reports(g) && status == 0)
         return;
     uv_poll_stop(poll);

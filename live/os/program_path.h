@@ -4,7 +4,6 @@
 #define MUSTER_LIVE_OS_PROGRAM_PATH_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /* name: a path, or a name to look up in PATH. */
 bool muster_live_is_program(const char *name);

@@ -84,9 +84,8 @@ static void *refuse_double(const redisReadTask *task, double value, char *text, 
     return written(task);
 }
 
-static void *refuse_bool(const redisReadTask *task, int value)
+static void *refuse_bool(const redisReadTask *task, int)
 {
-    (void)value;
     return written(task);
 }
 #endif

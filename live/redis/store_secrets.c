@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-_Static_assert(STORE_TLS_WHY_MAX <= TEXT_MAX, "a reason of TLS fits into one of the store");
+static_assert(STORE_TLS_WHY_MAX <= TEXT_MAX, "a reason of TLS fits into one of the store");
 
 /* Read a file's one line. Returns null, or what is wrong; `line` is undefined then. */
 static const char *read_line(int fd, char *line, size_t room)

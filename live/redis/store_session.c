@@ -478,10 +478,9 @@ static void begin_handshake(struct store_connection *c)
     shake_hands(c);
 }
 
-static void on_alloc(uv_handle_t *handle, size_t size, uv_buf_t *buffer)
+static void on_alloc(uv_handle_t *handle, size_t, uv_buf_t *buffer)
 {
     struct muster_live_store *s = ((struct store_connection *)handle->data)->store;
-    (void)size;
     *buffer = uv_buf_init(s->chunk, sizeof s->chunk);
 }
 

@@ -27,10 +27,9 @@ static void on_record(void *baseline, const struct muster_world *w, const struct
     muster_memory_free(&m);
 }
 
-static void run_briefly(void *data, struct muster_run_order *order,
+static void run_briefly(void *, struct muster_run_order *order,
                         struct muster_run_result *result)
 {
-    (void)data;
     muster_watchdog_shorten();
     if (!muster_run_seed(order, &(struct muster_verdict){0}, result))
         result->code = MUSTER_REPORT_INTERNAL;

@@ -8,8 +8,8 @@
 #include "reports/story/impossible_read.h"
 #include "reports/story/named_id.h"
 #include "reports/story/teller.h"
-#include "sim/history/workload.h"
 #include "sim/document/document_parts.h"
+#include "sim/history/workload.h"
 
 #include <string.h>
 

@@ -9,8 +9,6 @@
 
 #include "config/yaml/memory.h"
 
-#include <stdbool.h>
-
 struct muster_named_id {
     const char *text;
     const char *noun; /* of a number; null: any word may precede it */

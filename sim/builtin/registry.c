@@ -5,9 +5,9 @@
 #include "sim/history/history_properties.h"
 #include "sim/history/workload.h"
 #include "sim/hosts/lua/script.h"
-#include "sim/musterd/check/check.h"
 #include "sim/judge/expect/forbidden_events.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/musterd/check/check.h"
 
 #define X(name)     &muster_check_##name,
 #define SCRIPT_RUNS &muster_script_runs,

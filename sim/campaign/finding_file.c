@@ -4,9 +4,9 @@
 
 #include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
+#include "sim/campaign/nearby_search.h"
 #include "sim/os/atomic_file.h"
 #include "sim/os/external_tool.h"
-#include "sim/campaign/nearby_search.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/snapshots.h"
 #include "sim/scenario/stored/finding_key.h"

@@ -3,10 +3,10 @@
  * failures. */
 #include "sim/campaign/fuzz.h"
 #include "sim/fuzz/plan/plan_inside.h"
-#include "sim/runner/budget.h"
-#include "sim/os/host_capacity.h"
-#include "sim/runner/snapshots.h"
 #include "sim/judge/all_runs/merge_mistakes.h"
+#include "sim/os/host_capacity.h"
+#include "sim/runner/budget.h"
+#include "sim/runner/snapshots.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -172,9 +172,8 @@ void muster_fuzz_merge(struct muster_fuzz *x, uint32_t i)
 
 /* ---- a campaign ---- */
 
-static enum muster_jobs_end run_baseline_alone(struct muster_fuzz *x, uint32_t frame)
+static enum muster_jobs_end run_baseline_alone(struct muster_fuzz *x, uint32_t)
 {
-    (void)frame;
     return muster_fuzz_run_baseline(x);
 }
 

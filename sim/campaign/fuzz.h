@@ -10,6 +10,10 @@
 #define MUSTER_SIM_CAMPAIGN_FUZZ_H
 
 #include "core/base/crc32c.h"
+#include "sim/campaign/finding_file.h"
+#include "sim/campaign/run_profile.h"
+#include "sim/campaign/shard_checks.h"
+#include "sim/campaign/shard_state.h"
 #include "sim/coverage/coverage.h"
 #include "sim/coverage/event_order.h"
 #include "sim/fuzz/baseline.h"
@@ -18,13 +22,9 @@
 #include "sim/fuzz/schedule.h"
 #include "sim/fuzz/tally.h"
 #include "sim/fuzz/turns.h"
-#include "sim/campaign/finding_file.h"
-#include "sim/runner/jobs.h"
-#include "sim/campaign/run_profile.h"
-#include "sim/campaign/shard_checks.h"
-#include "sim/campaign/shard_state.h"
-#include "sim/shrink/known_finding.h"
 #include "sim/judge/recovery/harmless_signs.h"
+#include "sim/runner/jobs.h"
+#include "sim/shrink/known_finding.h"
 
 #include <string.h>
 
@@ -88,7 +88,7 @@ struct muster_fuzz_source {
 
 /* Data that a run reports besides its result, in memory that worker and parent share. */
 struct muster_fuzz_observations {
-    _Atomic uint8_t stage; /* enum muster_run_stage; the parent reads it during the run */
+    _Atomic enum muster_run_stage stage; /* the parent reads it during the run */
     _Atomic bool is_late;  /* the parent sets this when the time is up */
     muster_fault_set fired; /* the kinds of entries that did */
     struct muster_run_work work;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the files of a campaign: corpus, findings, and the number of the next input. */
 #include "core/base/text.h"
-#include "sim/os/atomic_file.h"
-#include "sim/runner/budget.h"
-#include "sim/os/external_tool.h"
 #include "sim/campaign/fuzz.h"
+#include "sim/os/atomic_file.h"
+#include "sim/os/external_tool.h"
+#include "sim/runner/budget.h"
 #include "sim/scenario/stored/origin.h"
 
 #include <errno.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Chooses the inputs of a campaign, and learns from their runs. */
-#include "sim/fuzz/services.h"
 #include "sim/campaign/fuzz.h"
+#include "sim/fuzz/services.h"
 
 #include <stdlib.h>
 

@@ -3,10 +3,10 @@
  * shard. */
 #include "sim/campaign/fuzz.h"
 
-#include "sim/os/atomic_file.h"
-#include "sim/runner/budget.h"
-#include "sim/os/external_tool.h"
 #include "sim/campaign/program_identity.h"
+#include "sim/os/atomic_file.h"
+#include "sim/os/external_tool.h"
+#include "sim/runner/budget.h"
 
 #include <errno.h>
 #include <inttypes.h>

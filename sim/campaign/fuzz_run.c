@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs and observes one input of `muster fuzz`, in a worker. */
-#include "sim/fuzz/services.h"
 #include "sim/campaign/fuzz.h"
 #include "sim/campaign/recent_activity.h"
-#include "sim/runner/run_judge.h"
-#include "sim/runner/snapshots.h"
+#include "sim/fuzz/services.h"
 #include "sim/judge/all_runs/check_tally.h"
 #include "sim/judge/all_runs/exercised.h"
-#include "sim/judge/recovery/flood_guard.h"
 #include "sim/judge/all_runs/must_reach.h"
-#include "sim/judge/recovery/recovery_wait.h"
-#include "sim/world/world_inside.h"
-#include "sim/judge/verdict.h"
 #include "sim/judge/end_of_properties.h"
+#include "sim/judge/recovery/flood_guard.h"
+#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/verdict.h"
+#include "sim/runner/run_judge.h"
+#include "sim/runner/snapshots.h"
+#include "sim/world/world_inside.h"
 
 #include <assert.h>
 #include <string.h>

@@ -4,9 +4,9 @@
  * Such an input begins with the seed of an earlier one, and `luck` gives it its own seed when
  * start-up is over, or at its first fault. So it is an ordinary scenario, whether or not a snapshot
  * is used. Start-ups in turn share their `setup`, after which they get their seeds likewise. */
-#include "sim/runner/budget.h"
 #include "sim/campaign/fuzz.h"
 #include "sim/os/host_capacity.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/snapshots.h"
 
 #include "sim/fuzz/plan/plan_inside.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Describes an input to the judge, and learns from one that was not judged: see input_rules.h. */
-#include "sim/fuzz/services.h"
 #include "sim/campaign/fuzz.h"
 #include "sim/document/mentioned_variables.h"
+#include "sim/fuzz/services.h"
 #include "sim/history/workload.h"
 #include "sim/runner/run_judge.h"
 #include "sim/shrink/symptom.h"

@@ -2,14 +2,14 @@
 /* See nearby_search.h. */
 #include "sim/campaign/nearby_search.h"
 
-#include "sim/check/handlers.h"
-#include "sim/hosts.h"
 #include "sim/campaign/finding_file.h"
 #include "sim/campaign/fuzz.h"
 #include "sim/campaign/nearby_stalls.h"
+#include "sim/check/handlers.h"
+#include "sim/hosts.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/scenario/stored/finding_key.h"
 #include "sim/shrink/failure_rate.h"
-#include "sim/judge/all_runs/must_reach.h"
 
 #include <stdlib.h>
 
@@ -87,9 +87,8 @@ static void narrow(struct muster_fuzz_bounds *b, const struct muster_scenario *f
 }
 
 /* A campaign's advice is about the scenario that the user fuzzes. */
-static void ignore(const char *format, ...)
+static void ignore(const char *, ...)
 {
-    (void)format;
 }
 
 struct campaign {

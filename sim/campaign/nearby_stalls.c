@@ -3,11 +3,11 @@
 #include "sim/campaign/nearby_stalls.h"
 
 #include "sim/document/document_parts.h"
+#include "sim/judge/all_runs/check_tally.h"
 #include "sim/scenario/group_changes.h"
 #include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/stored/stored_finding.h"
 #include "sim/shrink/known_finding.h"
-#include "sim/judge/all_runs/check_tally.h"
 #include "sim/world/timeline/stall_places.h"
 
 #include <err.h>

@@ -2,8 +2,8 @@
 /* See program_identity.h. */
 #include "sim/campaign/program_identity.h"
 
-#include "sim/document/document_parts.h"
 #include "core/base/crc32c.h"
+#include "sim/document/document_parts.h"
 #include "sim/os/external_tool.h"
 #include "sim/scenario/start_date.h"
 #include "sim/world/scenario_hash.h"

@@ -2,9 +2,9 @@
 /* See run_profile.h. */
 #include "sim/campaign/run_profile.h"
 
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/runner/run_scenario.h"
 #include "sim/scenario/group_changes.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 static muster_time time_of(uint32_t step)

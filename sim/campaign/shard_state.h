@@ -6,7 +6,6 @@
 #define MUSTER_SIM_CAMPAIGN_SHARD_STATE_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

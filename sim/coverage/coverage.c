@@ -44,7 +44,7 @@ static const struct {
     {MUSTER_EVENT_TARGET_BUSY, "target_busy"},
 };
 #define TOLD (sizeof told / sizeof told[0])
-_Static_assert(RULE_TARGETS + TOLD <= MUSTER_COVERED_RULES, "rules fit");
+static_assert(RULE_TARGETS + TOLD <= MUSTER_COVERED_RULES, "rules fit");
 
 /* clang-format off */
 static const char *const rule_names[MUSTER_COVERED_RULES] = {

@@ -2,8 +2,8 @@
 /* See setup_progress.h. */
 #include "sim/coverage/setup_progress.h"
 
-#include "sim/scenario/group_changes.h"
 #include "sim/run/shared_start.h"
+#include "sim/scenario/group_changes.h"
 
 static bool has_setup(const struct muster_scenario *s, uint32_t node)
 {

@@ -3,10 +3,10 @@
 #include "sim/explore/counterexample.h"
 
 #include "sim/document/document_parts.h"
+#include "sim/judge/end_of_properties.h"
 #include "sim/run/run_order.h"
 #include "sim/world/timeline/steering.h"
 #include "sim/world/world_inside.h"
-#include "sim/judge/end_of_properties.h"
 
 #include <stdio.h>
 

@@ -4,8 +4,8 @@
 #include "sim/explore/drawn_runs.h"
 
 #include "sim/judge/all_runs/merge_mistakes.h"
-#include "sim/world/timeline/steering.h"
 #include "sim/judge/end_of_properties.h"
+#include "sim/world/timeline/steering.h"
 
 #define LATE_MOST  16 /* in a run, where the bound allows more */
 #define LATE_AMONG 4  /* a late latency is one of the first so many that its event draws */
@@ -26,7 +26,7 @@ struct pending {
     uint32_t count;
     uint32_t from_step[MUSTER_BOUND_FAULTS_MAX];
 };
-_Static_assert(LATE_MOST <= MUSTER_BOUND_FAULTS_MAX, "both are pending alike");
+static_assert(LATE_MOST <= MUSTER_BOUND_FAULTS_MAX, "both are pending alike");
 
 static uint32_t below(struct muster_drawn_runs *x, uint32_t limit)
 {

@@ -5,11 +5,11 @@
 
 #include "sim/explore/world_digest.h"
 #include "sim/explore/zero_blocks.h"
-#include "sim/world/observe/audience.h"
 #include "sim/world/digest_words.h"
+#include "sim/world/observe/audience.h"
 
 #define BLOCK 8 /* words of a member's memory that are looked at together */
-_Static_assert(BLOCK * sizeof(uint64_t) <= GUARD, "the last block may reach into the guard");
+static_assert(BLOCK * sizeof(uint64_t) <= GUARD, "the last block may reach into the guard");
 
 /* In the arena. */
 struct parts {

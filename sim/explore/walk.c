@@ -78,10 +78,9 @@ bool muster_trail_split(struct muster_trail *t, struct muster_trail *ret)
 
 /* ---- steps and snapshots ---- */
 
-static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+static void on_record(void *cookie, const struct muster_world *, const struct muster_record *r)
 {
     struct muster_walk *k = cookie;
-    (void)w;
     k->visible |= moves_is_visible(r);
     if (k->digester)
         muster_digester_on_record(k->digester, r);

@@ -9,8 +9,8 @@
 #define MUSTER_SIM_EXPLORE_WALK_H
 
 #include "sim/explore/seen_states.h"
-#include "sim/luck.h"
 #include "sim/judge/all_runs/exercised.h"
+#include "sim/luck.h"
 
 #define MUSTER_BOUND_FAULTS_MAX  16
 #define MUSTER_BOUND_LENGTHS_MAX 8

@@ -6,9 +6,9 @@
 #include "sim/history/op_recorder.h"
 #include "sim/redis/redis_digest.h"
 #include "sim/world/digest_words.h"
-#include "sim/world/timeline/steering.h"
 #include "sim/world/machines/store_durability.h"
 #include "sim/world/machines/targets.h"
+#include "sim/world/timeline/steering.h"
 
 /* ---- times and names ---- */
 

@@ -3,8 +3,8 @@
 #include "sim/fuzz/first_start.h"
 
 #include "sim/coverage/operation_kinds.h"
-#include "sim/history/workload.h"
 #include "sim/document/document_parts.h"
+#include "sim/history/workload.h"
 #include "sim/world/observe/requests.h"
 
 /* Other seeds may take longer, so faults leave the preparation a quarter more time. */

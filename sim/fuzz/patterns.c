@@ -190,7 +190,7 @@ const struct muster_pattern muster_patterns[] = {
 };
 
 const uint32_t muster_pattern_count = sizeof muster_patterns / sizeof *muster_patterns;
-_Static_assert(sizeof muster_patterns / sizeof *muster_patterns <= MUSTER_PATTERNS_MAX,
+static_assert(sizeof muster_patterns / sizeof *muster_patterns <= MUSTER_PATTERNS_MAX,
                "raise that limit");
 
 bool muster_patterns_skip(struct muster_skipped *skipped, const char *name)

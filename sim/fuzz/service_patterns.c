@@ -385,10 +385,9 @@ static void miss_writes(const struct aim *a, uint32_t node)
         a->p->load_until = start + muster_time_min(e->lasts, away.length) / 2;
 }
 
-static void add_missed_writes(const struct aim *a, struct dependency d, uint64_t round)
+static void add_missed_writes(const struct aim *a, struct dependency, uint64_t round)
 {
     const struct muster_member_set nodes = find_servers(a);
-    (void)d;
     miss_writes(a, muster_member_set_at(nodes, (uint32_t)(round % muster_member_set_count(nodes))));
 }
 
@@ -400,15 +399,13 @@ const char *check_partition(const struct aim *a, const struct muster_matrix_row 
     return column_if(!row->is_load && row->peer != STORE && can_cut(a, dependency_of(row)));
 }
 
-const char *check_stream(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_stream(const struct aim *, const struct muster_matrix_row *row)
 {
-    (void)a;
     return column_if(row->has_connection && row->peer != STORE);
 }
 
-const char *check_http(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_http(const struct aim *, const struct muster_matrix_row *row)
 {
-    (void)a;
     return column_if(row->is_http && row->peer != STORE);
 }
 

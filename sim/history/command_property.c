@@ -11,9 +11,8 @@ struct command_results {
     char reason[400];
 };
 
-static size_t size_of_results(const struct muster_world *w)
+static size_t size_of_results(const struct muster_world *)
 {
-    (void)w;
     return sizeof(struct command_results);
 }
 

@@ -4,8 +4,8 @@
 
 #include "sim/history/anomaly.h"
 #include "sim/history/recorder_inside.h"
-#include "sim/world/observe/goals.h"
 #include "sim/world/limit_reached.h"
+#include "sim/world/observe/goals.h"
 #include "trace/failure_evidence.h"
 
 static void add_time(struct muster_text *t, const char *before, muster_time at)
@@ -136,10 +136,9 @@ bool muster_history_check_so_far(struct muster_world *w, bool fails_run)
     return false;
 }
 
-static void check_history(void *self, struct muster_world *w)
+static void check_history(void *, struct muster_world *w)
 {
     const enum muster_history_rule rule = muster_world_judging(w) - muster_history_properties;
-    (void)self;
     if (!w->recorder || !muster_model_has_rule(w->scenario->workload->model.kind, rule))
         return;
     struct muster_history_result result = run_checker(w, rule);
@@ -187,9 +186,8 @@ const char *muster_history_unexercised(const struct muster_world *w,
     return "";
 }
 
-static void check_progress(void *self, struct muster_world *w)
+static void check_progress(void *, struct muster_world *w)
 {
-    (void)self;
     if (!w->recorder || w->recorder->clients == 0)
         return;
     /* Generated operations go on until `until`, so early successes must not excuse a hang. */

@@ -76,9 +76,8 @@ static struct muster_lua_model *model_of(lua_State *l)
     return self;
 }
 
-static void count_slice(lua_State *l, lua_Debug *debug)
+static void count_slice(lua_State *l, lua_Debug *)
 {
-    (void)debug;
     if (++model_of(l)->slices > SLICES_MAX)
         (void)luaL_error(l, "%d instructions in one call: an endless loop?", SLICE * SLICES_MAX);
 }

@@ -8,8 +8,8 @@
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
-#include "sim/world/world_inside.h"
 #include "sim/world/observe/requests.h"
+#include "sim/world/world_inside.h"
 
 /* A sequential client: it has at most one open operation. */
 struct history_client {

@@ -4,8 +4,8 @@
 
 #include "config/yaml/fields.h"
 #include "config/yaml/memory_format.h"
-#include "sim/history/http_request.h"
 #include "sim/document/document_parts.h"
+#include "sim/history/http_request.h"
 
 #include <ctype.h>
 #include <string.h>

@@ -3,8 +3,8 @@
 #include "sim/judge/end_of_properties.h"
 
 #include "sim/history/history_properties.h"
-#include "sim/judge/judgment.h"
 #include "sim/judge/hidden_failures.h"
+#include "sim/judge/judgment.h"
 
 static void end_property(struct muster_world *w, uint32_t i)
 {

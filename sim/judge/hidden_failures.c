@@ -3,8 +3,8 @@
 #include "sim/judge/hidden_failures.h"
 
 #include "sim/history/history_properties.h"
-#include "sim/judge/end_of_properties.h"
 #include "sim/judge/all_runs/exercised.h"
+#include "sim/judge/end_of_properties.h"
 #include "sim/judge/judgment.h"
 
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Evaluates the rows of a run, and makes its verdict: see verdict.h. */
-#include "sim/judge/end_of_properties.h"
 #include "sim/judge/all_runs/exercised.h"
+#include "sim/judge/end_of_properties.h"
 #include "sim/judge/expect/expectations.h"
 #include "sim/judge/judgment.h"
 #include "sim/world/observe/mistakes.h"

@@ -7,7 +7,6 @@
 #ifndef MUSTER_SIM_MATCH_CALL_STACK_H
 #define MUSTER_SIM_MATCH_CALL_STACK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,8 +2,8 @@
 /* reload: a running process goes on with another config. */
 #include "config/node/reload_rules.h"
 #include "core/node/node.h"
-#include "sim/musterd/musterd.h"
 #include "sim/match/config_names.h"
+#include "sim/musterd/musterd.h"
 #include "sim/verbs/verb_helpers.h"
 
 static bool has_same_actions(const struct muster_recovery_config *a,

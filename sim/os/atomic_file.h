@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_OS_ATOMIC_FILE_H
 #define MUSTER_SIM_OS_ATOMIC_FILE_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 /* Open a stream for the new contents. Null if that fails. */

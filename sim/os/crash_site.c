@@ -18,11 +18,10 @@
 #define STACK_SIZE  (256 * 1024)
 
 /* Turns an address into that in the executable's file, or 0 if it is in a library. */
-static int find_in_executable(struct dl_phdr_info *object, size_t size, void *cookie)
+static int find_in_executable(struct dl_phdr_info *object, size_t, void *cookie)
 {
     uintptr_t *address = cookie;
     const uintptr_t linked = *address - object->dlpi_addr;
-    (void)size;
     *address = 0;
     for (size_t i = 0; i < object->dlpi_phnum; i++)
         if (object->dlpi_phdr[i].p_type == PT_LOAD &&

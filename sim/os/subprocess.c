@@ -33,9 +33,8 @@ pid_t muster_subprocess_fork(bool quiet)
 }
 
 /* Under `ulimit -t`, the kernel sends the watchdog's signal, which would count as a hang. */
-static void on_cpu_limit(int number)
+static void on_cpu_limit(int)
 {
-    (void)number;
     raise(SIGKILL);
 }
 

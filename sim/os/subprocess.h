@@ -4,7 +4,6 @@
 #define MUSTER_SIM_OS_SUBPROCESS_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* A child that makes no record for so many seconds ends itself with this signal. */

@@ -5,7 +5,6 @@
 #define MUSTER_SIM_OS_TEMPORARY_FILE_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 struct muster_temporary_file {
     char path[PATH_MAX]; /* opens the file, in this process and in its children */

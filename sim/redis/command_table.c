@@ -82,9 +82,8 @@ const struct muster_command *muster_command_find(const struct muster_bytes *argv
 }
 
 /* Of a container without a subcommand; the gates let none pass. */
-void muster_run_NONE(struct muster_call *c)
+void muster_run_NONE(struct muster_call *)
 {
-    (void)c;
     assert(false);
 }
 

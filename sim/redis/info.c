@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* INFO: the fields that clients and libraries read. */
-#include "sim/redis/identity.h"
 #include "sim/redis/clients/session.h"
+#include "sim/redis/identity.h"
 
 void muster_redis_set_run_id(struct muster_redis *r, uint64_t run_id)
 {

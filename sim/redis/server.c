@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A server: making one, its modes, restarting it, forgetting a client. */
 #include "sim/redis/call.h"
-#include "sim/redis/lua/lua_state.h"
 #include "sim/redis/clients/session.h"
+#include "sim/redis/lua/lua_state.h"
 
 #include <assert.h>
 #include <string.h>

@@ -3,8 +3,8 @@
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
 #include "sim/judge/expect/expectations.h"
-#include "sim/judge/verdict.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/verdict.h"
 #include "sim/world/outside.h"
 #include "sim/world/world_inside.h"
 

@@ -3,8 +3,8 @@
 #ifndef MUSTER_SIM_RUN_RUN_ORDER_H
 #define MUSTER_SIM_RUN_RUN_ORDER_H
 
-#include "sim/judge/recovery/flood_guard.h"
 #include "sim/judge/question.h"
+#include "sim/judge/recovery/flood_guard.h"
 #include "sim/run/shared_start.h"
 
 /* Why a command simulates a run. */
@@ -21,7 +21,7 @@ enum muster_purpose {
 };
 
 /* How far a run has come. It only grows. */
-enum muster_run_stage {
+enum muster_run_stage : uint8_t {
     MUSTER_STAGE_RUNNING,
     MUSTER_STAGE_OVERDUE,   /* it is past `duration`, and its system has not recovered */
     MUSTER_STAGE_SUSPECTED, /* it has failed, or will unless another run excuses it */

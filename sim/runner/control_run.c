@@ -22,12 +22,11 @@ struct inquiry {
 };
 
 static void find_answer(void *data, struct muster_run_order *order,
-                        struct muster_run_result *unused)
+                        struct muster_run_result *)
 {
     const struct muster_host *host = muster_host_of(order->scenario);
     struct muster_question *q = order->question = ((struct inquiry *)data)->question;
     struct muster_control_reply *reply = ((struct inquiry *)data)->reply;
-    (void)unused;
     if (host->log_calls) { /* these watch the asking run */
         host->log_calls(NULL);
         host->log_files(NULL);
@@ -78,7 +77,7 @@ struct job {
     } entry[MUSTER_SHARED_ENTRIES_MAX];
     uint64_t seed;
     uint8_t shortcuts;
-    _Alignas(max_align_t) char reply[]; /* its data begin as the question's */
+    alignas(max_align_t) char reply[]; /* its data begin as the question's */
 };
 
 static struct muster_control_reply *reply_of(const struct job *job)

@@ -3,8 +3,8 @@
 #include "sim/runner/differing_call.h"
 
 #include "sim/hosts.h"
-#include "sim/runner/changed_files.h"
 #include "sim/run/run_order.h"
+#include "sim/runner/changed_files.h"
 #include "sim/secrets/redaction.h"
 
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares two runs record by record: see divergence.h. */
-#include "sim/runner/divergence.h"
 #include "sim/hosts.h"
+#include "sim/runner/divergence.h"
 #include "sim/secrets/redaction.h"
 #include "trace/line.h"
 

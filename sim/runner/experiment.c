@@ -26,7 +26,7 @@ struct job {
     /* For a keeper: the files of `options.spared`, each as its node and its name with a null. */
     struct muster_spared_files spared;
     char spared_list[SPARED_MAX];
-    _Alignas(max_align_t) char data[]; /* the observer's */
+    alignas(max_align_t) char data[]; /* the observer's */
 };
 
 /* ---- options ---- */
@@ -211,9 +211,8 @@ static enum muster_jobs_end run_in_worker(struct job *job)
 
 /* ---- as a plain child ---- */
 
-int muster_experiment_wait_interruptibly(void *cookie, pid_t child)
+int muster_experiment_wait_interruptibly(void *, pid_t child)
 {
-    (void)cookie;
     return muster_wait_unless_interrupted(child);
 }
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A pool of forked workers. Each reads ranges of seeds from its socket and writes back results. */
 #include "config/yaml/memory_shortage.h"
-#include "sim/runner/jobs.h"
-#include "sim/runner/budget.h"
 #include "sim/os/host_capacity.h"
+#include "sim/os/temporary_file.h"
+#include "sim/runner/budget.h"
+#include "sim/runner/jobs.h"
 #include "sim/runner/scrambled_messages.h"
 #include "sim/runner/snapshots.h"
-#include "sim/os/temporary_file.h"
 #include "sim/runner/watchdog.h"
 #include "sim/shrink/symptom.h"
 
@@ -50,9 +50,8 @@ struct pool {
 
 volatile sig_atomic_t muster_interrupted;
 
-static void on_interrupt(int number)
+static void on_interrupt(int)
 {
-    (void)number;
     muster_interrupted = 1;
 }
 

@@ -4,8 +4,8 @@
 #ifndef MUSTER_SIM_RUNNER_JOBS_H
 #define MUSTER_SIM_RUNNER_JOBS_H
 
-#include "sim/runner/run_scenario.h"
 #include "sim/os/subprocess.h"
+#include "sim/runner/run_scenario.h"
 
 #include <signal.h>
 

@@ -80,14 +80,13 @@ __attribute__((no_sanitize("address"))) static uint8_t byte_of(const struct sect
     return *(const volatile uint8_t *)(s->base + s->address + offset);
 }
 
-static int add_object(struct dl_phdr_info *info, size_t size, void *cookie)
+static int add_object(struct dl_phdr_info *info, size_t, void *cookie)
 {
     struct sections *all = cookie;
     const char *name = info->dlpi_name[0] ? basename(info->dlpi_name) : "the program";
     const ElfW(Ehdr) *file =
         is_runtime(name) ? NULL
                          : map_object(info->dlpi_name[0] ? info->dlpi_name : "/proc/self/exe");
-    (void)size;
     for (size_t i = 0; file && i < file->e_shnum && all->count < SECTIONS_MAX; i++) {
         const ElfW(Shdr) *h = &headers_of(file)[i];
         const char *section = (const char *)contents_of(file, file->e_shstrndx) + h->sh_name;
@@ -186,12 +185,11 @@ static size_t bytes_allocated(void)
 
 /* ---- the run ---- */
 
-static void look(void *data, struct muster_run_order *order, struct muster_run_result *unused)
+static void look(void *data, struct muster_run_order *order, struct muster_run_result *)
 {
     const struct muster_scenario *s = order->scenario;
     struct muster_outside_state *found = data;
     struct sections all = {.count = 0};
-    (void)unused;
     dup2(STDERR_FILENO, STDOUT_FILENO);     /* the real runs print what the library has to say */
     (void)setvbuf(stdout, NULL, _IONBF, 0); /* else the first printf allocates a buffer */
     setrlimit(RLIMIT_CPU, &(struct rlimit){SECONDS_MAX, SECONDS_MAX});
@@ -218,9 +216,8 @@ void muster_outside_state_find(const struct muster_scenario *s, struct muster_ou
 
 #else
 
-void muster_outside_state_find(const struct muster_scenario *s, struct muster_outside_state *ret)
+void muster_outside_state_find(const struct muster_scenario *, struct muster_outside_state *ret)
 {
-    (void)s;
     *ret = (struct muster_outside_state){.heap = ""};
 }
 

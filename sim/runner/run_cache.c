@@ -2,8 +2,8 @@
 /* See run_cache.h. */
 #include "sim/runner/run_cache.h"
 
-#include "sim/runner/run_key.h"
 #include "sim/os/subprocess.h"
+#include "sim/runner/run_key.h"
 #include "sim/world/scenario_hash.h"
 
 #include <stdatomic.h>

@@ -2,8 +2,8 @@
 /* See run_costs.h. */
 #include "sim/runner/run_costs.h"
 
-#include "sim/runner/run_key.h"
 #include "sim/os/subprocess.h"
+#include "sim/runner/run_key.h"
 
 #include <inttypes.h>
 #include <stdio.h>

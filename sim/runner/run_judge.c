@@ -4,6 +4,7 @@
 
 #include "core/base/crc32c.h"
 #include "sim/control.h"
+#include "sim/judge/verdict.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/control_run.h"
 #include "sim/runner/jobs.h"
@@ -16,7 +17,6 @@
 #include "sim/trace/stored_failure.h"
 #include "sim/world/scenario_hash.h"
 #include "sim/world/world_inside.h"
-#include "sim/judge/verdict.h"
 
 void muster_judge_open(void)
 {

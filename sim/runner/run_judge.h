@@ -13,8 +13,8 @@
 #ifndef MUSTER_SIM_RUNNER_JUDGE_H
 #define MUSTER_SIM_RUNNER_JUDGE_H
 
-#include "sim/shrink/search.h"
 #include "sim/run/run_order.h"
+#include "sim/shrink/search.h"
 
 /* Call this before the first fork. Without it, verdicts are the same, but nothing is remembered. */
 void muster_judge_open(void);

@@ -4,8 +4,8 @@
 
 #include "sim/control.h"
 #include "sim/history/workload.h"
-#include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/spared_files.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/world/scenario_hash.h"
 
 /* These have no effect on a run, or only through the sections and fields that are hashed. */

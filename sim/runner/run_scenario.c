@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs one seed of a scenario. Some seeds are run twice to check that only the seed matters. */
 #include "sim/hosts.h"
+#include "sim/judge/all_runs/check_tally.h"
+#include "sim/judge/all_runs/must_reach.h"
+#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/verdict.h"
 #include "sim/runner/differing_call.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_judge.h"
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/scrambled_messages.h"
-#include "sim/judge/all_runs/check_tally.h"
-#include "sim/judge/all_runs/must_reach.h"
-#include "sim/judge/recovery/recovery_wait.h"
-#include "sim/judge/verdict.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -4,11 +4,11 @@
 #define MUSTER_SIM_RUNNER_RUNNER_H
 
 #include "sim/coverage/coverage.h"
-#include "sim/runner/divergence.h"
-#include "sim/os/outcome.h"
-#include "sim/trace/trace.h"
-#include "sim/run/run_order.h"
 #include "sim/judge/input_rules.h"
+#include "sim/os/outcome.h"
+#include "sim/run/run_order.h"
+#include "sim/runner/divergence.h"
+#include "sim/trace/trace.h"
 
 /* The result of a run. Without pointers, because workers send it through a pipe. */
 struct muster_run_result {

@@ -44,10 +44,9 @@ static void plan_time(struct muster_shrink_pool *p, muster_dur left_before, must
         p->sample_share = 0; /* too few runs to give a rate */
 }
 
-static bool is_out_of_time(void *cookie, const struct muster_jobs_range *range)
+static bool is_out_of_time(void *cookie, const struct muster_jobs_range *)
 {
     struct muster_shrink_pool *p = cookie;
-    (void)range;
     p->is_late = p->is_late || time_left(p) < p->reserve;
     return p->is_late;
 }

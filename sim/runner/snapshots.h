@@ -15,8 +15,8 @@
 #ifndef MUSTER_SIM_RUNNER_SNAPSHOTS_H
 #define MUSTER_SIM_RUNNER_SNAPSHOTS_H
 
-#include "sim/runner/jobs.h"
 #include "sim/run/run_order.h"
+#include "sim/runner/jobs.h"
 
 #define MUSTER_SNAPSHOT_JOB_MAX (128 << 10) /* bytes */
 

@@ -41,11 +41,10 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
 }
 
 static void write_trace(void *data, struct muster_run_order *order,
-                        struct muster_run_result *unused)
+                        struct muster_run_result *)
 {
     struct muster_trace_run *x = data;
     struct muster_verdict v;
-    (void)unused;
     muster_watchdog_shorten(); /* a run that hangs now has hung before */
     x->error = 0;
     writer = muster_trace_create_as(x->path, order->scenario, order->seed, x->compact);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Ends a process that hangs. A timer ticks once a second. Counting ticks instead of reading a clock
  * avoids false alarms after the machine has slept or the program was stopped. */
-#include "sim/runner/watchdog.h"
 #include "sim/os/outcome.h"
+#include "sim/runner/watchdog.h"
 #include "sim/world.h"
 
 #include <inttypes.h>
@@ -59,10 +59,9 @@ static bool look(struct muster_world_moment *moment)
            (watched.arena && muster_world_look(watched.arena, moment));
 }
 
-static void tick(int number)
+static void tick(int)
 {
     struct muster_world_moment moment;
-    (void)number;
     if (watched.path)
         watch_load();
     if (!look(&moment))

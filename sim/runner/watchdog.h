@@ -5,8 +5,8 @@
 #define MUSTER_SIM_RUNNER_WATCHDOG_H
 
 #include "sim/arena.h"
-#include "sim/trace/player.h"
 #include "sim/os/subprocess.h"
+#include "sim/trace/player.h"
 
 /* Watch the world in this arena until muster_watchdog_end. One at a time. */
 void muster_watchdog_begin(const struct muster_arena *a);

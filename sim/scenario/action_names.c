@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names of actions: an expectation of one that does not exist could never fail. */
-#include "sim/scenario/load/scenario_inside.h"
 #include "sim/judge/all_runs/idle_checks.h"
+#include "sim/scenario/load/scenario_inside.h"
 
 #include <string.h>
 

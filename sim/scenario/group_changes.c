@@ -4,8 +4,8 @@
 
 #include "config/node/include.h"
 #include "config/yaml/fields.h"
-#include "sim/hosts.h"
 #include "sim/document/document_parts.h"
+#include "sim/hosts.h"
 
 static bool is_mapping(const struct muster_doc *node)
 {

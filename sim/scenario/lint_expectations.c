@@ -4,9 +4,9 @@
 
 #include "sim/expected_window.h"
 #include "sim/judge/all_runs/idle_checks.h"
+#include "sim/match/event_names.h"
 #include "sim/shared_machines.h"
 #include "sim/world/observe/event_filter.h"
-#include "sim/match/event_names.h"
 
 #include <stdio.h>
 

@@ -6,8 +6,8 @@
 #include "sim/scenario/project_env.h"
 
 #include "config/yaml/saved_text.h"
-#include "sim/hosts.h"
 #include "sim/document/document_parts.h"
+#include "sim/hosts.h"
 #include "sim/scenario/env_file.h"
 
 #include <dirent.h>

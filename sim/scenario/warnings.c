@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Warnings: what loads, and yet does nothing. */
 #include "sim/document/document_parts.h"
-#include "sim/scenario/load/scenario_inside.h"
 #include "sim/expected_window.h"
-#include "sim/verb.h"
-#include "sim/secrets/redaction.h"
 #include "sim/judge/all_runs/idle_checks.h"
+#include "sim/scenario/load/scenario_inside.h"
+#include "sim/secrets/redaction.h"
+#include "sim/verb.h"
 
 #include <string.h>
 

@@ -3,15 +3,15 @@
 #include "sim/search/check_trials.h"
 
 #include "sim/control.h"
+#include "sim/document/document_parts.h"
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
 #include "sim/hosts.h"
-#include "sim/runner/experiment.h"
 #include "sim/os/external_tool.h"
+#include "sim/runner/experiment.h"
 #include "sim/runner/run_judge.h"
 #include "sim/runner/snapshots.h"
-#include "sim/document/document_parts.h"
 #include "sim/scenario/stored/stored_finding.h"
 #include "sim/trace/stored_failure.h"
 
@@ -190,11 +190,10 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
 }
 
 /* The verdict is no result of the worker, for which trouble with the host would end the command. */
-static void observe(void *data, struct muster_run_order *order, struct muster_run_result *unused)
+static void observe(void *data, struct muster_run_order *order, struct muster_run_result *)
 {
     struct observations *x = data;
     struct muster_verdict verdict = {.cause = MUSTER_CAUSE_MACHINE};
-    (void)unused;
     (void)muster_judge_run(order, &verdict);
     x->cause = verdict.cause;
     x->hash = verdict.hash;

@@ -5,8 +5,8 @@
 #ifndef MUSTER_SIM_SEARCH_CHECK_TRIALS_H
 #define MUSTER_SIM_SEARCH_CHECK_TRIALS_H
 
-#include "sim/runner/jobs.h"
 #include "sim/judge/all_runs/check_tally.h"
+#include "sim/runner/jobs.h"
 
 /* Each takes the tally of a scenario. The first three are for one whose written run has not failed.
  *

@@ -5,16 +5,16 @@
 
 #include "config/yaml/document_write.h"
 #include "config/yaml/fields.h"
-#include "sim/history/workload.h"
-#include "sim/runner/snapshots.h"
 #include "sim/document/document_parts.h"
-#include "sim/scenario/entry_trigger.h"
+#include "sim/history/workload.h"
 #include "sim/judge/all_runs/check_tally.h"
 #include "sim/judge/all_runs/exercised.h"
 #include "sim/judge/all_runs/merge_mistakes.h"
 #include "sim/judge/all_runs/must_reach.h"
-#include "sim/world/outside.h"
+#include "sim/runner/snapshots.h"
+#include "sim/scenario/entry_trigger.h"
 #include "sim/secrets/redaction.h"
+#include "sim/world/outside.h"
 
 #include <string.h>
 
@@ -253,10 +253,9 @@ struct aftermath {
     bool exercised[MUSTER_JUDGED_MAX]; /* by the last run; indexed as in the original scenario */
 };
 
-static void watch_crash(void *cookie, const struct muster_world *w, const struct muster_record *r)
+static void watch_crash(void *cookie, const struct muster_world *, const struct muster_record *r)
 {
     struct aftermath *a = cookie;
-    (void)w;
     a->has_lost |= r->kind == MUSTER_EVENT_DISK_DAMAGED;
 }
 
@@ -294,10 +293,9 @@ struct branch_job {
     struct muster_run_result result;
 };
 
-static void run_variant(void *data, const char *text, struct muster_shared_start *start)
+static void run_variant(void *data, const char *, struct muster_shared_start *start)
 {
     struct branch_job *job = data;
-    (void)text;
     job->search->counts_from_snapshot = start != NULL;
     run_once(job->search, job->point, start, &job->after, &job->result);
 }

@@ -4,10 +4,10 @@
 #include "sim/search/explore_workers.h"
 
 #include "sim/explore/drawn_runs.h"
+#include "sim/judge/all_runs/merge_mistakes.h"
 #include "sim/runner/experiment.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
-#include "sim/judge/all_runs/merge_mistakes.h"
 #include "trace/failure_evidence.h"
 
 #include <assert.h>
@@ -279,11 +279,10 @@ struct suspect {
     const struct muster_order_found *order;
 };
 
-static void run_suspect(void *data, struct muster_run_order *run, struct muster_run_result *unused)
+static void run_suspect(void *data, struct muster_run_order *run, struct muster_run_result *)
 {
     const struct suspect *x = data;
     struct muster_memory memory = {0};
-    (void)unused;
     muster_watchdog_shorten();
     muster_watchdog_begin(run->arena);
     muster_order_run(x->setup, x->order, run->arena, &memory);

@@ -324,9 +324,8 @@ static const struct muster_doc *sort_result(const struct search *s, struct muste
     return root;
 }
 
-static bool is_loaded(const void *goal, const struct muster_shrink_outcome *o)
+static bool is_loaded(const void *, const struct muster_shrink_outcome *o)
 {
-    (void)goal;
     return o->loaded;
 }
 

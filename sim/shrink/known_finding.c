@@ -5,12 +5,12 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/saved_text.h"
 #include "core/base/crc32c.h"
-#include "sim/luck.h"
-#include "sim/scenario/stored/finding_key.h"
-#include "sim/scenario/fuzz_faults.h"
-#include "sim/trace/stored_failure.h"
 #include "sim/judge/all_runs/must_reach.h"
+#include "sim/luck.h"
+#include "sim/scenario/fuzz_faults.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/secrets/redaction.h"
+#include "sim/trace/stored_failure.h"
 
 #include <stdio.h>
 #include <string.h>

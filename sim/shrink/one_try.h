@@ -3,8 +3,8 @@
 #ifndef MUSTER_SIM_SHRINK_ONE_TRY_H
 #define MUSTER_SIM_SHRINK_ONE_TRY_H
 
-#include "sim/shrink/search.h"
 #include "sim/run/run_order.h"
+#include "sim/shrink/search.h"
 
 #define MUSTER_TRY_POISON 0xa5 /* of the arena */
 

@@ -405,10 +405,8 @@ static bool set_goal(struct search *s)
     return true;
 }
 
-static bool is_any(const void *goal, const struct muster_shrink_outcome *o)
+static bool is_any(const void *, const struct muster_shrink_outcome *)
 {
-    (void)goal;
-    (void)o;
     return true;
 }
 

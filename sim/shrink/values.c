@@ -279,9 +279,8 @@ static void offer_ends(struct search *s, const struct muster_doc *node, const ch
 }
 
 static void offer_smaller_count(struct search *s, const struct muster_doc *node,
-                                const struct muster_doc *item)
+                                const struct muster_doc *)
 {
-    (void)item;
     if (!node->key || strcmp(node->key, "count") != 0)
         return;
     struct muster_diagnostics unheard = {0};

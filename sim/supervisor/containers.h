@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_CONTAINERS_H
 #define MUSTER_SIM_SUPERVISOR_CONTAINERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct muster_supervisor_container {

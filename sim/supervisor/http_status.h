@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_HTTP_STATUS_H
 #define MUSTER_SIM_SUPERVISOR_HTTP_STATUS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define HTTP_STATUS_END (sizeof "HTTP/1.1 200" - 1) /* so many bytes are enough */

@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_LISTENERS_H
 #define MUSTER_SIM_SUPERVISOR_LISTENERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -15,7 +15,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_LOOPS_H
 #define MUSTER_SIM_SUPERVISOR_LOOPS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Each gets the cookie of the supervisor's options, and must not call the supervisor. */

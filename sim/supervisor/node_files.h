@@ -3,7 +3,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_NODE_FILES_H
 #define MUSTER_SIM_SUPERVISOR_NODE_FILES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

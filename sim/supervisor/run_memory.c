@@ -7,7 +7,7 @@
 #include <stdarg.h>
 
 struct block {
-    _Alignas(max_align_t) LIST_ENTRY(block) link;
+    alignas(max_align_t) LIST_ENTRY(block) link;
 };
 
 static LIST_HEAD(blocks, block) in_use, unused;

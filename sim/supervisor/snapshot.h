@@ -8,7 +8,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_SNAPSHOT_H
 #define MUSTER_SIM_SUPERVISOR_SNAPSHOT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* False in the middle of a turn, vfork or signal delivery, whose state only the kernel has. */

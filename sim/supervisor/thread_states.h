@@ -3,8 +3,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_THREAD_STATES_H
 #define MUSTER_SIM_SUPERVISOR_THREAD_STATES_H
 
-#include <stdbool.h>
-
 /* Callbacks may call these two. The second leaves out the first thread of each process. */
 unsigned muster_supervisor_count_threads(int node);
 unsigned muster_supervisor_count_spawned(int node);

@@ -2,9 +2,9 @@
 /* See masked_trace.h. */
 #include "sim/trace/masked_trace.h"
 
+#include "sim/document/document_parts.h"
 #include "sim/os/temporary_file.h"
 #include "sim/scenario/stored/credentials.h"
-#include "sim/document/document_parts.h"
 #include "sim/scenario/stored/relocate.h"
 #include "sim/scenario/stored/secret_values.h"
 

@@ -108,7 +108,7 @@ static void check_keys(struct muster_reader *r, json_t *json, const char *const 
     }
 }
 
-static void read_header(struct muster_reader *r, json_t *json, void *unused)
+static void read_header(struct muster_reader *r, json_t *json, void *)
 {
     static const char *const known[] = {"muster",    "version",  "scenario", "seed",    "process",
                                         "members",   "voters",   "notes",    "sources", "actions",
@@ -116,7 +116,6 @@ static void read_header(struct muster_reader *r, json_t *json, void *unused)
     struct muster_trace *t = r->trace;
     uint64_t format = 0, voters = 0;
     uint32_t notes = 0;
-    (void)unused;
     if (!muster_line_read_number(json_object_get(json, "muster"), &format)) {
         muster_reader_fail(r, "this is not a trace: a trace begins with {\"muster\":%d,…",
                            MUSTER_TRACE_FORMAT);

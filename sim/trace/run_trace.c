@@ -8,8 +8,8 @@
 
 #include "sim/hosts.h"
 #include "sim/scenario/stored/relocate.h"
-#include "sim/system.h"
 #include "sim/secrets/redaction.h"
+#include "sim/system.h"
 #include "trace/host_machine.h"
 
 #include <errno.h>

@@ -22,7 +22,7 @@
 #define DIGITS_MAX  18 /* any number of so many digits fits into an int64_t */
 #define NESTING_MAX 8  /* the limit of muster_flat_skip */
 
-_Static_assert(NAME_SIZE <= MUSTER_LINE_PADDING && KEY_SIZE <= MUSTER_LINE_PADDING,
+static_assert(NAME_SIZE <= MUSTER_LINE_PADDING && KEY_SIZE <= MUSTER_LINE_PADDING,
                "a comparison near the end of a line must stay within the buffer");
 
 /* A name that a line had, and the number that it stands for. */

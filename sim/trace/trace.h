@@ -128,7 +128,7 @@ bool muster_trace_verify(const struct muster_trace *t, struct muster_diagnostics
 struct muster_kinds {
     uint64_t bits[MUSTER_KINDS_WORDS];
 };
-_Static_assert(MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT < MUSTER_KINDS_BITS,
+static_assert(MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT < MUSTER_KINDS_BITS,
                "each built-in kind needs a bit of its own");
 
 static inline void muster_kinds_add(struct muster_kinds *set, uint16_t kind)

@@ -34,7 +34,7 @@ static bool read_store(struct loader *l, const struct muster_doc *node,
     if (l->s->store.masters == 1 || strncmp(name, "master.", strlen("master.")) != 0)
         return false;
     const char *number = name + strlen("master.");
-    _Static_assert(MUSTER_MASTERS_MAX <= 9, "the number of a master is one digit");
+    static_assert(MUSTER_MASTERS_MAX <= 9, "the number of a master is one digit");
     e->clock.master = strlen(number) == 1 ? (uint32_t)(number[0] - '0') : 0;
     if (e->clock.master < 1 || e->clock.master > l->s->store.masters)
         COMPLAIN(l, value->mark, "the masters are master.1 to master.%u", l->s->store.masters);

@@ -66,12 +66,11 @@ static enum muster_fault disk_fault(const struct muster_entry *e)
     return faults[e->disk.fault];
 }
 
-static uint32_t disk_breaks(const struct muster_scenario *s, const struct muster_entry *e)
+static uint32_t disk_breaks(const struct muster_scenario *, const struct muster_entry *e)
 {
     bool loses = e->disk.fault == MUSTER_DISK_FAULT_LOST ||
                  e->disk.fault == MUSTER_DISK_FAULT_ROT ||
                  e->disk.fault == MUSTER_DISK_FAULT_RESTORE;
-    (void)s;
     return loses ? MUSTER_ASSUME_DURABLE : 0;
 }
 

@@ -91,9 +91,8 @@ static void end_dns(struct muster_world *w, uint32_t p, const struct muster_entr
         w->host->move_alias(w->outside, MUSTER_ANY, e);
 }
 
-static const char *why_dns_is_idle(const struct muster_scenario *s, const struct muster_entry *e)
+static const char *why_dns_is_idle(const struct muster_scenario *, const struct muster_entry *e)
 {
-    (void)s;
     if (e->dns.fault == MUSTER_DNS_MOVE)
         return "the node already had the alias, or no lookup returned its new address";
     return e->dns.fault == MUSTER_DNS_STALE ? "no name was looked up after its address had changed"

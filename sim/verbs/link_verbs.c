@@ -2,8 +2,8 @@
 /* link, reset: how a link behaves, and connections that break. */
 #include "sim/document/document_parts.h"
 #include "sim/verbs/verb_helpers.h"
-#include "sim/world/observe/event_filter.h"
 #include "sim/world/machines/store_client.h"
+#include "sim/world/observe/event_filter.h"
 
 #include <string.h>
 
@@ -316,9 +316,8 @@ static enum muster_fault reset_fault(const struct muster_entry *e)
     return e->reset.silent ? MUSTER_FAULT_RESET_SILENT : MUSTER_FAULT_RESET;
 }
 
-static const char *why_reset_is_idle(const struct muster_scenario *s, const struct muster_entry *e)
+static const char *why_reset_is_idle(const struct muster_scenario *, const struct muster_entry *e)
 {
-    (void)s;
     if (e->reset.reply == MUSTER_REPLY_COMPLETE)
         return "its call got no reply, or the connection ended before it was idle";
     return e->reset.reply ? "its call got no reply" : "no connection was open";

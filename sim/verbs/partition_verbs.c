@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* partition, heal: which ways through the network are blocked. */
 #include "sim/verbs/verb_helpers.h"
-#include "sim/world/timeline/fault_targets.h"
 #include "sim/world/observe/goals.h"
+#include "sim/world/timeline/fault_targets.h"
 
 #define SIDES_MAX 16
 
@@ -162,19 +162,17 @@ static bool begin_partition(struct muster_world *w, const struct muster_entry *e
     return count > 0;
 }
 
-static void end_partition(struct muster_world *w, const struct muster_entry *e,
+static void end_partition(struct muster_world *w, const struct muster_entry *,
                           struct entry_state *state)
 {
-    (void)e;
     for (uint32_t i = 0; i < state->count; i += 2)
         network_unblock(w, state->found[i], state->found[i + 1], false);
 }
 
-static uint64_t stopped_packets(const struct muster_world *w, const struct muster_entry *e,
+static uint64_t stopped_packets(const struct muster_world *w, const struct muster_entry *,
                                 const struct entry_state *state)
 {
     uint64_t sum = 0;
-    (void)e;
     for (uint32_t i = 0; i < state->count; i += 2)
         sum += w->traffic[way(w, state->found[i], state->found[i + 1])].stopped;
     return sum;
@@ -219,10 +217,9 @@ static void warn_of_heal(const struct muster_scenario *s, uint32_t entry,
         WARN(d, s->timeline[entry].mark, "'heal' with no partition before it");
 }
 
-static bool heal(struct muster_world *w, const struct muster_entry *e, struct entry_state *state)
+static bool heal(struct muster_world *w, const struct muster_entry *, struct entry_state *state)
 {
     state->acted |= w->blocked_ways > 0;
-    (void)e;
     for (uint32_t i = 0; i < w->scenario->entry_count; i++) {
         if (w->scenario->timeline[i].verb != MUSTER_DO_PARTITION)
             continue;

@@ -108,9 +108,8 @@ static enum muster_fault crash_fault(const struct muster_entry *e)
                                                : MUSTER_FAULT_CRASH;
 }
 
-static uint32_t crash_breaks(const struct muster_scenario *s, const struct muster_entry *e)
+static uint32_t crash_breaks(const struct muster_scenario *, const struct muster_entry *e)
 {
-    (void)s;
     return e->crash.disk == MUSTER_DISK_GONE ? MUSTER_ASSUME_DURABLE : 0;
 }
 
@@ -203,9 +202,8 @@ const struct muster_timeline_verb muster_verb_restart = {
 
 /* ---- pause, resume ---- */
 
-static uint32_t stand_still(struct muster_world *w, uint32_t p, const struct muster_entry *e)
+static uint32_t stand_still(struct muster_world *w, uint32_t p, const struct muster_entry *)
 {
-    (void)e;
     process_pause(w, p);
     return p;
 }
@@ -345,9 +343,8 @@ static uint32_t start_twin(struct muster_world *w, uint32_t original, const stru
     return p;
 }
 
-static void remove_twin(struct muster_world *w, uint32_t p, const struct muster_entry *e)
+static void remove_twin(struct muster_world *w, uint32_t p, const struct muster_entry *)
 {
-    (void)e;
     if (p >= w->process_count)
         return; /* it could not be started */
     w->process[p].removed = true;

@@ -113,9 +113,8 @@ static uint32_t watch_calls(struct muster_world *w, uint32_t p, const struct mus
     return p;
 }
 
-static const char *why_idle(const struct muster_scenario *s, const struct muster_entry *e)
+static const char *why_idle(const struct muster_scenario *, const struct muster_entry *e)
 {
-    (void)s;
     if (e->stall.place)
         return "no thread reached this place that often";
     return e->stall.places ? "no thread was stalled at a place in the code"

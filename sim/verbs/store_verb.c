@@ -132,16 +132,14 @@ static void warn_of_store(const struct muster_scenario *s, uint32_t entry,
 /* ---- doing ---- */
 
 static bool begin_fault(struct muster_world *w, const struct muster_entry *e,
-                        struct entry_state *state)
+                        struct entry_state *)
 {
-    (void)state;
     return store_entry_begin(w, e);
 }
 
 static void end_fault(struct muster_world *w, const struct muster_entry *e,
-                      struct entry_state *state)
+                      struct entry_state *)
 {
-    (void)state;
     store_entry_end(w, e);
 }
 

@@ -28,9 +28,8 @@ static uint32_t read_target(struct loader *l, const struct muster_doc *node,
     return 1;
 }
 
-static uint32_t entry_breaks(const struct muster_scenario *s, const struct muster_entry *e)
+static uint32_t entry_breaks(const struct muster_scenario *, const struct muster_entry *e)
 {
-    (void)s;
     return target_breaks(&e->target.config);
 }
 
@@ -90,9 +89,8 @@ static bool change_target(struct muster_world *w, const struct muster_entry *e,
 }
 
 static void restore_target(struct muster_world *w, const struct muster_entry *e,
-                           struct entry_state *state)
+                           struct entry_state *)
 {
-    (void)state;
     layers_remove(w, &w->target[e->target.index].layers, e);
     update_target(w, e->target.index);
 }

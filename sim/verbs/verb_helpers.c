@@ -9,10 +9,9 @@
 
 #define TEXT_MAX 255
 
-uint32_t read_subjects(struct loader *l, const struct muster_doc *node,
+uint32_t read_subjects(struct loader *l, const struct muster_doc *,
                        const struct muster_doc *value, struct muster_entry *e)
 {
-    (void)node;
     load_selection(l, value, false, &e->who);
     return 1;
 }

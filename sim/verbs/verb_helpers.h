@@ -5,8 +5,8 @@
 
 #include "sim/scenario/load/scenario_inside.h"
 #include "sim/verb.h"
-#include "sim/world/timeline/entry_effects.h"
 #include "sim/world/machines/network.h"
+#include "sim/world/timeline/entry_effects.h"
 #include "sim/world/world_inside.h"
 
 #define WARN(d, mark, ...) muster_complain(d, MUSTER_SEVERITY_WARNING, mark, __VA_ARGS__)

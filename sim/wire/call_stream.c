@@ -3,10 +3,10 @@
 #include "sim/wire/call_stream.h"
 
 #include "config/yaml/memory.h"
-#include "sim/wire/call_names.h"
-#include "sim/wire/http2_calls.h"
 #include "sim/redis/server/resp.h"
 #include "sim/supervisor/net/http_stream.h"
+#include "sim/wire/call_names.h"
+#include "sim/wire/http2_calls.h"
 
 #include <stdlib.h>
 

@@ -3,8 +3,8 @@
 #include "sim/wire/http2_calls.h"
 
 #include "config/yaml/memory.h"
-#include "sim/wire/call_names.h"
 #include "sim/redis/server/resp.h"
+#include "sim/wire/call_names.h"
 
 #include <nghttp2/nghttp2.h>
 #include <stdlib.h>

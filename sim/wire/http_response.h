@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_WIRE_HTTP_RESPONSE_H
 #define MUSTER_SIM_WIRE_HTTP_RESPONSE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

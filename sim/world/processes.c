@@ -2,13 +2,13 @@
 /* Runs the processes: delivers inputs, carries out effects, starts and stops them. */
 #include "core/health/health.h"
 #include "sim/match/config_names.h"
-#include "sim/world/machines/disk_operations.h"
 #include "sim/world/emit.h"
-#include "sim/world/timeline/entry_effects.h"
+#include "sim/world/machines/disk_operations.h"
 #include "sim/world/machines/network.h"
-#include "sim/world/outside.h"
 #include "sim/world/machines/store_client.h"
 #include "sim/world/machines/targets.h"
+#include "sim/world/outside.h"
+#include "sim/world/timeline/entry_effects.h"
 #include "sim/world/world_inside.h"
 
 static bool is_alive(const struct process *x)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Ends runs that reach a limit of the simulator, and finds out what has reached it. */
-#include "sim/world/run_limits.h"
 #include "sim/world/limit_reached.h"
+#include "sim/world/run_limits.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

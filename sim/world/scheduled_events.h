@@ -33,7 +33,7 @@ enum event_type {
 /* A scheduled event. The slot in the queue is its index. Its data is a buffer of the pool. It takes
  * two cache lines; the first has everything that a timer needs. */
 struct event {
-    _Alignas(64) uint8_t type;
+    alignas(64) uint8_t type;
     bool late;        /* it has been delayed by a slow process or Redis; or its action was killed */
     uint16_t process; /* the receiver or the sender */
     uint16_t other;   /* the other party: instance of Redis, target, index of a request … */

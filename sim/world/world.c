@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The event loop of a world: creates it, runs events and emits records. */
+#include "sim/world/emit.h"
 #include "sim/world/machines/action_harm.h"
 #include "sim/world/machines/action_labels.h"
-#include "sim/world/emit.h"
-#include "sim/world/timeline/entry_effects.h"
-#include "sim/world/timeline/entry_reach.h"
 #include "sim/world/machines/health_state.h"
 #include "sim/world/machines/initial_config.h"
 #include "sim/world/machines/network.h"
-#include "sim/world/outside.h"
-#include "sim/world/run_limits.h"
-#include "sim/world/timeline/steering.h"
 #include "sim/world/machines/store_client.h"
 #include "sim/world/machines/targets.h"
+#include "sim/world/outside.h"
+#include "sim/world/run_limits.h"
+#include "sim/world/timeline/entry_effects.h"
+#include "sim/world/timeline/entry_reach.h"
+#include "sim/world/timeline/steering.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>

@@ -2,8 +2,8 @@
 /* Runs the command of muster-fence. */
 #include "tools/fence/command.h"
 
-#include "live/os/clock.h"
 #include "live/disk/fence.h"
+#include "live/os/clock.h"
 
 #include <errno.h>
 #include <signal.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* muster-fence turns any command into a target that fences and deduplicates (R14). */
 #include "core/version.h"
-#include "live/os/clock.h"
 #include "live/disk/fence_file.h"
+#include "live/os/clock.h"
 #include "tools/fence/command.h"
 
 #include <assert.h>

@@ -4,8 +4,8 @@
 #include "live/daemon.h"
 #include "live/os/guard_protocol.h"
 #include "live/os/inherited.h"
-#include "live/port_memory.h"
 #include "live/os/program_path.h"
+#include "live/port_memory.h"
 
 #include <getopt.h>
 #include <stdio.h>

@@ -8,11 +8,10 @@ static const struct muster_option options[] = {
     {NULL, NULL, NULL},
 };
 
-static int run(struct muster_options *o, const struct muster_registry *registry)
+static int run(struct muster_options *o, const struct muster_registry *)
 {
     struct muster_memory m = {0};
     bool clears = false;
-    (void)registry;
     if (muster_options_read(o, &clears, NULL) != 0)
         return MUSTER_EXIT_USAGE;
     const char *error = clears ? muster_image_cache_clear(&m) : muster_image_cache_list(stdout, &m);

@@ -193,9 +193,8 @@ static void write_fish_option(const char *program, const struct muster_command *
     printf("'\n");
 }
 
-static void write_fish(const char *program, const char *function)
+static void write_fish(const char *program, const char *)
 {
-    (void)function;
     printf("# Completion of %s for fish. Load it with: %s completion fish | source\n", program,
            program);
     for (size_t i = 0; muster_command_at(i); i++) {
@@ -222,7 +221,7 @@ static void write_fish(const char *program, const char *function)
 
 /* ---- the command ---- */
 
-static int run(struct muster_options *o, const struct muster_registry *registry)
+static int run(struct muster_options *o, const struct muster_registry *)
 {
     static const struct shell shells[] = {{"bash", write_bash},
                                           {"zsh", write_zsh},
@@ -230,7 +229,6 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     const char *slash = strrchr(o->argv[0], '/'), *program = slash ? slash + 1 : o->argv[0];
     char function[NAME_MAX_PROGRAM + 2] = "_", *name;
     int count;
-    (void)registry;
     if (!muster_options_operands(o, 1, 1, &name, &count))
         return MUSTER_EXIT_USAGE;
     for (size_t i = 0; i < NAME_MAX_PROGRAM && program[i]; i++)

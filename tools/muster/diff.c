@@ -72,11 +72,10 @@ static int compare(struct operand both[static 2])
     return code == 0 && differ ? MUSTER_REPORT_DIVERGED : code;
 }
 
-static int run(struct muster_options *o, const struct muster_registry *registry)
+static int run(struct muster_options *o, const struct muster_registry *)
 {
     char *path[2];
     int count;
-    (void)registry;
     if (!muster_options_operands(o, 2, 2, path, &count))
         return MUSTER_EXIT_USAGE;
     struct operand *both = calloc(2, sizeof *both);

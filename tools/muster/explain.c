@@ -7,8 +7,8 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/os/external_tool.h"
 #include "sim/runner/guards.h"
-#include "tools/muster/fault_guide.h"
 #include "tools/muster/cli/options.h"
+#include "tools/muster/fault_guide.h"
 #include "tools/muster/summary_names.h"
 
 #include <string.h>

@@ -139,11 +139,10 @@ static void note_omissions(const struct request *r, struct muster_diagnostics *d
                            "are those of the whole run");
 }
 
-static int run(struct muster_options *o, const struct muster_registry *registry)
+static int run(struct muster_options *o, const struct muster_registry *)
 {
     struct request r = {.form = -1, .output = "-", .x = {.until = MUSTER_NEVER}};
     int code = muster_options_read(o, &r, NULL);
-    (void)registry;
     if (code == 0)
         code = check_request(o, &r);
     struct muster_diagnostics *d = code == 0 ? calloc(1, sizeof *d) : NULL;

@@ -4,9 +4,9 @@
 #include "config/node/include.h"
 #include "config/node/node_config.h"
 #include "reports/report.h"
-#include "tools/muster/lint.h"
 #include "tools/muster/cli/options.h"
 #include "tools/muster/cli/standard_input.h"
+#include "tools/muster/lint.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,11 +3,11 @@
 #include "sim/hosts/native/class_archive/class_archive.h"
 #include "sim/hosts/native/native.h"
 #include "sim/musterd/real/virtual_daemons.h"
-#include "tools/muster/results/code_coverage.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/embedded/embedded_files.h"
 #include "tools/muster/new/new_example.h"
 #include "tools/muster/new/trial_run.h"
-#include "tools/muster/cli/options.h"
+#include "tools/muster/results/code_coverage.h"
 #include "tools/muster/run/run_real.h"
 
 #include <stddef.h>

@@ -3,12 +3,12 @@
 #include "config/node/policy_registry.h"
 #include "core/version.h"
 #include "reports/report.h"
+#include "sim/document/document_parts.h"
 #include "sim/os/crash_site.h"
 #include "sim/runner/run_judge.h"
-#include "sim/document/document_parts.h"
-#include "tools/muster/results/code_coverage.h"
 #include "tools/muster/cli/lost_reader.h"
 #include "tools/muster/cli/options.h"
+#include "tools/muster/results/code_coverage.h"
 
 #include <errno.h>
 #include <stdio.h>

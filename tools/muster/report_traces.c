@@ -7,12 +7,12 @@
 #include "reports/shown_path.h"
 #include "sim/scenario/stored/relocate.h"
 #include "sim/scenario/time_option.h"
-#include "tools/muster/results/code_coverage.h"
-#include "tools/muster/results/failure.h"
 #include "tools/muster/cli/options.h"
 #include "tools/muster/cli/output_checks.h"
 #include "tools/muster/cli/paths.h"
 #include "tools/muster/cli/trace_file.h"
+#include "tools/muster/results/code_coverage.h"
+#include "tools/muster/results/failure.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -67,11 +67,10 @@ static const struct muster_option options[] = {
     {NULL, NULL, NULL},
 };
 
-static int run(struct muster_options *o, const struct muster_registry *registry)
+static int run(struct muster_options *o, const struct muster_registry *)
 {
     static const char *const kinds[] = {"scenario", "config", NULL};
     bool page = false;
-    (void)registry;
     if (muster_options_read(o, &page, NULL) != 0)
         return MUSTER_EXIT_USAGE;
     if (o->operand_count != 1)

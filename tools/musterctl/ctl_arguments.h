@@ -3,8 +3,6 @@
 #ifndef MUSTER_TOOLS_MUSTERCTL_CTL_ARGUMENTS_H
 #define MUSTER_TOOLS_MUSTERCTL_CTL_ARGUMENTS_H
 
-#include <stdbool.h>
-
 enum ctl_exit {
     CTL_OK = 0,
     CTL_NO = 1,      /* refused or failed; no leader; not ready */

@@ -3,7 +3,6 @@
 #include "tools/musterctl/terminal_text.h"
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define LINE_ROOM   4096

@@ -27,9 +27,8 @@ struct top {
 
 static volatile sig_atomic_t is_interrupted;
 
-static void on_signal(int number)
+static void on_signal(int)
 {
-    (void)number;
     is_interrupted = 1;
 }
 

@@ -6,16 +6,14 @@
 
 /* ---- which rows ---- */
 
-const char *check_reply(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_reply(const struct aim *, const struct muster_matrix_row *row)
 {
-    (void)a;
     return column_if(row->gets_reply);
 }
 
 /* A command of the workload ends at any error, and a first call has the same code as later ones. */
-const char *check_cut_reply(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_cut_reply(const struct aim *, const struct muster_matrix_row *row)
 {
-    (void)a;
     return column_if(row->gets_reply && !row->is_load && !row->recurs);
 }
 
@@ -41,9 +39,8 @@ const char *check_silent_server(const struct aim *a, const struct muster_matrix_
     return muster_doc_get(fuzz, "faults") ? "add no_reply to `fuzz.faults`" : NULL;
 }
 
-const char *check_idle_reset(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_idle_reset(const struct aim *, const struct muster_matrix_row *row)
 {
-    (void)a;
     return column_if(row->stays_open && !row->is_load && !row->recurs);
 }
 

@@ -3,8 +3,6 @@
 #ifndef MUSTER_SIM_FUZZ_MATRIX_CALL_EFFECTS_H
 #define MUSTER_SIM_FUZZ_MATRIX_CALL_EFFECTS_H
 
-#include <stdbool.h>
-
 enum call_effect {
     CALL_OPENS,         /* a step of a connection's handshake */
     CALL_MANAGES,       /* the session or the transaction, as a driver does by itself */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Derives the rows for links and calls from a baseline, in the order in which their cells run: see
  * matrix_builder.h. */
-#include "sim/fuzz/matrix/call_effects.h"
 #include "sim/fuzz/deployment.h"
+#include "sim/fuzz/matrix/call_effects.h"
 #include "sim/fuzz/matrix/matrix_builder.h"
 
 #include "sim/history/workload.h"

@@ -29,7 +29,7 @@ typedef void column_maker(const struct cell_turn *c);
 #define COLUMN_BY_ROW UINT8_MAX /* as `shared`: with the other such columns of its row */
 
 struct muster_column {
-    uint8_t rows;    /* enum muster_row_kind; none: the pattern is no column */
+    enum muster_row_kind rows; /* none: the pattern is no column */
     uint8_t fault;   /* that the scenario must allow */
     uint8_t tier[2]; /* by a row's `is_secondary` */
     uint8_t shared;  /* so many of its cells may share a run; 0: one */

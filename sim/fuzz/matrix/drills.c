@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The columns of a deployment's matrix, which an operator would call drills: see columns.h. */
-#include "sim/fuzz/matrix/columns.h"
 #include "sim/fuzz/deployment.h"
-#include "sim/shared_machines.h"
+#include "sim/fuzz/matrix/columns.h"
 #include "sim/judge/recovery/majority_wait.h"
 #include "sim/judge/recovery/repair_wait.h"
+#include "sim/shared_machines.h"
 
 #define NEEDS_SEVERAL_FAULTS "remove `fuzz.at_once`"
 #define BUSIER_PERCENT       125 /* the traffic of equal services differs by less */
@@ -114,9 +114,8 @@ void add_service_failure(const struct cell_turn *c)
         hold(a, e);
 }
 
-const char *check_standby_hangs(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_standby_hangs(const struct aim *a, const struct muster_matrix_row *)
 {
-    (void)row;
     const struct muster_member_set beside =
         muster_member_set_without(plan_services(a->f), plan_daemons(a->f));
     return column_if(muster_member_set_count(beside) > 0);
@@ -151,9 +150,8 @@ void add_repeated_hang(const struct cell_turn *c)
     keep_if_complete(a, 2);
 }
 
-const char *check_peers_lost(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_peers_lost(const struct aim *a, const struct muster_matrix_row *)
 {
-    (void)row;
     return column_if(has_replicas(a));
 }
 
@@ -190,9 +188,8 @@ void add_service_disk_hang(const struct cell_turn *c)
 
 /* ---- several ---- */
 
-const char *check_stale_replica(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_stale_replica(const struct aim *a, const struct muster_matrix_row *)
 {
-    (void)row;
     return if_several_faults(a, has_replicas(a) && a->f->scenario->workload);
 }
 
@@ -223,9 +220,8 @@ void add_stale_replica(const struct cell_turn *c)
     keep_if_complete(a, 2);
 }
 
-const char *check_second_failure(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_second_failure(const struct aim *a, const struct muster_matrix_row *)
 {
-    (void)row;
     return column_if(muster_member_set_count(other_services(a)) > 0 && has_roles(a->f));
 }
 
@@ -246,9 +242,8 @@ void add_second_failure(const struct cell_turn *c)
 
 /* ---- during an action ---- */
 
-const char *check_action_failure(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_action_failure(const struct aim *a, const struct muster_matrix_row *)
 {
-    (void)row;
     if (muster_member_set_count(muster_member_set_without(plan_daemons(a->f), plan_members(a->f))))
         return "add all daemons to `fuzz.nodes`";
     return if_several_faults(a, true);

@@ -16,7 +16,7 @@
 #define MUSTER_MATRIX_CELLS 2048
 #define MUSTER_MATRIX_STEPS 96 /* of all handshakes */
 
-enum muster_row_kind {
+enum muster_row_kind : uint8_t {
     MUSTER_ROW_NONE,
     MUSTER_ROW_DEPLOYMENT, /* its `node` is the busiest service */
     MUSTER_ROW_ACTION,     /* of the deployment's daemons; `call` is its name */

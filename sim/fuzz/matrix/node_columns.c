@@ -64,9 +64,8 @@ void add_power_failure(const struct cell_turn *c)
 
 /* ---- outages ---- */
 
-const char *check_outage(const struct aim *a, const struct muster_matrix_row *row)
+const char *check_outage(const struct aim *, const struct muster_matrix_row *row)
 {
-    (void)a;
     return column_if(!row->is_load);
 }
 

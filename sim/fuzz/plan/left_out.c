@@ -61,7 +61,7 @@ void muster_plan_left_out(const struct muster_scenario *s,
          "they break an assumption; drop it, or set 'surroundings: true' under 'fuzz'"},
         {MUSTER_FAULT_SET_ALL, "the system's fuzz profile does not have them for this config"},
     };
-    _Static_assert(sizeof reasons / sizeof *reasons + MUSTER_PLAN_EXCLUDED_MAX ==
+    static_assert(sizeof reasons / sizeof *reasons + MUSTER_PLAN_EXCLUDED_MAX ==
                        MUSTER_PLAN_REASONS,
                    "each reason has a place");
     muster_fault_set left = MUSTER_FAULT_SET_ALL & ~plan_senseless(1, true) &

@@ -46,7 +46,7 @@ void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
 #undef TEN
 #undef N
     };
-    _Static_assert(sizeof names == sizeof f->names, "a name for each member");
+    static_assert(sizeof names == sizeof f->names, "a name for each member");
     assert(nodes >= 1 && nodes <= MUSTER_MEMBERS_MAX);
     *f = (struct muster_plan_frame){.name = "fuzz", .members = nodes, .file_kib = DRAWN_FILE_KIB};
     f->system = muster_default_system;

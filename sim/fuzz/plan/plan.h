@@ -17,12 +17,12 @@
 #include "core/random.h"
 #include "sim/arena.h"
 #include "sim/fuzz/plan/plan_entry.h"
+#include "sim/judge/hidden_failures.h"
 #include "sim/luck.h"
 #include "sim/scenario/config_choices.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/stretch.h"
 #include "sim/system.h"
-#include "sim/judge/hidden_failures.h"
 
 #define MUSTER_PLAN_ENTRIES_MAX   48
 #define MUSTER_PLAN_HEAD_MAX      16384
@@ -165,7 +165,7 @@ bool muster_plan_can_wait_for(const struct muster_plan *p, uint16_t kind);
  * that was loaded from the plan's text. */
 uint64_t muster_plan_effective(const struct muster_plan *p, const struct muster_scenario *s,
                                const struct muster_arena *a);
-_Static_assert(MUSTER_PLAN_ENTRIES_MAX <= 64, "a set of entries is a word");
+static_assert(MUSTER_PLAN_ENTRIES_MAX <= 64, "a set of entries is a word");
 
 /* Write a plan as YAML. Every plan fits. Returns the length. */
 size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX]);

@@ -7,10 +7,10 @@
 #define MUSTER_SIM_FUZZ_PLAN_PLAN_INSIDE_H
 
 #include "config/yaml/document_write.h"
-#include "sim/fuzz/plan/plan.h"
-#include "sim/scenario/fault_traits.h"
-#include "sim/hosts.h"
 #include "sim/document/document_parts.h"
+#include "sim/fuzz/plan/plan.h"
+#include "sim/hosts.h"
+#include "sim/scenario/fault_traits.h"
 
 /* The default `from` of a frame that does not adapt. Before it, voters write their first state. */
 #define PLAN_FIRST (2 * MUSTER_SECOND)

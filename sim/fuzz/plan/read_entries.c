@@ -2,8 +2,8 @@
 /* Makes entries from YAML: the timeline of a scenario, that of a corpus file, or a hook's text. */
 #include "sim/fuzz/plan/plan_inside.h"
 
-#include "sim/world/observe/event_filter.h"
 #include "sim/judge/all_runs/must_reach.h"
+#include "sim/world/observe/event_filter.h"
 
 #include <string.h>
 

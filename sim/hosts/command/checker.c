@@ -3,9 +3,9 @@
 #include "sim/hosts/command/checker.h"
 
 #include "sim/hosts/command/child.h"
-#include "sim/hosts/command/output/command_exit_quote.h"
-#include "sim/hosts/command/config/command_variables.h"
 #include "sim/hosts/command/command_verdicts.h"
+#include "sim/hosts/command/config/command_variables.h"
+#include "sim/hosts/command/output/command_exit_quote.h"
 #include "sim/hosts/command/service_limits.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/outside.h"

@@ -3,8 +3,8 @@
 #include "sim/hosts/command/child.h"
 
 #include "config/yaml/memory.h"
-#include "sim/hosts/command/output/command_excerpt.h"
 #include "sim/hosts/command/guard.h"
+#include "sim/hosts/command/output/command_excerpt.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -4,8 +4,6 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_COLLECTION_H
 #define MUSTER_SIM_HOSTS_COMMAND_COLLECTION_H
 
-#include <stdbool.h>
-
 struct muster_collection {
     const char *directory; /* must not exist yet; gets NODE/PATH for each mount */
     /* Files may be missing. `subject` and `text` form a sentence, and are valid during the call. */

@@ -3,11 +3,11 @@
  * explains it. Without one, they get just the time that a handover needs to show in both logs. */
 #include "sim/hosts/command/command_process.h"
 
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world.h"
+#include "sim/world/observe/goals.h"
 #include "sim/world/timeline/explaining_faults.h"
 #include "sim/world/timeline/faults_end.h"
-#include "sim/world/observe/goals.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "trace/failure_evidence.h"
 
 #include <inttypes.h>

@@ -2,16 +2,16 @@
 /* The table of `process: command`, and the properties of such members. */
 #include "sim/hosts/command/command_process.h"
 
+#include "sim/document/document_parts.h"
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_late_jobs.h"
-#include "sim/document/document_parts.h"
 #include "sim/shared_machines.h"
 #include "sim/world.h"
 #include "sim/world/limit_reached.h"
+#include "sim/world/observe/private_traits.h"
 #include "sim/world/outside.h"
 #include "trace/failure_evidence.h"
 #include "trace/inline_xxhash.h"
-#include "sim/world/observe/private_traits.h"
 
 #include <inttypes.h>
 
@@ -33,17 +33,15 @@ static void member_init(void *self, const void *config, const struct muster_plac
 }
 
 /* Only a simulated world calls this, and it has no program to run. */
-static void member_handle(void *self, const struct muster_input *in, struct muster_effects *out)
+static void member_handle(void *, const struct muster_input *in, struct muster_effects *out)
 {
-    (void)self;
     if (in->kind == MUSTER_IN_START)
         muster_put_note_text(out, MUSTER_SERVICE_FAILED,
                              "the members are real programs, which only `muster run` can start", 0);
 }
 
-static muster_time member_deadline(const void *self)
+static muster_time member_deadline(const void *)
 {
-    (void)self;
     return MUSTER_NEVER;
 }
 
@@ -94,9 +92,8 @@ static void on_failure(void *self, struct muster_world *w, const struct muster_r
         violate(w, MUSTER_REASON_CANNOT_RUN, r);
 }
 
-static void judge_at_end(void *self, struct muster_world *w)
+static void judge_at_end(void *, struct muster_world *w)
 {
-    (void)self;
     muster_judged(w);
 }
 
@@ -127,9 +124,8 @@ struct jobs {
     } slot[JOB_SLOTS];
 };
 
-static size_t jobs_size(const struct muster_world *w)
+static size_t jobs_size(const struct muster_world *)
 {
-    (void)w;
     return sizeof(struct jobs);
 }
 
@@ -214,9 +210,8 @@ static bool has_invariants(const struct muster_world *w, uint64_t command)
            muster_doc_child(load->commands[command].invariants, 0);
 }
 
-static void on_command_end(void *self, struct muster_world *w, const struct muster_record *r)
+static void on_command_end(void *, struct muster_world *w, const struct muster_record *r)
 {
-    (void)self;
     if (r->kind == MUSTER_EVENT_EXEC_SUCCEEDED || r->kind == MUSTER_EVENT_WORKLOAD_SUCCEEDED) {
         if (r->kind == MUSTER_EVENT_EXEC_SUCCEEDED || has_invariants(w, r->workload_failed.command))
             muster_judged(w);
@@ -245,10 +240,9 @@ const struct muster_property muster_service_commands_succeed = {
 /* ---- check ---- */
 
 /* The program has run by now, and has failed the run if it had to. */
-static void judge_checked(void *self, struct muster_world *w)
+static void judge_checked(void *, struct muster_world *w)
 {
     const struct muster_service_config *c = muster_world_config(w);
-    (void)self;
     if (c->check.word[0])
         muster_judged(w);
 }

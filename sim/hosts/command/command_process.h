@@ -80,7 +80,7 @@ struct muster_service_config {
         bool has_own_command;
     } image;
     const char *acts; /* a pattern */
-    uint32_t redis;   /* enum muster_service_redis */
+    enum muster_service_redis redis;
     uint32_t speed;
     uint32_t realistic_tcp, has_dns;
     const struct muster_doc *aliases;
@@ -99,17 +99,17 @@ struct muster_service_config {
     } restart;
     const struct muster_doc *post_start, *network;
     bool keeps_stdin_open;
-    uint32_t timing;          /* enum muster_service_timing */
-    uint32_t protocol;        /* enum muster_service_protocol */
+    enum muster_service_timing timing;
+    enum muster_service_protocol protocol;
     uint32_t group, variant; /* the indexes of its group and of its name */
     /* Only in a scenario's first config: */
     struct muster_service_config **all; /* see muster_service_config_at */
     const struct muster_property *const *properties; /* ends with null */
 };
 
-enum muster_service_protocol { MUSTER_SERVICE_PLAIN, MUSTER_SERVICE_MAELSTROM };
-enum muster_service_timing { MUSTER_SERVICE_REAL_TIME, MUSTER_SERVICE_VIRTUAL_TIME };
-enum muster_service_redis { MUSTER_SERVICE_FAKE_REDIS, MUSTER_SERVICE_REAL_REDIS };
+enum muster_service_protocol : uint32_t { MUSTER_SERVICE_PLAIN, MUSTER_SERVICE_MAELSTROM };
+enum muster_service_timing : uint32_t { MUSTER_SERVICE_REAL_TIME, MUSTER_SERVICE_VIRTUAL_TIME };
+enum muster_service_redis : uint32_t { MUSTER_SERVICE_FAKE_REDIS, MUSTER_SERVICE_REAL_REDIS };
 
 extern const struct muster_process muster_process_command;
 extern const struct muster_host muster_host_command;

@@ -7,9 +7,8 @@
 #include "sim/world/world_inside.h"
 #include "trace/failure_evidence.h"
 
-static void on_process(void *self, struct muster_world *w, const struct muster_record *r)
+static void on_process(void *, struct muster_world *w, const struct muster_record *r)
 {
-    (void)self;
     if (r->kind == MUSTER_EVENT_PROCESS_STARTED)
         muster_judged(w);
     if (r->kind == MUSTER_EVENT_PROCESS_EXITED && service_is_fatal((int)r->process_exited.signal))
@@ -40,10 +39,9 @@ bool service_checks_recovery(const struct muster_scenario *s)
     return false;
 }
 
-static void judge_recovery(void *self, struct muster_world *w)
+static void judge_recovery(void *, struct muster_world *w)
 {
     const struct recovery_wait *x = w->recovery;
-    (void)self;
     if (!x || x->stage < RECOVERY_WAIT_NOT_RECOVERED)
         return;
     muster_judged(w);

@@ -2,9 +2,9 @@
 /* See command_verdicts.h. */
 #include "sim/hosts/command/command_verdicts.h"
 
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/observe/mistakes.h"
-#include "sim/judge/recovery/recovery_wait.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -3,8 +3,8 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_COMMAND_VERDICTS_H
 #define MUSTER_SIM_HOSTS_COMMAND_COMMAND_VERDICTS_H
 
-#include "sim/hosts/command/output/command_exit_quote.h"
 #include "sim/hosts/command/command_process.h"
+#include "sim/hosts/command/output/command_exit_quote.h"
 
 #include <sys/wait.h>
 

@@ -3,7 +3,6 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_COVERAGE_SOURCE_H
 #define MUSTER_SIM_HOSTS_COMMAND_COVERAGE_SOURCE_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct muster_coverage_source {

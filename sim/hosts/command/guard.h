@@ -5,7 +5,6 @@
 #define MUSTER_REAL_GUARD_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* A temporary folder for all runs of a command. A guard process removes it when this process and

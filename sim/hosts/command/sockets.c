@@ -105,10 +105,9 @@ struct watch {
     void *cookie;
 };
 
-static void on_event(uv_poll_t *poll, int status, int events)
+static void on_event(uv_poll_t *poll, int status, int)
 {
     struct watch *w = poll->data;
-    (void)events;
     if (status < 0)
         w->events = 0; /* libuv has stopped watching; the next read tells the error */
     if (w->ready)

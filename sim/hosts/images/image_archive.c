@@ -109,11 +109,10 @@ static bool check_size(struct image_import *x, uint64_t size)
     return size <= IMAGE_BYTES_MAX || FAIL(x, "it exceeds the limit of %d GiB", IMAGE_GIB_MAX);
 }
 
-static la_ssize_t read_block(struct archive *tar, void *cookie, const void **block)
+static la_ssize_t read_block(struct archive *, void *cookie, const void **block)
 {
     struct stream *s = cookie;
     const la_ssize_t size = archive_read_data(s->file, s->block, sizeof s->block);
-    (void)tar;
     *block = s->block;
     if (size < 0 ? !report_damage(s->import, s->file) : !check_size(s->import, s->size += size))
         return ARCHIVE_FATAL;

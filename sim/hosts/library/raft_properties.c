@@ -51,10 +51,9 @@ static bool lacks(const struct member *m, const struct entry *e)
     return e->index > m->last || (term != 0 && term != e->term);
 }
 
-static void follow_log(void *own, struct muster_world *w, const struct muster_record *r)
+static void follow_log(void *own, struct muster_world *, const struct muster_record *r)
 {
     struct member *m = own;
-    (void)w;
     switch (r->kind - MUSTER_EVENT_NOTE) {
     case MUSTER_RAFT_TERM:
         m->term = r->arg[0];
@@ -96,9 +95,8 @@ static void follow_log(void *own, struct muster_world *w, const struct muster_re
     }
 
 /* A program's scenarios may be about another process. */
-static bool is_wrapped(const struct muster_world *w, uint32_t process)
+static bool is_wrapped(const struct muster_world *w, uint32_t)
 {
-    (void)process;
     return muster_process_is_wrapped(muster_world_scenario(w)->process);
 }
 
@@ -343,10 +341,9 @@ static void check_commit(void *own, struct muster_world *w, const struct muster_
     }
 }
 
-static void check_applied(void *own, struct muster_world *w, const struct muster_record *r)
+static void check_applied(void *, struct muster_world *w, const struct muster_record *r)
 {
     struct commit *first = &((struct machines *)muster_shared(w))->state[r->arg[0] % WINDOW];
-    (void)own;
     if (first->entry.index < r->arg[0])
         *first = (struct commit){{r->arg[0], 0, r->arg[1]}, 0, r->process};
     if (first->entry.index == r->arg[0] && first->entry.digest != r->arg[1])

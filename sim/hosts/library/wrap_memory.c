@@ -4,6 +4,7 @@
 #include "sim/hosts/library/wrapped_member.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <string.h>
 
 #define ALIGNMENT 16
@@ -17,7 +18,7 @@ struct header {
     uint32_t size;   /* of the caller's bytes */
     uint32_t mark;   /* IN_USE */
 };
-_Static_assert(sizeof(struct header) == ALIGNMENT, "a header keeps the alignment");
+static_assert(sizeof(struct header) == ALIGNMENT, "a header keeps the alignment");
 
 static size_t heap_size(const struct wrap_member *m)
 {
@@ -63,7 +64,7 @@ void *muster_wrap_malloc(size_t size)
 void *muster_wrap_calloc(size_t count, size_t size)
 {
     size_t total;
-    if (__builtin_mul_overflow(count, size, &total))
+    if (ckd_mul(&total, count, size))
         return NULL;
     return memset(allocate(ALIGNMENT, total), 0, total);
 }

@@ -17,7 +17,7 @@ struct piece {
 };
 
 #define PIECE_BYTES (DATAGRAM_MAX - sizeof(struct piece))
-_Static_assert(MUSTER_WRAP_MESSAGE_MAX / PIECE_BYTES < 63, "a set of pieces is a word");
+static_assert(MUSTER_WRAP_MESSAGE_MAX / PIECE_BYTES < 63, "a set of pieces is a word");
 
 static void send_datagram(uint32_t to, uint64_t type, const void *data, size_t size)
 {

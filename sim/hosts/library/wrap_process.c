@@ -94,10 +94,9 @@ static size_t heap_offset(const struct wrap_config *c)
     return aligned(sizeof(struct wrap_member)) + aligned(c->library->state_size);
 }
 
-static size_t block_size(const void *config, const struct muster_place *place)
+static size_t block_size(const void *config, const struct muster_place *)
 {
     const struct wrap_config *c = config;
-    (void)place;
     return heap_offset(c) + c->memory_kib * 1024;
 }
 

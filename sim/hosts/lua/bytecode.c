@@ -14,10 +14,9 @@ struct dump {
     struct muster_memory *memory;
 };
 
-static int append(lua_State *l, const void *data, size_t size, void *cookie)
+static int append(lua_State *, const void *data, size_t size, void *cookie)
 {
     struct dump *d = cookie;
-    (void)l;
     if (d->at && size > 0)
         memcpy(d->at + d->size, data, size);
     d->size += size;

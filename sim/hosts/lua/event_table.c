@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See event_table.h. */
-#include "sim/hosts/lua/event_table.h"
 #include "sim/hosts/lua/event_arguments.h"
+#include "sim/hosts/lua/event_table.h"
 #include "sim/hosts/lua/member.h"
 #include "sim/hosts/lua/value_text.h"
 #include "sim/world.h"

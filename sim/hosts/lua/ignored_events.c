@@ -9,7 +9,7 @@
 
 #define STEPS_MAX 256 /* on all paths together */
 
-enum value {
+enum value : uint8_t {
     VALUE_UNKNOWN,
     VALUE_EVENT,    /* the table `e` */
     VALUE_NAME,     /* e.event */
@@ -27,7 +27,7 @@ struct function {
 
 struct path {
     uint32_t next;                /* instruction */
-    uint8_t value[2 * REGISTERS]; /* enum value, by operand */
+    enum value value[2 * REGISTERS]; /* by operand */
 };
 
 /* False if the instruction may do more than set registers or jump. */

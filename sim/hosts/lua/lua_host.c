@@ -52,10 +52,9 @@ static const struct muster_property *const *properties(const struct muster_scena
     return c->script ? c->script->property : NULL;
 }
 
-static bool emits(const struct muster_scenario *s, uint16_t kind)
+static bool emits(const struct muster_scenario *, uint16_t kind)
 {
     const int effect = kind - MUSTER_EVENT_EFFECT, note = kind - MUSTER_EVENT_NOTE;
-    (void)s;
     if (note < 0)
         return effect != MUSTER_OUT_CANCEL && effect != MUSTER_OUT_PROGRAM &&
                effect != MUSTER_OUT_EXTEND;

@@ -92,9 +92,8 @@ static int check_bounds(lua_State *l)
 }
 
 /* Called after every slice of instructions. */
-static void count_steps(lua_State *l, lua_Debug *debug)
+static void count_steps(lua_State *l, lua_Debug *)
 {
-    (void)debug;
     script_machine_of(l)->steps += STEPS_SLICE;
     (void)check_steps(l);
 }

@@ -48,7 +48,7 @@ struct script_member {
     lua_State *main;               /* the coroutine of the top-level code; null after a `return` */
     const struct muster_input *in; /* these two only while the door is open */
     struct muster_effects *out;
-    _Alignas(16) uint8_t memory[]; /* of the Lua state */
+    alignas(16) uint8_t memory[]; /* of the Lua state */
 };
 
 /* tasks.c */

@@ -4,12 +4,12 @@
 
 #include "sim/hosts/lua/ignored_events.h"
 #include "sim/hosts/lua/mentioned_events.h"
+#include "sim/judge/all_runs/idle_checks.h"
 #include "sim/redis/call.h"
 #include "sim/scenario/load/scenario_inside.h"
 #include "sim/world/observe/event_filter.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/observe/mistakes.h"
-#include "sim/judge/all_runs/idle_checks.h"
 
 #define FIRST_CUSTOM (MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM)
 

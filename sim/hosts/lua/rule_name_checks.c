@@ -2,10 +2,10 @@
 /* Compares the names in properties with those that can occur: see rule_names.h. */
 #include "sim/hosts/lua/rule_names.h"
 
-#include "sim/hosts/lua/event_table.h"
 #include "sim/document/document_parts.h"
-#include "sim/scenario/load/scenario_inside.h"
+#include "sim/hosts/lua/event_table.h"
 #include "sim/match/event_names.h"
+#include "sim/scenario/load/scenario_inside.h"
 #include "sim/world/observe/goals.h"
 #include "trace/words.h"
 

@@ -27,10 +27,9 @@ struct code {
     size_t used, room;
 };
 
-static int write_code(lua_State *l, const void *data, size_t size, void *cookie)
+static int write_code(lua_State *, const void *data, size_t size, void *cookie)
 {
     struct code *c = cookie;
-    (void)l;
     if (c->room - c->used < size) {
         c->room = 2 * (c->room + size);
         char *larger = muster_memory_take(c->memory, c->room);
@@ -57,12 +56,11 @@ struct reader {
     struct muster_bytes text, suffix;
 };
 
-static const char *read_text(lua_State *l, void *cookie, size_t *ret_size)
+static const char *read_text(lua_State *, void *cookie, size_t *ret_size)
 {
     struct reader *x = cookie;
     struct muster_bytes newline = muster_text_bytes("\n");
     struct muster_bytes *part = x->lines > 0 ? &newline : x->text.size > 0 ? &x->text : &x->suffix;
-    (void)l;
     x->lines -= x->lines > 0;
     *ret_size = part->size;
     part->size = 0;

@@ -116,9 +116,8 @@ static muster_time deadline(const void *self)
     return m->failed ? MUSTER_NEVER : script_tasks_wake(m);
 }
 
-static size_t size(const void *config, const struct muster_place *place)
+static size_t size(const void *config, const struct muster_place *)
 {
-    (void)place;
     return sizeof(struct script_member) + muster_script_memory(config);
 }
 

@@ -3,8 +3,8 @@
 #include "sim/hosts/lua/shared_invariants.h"
 
 #include "sim/hosts/lua/member.h"
-#include "sim/world/observe/goals.h"
 #include "sim/judge/all_runs/must_reach.h"
+#include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
 
 enum { HOLDS = 1, MESSAGE, FIRST_LINE }; /* the arguments of a check */

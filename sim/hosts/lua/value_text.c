@@ -183,11 +183,10 @@ const char *script_value_show(lua_State *l, char *room, size_t size)
     return room;
 }
 
-static const char *read_part(lua_State *l, void *cookie, size_t *ret_size)
+static const char *read_part(lua_State *, void *cookie, size_t *ret_size)
 {
     struct muster_bytes *parts = cookie;
     const struct muster_bytes part = parts[0];
-    (void)l;
     parts[0] = parts[1];
     parts[1].size = 0;
     *ret_size = part.size;

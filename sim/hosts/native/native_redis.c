@@ -280,10 +280,9 @@ static void on_received(void *cookie, const void *data, size_t size)
 }
 
 /* Commands that have arrived still run. */
-static void on_closed(void *cookie, int error)
+static void on_closed(void *cookie, int)
 {
     struct client *c = cookie;
-    (void)error;
     c->has_hung_up = true;
     run_input(c);
 }

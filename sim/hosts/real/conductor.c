@@ -3,15 +3,15 @@
 #include "sim/hosts/real/conductor.h"
 
 #include "sim/hosts/command/checker.h"
-#include "sim/hosts/command/host_trouble.h"
 #include "sim/hosts/command/guard.h"
+#include "sim/hosts/command/host_trouble.h"
 #include "sim/hosts/real/playable.h"
 #include "sim/hosts/real/relay.h"
 #include "sim/hosts/real/service.h"
 #include "sim/hosts/real/stores.h"
-#include "sim/trace/trace.h"
 #include "sim/judge/all_runs/check_tally.h"
 #include "sim/judge/all_runs/exercised.h"
+#include "sim/trace/trace.h"
 
 #include <errno.h>
 #include <string.h>
@@ -154,10 +154,9 @@ static void on_timer(uv_timer_t *timer)
     uv_stop(timer->loop);
 }
 
-static void on_child(uv_signal_t *handle, int number)
+static void on_child(uv_signal_t *handle, int)
 {
     struct conductor *c = handle->data;
-    (void)number;
     c->child_has_changed = true;
 }
 

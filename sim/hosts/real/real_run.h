@@ -9,7 +9,7 @@
 #include "sim/world/outside.h"
 
 #define STORES_MAX (1 + MUSTER_REPLICAS_MAX)
-_Static_assert(MUSTER_MASTERS_MAX <= STORES_MAX, "each master is an instance");
+static_assert(MUSTER_MASTERS_MAX <= STORES_MAX, "each master is an instance");
 
 /* A list of texts that ends with null. */
 #define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})

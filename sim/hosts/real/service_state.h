@@ -4,10 +4,10 @@
 #ifndef MUSTER_REAL_SERVICE_STATE_H
 #define MUSTER_REAL_SERVICE_STATE_H
 
-#include "sim/hosts/command/output/command_output.h"
-#include "sim/hosts/command/output/command_exit_quote.h"
 #include "sim/hosts/command/command_verdicts.h"
 #include "sim/hosts/command/leader_tracker.h"
+#include "sim/hosts/command/output/command_exit_quote.h"
+#include "sim/hosts/command/output/command_output.h"
 #include "sim/hosts/real/real_run.h"
 #include "sim/redis/server/resp.h"
 

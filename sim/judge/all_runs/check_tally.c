@@ -2,13 +2,13 @@
 /* See check_tally.h. */
 #include "sim/judge/all_runs/check_tally.h"
 
-#include "sim/match/event_names.h"
 #include "sim/judge/all_runs/must_reach.h"
-#include "sim/world/observe/private_traits.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/judge/all_runs/vacuity.h"
-#include "sim/world/world_inside.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/judge/verdict.h"
+#include "sim/match/event_names.h"
+#include "sim/world/observe/private_traits.h"
+#include "sim/world/world_inside.h"
 
 size_t muster_check_tally_size(const struct muster_scenario *s)
 {

@@ -2,10 +2,10 @@
 /* Sets of exercised properties: see exercised.h. */
 #include "sim/judge/all_runs/exercised.h"
 
-#include "sim/world/world_inside.h"
 #include "sim/history/workload.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/observe/private_traits.h"
+#include "sim/world/world_inside.h"
 
 const char *muster_property_why_off(const struct muster_scenario *s,
                                     const struct muster_property *p)

@@ -3,8 +3,8 @@
 #include "sim/judge/all_runs/must_reach.h"
 
 #include "config/yaml/memory.h"
-#include "sim/verb.h"
 #include "sim/judge/all_runs/exercised.h"
+#include "sim/verb.h"
 
 #include <assert.h>
 #include <stdio.h>

@@ -3,8 +3,8 @@
 #include "sim/judge/all_runs/vacuity.h"
 
 #include "sim/expected_window.h"
-#include "sim/world/observe/event_filter.h"
 #include "sim/judge/expect/expectations.h"
+#include "sim/world/observe/event_filter.h"
 
 static uint8_t bits_of(const struct muster_world *w, uint32_t i)
 {

@@ -11,6 +11,7 @@
 #include "trace/line.h"
 
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 
 #define NOTE(id) (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
@@ -280,7 +281,7 @@ static void add_to_count(struct muster_world *w, uint32_t i, const struct muster
     const uint64_t amount = count_record(w, x, r, work);
     if (amount == 0 || (x->has_who && !select_matches_record(w, &x->who, r)))
         return;
-    if (__builtin_add_overflow(state->count, amount, &state->count))
+    if (ckd_add(&state->count, state->count, amount))
         state->count = UINT64_MAX; /* above every bound */
     if (x->timing != MUSTER_EXPECT_AT)
         check_count(w, i, false);

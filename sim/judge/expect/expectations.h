@@ -7,7 +7,7 @@
 #include "sim/world/world_inside.h"
 
 /* Why a pass may mean nothing (vacuity.h). Bits. */
-enum muster_vacuity {
+enum muster_vacuity : uint8_t {
     MUSTER_VACUITY_TESTED = 1, /* by one run, which outweighs the other bits */
     MUSTER_VACUITY_BEFORE_FAULTS = 2,
     MUSTER_VACUITY_INITIALLY = 4,
@@ -26,7 +26,7 @@ struct expect_state {
     bool selected;       /* its `of` has matched a node during its window */
     bool matched;        /* its filter has matched an event of any kind, at any time */
     bool early;          /* it is met in a way that says nothing about later faults */
-    uint8_t vacuity;     /* enum muster_vacuity; 0: no reason to doubt it */
+    enum muster_vacuity vacuity; /* 0: no reason to doubt it */
     uint32_t unlisted;   /* LEADERS: 1 + the first leader that the list does not name */
     uint64_t count;      /* of events, listed leaders or measured intervals */
     muster_dur measured; /* TIME: the longest interval so far, or their sum */

@@ -3,11 +3,11 @@
 #include "sim/judge/programs/load_rules.h"
 
 #include "sim/control.h"
+#include "sim/document/document_parts.h"
 #include "sim/document/mentioned_variables.h"
+#include "sim/judge/hidden_failures.h"
 #include "sim/judge/rows.h"
 #include "sim/judge/thresholds.h"
-#include "sim/document/document_parts.h"
-#include "sim/judge/hidden_failures.h"
 
 #define UNFINISHED "the faults kept `prepare` from ending, so nothing was tested; inject them later"
 

@@ -2,9 +2,9 @@
 /* The rule for the survey of recovery/request_wait.h. Requests may also fail by design, as when
  * stock runs out, so damage violates `recovery` only if a run without the faults has none. */
 #include "sim/control.h"
+#include "sim/judge/hidden_failures.h"
 #include "sim/judge/rows.h"
 #include "sim/judge/thresholds.h"
-#include "sim/judge/hidden_failures.h"
 
 #include <inttypes.h>
 #include <stdio.h>

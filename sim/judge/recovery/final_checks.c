@@ -3,8 +3,8 @@
 #include "sim/judge/recovery/recovery_wait.h"
 
 #include "sim/judge/hidden_failures.h"
-#include "sim/world/world_inside.h"
 #include "sim/judge/thresholds.h"
+#include "sim/world/world_inside.h"
 
 bool final_check_is(const struct muster_world *w, const struct muster_entry *e)
 {
@@ -92,10 +92,9 @@ void final_checks_advance(struct muster_world *w)
         x->stage = RECOVERY_WAIT_PASSED;
 }
 
-static void judge_checks(void *self, struct muster_world *w)
+static void judge_checks(void *, struct muster_world *w)
 {
     const struct recovery_wait *x = w->recovery;
-    (void)self;
     if (w->scenario->final_count == 0 || x->stage < RECOVERY_WAIT_CHECK_FAILED)
         return;
     muster_judged(w);

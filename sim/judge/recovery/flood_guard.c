@@ -2,11 +2,11 @@
 /* See flood_guard.h. */
 #include "sim/judge/recovery/flood_guard.h"
 
-#include "sim/supervisor/wait_counts.h"
-#include "sim/judge/recovery/recovery_wait.h"
-#include "sim/world/world_inside.h"
-#include "sim/judge/thresholds.h"
 #include "sim/judge/end_of_properties.h"
+#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/thresholds.h"
+#include "sim/supervisor/wait_counts.h"
+#include "sim/world/world_inside.h"
 
 #include <inttypes.h>
 #include <stdio.h>

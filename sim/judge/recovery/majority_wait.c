@@ -2,11 +2,11 @@
 /* See majority_wait.h. */
 #include "sim/judge/recovery/majority_wait.h"
 
-#include "sim/world/timeline/faults_end.h"
-#include "sim/world/observe/goals.h"
 #include "sim/judge/recovery/recovery_wait.h"
-#include "sim/world/world_inside.h"
 #include "sim/judge/thresholds.h"
+#include "sim/world/observe/goals.h"
+#include "sim/world/timeline/faults_end.h"
+#include "sim/world/world_inside.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -480,11 +480,10 @@ static const char *find_lacking_command(const struct muster_world *w)
     return NULL;
 }
 
-static void end(void *self, struct muster_world *w)
+static void end(void *, struct muster_world *w)
 {
     struct recovery_wait *x = w->recovery;
     char text[RECOVERY_TEXT_SIZE];
-    (void)self;
     if (!x || !x->majority.was_demanded)
         return;
     const char *command = x->majority.lacks_only_commands ? find_lacking_command(w) : "";

@@ -35,9 +35,8 @@ const char *recovery_wait_unexercised(const struct muster_world *w, const struct
     return is_ours && w->recovery ? w->recovery->text : NULL;
 }
 
-static void judge_recovery(void *self, struct muster_world *w)
+static void judge_recovery(void *, struct muster_world *w)
 {
-    (void)self;
     struct recovery_wait *x = w->recovery;
     if (!x)
         return;

@@ -4,14 +4,14 @@
 
 #include "sim/control.h"
 #include "sim/history/workload.h"
+#include "sim/judge/question.h"
+#include "sim/judge/thresholds.h"
 #include "sim/supervisor/wait_counts.h"
 #include "sim/verb.h"
-#include "sim/world/timeline/faults_end.h"
 #include "sim/world/observe/goals.h"
-#include "sim/judge/question.h"
+#include "sim/world/timeline/faults_end.h"
 #include "sim/world/world_inside.h"
 #include "trace/failure_evidence.h"
-#include "sim/judge/thresholds.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

@@ -21,8 +21,8 @@
 #include "sim/judge/recovery/majority_wait.h"
 #include "sim/judge/recovery/repair_wait.h"
 #include "sim/judge/recovery/request_wait.h"
-#include "trace/failure_evidence.h"
 #include "sim/world/world_hooks.h"
+#include "trace/failure_evidence.h"
 
 #define RECOVERY_TEXT_SIZE 1024 /* more than a verdict holds, which marks where it cuts */
 

@@ -2,10 +2,10 @@
 /* See repair_wait.h. */
 #include "sim/judge/recovery/repair_wait.h"
 
-#include "sim/world/observe/goals.h"
 #include "sim/judge/recovery/recovery_wait.h"
-#include "sim/world/world_inside.h"
 #include "sim/judge/thresholds.h"
+#include "sim/world/observe/goals.h"
+#include "sim/world/world_inside.h"
 
 #include <stdio.h>
 

@@ -2,13 +2,13 @@
 /* See request_wait.h. */
 #include "sim/judge/recovery/request_wait.h"
 
-#include "sim/supervisor/wait_counts.h"
-#include "sim/world/observe/goals.h"
 #include "sim/judge/question.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/judge/recovery/request_sources.h"
-#include "sim/world/world_inside.h"
 #include "sim/judge/thresholds.h"
+#include "sim/supervisor/wait_counts.h"
+#include "sim/world/observe/goals.h"
+#include "sim/world/world_inside.h"
 
 #include <stdio.h>
 

@@ -2,9 +2,9 @@
 /* See spins.h. */
 #include "sim/judge/recovery/spins.h"
 
+#include "sim/shortcuts.h"
 #include "sim/world/scenario_hash.h"
 #include "sim/world/world_inside.h"
-#include "sim/shortcuts.h"
 
 bool spin_is_known(struct muster_world *w, const char *group, uint64_t point)
 {

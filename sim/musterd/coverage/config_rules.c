@@ -6,9 +6,9 @@
 #include "config/node/old_keys.h"
 #include "config/yaml/memory_format.h"
 #include "core/recovery/action_names.h"
+#include "sim/document/document_parts.h"
 #include "sim/musterd/coverage/condition_parts.h"
 #include "sim/musterd/musterd.h"
-#include "sim/document/document_parts.h"
 
 #define ID(...)   ((struct muster_rule_id){MUSTER_RULE_##__VA_ARGS__})
 #define NAME(...) muster_tool_format(x->memory, __VA_ARGS__)

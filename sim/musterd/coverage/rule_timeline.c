@@ -4,8 +4,8 @@
 
 #include "config/yaml/memory_format.h"
 #include "core/anomalies/enhanced_config.h"
-#include "sim/musterd/coverage/rule_situations.h"
 #include "sim/document/document_parts.h"
+#include "sim/musterd/coverage/rule_situations.h"
 
 #include <inttypes.h>
 

@@ -3,9 +3,9 @@
 #include "sim/musterd/coverage/rule_watch.h"
 
 #include "core/anomalies/enhanced_state.h"
+#include "sim/match/config_names.h"
 #include "sim/musterd/check/orders.h"
 #include "sim/musterd/coverage/condition_parts.h"
-#include "sim/match/config_names.h"
 #include "sim/world/machines/initial_config.h"
 
 #define RUNS     (2 * MUSTER_RUNS_MAX)

@@ -20,7 +20,7 @@
      &(list)->at[(list)->count++])
 void *incident_grow(void *at, size_t count, size_t *room, size_t size);
 
-enum sighting_kind {
+enum sighting_kind : uint8_t {
     SEEN_ANSWER,        /* a request to Redis ended */
     SEEN_POLL,          /* the leader record and the epoch, as a poll showed them */
     SEEN_WROTE,         /* the member sent a heartbeat */
@@ -56,7 +56,7 @@ struct sighting {
     muster_time at, since; /* since: when the request or operation began; else the same as `at` */
     uint32_t life;         /* index of the life that saw it */
     uint16_t member;       /* of that life */
-    uint8_t kind;          /* enum sighting_kind */
+    enum sighting_kind kind;
     union {
         struct {
             enum answer how;

@@ -94,14 +94,13 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     o->election[o->elections++] = one;
 }
 
-static void watch(void *data, struct muster_run_order *order, struct muster_run_result *unused)
+static void watch(void *data, struct muster_run_order *order, struct muster_run_result *)
 {
     const struct muster_scenario *s = order->scenario;
     struct trial_outcome *o = data;
     struct watcher x = {.o = o, .scenario = s};
     struct muster_verdict v;
     struct muster_world *w = muster_world_create(order->arena, s, order->seed);
-    (void)unused;
     if (!w)
         return;
     muster_world_sink(w, on_record, &x);

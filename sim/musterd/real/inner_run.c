@@ -3,9 +3,9 @@
 #include "sim/musterd/real/virtual_daemons.h"
 
 #include "sim/hosts/real/conductor.h"
+#include "sim/judge/all_runs/check_tally.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
-#include "sim/judge/all_runs/check_tally.h"
 
 #include <err.h>
 #include <signal.h>

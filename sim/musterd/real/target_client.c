@@ -16,9 +16,8 @@
 
 static int fd;
 
-static void report_term(int number)
+static void report_term(int)
 {
-    (void)number;
     (void)!write(fd, "", 1);
 }
 

@@ -5,16 +5,16 @@
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/real/playable.h"
+#include "sim/judge/all_runs/check_tally.h"
+#include "sim/judge/expect/expectations.h"
+#include "sim/judge/verdict.h"
 #include "sim/redis/server/resp.h"
 #include "sim/scenario/time_option.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
 #include "sim/world/machines/action_labels.h"
-#include "sim/judge/all_runs/check_tally.h"
-#include "sim/judge/expect/expectations.h"
 #include "sim/world/observe/mistakes.h"
 #include "sim/world/outside.h"
-#include "sim/judge/verdict.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -3,6 +3,7 @@
 #include "sim/redis/call.h"
 
 #include <assert.h>
+#include <stdckdint.h>
 
 /* DEL, UNLINK */
 void muster_run_del(struct muster_call *c)
@@ -73,12 +74,8 @@ static bool read_when(struct muster_call *c, int64_t *when)
     if (!muster_argument_integer(c, 2, when))
         return false;
     int64_t base = relative ? (int64_t)c->r->now_ms : 0;
-    bool scales = in_ms || (*when <= INT64_MAX / 1000 && *when >= INT64_MIN / 1000);
-    if (scales && !in_ms)
-        *when *= 1000;
-    if (!scales || *when > INT64_MAX - base)
+    if (ckd_mul(when, *when, in_ms ? 1 : 1000) || ckd_add(when, *when, base))
         return muster_reply_errorf(c, "ERR invalid expire time in '%s' command", muster_text(name));
-    *when += base;
     return true;
 }
 

@@ -13,7 +13,7 @@
 
 #include "sim/redis/redis.h"
 
-enum muster_entry_type {
+enum muster_entry_type : uint32_t {
     MUSTER_ENTRY_FREE = 0,
     MUSTER_ENTRY_STRING, /* also fields and members */
     MUSTER_ENTRY_HASH,
@@ -40,7 +40,7 @@ struct muster_keyspace_entry {
     uint32_t capacity; /* bytes there for key and value */
     uint32_t key_size;
     uint32_t value_size;
-    uint32_t type;  /* enum muster_entry_type */
+    enum muster_entry_type type;
     uint32_t child; /* an entry of type INDEX that belongs to this one and goes with it; 0: none */
 };
 

@@ -4,6 +4,8 @@
 #include "sim/redis/keys/key_members.h"
 #include "sim/redis/types/sorted.h"
 
+#include <stdckdint.h>
+
 #define SMALL 512 /* what holds no more is returned at once, as Redis does */
 
 struct scan {
@@ -45,8 +47,7 @@ static bool read_cursor(struct muster_call *c, uint32_t at, uint64_t *cursor)
     *cursor = 0;
     for (; good && i < text.size; i++) {
         uint64_t digit = (uint64_t)text.at[i] - '0';
-        good = digit <= 9 && *cursor <= (UINT64_MAX - digit) / 10;
-        *cursor = *cursor * 10 + digit;
+        good = digit <= 9 && !ckd_mul(cursor, *cursor, 10) && !ckd_add(cursor, *cursor, digit);
     }
     if (negative)
         *cursor = 0 - *cursor;

@@ -18,9 +18,8 @@ static int hook_error(lua_State *l)
 
 /* Counts instructions. Once over the limit every further instruction fails, so that a script cannot
  * catch its own end. */
-static void count_steps(lua_State *l, lua_Debug *debug)
+static void count_steps(lua_State *l, lua_Debug *)
 {
-    (void)debug;
     struct muster_lua *lua = muster_lua_of(l);
     lua->steps += STEPS_SLICE;
     if (lua->steps < lua->steps_most)

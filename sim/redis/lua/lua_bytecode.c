@@ -43,10 +43,9 @@ struct function {
 /* ---- reading a dump ---- */
 
 /* A lua_Writer that keeps as much of the dump as fits. */
-static int keep_dump(lua_State *l, const void *part, size_t size, void *writer)
+static int keep_dump(lua_State *, const void *part, size_t size, void *writer)
 {
     struct muster_flat_writer *w = writer;
-    (void)l;
     if (size > w->size - w->used)
         return 1;
     if (size > 0)

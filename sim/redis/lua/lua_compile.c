@@ -41,11 +41,10 @@ static void give_real_globals(lua_State *l)
 }
 
 /* A lua_Reader for an array of texts; an empty one ends it. */
-static const char *next_part(lua_State *l, void *cursor, size_t *size)
+static const char *next_part(lua_State *, void *cursor, size_t *size)
 {
     const struct muster_bytes **part = cursor;
     const struct muster_bytes text = **part;
-    (void)l;
     *part += text.size > 0;
     *size = text.size;
     return (const char *)text.at;

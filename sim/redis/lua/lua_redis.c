@@ -239,9 +239,8 @@ static int breakpoint(lua_State *l)
     return 1;
 }
 
-static int debug(lua_State *l)
+static int debug(lua_State *)
 {
-    (void)l;
     return 0;
 }
 

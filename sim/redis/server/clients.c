@@ -153,10 +153,9 @@ void server_settle(struct server *s)
 
 /* --- reading --- */
 
-static void on_room(uv_handle_t *handle, size_t suggested, uv_buf_t *room)
+static void on_room(uv_handle_t *handle, size_t, uv_buf_t *room)
 {
     struct client *c = handle->data;
-    (void)suggested;
     size_t wanted = c->reader.bulk > READ_LEAST ? (size_t)c->reader.bulk + 2 : READ_LEAST;
     size_t has = c->input.used - c->reader.at;
     muster_buffer_reserve(&c->input, wanted > has + READ_LEAST ? wanted - has : READ_LEAST);
@@ -164,10 +163,9 @@ static void on_room(uv_handle_t *handle, size_t suggested, uv_buf_t *room)
                        .len = c->input.size - c->input.used};
 }
 
-static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *room)
+static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *)
 {
     struct client *c = stream->data;
-    (void)room;
     if (size < 0) {
         client_close(c);
         return;

@@ -11,9 +11,8 @@
 #include <string.h>
 #include <unistd.h>
 
-static void on_signal(uv_signal_t *signal, int number)
+static void on_signal(uv_signal_t *signal, int)
 {
-    (void)number;
     uv_stop(signal->loop);
 }
 

@@ -91,11 +91,10 @@ static void dump(void *self)
         muster_memory_short();
 }
 
-static void promote(void *self, uint32_t old, bool is_demoted)
+static void promote(void *self, uint32_t, bool is_demoted)
 {
     struct server *s = self;
     struct muster_follower *replica = &s->store.copy[MUSTER_COPY_OF_REPLICA];
-    (void)old;
     if (is_demoted)
         each_client(s, client_demote);
     else
@@ -116,9 +115,8 @@ static void rejoin(void *self)
     each_client(self, close_if_behind);
 }
 
-static void reset(void *self, const struct store_layer *fault)
+static void reset(void *self, const struct store_layer *)
 {
-    (void)fault;
     each_client(self, client_reset);
 }
 

@@ -96,15 +96,13 @@ static const char *demote(struct client *c, const char *const *words)
     return error ? error : strike(c, MUSTER_STORE_DEMOTE, NULL);
 }
 
-static const char *failover(struct client *c, const char *const *words)
+static const char *failover(struct client *c, const char *const *)
 {
-    (void)words;
     return strike(c, MUSTER_STORE_FAILOVER, NULL);
 }
 
-static const char *lag(struct client *c, const char *const *words)
+static const char *lag(struct client *c, const char *const *)
 {
-    (void)words;
     bool done = muster_served_copy(&c->server->store, MUSTER_COPY_OF_REPLICA, MUSTER_STAYS, 0) == 0;
     return done ? NULL : "there is no memory for a replica";
 }
@@ -116,9 +114,8 @@ static const char *lose_reply(struct client *c, const char *const *words)
     return strike(c, MUSTER_STORE_LOSE_REPLY, NULL);
 }
 
-static const char *reset(struct client *c, const char *const *words)
+static const char *reset(struct client *c, const char *const *)
 {
-    (void)words;
     return strike(c, MUSTER_STORE_RESET, NULL);
 }
 

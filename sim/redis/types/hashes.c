@@ -3,6 +3,7 @@
 #include "sim/redis/keys/key_members.h"
 
 #include <math.h>
+#include <stdckdint.h>
 
 static uint32_t field(const struct muster_call *c, uint32_t n)
 {
@@ -66,11 +67,10 @@ void muster_run_hincrby(struct muster_call *c)
     if (muster_error_if(c, m && !muster_text_integer(muster_keyspace_value(c->r->keys, m), &v),
                         "ERR hash value is not an integer"))
         return;
-    if (muster_error_if(c, (by < 0 && v < INT64_MIN - by) || (by > 0 && v > INT64_MAX - by),
-                        "ERR increment or decrement would overflow"))
+    if (muster_error_if(c, ckd_add(&v, v, by), "ERR increment or decrement would overflow"))
         return;
-    if (store(c, n, muster_integer_text(v + by, room)))
-        muster_reply_integer(c, v + by);
+    if (store(c, n, muster_integer_text(v, room)))
+        muster_reply_integer(c, v);
 }
 
 void muster_run_hincrbyfloat(struct muster_call *c)
@@ -93,7 +93,7 @@ void muster_run_hincrbyfloat(struct muster_call *c)
     if (muster_error_if(c, isinf(v + by) || isnan(v + by),
                         "ERR increment would produce NaN or Infinity"))
         return;
-    struct muster_bytes text = muster_long_decimal_text(v + by, room);
+    struct muster_bytes text = muster_long_decimal_text(v, room);
     if (store(c, n, text))
         muster_reply_bulk(c, text);
 }

@@ -2,6 +2,7 @@
 /* IDs of streams: see stream_ids.h. */
 #include "sim/redis/types/stream_ids.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 
 bool muster_id_increase(struct muster_stream_id *id)
@@ -57,9 +58,8 @@ static bool read_number(struct muster_bytes text, uint64_t *v)
         return false;
     for (; i < text.size; i++) {
         uint64_t digit = (uint64_t)text.at[i] - '0';
-        if (digit > 9 || *v > (UINT64_MAX - digit) / 10)
+        if (digit > 9 || ckd_mul(v, *v, 10) || ckd_add(v, *v, digit))
             return false;
-        *v = *v * 10 + digit;
     }
     return true;
 }

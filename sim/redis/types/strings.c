@@ -4,6 +4,7 @@
 
 #include <assert.h>
 #include <math.h>
+#include <stdckdint.h>
 #include <string.h>
 
 enum { /* options of SET */
@@ -66,10 +67,10 @@ static bool read_expiry(struct muster_call *c, uint32_t i, int64_t unit, bool re
     if (!muster_argument_integer(c, i, &v))
         return false;
     int64_t base = relative ? (int64_t)c->r->now_ms : 0;
-    if (v <= 0 || v > INT64_MAX / unit || v * unit > INT64_MAX - base)
+    if (v <= 0 || ckd_mul(&v, v, unit) || ckd_add(&v, v, base))
         return muster_reply_errorf(c, "ERR invalid expire time in '%s' command",
                                    muster_text(c->command->name));
-    *expires = (uint64_t)(v * unit + base);
+    *expires = (uint64_t)v;
     return true;
 }
 
@@ -293,10 +294,10 @@ void muster_run_incrbyfloat(struct muster_call *c)
         muster_reply_error(c, "ERR value is not a valid float");
         return;
     }
-    if (muster_error_if(c, isinf(v + by) || isnan(v + by),
+    if (muster_error_if(c, isinf(v) || isnan(v),
                         "ERR increment would produce NaN or Infinity"))
         return;
-    struct muster_bytes text = muster_long_decimal_text(v + by, room);
+    struct muster_bytes text = muster_long_decimal_text(v, room);
     if (store(c, c->argv[1], text, 0, true))
         muster_reply_bulk(c, text);
 }
@@ -310,18 +311,17 @@ static void add(struct muster_call *c, int64_t by)
     if (muster_error_if(c, n && !muster_text_integer(muster_keyspace_value(c->r->keys, n), &v),
                         MUSTER_NOT_INTEGER))
         return;
-    if (muster_error_if(c, (by < 0 && v < INT64_MIN - by) || (by > 0 && v > INT64_MAX - by),
-                        "ERR increment or decrement would overflow"))
+    if (muster_error_if(c, ckd_add(&v, v, by), "ERR increment or decrement would overflow"))
         return;
     char room[24];
-    struct muster_bytes text = muster_integer_text(v + by, room);
+    struct muster_bytes text = muster_integer_text(v, room);
     if (muster_error_if(c,
                         !muster_keyspace_put(c->r->keys, c->r->database, c->argv[1],
                                              MUSTER_ENTRY_STRING, text),
                         MUSTER_OOM))
         return;
     muster_changed(c);
-    muster_reply_integer(c, v + by);
+    muster_reply_integer(c, v);
 }
 
 MUSTER_COMMAND(incr, add(c, 1))

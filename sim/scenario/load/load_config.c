@@ -5,7 +5,6 @@
 
 #include "config/node/include.h"
 #include "sim/document/document_parts.h"
-#include "sim/document/document_parts.h"
 #include "sim/world/machines/initial_config.h"
 
 #include <string.h>

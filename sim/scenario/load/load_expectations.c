@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Expectations: what is expected, of whom, when. */
-#include "sim/expected_window.h"
 #include "sim/document/document_parts.h"
+#include "sim/expected_window.h"
 #include "sim/scenario/load/load_filter.h"
 
 #include "core/base/text.h"

@@ -9,11 +9,11 @@
 #include "config/node/include.h"
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
-#include "sim/scenario/stored/migration.h"
 #include "sim/document/search_keys.h"
+#include "sim/scenario/start_date.h"
+#include "sim/scenario/stored/migration.h"
 #include "sim/scenario/stored/secret_values.h"
 #include "sim/scenario/stored/short_finding.h"
-#include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
 
 #include <assert.h>

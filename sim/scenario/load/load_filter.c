@@ -3,8 +3,8 @@
 #include "sim/scenario/load/load_filter.h"
 
 #include "sim/match/call_stack.h"
-#include "sim/world/observe/event_filter.h"
 #include "sim/secrets/redaction.h"
+#include "sim/world/observe/event_filter.h"
 
 /* Null if the key is absent, or after an error. */
 static const struct muster_doc *value_of(struct loader *l, const struct muster_doc *node,

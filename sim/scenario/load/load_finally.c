@@ -2,8 +2,8 @@
 /* Loads the keys `finally` and `recovery`. */
 #include "sim/scenario/load/load_finally.h"
 
-#include "sim/history/workload.h"
 #include "sim/document/search_keys.h"
+#include "sim/history/workload.h"
 #include "sim/judge/recovery/recovery_wait.h"
 
 const struct muster_field muster_finally_fields[] = {

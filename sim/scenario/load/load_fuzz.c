@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The section `fuzz:`: within what bounds `muster fuzz` may hurt a scenario. */
-#include "sim/scenario/config_choices.h"
 #include "sim/document/document_parts.h"
+#include "sim/scenario/config_choices.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/scenario/load/scenario_inside.h"
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Properties: the default ones, those a scenario names, what it takes for granted. */
+#include "sim/document/document_parts.h"
+#include "sim/document/search_keys.h"
 #include "sim/history/history_properties.h"
 #include "sim/history/workload.h"
-#include "sim/document/document_parts.h"
-#include "sim/scenario/load/scenario_inside.h"
-#include "sim/document/search_keys.h"
-#include "sim/match/event_names.h"
-#include "sim/judge/expect/forbidden_events.h"
 #include "sim/judge/all_runs/must_reach.h"
+#include "sim/judge/expect/forbidden_events.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/match/event_names.h"
+#include "sim/scenario/load/scenario_inside.h"
 
 #include <string.h>
 

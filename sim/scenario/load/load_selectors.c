@@ -4,8 +4,8 @@
 
 #include "core/base/text.h"
 #include "sim/hosts.h"
-#include "sim/shared_machines.h"
 #include "sim/match/event_names.h"
+#include "sim/shared_machines.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The timeline: when an entry fires, how long it lasts, what it binds, and which verb reads the
  * rest (sim/verb.h). */
-#include "sim/scenario/fault_keys.h"
 #include "config/yaml/document_write.h"
+#include "sim/scenario/fault_keys.h"
 #include "sim/scenario/load/load_filter.h"
 #include "sim/scenario/load/scenario_inside.h"
 #include "sim/verb.h"

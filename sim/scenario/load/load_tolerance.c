@@ -2,11 +2,11 @@
 /* Reads the key `tolerates`, and checks the entries with `until_progress`. */
 #include "sim/scenario/load/load_finally.h"
 
-#include "sim/history/workload.h"
-#include "sim/scenario/load/scenario_inside.h"
 #include "sim/document/search_keys.h"
-#include "sim/shared_machines.h"
+#include "sim/history/workload.h"
 #include "sim/judge/recovery/majority_wait.h"
+#include "sim/scenario/load/scenario_inside.h"
+#include "sim/shared_machines.h"
 
 #include <string.h>
 

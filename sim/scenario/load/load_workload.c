@@ -5,6 +5,8 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
 #include "config/yaml/source_text.h"
+#include "sim/document/document_parts.h"
+#include "sim/document/mentioned_variables.h"
 #include "sim/history/http_request.h"
 #include "sim/history/lua_model.h"
 #include "sim/history/models.h"
@@ -12,12 +14,10 @@
 #include "sim/history/operations.h"
 #include "sim/history/request_line.h"
 #include "sim/history/workload.h"
-#include "sim/scenario/load/load_finally.h"
-#include "sim/document/document_parts.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/scenario/group_changes.h"
 #include "sim/scenario/key_variable.h"
-#include "sim/document/mentioned_variables.h"
-#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/scenario/load/load_finally.h"
 
 #define PREPARED_TAIL (2 * MUSTER_SECOND)
 

@@ -4,11 +4,11 @@
 
 #include "config/node/old_keys.h"
 #include "config/yaml/fields.h"
-#include "sim/scenario/declared_redis.h"
 #include "sim/document/document_parts.h"
-#include "sim/scenario/stored/finding_key.h"
+#include "sim/scenario/declared_redis.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/scenario/group_changes.h"
+#include "sim/scenario/stored/finding_key.h"
 #include "sim/system.h"
 
 #include <string.h>

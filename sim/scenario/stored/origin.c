@@ -6,9 +6,9 @@
 #include "config/yaml/path_beside.h"
 #include "core/base/crc32c.h"
 #include "sim/document/document_parts.h"
+#include "sim/scenario/load/scenario_inside.h"
 #include "sim/scenario/stored/migration.h"
 #include "sim/scenario/stored/relocate.h"
-#include "sim/scenario/load/scenario_inside.h"
 #include "sim/scenario/stored/secret_values.h"
 #include "sim/scenario/stored/short_finding.h"
 

@@ -7,8 +7,8 @@
 #include "config/yaml/document_write.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/crc32c.h"
-#include "sim/scenario.h"
 #include "sim/document/document_parts.h"
+#include "sim/scenario.h"
 #include "trace/host_machine.h"
 
 #include <limits.h>

@@ -2,12 +2,12 @@
 /* See secret_values.h. */
 #include "sim/scenario/stored/secret_values.h"
 
-#include "config/yaml/secrets.h"
 #include "config/yaml/fields.h"
 #include "config/yaml/path_beside.h"
-#include "sim/scenario/stored/credentials.h"
+#include "config/yaml/secrets.h"
 #include "sim/document/document_parts.h"
 #include "sim/scenario/project_env.h"
+#include "sim/scenario/stored/credentials.h"
 
 #include <string.h>
 #include <unistd.h>

@@ -2,11 +2,11 @@
 /* See stored_finding.h. */
 #include "sim/scenario/stored/stored_finding.h"
 
+#include "sim/scenario/start_date.h"
 #include "sim/scenario/stored/origin.h"
 #include "sim/scenario/stored/relocate.h"
 #include "sim/scenario/stored/secret_values.h"
 #include "sim/scenario/stored/short_finding.h"
-#include "sim/scenario/start_date.h"
 
 #include <limits.h>
 #include <stdlib.h>

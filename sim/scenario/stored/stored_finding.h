@@ -4,8 +4,8 @@
 #ifndef MUSTER_SIM_SCENARIO_STORED_STORED_FINDING_H
 #define MUSTER_SIM_SCENARIO_STORED_STORED_FINDING_H
 
-#include "sim/scenario.h"
 #include "sim/document/document_parts.h"
+#include "sim/scenario.h"
 
 struct muster_finding_draft {
     const struct muster_doc *root; /* needs no other file, and has the key `finding` */

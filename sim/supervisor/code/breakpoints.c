@@ -8,7 +8,7 @@
 
 #define ALL_CHOSEN (MARK_FAILPOINT | MARK_PLACE | MARK_LINE)
 
-_Static_assert(MARK_FAILPOINT == MUSTER_SUPERVISOR_FAILPOINT, "the caller sets this mark");
+static_assert(MARK_FAILPOINT == MUSTER_SUPERVISOR_FAILPOINT, "the caller sets this mark");
 
 /* ---- What a node wants ---- */
 
@@ -211,7 +211,7 @@ static uint32_t update_page(struct update *u, uint32_t i, uint32_t end)
     struct sv_binary *b = u->module->binary;
     const struct sv_code_point *points = b->map.points;
     const uint32_t page = points[i].address / PAGE_BYTES * PAGE_BYTES;
-    _Alignas(TRAP_WORD) uint8_t code[PAGE_BYTES];
+    alignas(TRAP_WORD) uint8_t code[PAGE_BYTES];
     size_t low = PAGE_BYTES, high = 0;
     if (sv_try_peek(u->thread, u->module->bias + page, code, sizeof code) != sizeof code)
         return end;

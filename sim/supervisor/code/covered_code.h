@@ -7,7 +7,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_CODE_COVERED_CODE_H
 #define MUSTER_SIM_SUPERVISOR_CODE_COVERED_CODE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

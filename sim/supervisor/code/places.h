@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_CODE_PLACES_H
 #define MUSTER_SIM_SUPERVISOR_CODE_PLACES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Code that is inlined from the language's runtime counts for the user's line that calls it. The

@@ -4,8 +4,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_CODE_START_ARGUMENTS_H
 #define MUSTER_SIM_SUPERVISOR_CODE_START_ARGUMENTS_H
 
-#include <stdbool.h>
-
 /* Put a value at the start of a variable, unless that contains it. */
 void muster_supervisor_prepend_variable(int node, int pid, const char *name, const char *value,
                                         char separator);

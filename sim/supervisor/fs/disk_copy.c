@@ -222,9 +222,8 @@ void sv_volume_save(struct sv_node *n, const char *real)
     walk_tree(&(struct walk){.node = n, .is_prepared = true, .visit = copy_entry}, real);
 }
 
-static bool is_new(const struct sv_node *n, const struct sv_mount *m)
+static bool is_new(const struct sv_node *, const struct sv_mount *m)
 {
-    (void)n;
     return m->volume->origin == VOLUME_NEW;
 }
 

@@ -12,9 +12,8 @@
 
 /* ---- Content ---- */
 
-static void write_processors(FILE *out, struct sv_thread *t)
+static void write_processors(FILE *out, struct sv_thread *)
 {
-    (void)t;
     fprintf(out, "0-%d\n", sv.options.processors - 1);
 }
 

@@ -60,9 +60,8 @@ static void write_stat(FILE *out, const struct sv_process *p)
     fputc('\n', out);
 }
 
-static void write_statm(FILE *out, const struct sv_process *p)
+static void write_statm(FILE *out, const struct sv_process *)
 {
-    (void)p;
     fprintf(out, "%ld %ld 0 0 0 0 0\n", RESIDENT_PAGES, RESIDENT_PAGES);
 }
 

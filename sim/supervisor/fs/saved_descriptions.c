@@ -42,10 +42,9 @@ static struct description *add_description(int fd, bool is_served)
     return d;
 }
 
-static void add_in_flight(void *cookie, int fd)
+static void add_in_flight(void *, int fd)
 {
     const struct description *d = descriptions;
-    (void)cookie;
     while (d && d->fd != fd)
         d = d->next;
     if (!d)

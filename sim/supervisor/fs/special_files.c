@@ -25,9 +25,8 @@ struct output {
     struct sv_event stalled; /* no more of the line has come */
 };
 
-static unsigned output_events(struct sv_file *f)
+static unsigned output_events(struct sv_file *)
 {
-    (void)f;
     return POLLOUT;
 }
 
@@ -125,9 +124,8 @@ bool sv_is_channel(const struct sv_file *f)
 
 /* ---- /dev/urandom ---- */
 
-static unsigned random_events(struct sv_file *f)
+static unsigned random_events(struct sv_file *)
 {
-    (void)f;
     return POLLIN;
 }
 

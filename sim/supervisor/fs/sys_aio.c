@@ -188,9 +188,8 @@ static long call_getevents(struct sv_thread *t)
 }
 
 /* Linux cannot cancel a request on a file. */
-static long call_cancel(struct sv_thread *t)
+static long call_cancel(struct sv_thread *)
 {
-    (void)t;
     return -EINVAL;
 }
 

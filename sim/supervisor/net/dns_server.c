@@ -109,10 +109,9 @@ static void on_flush(struct sv_event *e)
     sv_bytes_drop(&s->output, s->output.size);
 }
 
-static void *on_opened(void *cookie, struct muster_supervisor_connection *c, int peer_node)
+static void *on_opened(void *, struct muster_supervisor_connection *c, int peer_node)
 {
     struct session *s = sv_alloc(sizeof *s);
-    (void)cookie;
     *s = (struct session){.connection = c, .client = sv.nodes[peer_node], .flush.fire = on_flush};
     return s;
 }
@@ -140,10 +139,9 @@ static void on_received(void *cookie, const void *data, size_t size)
     }
 }
 
-static void on_closed(void *cookie, int error)
+static void on_closed(void *cookie, int)
 {
     struct session *s = cookie;
-    (void)error;
     sv_event_cancel(&s->flush);
     muster_supervisor_disconnect(s->connection, false);
     sv_free(s->input.at);

@@ -113,14 +113,12 @@ void sv_write_hosts(FILE *out, struct sv_thread *t)
     }
 }
 
-void sv_write_resolv_conf(FILE *out, struct sv_thread *t)
+void sv_write_resolv_conf(FILE *out, struct sv_thread *)
 {
-    (void)t;
     fprintf(out, "nameserver %s\n", sv_host_text(sv.dns ? sv_host_of(sv.dns) : INADDR_LOOPBACK));
 }
 
-void sv_write_nsswitch_conf(FILE *out, struct sv_thread *t)
+void sv_write_nsswitch_conf(FILE *out, struct sv_thread *)
 {
-    (void)t;
     fprintf(out, "passwd: files\ngroup: files\nhosts: files%s\n", sv.dns ? " dns" : "");
 }

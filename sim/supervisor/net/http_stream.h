@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_NET_HTTP_STREAM_H
 #define MUSTER_SIM_SUPERVISOR_NET_HTTP_STREAM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

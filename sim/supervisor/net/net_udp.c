@@ -6,9 +6,8 @@
 #define OVERHEAD     832 /* bytes of the receive buffer that Linux charges for an empty datagram */
 
 /* ICMP "port unreachable", which only a connected socket reports. */
-static void on_refusal(const struct sv_packet *p, const char *data)
+static void on_refusal(const struct sv_packet *p, const char *)
 {
-    (void)data;
     struct sv_socket *s = sv_ip_receiver(&p->route, &sv_udp);
     if (s && s->state == CONNECTED) {
         s->error = ECONNREFUSED;

@@ -98,9 +98,8 @@ void sv_write_net_unix(FILE *out, struct sv_thread *t)
     }
 }
 
-void sv_write_net_dev(FILE *out, struct sv_thread *t)
+void sv_write_net_dev(FILE *out, struct sv_thread *)
 {
-    (void)t;
     fputs("Inter-|   Receive                                                |  Transmit\n"
           " face |bytes    packets errs drop fifo frame compressed multicast"
           "|bytes    packets errs drop fifo colls carrier compressed\n"

@@ -89,7 +89,7 @@ static const struct {
     {SOL_NETLINK, NETLINK_EXT_ACK},
     {SOL_NETLINK, NETLINK_GET_STRICT_CHK},
 };
-_Static_assert(COUNT(hints) <= COUNT(((struct sv_socket_options *)0)->hints), "too many hints");
+static_assert(COUNT(hints) <= COUNT(((struct sv_socket_options *)0)->hints), "too many hints");
 
 struct sv_socket_options sv_default_socket_options(void)
 {

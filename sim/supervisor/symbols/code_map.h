@@ -6,7 +6,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_SYMBOLS_CODE_MAP_H
 #define MUSTER_SIM_SUPERVISOR_SYMBOLS_CODE_MAP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

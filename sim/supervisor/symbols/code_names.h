@@ -3,7 +3,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_SYMBOLS_CODE_NAMES_H
 #define MUSTER_SIM_SUPERVISOR_SYMBOLS_CODE_NAMES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define SV_NAME_BYTES 256 /* a longer name is cut */

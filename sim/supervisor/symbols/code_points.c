@@ -12,7 +12,7 @@
 struct code_byte {
     uint32_t scope; /* an inlined one; 0: that of the function */
     uint8_t size;   /* of the instruction that begins here; 0: none is known to */
-    uint8_t kind;   /* enum sv_instruction_kind */
+    enum sv_instruction_kind kind;
     bool is_loop;   /* see POINT_LOOP */
     bool is_data;
 };
@@ -227,7 +227,7 @@ static void merge_function(struct merger *m)
     m->bytes.at = sv_array_reserve(m->bytes.at, &m->bytes.capacity, size, sizeof *m->bytes.at);
     memset(m->bytes.at, 0, size * sizeof *m->bytes.at);
     const bool has_user_code = mark_scopes(m);
-    if (has_user_code && m->range.start % _Alignof(TRAP_WORD) == 0)
+    if (has_user_code && m->range.start % alignof(TRAP_WORD) == 0)
         mark_instructions(m);
     for (uint32_t address = m->range.start, next; address < m->range.end; address = next) {
         const struct code_byte *x = &m->bytes.at[address - m->range.start];

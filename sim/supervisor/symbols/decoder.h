@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum sv_instruction_kind {
+enum sv_instruction_kind : uint8_t {
     INSTRUCTION_UNSAFE, /* it cannot take a breakpoint, because a single step would go wrong */
     INSTRUCTION_MOVE,   /* it copies a register to another, to the stack or from it */
     INSTRUCTION_LOCAL,  /* it uses only registers, the stack and thread-local memory */

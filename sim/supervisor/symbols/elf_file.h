@@ -4,7 +4,6 @@
 #define MUSTER_SIM_SUPERVISOR_SYMBOLS_ELF_FILE_H
 
 #include <gelf.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct sv_elf {

@@ -5,12 +5,12 @@
 
 #include "sim/supervisor/symbols/elf_file.h"
 
-enum sv_frame_base { BASE_NONE, BASE_SP, BASE_FP, BASE_LR, BASE_CFA, FRAME_BASES };
+enum sv_frame_base : uint8_t { BASE_NONE, BASE_SP, BASE_FP, BASE_LR, BASE_CFA, FRAME_BASES };
 
 /* A base plus an offset, or the word at that address. */
 struct sv_frame_value {
     int32_t offset;
-    uint8_t base; /* enum sv_frame_base */
+    enum sv_frame_base base;
     bool is_loaded;
 };
 

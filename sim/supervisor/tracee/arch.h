@@ -14,7 +14,6 @@
 #error "the supervisor does not support this processor"
 #endif
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 struct iovec;

@@ -7,7 +7,6 @@
 #include "sim/supervisor/tracee/arch.h"
 #include "sim/supervisor/tracee/fast_path_state.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 
@@ -42,7 +41,7 @@ struct sv_shared {
     int64_t free_readings; /* after so many a thread counts as spinning on the clock */
     int32_t free_locks;    /* likewise, of pthread_mutex_lock */
     /* The rest of this page is the stack of the fast path. */
-    _Alignas(PAGE_BYTES) char vdso[STUBS_OFFSET - PAGE_BYTES - sizeof GATE_CODE];
+    alignas(PAGE_BYTES) char vdso[STUBS_OFFSET - PAGE_BYTES - sizeof GATE_CODE];
     uint8_t gate[sizeof GATE_CODE]; /* code for a system call that the seccomp filter lets pass */
     char stubs[STUBS_BYTES];
     char path[2][PAGE_BYTES];

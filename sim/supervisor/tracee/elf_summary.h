@@ -3,7 +3,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_TRACEE_ELF_SUMMARY_H
 #define MUSTER_SIM_SUPERVISOR_TRACEE_ELF_SUMMARY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef MUSTER_SIM_HOSTS_NATIVE_FAST_PATH_STATE_H
 #define MUSTER_SIM_HOSTS_NATIVE_FAST_PATH_STATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>

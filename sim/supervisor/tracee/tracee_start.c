@@ -20,7 +20,7 @@
 static const unsigned char vdso_image[] = {
 #include <vdso_image.inc>
 };
-_Static_assert(sizeof vdso_image <= sizeof sv.shared->vdso, "the vDSO must fit its pages");
+static_assert(sizeof vdso_image <= sizeof sv.shared->vdso, "the vDSO must fit its pages");
 
 /* The caller's state, to be restored. */
 static struct {

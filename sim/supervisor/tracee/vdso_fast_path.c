@@ -24,7 +24,7 @@ struct call {
     uint64_t continue_at, arg[6];
 };
 
-_Static_assert(SHARED_ADDRESS + offsetof(struct sv_shared, vdso) == FAST_STACK_END, "its stack");
+static_assert(SHARED_ADDRESS + offsetof(struct sv_shared, vdso) == FAST_STACK_END, "its stack");
 __asm__(FAST_ENTRY);
 
 static long forward(const struct call *c)

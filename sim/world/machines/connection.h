@@ -8,7 +8,7 @@
 #include "sim/world/queue.h"
 
 /* How far a connection is. */
-enum connection_step {
+enum connection_step : uint8_t {
     CONNECTION_CLOSED,
     CONNECTION_OPENING,  /* the server has not accepted it yet */
     CONNECTION_GREETING, /* the login and the question for the server's role are under way */
@@ -16,7 +16,7 @@ enum connection_step {
 };
 struct connection {
     uint32_t number; /* different for each connection of the world; 0: closed */
-    uint8_t step;    /* enum connection_step */
+    enum connection_step step;
     bool hung;       /* the last step took too long; the next may take twice that */
     bool silent;     /* nothing gets through any more, and neither end is told */
     uint32_t master;     /* index of the master that it is for … */

@@ -2,8 +2,8 @@
 /* See disk_operations.h. */
 #include "sim/world/machines/disk_operations.h"
 
-#include "sim/world/machines/history_lines.h"
 #include "sim/world/draws.h"
+#include "sim/world/machines/history_lines.h"
 
 /* Remove old lines of the history. Other files have none. */
 static enum muster_status trim_history(struct muster_disk *d, const struct muster_effect *e)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The health sources: each member has one, whose text changes at the times in the scenario. */
 #include "sim/world/machines/action_harm.h"
-#include "sim/world/timeline/entry_effects.h"
 #include "sim/world/machines/health_state.h"
 #include "sim/world/machines/network.h"
+#include "sim/world/timeline/entry_effects.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>

@@ -3,11 +3,11 @@
 #include "sim/world/machines/store_backend.h"
 
 #include "sim/redis/keys/keyspace.h"
-#include "sim/world/timeline/entry_effects.h"
-#include "sim/world/timeline/fault_targets.h"
 #include "sim/world/machines/store_client.h"
 #include "sim/world/machines/store_durability.h"
 #include "sim/world/machines/store_effects.h"
+#include "sim/world/timeline/entry_effects.h"
+#include "sim/world/timeline/fault_targets.h"
 
 #include <stdio.h>
 

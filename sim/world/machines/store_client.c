@@ -3,9 +3,9 @@
 #include "sim/world/machines/store_client.h"
 
 #include "core/coordinator/subscription.h"
-#include "sim/world/named_random.h"
 #include "sim/world/machines/network.h"
 #include "sim/world/machines/store_effects.h"
+#include "sim/world/named_random.h"
 
 /* The packets that make a connection. The odd ones go to the process. */
 enum packet {

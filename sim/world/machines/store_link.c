@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The simulated Redis servers: commands, replication, persistence. */
-#include "sim/world/timeline/entry_effects.h"
 #include "sim/world/limit_reached.h"
-#include "sim/world/observe/mistakes.h"
 #include "sim/world/machines/network.h"
 #include "sim/world/machines/store_client.h"
 #include "sim/world/machines/store_durability.h"
 #include "sim/world/machines/store_effects.h"
+#include "sim/world/observe/mistakes.h"
+#include "sim/world/timeline/entry_effects.h"
 
 #define LUA_MEMORY     (80 * 1024)  /* 22 KiB for the state, the rest for scripts and garbage */
 #define LUA_WORK       (240 * 1024) /* additional, for scripts that rewrite the table of work */

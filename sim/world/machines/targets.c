@@ -14,13 +14,13 @@
 #include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "sim/system.h"
+#include "sim/world/limit_reached.h"
 #include "sim/world/machines/action_harm.h"
 #include "sim/world/machines/action_labels.h"
-#include "sim/world/timeline/entry_effects.h"
-#include "sim/world/limit_reached.h"
-#include "sim/world/observe/mistakes.h"
 #include "sim/world/machines/network.h"
 #include "sim/world/machines/targets.h"
+#include "sim/world/observe/mistakes.h"
+#include "sim/world/timeline/entry_effects.h"
 
 #include <stdio.h>
 #include <string.h>

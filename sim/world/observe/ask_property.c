@@ -31,9 +31,8 @@ void *muster_room(const struct muster_world *w)
     return (uint8_t *)muster_world_memory(w) + room_offset(muster_world_judging(w), w);
 }
 
-void muster_forget(void *own, struct muster_world *w, const struct muster_record *r)
+void muster_forget(void *own, struct muster_world *w, const struct muster_record *)
 {
-    (void)r;
     memset(own, 0, muster_world_judging(w)->per_process);
 }
 

@@ -75,9 +75,8 @@ static bool wants_tag(const struct muster_property *p, const struct muster_recor
     return *tag != 0;
 }
 
-static void ask_by_kind(void *own, struct muster_world *w, const struct muster_record *r)
+static void ask_by_kind(void *, struct muster_world *w, const struct muster_record *r)
 {
-    (void)own;
     muster_property_ask(muster_world_judging(w), w, r);
 }
 

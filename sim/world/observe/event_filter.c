@@ -2,10 +2,10 @@
 /* See event_filter.h. */
 #include "sim/world/observe/event_filter.h"
 
-#include "sim/redis/call.h"
-#include "sim/world/machines/action_labels.h"
 #include "sim/match/call_patterns.h"
 #include "sim/match/call_stack.h"
+#include "sim/redis/call.h"
+#include "sim/world/machines/action_labels.h"
 #include "sim/world/observe/mistakes.h"
 
 #include <stdio.h>

@@ -2,8 +2,8 @@
 /* See goals.h. */
 #include "sim/world/observe/goals.h"
 
-#include "sim/world/limit_reached.h"
 #include "sim/secrets/redaction.h"
+#include "sim/world/limit_reached.h"
 #include "sim/world/world_inside.h"
 
 #include <stdarg.h>

@@ -12,7 +12,7 @@
 
 #define MUSTER_GOALS_MAX 1024
 
-enum muster_goal_kind {
+enum muster_goal_kind : uint8_t {
     MUSTER_GOAL_CONDITION,
     MUSTER_GOAL_PATTERN, /* that a pattern for a program's output matches */
     MUSTER_GOAL_NOTE,    /* from here on, `reached` means refuted */
@@ -27,7 +27,7 @@ struct muster_goal {
     uint64_t hash; /* of the whole text; never 0 */
     bool reached;
     bool is_shown;  /* a note that the log of its run explains */
-    uint8_t kind;   /* enum muster_goal_kind */
+    enum muster_goal_kind kind;
     char text[237]; /* a longer one ends in "…" */
 };
 

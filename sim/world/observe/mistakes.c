@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See mistakes.h. */
-#include "sim/world/observe/mistakes.h"
 #include "core/flat.h"
 #include "sim/redis/call.h"
-#include "sim/world/observe/goals.h"
 #include "sim/secrets/redaction.h"
+#include "sim/world/observe/goals.h"
+#include "sim/world/observe/mistakes.h"
 
 #include <stdio.h>
 #include <strings.h>

@@ -61,6 +61,6 @@ bool muster_is_up(const struct muster_world *w, uint32_t process);
 /* The host that runs the nodes (sim/hosts.h). */
 const struct muster_host *muster_world_host(const struct muster_world *w);
 /* Zeroed memory that lives as long as the world. Null if there is none; the run then ends. */
-void *muster_world_allocate(struct muster_world *w, size_t size);
+[[nodiscard]] void *muster_world_allocate(struct muster_world *w, size_t size);
 
 #endif

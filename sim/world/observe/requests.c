@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-_Static_assert(REQUEST_OTHER < 64, "a set of sources is one word");
+static_assert(REQUEST_OTHER < 64, "a set of sources is one word");
 
 uint32_t requests_source_of(struct muster_world *w, const char *function)
 {

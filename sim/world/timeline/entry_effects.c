@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds out which entries of the timeline have an effect: see entry_effects.h. */
-#include "sim/world/timeline/entry_effects.h"
 #include "core/base/text.h"
 #include "sim/verb.h"
+#include "sim/world/timeline/entry_effects.h"
 
 /* The number of packets that an entry could touch so far. */
 static uint64_t packets_of(const struct muster_world *w, uint32_t entry)

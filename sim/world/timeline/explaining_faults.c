@@ -5,8 +5,8 @@
 #include "sim/crash_modes.h"
 #include "sim/shared_machines.h"
 #include "sim/verb.h"
-#include "sim/world/timeline/faults_end.h"
 #include "sim/world/machines/network.h"
+#include "sim/world/timeline/faults_end.h"
 #include "sim/world/world_inside.h"
 
 /* By machine, which is named by its first node. */

@@ -2,10 +2,10 @@
 /* Fires the entries of the timeline, at a time or on an event, and ends them. */
 #include "sim/verb.h"
 #include "sim/world/machines/action_labels.h"
-#include "sim/world/observe/event_filter.h"
-#include "sim/world/timeline/faults_end.h"
-#include "sim/world/outside.h"
 #include "sim/world/machines/store_client.h"
+#include "sim/world/observe/event_filter.h"
+#include "sim/world/outside.h"
+#include "sim/world/timeline/faults_end.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>

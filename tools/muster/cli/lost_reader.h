@@ -3,8 +3,6 @@
 #ifndef MUSTER_TOOLS_MUSTER_CLI_LOST_READER_H
 #define MUSTER_TOOLS_MUSTER_CLI_LOST_READER_H
 
-#include <stdbool.h>
-
 /* Whether writing to standard output has failed because its reader has gone. */
 bool muster_reader_has_gone(void);
 /* End without a word, by SIGPIPE, as other tools do then. */

@@ -11,6 +11,7 @@
 #include <assert.h>
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -189,9 +190,8 @@ bool muster_options_number(const char *word, uint64_t min, uint64_t max, uint64_
         return false;
     for (; *word; word++) {
         uint64_t digit = (uint64_t)(*word - '0');
-        if (*word < '0' || *word > '9' || sum > (UINT64_MAX - digit) / 10)
+        if (*word < '0' || *word > '9' || ckd_mul(&sum, sum, 10) || ckd_add(&sum, sum, digit))
             return false;
-        sum = sum * 10 + digit;
     }
     *value = sum;
     return sum >= min && sum <= max;

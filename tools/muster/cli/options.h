@@ -3,8 +3,8 @@
 #ifndef MUSTER_TOOLS_MUSTER_CLI_OPTIONS_H
 #define MUSTER_TOOLS_MUSTER_CLI_OPTIONS_H
 
-#include "sim/process.h"
 #include "sim/os/outcome.h"
+#include "sim/process.h"
 
 /* How muster_options_read stores a value. */
 enum muster_option_type {

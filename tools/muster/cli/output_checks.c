@@ -3,8 +3,8 @@
 #include "tools/muster/cli/output_checks.h"
 
 #include "config/yaml/path_beside.h"
-#include "sim/os/atomic_file.h"
 #include "sim/campaign/finding_file.h"
+#include "sim/os/atomic_file.h"
 #include "sim/scenario/stored/relocate.h"
 #include "tools/muster/cli/paths.h"
 #include "tools/muster/cli/scenario_file.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds scenarios in folders, in an order that does not depend on the file system. */
-#include "tools/muster/cli/paths.h"
 #include "reports/report.h"
 #include "sim/os/atomic_file.h"
 #include "tools/muster/cli/options.h"
+#include "tools/muster/cli/paths.h"
 #include "tools/muster/cli/scenario_file.h"
 #include "tools/muster/cli/standard_input.h"
 

@@ -3,7 +3,6 @@
 #ifndef MUSTER_TOOLS_MUSTER_CLI_PATHS_H
 #define MUSTER_TOOLS_MUSTER_CLI_PATHS_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct muster_paths {

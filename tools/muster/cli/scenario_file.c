@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Tells scenarios from other files in a folder: see scenario_file.h. */
-#include "tools/muster/cli/scenario_file.h"
 #include "config/node/include.h"
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
 #include "sim/document/document_parts.h"
+#include "tools/muster/cli/scenario_file.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,7 +3,6 @@
 #ifndef MUSTER_TOOLS_MUSTER_CLI_SCENARIO_FILE_H
 #define MUSTER_TOOLS_MUSTER_CLI_SCENARIO_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Whether a name has an ending, in small letters or capitals. */

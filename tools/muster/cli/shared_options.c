@@ -4,9 +4,9 @@
 
 #include "reports/printed_text.h"
 #include "reports/shown_path.h"
-#include "tools/muster/results/code_coverage.h"
 #include "tools/muster/cli/output_checks.h"
 #include "tools/muster/cli/suite.h"
+#include "tools/muster/results/code_coverage.h"
 
 #include <errno.h>
 #include <string.h>
@@ -15,9 +15,8 @@
 
 #define TIME_MAX (100 * 365 * (86400 * MUSTER_SECOND)) /* so that no deadline overflows */
 
-const char *muster_parse_change(void *shared, const char *value)
+const char *muster_parse_change(void *, const char *value)
 {
-    (void)shared;
     if (muster_scenario_is_assignment(value) || strcmp(value, MUSTER_SUITE_UNCHANGED) == 0 ||
         access(value, F_OK) == 0)
         return NULL;

@@ -2,9 +2,9 @@
 /* `muster docs` searches the manual and prints its pages, which messages cite by name. */
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/embedded/docs_search.h"
 #include "tools/muster/embedded/embedded_files.h"
-#include "tools/muster/cli/options.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -101,12 +101,11 @@ static int look_up(struct muster_memory *memory, const struct muster_options *o,
     return MUSTER_EXIT_USAGE;
 }
 
-static int run(struct muster_options *o, const struct muster_registry *registry)
+static int run(struct muster_options *o, const struct muster_registry *)
 {
     struct muster_memory memory = {0};
     bool only_search = false;
     int code = 0;
-    (void)registry;
     if (muster_options_read(o, &only_search, NULL) != 0)
         return MUSTER_EXIT_USAGE;
     if (o->operand_count || only_search)

@@ -5,8 +5,6 @@
 
 #include "config/yaml/memory.h"
 
-#include <stdbool.h>
-
 /* Print the pages that have all words in one section, best first, each with its best section and a
  * line of it. A word matches the beginning of a word in the text, in either ASCII case. words: at
  * least one, none empty, ending with null. Sections that also have `phrase` come first; it may be

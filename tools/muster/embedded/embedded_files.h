@@ -4,8 +4,6 @@
 #ifndef MUSTER_TOOLS_EMBEDDED_FILES_H
 #define MUSTER_TOOLS_EMBEDDED_FILES_H
 
-#include <stdbool.h>
-
 struct muster_embedded_file {
     const char *path; /* relative to docs/ or examples/ */
     const char *text;

@@ -5,9 +5,9 @@
 #include "config/yaml/inert_text.h"
 #include "reports/printed_text.h"
 #include "sim/hosts/command/command_process.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/search/crash_points.h"
 #include "sim/shrink/known_finding.h"
-#include "sim/judge/recovery/recovery_wait.h"
 
 #include <errno.h>
 #include <limits.h>

@@ -7,8 +7,8 @@
 #include "reports/json_text.h"
 #include "reports/printed_text.h"
 #include "sim/judge/all_runs/merge_mistakes.h"
-#include "tools/muster/results/failure.h"
 #include "tools/muster/cli/paths.h"
+#include "tools/muster/results/failure.h"
 #include "tools/muster/results/result_files.h"
 
 #include <string.h>

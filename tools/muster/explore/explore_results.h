@@ -3,8 +3,8 @@
 #ifndef MUSTER_TOOLS_MUSTER_EXPLORE_EXPLORE_RESULTS_H
 #define MUSTER_TOOLS_MUSTER_EXPLORE_EXPLORE_RESULTS_H
 
-#include "sim/search/crash_points.h"
 #include "sim/campaign/finding_file.h"
+#include "sim/search/crash_points.h"
 #include "tools/muster/explore/explore_options.h"
 #include "tools/muster/results/written_run.h"
 

@@ -5,9 +5,9 @@
 
 #include "reports/json_text.h"
 #include "sim/campaign/fuzz.h"
+#include "tools/muster/cli/suite.h"
 #include "tools/muster/results/config_coverage_files.h"
 #include "tools/muster/results/result_files.h"
-#include "tools/muster/cli/suite.h"
 #include "tools/muster/results/written_run.h"
 
 struct muster_fuzz_command {

@@ -4,8 +4,8 @@
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "sim/history/workload.h"
-#include "sim/runner/budget.h"
 #include "sim/os/external_tool.h"
+#include "sim/runner/budget.h"
 
 #define DEBATABLE                                                                                  \
     (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(TWIN) | FAULT(CLOCK_STEP) | FAULT(CLOCK_WALL) | \

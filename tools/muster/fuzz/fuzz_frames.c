@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Creates the frames of a campaign: from scenarios, or from a number of members and stock configs.
  */
+#include "tools/muster/cli/stock.h"
 #include "tools/muster/fuzz/fuzz_command.h"
 #include "tools/muster/run/run_real.h"
-#include "tools/muster/cli/stock.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -15,9 +15,8 @@
 
 static struct muster_paths *visited_states; /* nftw passes no cookie */
 
-static int visit(const char *path, const struct stat *st, int type, struct FTW *where)
+static int visit(const char *path, const struct stat *, int type, struct FTW *where)
 {
-    (void)st;
     const bool is_state =
         type == FTW_F && fnmatch(MUSTER_SHARD_STATE_PATTERN, path + where->base, 0) == 0;
     return is_state ? muster_paths_add(visited_states, path) : 0;

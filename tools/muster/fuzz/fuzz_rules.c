@@ -6,14 +6,14 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/memory_format.h"
+#include "sim/document/document_parts.h"
 #include "sim/musterd/coverage/rule_timeline.h"
 #include "sim/musterd/coverage/rule_watch.h"
 #include "sim/os/atomic_file.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
-#include "sim/document/document_parts.h"
-#include "tools/muster/fuzz/rule_scenario.h"
 #include "tools/muster/cli/search_progress.h"
+#include "tools/muster/fuzz/rule_scenario.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -63,11 +63,10 @@ static void on_effect(void *cookie, uint32_t rule, const struct muster_record *r
         a->effect = *r;
 }
 
-static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+static void on_record(void *cookie, const struct muster_world *, const struct muster_record *r)
 {
     struct observer *o = cookie;
     struct attempt *a = &o->attempt;
-    (void)w;
     o->watch.cookie = o;
     muster_rule_watch_record(&o->watch, r);
     if (a->effect.kind != 0 && a->action.kind == 0 && r->time >= a->from &&

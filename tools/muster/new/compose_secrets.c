@@ -3,8 +3,8 @@
  * found by value. Replacing every occurrence by one variable keeps clients and servers in step. */
 #include "tools/muster/new/compose.h"
 
-#include "sim/scenario/stored/credentials.h"
 #include "sim/scenario/env_file.h"
+#include "sim/scenario/stored/credentials.h"
 #include "tools/muster/new/outside_values.h"
 
 #include <ctype.h>

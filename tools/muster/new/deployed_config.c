@@ -10,8 +10,8 @@
 #include "config/yaml/fields.h"
 #include "config/yaml/secrets.h"
 #include "core/base/config_fields.h"
-#include "sim/os/external_tool.h"
 #include "sim/document/document_parts.h"
+#include "sim/os/external_tool.h"
 #include "tools/muster/new/outside_values.h"
 
 #include <stdlib.h>

@@ -3,11 +3,11 @@
 #include "tools/muster/new/new_client.h"
 
 #include "config/yaml/memory_format.h"
-#include "sim/history/http_request.h"
 #include "sim/document/document_parts.h"
+#include "sim/history/http_request.h"
 #include "sim/scenario/key_variable.h"
-#include "tools/muster/new/outside_values.h"
 #include "tools/muster/cli/options.h"
+#include "tools/muster/new/outside_values.h"
 
 #include <ctype.h>
 #include <stdlib.h>

@@ -5,9 +5,9 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "config/yaml/saved_text.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/new/compose.h"
 #include "tools/muster/new/new_program.h"
-#include "tools/muster/cli/options.h"
 
 #include <errno.h>
 

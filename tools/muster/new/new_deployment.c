@@ -4,12 +4,12 @@
 
 #include "config/daemon/scenario_variable.h"
 #include "config/yaml/inert_text.h"
-#include "sim/hosts/command/config/command_daemon.h"
 #include "sim/document/document_parts.h"
+#include "sim/hosts/command/config/command_daemon.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/new/deployed_config.h"
 #include "tools/muster/new/outside_values.h"
 #include "tools/muster/new/program_draft.h"
-#include "tools/muster/cli/options.h"
 
 #include <stdlib.h>
 #include <string.h>

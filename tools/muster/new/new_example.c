@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes an example: see new_example.h. */
-#include "tools/muster/new/new_example.h"
 #include "config/yaml/inert_text.h"
 #include "config/yaml/memory.h"
 #include "tools/muster/cli/options.h"
 #include "tools/muster/cli/paths.h"
 #include "tools/muster/cli/scenario_file.h"
+#include "tools/muster/new/new_example.h"
 
 #include <errno.h>
 #include <fcntl.h>

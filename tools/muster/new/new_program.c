@@ -4,8 +4,8 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
-#include "sim/os/external_tool.h"
 #include "sim/document/document_parts.h"
+#include "sim/os/external_tool.h"
 #include "sim/scenario/stored/relocate.h"
 
 #include <glob.h>

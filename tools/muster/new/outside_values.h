@@ -6,8 +6,6 @@
 
 #include "config/yaml/memory.h"
 
-#include <stdbool.h>
-
 /* True for a value of at most two characters, a boolean, a log level or a similar common word, a
  * duration, a size, a short version, a path that exists, and addresses without a login. A longer
  * number may be a PIN, so it needs a name such as DB_PORT. Variables such as USER and LANG are

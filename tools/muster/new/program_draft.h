@@ -19,7 +19,7 @@ enum draft_request { DRAFT_HTTP_SUCCESS, DRAFT_HTTP_ANY, DRAFT_EMPTY_LINE };
 enum draft_database { DRAFT_POSTGRES, DRAFT_MYSQL, DRAFT_REDIS, DRAFT_DATABASES };
 enum draft_choice { DRAFT_BEFORE_APP, DRAFT_STUBS /* that listen */, DRAFT_OWN /* the others */ };
 
-_Static_assert(MUSTER_PROCFILE_MAX <= TRIAL_NODES_MAX, "a trial observes every process");
+static_assert(MUSTER_PROCFILE_MAX <= TRIAL_NODES_MAX, "a trial observes every process");
 
 struct draft_process {
     const char *group; /* of the first one, which is `app`: an alias, or null */

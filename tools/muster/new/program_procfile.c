@@ -8,8 +8,8 @@
 #include "sim/document/document_parts.h"
 #include "sim/scenario/env_file.h"
 #include "sim/scenario/stored/relocate.h"
-#include "tools/muster/new/outside_values.h"
 #include "tools/muster/cli/options.h"
+#include "tools/muster/new/outside_values.h"
 
 #include <ctype.h>
 #include <errno.h>

@@ -5,15 +5,15 @@
 #include "sim/history/workload.h"
 #include "sim/hosts.h"
 #include "sim/hosts/command/command_process.h"
+#include "sim/os/external_tool.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
-#include "sim/os/external_tool.h"
 #include "sim/runner/run_judge.h"
-#include "sim/shared_machines.h"
 #include "sim/scenario/stored/stored_finding.h"
+#include "sim/secrets/redaction.h"
+#include "sim/shared_machines.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/world/timeline/preparation.h"
-#include "sim/secrets/redaction.h"
 #include "tools/muster/cli/options.h"
 
 #include <stdlib.h>
@@ -319,14 +319,13 @@ static bool has_seen_enough(void *cookie, muster_time now)
     return x->is_done || is_out_of_time(x);
 }
 
-static void observe(void *data, struct muster_run_order *order, struct muster_run_result *unused)
+static void observe(void *data, struct muster_run_order *order, struct muster_run_result *)
 {
     static struct muster_diagnostics d;
     struct observer *x = data;
     struct trial *t = &x->trial;
     struct muster_scenario s = *order->scenario;
     struct muster_verdict verdict;
-    (void)unused;
     if (!muster_host_prepare(&s, &d) || !get_listener) {
         (void)snprintf(t->failure, sizeof t->failure, "%s",
                        d.errors ? d.at[0].text : "this build has no virtual time for programs");

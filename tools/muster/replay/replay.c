@@ -5,16 +5,16 @@
 #include "sim/os/subprocess.h"
 #include "sim/trace/masked_trace.h"
 #include "sim/trace/trace.h"
-#include "tools/muster/results/code_coverage.h"
 #include "tools/muster/cli/options.h"
-#include "tools/muster/replay/replay_differences.h"
-#include "tools/muster/replay/replay_options.h"
-#include "tools/muster/replay/replay_rerun.h"
-#include "tools/muster/replay/replay_source.h"
 #include "tools/muster/cli/scenario_file.h"
 #include "tools/muster/cli/shared_options.h"
 #include "tools/muster/cli/standard_input.h"
 #include "tools/muster/cli/trace_file.h"
+#include "tools/muster/replay/replay_differences.h"
+#include "tools/muster/replay/replay_options.h"
+#include "tools/muster/replay/replay_rerun.h"
+#include "tools/muster/replay/replay_source.h"
+#include "tools/muster/results/code_coverage.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -4,8 +4,8 @@
 #include "reports/report.h"
 #include "sim/runner/watchdog.h"
 #include "tools/muster/cli/options.h"
-#include "tools/muster/replay/replay_options.h"
 #include "tools/muster/cli/trace_file.h"
+#include "tools/muster/replay/replay_options.h"
 
 #include <string.h>
 

@@ -3,13 +3,13 @@
 #include "tools/muster/replay/replay_rerun.h"
 
 #include "sim/hosts/command/command_process.h"
-#include "sim/runner/changed_files.h"
 #include "sim/os/temporary_file.h"
+#include "sim/runner/changed_files.h"
 #include "sim/system.h"
-#include "tools/muster/results/repeat_run.h"
-#include "tools/muster/replay/replay_differences.h"
-#include "tools/muster/run/run_real.h"
 #include "tools/muster/cli/trace_file.h"
+#include "tools/muster/replay/replay_differences.h"
+#include "tools/muster/results/repeat_run.h"
+#include "tools/muster/run/run_real.h"
 
 #include <errno.h>
 #include <stdlib.h>

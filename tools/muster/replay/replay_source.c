@@ -6,9 +6,9 @@
 #include "sim/hosts.h"
 #include "sim/os/temporary_file.h"
 #include "tools/muster/cli/options.h"
-#include "tools/muster/results/repeat_run.h"
 #include "tools/muster/cli/scenario_file.h"
 #include "tools/muster/cli/trace_file.h"
+#include "tools/muster/results/repeat_run.h"
 
 #include <errno.h>
 #include <inttypes.h>

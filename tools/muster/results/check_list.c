@@ -3,10 +3,10 @@
 #include "tools/muster/results/check_list.h"
 
 #include "config/yaml/inert_text.h"
-#include "sim/os/subprocess.h"
-#include "tools/muster/cli/options.h"
 #include "sim/builtin/registry.h"
 #include "sim/hosts/command/output/command_matches.h"
+#include "sim/os/subprocess.h"
+#include "tools/muster/cli/options.h"
 #include "tools/muster/results/fuzz_notes.h"
 
 #include <inttypes.h>

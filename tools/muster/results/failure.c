@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Builds what reports say of a failed run, with the command that reproduces it. */
-#include "tools/muster/results/failure.h"
 #include "tools/muster/cli/options.h"
-#include "tools/muster/results/repeat_run.h"
 #include "tools/muster/cli/scenario_file.h"
 #include "tools/muster/cli/standard_input.h"
+#include "tools/muster/results/failure.h"
+#include "tools/muster/results/repeat_run.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

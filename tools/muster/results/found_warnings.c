@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Collects the warnings of scenarios: see found_warnings.h. */
-#include "tools/muster/results/found_warnings.h"
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
 #include "config/yaml/source_text.h"
 #include "sim/hosts/lua/script.h"
-#include "sim/runner/outside_state.h"
 #include "sim/judge/all_runs/merge_mistakes.h"
+#include "sim/runner/outside_state.h"
 #include "tools/muster/cli/options.h"
 #include "tools/muster/cli/suite.h"
+#include "tools/muster/results/found_warnings.h"
 
 #include <assert.h>
 #include <inttypes.h>

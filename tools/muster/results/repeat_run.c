@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See repeat_run.h. */
-#include "tools/muster/results/program_obstacles.h"
 #include "config/yaml/inert_text.h"
+#include "reports/logs/baseline_run.h"
 #include "reports/logs/excerpt.h"
+#include "reports/story/blame.h"
 #include "reports/story/clues.h"
-#include "sim/hosts/command/command_process.h"
 #include "sim/campaign/finding_file.h"
-#include "tools/muster/results/repeat_run.h"
+#include "sim/hosts/command/command_process.h"
+#include "sim/os/temporary_file.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_costs.h"
-#include "sim/os/temporary_file.h"
 #include "sim/runner/trace_run.h"
-#include "reports/logs/baseline_run.h"
-#include "reports/story/blame.h"
 #include "tools/muster/cli/options.h"
-#include "tools/muster/replay/replay_inspect.h"
 #include "tools/muster/cli/trace_file.h"
+#include "tools/muster/replay/replay_inspect.h"
+#include "tools/muster/results/program_obstacles.h"
+#include "tools/muster/results/repeat_run.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,8 +5,8 @@
 #include "reports/report_file.h"
 #include "sim/hosts.h"
 #include "tools/muster/cli/paths.h"
-#include "tools/muster/results/repeat_run.h"
 #include "tools/muster/cli/trace_file.h"
+#include "tools/muster/results/repeat_run.h"
 
 #include <fcntl.h>
 #include <unistd.h>

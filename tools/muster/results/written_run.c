@@ -2,12 +2,12 @@
 /* See written_run.h. */
 #include "tools/muster/results/written_run.h"
 
+#include "sim/campaign/fuzz.h"
+#include "sim/document/search_keys.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/hosts/command/output/crash_identity.h"
-#include "sim/campaign/fuzz.h"
-#include "sim/runner/snapshots.h"
-#include "sim/document/search_keys.h"
 #include "sim/judge/all_runs/merge_mistakes.h"
+#include "sim/runner/snapshots.h"
 #include "sim/secrets/redaction.h"
 #include "tools/muster/cli/options.h"
 #include "tools/muster/cli/search_progress.h"
@@ -191,11 +191,10 @@ static muster_time lead(void *data, struct muster_shared_start *start, bool *ret
     return muster_fuzz_lead_first_start(x->seeds.campaign, start, ret_is_private);
 }
 
-static void run_first(void *data, const char *text, struct muster_shared_start *start)
+static void run_first(void *data, const char *, struct muster_shared_start *start)
 {
     struct first_run *x = data;
     struct seeds seeds = x->seeds;
-    (void)text;
     seeds.request = &x->request;
     seeds.runner.start = start;
     seeds.runner.check_none = start;
@@ -257,10 +256,9 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
 
 /* ---- in the parent ---- */
 
-static bool next_seed(void *cookie, uint32_t busy, struct muster_jobs_range *range)
+static bool next_seed(void *cookie, uint32_t, struct muster_jobs_range *range)
 {
     struct seeds *x = cookie;
-    (void)busy;
     if (x->run->started > x->last - x->first || x->run->failure.code != 0 ||
         (x->run->started > 0 &&
          (muster_runner_now() >= x->deadline || muster_budget_is_half_spent())))

@@ -6,12 +6,12 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/jobs.h"
 #include "sim/scenario/stored/finding_key.h"
+#include "tools/muster/cli/lost_reader.h"
+#include "tools/muster/cli/output_checks.h"
 #include "tools/muster/results/all_seeds.h"
 #include "tools/muster/results/failure.h"
 #include "tools/muster/results/found_warnings.h"
 #include "tools/muster/results/last_failed.h"
-#include "tools/muster/cli/lost_reader.h"
-#include "tools/muster/cli/output_checks.h"
 #include "tools/muster/results/repeat_run.h"
 #include "tools/muster/results/result_files.h"
 #include "tools/muster/run/run_collect.h"
@@ -57,10 +57,9 @@ static bool is_traced(const struct run *x, uint32_t scenario, uint64_t seed)
     return x->trace_all || seed == x->scenarios[scenario].seed_first;
 }
 
-static void count_rule(void *cookie, uint32_t rule, const struct muster_record *r)
+static void count_rule(void *cookie, uint32_t rule, const struct muster_record *)
 {
     const struct run *x = cookie;
-    (void)r;
     muster_config_coverage_add(x->rules, x->rule_index[rule], MUSTER_BY_SCENARIO);
 }
 

@@ -2,13 +2,13 @@
 /* See run_finding.h. */
 #include "tools/muster/run/run_finding.h"
 
-#include "sim/hosts.h"
 #include "sim/campaign/nearby_stalls.h"
+#include "sim/hosts.h"
+#include "sim/judge/all_runs/must_reach.h"
 #include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/stored/migration.h"
 #include "sim/scenario/stored/origin.h"
 #include "sim/shrink/known_finding.h"
-#include "sim/judge/all_runs/must_reach.h"
 #include "tools/muster/results/written_run.h"
 
 #include <inttypes.h>

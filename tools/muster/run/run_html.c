@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the report of a suite: see run_html.h. */
-#include "reports/report_file.h"
 #include "reports/json_text.h"
-#include "sim/shrink/symptom.h"
 #include "reports/logs/baseline_run.h"
-#include "tools/muster/results/failure.h"
+#include "reports/report_file.h"
+#include "sim/shrink/symptom.h"
 #include "tools/muster/cli/options.h"
+#include "tools/muster/results/failure.h"
 #include "tools/muster/results/repeat_run.h"
 #include "tools/muster/run/run_html.h"
 #include "tools/muster/run/run_real.h"

@@ -4,8 +4,8 @@
 #define MUSTER_TOOLS_RUN_HTML_H
 
 #include "reports/report.h"
-#include "tools/muster/results/failure.h"
 #include "tools/muster/cli/suite.h"
+#include "tools/muster/results/failure.h"
 
 /* Write the results of a suite as one HTML file. For each cause of failures, and for scenarios that
  * passed as long as the file stays small, a run is repeated, so that it can be opened. request: for

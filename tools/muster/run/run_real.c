@@ -3,9 +3,9 @@
 #include "tools/muster/run/run_real.h"
 
 #include "reports/logs/excerpt.h"
+#include "sim/document/document_parts.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/jobs.h"
-#include "sim/document/document_parts.h"
 #include "sim/system.h"
 
 #include <inttypes.h>

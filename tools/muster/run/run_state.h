@@ -3,8 +3,8 @@
 #ifndef MUSTER_TOOLS_RUN_STATE_H
 #define MUSTER_TOOLS_RUN_STATE_H
 
-#include "sim/musterd/coverage/rule_watch.h"
 #include "sim/campaign/nearby_search.h"
+#include "sim/musterd/coverage/rule_watch.h"
 #include "tools/muster/results/check_list.h"
 #include "tools/muster/results/config_coverage_files.h"
 #include "tools/muster/results/found_warnings.h"

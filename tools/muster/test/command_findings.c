@@ -6,16 +6,16 @@
 #include "config/yaml/path_beside.h"
 #include "reports/printed_text.h"
 #include "reports/story/clues.h"
+#include "sim/campaign/finding_file.h"
 #include "sim/os/atomic_file.h"
 #include "sim/os/external_tool.h"
-#include "sim/campaign/finding_file.h"
 #include "sim/scenario/stored/secret_values.h"
-#include "sim/shrink/failure_rate.h"
 #include "sim/secrets/redaction.h"
-#include "tools/muster/results/failure.h"
-#include "tools/muster/results/repeat_run.h"
+#include "sim/shrink/failure_rate.h"
 #include "tools/muster/cli/scenario_file.h"
 #include "tools/muster/cli/search_progress.h"
+#include "tools/muster/results/failure.h"
+#include "tools/muster/results/repeat_run.h"
 
 #include <assert.h>
 #include <ctype.h>

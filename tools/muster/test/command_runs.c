@@ -4,9 +4,9 @@
 
 #include "config/yaml/inert_text.h"
 #include "reports/logs/wording.h"
-#include "sim/runner/budget.h"
-#include "sim/os/external_tool.h"
 #include "sim/campaign/nearby_stalls.h"
+#include "sim/os/external_tool.h"
+#include "sim/runner/budget.h"
 #include "sim/runner/run_cache.h"
 #include "sim/runner/snapshots.h"
 #include "sim/scenario/stored/credentials.h"
@@ -337,10 +337,9 @@ struct muster_report_run test_report_of(const struct muster_run_result *result)
                                       .exercised = result->exercised};
 }
 
-static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
+static bool is_wanted(void *cookie, const struct muster_jobs_range *)
 {
     struct batch *b = cookie;
-    (void)range;
     b->is_over |= muster_jobs_cpu() - b->cpu_before >= b->search->cpu_left ||
                   muster_runner_now() >= b->deadline || muster_budget_left() == 0;
     return !b->is_over;

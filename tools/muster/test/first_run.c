@@ -63,10 +63,9 @@ static void on_ended(void *cookie, FILE *(*open_file)(int node, const char *path
     (void)fflush(f->notes);
 }
 
-static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+static void on_record(void *cookie, const struct muster_world *, const struct muster_record *r)
 {
     struct first_run *f = cookie;
-    (void)w;
     test_files_see(&f->files, r);
     test_ports_see(&f->ports, r);
 }

@@ -5,10 +5,10 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "reports/printed_text.h"
-#include "sim/runner/budget.h"
 #include "sim/judge/all_runs/merge_mistakes.h"
-#include "tools/muster/results/failure.h"
+#include "sim/runner/budget.h"
 #include "tools/muster/cli/output_checks.h"
+#include "tools/muster/results/failure.h"
 #include "tools/muster/results/result_files.h"
 
 #include <errno.h>

@@ -5,8 +5,8 @@
 #define MUSTER_TOOLS_TEST_COMMAND_H
 
 #include "reports/report.h"
-#include "sim/runner/jobs.h"
 #include "sim/document/document_parts.h"
+#include "sim/runner/jobs.h"
 #include "tools/muster/cli/shared_options.h"
 
 #define TEST_PLAIN_SEED      1 /* it has no stalls */

@@ -6,9 +6,9 @@
 #include "sim/hosts/command/config/command_image.h"
 #include "sim/hosts/command/config/command_lifecycle.h"
 #include "sim/hosts/command/config/command_variables.h"
-#include "sim/match/pattern.h"
 #include "sim/hosts/command/config/shell_operator.h"
 #include "sim/hosts/command/config/stop_signals.h"
+#include "sim/match/pattern.h"
 #include "sim/scenario.h"
 
 #include <string.h>

@@ -10,8 +10,8 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_CONFIG_COMMAND_VARIABLES_H
 #define MUSTER_SIM_HOSTS_COMMAND_CONFIG_COMMAND_VARIABLES_H
 
-#include "sim/hosts/command/command_process.h"
 #include "sim/document/mentioned_variables.h"
+#include "sim/hosts/command/command_process.h"
 
 #define SERVICE_TOO_LONG "variables make a command, value or template grow by more than 1 MiB"
 

@@ -3,7 +3,6 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_OUTPUT_COMMAND_EXCERPT_H
 #define MUSTER_SIM_HOSTS_COMMAND_OUTPUT_COMMAND_EXCERPT_H
 
-#include <stdbool.h>
 #include <string.h>
 
 #define SERVICE_ESCAPE '\033'

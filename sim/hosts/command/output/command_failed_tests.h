@@ -6,7 +6,6 @@
 #include "sim/hosts/command/output/test_identity.h"
 #include "sim/hosts/command/output/test_totals.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,13 +3,13 @@
 #include "sim/hosts/command/output/command_matches.h"
 
 #include "config/yaml/fields.h"
-#include "sim/hosts/command/output/forbidden_lines.h"
-#include "sim/match/pattern.h"
 #include "sim/document/document_parts.h"
+#include "sim/hosts/command/output/forbidden_lines.h"
 #include "sim/judge/expect/forbidden_events.h"
+#include "sim/judge/verdict.h"
+#include "sim/match/pattern.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
-#include "sim/judge/verdict.h"
 
 #include <ctype.h>
 #include <stdio.h>

@@ -3,8 +3,8 @@
 #include "sim/hosts/command/output/forbidden_lines.h"
 
 #include "config/yaml/fields.h"
-#include "sim/match/pattern.h"
 #include "sim/judge/expect/forbidden_events.h"
+#include "sim/match/pattern.h"
 #include "sim/world/observe/goals.h"
 
 #define OWNER_SIZE 64

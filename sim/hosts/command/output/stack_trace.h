@@ -3,8 +3,6 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_OUTPUT_STACK_TRACE_H
 #define MUSTER_SIM_HOSTS_COMMAND_OUTPUT_STACK_TRACE_H
 
-#include <stdbool.h>
-
 #define STACK_TRACE_ERROR_SIZE 200
 
 /* Zero it before a program's first line. */

@@ -4,7 +4,6 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_OUTPUT_TEST_TOTALS_H
 #define MUSTER_SIM_HOSTS_COMMAND_OUTPUT_TEST_TOTALS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct test_counts {

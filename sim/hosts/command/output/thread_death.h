@@ -4,8 +4,6 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_OUTPUT_THREAD_DEATH_H
 #define MUSTER_SIM_HOSTS_COMMAND_OUTPUT_THREAD_DEATH_H
 
-#include <stdbool.h>
-
 struct thread_death {
     char name[48];   /* each number is "N", since threads are numbered as they start */
     char error[160]; /* empty: not known */

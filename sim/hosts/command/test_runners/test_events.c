@@ -56,7 +56,7 @@ bool emit_nested_test(struct reading *x, const char *suites, const char *name, c
 {
     char whole[NAME_SIZE];
     size_t used = 0;
-    _Static_assert(NAME_SIZE > 3 * sizeof x->o->node.suites, "the suites fit");
+    static_assert(NAME_SIZE > 3 * sizeof x->o->node.suites, "the suites fit");
     for (const char *stop; (stop = strchr(suites, '\n')); suites = stop + 1)
         used += (size_t)snprintf(whole + used, sizeof whole - used, "%.*s > ", (int)(stop - suites),
                                  suites);

@@ -4,8 +4,8 @@
 #include "sim/hosts/native/class_archive/class_archive.h"
 
 #include "sim/os/atomic_file.h"
-#include "sim/runner/budget.h"
 #include "sim/os/external_tool.h"
+#include "sim/runner/budget.h"
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>

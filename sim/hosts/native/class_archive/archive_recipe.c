@@ -4,9 +4,9 @@
 #include "sim/hosts/native/class_archive/class_archive.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/document/document_parts.h"
 #include "sim/hosts/native/class_archive/jar_file.h"
 #include "sim/os/external_tool.h"
-#include "sim/document/document_parts.h"
 #include "sim/supervisor/node_files.h"
 
 #include <string.h>

@@ -104,9 +104,8 @@ static void consider_entry(struct search *s, struct jar_entry e, bool takes_all)
     muster_memory_free(&m);
 }
 
-static void keep(void *class)
+static void keep(void *)
 {
-    (void)class;
 }
 
 size_t class_list_write(FILE *out, const struct muster_bytes *jars, size_t count,

@@ -4,8 +4,8 @@
 #define MUSTER_SIM_HOSTS_NATIVE_FAULTS_NATIVE_CODE_SEARCH_H
 
 #include "sim/hosts/native/native_run.h"
-#include "sim/supervisor/symbols/code_map.h"
 #include "sim/match/call_stack.h"
+#include "sim/supervisor/symbols/code_map.h"
 
 /* Append to *points, as uint32_t and in order, the place's first point in each copy of its code. */
 void native_find_place(const struct sv_code_map *map, const struct muster_code_place *place,

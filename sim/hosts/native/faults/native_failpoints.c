@@ -3,12 +3,12 @@
 #include "sim/hosts/native/faults/native_failpoints.h"
 
 #include "sim/hosts/native/faults/native_code_search.h"
+#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/verdict.h"
 #include "sim/supervisor/code/failpoints.h"
 #include "sim/supervisor/code/hooks.h"
 #include "sim/world/observe/event_filter.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
-#include "sim/judge/verdict.h"
 
 #include <stdlib.h>
 

@@ -2,14 +2,14 @@
 /* Applies the world's faults to the supervisor's nodes and packets. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/hosts/native/load/native_preparation.h"
 #include "sim/hosts/native/watch/native_coverage.h"
 #include "sim/hosts/native/watch/native_deployment.h"
-#include "sim/hosts/native/load/native_preparation.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/listeners.h"
 #include "sim/supervisor/loops.h"
 #include "sim/world/machines/network.h"
-#include "sim/judge/recovery/recovery_wait.h"
 
 /* ---- packets ---- */
 
@@ -155,10 +155,9 @@ void native_slow(void *self, uint32_t node, muster_dur delay)
         muster_outside_acted(run->world, run->entry);
 }
 
-void native_change_clock(void *self, uint32_t node, enum muster_clock_which which, int64_t step,
+void native_change_clock(void *, uint32_t node, enum muster_clock_which which, int64_t step,
                          int32_t drift_ppm)
 {
-    (void)self;
     if (which == MUSTER_CLOCK_WALL) {
         muster_supervisor_step_clock((int)node, step);
         return;

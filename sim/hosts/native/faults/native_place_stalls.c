@@ -5,12 +5,12 @@
 #include "config/yaml/path_beside.h"
 #include "sim/hosts/native/faults/native_failpoints.h"
 #include "sim/hosts/native/native_python.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/os/external_tool.h"
 #include "sim/supervisor/code/places.h"
 #include "sim/supervisor/code/start_arguments.h"
 #include "sim/supervisor/thread_states.h"
 #include "sim/supervisor/tracee/elf_summary.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/timeline/stall_places.h"
 #include "sim/world/world_inside.h"
 
@@ -160,14 +160,13 @@ static const char *describe(const struct muster_supervisor_place *p, uint32_t pa
         pass);
 }
 
-static int64_t reached(void *self, int node, int thread, const struct muster_supervisor_place *p,
+static int64_t reached(void *self, int node, int, const struct muster_supervisor_place *p,
                        bool *keep)
 {
     struct native_run *run = self;
     struct native_node *n = &run->node[node];
     struct place_stalls *all = n->place_stalls;
     muster_dur delay = 0;
-    (void)thread;
     *keep = false;
     for (struct armed_entry *a = all->entries; a && !world_is_prolonged(run->world);
          a = a->next) {

@@ -4,10 +4,9 @@
 
 #include <string.h>
 
-static void *on_opened(void *cookie, struct muster_supervisor_connection *c, int peer)
+static void *on_opened(void *cookie, struct muster_supervisor_connection *c, int)
 {
     struct native_http *x = cookie;
-    (void)peer;
     x->is_open = true;
     if (x->request)
         muster_supervisor_send(c, x->request, strlen(x->request));

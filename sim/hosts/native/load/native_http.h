@@ -5,8 +5,8 @@
 #define MUSTER_SIM_HOSTS_NATIVE_LOAD_NATIVE_HTTP_H
 
 #include "config/document.h"
-#include "sim/wire/http_response.h"
 #include "sim/supervisor/supervisor.h"
+#include "sim/wire/http_response.h"
 
 struct native_node;
 

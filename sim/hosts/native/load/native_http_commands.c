@@ -5,19 +5,19 @@
 
 #include "config/yaml/fields.h"
 #include "config/yaml/inert_text.h"
+#include "sim/document/document_parts.h"
 #include "sim/history/http_request.h"
 #include "sim/history/uri_reference.h"
 #include "sim/history/workload.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/config/command_variables.h"
-#include "sim/match/pattern.h"
 #include "sim/hosts/native/load/native_destination.h"
+#include "sim/match/pattern.h"
 #include "sim/os/external_tool.h"
-#include "sim/document/document_parts.h"
+#include "sim/scenario/stored/credentials.h"
 #include "sim/supervisor/clients.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
-#include "sim/scenario/stored/credentials.h"
 #include "trace/clue_topics.h"
 
 #include <string.h>

@@ -2,8 +2,8 @@
 /* Judges the `invariants` of workload commands: see native_workload.h. */
 #include "sim/hosts/native/load/native_workload.h"
 
-#include "sim/hosts/command/output/command_excerpt.h"
 #include "sim/document/document_parts.h"
+#include "sim/hosts/command/output/command_excerpt.h"
 #include "sim/world/observe/goals.h"
 
 #include <ctype.h>

@@ -4,11 +4,11 @@
 
 #include "sim/control.h"
 #include "sim/coverage/event_order.h"
-#include "sim/hosts/native/load/native_workload.h"
-#include "sim/os/external_tool.h"
 #include "sim/document/document_parts.h"
-#include "sim/world/observe/goals.h"
+#include "sim/hosts/native/load/native_workload.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/os/external_tool.h"
+#include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
 #include "trace/clue_topics.h"
 

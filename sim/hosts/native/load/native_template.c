@@ -3,13 +3,13 @@
  * "Test commands" reference. See native_workload.h. */
 #include "sim/hosts/native/load/native_workload.h"
 
+#include "sim/document/document_parts.h"
 #include "sim/history/workload.h"
 #include "sim/hosts/command/config/command_variables.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/os/external_tool.h"
-#include "sim/document/document_parts.h"
 #include "sim/supervisor/node_files.h"
 #include "sim/world/timeline/faults_end.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <errno.h>

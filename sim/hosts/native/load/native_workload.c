@@ -3,8 +3,8 @@
 #include "sim/hosts/native/load/native_workload.h"
 
 #include "sim/history/workload.h"
-#include "sim/world/observe/goals.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
 
 #define POLL        (100 * MUSTER_MILLISECOND)

@@ -7,8 +7,6 @@
 #include "config/yaml/memory.h"
 #include "sim/redis/server/resp.h"
 
-#include <stdbool.h>
-
 struct build_record {
     struct muster_memory *memory;
     const char *path;          /* null: there is no cache */

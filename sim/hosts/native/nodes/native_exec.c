@@ -11,9 +11,9 @@
 #include "sim/hosts/command/output/command_excerpt.h"
 #include "sim/hosts/native/load/native_preparation.h"
 #include "sim/hosts/native/watch/native_replies.h"
-#include "sim/shrink/symptom.h"
 #include "sim/judge/all_runs/must_reach.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/shrink/symptom.h"
 #include "sim/world/world_inside.h"
 
 #include <signal.h>

@@ -6,9 +6,9 @@
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_recovery.h"
 #include "sim/hosts/images/image.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/supervisor/listeners.h"
 #include "sim/world/timeline/faults_end.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
 #include <errno.h>

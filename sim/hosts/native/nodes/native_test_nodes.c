@@ -2,11 +2,11 @@
 /* See native_test_nodes.h. */
 #include "sim/hosts/native/nodes/native_test_nodes.h"
 
-#include "sim/hosts/command/output/command_excerpt.h"
-#include "sim/hosts/command/config/command_variables.h"
-#include "sim/hosts/command/test_support.h"
-#include "sim/hosts/command/output/thread_dump.h"
 #include "sim/document/document_parts.h"
+#include "sim/hosts/command/config/command_variables.h"
+#include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/hosts/command/output/thread_dump.h"
+#include "sim/hosts/command/test_support.h"
 #include "sim/supervisor/node_files.h"
 #include "sim/supervisor/test_machine.h"
 #include "sim/supervisor/thread_states.h"

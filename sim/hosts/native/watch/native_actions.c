@@ -6,10 +6,10 @@
  * next change of the faults. */
 #include "sim/hosts/native/watch/native_deployment.h"
 
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/os/external_tool.h"
 #include "sim/world/observe/event_filter.h"
 #include "sim/world/observe/goals.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "trace/clue_topics.h"
 
 #include <inttypes.h>

@@ -2,9 +2,9 @@
 /* Turns the supervisor's network, file and process events into records. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/secrets/redaction.h"
 #include "sim/world/observe/event_filter.h"
 #include "sim/world/timeline/faults_end.h"
-#include "sim/secrets/redaction.h"
 
 #include <string.h>
 #include <sys/wait.h>

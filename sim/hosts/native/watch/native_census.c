@@ -4,8 +4,8 @@
 
 #include "core/base/crc32c.h"
 #include "sim/coverage/event_order.h"
-#include "sim/supervisor/thread_states.h"
 #include "sim/secrets/redaction.h"
+#include "sim/supervisor/thread_states.h"
 
 #include <ctype.h>
 

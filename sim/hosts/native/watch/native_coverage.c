@@ -4,9 +4,9 @@
 
 #include "sim/coverage/reached_lines.h"
 #include "sim/hosts/command/coverage_source.h"
+#include "sim/hosts/native/faults/native_place_stalls.h"
 #include "sim/hosts/native/native.h"
 #include "sim/hosts/native/native_java.h"
-#include "sim/hosts/native/faults/native_place_stalls.h"
 #include "sim/hosts/native/native_python.h"
 #include "sim/os/external_tool.h"
 #include "sim/supervisor/code/covered_code.h"

@@ -3,10 +3,10 @@
 #include "sim/hosts/native/watch/native_daemon.h"
 
 #include "sim/hosts/native/watch/native_deployment.h"
+#include "sim/judge/recovery/recovery_wait.h"
 #include "sim/os/external_tool.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/observe/observed.h"
-#include "sim/judge/recovery/recovery_wait.h"
 #include "trace/line.h"
 
 #include <jansson.h>

@@ -5,10 +5,10 @@
 #include "sim/hosts/command/output/command_excerpt.h"
 #include "sim/hosts/command/output/thread_dump.h"
 #include "sim/hosts/native/nodes/native_test_nodes.h"
-#include "sim/supervisor/thread_states.h"
 #include "sim/judge/recovery/recovery_wait.h"
-#include "sim/world/world_inside.h"
 #include "sim/judge/verdict.h"
+#include "sim/supervisor/thread_states.h"
+#include "sim/world/world_inside.h"
 
 static void report(struct native_node *n, const char *deadlock, const char *threads,
                    const char *stacks)

@@ -4,6 +4,7 @@
 
 #include "sim/history/op_recorder.h"
 #include "sim/hosts/native/load/native_preparation.h"
+#include "sim/hosts/native/nodes/native_lifecycle.h"
 #include "sim/hosts/native/watch/native_deployment.h"
 #include "sim/hosts/native/watch/native_log_files.h"
 #include "sim/hosts/native/watch/native_loops.h"
@@ -12,7 +13,6 @@
 #include "sim/judge/programs/readiness.h"
 #include "sim/world/timeline/faults_end.h"
 #include "sim/world/world_inside.h"
-#include "sim/hosts/native/nodes/native_lifecycle.h"
 
 /* ---- one node ---- */
 

@@ -2,11 +2,11 @@
 /* See native_loops.h. */
 #include "sim/hosts/native/watch/native_loops.h"
 
+#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/recovery/spins.h"
 #include "sim/os/external_tool.h"
 #include "sim/supervisor/loops.h"
 #include "sim/world/timeline/faults_end.h"
-#include "sim/judge/recovery/recovery_wait.h"
-#include "sim/judge/recovery/spins.h"
 #include "sim/world/world_inside.h"
 
 static bool has_had_fault(void *self)

@@ -3,20 +3,20 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/native/faults/native_failpoints.h"
+#include "sim/hosts/native/load/native_preparation.h"
+#include "sim/hosts/native/load/native_workload.h"
 #include "sim/hosts/native/watch/native_census.h"
 #include "sim/hosts/native/watch/native_coverage.h"
 #include "sim/hosts/native/watch/native_deployment.h"
-#include "sim/hosts/native/faults/native_failpoints.h"
+#include "sim/hosts/native/watch/native_facts.h"
 #include "sim/hosts/native/watch/native_log_files.h"
-#include "sim/hosts/native/load/native_preparation.h"
 #include "sim/hosts/native/watch/native_replies.h"
-#include "sim/hosts/native/load/native_workload.h"
+#include "sim/judge/programs/readiness.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/observe/mistakes.h"
 #include "sim/world/outside.h"
 #include "trace/failure_evidence.h"
-#include "sim/hosts/native/watch/native_facts.h"
-#include "sim/judge/programs/readiness.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

@@ -2,15 +2,15 @@
 /* Reports what keeps a node from having recovered, to sim/judge/recovery/recovery_wait.h. */
 #include "sim/hosts/native/load/native_workload.h"
 
+#include "sim/document/search_keys.h"
 #include "sim/hosts/command/command_recovery.h"
+#include "sim/hosts/native/load/native_preparation.h"
 #include "sim/hosts/native/watch/native_daemon.h"
 #include "sim/hosts/native/watch/native_deployment.h"
-#include "sim/hosts/native/load/native_preparation.h"
-#include "sim/document/search_keys.h"
-#include "sim/judge/recovery/recovery_wait.h"
-#include "sim/world/world_inside.h"
 #include "sim/hosts/native/watch/native_facts.h"
 #include "sim/judge/programs/readiness.h"
+#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/world/world_inside.h"
 
 static void check_restarts(const struct native_node *n, struct recovery_status *status)
 {

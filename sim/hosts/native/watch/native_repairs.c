@@ -7,8 +7,8 @@
  * not judged. */
 #include "sim/hosts/native/watch/native_deployment.h"
 
-#include "sim/world/observe/goals.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/world/observe/goals.h"
 
 #include <inttypes.h>
 

@@ -2,13 +2,13 @@
 /* See native_replies.h. */
 #include "sim/hosts/native/watch/native_replies.h"
 
-#include "sim/hosts/native/load/native_workload.h"
-#include "sim/os/external_tool.h"
 #include "sim/document/document_parts.h"
+#include "sim/hosts/native/load/native_workload.h"
+#include "sim/judge/programs/load_rules.h"
+#include "sim/judge/recovery/recovery_wait.h"
+#include "sim/os/external_tool.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/supervisor/node_files.h"
-#include "sim/judge/recovery/recovery_wait.h"
-#include "sim/judge/programs/load_rules.h"
 
 #include <string.h>
 

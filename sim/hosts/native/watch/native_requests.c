@@ -3,8 +3,8 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/history/workload.h"
-#include "sim/supervisor/listeners.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/supervisor/listeners.h"
 #include "sim/world/world_inside.h"
 
 /* Whether `write` and `read` can reach a program only over the network. */

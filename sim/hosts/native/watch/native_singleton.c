@@ -3,8 +3,8 @@
  * from machine to machine: see native_deployment.h. */
 #include "sim/hosts/native/watch/native_deployment.h"
 
-#include "sim/judge/recovery/recovery_wait.h"
 #include "config/yaml/memory_format.h"
+#include "sim/judge/recovery/recovery_wait.h"
 
 #define NOTE(id)    (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
 #define STABLE_TIME (10 * MUSTER_SECOND) /* an earlier exit is a failure even with code 0 */

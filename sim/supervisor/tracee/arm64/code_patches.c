@@ -33,9 +33,8 @@ void sv_patch_code(const struct sv_thread *t, const struct sv_mapping *m)
     sv_trap_hardware_reads(t, m);
 }
 
-void sv_patch_program(const struct sv_thread *t, const char *real)
+void sv_patch_program(const struct sv_thread *t, const char *)
 {
-    (void)real;
     for (const struct sv_mapping *m = sv_mappings(t); m; m = m->next)
         if (m->name[0] == '/')
             sv_patch_code(t, m);

@@ -3,7 +3,6 @@
 #ifndef MUSTER_SIM_SUPERVISOR_TRACEE_ARM64_ENCODINGS_H
 #define MUSTER_SIM_SUPERVISOR_TRACEE_ARM64_ENCODINGS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -2,7 +2,6 @@
 /* See symbols/decoder.h. The tables follow appendix A of Intel's manual, volume 2. */
 #include "sim/supervisor/symbols/decoder.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define LONGEST        15
@@ -21,7 +20,7 @@ static const char two_bytes[] = "mmmmx.....x.xm.Bmmmmmmmmmmmmmmmmmmmmxxxxmmmmmmm
                                 "mmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmBBBBmmm.mmmmmmmm"
                                 "ddddddddddddddddmmmmmmmmmmmmmmmm...mBmxx...mBmmmmmmmmmmmmmBmmmmm"
                                 "mmBmBBBm........mmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmmm";
-_Static_assert(sizeof one_byte == 257 && sizeof two_bytes == 257, "a letter for each opcode");
+static_assert(sizeof one_byte == 257 && sizeof two_bytes == 257, "a letter for each opcode");
 
 struct decoding {
     const uint8_t *at;

@@ -82,9 +82,8 @@ bool sv_is_call_end(const struct sv_thread *t)
 }
 
 /* A syscall instruction saves the address behind it in %rcx. */
-bool sv_recover_call(const struct sv_thread *t, struct sv_registers *r)
+bool sv_recover_call(const struct sv_thread *, struct sv_registers *r)
 {
-    (void)t;
     return (long)r->user.orig_rax >= 0 && r->user.rcx == r->user.rip;
 }
 

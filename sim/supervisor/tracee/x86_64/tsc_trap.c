@@ -24,9 +24,8 @@ void sv_tsc_untrap(void)
     is_trapping = false;
 }
 
-static void on_fault(int number)
+static void on_fault(int)
 {
-    (void)number;
     sv_tsc_untrap();
 }
 

@@ -4,9 +4,8 @@
 
 void sv_check_kernel(void) {}
 
-void sv_prepare_processor(struct sv_thread *t)
+void sv_prepare_processor(struct sv_thread *)
 {
-    (void)t;
 }
 
 void sv_complete_registers(pid_t real_id, struct sv_registers *r)
@@ -21,8 +20,7 @@ bool sv_unwind_signal(const struct sv_thread *t, struct sv_registers *r)
     return false;
 }
 
-bool sv_store_exclusive(const struct sv_thread *t)
+bool sv_store_exclusive(const struct sv_thread *)
 {
-    (void)t;
     return false;
 }
