@@ -196,3 +196,13 @@ def test_a_flood_is_not_postponed_for_its_cost(project):
           duration='120s', fuzz={'faults': ['reset'], 'until': '10s', 'try_checks': False})
     report = fuzz(project, '-j1', '--cpu-time', '15s', '--runs', 1, '--shrink-time', 0)
     assert report['postponed'] == 0 and 'app still sends PING' in json.dumps(report)
+
+
+@pytest.mark.parametrize('latency', ['400ms', '600ms'])
+def test_a_link_that_stays_slow_is_not_restored(project, latency):
+    """The poller is correct: each of its requests now takes longer than it waits."""
+    poll = 'print "Error: timeout\\n    at poll (a.js:1:2)\\n" if time > $began + 0.5'
+    write(project, f'use Time::HiRes "time"; while (1) {{ nap(5); $began = time; '
+                   f'ask("db", "PING"); {poll} }}',
+          [{'at': '2s', 'link': 'app-db', 'latency': latency}])
+    project.passes('run', 's.yaml')
