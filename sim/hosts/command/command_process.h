@@ -32,6 +32,10 @@ struct muster_service_command {
     uint32_t literal; /* so many of the first words come from an image, and have no variables */
 };
 
+enum muster_service_protocol : uint32_t { MUSTER_SERVICE_PLAIN, MUSTER_SERVICE_MAELSTROM };
+enum muster_service_timing : uint32_t { MUSTER_SERVICE_REAL_TIME, MUSTER_SERVICE_VIRTUAL_TIME };
+enum muster_service_redis : uint32_t { MUSTER_SERVICE_FAKE_REDIS, MUSTER_SERVICE_REAL_REDIS };
+
 /* One config of a group; `cluster.config` is that of the group without a name. A text
  * that was not given is null. */
 struct muster_service_config {
@@ -106,10 +110,6 @@ struct muster_service_config {
     struct muster_service_config **all; /* see muster_service_config_at */
     const struct muster_property *const *properties; /* ends with null */
 };
-
-enum muster_service_protocol : uint32_t { MUSTER_SERVICE_PLAIN, MUSTER_SERVICE_MAELSTROM };
-enum muster_service_timing : uint32_t { MUSTER_SERVICE_REAL_TIME, MUSTER_SERVICE_VIRTUAL_TIME };
-enum muster_service_redis : uint32_t { MUSTER_SERVICE_FAKE_REDIS, MUSTER_SERVICE_REAL_REDIS };
 
 extern const struct muster_process muster_process_command;
 extern const struct muster_host muster_host_command;
