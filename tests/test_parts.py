@@ -15,9 +15,8 @@ MARK = r'pytest\.mark\.tooling'
 
 
 def files(pattern):
-    """Benchmarks only measure."""
     return {path for path in ROOT.glob(pattern) if path.is_file()
-            and not {'bench', 'node_modules', 'corpus'} & set(path.relative_to(ROOT).parts)}
+            and not {'node_modules', 'corpus'} & set(path.relative_to(ROOT).parts)}
 
 
 def code(path):

@@ -21,7 +21,7 @@ SKIPS = '''class Nothing(unittest.TestCase):
 class Tree:
     def __init__(self, root):
         self.root = root
-        for name in ('pytest.ini tests/conftest.py tests/lib/build_directory.py tests/run-suites '
+        for name in ('pytest.ini conftest.py tests/lib/build_directory.py tests/run-suites '
                      'tests/lib/user_project.py tests/lib/case_selection.py '
                      'tests/lib/worker_pool.py tests/meson_cases.py tests/released/releases.txt '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '

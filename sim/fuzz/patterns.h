@@ -23,7 +23,7 @@ struct muster_pattern {
     const char *strategy; /* its group: one of muster_strategy_names */
     const char *summary;  /* for the manual */
     /* Relative to the others in the stage whose precondition holds. Earlier rows get their first
-     * turn sooner. tests/bench/ablation measures what a row adds. */
+     * turn sooner. bench/ablation measures what a row adds. */
     uint8_t share[MUSTER_STAGES];
     muster_precondition *applies; /* null: always */
     muster_generator *generate;   /* null: it has no share */

@@ -154,7 +154,7 @@ class Troubleshooting(unittest.TestCase):
 
 class Figures(unittest.TestCase):
     def test_they_name_releases_and_not_builds(self):
-        """A commit that repeats a first try belongs in the READMEs under tests/bench."""
+        """A commit that repeats a first try belongs in the READMEs under bench."""
         for page in "README.md", "docs/results.md":
             text = re.sub(r"(?s)https?://\S+|```.*?```", "", read(page))
             builds = re.findall(r"\b(?=\d*[a-f])(?=[a-f]*\d)[0-9a-f]{7,40}\b|\d-dev\b", text)

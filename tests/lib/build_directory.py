@@ -8,7 +8,7 @@ from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = Path(os.environ.get('MUSTER_TEST_BUILD') or ROOT / 'build').resolve()
-# The environment before tests/conftest.py changes it, for commands that may start pytest again.
+# The environment before conftest.py changes it, for commands that may start pytest again.
 SYSTEM_PYTHON = '/usr/bin/python3'  # for programs under test; the tests run on another
 CALLER_ENVIRONMENT = {name: value for name, value in os.environ.items()
                       if not name.startswith('PYTEST_')}

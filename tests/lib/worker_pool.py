@@ -45,7 +45,7 @@ class Pool:
         self.session = session
 
     def pytest_configure_node(self, node: Worker) -> None:
-        """tests/conftest.py applies these settings in the worker."""
+        """conftest.py applies these settings in the worker."""
         is_real_time = self.vacancies.pop(0)
         queue = self.queue_of[node] = self.queues[is_real_time]
         node.workerinput['modules'] = sorted({case.module for unit in queue for case in unit})

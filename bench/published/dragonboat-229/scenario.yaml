@@ -1,0 +1,2 @@
+version: 2
+include: ../../../examples/consensus/dragonboat/scenario.yaml

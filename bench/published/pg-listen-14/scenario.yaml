@@ -1,0 +1,12 @@
+# Messages arrive again after the faults.
+version: 2
+include: ../../../examples/servers/postgres.inc.yaml
+duration: 20s
+cluster:
+  nodes: [app]
+  config: {run: [node, pg_listener.js], ready: {port: 8000}, restart_after: 1s}
+  groups:
+    client: {idle: true}
+workload:
+  commands:
+    - {on: client, run: {url: 'app:8000'}, every: 1s, timeout: 2s}

@@ -1,0 +1,2 @@
+version: 2
+include: ../../../examples/consensus/hashicorp-raft/scenario.yaml

@@ -1,0 +1,12 @@
+# Requests succeed again after the faults.
+version: 2
+include: ../../../examples/servers/redis.inc.yaml
+duration: 20s
+cluster:
+  nodes: [app]
+  config: {run: [python3, counter.py], ready: {port: 8000}, restart_after: 1s}
+  groups:
+    client: {idle: true}
+workload:
+  commands:
+    - {on: client, run: {url: 'app:8000'}, every: 1s, timeout: 2s}

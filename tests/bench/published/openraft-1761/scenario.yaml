@@ -1,2 +1,0 @@
-version: 2
-include: ../../../../examples/consensus/openraft/scenario.yaml
