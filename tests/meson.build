@@ -2,6 +2,7 @@
 # Suites by subject: unit, fuzz (stored inputs of the parsers), style, cli, sim (scenarios),
 # conformance, wrap, install, live (real processes) and admin. These decide when a test runs:
 #   lint, ci, browser, sanitizers, slow, release   its part in README.md; without one, `short`
+#   gate        also runs in the release gate
 #   realtime    mostly sleeps, so tools/test runs several at once, beside the other tests
 #   subset      is contained in a larger test, which the full check runs instead
 #   release-files   needs the files that the test build-release makes
@@ -84,6 +85,7 @@ tooling_tests = {
   'lint-scripts': ['slow', '../tools/lint-scripts', []],
   'report': ['browser', '../tools/test-report', []],
   'clang-sanitizers': ['sanitizers', '../tools/test-sanitizers', []],
+  'changed-known-bugs': [['ci', 'subset'], '../tools/known-bugs', ['--changed', '--jobs=1']],
   'all-known-bugs': ['slow', '../tools/known-bugs', '--jobs=1'],
   'fuzzed-known-bugs': ['slow', '../tools/known-bugs', ['--full', '--rounds=1', '--every=12',
     '--cpu-seconds=300', '--jobs=1']],
@@ -96,11 +98,11 @@ tooling_tests = {
     'core/lease/voter.c', '--sample', '12', '--build', meson.project_build_root()]],
   'mutation-changed': ['slow', '../tools/mutate', ['--changed', '--build',
     meson.project_build_root(), '--work', meson.project_build_root() / 'mutate-changed']],
-  'upgrade': [['slow', 'realtime'], '../tools/upgrade', []],
+  'upgrade': [['slow', 'gate', 'realtime'], '../tools/upgrade', []],
 }
 release_files = meson.project_build_root() / 'release-files'
 tooling_tests += {
-  'compilers': ['release', 'matrix/compare-builds', ['--seeds', '1..3']],
+  'compilers': [['release', 'gate'], 'matrix/compare-builds', ['--seeds', '1..3']],
   'without-legacy-wire': ['release', 'matrix/without-legacy-wire', []],
   'mutation-tool': ['release', '../tools/test-mutate', []],
   'clients': [['release', 'realtime'], '../tools/test-clients', []],
@@ -114,9 +116,13 @@ tooling_tests += {
   'fuzzed-parsers': ['release', '../tools/fuzz', '10'],
   'idle-daemon': ['release', '../tools/pytest', ['-m', 'tooling',
     meson.current_source_dir() / 'musterd/live/test_health_probes.py']],
-  'build-release': [['release', 'release-files'], '../tools/release', release_files],
-  'release-files': [['release', 'release-files'], '../tools/test-release', release_files],
-  'packages': [['release', 'release-files'], '../tools/package', ['--test-only', release_files]],
+  'build-release': [['release', 'gate', 'release-files'], '../tools/release', release_files],
+  'release-files': [['release', 'gate', 'release-files'], '../tools/test-release',
+    [release_files, '-k', 'not compiles']],
+  'packages': [['release', 'gate', 'release-files'], '../tools/package',
+    ['--test-only', release_files]],
+  'release-rebuilds': [['release', 'release-files'], '../tools/test-release',
+    [release_files, '-k', 'compiles']],
   'machine': [['release', 'release-files'], '../tools/test-machine', release_files],
   'dependents': [['release', 'release-files'], '../tools/test-dependents', []],
   'arm64-supervisor': ['release', '../tools/test-arm64', []],
@@ -124,6 +130,8 @@ tooling_tests += {
 if has_supervisor
   tooling_tests += {
     'framework-bugs': ['slow', '../tools/known-bugs', '--framework'],
+    'changed-framework-bugs': [['ci', 'subset'], '../tools/known-bugs',
+      ['--framework', '--changed']],
     'slurm': ['release', '../tools/test-slurm', []],
     'runtimes': ['release', '../tools/test-runtimes', []],
     'sanitized-supervisor': ['release', '../tools/test-sanitizers', ['--all', 'supervisor/test_*']],

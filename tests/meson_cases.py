@@ -12,7 +12,8 @@ import pytest
 
 from build_directory import BUILD, CALLER_ENVIRONMENT, introspect
 
-MARKED_SUITES = ('ci', 'browser', 'sanitizers', 'lint', 'slow', 'release', 'realtime', 'subset')
+MARKED_SUITES = ('ci', 'browser', 'sanitizers', 'lint', 'slow', 'release', 'gate', 'realtime',
+                 'subset')
 SKIPPED = 77
 TIMEOUT_FACTOR = 3  # Meson's timeouts assume an idle machine
 STOP_SECONDS = 10  # from SIGTERM to SIGKILL

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from build_directory import ROOT, introspect
+from related_steps import RELATED, matching, related_steps
 
 pytestmark = [pytest.mark.ci, pytest.mark.needs('muster-supervisor', 'musterd'),
               pytest.mark.uninstrumented('b_sanitize', 'b_coverage')]
@@ -68,3 +69,21 @@ def test_every_unit_test_and_fuzz_target_runs():
 def test_names_are_unique():
     """Parts select tests by name."""
     assert [test['name'] for test in introspect('tests')] == list(commands())
+
+
+def steps():
+    return [*commands(), *(str(path.relative_to(ROOT)) for path in files('tests/**/test_*.py'))]
+
+
+def test_the_table_of_related_tests_names_what_exists():
+    known = steps()
+    assert [directory for directory in RELATED if not (ROOT / directory).is_dir()] == []
+    assert [word for words in RELATED.values() for word in words.split()
+            if not matching(word, known)] == []
+
+
+def test_every_directory_of_the_product_has_related_tests():
+    known = steps()
+    directories = {path.parent.relative_to(ROOT) for path in ROOT.glob('*/meson.build')}
+    assert [directory for directory in directories - {Path('tests'), Path('bench')}
+            if not related_steps(f'{directory}/a.c', known)] == []

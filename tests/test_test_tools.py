@@ -9,7 +9,8 @@ import sys
 import pytest
 
 from build_directory import ROOT
-from case_selection import RANDOM_BUDGET_SECONDS, Case, random_sample, read_seconds
+from case_selection import (CI_BUDGET_SECONDS, Case, changed_part, expected_seconds,
+                            format_seconds, read_seconds)
 
 PASSES = 'def test_good(): pass\n'
 SKIPS = '''class Nothing(unittest.TestCase):
@@ -25,7 +26,8 @@ class Tree:
                      'tests/lib/user_project.py tests/lib/case_selection.py '
                      'tests/lib/worker_pool.py tests/meson_cases.py tests/released/releases.txt '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
-                     'tests/lib/under_supervisor.py '
+                     'tests/lib/under_supervisor.py tests/lib/changed_files.py .gitignore '
+                     'tests/lib/related_steps.py tests/lib/step_record.py '
                      'tools/run tools/test tools/coverage tools/lib.sh .ci/run').split():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, root / name)
@@ -51,6 +53,20 @@ class Tree:
                 f"test({name!r}, find_program('sh'), args: ['-c', {command!r}], suite: {suites})\n"
                 for name, (command, *suites) in tests.items()))
         self.run(0, 'meson', 'setup', 'build')
+
+    def commit(self, *paths):
+        """Appends a line to each file, commits the tree, and returns the commit."""
+        for path in paths:
+            self.edit(path)
+        self.run(0, 'git', 'init')
+        self.run(0, 'git', 'add', '.')
+        self.run(0, 'git', '-c', 'user.name=a', '-c', 'user.email=a@example.org', 'commit', '-m.')
+        return self.run(0, 'git', 'rev-parse', '--short=12', 'HEAD').strip()
+
+    def edit(self, path, line='edited'):
+        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
+        with (self.root / path).open('a') as file:
+            print(line, file=file)
 
     def check(self, code, *words, ci=False):
         """Returns the output, and what the tests have appended to build/ran."""
@@ -177,30 +193,91 @@ def test_a_killed_check_leaves_no_test_running(tree, number):
     tree.run(0, 'flock', '--timeout', '60', 'build/lock', 'true')  # the test and its child held it
 
 
-def test_samples_fit_their_budget_and_reach_every_test_that_does():
-    seconds = {'huge.py::one': RANDOM_BUDGET_SECONDS + 1, 'large.py::one': 70,
-               **{f'usual{n}.py::one': 20 for n in range(9)},
-               **{f'a.py::many[{n}]': 2 for n in range(30)}}
-    cases = [Case(name, frozenset(), '', each) for name, each in seconds.items()]
-    samples = [random_sample(cases, str(commit)) for commit in range(200)]
-    assert samples[0] == random_sample(cases[::-1], '0')
-    assert set(sum(samples, [])) == set(cases[1:])
-    for sample in samples:
-        assert 0 <= RANDOM_BUDGET_SECONDS - sum(case.seconds for case in sample) <= 20
+def chosen(history, seconds, short=0):
+    """The ids that the part `changed` takes from these tests of `ci`, beside a short test."""
+    cases = [Case(name, frozenset({'ci'}), '', each) for name, each in seconds.items()]
+    cases.append(Case('tests/test_short.py::a', frozenset(), '', short))
+    return [case.id for case in changed_part(cases, history)]
+
+
+@pytest.mark.parametrize('path, expected', [
+    ('sim/judge/recovery/wait.c', ['tests/verdicts/test_pairs.py::a']),
+    ('sim/hosts/library/host.c', ['tests/wrap/test_kit.py::a']),
+    ('sim/hosts/native/host.c', ['tests/programs/test_dns.py::a']),
+    ('tests/programs/test_dns.py', ['tests/programs/test_dns.py::a']),
+    ('tests/programs/test_short.py', []),
+    ('tests/verdicts/a-pair/scenario.yaml', ['tests/verdicts/test_pairs.py::a']),
+    ('tests/unit/sim/test_plan.c', ['tests/meson_cases.py::test[plan]']),
+    ('LICENSE', [])])
+def test_a_change_selects_only_its_related_tests(path, expected):
+    names = ('tests/verdicts/test_pairs.py::a tests/wrap/test_kit.py::a '
+             'tests/programs/test_dns.py::a tests/meson_cases.py::test[plan]').split()
+    assert chosen([[path]], dict.fromkeys(names, 1)) == expected
+
+
+def test_the_latest_change_gets_what_the_short_tests_leave_and_the_rest_is_named(capsys):
+    seconds = {f'tests/{name}.py::t{n}': 10 for n in range(3)
+               for name in ('wrap/test_a', 'wrap/test_b', 'install/test_c')}
+    assert chosen([['wrap/a.h'], ['packaging/a']], seconds, CI_BUDGET_SECONDS - 35) == [
+        'tests/wrap/test_a.py::t0', 'tests/wrap/test_b.py::t0', 'tests/wrap/test_a.py::t1']
+    assert 'tests/install/test_c.py tests/wrap/test_a.py tests/wrap/test_b.py' in (
+        capsys.readouterr().out)
+    assert chosen([['wrap/a.h']], seconds, CI_BUDGET_SECONDS + 5) == []
+    assert 'exceed its budget by 5 s' in capsys.readouterr().out
+
+
+def test_fast_tests_are_recorded_as_the_mean_of_their_module(tmp_path):
+    (tmp_path / 's').write_text(format_seconds({'a.py::x': 0.02, 'a.py::y': 0.04, 'a.py::z': 7}))
+    seconds = read_seconds(tmp_path / 's')
+    assert [expected_seconds(f'a.py::{name}', frozenset(), seconds) for name in 'xz'] == [0.03, 7]
 
 
 @pytest.mark.ci
-def test_the_sample_has_the_scenarios_and_the_changed_modules(tree):
-    tree.configure(scenarios=['echo scenarios >>ran', 'ci'], brief=['echo brief >>ran', 'ci'],
-                   long=['false', 'ci'], unchanged=['false', 'slow'])
-    (tree.root / 'tests/seconds.txt').write_text(
-        '999 tests/meson_cases.py::test[long]\n999 tests/meson_cases.py::test[scenarios]\n'
-        f'{RANDOM_BUDGET_SECONDS + 1} tests/musterd/test_new.py::test_outdated[a b]\n')
-    tree.write('@pytest.mark.ci\n@pytest.mark.parametrize("n", ["a b"])\n'
-               'def test_outdated(n): assert False\n')
-    assert sorted(tree.check(0, 'sample')[1]) == ['brief', 'scenarios']
-    tree.run(0, 'git', 'init')  # now the module is a new file
-    assert tree.check(1, 'sample')[0].endswith('\n2 passed, 1 failed\n')
+def test_changes_count_from_the_last_release_in_clones_branches_and_edited_trees(tree):
+    steps = 'scenarios', 'like-redis', 'trace_stream', 'changed-known-bugs'
+    tree.configure(**{name: [f'echo {name} >>ran', 'ci'] for name in steps}, long=['false', 'ci'])
+    tree.edit('tests/seconds.txt', '999 tests/meson_cases.py::test[long]')
+    tree.edit('tests/known-bugs/planted.patch', '+++ b/trace/a.c')
+
+    def ran():
+        return sorted(tree.check(0, 'changed')[1])
+
+    assert ran() == ['scenarios']  # without Git
+    release = tree.commit('trace/a.c')
+    assert ran() == ['changed-known-bugs', 'scenarios', 'trace_stream']  # without the release
+    tree.edit('tests/released/releases.txt', f'9.0.0 {release}')
+    tree.run(0, 'git', 'switch', '-c', 'topic')
+    tree.commit('sim/redis/a.c')
+    tree.commit('LICENSE')
+    assert ran() == ['like-redis', 'scenarios']
+    tree.edit('trace/a.c')
+    assert ran() == sorted(steps)
     assert read_seconds(tree.root / 'build/meson-logs/seconds.txt')[
         'tests/meson_cases.py::test[long]'] == 999
-    tree.run(2, 'env', 'PYTEST_ADDOPTS=-v', sys.executable, 'tests/run-suites', 'build', 'sample')
+    tree.edit('tests/seconds.txt', f'{CI_BUDGET_SECONDS - 9} tests/meson_cases.py::test[scenarios]')
+    output, nothing = tree.check(0, 'changed', '--dry-run')
+    assert 'do not fit:\n  planted\n' in output and 'like-redis' in output and not nothing
+    tree.run(2, 'env', 'PYTEST_ADDOPTS=-v', sys.executable, 'tests/run-suites', 'build', 'changed')
+
+
+@pytest.mark.ci
+def test_the_gate_has_its_steps_of_any_part(tree):
+    tree.configure(compilers=['echo compilers >>ran', 'release', 'gate'],
+                   upgrade=['echo upgrade >>ran', 'slow', 'gate'], other=['false', 'release'])
+    assert sorted(tree.check(0, 'gate')[1]) == ['compilers', 'upgrade']
+
+
+@pytest.mark.ci
+def test_a_step_is_recorded_only_if_all_of_it_passes_on_a_commit(tree):
+    tree.configure(good=['true', 'release'], bad=['false', 'release'], lacks=['exit 77', 'release'],
+                   compilers=['true', 'release', 'gate'], late=['true', 'release'])
+    tree.write('pytestmark = pytest.mark.release\n' + PASSES + 'def test_bad(): assert False\n')
+    tree.edit('tests/last-passed.txt', '2020-01-01 0123456789ab bad')
+    commit = tree.commit()
+    tree.check(1, 'release', *(f'--step={name}' for name in (
+        'good', 'bad', 'lacks', 'compilers', 'tests/musterd/test_new.py')))
+    tree.edit('main.c')
+    assert 'not recorded' in tree.check(0, 'release', '--step=late')[0]
+    rows = [line.split()[-2:] for line in tree.check(0, '--last-passed')[0].splitlines()]
+    assert rows == [['pass', 'lacks'], ['pass', 'late'], ['pass', 'tests/musterd/test_new.py'],
+                    ['0123456789ab', 'bad'], [commit, 'good']]

@@ -10,7 +10,7 @@ permissions:
 jobs:
   tests:
     uses: ./.github/workflows/tests.yml
-    with: {parts: '["--all"]'}
+    with: {parts: '["--all", "gate"]'}
   build:
     strategy:
       fail-fast: false

@@ -29,7 +29,7 @@ jobs:
           ${{ fromJSON(inputs.parts
           || github.event.schedule == '17 2 * * 0-5' && '["--all"]'
           || (github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["short lint sample"]'
+          && '["short lint changed"]'
           || '["--all", "release"]') }}
     container:
       image: debian:12

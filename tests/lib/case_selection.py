@@ -1,30 +1,35 @@
 # SPDX-License-Identifier: Apache-2.0
 """Decides which tests a check runs, for tests/run-suites. tests/README.md describes the parts."""
 import fnmatch
-import random
-import subprocess
+import itertools
+import statistics
 import sys
+import textwrap
 from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
 from build_directory import ROOT
+from changed_files import BUG_STEPS, changed_bugs, changes
+from related_steps import own_steps, related_steps
 
 # A test belongs to the first of these that is among its markers, or else to the last.
 PARTS = ('lint', 'release', 'slow', 'sanitizers', 'browser', 'ci', 'short')
 MESON_MODULE = 'tests/meson_cases.py'
 SECONDS_FILE = ROOT / 'tests/seconds.txt'
-LISTED_SECONDS = 1.5  # a faster test is not in that file
-UNLISTED_SECONDS = 0.3
+LISTED_SECONDS = 1.5  # for faster tests, that file has the mean of their module
+UNLISTED_SECONDS = 0.3  # in a module without such a mean
 UNLISTED_STEP_SECONDS = 600  # a Meson test of the long check, which should start early
 REAL_TIME_WORKERS = 6
 
-# The part `sample` has the tests of `ci` that match one of these, and fills two budgets.
-ALWAYS_SAMPLED = ('scenarios', 'findings', '*/test_released*.py', '*/test_patches.py',
-                  '*/test_parts.py')
-CHANGED_BUDGET_SECONDS = 120
-RANDOM_BUDGET_SECONDS = 90
-MODULE_BUDGET_SECONDS = 15  # of the random one, so that it reaches several modules
+# The part `changed` has the tests of `ci` that match one of these, and fills what is left of CI.
+ALWAYS_CHOSEN = ('scenarios', 'findings', '*/test_released*.py', '*/test_patches.py',
+                 '*/test_parts.py')
+CI_BUDGET_SECONDS = 2 * 9 * 60  # two workers; the tenth minute is for starting them
+PORTION_SECONDS = 15  # modules take turns, so that a long one does not crowd out the others
+# The times of these Meson tests depend on the change and on caches, so measurements do not count.
+ALLOWANCES = {'lint-c': 40, 'lint-changed-scripts': 40, 'changed-known-bugs': 45,
+              'changed-framework-bugs': 45}
 
 
 class Case(NamedTuple):
@@ -53,6 +58,8 @@ class Case(NamedTuple):
     @property
     def cost(self) -> float:
         """Its share of a worker's time: several real-time tests sleep at once."""
+        if self.step in ALLOWANCES:
+            return ALLOWANCES[self.step]
         return self.seconds / REAL_TIME_WORKERS * 2 if self.is_real_time else self.seconds
 
 
@@ -64,14 +71,21 @@ def read_seconds(path: Path = SECONDS_FILE) -> dict[str, float]:
         sys.exit(f'{path}: each line must have seconds and a test: {error}')
 
 
-def unlisted_seconds(name: str, markers: frozenset[str]) -> float:
-    is_long = name.startswith(MESON_MODULE) and 'release' in markers
-    return UNLISTED_STEP_SECONDS if is_long else UNLISTED_SECONDS
+def expected_seconds(name: str, markers: frozenset[str], seconds: dict[str, float]) -> float:
+    if name.startswith(MESON_MODULE) and 'release' in markers:
+        return seconds.get(name, UNLISTED_STEP_SECONDS)
+    return seconds.get(name, seconds.get(name.partition('::')[0], UNLISTED_SECONDS))
 
 
 def format_seconds(seconds: dict[str, float]) -> str:
-    return ''.join(f'{seconds[name]:.0f} {name}\n' for name in sorted(seconds)
-                   if seconds[name] >= LISTED_SECONDS)
+    lines, fast = {}, dict[str, list[float]]()
+    for name, each in seconds.items():
+        if each >= LISTED_SECONDS:
+            lines[name] = f'{each:.0f}'
+        else:
+            fast.setdefault(name.partition('::')[0], []).append(each)
+    lines |= {module: f'{statistics.mean(times):.2f}' for module, times in fast.items()}
+    return ''.join(f'{lines[name]} {name}\n' for name in sorted(lines))
 
 
 def by_step(cases: Iterable[Case]) -> dict[str, list[Case]]:
@@ -81,59 +95,79 @@ def by_step(cases: Iterable[Case]) -> dict[str, list[Case]]:
     return steps
 
 
-def fill(cases: Iterable[Case], budget: float) -> list[Case]:
-    """Takes each case that still fits, in this order."""
-    taken = []
-    for case in cases:
-        if case.cost <= budget:
-            taken.append(case)
-            budget -= case.cost
-    return taken
+def total_cost(cases: Iterable[Case]) -> float:
+    return sum(case.cost for case in cases)
 
 
-def random_sample(cases: list[Case], seed: str) -> list[Case]:
-    """Several cases of a few steps, because the cases of a module share its set-up."""
-    generator, steps = random.Random(seed), by_step(sorted(cases, key=lambda case: case.id))
-    order = []
-    for step in generator.sample(list(steps), len(steps)):
-        first, *others = generator.sample(steps[step], len(steps[step]))
-        order += [first, *fill(others, MODULE_BUDGET_SECONDS - first.cost)]
-    return fill(order, RANDOM_BUDGET_SECONDS)
+def in_turns(steps: list[list[Case]]) -> list[list[Case]]:
+    """Cuts the steps into portions, and gives the first of each, then the second, and so on."""
+    columns = []
+    for cases in steps:
+        portions: list[list[Case]] = []
+        for case in cases:
+            if not portions or total_cost([*portions[-1], case]) > PORTION_SECONDS:
+                portions.append([])
+            portions[-1].append(case)
+        columns.append(portions)
+    return [portion for row in itertools.zip_longest(*columns) for portion in row if portion]
 
 
-def git(*arguments: str) -> list[str]:
-    """Empty without Git, or outside a clone."""
-    try:
-        return subprocess.run(['git', *arguments], cwd=ROOT, text=True,
-                              capture_output=True).stdout.splitlines()
-    except FileNotFoundError:
-        return []
+def wanted_portions(steps: dict[str, list[Case]], history: list[list[str]]) -> list[list[Case]]:
+    """By change, the latest first: its own tests, its planted bugs, and the related tests."""
+    bug_ages = {step: min(changed_bugs(directory, history).values(), default=None)
+                for step, (directory, _) in BUG_STEPS.items()}
+    left, portions = dict(steps), []
+    for age, files in enumerate(history):
+        own = [step for path in files for step in own_steps(path, left)]
+        bugs = [step for step in bug_ages if bug_ages[step] == age]
+        related = itertools.zip_longest(*(related_steps(path, left) for path in files))
+        for names in own, bugs, [step for row in related for step in row]:
+            portions += in_turns([left.pop(name) for name in names if name in left])
+    return portions
 
 
-def changed_files() -> list[str]:
-    """Those that have changed since the last release, the latest first."""
-    release = (ROOT / 'tests/released/releases.txt').read_text().split()[-1]
-    return list(dict.fromkeys([*git('ls-files', '--others', '--exclude-standard'),
-                               *git('diff', '--name-only', 'HEAD'),
-                               *git('log', '--format=', '--name-only', f'{release}..')]))
+def print_names(title: str, names: Iterable[str]) -> None:
+    if text := ' '.join(names):
+        print(f'{title}:', textwrap.fill(text, 100, initial_indent='  ', subsequent_indent='  ',
+                                         break_on_hyphens=False), sep='\n')
 
 
-def sample(cases: list[Case]) -> list[Case]:
-    """The part `sample`. The same commit gets the same tests."""
+def changed_part(cases: list[Case], history: list[list[str]]) -> list[Case]:
+    """The part `changed`, for the result of `changes`. Prints what does not fit."""
     steps = by_step(case for case in cases if case.part == 'ci')
-    chosen = [case for pattern in ALWAYS_SAMPLED for step in fnmatch.filter(steps, pattern)
+    chosen = [case for pattern in ALWAYS_CHOSEN for step in fnmatch.filter(steps, pattern)
               for case in steps.pop(step)]
-    changed = [case for path in changed_files() for case in steps.pop(path, [])]
-    chosen += fill(changed, CHANGED_BUDGET_SECONDS)
-    if left_out := by_step(case for case in changed if case not in chosen):
-        print('changed modules with tests that only the full check has time for:', *left_out)
-    return chosen + random_sample(sum(steps.values(), []), ''.join(git('rev-parse', 'HEAD:')))
+    budget = CI_BUDGET_SECONDS - total_cost(
+        [*chosen, *(case for case in cases if case.part in ('short', 'lint'))])
+    if budget <= 0:
+        print(f'the tests that CI always runs exceed its budget by {-budget:.0f} s; '
+              'mark some short tests as `ci`')
+    left_out = []
+    for portion in wanted_portions(steps, history):
+        if total_cost(portion) <= budget:
+            chosen += portion
+            budget -= total_cost(portion)
+        else:
+            left_out += portion
+    print_names('related tests that do not fit, or only in part (tools/test ci --step=NAME)',
+                sorted(by_step(left_out).keys() - BUG_STEPS))
+    for step, (directory, most) in BUG_STEPS.items():
+        planted = most if step in by_step(chosen) else 0
+        print_names(f'bugs of {directory} in changed files that do not fit',
+                    list(changed_bugs(directory, history))[planted:])
+    return chosen
+
+
+def rotating_steps(cases: list[Case]) -> dict[str, list[Case]]:
+    """The steps of the long check that are not in the release gate."""
+    return by_step(case for case in cases if case.part == 'release' and 'gate' not in case.markers)
 
 
 def select(cases: list[Case], parts: set[str], steps: list[str]) -> list[Case]:
     """The cases of these parts, in their order; with `steps`, only those. Exits at a wrong step."""
-    sampled = set(sample(cases)) if 'sample' in parts else set()
-    chosen = [case for case in cases if case.part in parts or case in sampled]
+    changed = set(changed_part(cases, changes())) if 'changed' in parts else set()
+    chosen = [case for case in cases if case.part in parts or case in changed
+              or 'gate' in parts & case.markers]
     if unknown := set(steps) - set(by_step(chosen)):
         sys.exit(f'there is no step {", ".join(sorted(unknown))}; these parts have:\n' +
                  '\n'.join(by_step(chosen)))
