@@ -7,7 +7,11 @@ import pty
 import random
 import re
 
+import pytest
+
 from common import PROGRAMS, Case
+
+pytestmark = pytest.mark.ci
 
 TRACE = "t/calm-1.jsonl"
 

@@ -24,10 +24,12 @@ RELATED = {
                 'verdicts/*search*',
     'sim/history': 'cli/histor* programs/lost_data programs/consensus programs/raft_rules',
     'sim/hosts': 'programs/*',
+    'sim/hosts/command': 'verdicts/runner_totals programs/failed_tests programs/*',
     'sim/hosts/images': 'programs/images programs/containers programs/like_docker',
     'sim/hosts/library': 'example-raft wrap/*',
     'sim/hosts/lua': 'example-raft cli/lua_protocols cli/language',
-    'sim/judge': 'cli/expectations verdicts/pairs verdicts/recovery_* verdicts/*',
+    'sim/hosts/native/load': 'programs/*request* programs/preparation programs/*workloads',
+    'sim/judge': 'cli/expectations verdicts/pairs verdicts/recovery_* verdicts/majority verdicts/*',
     'sim/musterd': 'policy-scenarios musterd/incident/* musterd/policy/*',
     'sim/redis': 'like-redis programs/redis_conformance',
     'sim/runner': 'cli/signals cli/honest_runs supervisor/snapshots verdicts/law_*',
@@ -41,9 +43,11 @@ RELATED = {
     'tests/lib': 'tests/test_test_tools.py',
     'tests/style': 'style-selftest',
     'tools': 'tests/test_test_tools.py musterd/fence/* musterd/live/descendants',
-    'tools/muster': 'cli/* programs/first_use programs/new_scenarios',
+    'tools/muster': 'verdicts/law_outputs cli/* programs/first_use',
+    'tools/muster/new': 'programs/shell_values programs/typed_requests programs/new_scenarios '
+                        'programs/first_use',
     'tools/musterctl': 'musterd/admin/*',
-    'trace': 'trace_stream cli/compact_traces cli/export',
+    'trace': 'trace_stream cli/compact_traces cli/export cli/travel',
     'wrap': 'wrap/* install/api_reference',
 }
 

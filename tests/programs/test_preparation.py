@@ -9,6 +9,8 @@ import yaml
 
 from build_directory import ROOT
 
+pytestmark = pytest.mark.ci
+
 SECOND = 10 ** 9
 STEP = {'on': 'client', 'run': {'method': 'POST', 'url': 'http://app:3000/project'}}
 POST = ['bash', '-c', r'''exec 3<>/dev/tcp/app/3000 && printf 'POST /project\r\n\r\n' >&3 &&
@@ -121,7 +123,6 @@ def test_a_timeline_can_count_from_its_end(project):
     assert times(records, 'crash') == [pytest.approx(times(records, 'prepare.done')[0] + 1)]
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('traits, fault, verdict', [
     (['config=installer', 'warm=2'], {'disk': 'torn', 'keeps': 'metadata'},
      'recovery .*step 1 of `prepare` still fails.*' + FIRST_START),
@@ -148,14 +149,12 @@ WRITTEN_STEP = {'prepare': None, 'duration': '8s', 'fuzz': {'nodes': ['app'], 'f
                 'timeline': [{'at': '1s', 'exec': 'client', 'run': POST}]}
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('keys', [{}, WRITTEN_STEP], ids=['prepare', 'exec'])
 def test_a_correct_server_with_a_step_that_cannot_be_repeated_has_no_finding(project, keys):
     write(project, 'once=1', **keys)
     project.passes('fuzz', 's.yaml', '--runs', 40, '--strict', *FAST)
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('trait, keys', [('config=fatal', {}), ('config=installer', {}),
                                          ('migrates=1', {}), ('migrates=1', WRITTEN_STEP)])
 def test_a_bug_of_the_first_start_is_found_and_labeled(project, trait, keys):
@@ -170,7 +169,6 @@ def test_a_bug_of_the_first_start_is_found_and_labeled(project, trait, keys):
     project.passes('run', finding, '--strict')
 
 
-@pytest.mark.ci
 def test_ordinary_inputs_begin_after_it_however_long_it_takes(project):
     write(project, 'config=fatal', 'stages=5', 'gap=1', duration='20s',
           fuzz={'nodes': ['app'], 'from': '1ms'})
@@ -181,7 +179,6 @@ def test_ordinary_inputs_begin_after_it_however_long_it_takes(project):
     assert len(starts) > 10 and min(starts) > 7
 
 
-@pytest.mark.ci
 def test_an_ordinary_bug_is_not_blamed_on_the_first_start(project):
     write(project, 'unsynced=1', timeline=[{'at': '1s', 'crash': 'app', 'for': '100ms'}])
     assert FIRST_START in failure(project, 'run', 's.yaml')
@@ -190,7 +187,6 @@ def test_an_ordinary_bug_is_not_blamed_on_the_first_start(project):
     assert 'no_lost_items' in output and FIRST_START not in output
 
 
-@pytest.mark.ci
 def test_a_campaign_says_if_no_time_is_left_for_faults(project):
     write(project, 'warm=6')
     assert 'leaves no time for faults' in failure(project, 'fuzz', 's.yaml', '--runs', 2)
@@ -205,7 +201,6 @@ def new(project, *words, traits=(), host='app:3000'):
     return ' '.join(output.split()), yaml.safe_load(project.read('scenario.yaml'))
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('is_synced', [True, False])
 def test_one_command_tests_a_server_with_a_first_step_and_a_login(project, is_synced):
     host = 'me:pass@app:3000'
@@ -216,7 +211,6 @@ def test_one_command_tests_a_server_with_a_first_step_and_a_login(project, is_sy
     assert (code, 'no_lost_items  ' in output) == ((0, False) if is_synced else (1, True))
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('steps, nodes', [
     (['touch $MUSTER_STATE/project', 'touch /tmp/unused'], ['app', 'app']),
     (['touch $MUSTER_STATE/project', 'echo put >/tmp/verb'], ['app', 'client']),
@@ -237,7 +231,6 @@ def test_a_doubtful_step_gets_a_note(project, step, note):
     assert note in project.passes('new', '--init', step, '--', 'absent')
 
 
-@pytest.mark.ci
 def test_the_duration_allows_for_a_slow_cluster(project):
     output, keys = new(project, '--nodes', 2, '--init', 'POST localhost:3000/project',
                        traits=['warm=20', 'stages=6', 'gap=5'], host='app1:3000')
@@ -245,14 +238,12 @@ def test_the_duration_allows_for_a_slow_cluster(project):
     assert keys['duration'] == '61s' and keys['prepare'][0][ON] == 'client1'
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('seconds, timeout', [(0.1, None), (0.6, '3s'), (1.6, '7s')])
 def test_the_timeout_allows_for_slow_reads(project, seconds, timeout):
     output, keys = new(project, '--init', 'POST app:3000/project', traits=[f'reads={seconds}'])
     assert 'warning' not in output and keys['workload'].get('timeout') == timeout
 
 
-@pytest.mark.ci
 def test_a_step_that_never_works_is_named(project):
     output, _ = new(project, '--init', 'POST app:3000/projekt')
     assert re.search('does not pass yet: .*step 1 of `prepare` still fails: .*404', output)

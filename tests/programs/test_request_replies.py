@@ -9,6 +9,8 @@ import pytest
 
 from build_directory import ROOT
 
+pytestmark = pytest.mark.ci
+
 FORM = 'http://app:3000/a/form'
 OK = 'HTTP/1.1 200 OK\r\n\r\n'
 CHUNKED = 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n'
@@ -61,7 +63,6 @@ def test_a_location_is_resolved_against_the_url(project, location):
     assert requests(project, file)[1].startswith(f'GET {LOCATIONS[location]} HTTP/1.1|')
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('location', LOCATIONS, ids=lambda text: text[:20])
 def test_curl_resolves_it_likewise(project, location):
     file = scenario(project, command(['curl', '-fsL', FORM]), redirect(location), duration='1s')
@@ -182,7 +183,6 @@ def test_another_reply_fails(project, form, reply, error):
                                                             once(project, form, reply=reply))
 
 
-@pytest.mark.ci
 def test_a_command_that_only_gets_an_error_page_fails(project):
     file = scenario(project, command(reply='saved'), OK + 'try again')
     assert "the reply lacks 'saved'" in failure(project, file)
@@ -235,7 +235,6 @@ def test_an_error_page_acknowledges_a_write_unless_reply_says_otherwise(project,
 
 # ---- memory ----
 
-@pytest.mark.ci
 def test_responses_do_not_stay_in_memory(project):
     def peak_mib(seconds):
         file = scenario(project, command(), OK + ('a' * 4095 + '\n') * 256, duration=f'{seconds}s')

@@ -8,6 +8,8 @@ import yaml
 
 from build_directory import built
 
+pytestmark = pytest.mark.ci
+
 CREDENTIALS = {
     'DB_PASS': 'Zq81aaaa', 'ROUTING': 'Zq81', 'MOTTO': 'zqcorrect zqhorse', 'PIN': '4821',
     'ACCOUNT': '482148214821', 'CVV': '482', 'WEBHOOK_URL': 'https://chat.example/hook/Zq81dddd',

@@ -11,6 +11,8 @@ import yaml
 
 from build_directory import ROOT
 
+pytestmark = pytest.mark.ci
+
 URL = 'http://app:3000/'
 JSON = {'Content-Type': 'application/json', 'Accept': 'application/json'}
 SERVER = ['perl', 'key_server.pl']
@@ -128,7 +130,6 @@ def test_a_login_follows_a_redirect_only_to_its_host(project, leader, node):
     assert again and all(('Authorization' in line) == (node == 'app1') for line in again)
 
 
-@pytest.mark.ci
 def test_a_login_is_masked(project):
     url = f'http://me:{SECRET}%21@app1:3000/'
     file = scenario(project, None, 'forgets=1', duration='5s', workload={
@@ -144,7 +145,6 @@ def test_a_login_is_masked(project):
     assert not [text for text in texts if SECRET in text or basic(f'me:{SECRET}!') in text]
 
 
-@pytest.mark.ci
 def test_a_variable_of_the_shell_gets_a_placeholder(project, monkeypatch):
     monkeypatch.setenv('TOKEN', SECRET)
     output = project.passes('new', '--write', f'PUT {URL}$ID $ID -H "Authorization: Bearer $TOKEN"',

@@ -7,6 +7,8 @@ import pytest
 
 from generated_scenarios import KINDS, chance, generate, searches
 
+pytestmark = pytest.mark.ci
+
 READ = {'--progress'}  # it is also an input, and is only replaced if it is valid
 
 

@@ -5,6 +5,8 @@ import yaml
 
 from generated_scenarios import merged
 
+pytestmark = pytest.mark.ci
+
 # A write needs answers from `config.needs` peers. Nobody succeeds `config.leader`.
 MODEL = '''local voters = event "voters"
 if config.voters then voters(config[me] or config.voters) end
@@ -48,7 +50,6 @@ def test_reads_are_no_progress(project, fault):
     project.passes('run', 's.yaml')
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('server, code', [('db1', 2), ('localhost', 0)])
 def test_a_client_program_may_be_lost_with_the_machine_of_its_server(project, server, code):
     write_servers(project, {'crash': 'db1'})
@@ -61,7 +62,6 @@ def test_a_client_program_may_be_lost_with_the_machine_of_its_server(project, se
     assert ('majority_works' in output) == bool(code) and 'not checked: `progress' not in output
 
 
-@pytest.mark.ci
 def test_reads_must_work_too(project):
     write(project, [DOWN], {'needs': 1, 'read_needs': 2})
     assert 'every read fails' in ' '.join(project.fails('run', 's.yaml').split())
@@ -133,7 +133,6 @@ def test_a_run_in_which_all_nodes_return_says_so(project):
     assert 'not checked: `majority_works`' in project.passes('run', 's.yaml')
 
 
-@pytest.mark.ci
 def test_a_search_keeps_a_node_away(project):
     write(project, [], {'needs': 2}, tolerates='minority')
     assert 'majority_works' in project.fails('fuzz', 's.yaml', '--runs', 30, '--fail-fast')
@@ -152,7 +151,6 @@ def test_mistakes(project, fault, tolerates, error):
     assert error in project.exits([65], 'lint', 's.yaml')
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('order, code', [
     ('rm /v/n3', 2), ('rm /v/n2', 0), ('[ ! -e /sold ] && : >/sold', 0), (None, 2)])
 def test_commands(project, order, code):
@@ -183,7 +181,6 @@ def write_servers(project, fault, *scripts):
         'timeline': [{'at': '3s', **fault, **HELD}]})
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('other, script, code', [
     ('true', '. ./primary', 2), ('[ ! -e /sold ] && : >/sold', '. ./primary', 2),
     ('true', '. ./ask db1 && . ./ask db2', 2), ('. ./ask db2', '. ./ask db1', 0)])
@@ -193,7 +190,6 @@ def test_one_command_does_not_excuse_another(project, other, script, code):
     assert (script in output.partition('does not succeed')[2]) == bool(code)
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('outside, inside, script, code', [
     ('c1', 'c2', '. ./primary', 2), ('c1', 'c2', '. ./ask db2', 0), ('c2', 'c1', '. ./ask db2', 0)])
 def test_a_client_may_be_cut_off_with_the_minority(project, outside, inside, script, code):
@@ -204,7 +200,6 @@ def test_a_client_may_be_cut_off_with_the_minority(project, outside, inside, scr
     assert ('majority_works' in output) == bool(code)
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('at, script, code', [
     ('500ms', 'true', 2), ('3s', 'true', 0), ('3s', 'rm /v/db1', 2)])
 def test_a_client_whose_start_waits_for_the_absent_node_owes_nothing(project, at, script, code):

@@ -8,6 +8,8 @@ import pytest
 
 from build_directory import ROOT
 
+pytestmark = pytest.mark.ci
+
 SAMPLES = {path.name: path.read_text(errors='replace')
            for path in (ROOT / 'tests/fuzz/corpus/exit_quote').iterdir()}
 FAILING = ['pytest-default', 'pytest-no-traceback', 'pytest-verbose-color', 'pytest-setup',

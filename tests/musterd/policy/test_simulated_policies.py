@@ -6,6 +6,8 @@ import pytest
 
 from build_directory import ROOT, built
 
+pytestmark = pytest.mark.ci
+
 SCENARIOS = ROOT / 'tests/musterd/policy/scenarios'
 SICK = [{'at': '20s', 'health': {'n2': {'failed_components': 3}}}]
 INVALID = (65,)
@@ -90,7 +92,6 @@ def test_witness_needs_no_policy(custom):
         expect=[{'event': 'setting_differs', 'count': 0}]))
 
 
-@pytest.mark.ci
 def test_shrinking_keeps_the_settings_that_a_rule_relies_on(project):
     """The rule also fails without any fault, if the cooldown has its default."""
     script = ('local n = 0; always("once", function(e) if e.event == "target_started" then '
@@ -118,7 +119,6 @@ def test_replaced_coordinator_keeps_the_properties_that_apply(custom):
                                              '--with', 'policy.leaders=2')
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('name', ['budget-survives-restarts', 'replaced-orchestrator'])
 def test_correct_policy_survives_fuzzing(custom, name):
     custom.passes('fuzz', SCENARIOS / f'{name}.yaml', '--runs', 60)

@@ -9,6 +9,8 @@ import pytest
 from build_directory import BUILD, ROOT, built
 from policy_program import build_simulator
 
+pytestmark = pytest.mark.ci
+
 ROLLING = {'policy': {'name': 'rolling'}, 'poll_interval': '2s', 'cooldowns': {'restart': '1s'},
            'labels': {'n1': {'zone': 'a'}, 'n2': {'zone': 'b'}, 'n3': {'zone': 'a'}}}
 WITNESS = {'nodes': ['n3'], 'witness': True}
@@ -146,7 +148,6 @@ def test_a_member_starts_as_a_witness_and_stays_one(custom):
                                other=WITNESS)) == ['stored', 'restart n1', 'restart n2']
 
 
-@pytest.mark.ci
 @pytest.mark.uninstrumented('b_sanitize', 'b_coverage')
 @pytest.mark.parametrize('other, setup', [
     (WITNESS, []),
@@ -210,7 +211,6 @@ def test_a_mistake_is_named(custom, scenario, message):
     assert code != 0 and message in output
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize('kind', ['request', 'tell', 'reload'])
 def test_the_fuzzer_steers_and_its_finding_passes_on_the_fix(custom, kind):
     """Nothing is restarted until the policy is steered."""
@@ -224,7 +224,6 @@ def test_the_fuzzer_steers_and_its_finding_passes_on_the_fix(custom, kind):
     custom.passes('run', finding, '--with', 'enabled=false')
 
 
-@pytest.mark.ci
 def test_the_fuzzer_varies_only_the_numbers_that_it_may(custom):
     script = """always("steady", function(e)
       if e.event ~= "health_set" then return end
