@@ -166,6 +166,13 @@ def test_a_command_that_may_fail_is_named_if_it_does(project):
 
 
 @pytest.mark.ci
+def test_a_final_check_may_shut_the_system_down(project):
+    write(project, after_restart(': >/ill; (sleep 9; rm /ill) &'),
+          orders('[ ! -e /ill ] && [ ! -e /down ]'), {'finally': [{'run': ['touch', '/down']}]})
+    project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.ci
 @pytest.mark.parametrize('stock', [1, 2, 3])
 def test_stock_may_run_out_before_at_or_after_a_fault(project, stock):
     sell = orders(f'read n </sold; [ "$n" != {stock} ] && echo $((n + 1)) >/sold')
