@@ -362,7 +362,7 @@ static bool open_files(struct disk_files *d, const char *folder, char *text, siz
         if (i == DISK_FILE_HISTORY)
             continue;
         int error = open_once(d, i, false);
-        if (error == 0)
+        if (d->file[i].fd >= 0)
             error = sync_leftovers(d->file[i].fd);
         if (error == 0 || error == ENOENT)
             continue;

@@ -4,7 +4,6 @@ import json
 import os
 import re
 import runpy
-import select
 import shutil
 import signal
 import subprocess
@@ -16,6 +15,7 @@ from pathlib import Path
 import pytest
 
 from build_directory import ROOT, built
+from process_handles import ends, open_process
 
 pytestmark = [pytest.mark.ci, pytest.mark.xdist_group('language-packages')]
 
@@ -130,12 +130,12 @@ def test_muster_ends_with_pytest(python, tmp_path):
                           cwd=tmp_path) as parent:
         while parent.poll() is None and not (tmp_path / 'traces').exists():
             time.sleep(0.05)
-        child = os.pidfd_open(int(run(tmp_path, 'pgrep', '-P', str(parent.pid))))
+        pid = int(run(tmp_path, 'pgrep', '-P', str(parent.pid)))
+        child = open_process(pid)
         parent.kill()
-    has_ended = select.select([child], [], [], 60)[0]
+    has_ended = ends(child)
     if not has_ended:
-        signal.pidfd_send_signal(child, signal.SIGKILL)
-    os.close(child)
+        os.kill(pid, signal.SIGKILL)
     assert has_ended
 
 

@@ -7,7 +7,6 @@ import json
 import os
 import pathlib
 import re
-import select
 import signal
 import socket
 import struct
@@ -18,6 +17,7 @@ import pytest
 
 import probes
 from architecture import SYS
+from process_handles import ends, open_process
 from supervised import CFLAGS, ENVIRONMENT, HERE, PYTHON, Case, Run, plan, python
 
 SERVER = python('b', '''
@@ -329,11 +329,11 @@ class Limits(Case):
             play(daemons, 'until 1', 'kill a')
             self.assertEqual(descendants(process.pid), [])
             play(daemons, 'until 2')
-            handles = [os.pidfd_open(pid) for pid in descendants(process.pid)]
+            handles = [open_process(pid) for pid in descendants(process.pid)]
             self.assertGreaterEqual(len(handles), 2)
             process.kill()
             for handle in handles:
-                self.assertTrue(select.select([handle], [], [], 60)[0])
+                self.assertTrue(ends(handle))
 
     @pytest.mark.ci
     def test_process_killed_from_outside_is_an_error(self):
