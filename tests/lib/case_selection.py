@@ -23,12 +23,13 @@ UNLISTED_STEP_SECONDS = 600  # a Meson test of the long check, which should star
 REAL_TIME_WORKERS = 6
 
 # The part `changed` has the tests of `ci` that match one of these, and fills what is left of CI.
-ALWAYS_CHOSEN = ('scenarios', 'findings', '*/test_released*.py', '*/test_patches.py',
+ALWAYS_CHOSEN = ('scenarios', 'findings', '*/test_released_*.py', '*/test_patches.py',
                  '*/test_parts.py')
 CI_BUDGET_SECONDS = 2 * 9 * 60  # two workers; the tenth minute is for starting them
 PORTION_SECONDS = 15  # modules take turns, so that a long one does not crowd out the others
 # The times of these Meson tests depend on the change and on caches, so measurements do not count.
-ALLOWANCES = {'lint-c': 40, 'lint-changed-scripts': 40, 'changed-known-bugs': 45,
+# On a bare machine, the linters first fetch and compile their tools and the examples' libraries.
+ALLOWANCES = {'lint-c': 50, 'lint-changed-scripts': 235, 'changed-known-bugs': 45,
               'changed-framework-bugs': 45}
 
 

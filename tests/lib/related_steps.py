@@ -34,6 +34,7 @@ RELATED = {
     'sim/redis': 'like-redis programs/redis_conformance',
     'sim/runner': 'cli/signals cli/honest_runs supervisor/snapshots verdicts/law_*',
     'sim/scenario': 'saved/* cli/unknown_words cli/fault_keys programs/program_keys',
+    'sim/scenario/stored': 'programs/released verdicts/short_findings',
     'sim/search': 'programs/search verdicts/*search* verdicts/law_findings',
     'sim/secrets': 'programs/secret* musterd/incident/secret_params',
     'sim/shrink': 'shrink cli/shrink verdicts/law_findings verdicts/pairs',
