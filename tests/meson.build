@@ -102,7 +102,8 @@ tooling_tests = {
 }
 release_files = meson.project_build_root() / 'release-files'
 tooling_tests += {
-  'compilers': [['release', 'gate'], 'matrix/compare-builds', ['--seeds', '1..3']],
+  'compilers': [['release', 'gate'], 'matrix/compare-builds', ['--seeds=1..1', '--every=4']],
+  'compilers-all-scenarios': ['release', 'matrix/compare-builds', ['--seeds', '1..3']],
   'without-legacy-wire': ['release', 'matrix/without-legacy-wire', []],
   'mutation-tool': ['release', '../tools/test-mutate', []],
   'clients': [['release', 'realtime'], '../tools/test-clients', []],
