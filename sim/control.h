@@ -23,6 +23,9 @@ enum muster_entry_role muster_entry_role(const struct muster_scenario *s,
  * points into *s and *m, and must not be passed to muster_scenario_free. */
 struct muster_scenario muster_without_faults(const struct muster_scenario *s,
                                              struct muster_memory *m);
+/* Likewise, but with its `link` entries that have no `for`. */
+struct muster_scenario muster_with_lasting_links(const struct muster_scenario *s,
+                                                 struct muster_memory *m);
 /* Likewise, but with its checks, and without only the faults and requests that a search has added.
  * own: the timeline to which they were added; may be null. */
 struct muster_scenario muster_without_added_faults(const struct muster_scenario *s,

@@ -26,8 +26,9 @@ void judge_facts_add_programs(struct judge_facts *f, const struct muster_world *
         .ended = muster_world_calm_since(w),
         .requests_from = requests_last_fault_end(w),
         .excuse_system = recovery_wait_excuse(w),
-        .are_undone = recovery_wait_is_restored(w) && recovery_wait_has_recovered(w) &&
-                      !world_is_disturbed(w) && !recovery_wait_is_impaired(w)};
+        .has_recovered = recovery_wait_has_all_nodes(w) && recovery_wait_has_recovered(w) &&
+                         !world_is_disturbed(w) && !recovery_wait_is_impaired(w),
+        .is_restored = recovery_wait_is_restored(w)};
     f->preparation = w->preparation.stage;
     f->requests = &w->requests;
     for (uint32_t i = 0; load && i < load->command_count; i++)

@@ -16,9 +16,8 @@ struct fault_facts {
     muster_time ended;         /* see muster_world_calm_since */
     muster_time requests_from; /* see requests_last_fault_end */
     bool excuse_system;        /* see recovery_wait_excuse */
-    /* No fault is in effect, no node or link stays changed, and the whole wait has passed. Only
-     * then is a run without faults a standard. */
-    bool are_undone;
+    bool has_recovered; /* no fault is in effect, no node stays changed, and the wait has passed */
+    bool is_restored;   /* see recovery_wait_is_restored */
 };
 
 struct property_facts {

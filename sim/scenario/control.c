@@ -52,10 +52,11 @@ static struct muster_entry name_of(const struct muster_entry *fault)
     return e;
 }
 
-/* least: the first role that is removed. */
+/* least: the first role that is removed. keeps_links: those that never end stay nevertheless. */
 static struct muster_scenario remove_entries(const struct muster_scenario *s,
                                              enum muster_entry_role least,
-                                             const struct muster_doc *own, struct muster_memory *m)
+                                             const struct muster_doc *own, bool keeps_links,
+                                             struct muster_memory *m)
 {
     struct muster_scenario control = *s;
     struct muster_entry *kept = muster_memory_take(m, (s->entry_count + 1) * sizeof *kept);
@@ -64,7 +65,8 @@ static struct muster_scenario remove_entries(const struct muster_scenario *s,
     control.expect_failure = NULL;
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
-        const bool stays = muster_entry_role(s, e) < least || is_own(s, e, own);
+        const bool stays = muster_entry_role(s, e) < least || is_own(s, e, own) ||
+                           (keeps_links && e->verb == MUSTER_DO_LINK && e->lasts == 0);
         const bool has_nodes = e->who.count > 0 || e->verb == MUSTER_DO_PARTITION;
         if (!stays && (e->binding == MUSTER_ANY || !has_nodes))
             continue;
@@ -74,19 +76,29 @@ static struct muster_scenario remove_entries(const struct muster_scenario *s,
     return control;
 }
 
+static struct muster_scenario without_checks(struct muster_scenario control)
+{
+    control.expect_count = control.property_count = control.final_count = 0;
+    return control;
+}
+
 struct muster_scenario muster_without_faults(const struct muster_scenario *s,
                                              struct muster_memory *m)
 {
-    struct muster_scenario control = remove_entries(s, MUSTER_ROLE_FAULT, NULL, m);
-    control.expect_count = control.property_count = control.final_count = 0;
-    return control;
+    return without_checks(remove_entries(s, MUSTER_ROLE_FAULT, NULL, false, m));
+}
+
+struct muster_scenario muster_with_lasting_links(const struct muster_scenario *s,
+                                                 struct muster_memory *m)
+{
+    return without_checks(remove_entries(s, MUSTER_ROLE_FAULT, NULL, true, m));
 }
 
 struct muster_scenario muster_without_added_faults(const struct muster_scenario *s,
                                                    const struct muster_doc *own,
                                                    struct muster_memory *m)
 {
-    struct muster_scenario control = remove_entries(s, MUSTER_ROLE_REQUEST, own, m);
+    struct muster_scenario control = remove_entries(s, MUSTER_ROLE_REQUEST, own, false, m);
     control.lenient = true;
     return control;
 }

@@ -32,7 +32,8 @@ int judge_fixture_reset(void **)
     fx.requests.row = fx.rows;
     fx.facts = (struct judge_facts){
         &fx.scenario, SECONDS(60), .is_complete = true, .wait = &fx.wait, .programs = &fx.programs,
-        .node = fx.nodes, .faults = {true, SECONDS(20), SECONDS(20), .are_undone = true},
+        .node = fx.nodes,
+        .faults = {true, SECONDS(20), SECONDS(20), .has_recovered = true, .is_restored = true},
         .requests = &fx.requests, .entries = &fx.entry_state, .mistakes = &fx.mistakes};
     return 0;
 }

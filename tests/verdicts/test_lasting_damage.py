@@ -206,3 +206,10 @@ def test_a_link_that_stays_slow_is_not_restored(project, latency):
                    f'ask("db", "PING"); {poll} }}',
           [{'at': '2s', 'link': 'app-db', 'latency': latency}])
     project.passes('run', 's.yaml')
+
+
+@pytest.mark.parametrize('kind', DAMAGE)
+def test_a_link_that_stays_slow_excuses_no_other_damage(project, kind):
+    write_damage(project, kind, 1e9,
+                 timeline=[{'at': '2s', 'link': 'app-db', 'latency': '1ms'}, *OUTAGE])
+    assert DAMAGE[kind][1] in words(project.fails('run', 's.yaml'))

@@ -150,12 +150,14 @@ static void add_property(const struct rows *x, uint32_t i)
     if (p->traits & MUSTER_IS_CALLED && !in_any_run && !is_expected(x, i) &&
         !x->runs->has_failed && !x->is_finding)
         add(x, MUSTER_CHECK_OFF, p->name, "which no property has called");
-    if (!is_exercised && !is_expected(x, i))
-        return;
-    if (p == &muster_recovery_property && !is_exercised && x->tally->failed_as_expected) {
+    const bool is_missed = is_expected(x, i) ? p == &muster_recovery_property
+                                             : x->s->properties[i].named && !x->is_finding;
+    if (is_missed && !is_exercised && x->tally->failed_as_expected) {
         add(x, MUSTER_CHECK_OFF, p->name, "because the expected failure ends the run");
         return;
     }
+    if (!is_exercised && !is_expected(x, i))
+        return;
     struct muster_check *c =
         is_exercised ? add(x, MUSTER_CHECK_EXERCISED, p->name, "exercised")
         : reason[0]  ? add(x, MUSTER_CHECK_UNEXERCISED, p->name, "`%s` could not be checked: %s",

@@ -131,6 +131,23 @@ struct suspicion {
     struct damage_signs signs; /* that are left */
 };
 
+/* A link that stays slow may make a correct program time out, retry or lose its elections, but it
+ * neither silences one nor kills its thread. */
+static bool link_may_explain(const struct suspicion *x, const struct damage_sign *sign)
+{
+    return !x->c->facts->faults.is_restored && sign->kind != SIGN_SILENT &&
+           sign->kind != SIGN_THREAD;
+}
+
+/* Whether the control runs for the signs that are left keep the links as they stay. */
+static bool keeps_links(const struct suspicion *x)
+{
+    for (uint32_t i = 0; i < x->signs.count; i++)
+        if (!link_may_explain(x, &x->signs.at[i]))
+            return false;
+    return true;
+}
+
 /* Returns the answer. Null if there is none yet, or none at all; a run that could not finish leaves
  * this one not judged. */
 static const struct sign_watch *ask(const struct suspicion *x, enum muster_topic topic,
@@ -138,8 +155,10 @@ static const struct sign_watch *ask(const struct suspicion *x, enum muster_topic
 {
     const struct judge_case *c = x->c;
     const struct muster_scenario *s = x->run.scenario;
-    struct muster_question question = {topic, muster_without_faults(s, c->memory), order,
-                                       sizeof *order};
+    struct muster_question question = {topic,
+                                       keeps_links(x) ? muster_with_lasting_links(s, c->memory)
+                                                      : muster_without_faults(s, c->memory),
+                                       order, sizeof *order};
     if (topic == MUSTER_ASK_SIGNS_LAST) {
         question.scenario.timeline = s->timeline;
         question.scenario.entry_count = s->entry_count;
@@ -193,11 +212,11 @@ static bool drop_usual(struct suspicion *x, const struct census *seen,
                        const struct sign_watch *control, muster_time until)
 {
     struct damage_signs *all = &x->signs;
+    struct harmless_signs *harmless = keeps_links(x) ? nullptr : x->c->result->harmless;
     uint32_t kept = 0;
     for (const struct damage_sign *sign = all->at; sign < all->at + all->count; sign++) {
         if (damage_sign_is_usual(&x->run, sign, seen, &control->census, until))
-            harmless_signs_add(x->c->result->harmless,
-                               (struct harmless_sign){sign->key, MUSTER_NEVER});
+            harmless_signs_add(harmless, (struct harmless_sign){sign->key, MUSTER_NEVER});
         else
             all->at[kept++] = *sign;
     }
@@ -226,9 +245,16 @@ static void follow_up(struct suspicion *x)
     const struct sign_watch *longer = ask_longer_run(x);
     if (!longer || !drop_cleared(x, longer))
         return;
+    const bool has_kept_links = keeps_links(x);
     usual = ask_longer_control(x);
-    if (usual && drop_usual(x, &longer->census, usual, MUSTER_NEVER))
-        report(x->c, x->signs.at, longer);
+    if (!usual || !drop_usual(x, &longer->census, usual, MUSTER_NEVER))
+        return;
+    for (const struct damage_sign *sign = x->signs.at; sign < x->signs.at + x->signs.count; sign++)
+        if (has_kept_links || !link_may_explain(x, sign))
+            report(x->c, sign, longer); /* the first one counts */
+    if (x->c->result->decision == JUDGE_PASS)
+        judge_note(x->c, MUSTER_GOAL_NOTE, false,
+                   "lasting damage was judged only in part, because a link stays changed");
 }
 
 void rule_lasting_damage(const struct judge_case *c)
@@ -251,10 +277,10 @@ void rule_lasting_damage(const struct judge_case *c)
         return;
     }
     damage_signs_find(&x->run, f->wait->harmless, &x->signs);
-    const bool is_judged = f->faults.are_undone && !p->has_lost_node;
+    const bool is_judged = f->faults.has_recovered && !p->has_lost_node;
     if (is_judged || x->signs.count > 0)
         judge_note(c, MUSTER_GOAL_NOTE, is_judged,
-                   "lasting damage was not judged, because a node or link stays changed");
+                   "lasting damage was not judged, because a node is away or a fault never ends");
     if (is_judged && x->signs.count > 0 && !f->is_stopped && !f->has_open_failure)
         follow_up(x);
 }

@@ -241,15 +241,20 @@ bool recovery_wait_spares(const struct muster_world *w, uint32_t node)
     return stays_down(&w->process[node]);
 }
 
-bool recovery_wait_is_restored(const struct muster_world *w)
+bool recovery_wait_has_all_nodes(const struct muster_world *w)
 {
     for (uint32_t p = 0; p < w->process_count; p++)
         if (recovery_wait_spares(w, p) || w->process[p].removed)
             return false;
+    return true;
+}
+
+bool recovery_wait_is_restored(const struct muster_world *w)
+{
     for (uint32_t i = 0; i < w->endpoints * w->endpoints; i++)
         if (w->traffic[i].layers)
             return false;
-    return true;
+    return recovery_wait_has_all_nodes(w);
 }
 
 /* ---- waiting ---- */

@@ -150,7 +150,9 @@ bool recovery_wait_is_pending(const struct muster_world *w);
 bool recovery_wait_has_recovered(const struct muster_world *w);
 /* Whether one node need not recover, even if the others must. */
 bool recovery_wait_spares(const struct muster_world *w, uint32_t node);
-/* Whether no node or link stays changed. Otherwise the run without faults is no standard. */
+/* Whether no node stays changed, and whether no link does either. Otherwise the run without faults
+ * is no standard. */
+bool recovery_wait_has_all_nodes(const struct muster_world *w);
 bool recovery_wait_is_restored(const struct muster_world *w);
 bool recovery_wait_has_had_fault(const struct muster_world *w); /* see `first_fault` */
 struct load_demand recovery_wait_load_demand(const struct muster_world *w); /* a hook */

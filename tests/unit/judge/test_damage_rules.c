@@ -148,11 +148,24 @@ TEST_AFTER(silence_a_poller, pause_of_two_usual_gaps_is_no_sign)
     assert_asks(ROW_LASTING_DAMAGE);
 }
 
-TEST_AFTER(silence_a_poller, system_that_stays_changed_is_not_compared)
+TEST_AFTER(silence_a_poller, system_that_lacks_a_node_is_not_compared)
 {
-    fx.facts.faults.are_undone = false;
+    fx.facts.faults.has_recovered = false;
     assert_passes(ROW_LASTING_DAMAGE);
     assert_false(note_with("lasting damage was not judged")->is_reached);
+}
+
+TEST_AFTER(silence_a_poller, control_keeps_a_lasting_link_only_for_signs_that_it_may_explain)
+{
+    fx.facts.faults.is_restored = false;
+    fx.entry.verb = MUSTER_DO_LINK;
+    assert_asks(ROW_LASTING_DAMAGE);
+    assert_int_equal(fx.result.question->scenario.entry_count, 0);
+    census.node[0] = sender(SECONDS(60));
+    census.habit[census.habit_count++] =
+        (struct census_habit){.count = 9, .last = SECONDS(59), .gaps = {SECONDS(1)}};
+    assert_asks(ROW_LASTING_DAMAGE);
+    assert_int_equal(fx.result.question->scenario.entry_count, 1);
 }
 
 TEST_AFTER(silence_a_poller, sign_without_a_finished_control_is_not_judged)

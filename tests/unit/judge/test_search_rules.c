@@ -142,6 +142,17 @@ TEST_IN(nothing, failure_that_is_expected_sometimes_must_occur_in_the_own_seeds)
     assert_string_equal(failing(), "");
 }
 
+TEST_IN(nothing, named_property_that_an_expected_failure_has_cut_off_is_listed)
+{
+    begin(MUSTER_CHECKS_OF_SEEDS, "always: [one_leader], expect_failure: one_valid_lease");
+    tally->failed_as_expected = true;
+    assert_string_equal(failing(), "");
+    const struct muster_check *c = list.first;
+    while (c && strcmp(c->name, "one_leader") != 0)
+        c = c->next;
+    assert_true(c && c->state == MUSTER_CHECK_OFF);
+}
+
 TEST_IN(nothing, entry_must_fire_in_some_run_of_a_search)
 {
     begin(MUSTER_CHECKS_OF_FUZZING, "timeline: [{when: leader_elected, crash: leader}]");
