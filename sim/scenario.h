@@ -439,16 +439,15 @@ struct muster_group {
     uint32_t first, count;
 };
 
-/* The key `recovery`. */
+/* Whether the system must recover from its faults. */
 enum muster_recovery_demand {
-    MUSTER_RECOVERY_UNSTATED,
-    MUSTER_RECOVERY_WAIVED,
+    MUSTER_RECOVERY_UNSTATED, /* nothing is probed, but the run waits for what is visibly open */
+    MUSTER_RECOVERY_WAIVED,   /* `recovery: false` */
     MUSTER_RECOVERY_REQUIRED,
 };
 
 struct muster_luck;
 struct muster_workload;
-
 struct muster_scenario {
     const char *path, *name, *defends;
     const char *const *tags; /* ends with null */
@@ -520,6 +519,9 @@ struct muster_scenario {
     const struct muster_entry *finals; /* `finally`, as `exec` entries; `lasts` is `within` */
     uint32_t final_count;
     enum muster_recovery_demand recovery;
+    muster_dur recovery_within;           /* read it through recovery_wait_limit */
+    const struct muster_allowance *allow; /* sim/judge/allowed.h */
+    uint32_t allow_count;
     bool strict; /* a warning fails its run */
 
     /* `cluster.script` beside nodes that are not scripts, and what it declares; else null. */
@@ -552,9 +554,8 @@ static inline uint32_t muster_group_of(const struct muster_scenario *s, uint32_t
 
 extern const struct muster_field muster_scenario_fields[]; /* the keys of a scenario file */
 
-/* Load a scenario file with its includes. registry: the known processes and properties, including
- * the built-in ones. sources: may contain files in memory; they move into the scenario. Null on
- * errors, which are all in *d. */
+/* Load a scenario file with its includes. registry: all processes and properties, also built-in
+ * ones. sources: may have files in memory, and move into the scenario. Null on errors, in *d. */
 struct muster_scenario *muster_scenario_load(const char *path, struct muster_sources *sources,
                                              const struct muster_registry *registry,
                                              struct muster_diagnostics *d);

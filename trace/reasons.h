@@ -34,6 +34,7 @@ enum muster_excusable {
     X(CRASHED, "crashed", NEVER, false) /* simulated C code */                                     \
     X(LIVELOCK, "livelock", NEVER, false)                                                          \
     X(EXITED, "exited", IF_FINISHED, false) /* by itself, also through a signal */                 \
+    X(UNCAUGHT_ERROR, "uncaught_error", NEVER, false) /* with a restart; subject: the error */     \
     X(CRASH_LOOP, "crash_loop", IF_FINISHED, false)                                                \
     X(CANNOT_RUN, "cannot_run", NEVER, false) /* a program's launch has failed */                  \
     X(NOT_READY, "not_ready", IF_UNMET, false)                                                     \
@@ -51,6 +52,7 @@ enum muster_excusable {
     X(FAILED_READ, "failed_read", IF_UNMET, false) /* a final operation */                         \
     X(UNUSABLE_READ, "unusable_read", IF_UNMET, false) /* it fails without faults */               \
     X(LOST_ITEMS, "lost_items", ALWAYS, true) /* subject: one of them, as JSON */                  \
+    X(DUPLICATE_ITEMS, "duplicate_items", ALWAYS, true) /* subject: one of them, as JSON */        \
     X(ANOMALY, "anomaly", IF_UNMET, false) /* any other in a history */                            \
     X(NO_PROGRESS, "no_progress", IF_UNMET, false)                                                 \
     X(NOT_REPAIRED, "not_repaired", IF_UNMET, false)                                               \

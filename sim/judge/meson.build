@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Expectations, the waits after the faults, and the rules that decide a verdict.
 sim_sources += files(
+  'allowed.c',
   'end_of_properties.c',
   'end_rules.c',
   'facts.c',

@@ -18,6 +18,7 @@ sim_sources += files(
   'lint_expectations.c',
   'lint_keys.c',
   'load/load.c',
+  'load/load_allow.c',
   'load/load_config.c',
   'load/load_electorate.c',
   'load/load_expectations.c',

@@ -9,6 +9,7 @@
 #include "config/yaml/document_write.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
+#include "sim/scenario/load/load_allow.h"
 #include "sim/scenario/load/load_finally.h"
 #include "sim/scenario/load/load_prepare.h"
 #include "sim/scenario/load/load_workload.h"
@@ -139,6 +140,8 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("recovery", TEXT,
           "as true, and these nodes or groups must recover even if others stay down or lose data",
           .form = MUSTER_FIELD_LIST, .example = "[n1]"),
+    FIELD("allow", MAPPING, "failures that do not fail a run; each failure prints its entry",
+          .form = MUSTER_FIELD_LIST, .fields = muster_allow_fields),
     FIELD("tolerates", ANY,
           "how many nodes may be away while the others must make progress: a number or `minority`, "
           "or those by group; `voters: true` follows the nodes' `voters` events",
@@ -363,6 +366,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_seeds(l, root);
     load_store(l, root); /* before whatever names a replica or a master */
     load_cluster(l, root);
+    load_allow(l, root);
     load_fuzz(l, root);
     load_stretch(l, root);
     load_targets(l, root);
