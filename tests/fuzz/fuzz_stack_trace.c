@@ -17,6 +17,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         assert(memchr(reader.error, 0, sizeof reader.error) && !strchr(reader.error, '\033'));
         assert(!has_found || reader.error[0]);
     }
+    assert(!stack_trace_end(&reader) || reader.error[0]);
     free(text);
     return 0;
 }

@@ -264,6 +264,7 @@ unit_programs = {
       'shrink_configs',
       'shrink_rate',
       'shrink_signature',
+      'stack_trace',
       'state_text',
       'symptom',
       'store_failover',

@@ -93,9 +93,11 @@ def test_a_system_that_need_not_recover_passes(project, keys):
      'http: panic serving: gone'),
     ("thread 'worker' panicked at a.rs:1:2:\ngone\nstack backtrace:\n   0: f\n      at a.rs:1:2",
      'panicked at a.rs:1:2: gone'),
-    (r'{"stack":"Error: gone\n    at f (/a.js:1:2)"}', '{"stack":"Error: gone'),
+    (r'{"stack":"Error: gone\n    at f (/a.js:1:2)"}', 'Error: gone'),
+    ('Traceback (most recent call last):\n  File "a.py", line 1, in f\n    g("a\\nb")\nOSError: 9',
+     'OSError: 9'),
     ('error: retrying\n  at 12 o clock', None),
-], ids=['python', 'jvm', 'node', 'go', 'rust', 'json', 'no trace'])
+], ids=['python', 'jvm', 'node', 'go', 'rust', 'json', 'an escape in the source', 'no trace'])
 def test_the_message_quotes_the_exception(project, trace, error):
     project.write('trace.txt', trace + '\n')
     body = f'print read_file("$ARGV[0]") if $hurt; {PING} nap(3)'.replace('SPAN', '1e9')

@@ -20,6 +20,10 @@ const char *service_skip_escape(const char *at);
  * does not fit, it is cut between two characters and ends in "…", and nothing more is appended. */
 void service_text_append(char *buffer, size_t size, const char *text);
 
+/* Decode the text of a JSON string into a buffer of `size` bytes, and cut what does not fit. It
+ * ends with one line, or at `quote` unless that is 0. Returns the next line, or null. */
+const char *service_text_unescape(char *buffer, size_t size, const char *text, char quote);
+
 /* Whether a line is like "TypeError: …", "Error [ERR_X]: …" or "java.io.IOException". */
 bool service_names_exception(const char *line);
 
