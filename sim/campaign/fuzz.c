@@ -66,7 +66,6 @@ static bool generate_input(struct muster_fuzz *x, uint32_t input)
     muster_fuzz_share_start(x, input);
     x->orders[input].early_end = muster_fuzz_early_end(x, input);
     muster_fuzz_list_hangs(x, input);
-    x->orders[input].harmless = x->baselines[x->frame_of[input]].harmless;
     x->orders[input].shortcuts = has_lost_items(x, x->frame_of[input]) ? MUSTER_NO_ITEM_CONTROL : 0;
     if (x->plans[input].pattern == MUSTER_PATTERN_BASELINE)
         x->orders[input].known_hash = x->baselines[x->frame_of[input]].hash;
@@ -159,8 +158,12 @@ void muster_fuzz_merge(struct muster_fuzz *x, uint32_t i)
     muster_fuzz_learn(x, i);
     if (is_judged)
         muster_mistakes_merge(&x->mistakes, &x->results[i].mistakes);
-    struct muster_cell_result result = {.effective = is_judged ? seen->effective : 0,
+    const struct muster_unjudged_kind *kind = &muster_unjudged_kinds[x->results[i].unjudged];
+    /* A consequence changes later inputs, so the cell gets another try. */
+    struct muster_cell_result result = {.effective = kind->consequence ? 0 : seen->effective,
                                         .has_failed = fails,
+                                        .doubt = is_judged ? seen->demands.verdict
+                                                           : x->results[i].text,
                                         .unjudged = &seen->demands};
     if (seen->hiding)
         seen->hiding->count++;
@@ -224,7 +227,6 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
             continue;
         }
         muster_fuzz_make_baseline(x, i);
-        x->seen[0].harmless = x->orders[0].harmless = (struct harmless_signs){0};
         if (has_written_run) {
             muster_fuzz_open_first_start(x);
             end = observe(x->run_written, x, i);
@@ -242,7 +244,6 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
         x->baselines[i].hash = x->results[0].hash;
         x->baselines[i].work = x->seen[0].work;
         x->baselines[i].starts = x->seen[0].starts;
-        x->baselines[i].harmless = x->seen[0].harmless;
         x->baselines[i].failed = muster_run_result_fails(&x->results[0]);
         muster_fuzz_learn_baseline(x, i);
     }

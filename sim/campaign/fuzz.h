@@ -22,7 +22,7 @@
 #include "sim/fuzz/schedule.h"
 #include "sim/fuzz/tally.h"
 #include "sim/fuzz/turns.h"
-#include "sim/judge/recovery/harmless_signs.h"
+#include "sim/judge/programs/census.h"
 #include "sim/runner/jobs.h"
 #include "sim/shrink/known_finding.h"
 
@@ -67,7 +67,6 @@ struct muster_fuzz_order {
     uint32_t hangs[MUSTER_FUZZ_HANGS_MAX];
     uint8_t shortcuts;   /* enum muster_shortcut, for its first run */
     uint64_t known_hash; /* of a failed baseline, which this input repeats; else 0 */
-    struct harmless_signs harmless; /* as in its baseline */
 };
 
 /* The user's scenario of a frame. Its name may be that of another file, too. */
@@ -116,7 +115,6 @@ struct muster_fuzz_observations {
     struct muster_features features;
     struct muster_baseline observed; /* only its resources, unless the run is the baseline */
     struct muster_operations operations; /* only if the frame has a guide */
-    struct harmless_signs harmless;      /* those of its order, and those that it has added */
     bool has_lines;                      /* they were watched */
     struct muster_reached_lines lines;
     struct muster_run_profile profile;   /* only for a baseline of real programs */
@@ -145,9 +143,9 @@ struct muster_fuzz_baseline {
     struct muster_guide *guide;
     struct muster_avoidance avoidance;
     struct muster_run_profile profile;
-    struct harmless_signs harmless;
+    struct census *usual; /* see run_order.h; shared like the guide, and null if values vary */
     uint64_t ended_early, repeated_in_full; /* inputs */
-    uint8_t noted_unjudged;                  /* a bit for each enum muster_unjudged */
+    uint16_t noted_unjudged;                 /* a bit for each enum muster_unjudged */
     bool owes_own_start;                    /* see muster_fuzz_share_start */
     uint64_t made; /* inputs, including those of a campaign that this one resumes */
     bool failed; /* and has yet to be repeated as an input, which reports it */

@@ -109,11 +109,9 @@ void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i)
     muster_tally_add(&x->tally, p, seen->effective, fresh);
     muster_avoidance_learn(&x->baselines[x->frame_of[i]].avoidance, p, &x->frames[x->frame_of[i]],
                            seen->effective, failed);
-    for (uint32_t k = 0; k < seen->harmless.count; k++)
-        harmless_signs_add(&x->baselines[x->frame_of[i]].harmless, seen->harmless.at[k]);
-    if (x->results[i].unjudged)
+    if (x->results[i].unjudged || (!failed && seen->demands.verdict[0]))
         muster_fuzz_learn_unjudged(x, i);
-    else if (!failed && fresh > 0)
+    if (!x->results[i].unjudged && !failed && fresh > 0)
         keep_plan(x, i);
 }
 
@@ -124,7 +122,9 @@ void muster_fuzz_make_baseline(struct muster_fuzz *x, uint32_t i)
     make_baseline(&x->plans[0], f, 0);
     if (f->real_programs) {
         x->baselines[i].guide = muster_subprocess_share(sizeof *x->baselines[i].guide);
-        if (!x->baselines[i].guide)
+        const bool has_usual = f->scenario->fuzz.choice_count == 0;
+        x->baselines[i].usual = has_usual ? muster_subprocess_share(sizeof(struct census)) : NULL;
+        if (!x->baselines[i].guide || (has_usual && !x->baselines[i].usual))
             muster_memory_short();
         muster_guide_open(x->baselines[i].guide, f);
         f->matrix = muster_memory_take(&f->memory, sizeof *f->matrix);
@@ -175,6 +175,7 @@ void muster_fuzz_close_inputs(struct muster_fuzz *x)
         x->frames[i].baseline = NULL;
         x->frames[i].avoidance = NULL;
         muster_subprocess_unshare(x->baselines[i].guide, sizeof *x->baselines[i].guide);
+        muster_subprocess_unshare(x->baselines[i].usual, sizeof *x->baselines[i].usual);
     }
     free(x->baselines);
 }

@@ -372,6 +372,13 @@ struct input_job {
     bool can_repeat;
 };
 
+/* Only the baseline may fill it, because inputs run in no fixed order. */
+static struct census *usual_for(const struct muster_fuzz *x, uint32_t input)
+{
+    struct census *usual = x->baselines[x->frame_of[input]].usual;
+    return usual && !x->text[input] && (x->learns || usual->now > 0) ? usual : NULL;
+}
+
 static struct muster_run_order order_of(const struct input_job *job, struct muster_scenario *s,
                                         struct muster_shared_start *start, struct watch *watch)
 {
@@ -382,7 +389,7 @@ static struct muster_run_order order_of(const struct input_job *job, struct must
     return (struct muster_run_order){
         s, s->seed_first, start ? start->arena : &x->runner.first, start, POISON, on_record, watch,
         .baseline = job->baseline,
-        .harmless = &x->seen[job->input].harmless,
+        .usual = usual_for(x, job->input),
         .purpose = job->purpose,
         .shortcuts = job->shortcuts & (job->is_kept ? ~MUSTER_NO_ITEM_CONTROL : ~0),
         .is_kept = job->is_kept,
@@ -551,7 +558,6 @@ struct muster_known_finding *muster_fuzz_simulate(struct muster_fuzz *x, uint32_
     clear_seen(seen, 0);
     seen->was_repeated = x->orders[input].known_hash != 0;
     seen->cpu = 0;
-    seen->harmless = x->orders[input].harmless;
     seen->needs_full_length = false;
     seen->shortcuts = 0;
     memset(&d, 0, sizeof d);
@@ -571,7 +577,7 @@ struct muster_known_finding *muster_fuzz_simulate(struct muster_fuzz *x, uint32_
         order->shortcuts | (order->hangs[0] || order->early_end > 0 ? MUSTER_SHORT_WAITS : 0);
     if (x->draws) /* a stored input runs to its end, like `muster run` */
         job.baseline = x->baselines[x->frame_of[input]].work;
-    x->runner.harmless = &seen->harmless;
+    x->runner.usual = usual_for(x, input);
     run_and_confirm(job, text, result);
     if (seen->needs_full_length && result->code != MUSTER_REPORT_DIVERGED) {
         job.early_end = 0;
@@ -580,7 +586,7 @@ struct muster_known_finding *muster_fuzz_simulate(struct muster_fuzz *x, uint32_
             job.purpose = MUSTER_FOR_REPEAT;
         run_and_confirm(job, text, result);
     }
-    x->runner.harmless = NULL;
+    x->runner.usual = NULL;
     if (result->code != MUSTER_REPORT_PASSED)
         seen->cpu = muster_time_since(muster_jobs_cpu(), before);
     muster_fuzz_judge_input(x, input, s, result);

@@ -91,26 +91,27 @@ void muster_fuzz_learn_unjudged(struct muster_fuzz *x, uint32_t input)
     struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[input]];
     const struct muster_fuzz_observations *seen = &x->seen[input];
     const struct muster_run_result *result = &x->results[input];
-    const struct muster_unjudged_kind *kind = &muster_unjudged_kinds[result->unjudged];
-    struct muster_fuzz_unjudged *all = &x->unjudged[result->unjudged];
+    const enum muster_unjudged why = result->unjudged ? result->unjudged : MUSTER_UNJUDGED_DOUBT;
+    const char *text = result->unjudged ? result->text : seen->demands.verdict;
+    const struct muster_unjudged_kind *kind = &muster_unjudged_kinds[why];
+    struct muster_fuzz_unjudged *all = &x->unjudged[why];
     const struct muster_stretch tried = x->plans[input].stretch;
     muster_dur limit = b->observed.stretch_max;
     struct muster_memory m = {0};
-    assert(result->unjudged);
     const char *path = x->draws ? muster_fuzz_save_input(x, input, kind->prefix, &m)
                                 : x->sources[input].path;
     if (all->count++ == 0) {
         all->frame = x->frame_of[input];
-        memcpy(all->text, result->text, sizeof all->text);
+        snprintf(all->text, sizeof all->text, "%s", text);
         snprintf(all->path, sizeof all->path, "%s", path ? path : "");
     }
-    if (!kind->consequence)
+    if (!kind->consequence && result->unjudged) /* the others share a warning */
         x->say("note: input %" PRIu64 " was checked only in part: %s%s%s", x->plans[input].seed,
                result->text, path ? "; see " : "", path ? path : "");
-    else if (!(b->noted_unjudged >> result->unjudged & 1))
+    else if (kind->consequence && !(b->noted_unjudged >> why & 1))
         x->say("note: %s %s: %s", x->plans[input].name, kind->consequence, result->text);
     muster_memory_free(&m);
-    b->noted_unjudged |= (uint8_t)(1U << result->unjudged);
+    b->noted_unjudged |= (uint16_t)(1U << why);
     if (result->unjudged == MUSTER_UNJUDGED_COST)
         limit = muster_time_since(seen->stopped_at, tried.at) / 2;
     else if (result->unjudged == MUSTER_UNJUDGED_LENGTH)

@@ -115,3 +115,11 @@ struct allow_advice allow_advice(const struct muster_scenario *s, const struct m
     muster_text_add(&t, "}]`");
     return advice;
 }
+
+struct allow_advice allow_pattern(const char *text)
+{
+    struct allow_advice pattern = {};
+    struct muster_text t = muster_text_in(pattern.text, sizeof pattern.text);
+    add_pattern(&t, text, false);
+    return pattern;
+}

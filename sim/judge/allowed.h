@@ -33,5 +33,7 @@ struct allow_advice {
  * `allow: [{reason: throwing, of: app, about: '^LockError$'}]`". The entry names the node's group,
  * and the subject or else the quote. The text is empty if no entry can allow the failure. */
 struct allow_advice allow_advice(const struct muster_scenario *s, const struct muster_evidence *e);
+/* A pattern for exactly that text, as it stands between single quotes in YAML. */
+struct allow_advice allow_pattern(const char *text);
 
 #endif

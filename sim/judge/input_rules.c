@@ -63,11 +63,12 @@ const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS] =
                                "excused",
                                "gets no more bursts of requests, because as many writes fail one "
                                "after another"},
+    [MUSTER_UNJUDGED_DOUBT] = {"undecided", .prefix = "undecided"},
 };
 
 enum muster_unjudged judge_input(const struct input_facts *f)
 {
-    for (enum muster_unjudged i = MUSTER_JUDGED + 1; i < MUSTER_UNJUDGED_KINDS; i++) {
+    for (enum muster_unjudged i = MUSTER_JUDGED + 1; i < MUSTER_UNJUDGED_DOUBT; i++) {
         const struct muster_unjudged_kind *kind = &muster_unjudged_kinds[i];
         if ((kind->reason != MUSTER_REASON_NONE && kind->reason != f->reason) ||
             (kind->applies && !kind->applies(f)))

@@ -19,6 +19,7 @@ enum muster_unjudged : int32_t {
     MUSTER_UNJUDGED_WIPE,
     MUSTER_UNJUDGED_LENGTH,
     MUSTER_UNJUDGED_BURST,
+    MUSTER_UNJUDGED_DOUBT, /* it has not failed, but a rule has abstained (rule.h) */
     MUSTER_UNJUDGED_KINDS,
     MUSTER_UNJUDGED_ASK, /* the decision needs `control` */
 };
@@ -45,7 +46,8 @@ struct muster_unjudged_kind {
     enum muster_reason reason; /* that the failure must have; MUSTER_REASON_NONE: any */
     bool (*applies)(const struct input_facts *f); /* null: the reason suffices */
     const char *prefix;      /* of its files in OUT/unshrunk */
-    const char *consequence; /* a clause about the scenario; null: each input gets its own note */
+    /* A clause about the scenario. Null: the input may hide a bug, so `strict` fails the search. */
+    const char *consequence;
     bool needs_control;      /* to fail alike */
 };
 extern const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS];

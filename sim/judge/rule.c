@@ -75,3 +75,8 @@ void judge_warn(const struct judge_case *c, const char *text)
 {
     add_note(c, (struct judge_note){.is_warning = true, .text = text});
 }
+
+void judge_abstain(const struct judge_case *c, const char *text)
+{
+    c->result->abstention = text;
+}

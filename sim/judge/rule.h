@@ -8,7 +8,6 @@
 #include "config/yaml/memory_format.h"
 #include "sim/judge/facts.h"
 #include "sim/judge/question.h"
-#include "sim/judge/recovery/harmless_signs.h"
 #include "sim/world/observe/goals.h"
 
 enum judge_decision : uint8_t { JUDGE_PASS, JUDGE_FAIL, JUDGE_NOT_JUDGED, JUDGE_ASK };
@@ -44,7 +43,8 @@ struct judge_result {
     uint8_t shortcuts;         /* on which the decision rests */
     uint32_t spent_commands;   /* as in the facts, with those that a control run has shown */
     uint32_t second_violation; /* the next source of requests that fails; 0: none */
-    struct harmless_signs *harmless; /* that other runs have shown to be so; may be null */
+    const struct census *usual; /* of this scenario without faults; may be null */
+    const char *abstention;     /* see judge_abstain */
 };
 
 /* What a rule is called with. The texts and lists of the result live in *memory. */
@@ -78,5 +78,8 @@ const char *judge_blame(const struct judge_case *c, const char *problem, const c
 void judge_note(const struct judge_case *c, enum muster_goal_kind kind, bool is_reached,
                 const char *text);
 void judge_warn(const struct judge_case *c, const char *text);
+/* The rule could not decide, for the reason that the text gives. Unless another check fails, the
+ * run ends with a warning, and a search counts its input and its cell as not judged. */
+void judge_abstain(const struct judge_case *c, const char *text);
 
 #endif

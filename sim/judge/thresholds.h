@@ -89,12 +89,11 @@ constexpr int OPERATIONS_MIN = 10; /* in a history */
 
 /* ---- Lasting damage (programs/damage_signs.h) ---- */
 
-constexpr muster_dur SIGN_WAIT = 10 * MINUTE; /* long leases and circuit breakers last minutes */
 constexpr muster_dur FLOOD_WAIT = 2 * MINUTE; /* a flood does its harm even if it ends later */
-constexpr muster_dur RESTART_WAIT = MINUTE;
-constexpr muster_dur SIGN_WAIT_MIN = 5 * MUSTER_SECOND; /* after a wait for something else */
-constexpr muster_dur SILENCE_MIN = MUSTER_SECOND;       /* a shorter one raises no suspicion */
-constexpr muster_dur PERIOD_MAX = SIGN_WAIT / 3;        /* of what is regular */
+constexpr muster_dur THREAD_AGE = MINUTE;     /* a younger thread may serve a single task */
+constexpr muster_dur SILENCE_MIN = MUSTER_SECOND; /* a shorter one raises no suspicion */
+constexpr muster_dur PERIOD_MAX = 200 * MUSTER_SECOND; /* of what is regular */
+constexpr int STOPPED_DIVISOR = 10; /* of a node's calls; shrunken pools have kept a quarter */
 constexpr muster_dur TRACES_END = 15 * MUSTER_SECOND;   /* without a trace, and four of its gaps */
 constexpr int FLOOD_MIN = 20;     /* calls in a window */
 constexpr int FLOOD_FACTOR = 50;  /* correct programs have reached 12, and known floods 128 */

@@ -106,8 +106,13 @@ static void take_lessons(struct muster_world *w, const struct judge_result *r)
     w->recovery->waivers |= r->waivers;
     for (uint32_t i = 0; r->spent_commands && i < MUSTER_WORKLOAD_COMMANDS_MAX; i++)
         w->recovery->majority.command[i].fails_without_faults |= r->spent_commands >> i & 1;
-    for (uint32_t i = 0; r->harmless && i < r->harmless->count; i++)
-        harmless_signs_add(w->recovery->harmless, r->harmless->at[i]);
+    struct census *usual = w->recovery->usual;
+    if (r->usual && usual && usual->now == 0 && w->first_seed == w->scenario->seed_first)
+        *usual = *r->usual;
+    if (r->abstention && r->decision == JUDGE_PASS) {
+        muster_warn_unless(w, false, "%s", r->abstention);
+        (void)snprintf(w->recovery->abstention, sizeof w->recovery->abstention, "%s", r->abstention);
+    }
 }
 
 static void take_failure(struct muster_world *w, enum judge_row row, const struct judge_result *r)
@@ -294,4 +299,9 @@ void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
     if (!w->stopped)
         decide(w);
     *verdict = *judge_verdict(w);
+}
+
+const char *judge_abstention(const struct muster_world *w)
+{
+    return w->recovery ? w->recovery->abstention : "";
 }

@@ -32,5 +32,7 @@ void judge_adopt(struct muster_world *w, const struct muster_verdict *v);
 const struct muster_verdict *judge_verdict(const struct muster_world *w);
 /* Whether a row has not passed, even if another gives the verdict. */
 bool judge_has_found(const struct muster_world *w, enum judge_row row);
+/* Why a rule could not decide (judge_abstain in rule.h); empty if none has said so. */
+const char *judge_abstention(const struct muster_world *w);
 
 #endif

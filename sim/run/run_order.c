@@ -37,7 +37,7 @@ struct muster_run_end muster_run_execute(const struct muster_run_order *order,
     }
     if (w && w->recovery) {
         w->flood.baseline = order->baseline;
-        w->recovery->harmless = order->harmless;
+        w->recovery->usual = order->usual;
         w->spin = (struct spin_memory){order->is_known_spin, order->purpose == MUSTER_FOR_REPEAT};
     }
     const muster_time last = order->until ? order->until : MUSTER_NEVER;

@@ -46,7 +46,9 @@ struct muster_run_order {
     uint8_t shortcuts;                /* that it may take: enum muster_shortcut */
     struct muster_run_work baseline;  /* see flood_guard.h */
     bool (*is_known_spin)(uint64_t key); /* see struct spin_memory; may be null */
-    struct harmless_signs *harmless;     /* is consulted and added to; may be null */
+    /* What the scenario's programs do without faults; may be null. If it is zeroed, the run of the
+     * first seed fills it. */
+    struct census *usual;
 
     /* For sim/runner/run_judge.h. */
     enum muster_purpose purpose;

@@ -210,11 +210,12 @@ static void make_keys(const struct muster_world *w, const struct muster_question
                                   muster_crc32c(0, q->data, q->size));
 }
 
-/* A sign is no failure yet, so it belongs to the search. Only new inputs have a baseline. */
+/* A sign is no failure yet, so it belongs to the search. Only new inputs have a baseline.
+ * Under `strict`, an input that is not judged would fail the campaign. */
 static bool is_too_late(const struct muster_run_order *order, const struct muster_question *q)
 {
     return muster_topics[q->topic].is_about_signs && order->purpose == MUSTER_FOR_INPUT &&
-           order->baseline.time > 0 && muster_budget_is_spent();
+           order->baseline.time > 0 && !order->scenario->strict && muster_budget_is_spent();
 }
 
 static void answer(struct muster_world *w, struct muster_question *q,

@@ -119,7 +119,7 @@ static bool run_second(struct muster_runner *r, const struct muster_scenario *s,
     const struct muster_run_order order = {s, seed, &r->second, .poison = POISON_SECOND,
                                            .sink = muster_run_log_compare, .cookie = &r->log,
                                            .purpose = MUSTER_FOR_REPEAT, .is_kept = is_kept,
-                                           .harmless = r->harmless, .shortcuts = r->shortcuts};
+                                           .usual = r->usual, .shortcuts = r->shortcuts};
     if (!muster_judge_run(&order, verdict).world)
         return false; /* the first run did not fit either */
     muster_run_log_end(&r->log, s);
@@ -258,7 +258,7 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     struct muster_arena *arena = r->start ? r->start->arena : &r->first;
     const struct muster_run_order order = {s, seed, arena, r->start, POISON_FIRST,
                                            .sink = heard ? on_record : NULL, .cookie = &audience,
-                                           .purpose = r->purpose, .harmless = r->harmless};
+                                           .purpose = r->purpose, .usual = r->usual};
     const bool ran = muster_run_seed(&order, &v, result);
     if (ran)
         result->unreached = muster_unreached(arena, s, &v);

@@ -68,7 +68,7 @@ struct muster_runner {
     bool compact;                      /* traces are written compact */
     struct muster_coverage *coverage;  /* receives the coverage of all runs; may be null */
     struct muster_check_tally *tally;  /* receives what all runs exercise; may be null */
-    struct harmless_signs *harmless;   /* as in the order of each run; may be null */
+    struct census *usual;              /* as in the order of each run; may be null */
     uint8_t shortcuts;                 /* likewise, for the second of two runs */
     struct muster_run_log log;         /* of a first run that is to be compared with a second */
     /* Sees the records of a first run, unless nothing else needs them, as in most seeds of a model.

@@ -76,7 +76,7 @@ static void collect_removable(struct walk *w, const struct muster_doc *root)
     static const char *const kept[] = {"version",    "always",   "eventually", "expect",
                                        "events_max", "workload", "trace_payloads", "never",
                                        "finally",    "recovery", "strict", "tolerates", "prepare",
-                                       "allow",      NULL};
+                                       "allow",      "recurs",   NULL};
     w->count = 0;
     for (const struct muster_doc *child = root->first; child; child = child->next) {
         bool whole = (strcmp(child->key, "timeline") != 0 || !child->first) &&

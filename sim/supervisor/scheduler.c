@@ -197,6 +197,7 @@ bool sv_charge_call(struct sv_thread *t, long result)
     sv_record_call(t, result);
     sv_loop_see_call(t, result);
     sv.shared->now += CALL_COST;
+    t->ran = sv.shared->now;
     use_cpu(t, CALL_COST);
     t->empty_polls = t->found_nothing ? t->empty_polls + 1 : 0;
     t->found_nothing = false;

@@ -30,13 +30,22 @@ unsigned muster_supervisor_count_threads(int node)
     return count;
 }
 
-unsigned muster_supervisor_count_spawned(int node)
+unsigned muster_supervisor_count_spawned(int node, int64_t born_by)
 {
     const struct sv_thread *t;
     unsigned count = 0;
     TAILQ_FOREACH (t, &sv_machine(node)->threads, in_node)
-        count += t->id != t->process->id;
+        count += t->id != t->process->id && t->born <= born_by;
     return count;
+}
+
+int64_t muster_supervisor_thread_ran(int node, int thread)
+{
+    const struct sv_thread *t;
+    TAILQ_FOREACH (t, &sv_machine(node)->threads, in_node)
+        if (t->id == thread)
+            return t->ran;
+    return 0;
 }
 
 bool muster_supervisor_is_stuck(void)

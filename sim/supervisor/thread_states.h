@@ -3,9 +3,14 @@
 #ifndef MUSTER_SIM_SUPERVISOR_THREAD_STATES_H
 #define MUSTER_SIM_SUPERVISOR_THREAD_STATES_H
 
-/* Callbacks may call these two. The second leaves out the first thread of each process. */
+#include <stdint.h>
+
+/* Callbacks may call these three. The second leaves out the first thread of each process, and those
+ * that began after a virtual time. */
 unsigned muster_supervisor_count_threads(int node);
-unsigned muster_supervisor_count_spawned(int node);
+unsigned muster_supervisor_count_spawned(int node, int64_t born_by);
+/* The virtual time at which a thread's latest system call returned; 0 if the thread has ended. */
+int64_t muster_supervisor_thread_ran(int node, int thread);
 /* Whether all threads of all nodes wait, and no timer or packet is left that could wake one. */
 bool muster_supervisor_is_stuck(void);
 /* Describe each thread of a node and its stack, line by line. Go, the JVM and Python know their

@@ -312,7 +312,8 @@ unit_programs = {
     'directory': 'judge',
     'dependencies': sim_dep,
     'sources': '../lib/judge_fixture.c',
-    'tests': ['damage_rules', 'end_rules', 'load_rules', 'node_rules', 'search_rules'],
+    'tests': ['damage_rules', 'end_rules', 'load_rules', 'node_rules', 'request_rules',
+              'search_rules'],
   },
   'coverage': {
     'directory': 'sim',

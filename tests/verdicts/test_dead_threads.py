@@ -53,7 +53,7 @@ LOST = "app still lacks its thread 'beat-N', which died of"
 def write(project, run='python3 beat.py', check='true', **keys):
     project.write('s.yaml', {
         'version': 2, 'seeds': 2, 'duration': '6s',
-        'cluster': {'process': 'command', 'groups': {'app': {'run': run.split(), **keys}}},
+        'cluster': {'process': 'command', 'groups': {'app': {'run': run.split()}}}, **keys,
         'timeline': [{'at': '2s', 'pause': 'app', 'for': '2s'}],
         'finally': [{'on': 'app', 'run': [check]}]})
 
@@ -73,7 +73,7 @@ def test_the_bug_is_reported_and_the_fix_is_not(project, name, source, build, ru
         pytest.skip(f'{build.split()[0]} is not installed')
     write(project, run)
     said = output('1', project.fails)
-    assert f'{LOST} {error}' in said and 'add `child_crash: ignore` to the group app' in said
+    assert f'{LOST} {error}' in said and 'add `allow: [{reason: dead_thread, of: app' in said
     assert 'beat-N' not in output('99', project.passes)
 
 
@@ -96,6 +96,19 @@ def test_a_thread_that_retires_without_an_exception_passes(project):
 def test_a_child_process_does_not_replace_a_thread(project):
     forks = PYTHON.replace('thread.join()', 'thread.join(); import os; os.fork()')
     project.write('beat.py', forks.replace('LIMIT', '1'))
+    write(project)
+    assert LOST in project.fails('run', 's.yaml')
+
+
+@pytest.mark.parametrize('lifetime', [3, 9999])
+def test_a_thread_for_other_work_hides_no_dead_one(project, lifetime):
+    project.write('beat.py', PYTHON.replace('LIMIT', '1').replace("""
+        thread.join()
+        time.sleep(999)""", f"""
+        for _ in range(1 if {lifetime} > 60 else 999):
+            time.sleep(60)
+            threading.Thread(target=time.sleep, args=[{lifetime}]).start()
+        time.sleep(9999)"""))
     write(project)
     assert LOST in project.fails('run', 's.yaml')
 
@@ -156,7 +169,7 @@ def test_a_thread_for_one_purpose_needs_no_successor(project, app):
 
 
 @pytest.mark.parametrize('limit, keys', [('0', {}), ('99 or not time.sleep(4)', {}),
-                                         ('1', {'child_crash': 'ignore'})],
+                                         ('1', {'allow': [{'reason': 'dead_thread'}]})],
                          ids=['before the fault', 'also without it', 'allowed'])
 def test_no_report(project, limit, keys):
     project.write('beat.py', PYTHON.replace('LIMIT', limit))

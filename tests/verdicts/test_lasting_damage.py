@@ -18,7 +18,7 @@ LOOP = '''while (1) {{
 }}'''
 PING = '$until = time + SPAN unless ask("db", "PING");'
 DAMAGE = {
-    'silent': (f'unless ($hurt) {{ {PING} }} nap(1)', 'app still sends nothing'),
+    'stopped_work': (f'unless ($hurt) {{ {PING} }} nap(1)', 'app no longer sends PING'),
     'leaderless': (f'print $hurt ? "resigned\\n" : "leading\\n"; {PING} nap(1)',
                    'still no node leads'),
     'throwing': (f'print "Error: stale\\n    at poll (a.js:1:2)\\n" if $hurt; {PING} nap(1)',
@@ -53,13 +53,13 @@ def fuzz(project, *more):
 
 
 @pytest.mark.parametrize('kind', DAMAGE)
-def test_damage_fails_unless_it_is_waived(project, kind):
+def test_damage_fails_unless_it_is_allowed(project, kind):
     write_damage(project, kind, 1e9)
     said = words(project.fails('run', 's.yaml'))
-    assert DAMAGE[kind][1] in said and f'add `may_stay: [{kind}]` to the group app' in said
-    write_damage(project, kind, 1e9, {'may_stay': [other for other in DAMAGE if other != kind]})
+    assert DAMAGE[kind][1] in said and f'add `allow: [{{reason: {kind}, of: app' in said
+    write_damage(project, kind, 1e9, allow=[{'reason': other} for other in DAMAGE if other != kind])
     project.fails('run', 's.yaml')
-    write_damage(project, kind, 1e9, {'may_stay': [kind]})
+    write_damage(project, kind, 1e9, allow=[{'reason': kind, 'of': 'app'}])
     project.passes('run', 's.yaml', '--strict')
 
 
@@ -69,7 +69,7 @@ def test_a_slow_recovery_passes(project, kind):
     project.passes('run', 's.yaml', '--strict')
 
 
-@pytest.mark.parametrize('kind', ['silent', 'leaderless', 'throwing'])
+@pytest.mark.parametrize('kind', ['stopped_work', 'leaderless', 'throwing'])
 @pytest.mark.parametrize('after', [10, 100])
 def test_what_time_alone_brings_about_passes(project, kind, after):
     body = f'$hurt ||= time > $^T + {after}; {DAMAGE[kind][0]}'.replace('SPAN', '1e9')
@@ -79,7 +79,7 @@ def test_what_time_alone_brings_about_passes(project, kind, after):
 
 @pytest.mark.parametrize('keys', [{'recovery': False}, {'timeline': [{'at': '5s', 'crash': 'db'}]}])
 def test_a_system_that_need_not_recover_passes(project, keys):
-    write_damage(project, 'silent', 1e9, **keys)
+    write_damage(project, 'stopped_work', 1e9, **keys)
     project.passes('run', 's.yaml')
 
 
@@ -138,9 +138,12 @@ def test_a_confirmation_that_cannot_finish_is_no_pass(project):
     write(project, program)
     code, said = project.muster('run', 's.yaml')
     assert code != 0 and 'whether that lasts could not finish' in words(said)
-    write(project, program, [], fuzz={'faults': ['crash'], 'nodes': ['db']})
-    assert fuzz(project, '--runs', 2)['failed'] == 0
+    write(project, program, [], fuzz={'nodes': ['db'], 'length': '1s..3s'})
+    options = 'fuzz', 's.yaml', '--runs', 8, '-j1'
+    assert 'not judged (unconfirmed)' in project.passes(*options, '--json', 'out.json')
     assert project.glob('findings/unshrunk/unconfirmed-*.yaml')
+    assert '"not_judged"' in project.read('out.json')
+    assert 'an input was not judged' in words(project.fails(*options, '--strict'))
 
 
 @pytest.mark.slow
@@ -166,13 +169,6 @@ def test_a_load_that_begins_with_the_faults_needs_no_control(project):
 
 
 @pytest.mark.slow
-def test_a_campaign_does_not_confirm_a_harmless_sign_for_each_input(project):
-    write_damage(project, 'silent', 100, timeline=[], fuzz={'faults': ['crash'], 'nodes': ['db']})
-    report = fuzz(project, '--runs', 60, '-j1')
-    assert report['failed'] == 0 and 0 < report['costs']['controls']['runs'] < 20
-
-
-@pytest.mark.slow
 def test_the_runs_that_confirm_a_sign_share_a_start(project, monkeypatch):
     """The written run, the three controls together, and the repeat start once each."""
     project.write('host/starts', '')
@@ -182,11 +178,11 @@ def test_the_runs_that_confirm_a_sign_share_a_start(project, monkeypatch):
     keys = {'timeline': [], 'seeds': 1, 'recovery': True,
             'fuzz': {'from': '2s', 'faults': ['crash'], 'nodes': ['db']}}
     options = '--runs', 4, '--fail-fast', '--shrink-time', 0, '-j1'
-    write_damage(project, 'silent', 1e9, db=db, **keys)
+    write_damage(project, 'stopped_work', 1e9, db=db, **keys)
     report = fuzz(project, *options)
     assert report['failed'] == 1 and report['costs']['controls']['runs'] >= 3
     assert project.read('host/starts').count('\n') == 3
-    write_damage(project, 'silent', 1e9, db={'setup': ['true']}, **keys)
+    write_damage(project, 'stopped_work', 1e9, db={'setup': ['true']}, **keys)
     monkeypatch.setenv('MUSTER_SNAPSHOTS', 'check')
     assert 'ran differently' not in project.fails('fuzz', 's.yaml', *options, '-o', 'checked')
 

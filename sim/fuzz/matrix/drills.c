@@ -4,6 +4,7 @@
 #include "sim/fuzz/matrix/columns.h"
 #include "sim/judge/recovery/majority_wait.h"
 #include "sim/judge/recovery/repair_wait.h"
+#include "sim/judge/verdict.h"
 #include "sim/shared_machines.h"
 
 #define NEEDS_SEVERAL_FAULTS "remove `fuzz.at_once`"
@@ -80,6 +81,7 @@ struct plan_scalar column_drill_obstacle(const struct aim *a, const struct muste
 void muster_demands_review(struct muster_unjudged_demands *ret, const struct muster_world *w)
 {
     const char *repair = repair_why_unjudged(w), *progress = majority_why_unjudged(w);
+    (void)snprintf(ret->verdict, sizeof ret->verdict, "%s", judge_abstention(w));
     ret->has_hang = repair_was_excused(w);
     (void)snprintf(ret->repair, sizeof ret->repair, "%s", repair ? repair : "");
     (void)snprintf(ret->progress, sizeof ret->progress, "%s", progress ? progress : "");

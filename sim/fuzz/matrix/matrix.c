@@ -203,6 +203,7 @@ void muster_matrix_judge(struct muster_matrix *m, const struct muster_plan *p,
     struct muster_matrix_cell *cells[SHARED_MAX];
     bool was_hit[SHARED_MAX];
     uint32_t count = 0, hits = 0;
+    const bool has_doubt = !result.has_failed && result.doubt && result.doubt[0];
     for (uint32_t i = 0; i < m->cell_count; i++) {
         const struct muster_matrix_cell *c = &m->cell[i];
         if ((c->state != MUSTER_CELL_RUNNING && c->repeat != MUSTER_REPEAT_RUNNING) ||
@@ -224,9 +225,12 @@ void muster_matrix_judge(struct muster_matrix *m, const struct muster_plan *p,
             c->state = MUSTER_CELL_DUE; /* the run has ended before its fault */
         } else if (!was_hit[i]) {
             retry(m, c);
-        } else if (result.has_failed && hits > 1) {
+        } else if ((result.has_failed || has_doubt) && hits > 1) {
             c->runs_alone = true;
             postpone(c, 1); /* it would mostly show the same bug again */
+        } else if (has_doubt) {
+            c->state = MUSTER_CELL_UNJUDGED;
+            (void)snprintf(c->enable, sizeof c->enable, "%s", result.doubt);
         } else if (!result.has_failed && column_why_unjudged(column_of(c), p, result.unjudged)[0]) {
             c->state = MUSTER_CELL_UNJUDGED;
             (void)snprintf(c->enable, sizeof c->enable, "%s",

@@ -78,7 +78,7 @@ enum muster_cell_state {
     MUSTER_CELL_RUNNING,
     MUSTER_CELL_OFF,
     MUSTER_CELL_NO_EFFECT, /* in any of its tries */
-    MUSTER_CELL_UNJUDGED,  /* a drill whose own demand did not apply */
+    MUSTER_CELL_UNJUDGED,  /* a check could not decide, or a drill's demand did not apply */
     MUSTER_CELL_PASSED,
     MUSTER_CELL_FAILED,
     MUSTER_CELL_STATES,
@@ -159,6 +159,7 @@ bool muster_matrix_generate(const struct muster_strategy_turn *t, struct muster_
 /* Why a run has not judged what a drill may demand; empty if it has. */
 struct muster_unjudged_demands {
     char repair[96], progress[96];
+    char verdict[200]; /* what any run demands: see judge_abstain */
     bool has_hang; /* a service beside a daemon still had one when it was judged */
 };
 void muster_demands_review(struct muster_unjudged_demands *ret, const struct muster_world *w);
@@ -168,6 +169,7 @@ struct muster_cell_result {
     bool has_failed;
     bool is_too_costly; /* so the run was stopped */
     uint32_t symptom;
+    const char *doubt; /* why it has neither passed nor failed; else empty or null */
     const struct muster_unjudged_demands *unjudged; /* null only if `effective` is 0 */
 };
 /* Judge the cells of any generated plan, once its run is over or it has been dropped. */

@@ -145,6 +145,8 @@ static const char *why_not_surroundings(const struct muster_scenario *s)
         return "it has `time: virtual`; override that with `--clock real`";
     if (s->workload)
         return "a `workload` needs `time: virtual`, which keeps the order of the nodes' output";
+    if (muster_doc_get(s->root, "recurs"))
+        return "`recurs` needs virtual time";
     if (muster_date_is_explicit(s))
         return "a `date` other than `now` needs virtual time";
     if (s->luck_count > 0 || s->change_count > 0)

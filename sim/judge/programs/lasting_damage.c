@@ -4,10 +4,12 @@
  * A sign at the end of a run is only a suspicion, because a backoff, a lease or a circuit breaker
  * looks the same. Up to three other runs decide, so that this one and its hash stay as they are:
  *
- *   1. A control run shows whether the sign needs a fault.
+ *   1. A control run shows what recurs, and whether the sign needs a fault. In a campaign, the
+ *      baseline spares most inputs that run.
  *   2. The same run is repeated, and goes on until each sign has cleared or has outlasted its wait.
  *   3. A control run of that length shows whether time alone brings the sign about. */
 #include "sim/control.h"
+#include "sim/judge/allowed.h"
 #include "sim/judge/programs/damage_signs.h"
 #include "sim/judge/rows.h"
 #include "sim/judge/thresholds.h"
@@ -15,6 +17,11 @@
 #include <inttypes.h>
 
 constexpr uint64_t EVENTS_MAX = UINT64_C(1) << 40; /* the waits bound these runs */
+constexpr char NOT_JUDGED[] =
+    "lasting damage was not judged, because a node is away or a fault never ends";
+/* Some work happens only on request, and a longer run cannot afford the whole load. */
+constexpr muster_dur ROUND_PERIOD = 20 * MUSTER_SECOND;
+constexpr muster_dur ROUND_LENGTH = 3 * WAIT_STEP;
 
 /* ---- in the other runs ---- */
 
@@ -25,10 +32,10 @@ static bool advance(const struct sign_facts *run, struct sign_watch *x, uint32_t
     struct sign_outcome *o = &x->outcome[i];
     const struct census *c = run->census;
     const bool is_due = c->now >= o->deadline;
-    if (o->state == SIGN_RESTARTED && is_due) {
-        const bool is_cured = c->node[sign->node].threads > x->census.node[sign->node].threads;
-        *o = (struct sign_outcome){is_cured ? SIGN_LASTED : SIGN_CLEARED, c->now - RESTART_WAIT};
-    } else if (o->state == SIGN_WATCHED && damage_sign_has_cleared(run, sign, x->from)) {
+    const bool is_cured = c->node[sign->node].old_threads > x->census.node[sign->node].old_threads;
+    if (o->state == SIGN_RESTARTED && (is_cured || is_due)) {
+        *o = (struct sign_outcome){is_cured ? SIGN_LASTED : SIGN_CLEARED, x->census.now};
+    } else if (o->state == SIGN_WATCHED && damage_sign_has_cleared(run, sign, &x->census)) {
         *o = (struct sign_outcome){SIGN_CLEARED, c->now};
     } else if (o->state == SIGN_WATCHED && is_due && sign->kind != SIGN_THREAD) {
         o->state = SIGN_LASTED;
@@ -49,7 +56,7 @@ static void restart_for_threads(const struct sign_facts *run, struct sign_watch 
     for (uint32_t i = 0; i < x->signs.count; i++) {
         if (x->outcome[i].state != SIGN_WATCHED)
             continue;
-        x->outcome[i] = (struct sign_outcome){SIGN_RESTARTED, run->census->now + RESTART_WAIT};
+        x->outcome[i] = (struct sign_outcome){SIGN_RESTARTED, 2 * run->census->now + THREAD_AGE};
         muster_member_set_add(ret_restarts, x->signs.at[i].node);
     }
 }
@@ -67,6 +74,11 @@ bool sign_watch_advance(struct sign_watch *x, const struct sign_facts *run,
     return is_open || needs_restart;
 }
 
+bool sign_watch_runs_load(const struct sign_watch *x, muster_time now)
+{
+    return x->has_load && now >= x->from && (now - x->from) % ROUND_PERIOD < ROUND_LENGTH;
+}
+
 /* ---- messages ---- */
 
 static const char *describe(const struct judge_case *c, const struct damage_sign *sign)
@@ -76,51 +88,68 @@ static const char *describe(const struct judge_case *c, const struct damage_sign
     switch (sign->kind) {
     case SIGN_THREAD:
         return muster_tool_format(m, "%s still lacks its thread '%s', which died of %s", name,
-                                  sign->subject,
-                                  sign->error[0] ? sign->error : "an uncaught exception");
+                                  sign->thread, sign->text[0] ? sign->text : "an uncaught exception");
     case SIGN_THROWING:
-        return muster_tool_format(m, "%s keeps printing a stack trace: %s", name, sign->error);
+        return muster_tool_format(m, "%s keeps printing a stack trace: %s", name, sign->text);
     case SIGN_FLOODING:
         return muster_tool_format(m, "%s still sends %s %" PRIu64 " times a second", name,
-                                  sign->subject, sign->level * MUSTER_SECOND / CENSUS_WINDOW);
+                                  sign->text, sign->level * MUSTER_SECOND / CENSUS_WINDOW);
     case SIGN_LEADERLESS:
         return muster_tool_format(m, "still no node leads in the election of %s", name);
-    case SIGN_SILENT:
+    case SIGN_STOPPED_WORK:
         break;
     }
-    return muster_tool_format(m, "%s still sends nothing", name);
+    if (sign->habit_kind == HABIT_CONTACT)
+        return muster_tool_format(m, "%s no longer contacts any node", name);
+    return muster_tool_format(m, sign->habit_kind == HABIT_CALL ? "%s no longer sends %s"
+                                                                : "%s no longer prints '%s'",
+                              name, sign->text);
 }
 
-static const char *waiver_for(const struct judge_case *c, const struct damage_sign *sign)
+static void report(const struct judge_case *c, const struct damage_sign *sign, muster_time at)
 {
-    const char *group =
-        c->facts->scenario->groups[c->facts->programs->kin[sign->node].group].name;
-    const char *key = sign->kind == SIGN_THREAD
-                          ? "child_crash: ignore"
-                          : muster_tool_format(c->memory, "may_stay: [%s]",
-                                               damage_kind_name(sign->kind));
-    return muster_tool_format(c->memory, "to allow it, add `%s` to %s%s", key,
-                              group ? "the group " : "cluster.config", group ? group : "");
-}
-
-static void report(const struct judge_case *c, const struct damage_sign *sign,
-                   const struct sign_watch *longer)
-{
-    muster_time at = 0;
-    for (uint32_t i = 0; i < longer->signs.count; i++)
-        if (longer->signs.at[i].key == sign->key && longer->signs.at[i].node == sign->node)
-            at = longer->outcome[i].deadline;
+    const struct muster_evidence e = damage_evidence(c->facts->scenario, sign);
     c->result->shortcuts |= c->facts->shortcuts & MUSTER_SHORT_WAITS;
-    /* Whichever error has ended a thread, it is the same bug. */
-    judge_fail(c, MUSTER_CAUSE_UNMET, muster_recovery_property.name,
-               EVIDENCE(LASTING_DAMAGE, .detail = damage_kind_name(sign->kind),
-                        .node = c->facts->programs->nodes[sign->node].name,
-                        .subject = sign->subject,
-                        .quote = sign->kind == SIGN_THROWING ? sign->error : nullptr),
+    judge_fail(c, MUSTER_CAUSE_UNMET, muster_recovery_property.name, &e,
                JUDGE_TEXT(c, "in a longer run, %" PRIu64 " s after the last fault, %s; that does "
-                             "not happen without faults; %s",
+                             "not happen without faults%s",
                           muster_time_since(at, c->facts->faults.ended) / MUSTER_SECOND,
-                          describe(c, sign), waiver_for(c, sign)));
+                          describe(c, sign), allow_advice(c->facts->scenario, &e).text));
+}
+
+/* Only a call that is long overdue is worth a note. */
+static void note_unclear_work(const struct judge_case *c, const struct sign_facts *run,
+                              const struct census *usual)
+{
+    CENSUS_EACH (h, usual) {
+        const struct census_habit *seen = census_find(run->census, h->node, h->name);
+        const muster_time last = muster_time_max(seen ? seen->pulse.last : 0, run->faults_ended);
+        if (h->kind == HABIT_CALL && run->kin[h->node].has_group_config &&
+            census_is_overdue((struct census_pulse){last, h->pulse.longest_gap}, run->census->now) &&
+            work_recurs(run, usual, h) && work_state_of(run, usual, h) == WORK_IS_UNCLEAR)
+            judge_note(c, MUSTER_GOAL_NOTE, false,
+                       JUDGE_TEXT(c, "after the faults, no node sends %s any more, but other work "
+                                     "goes on; to demand that call, add `recurs: ['%s']`",
+                                  h->text, allow_pattern(h->text).text));
+    }
+}
+
+/* A pattern that matches nothing would demand nothing. */
+static void check_demands(const struct judge_case *c, const struct sign_facts *run,
+                          const struct census *usual)
+{
+    const struct muster_doc *list = muster_doc_get(run->scenario->root, "recurs");
+    for (const struct muster_doc *one = list ? list->first : nullptr; one; one = one->next) {
+        bool is_met = false;
+        if (usual)
+            CENSUS_EACH (h, usual)
+                is_met |= work_recurs(run, usual, h) && work_is_named(one->text, h);
+        judge_note(c, MUSTER_GOAL_FAILURE, is_met,
+                   JUDGE_TEXT(c, "`recurs` names '%s', which was never checked: without faults it "
+                                 "must occur at least twice within `duration`, and the system must "
+                                 "be able to recover",
+                              one->text));
+    }
 }
 
 /* ---- the rule ---- */
@@ -129,23 +158,15 @@ struct suspicion {
     const struct judge_case *c;
     struct sign_facts run;
     struct damage_signs signs; /* that are left */
+    bool keeps_links;          /* in the control runs, as they stay in this one */
 };
 
-/* A link that stays slow may make a correct program time out, retry or lose its elections, but it
- * neither silences one nor kills its thread. */
-static bool link_may_explain(const struct suspicion *x, const struct damage_sign *sign)
-{
-    return !x->c->facts->faults.is_restored && sign->kind != SIGN_SILENT &&
-           sign->kind != SIGN_THREAD;
-}
-
-/* Whether the control runs for the signs that are left keep the links as they stay. */
-static bool keeps_links(const struct suspicion *x)
+static bool has_sign(const struct suspicion *x, enum damage_kind kind)
 {
     for (uint32_t i = 0; i < x->signs.count; i++)
-        if (!link_may_explain(x, &x->signs.at[i]))
-            return false;
-    return true;
+        if (x->signs.at[i].kind == kind)
+            return true;
+    return false;
 }
 
 /* Returns the answer. Null if there is none yet, or none at all; a run that could not finish leaves
@@ -156,7 +177,7 @@ static const struct sign_watch *ask(const struct suspicion *x, enum muster_topic
     const struct judge_case *c = x->c;
     const struct muster_scenario *s = x->run.scenario;
     struct muster_question question = {topic,
-                                       keeps_links(x) ? muster_with_lasting_links(s, c->memory)
+                                       x->keeps_links ? muster_with_lasting_links(s, c->memory)
                                                       : muster_without_faults(s, c->memory),
                                        order, sizeof *order};
     if (topic == MUSTER_ASK_SIGNS_LAST) {
@@ -166,95 +187,117 @@ static const struct sign_watch *ask(const struct suspicion *x, enum muster_topic
     question.scenario.final_count = s->final_count;
     question.scenario.events_max = EVENTS_MAX;
     const struct muster_question *q = judge_ask(c, &question);
-    if (q && q->answer == MUSTER_UNFINISHED)
+    if (q && q->answer == MUSTER_UNFINISHED && x->signs.count == 0) {
+        judge_abstain(c, JUDGE_TEXT(c, "stopped work was not judged, because the run without "
+                                       "faults fails: %s", q->problem));
+    } else if (q && q->answer == MUSTER_UNFINISHED) {
+        const struct muster_evidence e = damage_evidence(s, x->signs.at);
         judge_fail(c, MUSTER_CAUSE_LIMIT, MUSTER_LIMITS,
                    EVIDENCE(LASTING_DAMAGE, .detail = "unconfirmed"),
                    JUDGE_TEXT(c, "at the end, %s, and the run that would show whether that lasts "
-                                 "could not finish: %s; %s",
-                              describe(c, x->signs.at), q->problem, waiver_for(c, x->signs.at)));
+                                 "could not finish: %s%s",
+                              describe(c, x->signs.at), q->problem, allow_advice(s, &e).text));
+    }
     return q && q->answer == MUSTER_ANSWERED ? q->data : nullptr;
 }
 
-static muster_dur shortened(const struct suspicion *x, muster_dur wait)
+static muster_dur wait_for(const struct suspicion *x, enum damage_kind kind)
 {
+    const muster_dur limit = recovery_wait_limit(x->run.scenario);
+    const muster_dur wait = kind == SIGN_FLOODING ? muster_time_min(FLOOD_WAIT, limit) : limit;
     return x->c->facts->shortcuts & MUSTER_SHORT_WAITS ? wait / SHORT_DIVISOR : wait;
 }
 
-static const struct sign_watch *ask_longer_run(const struct suspicion *x)
+static struct sign_watch *order_from(const struct suspicion *x, muster_time from)
 {
-    const struct muster_scenario *s = x->run.scenario;
-    const muster_time calm = muster_time_max(s->duration, x->run.faults_ended);
     struct sign_watch *order = muster_memory_take(x->c->memory, sizeof *order);
-    order->from = order->until = x->run.census->now;
+    order->from = order->until = from;
+    order->has_load = x->run.scenario->workload && has_sign(x, SIGN_STOPPED_WORK);
+    return order;
+}
+
+static const struct sign_watch *ask_longer_run(const struct suspicion *x,
+                                               const struct census *usual)
+{
+    const muster_time calm = muster_time_max(x->run.scenario->duration, x->run.faults_ended);
+    struct sign_watch *order = order_from(x, x->run.census->now);
     order->signs = x->signs;
+    order->census = *usual;
     for (uint32_t i = 0; i < x->signs.count; i++) {
-        const muster_dur wait = x->signs.at[i].kind == SIGN_FLOODING
-                                    ? FLOOD_WAIT
-                                    : muster_time_max(SIGN_WAIT, recovery_wait_limit(s));
+        /* It takes time to see that something recurs, or that a thread stays. */
+        const struct damage_sign *sign = &x->signs.at[i];
+        const struct census_habit *h = census_find(usual, sign->node, sign->habit);
+        const muster_dur proof = sign->kind == SIGN_THREAD ? THREAD_AGE
+                                 : h ? 2 * muster_time_max(h->pulse.longest_gap, ROUND_PERIOD)
+                                     : ROUND_PERIOD;
         order->outcome[i].deadline =
-            muster_time_max(calm + shortened(x, wait), order->from + SIGN_WAIT_MIN);
+            muster_time_max(calm + wait_for(x, sign->kind), order->from + proof);
     }
     return ask(x, MUSTER_ASK_SIGNS_LAST, order);
 }
 
 static const struct sign_watch *ask_longer_control(const struct suspicion *x)
 {
-    struct sign_watch *order = muster_memory_take(x->c->memory, sizeof *order);
-    muster_dur wait = FLOOD_WAIT;
+    struct sign_watch *order = order_from(x, x->run.scenario->duration);
     for (uint32_t i = 0; i < x->signs.count; i++)
-        wait = x->signs.at[i].kind == SIGN_FLOODING ? wait : SIGN_WAIT;
-    order->until = x->run.scenario->duration + shortened(x, wait);
+        order->until =
+            muster_time_max(order->until, order->from + wait_for(x, x->signs.at[i].kind));
     return ask(x, MUSTER_ASK_SIGNS_CONTROL, order);
 }
 
-/* These two return whether any sign is left. */
-static bool drop_usual(struct suspicion *x, const struct census *seen,
-                       const struct sign_watch *control, muster_time until)
+static void follow_up(struct suspicion *x, const struct census *usual)
 {
-    struct damage_signs *all = &x->signs;
-    struct harmless_signs *harmless = keeps_links(x) ? nullptr : x->c->result->harmless;
-    uint32_t kept = 0;
-    for (const struct damage_sign *sign = all->at; sign < all->at + all->count; sign++) {
-        if (damage_sign_is_usual(&x->run, sign, seen, &control->census, until))
-            harmless_signs_add(harmless, (struct harmless_sign){sign->key, MUSTER_NEVER});
-        else
-            all->at[kept++] = *sign;
-    }
-    return (all->count = kept) > 0;
-}
-
-static bool drop_cleared(struct suspicion *x, const struct sign_watch *longer)
-{
-    x->signs.count = 0;
+    const struct sign_watch *control = nullptr;
+    /* A program may start threads at any time, so only a long control shows how many it needs. */
+    if (has_sign(x, SIGN_THREAD) && !(control = ask_longer_control(x)))
+        return;
+    for (struct damage_sign *sign = x->signs.at; sign < x->signs.at + x->signs.count; sign++)
+        if (control && sign->kind == SIGN_THREAD)
+            sign->level = control->census.node[sign->node].old_threads;
+    const struct sign_watch *longer = ask_longer_run(x, usual);
+    if (!longer)
+        return;
+    struct sign_facts run = x->run;
+    run.census = &longer->census;
+    run.stage = SIGNS_DECIDED;
     for (uint32_t i = 0; i < longer->signs.count; i++) {
-        const struct damage_sign *sign = &longer->signs.at[i];
-        const muster_dur age = muster_time_since(longer->outcome[i].deadline, sign->since);
         if (longer->outcome[i].state == SIGN_CLEARED)
-            harmless_signs_add(x->c->result->harmless, (struct harmless_sign){sign->key, age});
-        else
-            x->signs.at[x->signs.count++] = *sign;
+            continue;
+        if (!control && !(control = ask_longer_control(x)))
+            return;
+        if (!damage_sign_is_usual(&run, &longer->signs.at[i], &control->census))
+            report(x->c, &longer->signs.at[i], longer->outcome[i].deadline); /* the first counts */
     }
-    return x->signs.count > 0;
+    if (x->signs.has_more)
+        judge_abstain(x->c, "lasting damage was not judged, because there are too many signs of it");
 }
 
-static void follow_up(struct suspicion *x)
+/* Returns the census with which this run has been compared; null if it has needed none. */
+static const struct census *find_signs(struct suspicion *x)
 {
-    const struct sign_watch *usual = ask(x, MUSTER_ASK_SIGNS_USUAL, nullptr);
-    if (!usual || !drop_usual(x, x->run.census, usual, damage_end_of_load(x->run.scenario)))
-        return;
-    const struct sign_watch *longer = ask_longer_run(x);
-    if (!longer || !drop_cleared(x, longer))
-        return;
-    const bool has_kept_links = keeps_links(x);
-    usual = ask_longer_control(x);
-    if (!usual || !drop_usual(x, &longer->census, usual, MUSTER_NEVER))
-        return;
-    for (const struct damage_sign *sign = x->signs.at; sign < x->signs.at + x->signs.count; sign++)
-        if (has_kept_links || !link_may_explain(x, sign))
-            report(x->c, sign, longer); /* the first one counts */
-    if (x->c->result->decision == JUDGE_PASS)
-        judge_note(x->c, MUSTER_GOAL_NOTE, false,
-                   "lasting damage was judged only in part, because a link stays changed");
+    const struct judge_case *c = x->c;
+    const struct census *usual = c->facts->wait->usual;
+    const bool learns = usual && usual->now == 0;
+    damage_signs_find(&x->run, nullptr, &x->signs);
+    /* A link that stays slow may make a correct program time out, retry or lose its elections. */
+    x->keeps_links =
+        !c->facts->faults.is_restored &&
+        (has_sign(x, SIGN_THROWING) || has_sign(x, SIGN_FLOODING) || has_sign(x, SIGN_LEADERLESS));
+    if (x->signs.count == 0 && !learns && !work_is_in_doubt(&x->run) &&
+        !muster_doc_get(x->run.scenario->root, "recurs"))
+        return nullptr;
+    if (usual && !learns && !x->keeps_links) {
+        damage_signs_find(&x->run, usual, &x->signs);
+        if (x->signs.count == 0)
+            return usual;
+    }
+    const struct sign_watch *control = ask(x, MUSTER_ASK_SIGNS_USUAL, nullptr);
+    x->signs.count = 0;
+    if (!control)
+        return nullptr;
+    c->result->usual = x->keeps_links ? nullptr : &control->census;
+    damage_signs_find(&x->run, &control->census, &x->signs);
+    return &control->census;
 }
 
 void rule_lasting_damage(const struct judge_case *c)
@@ -262,25 +305,31 @@ void rule_lasting_damage(const struct judge_case *c)
     const struct judge_facts *f = c->facts;
     const struct muster_scenario *s = f->scenario;
     const struct program_facts *p = f->programs;
-    if (!p->census || s->is_trial || s->luck_count > 0 || s->recovery == MUSTER_RECOVERY_WAIVED)
+    if (!p->census || f->is_stopped)
         return;
-    for (uint32_t i = 0; i < s->members; i++)
-        if (p->nodes[i].is_test)
-            return;
     struct suspicion *x = muster_memory_take(c->memory, sizeof *x);
     x->c = c;
     x->run = (struct sign_facts){s, p->census, p->kin, f->faults.ended};
-    c->result->harmless = muster_memory_take(c->memory, sizeof *c->result->harmless);
-    if (!muster_has_faults(s)) {
-        if (s->fuzz.choice_count == 0) /* other values may have other rates */
-            damage_signs_learn_rates(&x->run, p->census, c->result->harmless);
-        return;
+    bool applies = !s->is_trial && s->recovery != MUSTER_RECOVERY_WAIVED;
+    for (uint32_t i = 0; i < s->members; i++)
+        applies &= !p->nodes[i].is_test;
+    const struct census *usual = nullptr;
+    if (applies && !muster_has_faults(s)) {
+        usual = c->result->usual = p->census;
+    } else if (applies && f->faults.has_recovered && !p->has_lost_node) {
+        judge_note(c, MUSTER_GOAL_NOTE, true, NOT_JUDGED);
+        if (f->has_open_failure || !(usual = find_signs(x)))
+            return;
+        if (x->signs.count > 0)
+            follow_up(x, usual);
+        if (usual->has_forgotten || p->census->has_forgotten)
+            judge_abstain(c, "stopped work was not judged, because the programs have too many "
+                             "kinds of call and log line");
+        note_unclear_work(c, &x->run, usual);
+    } else if (applies) {
+        damage_signs_find(&x->run, nullptr, &x->signs);
+        if (x->signs.count > 0 || work_is_in_doubt(&x->run))
+            judge_note(c, MUSTER_GOAL_NOTE, false, NOT_JUDGED);
     }
-    damage_signs_find(&x->run, f->wait->harmless, &x->signs);
-    const bool is_judged = f->faults.has_recovered && !p->has_lost_node;
-    if (is_judged || x->signs.count > 0)
-        judge_note(c, MUSTER_GOAL_NOTE, is_judged,
-                   "lasting damage was not judged, because a node is away or a fault never ends");
-    if (is_judged && x->signs.count > 0 && !f->is_stopped && !f->has_open_failure)
-        follow_up(x);
+    check_demands(c, &x->run, usual);
 }

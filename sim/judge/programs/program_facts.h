@@ -52,16 +52,17 @@ struct node_symptoms {
     const char *logged_event, *log_file; /* it has printed nothing, but logged one of `never` */
 };
 
-/* How a node compares with the others, for the signs of lasting damage. */
+constexpr uint32_t DEAD_THREADS_MAX = 8; /* names on one node */
+
+/* What the signs of lasting damage need to know of a node, besides the census. */
 struct node_kin {
     struct muster_member_set rivals; /* in its election */
-    struct muster_member_set alike;  /* nodes that can stand in for it */
     uint32_t group;
-    uint8_t may_stay; /* a bit for each enum damage_kind that its config allows */
     bool can_lead, is_active, has_group_config;
-    /* The first thread that has died after a fault, or null; and how many the node had with it. */
-    const char *dead_thread, *thread_error;
-    uint32_t threads_before;
+    uint32_t dead_thread_count; /* that have died of an uncaught error after a fault */
+    struct {
+        const char *name, *error;
+    } dead_threads[DEAD_THREADS_MAX];
 };
 
 /* The successes of one workload command or final check, on all its nodes. */

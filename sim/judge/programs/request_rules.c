@@ -271,9 +271,10 @@ static void compare(const struct judge_case *c, const struct request_survey *sur
         report_outage(c, survey, i);
     } else if (control->is_limited) {
         if (!has_failed(c))
-            REMARK(c, "the share of requests that succeed is judged only roughly, because %s also "
-                      "fails for long periods without faults; at a rate limit, slow down the load",
-                   name_of(c, survey, i));
+            judge_abstain(c, JUDGE_TEXT(c, "the share of requests that succeed was not judged, "
+                                           "because %s also fails for long periods without faults; "
+                                           "at a rate limit, slow down the load",
+                                        name_of(c, survey, i)));
     } else {
         judge_gap(c, survey, i, control);
     }

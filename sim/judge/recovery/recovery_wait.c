@@ -501,6 +501,8 @@ bool recovery_wait_extend(struct muster_world *w)
                                     w->host->watch_signs(w->outside, q->data);
         if (!w->recovery->is_prolonged)
             return false;
+        if (w->recorder && request_wait_runs_load(w))
+            muster_workload_wake_due(w);
     }
     w->end += WAIT_STEP;
     return true;

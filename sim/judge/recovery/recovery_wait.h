@@ -118,7 +118,8 @@ struct recovery_wait {
     bool was_late;      /* step 3 had to wait */
     bool only_watches;  /* step 3 was done when step 4 began to wait */
     bool is_prolonged;  /* all steps are done, and only a question keeps the run going */
-    struct harmless_signs *harmless;                /* as in the run's order */
+    struct census *usual; /* as in the run's order */
+    char abstention[200]; /* see judge_abstain; empty: there is none */
     bool (*keeps_watching)(struct muster_world *w); /* step 4; may be null */
     uint32_t watcher;                               /* the property that this belongs to */
 };

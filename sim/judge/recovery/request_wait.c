@@ -3,6 +3,7 @@
 #include "sim/judge/recovery/request_wait.h"
 
 #include "sim/judge/question.h"
+#include "sim/judge/programs/damage_signs.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/judge/recovery/request_sources.h"
 #include "sim/judge/thresholds.h"
@@ -521,6 +522,8 @@ bool request_wait_advance(struct muster_world *w, bool precedes_finals)
 bool request_wait_runs_load(struct muster_world *w)
 {
     const struct request_wait *x = &w->recovery->request_wait;
+    if (w->recovery->is_prolonged)
+        return sign_watch_runs_load(w->question->data, w->now);
     if (x->is_active && x->rows_seen != w->requests.count)
         review(w);
     return x->is_active && w->now >= x->round;

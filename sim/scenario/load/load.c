@@ -140,6 +140,10 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("recovery", TEXT,
           "as true, and these nodes or groups must recover even if others stay down or lose data",
           .form = MUSTER_FIELD_LIST, .example = "[n1]"),
+    FIELD("recurs", TEXT,
+          "in virtual time: patterns for calls or log lines of programs that must go on after the "
+          "faults, even if other work does",
+          .form = MUSTER_FIELD_LIST, .example = "['^GET /next$']"),
     FIELD("allow", MAPPING, "failures that do not fail a run; each failure prints its entry",
           .form = MUSTER_FIELD_LIST, .fields = muster_allow_fields),
     FIELD("tolerates", ANY,
@@ -367,6 +371,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_store(l, root); /* before whatever names a replica or a master */
     load_cluster(l, root);
     load_allow(l, root);
+    load_recurs(l, root);
     load_fuzz(l, root);
     load_stretch(l, root);
     load_targets(l, root);

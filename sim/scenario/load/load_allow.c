@@ -55,13 +55,13 @@ static struct muster_group load_nodes(struct loader *l, const struct muster_doc 
     return (struct muster_group){};
 }
 
-static const char *load_about(struct loader *l, const struct muster_doc *node)
+static const char *load_pattern(struct loader *l, const struct muster_doc *node, const char *key)
 {
     struct muster_pattern p;
     if (muster_pattern_compile(&p, node->text))
         muster_pattern_free(&p);
     else
-        COMPLAIN(l, node->mark, "'about' is not a valid regular expression: %s", p.error);
+        COMPLAIN(l, node->mark, "'%s' is not a valid regular expression: %s", key, p.error);
     return node->text;
 }
 
@@ -90,8 +90,20 @@ void load_allow(struct loader *l, const struct muster_doc *root)
                                 *about = scalar(l, item, "about", "a regular expression");
         a.word = reason ? load_reason(l, reason) : nullptr;
         a.of = of ? load_nodes(l, of) : a.of;
-        a.about = about ? load_about(l, about) : nullptr;
+        a.about = about ? load_pattern(l, about, "about") : nullptr;
         if (a.word)
             all[l->s->allow_count++] = a;
     }
+}
+
+void load_recurs(struct loader *l, const struct muster_doc *root)
+{
+    const struct muster_doc *list = muster_field_part(muster_scenario_fields, root, "recurs", l->d);
+    const struct muster_doc *process =
+        muster_field_value(muster_field_value(root, "cluster"), "process");
+    if (list && !(process && process->text && strcmp(process->text, "command") == 0))
+        COMPLAIN(l, list->mark, "'recurs' needs real programs; for a model, write `eventually`");
+    for (const struct muster_doc *one = list ? list->first : nullptr; one; one = one->next)
+        if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "a regular expression", l->d) == 0)
+            (void)load_pattern(l, one, "recurs");
 }

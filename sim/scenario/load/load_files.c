@@ -21,7 +21,8 @@
 
 /* Lists of which an includer's follows upon what it includes. */
 static const char *const appended[] = {"timeline", "expect", "always", "eventually",
-                                       "finally",  "tags",   "never",  "allow",      NULL};
+                                       "finally",  "tags",   "never",  "allow",
+                                       "recurs",   NULL};
 
 /* `env` and `parameters` are one set of names; `parameters` win. */
 static const struct muster_doc *variables(const struct muster_doc *root, struct muster_reading *r)

@@ -21,6 +21,7 @@ static struct sv_thread *thread_new(struct sv_process *p, pid_t real_id)
     t->node = p->node;
     t->real_id = real_id;
     t->id = p->node->next_id++;
+    t->born = sv.shared->now;
     TAILQ_INSERT_TAIL(&p->node->threads, t, in_node);
     sv_enqueue(p->node);
     return t;

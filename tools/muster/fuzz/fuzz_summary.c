@@ -43,8 +43,9 @@ void muster_fuzz_print_excused(const struct muster_fuzz *x)
         const struct muster_fuzz_unjudged *e = &x->unjudged[i];
         if (e->count == 0)
             continue;
-        muster_inert_printf(stdout, "%" PRIu64 " input%s excused (%s)%s%s", e->count,
-                            plural(e->count), muster_unjudged_kinds[i].name,
+        muster_inert_printf(stdout, "%" PRIu64 " input%s %s (%s)%s%s", e->count, plural(e->count),
+                            muster_unjudged_kinds[i].consequence ? "excused" : "not judged",
+                            muster_unjudged_kinds[i].name,
                             e->path[0] ? "; see " : "", e->path);
         putchar('\n');
     }

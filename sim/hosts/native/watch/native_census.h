@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Counts what the programs of a run do regularly: lead, send, make calls and print stack traces.
+/* Counts what the programs of a run do regularly: lead, make calls, print lines and stack traces.
  * The judge compares that between runs. Nothing here affects the run. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_CENSUS_H
 #define MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_CENSUS_H
@@ -14,6 +14,5 @@ void native_census_see(struct native_run *run, const struct muster_supervisor_ev
 void native_census_read(struct native_node *n, const char *line); /* of its own program */
 /* Bring run->census up to date. The supervisor must be open. */
 void native_census_take(const struct native_run *run);
-
 
 #endif

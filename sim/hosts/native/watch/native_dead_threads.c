@@ -4,24 +4,20 @@
 
 #include "sim/hosts/command/output/thread_death.h"
 #include "sim/os/external_tool.h"
-#include "sim/supervisor/thread_states.h"
 #include "trace/clue_topics.h"
-
-#define NAMES_MAX 8 /* on one node; later ones add little to a report */
 
 /* Of one incarnation. */
 struct dead_threads {
     struct dead_thread {
         struct thread_death report; /* the first with its name */
         bool follows_fault;
-        unsigned threads; /* of the node, including this one */
-    } at[NAMES_MAX];
+    } at[DEAD_THREADS_MAX];
     uint32_t count;
 };
 
 static bool has_name(const struct dead_threads *all, const char *name)
 {
-    assert(all->count <= NAMES_MAX);
+    assert(all->count <= DEAD_THREADS_MAX);
     for (uint32_t i = 0; i < all->count; i++)
         if (strcmp(all->at[i].report.name, name) == 0)
             return true;
@@ -41,9 +37,8 @@ void native_dead_threads_read(struct native_node *n, const char *line)
     }
     if (!all)
         all = n->now.dead_threads = muster_memory_take(&n->run->memory, sizeof *all);
-    if (all->count < NAMES_MAX && !has_name(all, report.name))
-        all->at[all->count++] = (struct dead_thread){
-            report, n->run->saw_fault, muster_supervisor_count_spawned((int)n->index)};
+    if (all->count < DEAD_THREADS_MAX && !has_name(all, report.name))
+        all->at[all->count++] = (struct dead_thread){report, n->run->saw_fault};
 }
 
 void native_dead_threads_finish(struct native_node *n)
@@ -61,13 +56,13 @@ void native_dead_threads_finish(struct native_node *n)
                                            t->report.error));
 }
 
-const struct thread_death *native_dead_thread(const struct native_node *n, uint32_t *ret_threads)
+void native_dead_threads_report(const struct native_node *n, struct node_kin *ret)
 {
     const struct dead_threads *all = n->now.dead_threads;
     for (uint32_t i = 0; all && i < all->count; i++) {
-        *ret_threads = all->at[i].threads;
-        if (all->at[i].follows_fault)
-            return &all->at[i].report;
+        if (!all->at[i].follows_fault)
+            continue;
+        ret->dead_threads[ret->dead_thread_count].name = all->at[i].report.name;
+        ret->dead_threads[ret->dead_thread_count++].error = all->at[i].report.error;
     }
-    return NULL;
 }

@@ -173,6 +173,7 @@ static void child_ended(struct native_node *n, int status)
 void native_on_event(void *self, const struct muster_supervisor_event *e)
 {
     struct native_run *run = self;
+    run->event_thread = e->thread;
     if (e->kind == MUSTER_SV_SENT && (uint32_t)e->node < run->scenario->members)
         run->node[e->node].is_committed |=
             e->net.peer != e->node && e->net.peer != MUSTER_SUPERVISOR_DNS;

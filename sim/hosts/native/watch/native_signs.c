@@ -2,37 +2,18 @@
 /* See native_signs.h. */
 #include "sim/hosts/native/watch/native_signs.h"
 
-#include "sim/hosts/command/output/thread_death.h"
 #include "sim/hosts/native/watch/native_census.h"
 #include "sim/judge/programs/damage_signs.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/timeline/faults_end.h"
 #include "sim/world/world_inside.h"
 
+constexpr muster_dur WATCH_STEP = MUSTER_SECOND;
+
 static bool are_rivals(const struct native_run *run, uint32_t a, uint32_t b)
 {
     return muster_service_can_lead(run->node[a].config) &&
            muster_service_can_lead(run->node[b].config) && service_are_rivals(run->world, a, b);
-}
-
-static bool are_alike(const struct native_run *run, uint32_t a, uint32_t b)
-{
-    const struct muster_service_config *x = run->node[a].config, *y = run->node[b].config;
-    uint32_t i = 0;
-    while (x->run.word[i] && y->run.word[i] && strcmp(x->run.word[i], y->run.word[i]) == 0)
-        i++;
-    return x->group == y->group || are_rivals(run, a, b) || (!x->run.word[i] && !y->run.word[i]);
-}
-
-static bool may_stay(const struct muster_service_config *c, enum damage_kind kind)
-{
-    const struct muster_doc *list = muster_doc_get(c->keys, "may_stay");
-    if (kind == SIGN_THREAD)
-        return c->warns_of_children != CHILD_CRASH_FAIL;
-    for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next)
-        if (strcmp(one->text, damage_kind_name(kind)) == 0)
-            return true;
-    return false;
 }
 
 static void take_kin(struct native_run *run)
@@ -47,24 +28,17 @@ static void take_kin(struct native_run *run)
             .can_lead = muster_service_can_lead(c),
             .is_active = n->now.phase == NODE_RUNS && !c->is_idle,
             .has_group_config = c == muster_service_group_config(run->scenario, c->group)};
-        const struct thread_death *death = native_dead_thread(n, &x->threads_before);
-        x->dead_thread = death ? death->name : nullptr;
-        x->thread_error = death ? death->error : nullptr;
-        for (enum damage_kind kind = SIGN_THREAD; kind <= SIGN_SILENT; kind++)
-            x->may_stay |= (uint8_t)(may_stay(c, kind) << kind);
-        for (uint32_t p = 0; p < count; p++) {
+        native_dead_threads_report(n, x);
+        for (uint32_t p = 0; p < count; p++)
             if (are_rivals(run, n->index, p))
                 muster_member_set_add(&x->rivals, p);
-            if (are_alike(run, n->index, p))
-                muster_member_set_add(&x->alike, p);
-        }
     }
 }
 
-static struct sign_facts sign_facts_of(const struct native_run *run)
+static struct sign_facts sign_facts_of(const struct native_run *run, enum sign_stage stage)
 {
     return (struct sign_facts){run->scenario, run->census, run->kin,
-                               muster_world_calm_since(run->world)};
+                               muster_world_calm_since(run->world), stage};
 }
 
 void native_signs_take(struct native_run *run)
@@ -77,7 +51,7 @@ bool native_is_flooding(void *self)
 {
     struct native_run *run = self;
     const struct muster_world *w = run->world;
-    struct damage_signs signs = {0};
+    static struct damage_signs signs;
     if (!w->recovery || run->scenario->recovery == MUSTER_RECOVERY_WAIVED || world_is_disturbed(w))
         return false;
     for (uint32_t p = 0; p < run->scenario->members; p++)
@@ -85,8 +59,9 @@ bool native_is_flooding(void *self)
             return false;
     run->census->now = native_now();
     take_kin(run);
-    const struct sign_facts facts = sign_facts_of(run);
-    damage_signs_find(&facts, w->recovery->harmless, &signs);
+    const struct sign_facts facts = sign_facts_of(run, SIGNS_SUSPECTED);
+    const struct census *usual = w->recovery->usual;
+    damage_signs_find(&facts, usual && usual->now > 0 ? usual : nullptr, &signs);
     for (uint32_t i = 0; i < signs.count; i++)
         if (signs.at[i].kind == SIGN_FLOODING)
             return true;
@@ -97,10 +72,11 @@ bool native_watch_signs(void *self, struct sign_watch *watch)
 {
     struct native_run *run = self;
     struct muster_member_set restarts = {};
-    if (native_now() < watch->until)
+    if (native_now() < watch->until ||
+        (watch->signs.count > 0 && native_now() < run->census->now + WATCH_STEP))
         return true;
     native_signs_take(run);
-    const struct sign_facts facts = sign_facts_of(run);
+    const struct sign_facts facts = sign_facts_of(run, SIGNS_WATCHED);
     const bool goes_on = sign_watch_advance(watch, &facts, &restarts);
     for (struct native_node *n = run->node; n < run->node + run->scenario->members; n++) {
         if (!muster_member_set_has(restarts, n->index))
