@@ -111,7 +111,8 @@ static void take_lessons(struct muster_world *w, const struct judge_result *r)
         *usual = *r->usual;
     if (r->abstention && r->decision == JUDGE_PASS) {
         muster_warn_unless(w, false, "%s", r->abstention);
-        (void)snprintf(w->recovery->abstention, sizeof w->recovery->abstention, "%s", r->abstention);
+        (void)snprintf(w->recovery->abstention, sizeof w->recovery->abstention, "%s",
+                       r->abstention);
     }
 }
 

@@ -43,7 +43,7 @@ def test_a_heartbeat_hides_no_stopped_consumer(project):
 
 
 @pytest.mark.parametrize('reaction, fails', [('exit(0)', True), ('idle()', True), ('nap(90)', False)])
-def test_a_frequent_heartbeat_hides_no_consumer_with_its_own_thread(project, reaction, fails):
+def test_a_frequent_heartbeat_hides_no_consumer_with_a_thread(project, reaction, fails):
     write(project, {'app': f'''fork or do {{ ask("db", "NEXT") || {reaction}, nap(1) while 1 }};
                                ask("db", "BEAT"), nap(1) while 1'''})
     if fails:
@@ -94,7 +94,8 @@ def test_a_standby_in_another_group_must_take_over_the_work(project, works):
     write(project, {
         'main': '''if (-e "started") { idle() } save("started", 1);
             while (1) { ask("spare", "BEAT"); ask("db", "WORK"); print "main works\\n"; nap(1) }''',
-        'spare': (f'''write_file("seen", time + 2); fork or serve(sub {{ write_file("seen", time); 1 }});
+        'spare': (f'''write_file("seen", time + 2);
+            fork or serve(sub {{ write_file("seen", time); 1 }});
             nap(1) while time < read_file("seen") + 3;
             while (1) {{ ask("db", "BEAT"); {int(works)} and ask("db", "WORK"); nap(1) }}''',
                   READY)}, [{'at': '8s', 'crash': 'main', 'for': '5s'}])
@@ -119,7 +120,7 @@ def test_a_proxy_whose_client_has_moved_is_only_idle(project):
 @pytest.mark.parametrize('gives_up', [0, 1])
 def test_work_that_only_requests_cause_is_compared_under_load(project, gives_up):
     project.write('send.pl', 'require "./Pair.pm"; exit !ask("app", "ORDER")')
-    write(project, {'app': (f'serve(sub {{ $dead or ask("db", "AUDIT") or $dead = {gives_up}; 1 }})',
+    write(project, {'app': (f'serve(sub {{ $off or ask("db", "AUDIT") or $off = {gives_up}; 1 }})',
                             READY | {'after': ['db']}),
                     'client': ('', {'idle': True, 'after': ['app']})}, seeds=1,
           workload={'commands': [{'on': 'client', 'run': ['perl', 'send.pl'], 'every': '500ms'}]})
@@ -139,7 +140,7 @@ def test_a_harmless_stack_trace_hides_none_with_the_same_words(project):
 
 def test_a_back_off_in_one_input_excuses_no_hang_in_another(project):
     """Only an outage that outlasts the first back-off makes the worker hang."""
-    program = 'while (1) { ask("db", "NEXT") or do { nap(12); ask("db", "NEXT") or idle() }; nap(1) }'
+    program = 'ask("db", "NEXT") || do { nap(12); ask("db", "NEXT") or idle() }, nap(1) while 1'
     keys = {'timeline': [], 'seeds': 1, 'duration': '10s', 'fuzz': {'nodes': ['db']}}
     options = 'fuzz', '--runs', 30, '--fail-fast', '--shrink-time', 0, '-j1'
     write(project, {'app': program}, **keys)

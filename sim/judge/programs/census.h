@@ -49,7 +49,7 @@ struct census {
     struct census_node {
         struct census_pulse led;
         bool leads, is_server; /* the second: another node has connected to it */
-        /* Besides the first of each process. An old one has lived for THREAD_AGE, or half the run. */
+        /* Besides the first of each process. Old ones have lived THREAD_AGE, or half the run. */
         unsigned threads, old_threads;
         muster_time printed; /* its latest line */
     } node[MUSTER_MEMBERS_MAX];

@@ -88,7 +88,8 @@ static const char *describe(const struct judge_case *c, const struct damage_sign
     switch (sign->kind) {
     case SIGN_THREAD:
         return muster_tool_format(m, "%s still lacks its thread '%s', which died of %s", name,
-                                  sign->thread, sign->text[0] ? sign->text : "an uncaught exception");
+                                  sign->thread,
+                                  sign->text[0] ? sign->text : "an uncaught exception");
     case SIGN_THROWING:
         return muster_tool_format(m, "%s keeps printing a stack trace: %s", name, sign->text);
     case SIGN_FLOODING:
@@ -124,8 +125,9 @@ static void note_unclear_work(const struct judge_case *c, const struct sign_fact
     CENSUS_EACH (h, usual) {
         const struct census_habit *seen = census_find(run->census, h->node, h->name);
         const muster_time last = muster_time_max(seen ? seen->pulse.last : 0, run->faults_ended);
+        const struct census_pulse pulse = {last, h->pulse.longest_gap};
         if (h->kind == HABIT_CALL && run->kin[h->node].has_group_config &&
-            census_is_overdue((struct census_pulse){last, h->pulse.longest_gap}, run->census->now) &&
+            census_is_overdue(pulse, run->census->now) &&
             work_recurs(run, usual, h) && work_state_of(run, usual, h) == WORK_IS_UNCLEAR)
             judge_note(c, MUSTER_GOAL_NOTE, false,
                        JUDGE_TEXT(c, "after the faults, no node sends %s any more, but other work "
@@ -269,7 +271,7 @@ static void follow_up(struct suspicion *x, const struct census *usual)
             report(x->c, &longer->signs.at[i], longer->outcome[i].deadline); /* the first counts */
     }
     if (x->signs.has_more)
-        judge_abstain(x->c, "lasting damage was not judged, because there are too many signs of it");
+        judge_abstain(x->c, "lasting damage was not judged, because it has too many signs");
 }
 
 /* Returns the census with which this run has been compared; null if it has needed none. */

@@ -65,7 +65,7 @@ bool work_is_in_doubt(const struct sign_facts *run)
         if (h->kind == HABIT_CONTACT)
             muster_member_set_add(&has_contacts, h->node);
     }
-    for (uint32_t p = 0; p < run->scenario->members; p++) /* it may be stuck before its first call */
+    for (uint32_t p = 0; p < run->scenario->members; p++) /* it may hang before its first call */
         if (run->kin[p].is_active && !run->census->node[p].is_server &&
             !muster_member_set_has(has_contacts, p))
             return true;

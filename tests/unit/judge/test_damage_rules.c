@@ -17,8 +17,9 @@ static struct census_habit *does(struct census *c, uint32_t node, uint32_t name,
     const uint64_t all = (uint64_t)(last / period);
     const uint64_t recent = muster_time_since(SECONDS(last), c->mark) / SECONDS(period);
     struct census_habit *h = &c->habit[c->habit_count++];
-    *h = (struct census_habit){name, node, HABIT_CALL, {SECONDS(last), SECONDS(period)}, all, 0, all,
-                               recent, recent, .thread = (int)name, .thread_ran = MUSTER_NEVER};
+    *h = (struct census_habit){name, node, HABIT_CALL, {SECONDS(last), SECONDS(period)}, all, 0,
+                               all, recent, recent, .thread = (int)name,
+                               .thread_ran = MUSTER_NEVER};
     strcpy(h->text, names[name]);
     return h;
 }
@@ -117,7 +118,7 @@ TEST_AFTER(stop_a_poller, sign_fails_only_if_it_lasts_and_needs_a_fault)
     assert_passes(ROW_LASTING_DAMAGE);
     longer->outcome[0].state = SIGN_LASTED;
     struct sign_watch *control = answer_with(MUSTER_ASK_SIGNS_CONTROL, &usual);
-    assert_decides(ROW_LASTING_DAMAGE, JUDGE_FAIL, "640 s after the last fault, n1 no longer sends");
+    assert_decides(ROW_LASTING_DAMAGE, JUDGE_FAIL, "640 s after the last fault, n1 no longer");
     control->census = seen;
     assert_passes(ROW_LASTING_DAMAGE);
 }

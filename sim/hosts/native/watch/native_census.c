@@ -80,6 +80,11 @@ static struct census_habit *find_or_add(struct census *c, uint32_t node, enum ha
     return place;
 }
 
+static bool predates_restart(const struct native_run *run, const struct census_habit *h)
+{
+    return h->pulse.last < run->node[h->node].incarnations.started;
+}
+
 static void count(const struct native_run *run, struct census_habit *h, int thread, muster_time now)
 {
     const uint64_t passed = now / CENSUS_WINDOW - h->pulse.last / CENSUS_WINDOW;
@@ -96,7 +101,7 @@ static void count(const struct native_run *run, struct census_habit *h, int thre
         h->bursts++;
         h->recent_bursts++;
     }
-    if (h->count == 0 || h->pulse.last < run->node[h->node].incarnations.started) {
+    if (h->count == 0 || predates_restart(run, h)) {
         h->thread = thread;
         h->has_other_threads = false;
     }
@@ -207,7 +212,7 @@ void native_census_take(const struct native_run *run)
     for (struct census_habit *h = c->habit; h < c->habit + c->habit_count; h++) {
         set_mark(h, c->mark);
         h->thread_ran =
-            h->has_other_threads || !h->thread || h->pulse.last < run->node[h->node].incarnations.started
+            h->has_other_threads || !h->thread || predates_restart(run, h)
                 ? MUSTER_NEVER
                 : (muster_time)muster_supervisor_thread_ran((int)h->node, h->thread);
     }
