@@ -68,6 +68,7 @@ sim_sources += files(
   'hosts/command/config/stop_signals.c',
   'hosts/command/output/thread_death.c',
   'hosts/command/output/thread_dump.c',
+  'hosts/command/output/uncaught_report.c',
 )
 subdir('coverage')
 subdir('document')

@@ -33,6 +33,7 @@ sim_sources += files(
   'programs/readiness.c',
   'programs/request_rules.c',
   'programs/stopped_work.c',
+  'programs/uncaught_errors.c',
   'recovery/final_checks.c',
   'recovery/final_operations.c',
   'recovery/flood_guard.c',

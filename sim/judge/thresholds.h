@@ -33,6 +33,8 @@ constexpr muster_dur COOLDOWN_MAX = 60 * MINUTE;  /* with a longer one, an opera
 constexpr muster_dur RESTART_SUSPECT = MUSTER_SECOND;
 constexpr muster_dur RESTART_MAX = 10 * MUSTER_SECOND;
 constexpr muster_dur STARTUP_TIME = 500 * MUSTER_MILLISECOND; /* of a program without `ready` */
+/* From the report of an uncaught error to the exit that it causes (programs/uncaught_errors.h). */
+constexpr muster_dur EXIT_DELAY_MAX = MUSTER_SECOND;
 
 /* ---- Requests (recovery/request_wait.h) ---- */
 

@@ -35,3 +35,4 @@ cluster:
       return e.event == "end" and e.at - last < 4000, "nobody got the lock in the last 4 s"
     end)
 disk: {model: durable}
+allow: [{reason: uncaught_error}]  # by design, any error ends the program

@@ -21,3 +21,4 @@ cluster:
       return late[node] < 5, node .. " keeps writing although another node has had the mutex"
     end)
 always: [holder_is_told]
+allow: [{reason: uncaught_error}]  # by design, a worker that loses the mutex or Redis throws

@@ -2,6 +2,8 @@
 /* See command_verdicts.h. */
 #include "sim/hosts/command/command_verdicts.h"
 
+#include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/judge/allowed.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/observe/mistakes.h"
@@ -111,6 +113,27 @@ void service_judge_restart(struct muster_world *w, uint32_t node, int status,
     fail_for_crash(w,
                    EVIDENCE(EXITED, .node = name, .detail = "restarted", .status = &status,
                             .quote = quote->words), quote->crash.identity, text);
+}
+
+void service_judge_uncaught(struct muster_world *w, uint32_t node, const struct exit_facts *x,
+                            const struct service_exit_quote *quote)
+{
+    if (service_is_fatal(x->status) || !uncaught_error_fails(x))
+        return;
+    const struct muster_service_config *config = muster_service_config_of(w, node);
+    struct muster_evidence e = *EVIDENCE(UNCAUGHT_ERROR, .node = muster_world_name(w, node),
+                                         .subject = quote->words, .status = &x->status,
+                                         .quote = quote->words);
+    e.subject[strcspn(e.subject, "\n")] = 0;
+    if (allow_covers(w->scenario, &e))
+        return;
+    const struct allow_advice advice = allow_advice(w->scenario, &e);
+    char text[FAILURE_TEXT_SIZE - 1]; /* a full one would be marked as cut */
+    (void)snprintf(text, sizeof text, "%s died of an uncaught error; `restart%s` restarts it",
+                   e.node, config->restart_after ? "_after" : "");
+    service_text_append(text, sizeof text - strlen(advice.text), quote->text); /* only it is cut */
+    memcpy(text + strlen(text), advice.text, strlen(advice.text) + 1);
+    fail_for_crash(w, &e, quote->crash.identity, text);
 }
 
 void service_incarnation_exit(struct service_incarnations *x, const struct muster_world *w,

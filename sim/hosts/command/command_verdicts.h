@@ -5,6 +5,7 @@
 
 #include "sim/hosts/command/command_process.h"
 #include "sim/hosts/command/output/command_exit_quote.h"
+#include "sim/judge/programs/uncaught_errors.h"
 
 #include <sys/wait.h>
 
@@ -44,6 +45,9 @@ void service_incarnation_exit(struct service_incarnations *x, const struct muste
  * status: from service_matcher_status. */
 void service_judge_restart(struct muster_world *w, uint32_t node, int status,
                            const struct service_exit_quote *quote);
+/* Call this at such an exit, too. It fails the run for an uncaught error that is not allowed. */
+void service_judge_uncaught(struct muster_world *w, uint32_t node, const struct exit_facts *x,
+                            const struct service_exit_quote *quote);
 /* Another process of the program has ended. If it died of a fatal signal, call service_judge_child
  * at x->child.due. Until then, a wrapper script can pass the crash on as the node's own. */
 void service_child_exit(struct service_incarnations *x, struct muster_world *w, uint32_t node,

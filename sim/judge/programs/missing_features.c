@@ -8,7 +8,8 @@ static bool explains(const struct node_facts *n, const struct node_symptoms *x,
 {
     if (!x->missing_feature || (e->node[0] && strcmp(e->node, n->name) != 0))
         return false;
-    if (e->reason == MUSTER_REASON_EXITED || e->reason == MUSTER_REASON_CRASH_LOOP)
+    if (e->reason == MUSTER_REASON_EXITED || e->reason == MUSTER_REASON_CRASH_LOOP ||
+        e->reason == MUSTER_REASON_UNCAUGHT_ERROR)
         return x->has_ended_program;
     if (e->reason == MUSTER_REASON_NOT_READY)
         return !n->was_ready && !n->saw_fault;

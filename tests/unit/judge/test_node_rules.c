@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules for nodes that are not ready, keep failing, spin or loop. */
 #include "sim/judge/programs/readiness.h"
+#include "sim/judge/programs/uncaught_errors.h"
 #include "tests/lib/judge_fixture.h"
 #include "trace/failure_evidence.h"
 
@@ -138,4 +139,46 @@ RULE(endless_loop_fails_unless_the_same_node_loops_without_faults)
     assert_decides(ROW_ENDLESS_LOOP, JUDGE_FAIL, "40 s after the last fault, and n1 still polls");
     muster_member_set_add(&control->loops, 0);
     assert_passes(ROW_ENDLESS_LOOP);
+}
+
+static const struct exit_facts death = {.status = 1 << 8,
+                                        .started = SECONDS(10),
+                                        .reported = SECONDS(11),
+                                        .ended = SECONDS(12),
+                                        .disturbed = MUSTER_NEVER};
+
+RULE(uncaught_error_must_end_the_program_with_an_error_within_a_second)
+{
+    struct exit_facts late = death, succeeds = death, killed = death, silent = death;
+    assert_true(uncaught_error_fails(&death));
+    late.ended += 1;
+    assert_false(uncaught_error_fails(&late));
+    succeeds.status = 0;
+    assert_false(uncaught_error_fails(&succeeds));
+    killed.status = 9;
+    assert_false(uncaught_error_fails(&killed));
+    silent = (struct exit_facts){.status = 1 << 8, .states_ready = true, .was_ready = true};
+    assert_false(uncaught_error_fails(&silent));
+}
+
+RULE(program_without_ready_runs_after_an_undisturbed_second)
+{
+    struct exit_facts x = death;
+    x.disturbed = SECONDS(11);
+    assert_true(uncaught_error_fails(&x));
+    x.disturbed -= 1;
+    assert_false(uncaught_error_fails(&x));
+    x = death;
+    x.started += 1;
+    assert_false(uncaught_error_fails(&x));
+}
+
+RULE(program_with_ready_runs_once_it_is_ready)
+{
+    struct exit_facts x = death;
+    x.states_ready = true;
+    assert_false(uncaught_error_fails(&x));
+    x.was_ready = true;
+    x.started = x.disturbed = x.reported;
+    assert_true(uncaught_error_fails(&x));
 }

@@ -91,6 +91,8 @@ static void quote_line(struct service_exit_quote *q, const char *line, muster_ti
         service_text_append(q->later_line, sizeof q->later_line, line);
     }
     service_crash_read(&q->crash, line);
+    if (uncaught_report_read(&q->uncaught, line))
+        q->uncaught_at = now;
     if (error)
         q->error_until = now + ERROR_KEPT;
     q->is_continued =

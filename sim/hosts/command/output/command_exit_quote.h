@@ -8,6 +8,7 @@
 #include "sim/cause.h"
 #include "sim/hosts/command/output/command_junit.h"
 #include "sim/hosts/command/output/crash_identity.h"
+#include "sim/hosts/command/output/uncaught_report.h"
 #include "sim/hosts/command/test_runners/test_output.h"
 
 /* Empty when zeroed. */
@@ -26,6 +27,8 @@ struct service_exit_quote {
     muster_time report_until;   /* like test_until, for tests.identity */
     bool has_later_error;       /* which may be the cause of the exit */
     struct service_crash crash;
+    enum uncaught_stage uncaught;
+    muster_time uncaught_at; /* the latest report of an uncaught error; 0: there is none */
 };
 
 /* Take a line of output, printed at `now`. */

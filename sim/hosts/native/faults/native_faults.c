@@ -210,6 +210,12 @@ static void release_syncs(const struct native_run *run, uint32_t entry)
         muster_supervisor_release_syncs(state->found[i]);
 }
 
+static void note_disturbance(struct native_run *run)
+{
+    for (struct native_node *n = run->node; n < run->node + run->scenario->members; n++)
+        n->now.disturbed = muster_time_min(n->now.disturbed, native_now());
+}
+
 void native_on_record(void *self, const struct muster_record *r)
 {
     struct native_run *run = self;
@@ -228,6 +234,8 @@ void native_on_record(void *self, const struct muster_record *r)
         native_actions_review(run, true);
         native_coverage_fired(run->entry);
         native_preparation_note_entry(run, run->entry);
+        if (r->kind == MUSTER_EVENT_FIRED && muster_fault_of(run->entry) != MUSTER_FAULT_NONE)
+            note_disturbance(run);
         run->saw_fault = recovery_wait_has_had_fault(run->world);
         muster_supervisor_hurry_retries();
     }

@@ -16,6 +16,7 @@
 #include "sim/supervisor/containers.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/observe/goals.h"
+#include "sim/world/timeline/faults_end.h"
 #include "sim/world/world_inside.h"
 
 #include <string.h>
@@ -78,6 +79,7 @@ static void launch(struct native_node *n)
     const bool is_idle = n->config->is_idle;
     n->now.phase = sets_up ? NODE_SETS_UP : is_idle ? NODE_HAS_FINISHED : NODE_RUNS;
     n->now.quote = (struct service_exit_quote){0};
+    n->now.disturbed = world_is_disturbed(n->run->world) ? native_now() : MUSTER_NEVER;
     n->has_launched = true;
     native_dns_set_running(n, true);
     muster_outside_advance(n->run->world, native_now());
@@ -308,11 +310,19 @@ static void schedule_restart(struct native_node *n, int status)
                    n->now.quote.text);
     n->crash_loop =
         *EVIDENCE(CRASH_LOOP, .node = n->name, .status = &status, .quote = n->now.quote.words);
+    const struct exit_facts facts = {.status = status,
+                                     .started = n->incarnations.started,
+                                     .ended = native_now(),
+                                     .reported = n->now.quote.uncaught_at,
+                                     .disturbed = n->now.disturbed,
+                                     .states_ready = n->config->ready.is_given,
+                                     .was_ready = n->now.is_ready};
     if (!service_matcher_has_other_assertion(&n->matcher, &n->now.quote.crash))
         status = service_matcher_status(&n->matcher, status, n->run->world);
     native_exec_interrupt(n);
     muster_outside_advance(n->run->world, native_now());
     service_judge_restart(n->run->world, n->index, status, &n->now.quote);
+    service_judge_uncaught(n->run->world, n->index, &facts, &n->now.quote);
     n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
     muster_outside_died(n->run->world, n->index);
     service_incarnation_exit(&n->incarnations, n->run->world, status, has_served);
