@@ -307,7 +307,7 @@ static bool follow_job(struct trail *x, uint64_t record)
 const char *muster_words_with_id(const struct muster_trace *t, struct muster_memory *m)
 {
     const struct muster_evidence *e = &t->evidence;
-    if (e->reason == MUSTER_REASON_LOST_ITEMS)
+    if (e->reason == MUSTER_REASON_LOST_ITEMS || e->reason == MUSTER_REASON_DUPLICATE_ITEMS)
         return e->subject;
     if (e->reason == MUSTER_REASON_ANOMALY) {
         const char *missed = muster_missed_write(t, m);

@@ -110,10 +110,13 @@ static void report_violation(struct muster_world *w, const struct muster_history
     emit_conflict(w, result);
     muster_judged(w);
     world_identify(w, muster_world_judging(w), result->anomaly);
-    const bool is_loss = muster_world_judging(w) == &muster_history_properties[MUSTER_RULE_NO_LOST];
-    muster_violated_with(
-        w, is_loss ? EVIDENCE(LOST_ITEMS, .subject = result->lost_item) : EVIDENCE(ANOMALY), "%s",
-        result->text);
+    const enum muster_history_rule rule = muster_world_judging(w) - muster_history_properties;
+    muster_violated_with(w,
+                         rule == MUSTER_RULE_NO_LOST ? EVIDENCE(LOST_ITEMS, .subject = result->item)
+                         : rule == MUSTER_RULE_NO_DUPLICATE
+                             ? EVIDENCE(DUPLICATE_ITEMS, .subject = result->item)
+                             : EVIDENCE(ANOMALY),
+                         "%s", result->text);
 }
 
 /* Final reads that are under way may yet return what seems to be lost. */
@@ -233,7 +236,8 @@ const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES] = {
         .rule = "a set or queue returns no item twice, unless it was enqueued twice",
         .explain =
             "Checked if `workload` has a set or queue model. A read of a set lists an item "
-            "once. A queue delivers it at most as often as it was enqueued. For a queue with "
+            "once; with `write` and `read`, only `model: exactly-once` demands that. "
+            "A queue delivers it at most as often as it was enqueued. For a queue with "
             "at-least-once delivery, list only the other two properties under `always`.",
         CHECKS_HISTORY,
     },

@@ -90,6 +90,7 @@ static void see(struct items *s, const struct muster_op *op, struct muster_bytes
     history_name_anomaly(s->c, rule == MUSTER_RULE_NO_DUPLICATE ? "duplicate item"
                                : item->added && !item->attempts ? "aborted read"
                                                                 : "garbage read");
+    s->c->result.item = rule == MUSTER_RULE_NO_DUPLICATE ? item->added->value : nullptr;
     s->c->result.culprit = op;
     history_involve(s->c, op);
     history_involve(s->c, earlier);
@@ -130,7 +131,7 @@ static uint32_t find_lost(struct items *s, const struct muster_op *final, uint32
                      " acknowledged items, such as %.60s",
                      final->f, final->who, lost, due, s->missing[0]->value);
     history_name_anomaly(c, "lost item");
-    c->result.lost_item = s->missing[0]->value;
+    c->result.item = s->missing[0]->value;
     c->result.culprit = final;
     history_involve(c, final);
     for (uint32_t i = 0; i < lost && i < MUSTER_CONFLICTS_MAX / 2; i++)

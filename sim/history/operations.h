@@ -109,7 +109,7 @@ struct muster_history_result {
     struct muster_dependency cycle[MUSTER_CYCLE_MAX]; /* of a longer one, its start */
     uint32_t cycle_length;
     char anomaly[64]; /* the kind of a violation, such as "stale read"; empty: unknown */
-    const char *lost_item; /* the value of one, which the history owns; null: none is lost */
+    const char *item; /* the value of a lost or duplicated one, which the history owns; or null */
 };
 
 /* Check validated operations against one of the model's rules, each key on its own. */

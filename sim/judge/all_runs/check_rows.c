@@ -188,7 +188,7 @@ static void add_absent_properties(const struct rows *x)
     for (uint32_t rule = 0; s->workload && rule < MUSTER_HISTORY_RULES; rule++)
         if (muster_model_has_rule(s->workload->model.kind, rule) &&
             !has_property(s, muster_history_properties[rule].name) &&
-            !(s->workload->write && rule == MUSTER_RULE_NO_DUPLICATE)) /* `read` may repeat ids */
+            (rule != MUSTER_RULE_NO_DUPLICATE || !s->workload->write || s->workload->lists_once))
             add(x, MUSTER_CHECK_OFF, muster_history_properties[rule].name,
                 "because `always` names other rules of the workload's model");
     if (!has_property(s, "one_leader")) {

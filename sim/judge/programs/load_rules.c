@@ -193,9 +193,20 @@ static const struct item_loss *loss_without_faults(const struct judge_case *c)
     return q && q->answer == MUSTER_ANSWERED ? q->data : nullptr;
 }
 
+static const char REPEATS[] =
+    "`read` prints an id twice even without faults, so it cannot show a write that was stored "
+    "twice. Make it print each stored item's id once, or write `model: set`, which allows "
+    "duplicates. Otherwise the server repeats writes";
+
+/* Null if the loss without faults is no mistake of the test. */
 static const char *explain_loss(const struct judge_case *c, const struct item_loss *loss)
 {
     const bool reads_one = service_mentions_variable(c->facts->scenario->workload->read, "ID");
+    struct muster_scenario spread = *c->facts->scenario;
+    /* More items can overfill a page, but a read of one item has none. */
+    if (loss->missing == 0 || (loss->missing < loss->acknowledged && reads_one &&
+                               muster_spread_bursts(&spread, c->memory)))
+        return nullptr;
     if (loss->missing == loss->acknowledged)
         return JUDGE_TEXT(
             c,
@@ -215,22 +226,24 @@ void rule_lost_items(const struct judge_case *c)
 {
     const struct judge_facts *f = c->facts;
     const struct muster_scenario *s = f->scenario;
-    if (f->programs->items.missing == 0 || f->is_stopped || judge_looks_past(s, "no_lost_items", 0))
+    const struct item_loss *own = &f->programs->items;
+    const bool lacks = own->missing > 0 && !judge_looks_past(s, "no_lost_items", 0);
+    const bool repeats = own->has_duplicate && !judge_looks_past(s, "no_duplicate_items", 0);
+    const struct item_loss *loss =
+        (lacks || repeats) && !f->is_stopped ? loss_without_faults(c) : nullptr;
+    if (!loss)
         return;
-    const struct item_loss *loss = loss_without_faults(c);
-    if (!loss || loss->missing == 0)
+    const char *omission = lacks ? explain_loss(c, loss) : nullptr;
+    if (!omission && !(repeats && loss->has_duplicate))
         return;
-    /* More items can overfill a page, but a read of one item has none. */
     const struct muster_doc *read = s->workload->read;
-    struct muster_scenario spread = *s;
-    if (loss->missing < loss->acknowledged && muster_spread_bursts(&spread, c->memory) &&
-        service_mentions_variable(read, "ID"))
-        return;
     if (f->wait->late_command > 0)
         c->result->caveat =
             JUDGE_TEXT(c, "this needs no other fault than `exec` entries such as %s",
                        s->timeline[f->wait->late_command - 1].text);
     else
-        judge_reject(c, "workload", EVIDENCE(UNUSABLE_READ, .subject = read->key),
-                     explain_loss(c, loss), read->mark);
+        judge_reject(c, "workload",
+                     EVIDENCE(UNUSABLE_READ, .subject = read->key,
+                              .detail = omission ? nullptr : ITEMS_REPEATED),
+                     omission ? omission : REPEATS, read->mark);
 }

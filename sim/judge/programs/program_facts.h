@@ -75,9 +75,13 @@ struct command_facts {
     bool has_connected, has_run_cleanly; /* in at least one of them */
 };
 
-/* Of the `workload.read` that lacked the most ids. */
+/* The `detail` of MUSTER_REASON_UNUSABLE_READ if `read` prints an id twice without faults. */
+#define ITEMS_REPEATED "repeats"
+
+/* What `workload.read` has got wrong. */
 struct item_loss {
-    uint32_t acknowledged, missing;
+    uint32_t acknowledged, missing; /* of the read that lacked the most ids */
+    bool has_duplicate;             /* a final one has printed an id twice, against `lists_once` */
 };
 
 /* What the programs of a control run do at its end. */

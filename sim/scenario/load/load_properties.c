@@ -52,7 +52,7 @@ static bool fits_workload(const struct loader *l, const struct muster_property *
     for (enum muster_history_rule rule = 0; rule < MUSTER_HISTORY_RULES; rule++)
         if (p == &muster_history_properties[rule])
             return load && muster_model_has_rule(load->model.kind, rule) &&
-                   !(load->write && rule == MUSTER_RULE_NO_DUPLICATE);
+                   (rule != MUSTER_RULE_NO_DUPLICATE || !load->write || load->lists_once);
     return load || p != &muster_clients_progress;
 }
 

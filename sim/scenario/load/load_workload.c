@@ -63,7 +63,7 @@ const struct muster_field muster_workload_fields[] = {
           .otherwise = "the seed chooses among those on the nodes"),
     FIELD("model", TEXT,
           "`register`, `kv`, `mutex`, `set`, `queue`, `transactions`, a Lua file, or `none` to "
-          "only record",
+          "only record; `" MUSTER_EXACTLY_ONCE "` is a set whose `read` may print no id twice",
           .example = "register"),
     FIELD("isolation", WORD, "the level that `transactions` must keep",
           INTO(muster_workload, model.isolation), .words = muster_isolation_names,
@@ -160,16 +160,18 @@ static bool uses_keys(struct loader *l, const struct muster_doc *section, const 
                                     muster_field_value(section, "read"));
 }
 
-static bool load_model(struct loader *l, const struct muster_doc *root, const bool *is_client,
-                       struct muster_model *model)
+static bool load_model(struct loader *l, const struct muster_doc *root,
+                       struct muster_workload *load)
 {
+    constexpr uint32_t exactly_once = MUSTER_MODEL_NONE + 1;
+    struct muster_model *model = &load->model;
     const struct muster_doc *section = muster_field_value(root, "workload");
     const struct muster_doc *name = muster_field_value(section, "model");
-    const char *names[MUSTER_MODEL_NONE + 2] = {0};
-    uint32_t kind = name                               ? MUSTER_MODEL_LUA
-                    : uses_keys(l, section, is_client) ? MUSTER_MODEL_KV
-                    : has_item_commands(section)       ? MUSTER_MODEL_SET
-                                                       : MUSTER_MODEL_NONE;
+    const char *names[exactly_once + 2] = {[exactly_once] = MUSTER_EXACTLY_ONCE};
+    uint32_t kind = name                                     ? MUSTER_MODEL_LUA
+                    : uses_keys(l, section, load->is_client) ? MUSTER_MODEL_KV
+                    : has_item_commands(section)             ? MUSTER_MODEL_SET
+                                                             : MUSTER_MODEL_NONE;
     for (size_t i = 0; i <= MUSTER_MODEL_NONE; i++)
         names[i] = muster_models[i].name;
     if (!name && !has_item_commands(section) && !muster_field_value(section, "commands") &&
@@ -180,7 +182,8 @@ static bool load_model(struct loader *l, const struct muster_doc *root, const bo
     }
     if (name && !names_file(name) && muster_doc_word(name, names, &kind, l->d) != 0)
         return false;
-    model->kind = kind;
+    load->lists_once = kind == exactly_once;
+    model->kind = load->lists_once ? MUSTER_MODEL_SET : kind;
     const struct muster_doc *script =
         value_if(l, section, "script", name && strcmp(name->text, "lua") == 0, "'model: lua'");
     if (!name)
@@ -387,7 +390,7 @@ static void load_item_commands(struct loader *l, const struct muster_doc *sectio
     (void)value_if(l, section, "read", muster_field_value(section, "write"), "'write'");
     const bool has_keys = load->model.kind == MUSTER_MODEL_KV;
     (void)value_if(l, section, "write", has_keys || load->model.kind == MUSTER_MODEL_SET,
-                   "the model set, queue or kv");
+                   "the model set, " MUSTER_EXACTLY_ONCE ", queue or kv");
     (void)value_if(l, section, "read", !load->consumes || !service_mentions_variable(read, "ID"),
                    "no $ID for 'model: queue'");
     (void)value_if(l, section, "within", !has_keys, "a 'read' without $KEY, or 'model: set'");
@@ -505,7 +508,7 @@ void load_workload(struct loader *l, const struct muster_doc *root)
         return;
     if (muster_field_value(section, "clients"))
         (void)load_nodes(l, muster_field_value(section, "clients"), load->is_client);
-    if (!load_model(l, root, load->is_client, &load->model))
+    if (!load_model(l, root, load))
         return;
     load->consumes = load->model.kind == MUSTER_MODEL_QUEUE && has_item_commands(section);
     if (load->consumes) { /* the history has one read, with all that `read` has delivered */

@@ -136,3 +136,23 @@ TEST_AFTER(lose_items, run_without_faults_is_its_own_control)
     fx.programs.saw_fault = false;
     assert_decides(ROW_LOST_ITEMS, JUDGE_FAIL, "even without faults");
 }
+
+TEST_AFTER(lose_items, duplicate_without_faults_is_a_mistake_of_the_test)
+{
+    fx.programs.items = (struct item_loss){.has_duplicate = true};
+    assert_asks(ROW_LOST_ITEMS);
+    struct item_loss *usual = answer(MUSTER_ASK_LOST_ITEMS, MUSTER_ANSWERED);
+    assert_passes(ROW_LOST_ITEMS); /* so `no_duplicate_items` reports it */
+    *usual = (struct item_loss){10, 1};
+    assert_passes(ROW_LOST_ITEMS); /* a loss there excuses no duplicate here */
+    usual->has_duplicate = true;
+    assert_decides(ROW_LOST_ITEMS, JUDGE_FAIL, "prints an id twice even without faults");
+    assert_string_equal(fx.result.evidence.detail, ITEMS_REPEATED);
+}
+
+TEST_AFTER(lose_items, duplicate_without_faults_excuses_no_loss)
+{
+    assert_asks(ROW_LOST_ITEMS);
+    ((struct item_loss *)answer(MUSTER_ASK_LOST_ITEMS, MUSTER_ANSWERED))->has_duplicate = true;
+    assert_passes(ROW_LOST_ITEMS);
+}

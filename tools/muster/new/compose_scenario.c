@@ -192,6 +192,9 @@ static void survey(struct compose *c)
     c->host_names = json_pack("{ss}", "localhost", "each node");
     json_object_foreach (c->services, name, service) {
         json_object_set_new(c->host_names, compose_group_name(c, name), json_string(name));
+        if (muster_new_suggests_queue(name) ||
+            muster_new_suggests_queue(compose_string(service, "image")))
+            c->client.why_twice = MUSTER_NEW_HAS_QUEUE;
         consider_environment(c, service);
         json_array_foreach (json_object_get(service, "post_start"), i, hook)
             consider_environment(c, hook);

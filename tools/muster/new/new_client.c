@@ -17,6 +17,21 @@
 #define VARIABLE_CHARS "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 #define LOWER          "abcdefghijklmnopqrstuvwxyz"
 
+bool muster_new_suggests_queue(const char *name)
+{
+    /* Each must begin or end a word. */
+    static const char *const parts[] = {
+        "mq",      "amqp",    "rabbit", "kafka",    "redpanda", "nats",  "mosquitto", "emqx",
+        "artemis", "pulsar",  "nsq",    "beanstalk", "sqs",     "pubsub", "broker",   "queue",
+        "worker",  "consumer", "celery", "sidekiq", "dramatiq", "resque", "temporal"};
+    for (size_t i = 0; name && i < sizeof parts / sizeof *parts; i++)
+        for (const char *at = name; (at = strcasestr(at, parts[i])); at++)
+            if (at == name || !isalpha((unsigned char)at[-1]) ||
+                !isalpha((unsigned char)at[strlen(parts[i])]))
+                return true;
+    return false;
+}
+
 static bool is_program(const char *name)
 {
     struct muster_memory m = {0};

@@ -12,8 +12,15 @@ struct muster_new_client {
     const char *const *check; /* likewise, the final checks */
     bool is_local; /* it shares the server's network */
     bool consumes; /* `read` takes the ids out of a queue */
+    /* Why `read` may print an id twice, as a clause; null: it may not. */
+    const char *why_twice;
 };
 
+#define MUSTER_NEW_HAS_QUEUE "a queue may deliver an item twice"
+
+/* Whether the name of an image, host, service or process suggests a message broker, or a
+ * worker that takes jobs from a queue. Null gives false. */
+bool muster_new_suggests_queue(const char *name);
 /* A request, an error, or neither for a shell command; in *m. A program on PATH takes precedence
  * over a method in lower case. */
 struct muster_request_line muster_new_request(const char *text, struct muster_memory *m);

@@ -5,6 +5,7 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
 #include "sim/document/document_parts.h"
+#include "sim/history/workload.h"
 #include "sim/os/external_tool.h"
 #include "sim/scenario/stored/relocate.h"
 
@@ -122,10 +123,17 @@ void muster_new_durability_sections(FILE *out, struct muster_new_client client, 
 {
     struct muster_memory m = {0};
     const bool has_keys = muster_new_uses_keys(client);
+    const char *model =
+        has_keys          ? "kv"
+        : client.consumes ? "queue"
+        : client.why_twice
+            ? muster_tool_format(&m, "set  # not " MUSTER_EXACTLY_ONCE ", because %s",
+                                 client.why_twice)
+            : MUSTER_EXACTLY_ONCE "  # `set` would allow an id to appear twice";
     fprintf(out, "workload:  # %s\n  model: %s\n",
             has_keys ? "`read` must print the $ID that was last stored under $KEY"
                      : "after the faults, `read` must print each $ID that `write` has stored",
-            has_keys ? "kv" : client.consumes ? "queue" : "set");
+            model);
     muster_new_write_key(out, "  ", "write", muster_new_command(client.write, client.is_local, &m));
     muster_new_write_key(out, "  ", "read", muster_new_command(client.read, client.is_local, &m));
     muster_memory_free(&m);

@@ -25,6 +25,27 @@ struct survey {
     struct trial trial; /* the latest */
 };
 
+/* Also by the ports of AMQP, MQTT, NATS, Kafka, STOMP, Pulsar, NSQ and beanstalkd. */
+static bool is_broker(const struct trial_address *a)
+{
+    static const uint16_t ports[] = {5671, 5672, 1883, 8883, 4222, 9092, 61613, 6650, 4150, 11300};
+    for (size_t i = 0; i < sizeof ports / sizeof *ports; i++)
+        if (a->port == ports[i])
+            return true;
+    return muster_new_suggests_queue(a->host);
+}
+
+static bool has_queue(const struct program_draft *d, const struct trial *t)
+{
+    bool has = t->uses_queue;
+    for (uint32_t i = 0; i < t->misses; i++)
+        has |= is_broker(&t->missed[i]);
+    for (uint32_t i = 0; i < d->processes; i++)
+        has |= muster_new_suggests_queue(d->process[i].group);
+    return has;
+}
+
+/* The draft stops demanding that each id appears once if the trial shows a reason for that. */
 static void try_draft(struct survey *x, struct trial *ret)
 {
     char *text = draft_text(&x->draft);
@@ -35,6 +56,14 @@ static void try_draft(struct survey *x, struct trial *ret)
         draft_database_port(&x->draft, DRAFT_MYSQL)};
     muster_trial_run(x->draft.path, text, x->registry, goal, ret);
     free(text);
+    if (x->draft.client.why_twice)
+        return;
+    if (has_queue(&x->draft, ret))
+        x->draft.client.why_twice = MUSTER_NEW_HAS_QUEUE;
+    else if (ret->repeats_items)
+        x->draft.client.why_twice = "`read` prints ids twice even without faults";
+    if (ret->repeats_items)
+        try_draft(x, ret);
 }
 
 /* ---- what it tries to reach ---- */

@@ -5,6 +5,7 @@
 #include "sim/history/workload.h"
 #include "sim/hosts.h"
 #include "sim/hosts/command/command_process.h"
+#include "sim/judge/programs/program_facts.h"
 #include "sim/os/external_tool.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
@@ -16,6 +17,7 @@
 #include "sim/world/timeline/preparation.h"
 #include "tools/muster/cli/options.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -123,6 +125,20 @@ static void note_attempt(struct trial *t, const char *host, uint64_t port, bool 
     }
 }
 
+static bool takes_from_queue(const char *payload)
+{
+    static const char *const commands[] = {"\nBLPOP\r",  "\nBRPOP",   "\nBLMOVE\r",   "\nBLMPOP\r",
+                                           "\nBZPOPMIN", "\nRPOPLPUSH", "\nLMOVE\r",  "\nXREAD",
+                                           "SKIP LOCKED"};
+    char text[PAYLOAD_MAX];
+    for (size_t i = 0; i < sizeof text; i++)
+        text[i] = (char)toupper((unsigned char)payload[i]);
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+        if (memmem(text, sizeof text, commands[i], strlen(commands[i])))
+            return true;
+    return false;
+}
+
 /* `data` is a payload with zeros after it. PostgreSQL's start-up message has a length, the major
  * version 3, and keys and values that each end with a zero. */
 static void see_payload(struct observer *x, const struct muster_record *r, const char *data)
@@ -130,6 +146,7 @@ static void see_payload(struct observer *x, const struct muster_record *r, const
     struct trial *t = &x->trial;
     static const char unknown[] = "Unknown database '", user[] = "user", database[] = "\0database";
     const char *at;
+    t->uses_queue = t->uses_queue || takes_from_queue(data);
     if (r->process == OBSERVED && http_status_of(data, PAYLOAD_MAX))
         t->http_status = http_status_of(data, PAYLOAD_MAX);
     if (r->net_sent.local_port == x->goal.mysql_port &&
@@ -344,6 +361,9 @@ static void observe(void *data, struct muster_run_order *order, struct muster_ru
         (void)snprintf(t->failure, sizeof t->failure, "%s", verdict.text);
     t->is_unprepared = t->failure[0] && strcmp(verdict.property, MUSTER_UNPREPARED) == 0;
     const enum muster_reason reason = t->failure[0] ? verdict.evidence.reason : MUSTER_REASON_NONE;
+    t->repeats_items = reason == MUSTER_REASON_DUPLICATE_ITEMS ||
+                       (reason == MUSTER_REASON_UNUSABLE_READ &&
+                        strcmp(verdict.evidence.detail, ITEMS_REPEATED) == 0);
     t->lacks_items = reason == MUSTER_REASON_LOST_ITEMS || reason == MUSTER_REASON_FAILED_READ ||
                      (reason == MUSTER_REASON_UNUSABLE_READ &&
                       strcmp(verdict.evidence.subject, "read") == 0);

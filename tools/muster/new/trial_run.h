@@ -19,6 +19,8 @@ struct trial {
     char failure[512]; /* empty: it has passed, or was cut short */
     bool is_slow;      /* it was cut short for taking too much CPU time */
     bool lacks_items;  /* it has failed because `read` omits acknowledged ids, or fails */
+    bool repeats_items; /* it has failed because `read` prints an id twice */
+    bool uses_queue;    /* a node has waited for messages or jobs in Redis or a database */
     muster_time reached; /* the virtual time at its end */
     /* CPU time: of the whole trial, of all programs, and of the commands of clients. */
     muster_dur cpu, programs_cpu, commands_cpu;

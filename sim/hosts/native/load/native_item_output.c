@@ -34,13 +34,30 @@ static void add_to_reply(struct native_item_client *c, const char *line)
     muster_digest_bytes(&r->output, line, strlen(line));
 }
 
-static void find_ids(struct native_run *run, struct native_item_client *c, const char *text)
+/* The command has printed the id of an operation. muster sends each id once, except that of a read,
+ * which is what its test writes store. */
+static void see_id(struct native_run *run, struct native_item_client *c, uint32_t number)
+{
+    const bool is_again = c->step == READ_ALL ? c->seen[number] & ITEM_PRINTED : c->has_printed;
+    if (is_again && run->scenario->workload->lists_once && !c->printed_twice && number > 0 &&
+        muster_history_of(run->world)->op[number - 1].function == MUSTER_F_ADD)
+        c->printed_twice = number;
+    c->seen[number] |= ITEM_PRINTED;
+    c->has_printed = true;
+}
+
+/* seam: if not null, only an id that has characters both before and from there counts. */
+static void find_ids(struct native_run *run, struct native_item_client *c, const char *text,
+                     const char *seam)
 {
     while ((text = strcasestr(text, MUSTER_ITEM_PREFIX))) {
+        const char *start = text;
         text += strlen(MUSTER_ITEM_PREFIX);
         const size_t digits = strspn(text, "0123456789");
         if (digits == 0 || digits > DIGITS_MAX || (text[0] == '0' && digits > 1) ||
             strncasecmp(text + digits, MUSTER_ITEM_SUFFIX, strlen(MUSTER_ITEM_SUFFIX)) != 0)
+            continue;
+        if (seam && (start >= seam || text + digits + strlen(MUSTER_ITEM_SUFFIX) <= seam))
             continue;
         const uint32_t number = (uint32_t)strtoul(text, NULL, 10);
         if (c->step >= READ_KEY) {
@@ -53,7 +70,7 @@ static void find_ids(struct native_run *run, struct native_item_client *c, const
         if (run->scenario->workload->consumes && number <= muster_history_of(run->world)->count)
             c->has_taken |= deliver(run, number);
         if (number <= c->known)
-            c->seen[number] |= ITEM_PRINTED;
+            see_id(run, c, number);
         else if (number > c->stray)
             c->stray = number;
     }
@@ -72,8 +89,8 @@ static void on_line(struct native_run *run, struct native_item_client *c,
         return;
     (void)snprintf(seam, sizeof seam, "%s%.*s", c->tail, (int)sizeof c->tail, e->data);
     if (c->tail[0])
-        find_ids(run, c, seam);
-    find_ids(run, c, e->data);
+        find_ids(run, c, seam, seam + strlen(c->tail));
+    find_ids(run, c, e->data, nullptr);
     c->tail[0] = 0;
     if (e->size >= LINE_PART)
         memcpy(c->tail, e->data + e->size + 1 - sizeof c->tail, sizeof c->tail);

@@ -97,7 +97,8 @@ static bool has_progress(const struct native_node *n, const struct native_item_c
 static void keep_progress(const struct native_node *n, struct native_item_client *c)
 {
     c->earlier = (struct read_progress){c->seen, c->known,
-                                        has_progress(n, c) ? c->earlier.began : c->began};
+                                        has_progress(n, c) ? c->earlier.began : c->began,
+                                        c->duplicate};
 }
 
 /* A write that has failed may still take effect. */
@@ -150,6 +151,10 @@ static void report_items(struct native_node *n, struct native_item_client *c)
         owed += is_owed(run, c, i);
         missing += is_owed(run, c, i) && !c->seen[i];
     }
+    if (c->duplicate && operation_of(run, c->operation)->final) {
+        json_array_append_new(list, json_sprintf(MUSTER_ITEM_FORMAT, c->duplicate));
+        run->facts.items.has_duplicate = true;
+    }
     if (c->stray > muster_history_of(run->world)->count)
         json_array_append_new(list, json_sprintf(MUSTER_ITEM_FORMAT, c->stray));
     if (missing > 0 && c->evidence)
@@ -201,6 +206,7 @@ static void begin_read(struct native_node *n, struct native_item_client *c, must
     c->began = native_now() + delay;
     c->evidence = NULL;
     memset(c->seen, 0, (size_t)c->known + 1); /* an earlier attempt's items may be gone by now */
+    c->duplicate = reads_one && has_progress(n, c) ? c->earlier.duplicate : 0;
     if (reads_one && has_progress(n, c))
         memcpy(c->seen + 1, c->earlier.seen + 1, c->earlier.known);
     items_schedule(n, c, reads_one ? READ_UNWRITTEN : READ_ALL, delay);
@@ -369,6 +375,7 @@ static void on_exit_status(struct native_node *n, struct native_item_client *c, 
     for (uint32_t i = 0; c->step != WRITE && i <= c->known; i++)
         c->seen[i] = status == 0 && c->seen[i] != 0 ? ITEM_FOUND : c->seen[i] & ITEM_FOUND;
     if (status == 0) {
+        c->duplicate = c->duplicate ? c->duplicate : c->printed_twice;
         on_success(n, c);
     } else if (c->step == READ_UNWRITTEN && status != SERVICE_NOT_EXECUTED) {
         read_next(n, c);
@@ -409,7 +416,8 @@ static void start_command(struct native_node *n, struct native_item_client *c)
     muster_doc_append(overrides, "env", env, &m);
     c->quote = (struct service_exit_quote){0};
     c->tail[0] = 0;
-    c->has_taken = false;
+    c->has_taken = c->has_printed = false;
+    c->printed_twice = 0;
     c->due = native_now() + load->timeout;
     const struct muster_service_command shell = {.word = words, .file = n->config->run.file};
     c->program = muster_is_request(command) ? native_http_start(n, command, env)

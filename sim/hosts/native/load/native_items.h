@@ -44,6 +44,7 @@ struct read_progress {
     const uint8_t *seen; /* as in the client */
     uint32_t known;      /* 0: there is none */
     muster_time began;
+    uint32_t duplicate;
 };
 
 struct native_item_client {
@@ -67,6 +68,10 @@ struct native_item_client {
      * succeeded. An error message may quote the id that it has not found. */
     uint8_t *seen;
     uint32_t known;
+    /* With `lists_once`, an id that one command has printed twice, or 0: the current command, and
+     * any of this attempt that has succeeded. */
+    uint32_t printed_twice, duplicate;
+    bool has_printed; /* the current command has printed an id */
     uint32_t stray; /* a printed id above `known`, which is 0 in the kv model; or 0 */
     uint32_t ids;   /* of the kv model: how many different ones were printed */
     char tail[32];  /* of the previous part of a long line */
