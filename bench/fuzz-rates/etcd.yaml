@@ -1,6 +1,7 @@
 # Three etcd nodes and three Python clients.
 version: 2
 duration: 15s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [client1, client2, client3]
@@ -12,7 +13,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
     etcd:
       nodes: 3
@@ -27,7 +27,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
 disk: {model: durable}
 workload:
   model: register

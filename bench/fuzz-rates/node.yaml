@@ -1,6 +1,7 @@
 # Three ioredis workers on the fake Redis.
 version: 2
 duration: 30s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [app1, app2, app3]
@@ -14,7 +15,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
 disk: {model: durable}
 store: {persistence: none}
 always: [no_job_twice]

@@ -1,6 +1,7 @@
 # Three ZooKeeper servers without clients.
 version: 2
 duration: 30s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: 3
@@ -27,5 +28,4 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
 disk: {model: durable}

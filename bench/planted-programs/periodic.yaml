@@ -1,6 +1,7 @@
 version: 2
 duration: 30s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster: {process: command, nodes: 2, config: {time: virtual, run: [perl, programs.pl, periodic],
-                                               resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail, child_crash: ignore}}
+                                               resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail}}
 disk: {model: durable}
 fuzz: {faults: [crash, partition]}  # so that the length of a fault decides

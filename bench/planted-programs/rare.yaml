@@ -1,5 +1,6 @@
 version: 2
 duration: 30s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster: {process: command, nodes: 1, config: {time: virtual, run: [perl, programs.pl, rare],
-                                               resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail, child_crash: ignore}}
+                                               resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail}}
 disk: {model: durable}

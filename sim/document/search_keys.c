@@ -44,10 +44,5 @@ const struct muster_doc *muster_search_keys_apply(const struct muster_doc *root,
                                                   const struct muster_sources *sources,
                                                   struct muster_memory *m)
 {
-    const bool is_strict = has_option(sources, MUSTER_SEARCH_STRICT);
-    if (!is_strict && !has_option(sources, MUSTER_SEARCH))
-        return root;
-    if (muster_recovery_applies(root) && !muster_field_value(root, "recovery"))
-        root = with_true(root, "recovery", m);
-    return is_strict ? with_true(root, "strict", m) : root;
+    return has_option(sources, MUSTER_SEARCH_STRICT) ? with_true(root, "strict", m) : root;
 }

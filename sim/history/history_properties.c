@@ -105,6 +105,19 @@ static struct muster_history_result run_checker(struct muster_world *w,
     return result;
 }
 
+/* The end of a message, as in sim/judge/allowed.h. `write` and `read` have no rule to spare. */
+static const char *advice(const struct muster_world *w)
+{
+    static const char *const by_rule[MUSTER_HISTORY_RULES] = {
+        [MUSTER_RULE_NO_LOST] = "; to allow it, add `allow: [{reason: lost_items}]`",
+        [MUSTER_RULE_NO_DUPLICATE] = "; to allow it, add `allow: [{reason: duplicate_items}]`",
+        [MUSTER_RULE_NO_UNEXPECTED] = "; to allow it, add `allow: [{reason: unexpected_items}]`"};
+    for (size_t rule = 0; rule < MUSTER_HISTORY_RULES && !w->scenario->workload->write; rule++)
+        if (by_rule[rule] && muster_world_judging(w) == &muster_history_properties[rule])
+            return by_rule[rule];
+    return "";
+}
+
 static void report_violation(struct muster_world *w, const struct muster_history_result *result)
 {
     emit_conflict(w, result);
@@ -116,7 +129,7 @@ static void report_violation(struct muster_world *w, const struct muster_history
                          : rule == MUSTER_RULE_NO_DUPLICATE
                              ? EVIDENCE(DUPLICATE_ITEMS, .subject = result->item)
                              : EVIDENCE(ANOMALY),
-                         "%s", result->text);
+                         "%s%s", result->text, advice(w));
 }
 
 /* Final reads that are under way may yet return what seems to be lost. */
@@ -238,7 +251,7 @@ const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES] = {
             "Checked if `workload` has a set or queue model. A read of a set lists an item "
             "once; with `write` and `read`, only `model: exactly-once` demands that. "
             "A queue delivers it at most as often as it was enqueued. For a queue with "
-            "at-least-once delivery, list only the other two properties under `always`.",
+            "at-least-once delivery, write `allow: [{reason: duplicate_items}]`.",
         CHECKS_HISTORY,
     },
     {

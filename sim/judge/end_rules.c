@@ -31,16 +31,6 @@ static bool has_passed_so_far(const struct judge_facts *f)
     return !f->is_stopped && !f->failure;
 }
 
-/* The author may have meant `duration` as a deadline. */
-void rule_late(const struct judge_case *c)
-{
-    const struct judge_facts *f = c->facts;
-    if (has_passed_so_far(f) && f->wait && f->wait->was_late && !f->wait->is_demanded &&
-        !f->scenario->lenient)
-        judge_warn(c, "a liveness property held only after `duration`; `recovery: true` allows "
-                      "that, and `false` forbids it");
-}
-
 static const char *describe_unexercised(const struct judge_case *c, const struct property_facts *p)
 {
     const char *name = p->property->name;

@@ -28,7 +28,6 @@ const struct judge_row_entry judge_rows[JUDGE_ROWS] = {
     [ROW_ENDLESS_LOOP] = {STAGE_QUESTIONS, rule_endless_loop},
     [ROW_LASTING_DAMAGE] = {STAGE_QUESTIONS, rule_lasting_damage},
     [ROW_PROPERTY_LIMIT] = {STAGE_REPORTED},
-    [ROW_LATE] = {STAGE_END, rule_late},
     [ROW_UNEXERCISED] = {STAGE_END, rule_unexercised},
     [ROW_TIMELINE] = {STAGE_END, rule_timeline},
     [ROW_STRICT] = {STAGE_END, rule_strict},

@@ -31,7 +31,6 @@ enum judge_row : uint8_t {
     ROW_ENDLESS_LOOP,     /* a program still loops, likewise */
     ROW_LASTING_DAMAGE,   /* see programs/damage_signs.h */
     ROW_PROPERTY_LIMIT,   /* a property has reached a limit when the run ends */
-    ROW_LATE,             /* a liveness property held only after `duration` */
     ROW_UNEXERCISED,      /* a named property had nothing to judge */
     ROW_TIMELINE,         /* an entry has never fired */
     ROW_STRICT,           /* the run has a warning */
@@ -67,7 +66,6 @@ enum judge_row judge_rank(uint32_t failed);
 /* end_rules.c */
 void rule_not_recovered(const struct judge_case *c);
 void rule_deferred(const struct judge_case *c);
-void rule_late(const struct judge_case *c);
 void rule_unexercised(const struct judge_case *c);
 void rule_timeline(const struct judge_case *c);
 void rule_strict(const struct judge_case *c);

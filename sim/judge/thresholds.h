@@ -10,9 +10,11 @@ constexpr muster_dur MINUTE = 60 * MUSTER_SECOND;
 /* ---- The wait for recovery (recovery/recovery_wait.h) ---- */
 
 constexpr muster_dur WAIT_STEP = 100 * MUSTER_MILLISECOND;
-constexpr int WAIT_FACTOR = 4;              /* times `duration` */
-constexpr muster_dur WAIT_MIN = 2 * MINUTE; /* twice the longest of the usual timeouts */
-constexpr int SHORT_DIVISOR = 12;           /* of each wait, with MUSTER_SHORT_WAITS */
+constexpr muster_dur RECOVERY_TIME = 10 * MINUTE; /* holds and leases often last five or ten */
+/* For what is no evidence of a bug, such as a blocking read; or so many times `duration`. */
+constexpr muster_dur PATIENCE = 2 * MINUTE;
+constexpr int PATIENCE_FACTOR = 4;
+constexpr int SHORT_DIVISOR = 12; /* of that, for each wait with MUSTER_SHORT_WAITS */
 constexpr muster_dur TRIAL_WAIT = 30 * MUSTER_SECOND; /* in a trial of the checks */
 constexpr muster_dur CONDITION_PAUSE = MUSTER_SECOND; /* each test of one copies a Lua state */
 constexpr muster_dur QUIET_MIN = MUSTER_SECOND; /* a new program has had no time to fail */
@@ -29,9 +31,8 @@ constexpr muster_dur COOLDOWN_MAX = 60 * MINUTE;  /* with a longer one, an opera
 
 /* ---- Readiness (programs/readiness.h) ---- */
 
-/* A restart may take twice as long as the first start, and this much more. */
+/* Where faults excuse a node, it gets a warning after twice its first start and this much more. */
 constexpr muster_dur RESTART_SUSPECT = MUSTER_SECOND;
-constexpr muster_dur RESTART_MAX = 10 * MUSTER_SECOND;
 constexpr muster_dur STARTUP_TIME = 500 * MUSTER_MILLISECOND; /* of a program without `ready` */
 /* From the report of an uncaught error to the exit that it causes (programs/uncaught_errors.h). */
 constexpr muster_dur EXIT_DELAY_MAX = MUSTER_SECOND;
@@ -60,9 +61,6 @@ constexpr int STOPPED_AFTER = 3 * SAMPLE_FAILURES; /* in a row, and so for two m
 
 constexpr muster_dur ROUND_PAUSE_MAX = MINUTE; /* keeps usual sessions alive */
 constexpr muster_dur SHIFTING_STEP = 37082 * MUSTER_MILLISECOND; /* a minute's golden section */
-/* Holds and leases often last five or ten minutes. Only a program that idles cheaply gets them. */
-constexpr muster_dur EXTRA_PATIENCE = 9 * MINUTE;
-constexpr int CHEAP_WAITS = 20000;
 constexpr muster_dur CONTROL_TIME = 30 * MINUTE;
 constexpr muster_dur STORM_END_MIN = 30 * MUSTER_SECOND; /* a storm ends this soon after its load */
 constexpr muster_dur STORM_SIGN_MIN = 2 * MUSTER_SECOND; /* of a load, to have enough requests */

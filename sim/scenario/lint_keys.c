@@ -4,6 +4,7 @@
 #include "sim/scenario/load/scenario_inside.h"
 
 #include "sim/document/document_parts.h"
+#include "sim/judge/allowed.h"
 
 #include <string.h>
 
@@ -47,8 +48,6 @@ static const struct unused_key {
     {"disk", REAL, "in real time"},
     {"clocks.*.offset", REAL, "in real time"},
     {"network.datagram", REAL, "in real time"},
-    {"program.child_crash", REAL, "in real time"},
-    {"program.may_stay", REAL, "in real time"},
     {"must_reach", REAL, "in real time"},
     {0},
 };
@@ -128,6 +127,20 @@ static void lint_config_without_nodes(const struct muster_scenario *s,
             warn(one, "here, because all nodes are in groups; move it to a group", d);
 }
 
+/* Only programs in virtual time have most failures that an entry can name. */
+static void lint_allowances(const struct muster_scenario *s, uint32_t present,
+                            struct muster_diagnostics *d)
+{
+    const struct muster_doc *item = muster_doc_child(muster_doc_get(s->root, "allow"), 0);
+    for (const struct muster_allowance *a = s->allow; item; a++, item = item->next) {
+        const bool is_exit = a->word->reason == MUSTER_REASON_UNCAUGHT_ERROR ||
+                             strcmp(a->word->name, "aborted") == 0;
+        if (!a->word->rule && !(present & (is_exit ? PROGRAMS : VIRTUAL)))
+            muster_complain(d, MUSTER_SEVERITY_WARNING, item->mark, "'%s' has no effect %s",
+                            a->word->name, present & REAL ? "in real time" : "on a model");
+    }
+}
+
 void lint_keys(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
     const struct muster_doc *config = muster_doc_get(muster_doc_get(s->root, "cluster"), "config");
@@ -139,6 +152,7 @@ void lint_keys(const struct muster_scenario *s, struct muster_diagnostics *d)
     for (const struct unused_key *row = unused_keys; row->path; row++)
         if (row->when & present)
             apply(s, row, d);
+    lint_allowances(s, present, d);
     if (s->groups[s->group_count].count == 0)
         lint_config_without_nodes(s, config, d);
     for (uint32_t i = 0; present & (CORE | REAL) && i < s->link_count; i++)

@@ -43,6 +43,7 @@ sim_sources += files(
   'load/loader_helpers.c',
   'key_variable.c',
   'stored/migration.c',
+  'stored/old_waivers.c',
   'stored/origin.c',
   'project_env.c',
   'stored/relocate.c',

@@ -14,14 +14,21 @@ void world_describe_failure(const struct muster_world *w, enum muster_failure_ca
     *ret = (struct world_failure){cause, property, mark, w->now, w->numbers, *e};
     muster_redact_failure(w->scenario->redaction, ret->evidence.subject);
     muster_redact_failure(w->scenario->redaction, ret->evidence.quote);
-    const int size = snprintf(ret->text, sizeof ret->text, "%s", text);
+    /* The entry for `allow` is of no use unless it is whole, so what precedes it is cut. */
+    const char *advice = strstr(text, "; to allow it, add `allow: ");
+    advice = advice && strlen(advice) < sizeof ret->text * 3 / 4 ? advice : text + strlen(text);
+    const size_t room = sizeof ret->text - strlen(advice);
+    const int size = snprintf(ret->text, sizeof ret->text, "%.*s", (int)(advice - text), text);
     muster_redact_failure(w->scenario->redaction, ret->text);
-    if (size < (int)sizeof ret->text - 1)
-        return;
-    size_t kept = sizeof ret->text - sizeof "…"; /* mark the cut, between two characters */
-    while (kept > 0 && (ret->text[kept] & 0xc0) == 0x80)
-        kept--;
-    memcpy(ret->text + kept, "…", sizeof "…");
+    if (size >= (int)room - 1) {
+        size_t kept = room - sizeof "…"; /* mark the cut, between two characters */
+        while (kept > 0 && (ret->text[kept] & 0xc0) == 0x80)
+            kept--;
+        memcpy(ret->text + kept, "…", sizeof "…");
+    }
+    const size_t length = strlen(ret->text);
+    (void)snprintf(ret->text + length, sizeof ret->text - length, "%s", advice);
+    muster_redact_failure(w->scenario->redaction, ret->text + length);
 }
 
 bool world_has_report(const struct muster_world *w)

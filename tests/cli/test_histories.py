@@ -150,9 +150,9 @@ class Workloads(Case):
         self.play("kv", keys=keys)
         self.play("kv", "caches", keys=keys, code=1)
 
-    def test_always_chooses_among_the_rules(self):
-        self.play("queue", "retries", more="always: [no_lost_items]")
-        self.play("queue", "loses", more="always: [no_lost_items]", code=1)
+    def test_allow_turns_off_one_rule(self):
+        self.play("queue", "retries", more="allow: [{reason: duplicate_items}]")
+        self.play("queue", "loses", more="allow: [{reason: duplicate_items}]", code=1)
 
     def test_no_success_and_no_budget_are_no_pass(self):
         self.assertIn("no operation succeeded", self.play("register", "dead", code=2))

@@ -126,7 +126,7 @@ def test_an_old_finding_of_the_core_that_passes_does_not_look_fixed(project):
     project.write('s.yaml', scenario | {'expect': expect, 'timeline': timeline})
     project.passes('shrink', 's.yaml', '--seed', 1, '-o', 'new.yaml')
     finding = {'scenario': 's', 'property': 'one_valid_lease', 'message': 'm'}
-    assert 'format: 5' in project.read('new.yaml')
+    assert 'format: 6' in project.read('new.yaml')
     project.write('old.yaml', scenario | {'finding': finding})
     assert 'an older release (0.9.0 or earlier)' in project.passes('run', 'old.yaml')
     project.write('old.yaml', scenario | {'finding': finding | {'format': 4}})

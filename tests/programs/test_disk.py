@@ -283,16 +283,16 @@ class CrashPoints(DiskCase):
 
     @pytest.mark.ci
     def test_warnings_reach_the_reports_and_fail_strict(self):
-        self.write("[ -e /tmp/f ] && sh -c 'kill -SEGV $$'; : >/tmp/f; idle",
-                   {"child_crash": "warn"}, version=2)
+        self.write("echo up; [ -e /tmp/f ] && echo down up; : >/tmp/f; idle",
+                   {"leads": {"output": "up", "until": "down"}}, version=2)
         reports = "--json", "r.json", "--junit", "r.xml"
         self.assertRegex(self.explore(0, *reports), r"exercised each check:.* recovery [1-9]")
-        self.assertIn("SIGSEGV", (self.folder / "r.xml").read_text())
+        self.assertIn("matches both", (self.folder / "r.xml").read_text())
         report = json.loads((self.folder / "r.json").read_text())
-        self.assertIn("SIGSEGV", report["warnings"][0]["text"])
+        self.assertIn("matches both", report["warnings"][0]["text"])
         self.explore(2, "--strict", "-o", "found.yaml", *reports)
         self.assertIn("<failure", (self.folder / "r.xml").read_text())
-        self.assertIn("SIGSEGV", self.muster(2, "run", "found.yaml"))
+        self.assertIn("matches both", self.muster(2, "run", "found.yaml"))
         self.assertIn("is a scenario", self.explore(64, "--json", "x.yaml"))
 
     @pytest.mark.ci

@@ -57,7 +57,7 @@ class Recovery(FinalCase):
     def test_a_dead_node_fails_with_the_time_waited(self):
         script = f"{AGAIN} || echo up; {IDLE}"
         self.write(script, READY, timeline=[CRASH], recovery=True)
-        self.assertIn("waited 127 s after the last fault, and n1 is still not ready",
+        self.assertIn("waited 607 s after the last fault, and n1 is still not ready",
                       self.verdict(2))
         self.assertIn("identical", self.muster(0, "replay", "traces/x-1.jsonl"))
         self.write(script, READY, timeline=[CRASH], expect_failure="recovery")
@@ -211,11 +211,11 @@ class Campaigns(FinalCase):
         self.assertIn("strict", ET.parse(self.folder / "f.xml").find(".//error").get("message"))
 
     def test_strict_saves_the_run_with_a_warning(self):
-        self.write(f"{AGAIN} && sh -c 'kill -SEGV $$'; {IDLE}", {"child_crash": "warn"},
-                   fuzz={"faults": ["crash"]})
-        self.assertIn("SIGSEGV", self.fuzz(0)[1]["warnings"][0]["text"])
+        self.write(f"echo up; {AGAIN} && echo down up; {IDLE}",
+                   {"leads": {"output": "up", "until": "down"}}, fuzz={"faults": ["crash"]})
+        self.assertIn("matches both", self.fuzz(0)[1]["warnings"][0]["text"])
         self.assertEqual(self.fuzz(2, "--strict")[1]["findings"][0]["property"], "strict")
-        self.assertIn("SIGSEGV", self.muster(2, "run", "findings"))
+        self.assertIn("matches both", self.muster(2, "run", "findings"))
 
     def test_it_stops_if_the_baseline_cannot_start(self):
         for code, keys in ((1, {"config": {"run": ["no-such-program"]}}), (1, {"config": READY}),

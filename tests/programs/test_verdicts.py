@@ -29,13 +29,11 @@ class Incarnations(VerdictCase):
     def test_each_must_become_ready(self):
         script = FIRST + " && echo up; idle"
         self.write(script, READY, timeline=[CRASH])
-        self.assertIn("never became ready after its restart", self.play(1))
+        self.assertIn("n1 is still not ready", self.play(2))
         self.write(script, READY, timeline=[CRASH], duration="8s")
         self.assertIn("n1 is still not ready", self.play(2))
         self.write(script, READY, 2, timeline=[CRASH, {"at": "1s", "crash": "n2"}])
         self.warns("not ready after its restart")
-        self.write(FIRST + " || echo up; idle", READY, timeline=[{**CRASH, "at": "15s"}])
-        self.warns("without becoming ready")
         self.write("idle", READY, timeline=[STOP])
         self.warns("had never been ready")
         self.write("exit", {**READY, "restart_after": "7s"})
@@ -45,7 +43,7 @@ class Incarnations(VerdictCase):
         script, command = FIRST + " && echo up; idle", {"exec": "n1", "run": ["true"]}
         self.write(script, READY,
                    timeline=[CRASH, {"at": "4s", "every": "3s", "count": 6, **command}])
-        self.assertIn("never became ready after its restart", self.play(1))
+        self.assertIn("n1 is still not ready", self.play(2))
         self.write(script, READY, timeline=[CRASH, {"at": "19s", **command}])
         self.assertIn("n1 is still not ready", self.play(2))
 
@@ -87,11 +85,8 @@ class Incarnations(VerdictCase):
     def test_a_fatal_signal_in_a_child_fails(self):
         script = "ulimit -c 0; sh -c 'kill -SEGV $$'; idle"
         self.write(script, version=2)
-        self.assertRegex(self.play(1), "child process of n1 died of SIGSEGV.*child_crash: ignore")
-        self.write(script, {"child_crash": "warn"}, version=2)
-        self.play(0)
-        self.warns("child process of n1 died of SIGSEGV")
-        for version, keys in ((1, {}), (2, {"child_crash": "ignore"})):
+        self.assertRegex(self.play(1), "child process of n1 died of SIGSEGV.*reason: child_crash")
+        for version, keys in (1, {}), (2, {"child_crash": "ignore"}), (2, {"child_crash": "warn"}):
             self.write(script, keys, version=version, always=["service_runs"])
             self.play(0, "--strict")
         self.write("sh -c 'kill $$'; sh -c 'exit 139'; idle", version=2, always=["service_runs"])

@@ -247,7 +247,7 @@ class Nodes(VirtualCase):
         self.assertIn("n1 never became ready", self.play(1))
         self.write("sleep 2; echo up; idle", {"ready": {"output": "up"}},
                    timeline=[{"at": "1s", "crash": "n1", "for": "18s"}])
-        self.assertIn("first ready after `duration`", self.play(2, "--strict"))
+        self.play(0, "--strict")  # the run waits for it
 
     def test_restart_after(self):
         self.assertEqual(self.lines("echo up; exit", config={"restart_after": "15s"}),

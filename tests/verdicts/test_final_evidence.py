@@ -115,7 +115,7 @@ def test_a_control_that_cannot_finish_excuses_no_degraded_service(project):
     write(project, '$SIG{ALRM} = sub { exec "yes" }; alarm 30 unless $restarted; '
                    'sub refuses { $restarted && ++$n % 2 ? 500 : 0 }', COMMAND,
           timeline=restart('2s'))
-    assert '`may_fail: true`' in ' '.join(project.exits([2], 'run', 's.yaml').split())
+    assert 'reason: requests_fail' in ' '.join(project.exits([2], 'run', 's.yaml').split())
 
 
 LIST = {**ITEMS, 'read': {'url': 'app:80/list/all'}}

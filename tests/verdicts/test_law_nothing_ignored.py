@@ -139,7 +139,7 @@ def test_every_command_gives_the_message(project, kind):
 
 
 @pytest.mark.parametrize('probe', [
-    'disk: {sync: 30ms}', 'clocks: {n1: {offset: 5s}}', 'c child_crash: warn',
+    'disk: {sync: 30ms}', 'clocks: {n1: {offset: 5s}}', 'allow: [{reason: child_crash}]',
     'c may_stay: [silent]', 'must_reach: [one_leader]', 'network: {datagram: {loss: 5%}}',
     'network: {links: {n1-n2: {latency: 1s}}}'])
 def test_real_time(project, probe):

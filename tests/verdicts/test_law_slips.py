@@ -141,7 +141,7 @@ def test_a_trial_waits_for_slow_final_reads(pair):
     (('run',), 404, 'HTTP 4xx'), (FUZZ, 404, 'HTTP 4xx')])
 def test_success_on_http_errors(project, command, status, text):
     said = project.exits([2], *command, service(project, app(env={'STATUS': status})))
-    assert text in ' '.join(said.split()) and 'expects_errors: true' in said
+    assert text in ' '.join(said.split()) and 'error_replies' in said
     project.write('s.yaml', project.read('s.yaml').replace(
         '"every"', '"expects_errors": true, "every"'))
     project.passes(*command, '--strict', 's.yaml')

@@ -43,11 +43,11 @@ def test_a_slow_recovery_passes_with_its_length(project):
     assert re.findall(r'recovers slowly: it still failed (\d+) min', output) in (['4'], ['5'])
 
 
-def test_a_busy_program_gets_the_short_wait_and_advice(project):
+def test_a_busy_program_gets_the_whole_wait(project):
     project.write('busy.c', '#include <unistd.h>\nint main(void) { for (;;) usleep(5000); }')
     project.compile('busy.c', 'busy')
     write(project, 'ill', again='./busy & sleep 330; rm /ill')
-    assert 'if they need longer, raise `duration`' in failure_of(project)
+    project.passes('run', 's.yaml')
 
 
 @pytest.mark.parametrize('fails_if, keys', [

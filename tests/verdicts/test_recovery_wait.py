@@ -39,7 +39,7 @@ def test_eventually_is_waited_for(project, condition):
     write(project, slow | {'timeline': [], 'disk': {'model': 'durable'}})
     project.passes('fuzz', 's.yaml', *FAST, '--strict')
     write(project, slow)
-    assert 'held only after `duration`' in project.passes('run', 's.yaml')
+    project.passes('run', 's.yaml', '--strict')
     write(project, slow, {'recovery': False})
     assert 'never true' in project.fails('run', 's.yaml')
     write(project, slow, config(env={'AGAIN': 'echo up; sleep 999'}))
@@ -162,7 +162,7 @@ def test_an_occasional_failure_does_not_excuse_a_command(project, every):
 def test_a_command_that_may_fail_is_named_if_it_does(project):
     for again in ': >/ill', ':':
         write(project, after_restart(again), orders('[ ! -e /ill ]', may_fail=True))
-        assert ('`may_fail`' in project.passes('run', 's.yaml')) == (again != ':')
+        assert ('`allow`' in project.passes('run', 's.yaml')) == (again != ':')
 
 
 @pytest.mark.ci

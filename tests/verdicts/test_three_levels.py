@@ -31,7 +31,7 @@ CHILD = 'ulimit -c 0; sleep 1; sh -c "kill -%s \\$\\$"; %s'
 def test_a_child_that_crashes(project, signal):
     script = CHILD % (signal, 'exec sleep 99')
     said = failure(project, 1, write(project, script))
-    assert f'child process of n1 died of SIG{signal}' in said and '`child_crash: ignore`' in said
+    assert f'child process of n1 died of SIG{signal}' in said and 'child_crash' in said
     project.passes('run', '--strict', write(project, script, {'child_crash': 'ignore'}))
     project.passes('run', '--strict', write(project, CHILD % ('TERM', 'exec sleep 99')))
 
@@ -94,7 +94,7 @@ def load(project, period, **keys):
 def test_a_load_that_mostly_fails(project, command):
     for period in 4, 100:
         said = failure(project, 2, load(project, period), command)
-        assert 'command 1 mostly fails' in said and '`expects_errors: true`' in said
+        assert 'command 1 mostly fails' in said and 'mostly_fails' in said
     project.passes(*command, load(project, 4, expects_errors=True))
     project.passes(*command, load(project, 2))
 

@@ -1,5 +1,6 @@
 version: 2
 duration: 60s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [worker]
@@ -13,7 +14,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   script: |
     local last = 0
     eventually("tasks_resume", function(e)

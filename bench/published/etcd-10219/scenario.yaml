@@ -1,11 +1,12 @@
 # A member always starts again from its own data directory (service_runs), and writes resume.
 version: 2
 duration: 30s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [writer]
   config: {time: virtual, run: [python3, steady_writer.py], events: {written: ^written},
-           resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail, child_crash: ignore}
+           resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail}
   groups:
     etcd:
       nodes: 3
@@ -21,7 +22,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
   script: |
     eventually("writes_resume", function(e) return e.event == "written" end)
 disk: {model: durable}

@@ -1,6 +1,7 @@
 version: 2
 include: ../../../examples/servers/etcd.inc.yaml
 duration: 20s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   nodes: [client1, client2]
   config:
@@ -12,9 +13,8 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
-    etcd: {nodes: 1, root: shared, port: auto, slow_stop: fail, child_crash: ignore}
+    etcd: {nodes: 1, root: shared, port: auto, slow_stop: fail}
   script: |
     always("holder_has_key", function(e)
       if e.event == "locked" then return e[1] == 1, "the lock was granted without its key" end

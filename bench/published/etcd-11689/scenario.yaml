@@ -1,6 +1,7 @@
 # All members store a write under the same revision, also while they are upgraded one by one.
 version: 2
 duration: 30s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [etcd1, etcd2, etcd3]
@@ -22,7 +23,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   configs:
     upgraded: {env: {ETCD: etcd-new}}
   groups:
@@ -32,7 +32,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
   script: |
     local revision = {}
     always("same_revisions", function(e)

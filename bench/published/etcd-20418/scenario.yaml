@@ -1,6 +1,7 @@
 version: 2
 include: ../../../examples/servers/etcd.inc.yaml
 duration: 15s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   nodes: [client1, client2, client3]
   config:
@@ -10,14 +11,12 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
     etcd:
       leads: {output: 'became leader at term (\d+)', term: 1, until: became follower}
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
 disk: {model: durable}
 workload:
   model: register

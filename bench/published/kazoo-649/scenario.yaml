@@ -1,5 +1,6 @@
 version: 2
 duration: 24s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [reader, writer1, writer2]
@@ -13,7 +14,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
     zookeeper:
       run:
@@ -27,7 +27,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
   script: |
     local last = 0
     eventually("no_deadlock", function(e)

@@ -1,5 +1,6 @@
 version: 2
 duration: 15s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: 3
@@ -13,7 +14,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   script: |
     always("commit_index_grows", function(e)
       if e.event == "committed" then return e[2] > e[1], "from " .. e[1] .. " back to " .. e[2] end

@@ -1,5 +1,6 @@
 version: 2
 duration: 45s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: 3
@@ -13,7 +14,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   script: |
     local of = {n1 = "None", n2 = "None", n3 = "None"}
     eventually("leader_agreed", function(e)

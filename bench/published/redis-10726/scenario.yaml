@@ -1,6 +1,7 @@
 # A replica that lost its connection continues from the backlog, unless either server restarted.
 version: 2
 duration: 20s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [writer]
@@ -13,7 +14,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
     primary:
       run:
@@ -25,7 +25,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
     replica:
       after: [primary]
       run: [sh, -c, 'exec redis-server --dir "$MUSTER_STATE" --repl-timeout 3 --replicaof primary 6379']
@@ -36,7 +35,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
   script: |
     local offered, held  -- replication IDs; the primary gets a new one when it restarts
     always("one_full_copy", function(e)

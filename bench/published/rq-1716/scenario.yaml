@@ -1,6 +1,7 @@
 version: 2
 include: ../../../examples/servers/redis.inc.yaml
 duration: 20s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   nodes: [producer, worker]
   config:
@@ -12,7 +13,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   script: |
     local streak = 0
     eventually("no_job_lost", function(e)
@@ -20,5 +20,5 @@ cluster:
       return e.event == "end" and streak < 4, "a queued job is in no list"
     end)
   groups:
-    redis: {root: shared, port: auto, slow_stop: fail, child_crash: ignore}
+    redis: {root: shared, port: auto, slow_stop: fail}
 disk: {model: durable}

@@ -1,6 +1,7 @@
 # On a durable server, every job that BullMQ accepted completes, and only once, although it may be
 # processed more often. The parent of a flow sees the results of all its children.
 duration: 90s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [worker1, worker2]
@@ -14,7 +15,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
     redis:
       env: {APPENDONLY: "yes"}
@@ -27,7 +27,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
     producer:
       after: [redis]
       run: [node, flows.js, produce]
@@ -35,7 +34,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
   script: |
     always("children_first", function(e)
       if e.event == "parent_ran" then return e[2] == 2, e[1] .. " ran before its children" end

@@ -4,10 +4,11 @@
 version: 2
 include: ../../../examples/servers/etcd.inc.yaml
 duration: 75s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   nodes: [idle]
   config: {run: [sleep, 100],
-           resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail, child_crash: ignore}
+           resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail}
   groups:
     etcd:
       stop_timeout: 60s
@@ -15,7 +16,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
 disk: {model: durable}
 timeline:
   - {at: 5s, pause: leader}

@@ -1,6 +1,7 @@
 # With synchronous_mode_strict, no failover loses a commit that was acknowledged without a warning.
 include: ../../../examples/servers/etcd.inc.yaml
 duration: 150s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   nodes: [client]
   config:
@@ -10,7 +11,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
     etcd:
       nodes: 1
@@ -18,7 +18,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
     pg:
       nodes: 3
       after: [etcd]
@@ -30,7 +29,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
 disk: {model: durable}
 workload:
   {model: set, clients: [client], operations: {add: 1}, every: 500ms..1500ms, timeout: 10s, from: 15s, until: 110s, settle: 15s}

@@ -5,4 +5,4 @@ cluster:
     directory: ..
     run: [python3, -m, persist-queue.persist_queue_driver]
 workload: {model: queue}
-always: [no_lost_items, no_unexpected_items]
+allow: [{reason: duplicate_items}]

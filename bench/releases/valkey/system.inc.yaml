@@ -2,6 +2,7 @@
 # that Sentinels and servers converge on one primary once they can communicate.
 include: ../../../examples/servers/redis-sentinel.inc.yaml
 duration: 90s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   nodes: [observer]
   config:
@@ -12,7 +13,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
     sentinel:
       events:
@@ -22,8 +22,7 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
-    redis: {root: shared, port: auto, slow_stop: fail, child_crash: ignore}
+    redis: {root: shared, port: auto, slow_stop: fail}
   script: |
     local current, tried, winner, view = {}, {}, {}, {}
     always("one_failover_per_epoch", function(e)

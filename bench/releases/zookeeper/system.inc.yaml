@@ -1,5 +1,6 @@
 # ZooKeeper's updates are linearizable, and Curator's LeaderLatch settles on exactly one leader.
 duration: 60s
+allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster:
   process: command
   nodes: [client1, client2]
@@ -13,7 +14,6 @@ cluster:
     root: shared
     port: auto
     slow_stop: fail
-    child_crash: ignore
   groups:
     zk:
       nodes: 3
@@ -36,7 +36,6 @@ cluster:
       root: shared
       port: auto
       slow_stop: fail
-      child_crash: ignore
   script: |
     local holds = {}
     eventually("one_latch_holder", function(e)

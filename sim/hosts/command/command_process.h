@@ -89,11 +89,7 @@ struct muster_service_config {
     uint32_t realistic_tcp, has_dns;
     const struct muster_doc *aliases;
     muster_dur stop_timeout, check_timeout;
-    uint32_t allows_slow_stop, warns_of_children;
-    struct {
-        bool always;
-        const char *after; /* a pattern for the line that announces it; null: none */
-    } may_abort;
+    uint32_t allows_slow_stop;
     muster_dur restart_after; /* 0: a member that exits by itself fails the run */
     struct {
         enum { RESTART_UNSTATED, RESTART_NO, RESTART_ON_FAILURE, RESTART_ALWAYS } policy;

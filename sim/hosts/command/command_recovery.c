@@ -54,9 +54,9 @@ const struct muster_property muster_services_recover = {
     .name = "services_recover",
     .rule = "in virtual time, after the faults every `ready` probe passes again and no node is in "
             "a crash loop",
-    .explain = "These are two conditions of `recovery`, which reports them where it is demanded. "
-               "Otherwise each probe must pass in the last 5 s of `duration`, or the run waits for "
-               "it. A fault that outlasts `duration` leaves this unexercised.",
+    .explain = "These are two conditions of `recovery`, which reports them. If you name this "
+               "property, they also hold after a fault that destroys synced data, and with "
+               "`recovery: false`.",
     .class = MUSTER_LIVENESS,
     .kinds = (const uint16_t[]){0},
     .end = judge_recovery,

@@ -97,19 +97,18 @@ static void fail_for_crash(struct muster_world *w, const struct muster_evidence 
 }
 
 void service_judge_restart(struct muster_world *w, uint32_t node, int status,
-                           const struct service_exit_quote *quote)
+                           const struct service_exit_quote *quote, const char *notice)
 {
     const struct muster_service_config *config = muster_service_config_of(w, node);
     const char *signal = service_fatal_signal(status), *name = muster_world_name(w, node);
-    char text[256 + sizeof quote->text];
+    char text[256 + sizeof quote->text + sizeof(struct allow_advice)];
     if (!signal)
         return;
+    const struct allow_advice advice = allow_advice(
+        w->scenario, EVIDENCE(EXITED, .detail = "aborted", .node = name, .quote = notice));
     (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it%s%s", name, signal,
                    config->restart_after ? "_after" : "", quote->text,
-                   strcmp(signal, "SIGABRT") != 0 ? ""
-                   : quote->crash.is_assertion
-                       ? "; if that is intended, write `may_abort: PATTERN` for this assertion"
-                       : "; if that is intended, write `may_abort: PATTERN` for its last line");
+                   strcmp(signal, "SIGABRT") == 0 ? advice.text : "");
     fail_for_crash(w,
                    EVIDENCE(EXITED, .node = name, .detail = "restarted", .status = &status,
                             .quote = quote->words), quote->crash.identity, text);
@@ -151,18 +150,23 @@ void service_incarnation_exit(struct service_incarnations *x, const struct muste
     x->started = MUSTER_NEVER;
 }
 
+/* What `allow` knows of a child's crash: its place if that is known, and else its signal. */
+static struct muster_evidence child_crash(const struct muster_world *w, uint32_t node, int status,
+                                          const char *identity)
+{
+    return *EVIDENCE(EXITED, .detail = "child", .node = muster_world_name(w, node),
+                     .subject = identity, .quote = service_fatal_signal(status));
+}
+
 void service_child_exit(struct service_incarnations *x, struct muster_world *w, uint32_t node,
                         int status, const struct service_crash *crash)
 {
-    const struct muster_service_config *config = muster_service_config_of(w, node);
     /* A test runner judges its own children, and a death test expects them to crash. */
-    const bool is_left_to_test = config->is_test && !muster_doc_get(config->keys, "child_crash");
-    if (!WIFSIGNALED(status) || !service_is_fatal(status) || is_left_to_test || x->child.due)
+    if (!WIFSIGNALED(status) || !service_is_fatal(status) || x->child.due ||
+        muster_service_config_of(w, node)->is_test)
         return;
-    if (config->warns_of_children == CHILD_CRASH_WARN)
-        service_warn(w, "a child process of %s died of %s; to allow it: `child_crash: ignore`",
-                     muster_world_name(w, node), service_fatal_signal(status));
-    if (config->warns_of_children != CHILD_CRASH_FAIL)
+    const struct muster_evidence e = child_crash(w, node, status, crash->identity);
+    if (allow_covers(w->scenario, &e))
         return;
     x->child.due = w->now + WRAPPER_TIME;
     x->child.status = status;
@@ -172,13 +176,13 @@ void service_child_exit(struct service_incarnations *x, struct muster_world *w, 
 void service_judge_child(struct service_incarnations *x, struct muster_world *w, uint32_t node)
 {
     const char *name = muster_world_name(w, node);
-    char text[256];
+    char text[256 + sizeof(struct allow_advice)];
     if (!x->child.due)
         return;
     x->child.due = 0;
-    (void)snprintf(text, sizeof text,
-                   "a child process of %s died of %s; to allow it: `child_crash: ignore`", name,
-                   service_fatal_signal(x->child.status));
+    const struct muster_evidence e = child_crash(w, node, x->child.status, x->child.identity);
+    (void)snprintf(text, sizeof text, "a child process of %s died of %s%s", name,
+                   service_fatal_signal(x->child.status), allow_advice(w->scenario, &e).text);
     fail_for_crash(w, EVIDENCE(EXITED, .node = name, .detail = "child", .status = &x->child.status),
                    x->child.identity, text);
 }

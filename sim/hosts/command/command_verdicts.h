@@ -13,9 +13,6 @@
 /* It names no node, so that it is reported once. */
 #define SERVICE_SLOW_STOP "a node was killed because it did not stop in time; raise `stop_timeout`"
 
-/* The values of `child_crash`, in `warns_of_children`. */
-enum child_crash { CHILD_CRASH_IGNORE, CHILD_CRASH_FAIL, CHILD_CRASH_WARN };
-
 /* The incarnations of one node so far. Empty when zeroed. */
 struct service_incarnations {
     muster_time started; /* the latest one; MUSTER_NEVER after it has exited by itself */
@@ -42,9 +39,9 @@ void service_incarnation_begin(struct service_incarnations *x, const struct must
 void service_incarnation_exit(struct service_incarnations *x, const struct muster_world *w,
                               int status, bool was_ready);
 /* Call this at such an exit, before the node goes down. After a fatal signal, it fails the run.
- * status: from service_matcher_status. */
+ * status: from service_matcher_status. notice: from service_matcher_abort_notice. */
 void service_judge_restart(struct muster_world *w, uint32_t node, int status,
-                           const struct service_exit_quote *quote);
+                           const struct service_exit_quote *quote, const char *notice);
 /* Call this at such an exit, too. It fails the run for an uncaught error that is not allowed. */
 void service_judge_uncaught(struct muster_world *w, uint32_t node, const struct exit_facts *x,
                             const struct service_exit_quote *quote);

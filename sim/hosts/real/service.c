@@ -83,7 +83,7 @@ static void end_life(struct service_member *m)
 
 static void begin_life(struct service_member *m, const struct muster_service_config *config)
 {
-    service_matcher_open(&m->matcher, config, m->service->run->world);
+    service_matcher_open(&m->matcher, config, m->service->run->world, m->index);
     end_life(m);
     m->life.config = config;
 }
@@ -323,9 +323,10 @@ static void ended(void *self, uint32_t p, int status)
     } else if (service_restarts_after(m->life.config, status)) {
         muster_outside_advance(s->run->world, run_now(s->run));
         service_crash_identify(&m->life.quote.crash, status, NULL);
-        if (!service_matcher_has_other_assertion(&m->matcher, &m->life.quote.crash))
-            status = service_matcher_status(&m->matcher, status, s->run->world);
-        service_judge_restart(s->run->world, p, status, &m->life.quote);
+        const struct service_crash *crash = &m->life.quote.crash;
+        status = service_matcher_status(&m->matcher, status, crash, s->run->world);
+        service_judge_restart(s->run->world, p, status, &m->life.quote,
+                              service_matcher_abort_notice(&m->matcher, crash, s->run->world));
         muster_outside_died(s->run->world, p);
         service_incarnation_exit(&m->incarnations, s->run->world, status, true);
         m->life.restart_at = run_now(s->run) + restart_after;

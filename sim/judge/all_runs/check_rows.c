@@ -190,7 +190,7 @@ static void add_absent_properties(const struct rows *x)
             !has_property(s, muster_history_properties[rule].name) &&
             (rule != MUSTER_RULE_NO_DUPLICATE || !s->workload->write || s->workload->lists_once))
             add(x, MUSTER_CHECK_OFF, muster_history_properties[rule].name,
-                "because `always` names other rules of the workload's model");
+                "because `allow` covers it");
     if (!has_property(s, "one_leader")) {
         if (host->implies_one_leader && host->implies_one_leader(s))
             add(x, MUSTER_CHECK_OFF, "one_leader", "%s", other_failure);
@@ -218,7 +218,7 @@ static void add_waivers(const struct rows *x)
         {WAIVER_EXCUSED_COMMAND, "recovery of workload commands",
          "where the timeline leaves a node down or damaged; list the others under `recovery`"},
         {WAIVER_NODE_DOWN, "recovery of a node", "where the timeline leaves it down"},
-        {WAIVER_OPTIONAL_COMMAND, "recovery of a workload command", "because of `may_fail`"},
+        {WAIVER_OPTIONAL_COMMAND, "recovery of a workload command", "because `allow` covers it"},
         {WAIVER_NO_MAJORITY, "progress of a majority",
          "where too many nodes or voters are away, or the others are impaired or not started"},
         {WAIVER_LATE_START, "first start within duration", "because the run waits for recovery"},

@@ -5,19 +5,12 @@
 #include "sim/control.h"
 #include "sim/document/document_parts.h"
 #include "sim/document/mentioned_variables.h"
+#include "sim/judge/allowed.h"
 #include "sim/judge/hidden_failures.h"
 #include "sim/judge/rows.h"
 #include "sim/judge/thresholds.h"
 
 #define UNFINISHED "the faults kept `prepare` from ending, so nothing was tested; inject them later"
-
-bool item_expects_errors(const struct muster_doc *item)
-{
-    const struct muster_doc *key = muster_doc_get(item, "expects_errors");
-    struct muster_diagnostics ignored = {};
-    bool value = false;
-    return key && muster_doc_boolean(key, &value, &ignored) == 0 && value;
-}
 
 const struct muster_doc *item_of_workload_command(const struct muster_doc *root, uint32_t command)
 {
@@ -54,7 +47,9 @@ void rule_replies(const struct judge_case *c)
 {
     for (const struct command_facts *x = c->facts->programs->commands; x; x = x->next) {
         const enum muster_goal_kind kind = x->is_load ? MUSTER_GOAL_FAILURE : MUSTER_GOAL_NOTE;
-        const char *advice = x->is_load ? EXPECTS_ERRORS_ADVICE : "";
+        const struct allow_advice entry =
+            allow_advice_for_command(c->facts->scenario, ALLOW_ERROR_REPLIES, x->name);
+        const char *advice = x->is_load ? entry.text : "";
         judge_note(c, kind, x->has_connected,
                    JUDGE_TEXT(c, "%s exited with 0, but all its connections were refused%s",
                               x->name, advice));
@@ -64,8 +59,7 @@ void rule_replies(const struct judge_case *c)
                                      "rejected (HTTP 4xx)%s", x->name, advice));
         judge_note(c, MUSTER_GOAL_FAILURE, x->has_run_cleanly,
                    JUDGE_TEXT(c, "%s exited with 0, but always printed an error such as 'not "
-                                 "found', which `muster logs` shows" EXPECTS_ERRORS_ADVICE,
-                              x->name));
+                                 "found', which `muster logs` shows%s", x->name, entry.text));
     }
 }
 
@@ -99,26 +93,27 @@ void rule_load(const struct judge_case *c)
     const struct muster_workload *load = s->workload;
     if (!load || c->facts->is_stopped)
         return;
-    /* `fail` is a valid answer to an operation of a Lua model. */
-    const bool judges_history = load->model.kind != MUSTER_MODEL_LUA &&
-                                !item_expects_errors(muster_doc_get(s->root, "workload"));
     for (uint32_t i = 0; i < REQUEST_SOURCES; i++) {
         const bool is_command = i < REQUEST_COMMANDS;
         const char *function = is_command ? "" : c->facts->requests->function[i - REQUEST_COMMANDS];
-        if (is_command ? i >= load->command_count || load->commands[i].may_fail ||
-                             item_expects_errors(item_of_workload_command(s->root, i))
-                       : !judges_history || !function[0])
+        /* `fail` is a valid answer to an operation of a Lua model. */
+        if (is_command ? i >= load->command_count
+                       : load->model.kind == MUSTER_MODEL_LUA || !function[0])
             continue;
+        const char *name = is_command ? JUDGE_TEXT(c, "workload command %u", i + 1)
+                                      : JUDGE_TEXT(c, "operation %s", function);
+        const struct muster_evidence e =
+            allow_command_evidence(ALLOW_MOSTLY_FAILS, name, nullptr, nullptr);
         const enum share share = find_share(c->facts, i);
-        if (share == TOO_FEW)
+        if (share == TOO_FEW ||
+            (is_command ? allow_covers_command(s, ALLOW_MOSTLY_FAILS, &load->commands[i], i)
+                        : allow_covers(s, &e)))
             continue;
         judge_note(c, MUSTER_GOAL_FAILURE, share == WORKS,
-                   is_command ? JUDGE_TEXT(c, "workload command %u mostly fails without faults; "
-                                              "`muster logs` shows why" EXPECTS_ERRORS_ADVICE,
-                                           i + 1)
-                              : JUDGE_TEXT(c, "most '%s' operations fail without faults; `muster "
-                                              "logs` shows why; if that is intended, add "
-                                              "`expects_errors: true` to `workload`", function));
+                   JUDGE_TEXT(c, "%s without faults; `muster logs` shows why%s",
+                              is_command ? JUDGE_TEXT(c, "%s mostly fails", name)
+                                         : JUDGE_TEXT(c, "most '%s' operations fail", function),
+                              allow_advice(s, &e).text));
     }
 }
 

@@ -6,10 +6,7 @@
 #include "config/document.h"
 
 #define HTTP_NOT_SERVED 400 /* the lowest status that says so */
-#define EXPECTS_ERRORS_ADVICE "; if that is intended, add `expects_errors: true` to it"
 
-/* Whether an item of the scenario, which may be null, has `expects_errors: true`. */
-bool item_expects_errors(const struct muster_doc *item);
 /* The item for a workload command in a scenario's document, by its index. */
 const struct muster_doc *item_of_workload_command(const struct muster_doc *root, uint32_t command);
 

@@ -40,7 +40,7 @@ struct node_facts {
     } blocker;
 
     /* Of the whole run, at the same time: */
-    muster_time now, undisturbed_since;
+    muster_time now;
     bool saw_fault, are_all_up;
 };
 

@@ -6,23 +6,19 @@
 #include "sim/judge/rows.h"
 #include "sim/judge/thresholds.h"
 
-static bool is_overdue(const struct muster_scenario *s, const struct node_facts *n,
-                       muster_time since, muster_dur allowance)
+static bool is_starting(const struct node_facts *n)
 {
-    const muster_time now = muster_time_min(n->now, s->duration);
-    return n->phase >= NODE_SETS_UP && !n->is_ready && !n->is_paused &&
-           muster_time_since(now, muster_time_max(since, n->started)) >
-               2 * n->first_startup + allowance;
+    return n->phase >= NODE_SETS_UP && !n->is_ready && !n->is_paused;
 }
 
 /* A node may rightly wait for a peer that is down. */
-bool readiness_is_hung(const struct muster_scenario *s, const struct node_facts *n)
+bool readiness_is_hung(const struct node_facts *n)
 {
-    return is_overdue(s, n, n->undisturbed_since, RESTART_MAX) && n->are_all_up;
+    return is_starting(n) && n->are_all_up;
 }
 
-/* Whether the key `recovery` has settled the question. An excuse lifts only what that key has
- * added, unless the faults are generated ones. */
+/* Whether the wait for recovery has settled the question. An excuse leaves it open, unless the
+ * faults are generated ones. */
 static bool is_settled(const struct judge_facts *f, const struct node_facts *n)
 {
     const struct muster_scenario *s = f->scenario;
@@ -30,11 +26,6 @@ static bool is_settled(const struct judge_facts *f, const struct node_facts *n)
         f->wait->stage == RECOVERY_WAIT_RULED_OUT)
         return false;
     return n->saw_fault && s->recovery != MUSTER_RECOVERY_UNSTATED;
-}
-
-bool readiness_was_missed(const struct judge_facts *f, const struct node_facts *n)
-{
-    return is_overdue(f->scenario, n, 0, RESTART_MAX) && !is_settled(f, n);
 }
 
 /* A test service is never ready when its tests fail, but it has started. */
@@ -60,7 +51,6 @@ void rule_start_hook(const struct judge_case *c)
 
 void rule_restart(const struct judge_case *c)
 {
-    const struct muster_scenario *s = c->facts->scenario;
     const struct node_facts *n = c->facts->node;
     const bool is_down = n->phase == NODE_IS_DOWN;
     const bool has_failed = c->facts->wait->stage == RECOVERY_WAIT_NOT_RECOVERED;
@@ -76,12 +66,8 @@ void rule_restart(const struct judge_case *c)
         else if (is_down && n->has_launched)
             judge_warn(c, JUDGE_TEXT(c, "%s went down and had never been ready; check `ready`",
                                      n->name));
-    } else if (readiness_is_hung(s, n)) {
-        judge_fail_node(c, n,
-                        EVIDENCE(NOT_READY, .detail = n->problem_detail, .quote = n->problem_words),
-                        JUDGE_TEXT(c, "%s never became ready after its restart%s; if it needs "
-                                      "longer to recover, raise `duration`", n->name, n->problem));
-    } else if (is_overdue(s, n, 0, RESTART_SUSPECT) && !has_failed) {
+    } else if (is_starting(n) && !has_failed &&
+               muster_time_since(n->now, n->started) > 2 * n->first_startup + RESTART_SUSPECT) {
         judge_warn(c, JUDGE_TEXT(c, "%s is not ready after its restart; end all faults, or list it "
                                     "under `recovery`", n->name));
     }

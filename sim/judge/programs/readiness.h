@@ -5,10 +5,8 @@
 
 #include "sim/judge/facts.h"
 
-/* Whether the node was still not ready at `duration`, long after all nodes were up again. */
-bool readiness_is_hung(const struct muster_scenario *s, const struct node_facts *n);
-/* Whether a node that is about to go down has been unready for long enough to warn of it. */
-bool readiness_was_missed(const struct judge_facts *f, const struct node_facts *n);
+/* Whether the node is not ready, although it runs and so do all others. */
+bool readiness_is_hung(const struct node_facts *n);
 /* Whether the failure of a node means that the system cannot even start. */
 bool readiness_has_not_begun(const struct node_facts *n);
 

@@ -2,6 +2,7 @@
 /* The rule for the survey of recovery/request_wait.h. Requests may also fail by design, as when
  * stock runs out, so damage violates `recovery` only if a run without the faults has none. */
 #include "sim/control.h"
+#include "sim/judge/allowed.h"
 #include "sim/judge/hidden_failures.h"
 #include "sim/judge/rows.h"
 #include "sim/judge/thresholds.h"
@@ -89,21 +90,26 @@ static void violate(const struct judge_case *c, const struct request_survey *sur
     const char *error = s->error[0] || i >= REQUEST_COMMANDS
                             ? s->error
                             : c->facts->scenario->workload->commands[i].entry.text;
-    if (judge_looks_past(c->facts->scenario, muster_recovery_property.name, i))
+    const char *name = i < REQUEST_COMMANDS ? name_of(c, survey, i)
+                                            : JUDGE_TEXT(c, "operation %s", s->function);
+    const char *node = is_on_one_node(s, i) ? c->facts->scenario->names[s->node] : NULL;
+    const struct muster_evidence allowed =
+        allow_command_evidence(ALLOW_REQUESTS_FAIL, name, error, node);
+    if (judge_looks_past(c->facts->scenario, muster_recovery_property.name, i) ||
+        allow_covers(c->facts->scenario, &allowed))
         return;
     if (has_failed(c) && c->result->second_violation == 0)
         c->result->second_violation = i;
     const char *text =
-        JUDGE_TEXT(c, "waited %" PRIu64 " s after the last fault, and %s: %s%s%s",
+        JUDGE_TEXT(c, "waited %" PRIu64 " s after the last fault, and %s: %s%s%s%s",
                    survey->waited / MUSTER_SECOND, claim,
                    names_itself ? "" : name_of(c, survey, i),
-                   names_itself ? "" : error[0] ? " fails: " : " fails", error);
+                   names_itself ? "" : error[0] ? " fails: " : " fails", error,
+                   allow_advice(c->facts->scenario, &allowed).text);
     const struct muster_evidence *e =
         EVIDENCE(REQUESTS_FAIL, .detail = detail, .subject = s->function, .quote = error,
-                 .node = is_on_one_node(s, i) ? c->facts->scenario->names[s->node] : NULL);
+                 .node = node);
     judge_fail(c, MUSTER_CAUSE_UNMET, muster_recovery_property.name, e, text);
-    if (c->facts->wait->request_wait.was_busy)
-        judge_note(c, MUSTER_GOAL_NOTE, false, REQUEST_WAIT_WAS_SHORT);
 }
 
 static void report_outage(const struct judge_case *c, const struct request_survey *survey,
@@ -167,11 +173,8 @@ static void report_unjudged(const struct judge_case *c, const struct request_sur
                             uint32_t i, const char *rerun, const struct muster_question *q)
 {
     char claim[320];
-    (void)snprintf(claim, sizeof claim,
-                   "requests were failing, and the run %s fails too (%.120s); to allow it, write "
-                   "%s",
-                   rerun, q->problem[0] ? q->problem : "it does not recover",
-                   i < REQUEST_COMMANDS ? "`may_fail: true` in the command" : "`recovery: false`");
+    (void)snprintf(claim, sizeof claim, "requests were failing, and the run %s fails too (%.120s)",
+                   rerun, q->problem[0] ? q->problem : "it does not recover");
     violate(c, survey, i, "no_control", claim);
 }
 
@@ -319,10 +322,15 @@ static const struct muster_question *ask_full_load(const struct judge_case *c,
 {
     struct muster_workload *load = muster_memory_take(c->memory, sizeof *load);
     *load = *s.workload;
+    const struct muster_scenario *tested = c->facts->scenario;
+    const bool is_short = c->facts->shortcuts & MUSTER_SHORT_WAITS;
     const muster_dur length =
         muster_time_max(STORM_LENGTH, 2 * muster_stretch_undo(load->stretch, s.duration)) /
-        (c->facts->shortcuts & MUSTER_SHORT_WAITS ? STORM_SHORT_DIVISOR : 1);
+        (is_short ? STORM_SHORT_DIVISOR : 1);
     survey->from = c->facts->wait->request_wait.began + length;
+    for (uint32_t i = 0; i < REQUEST_SOURCES && !is_short; i++)
+        if (survey->sample[i].is_late) /* it may wait for a timer, so it gets all its time */
+            survey->from = c->facts->wait->request_wait.began + recovery_wait_limit(tested);
     load->until = survey->from + 2 * STORM_LENGTH;
     s.workload = load;
     s.expect_count = 0;

@@ -308,7 +308,7 @@ static void require_reads(struct progress *x, struct muster_world *w, muster_tim
         run >= REQUESTS_DELIBERATE &&
         run * all.requests >= 8 * (tally(w, REQUESTS_OF_HISTORY, 0).requests - run))
         return;
-    x->awaits_reads = w->now < since + recovery_wait_limit(w->scenario);
+    x->awaits_reads = w->now < since + recovery_wait_patience(w->scenario);
     if (!x->awaits_reads && !x->lack)
         muster_remark(w, false, "no read succeeded while nodes were away, but too few were sent to "
                                 "judge that");

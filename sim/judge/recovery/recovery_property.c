@@ -55,12 +55,10 @@ const struct muster_property muster_recovery_property = {
     .traits = MUSTER_HOLDS_IN_SHORTER_RUN,
     .rule = "after the faults, nodes are ready, none is in a crash loop, and requests succeed "
             "as they do without faults",
-    .explain = "Checked by searches, and by scenarios with `recovery: true` or `finally`; any "
-               "other run checks only nodes that end it unready, in a crash loop or in a tight "
-               "loop. Before it fails, the run continues for four times its `duration`, and at "
-               "least two minutes. Requests to programs that idle cheaply get nine minutes more. "
-               "If your system needs longer, raise `duration`. A fault that never ends, or that "
-               "destroys synced data, excuses the system. `recovery: false` turns the check off.",
+    .explain = "Checked in every run of programs in virtual time, and of a workload with clients. "
+               "Once the faults and `duration` are over, the system has ten minutes, or the time "
+               "that the key `recovery` states. A fault that never ends, or that destroys synced "
+               "data, excuses the system. `recovery: false` turns the check off.",
     .class = MUSTER_LIVENESS,
     .kinds = (const uint16_t[]){0},
     .end = judge_recovery,

@@ -100,10 +100,15 @@ static muster_dur time_for_late_items(const struct muster_scenario *s)
 
 muster_dur recovery_wait_limit(const struct muster_scenario *s)
 {
+    return (s->recovery_within > 0 ? s->recovery_within : RECOVERY_TIME) +
+           muster_stretch_of(s->root).by; /* a back-off grows with an outage */
+}
+
+muster_dur recovery_wait_patience(const struct muster_scenario *s)
+{
     const struct muster_stretch stretch = muster_stretch_of(s->root);
-    const muster_dur usual = WAIT_FACTOR * muster_stretch_undo(stretch, s->duration);
-    const muster_dur least = muster_time_max(WAIT_MIN, 2 * time_for_late_items(s));
-    return muster_time_max(usual, least) + stretch.by; /* a back-off grows with an outage */
+    const muster_dur usual = PATIENCE_FACTOR * muster_stretch_undo(stretch, s->duration);
+    return muster_time_min(muster_time_max(usual, PATIENCE) + stretch.by, recovery_wait_limit(s));
 }
 
 static muster_time start_of_wait(const struct muster_world *w, muster_time faults_end)
@@ -112,13 +117,23 @@ static muster_time start_of_wait(const struct muster_world *w, muster_time fault
                            w->recovery->repair.cooldown_ends);
 }
 
-bool recovery_wait_is_overdue(struct muster_world *w, muster_time since)
+static bool has_waited(struct muster_world *w, muster_time since, muster_dur limit)
 {
     const uint8_t short_waits = w->shortcuts & MUSTER_SHORT_WAITS;
-    const muster_dur limit = recovery_wait_limit(w->scenario) / (short_waits ? SHORT_DIVISOR : 1);
-    const bool is_overdue = w->now >= start_of_wait(w, since) + limit;
-    w->shortcuts_taken |= is_overdue ? short_waits : 0;
-    return is_overdue;
+    limit = short_waits ? recovery_wait_patience(w->scenario) / SHORT_DIVISOR : limit;
+    const bool is_over = w->now >= start_of_wait(w, since) + limit;
+    w->shortcuts_taken |= is_over ? short_waits : 0;
+    return is_over;
+}
+
+bool recovery_wait_is_overdue(struct muster_world *w, muster_time since)
+{
+    return has_waited(w, since, recovery_wait_limit(w->scenario));
+}
+
+bool recovery_wait_has_lost_patience(struct muster_world *w, muster_time since)
+{
+    return has_waited(w, since, recovery_wait_patience(w->scenario));
 }
 
 /* ---- what the scenario rules out ---- */
@@ -291,8 +306,6 @@ static void give_up(struct muster_world *w, const struct recovery_status *status
     if (!had_fault) /* or shrinking would take such a run for one that the faults have broken */
         (void)snprintf(e->detail, sizeof e->detail, "%.30s%swithout_faults",
                        status->evidence.detail, status->evidence.detail[0] ? "_" : "");
-    if (w->recovery->request_wait.was_busy)
-        muster_remark(w, false, REQUEST_WAIT_WAS_SHORT);
 }
 
 static bool holds(struct muster_world *w, struct recovery_condition *c)
@@ -361,17 +374,17 @@ static bool finals_need_load(const struct muster_world *w, bool is_read)
 }
 
 static bool has_waited_in_vain(struct muster_world *w, const struct recovery_status *status,
-                               const char *excuse, bool lacks_only_reads)
+                               const char *excuse)
 {
     const struct muster_scenario *s = w->scenario;
-    const muster_time faults_end = end_of_disturbance(w);
-    if (lacks_only_reads && !excuse && w->waits)
-        return request_wait_is_overdue(w);
-    if (w->now >= start_of_wait(w, faults_end) + recovery_wait_limit(s))
-        return true;
-    if (excuse)
-        return s->final_count == 0;
-    return status->level >= RECOVERY_STUCK && recovery_wait_is_overdue(w, faults_end);
+    struct recovery_wait *x = w->recovery;
+    const muster_time faults_end = end_of_disturbance(w), start = start_of_wait(w, faults_end);
+    if (!excuse && status->level >= RECOVERY_STUCK) {
+        x->stuck_at = w->now;
+        return recovery_wait_is_overdue(w, faults_end);
+    }
+    return (excuse && s->final_count == 0) || w->now >= start + recovery_wait_limit(s) ||
+           w->now >= muster_time_max(start, x->stuck_at) + recovery_wait_patience(s);
 }
 
 static void await_recovery(struct muster_world *w)
@@ -389,7 +402,7 @@ static void await_recovery(struct muster_world *w)
         return;
     const char *lasting =
         !recovery_wait_is_impaired(w) && !world_is_disturbed(w) ? NULL
-        : heals > 0 ? "a fault outlasts the run; shorten its `for`, or raise `duration`"
+        : heals > 0 ? "a fault outlasts the run; shorten its `for`, or raise `recovery`"
                     : "a fault never ends; give it a `for`";
     if (lasting && (x->is_demanded || world_is_disturbed(w))) {
         conclude(x, RECOVERY_WAIT_RULED_OUT, lasting, NULL);
@@ -408,7 +421,7 @@ static void await_recovery(struct muster_world *w)
         return;
     if (w->scenario->is_trial || status.level == RECOVERY_DONE)
         x->stage = RECOVERY_WAIT_CHECKING;
-    else if (has_waited_in_vain(w, &status, excuse, is_up))
+    else if (has_waited_in_vain(w, &status, excuse))
         give_up(w, &status, excuse);
 }
 
@@ -446,7 +459,6 @@ static bool awaits_progress(struct muster_world *w)
         if (c->is_recovery && w->recorder) /* this repeats the final operations */
             final_operations_check(w, &(struct recovery_status){RECOVERY_STUCK});
     }
-    x->was_late |= waits;
     return waits || awaits;
 }
 
@@ -481,7 +493,7 @@ static bool keeps_waiting(struct muster_world *w)
     if (x->awaits_host &&
         !world_is_prolonged(w)) /* a test template expects all faults to end */
         timeline_keep_quiet(w, MUSTER_NEVER);
-    request_wait_count_from(w, end_of_disturbance(w));
+    x->request_wait.faults_end = end_of_disturbance(w);
     if (request_wait_sustains_load(w) && !request_wait_advance(w, false))
         return false;
     if (x->stage == RECOVERY_WAIT_RECOVERING)

@@ -10,8 +10,8 @@
  *      They come last so that waiting for them does not change what `finally` sees;
  *   4. a property that has its own limit (recovery_wait_watch).
  *
- * A scenario that demands recovery has it probed. Any other only waits for what is visibly open at
- * `duration`. This is one mechanism with final_checks.c and final_operations.c.
+ * Programs and the clients of a history are probed, unless `recovery` is false. Other systems are
+ * only waited for. This is one mechanism with final_checks.c and final_operations.c.
  *
  * The outcome is reported only when the run ends, and after all other properties: a system that has
  * lost data and also hangs fails for the lost data. */
@@ -79,7 +79,7 @@ enum recovery_wait_waiver : uint16_t {
     WAIVER_EXCUSED_COMMAND = 4,  /* or after a fault that excuses the system */
     WAIVER_LATE_START = 8,       /* a node was first ready after `duration` */
     WAIVER_LATE_EXEC = 16,       /* an `exec` command ended after it */
-    WAIVER_OPTIONAL_COMMAND = 32, /* one with `may_fail` has not succeeded again */
+    WAIVER_OPTIONAL_COMMAND = 32, /* one that `allow` covers has not succeeded again */
     WAIVER_NO_MAJORITY = 64,      /* the faults were more than `tolerates` allows */
     WAIVER_NODE_DOWN = 128,       /* only the other nodes had to recover */
 };
@@ -100,7 +100,7 @@ struct recovery_wait {
     } check; /* the current one of `finally` */
     bool awaits_host; /* it runs a check of its own after those, and then clears this */
     struct recovery_condition *conditions;
-    bool is_demanded;                 /* by `recovery`, `finally` or a workload of commands */
+    bool is_demanded;                 /* the system is probed; final checks need that, too */
     bool lacks_node, is_deserted;     /* of those that had to recover, one or all stay down */
     enum recovery_wait_waiver waivers;
     muster_time last_step;            /* when step 3 began; 0: it has not */
@@ -115,7 +115,7 @@ struct recovery_wait {
     struct repair_wait repair;
     muster_time loops_since; /* step 3 has seen a loop of theirs ever since; 0: there is none */
     bool has_endless_loop;   /* it has given up on that */
-    bool was_late;      /* step 3 had to wait */
+    muster_time stuck_at; /* when step 1 last had evidence of a bug; 0: never */
     bool only_watches;  /* step 3 was done when step 4 began to wait */
     bool is_prolonged;  /* all steps are done, and only a question keeps the run going */
     struct census *usual; /* as in the run's order */
@@ -157,11 +157,15 @@ bool recovery_wait_has_all_nodes(const struct muster_world *w);
 bool recovery_wait_is_restored(const struct muster_world *w);
 bool recovery_wait_has_had_fault(const struct muster_world *w); /* see `first_fault` */
 struct load_demand recovery_wait_load_demand(const struct muster_world *w); /* a hook */
-/* How long a run waits for recovery, and for one command of `finally`. */
+/* The time that a system has to recover, once its faults and `duration` are over. */
 muster_dur recovery_wait_limit(const struct muster_scenario *s);
+/* How long a run waits for something that it can also do without. It is at most that time. */
+muster_dur recovery_wait_patience(const struct muster_scenario *s);
 /* Whether a run that is stuck since the end of its faults must fail now. With MUSTER_SHORT_WAITS it
  * does so much sooner. */
 bool recovery_wait_is_overdue(struct muster_world *w, muster_time since);
+/* The same for the patience. */
+bool recovery_wait_has_lost_patience(struct muster_world *w, muster_time since);
 /* Whether a fault other than an outage without `for` keeps a correct system from working. */
 bool recovery_wait_is_impaired(const struct muster_world *w);
 

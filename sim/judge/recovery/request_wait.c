@@ -7,7 +7,6 @@
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/judge/recovery/request_sources.h"
 #include "sim/judge/thresholds.h"
-#include "sim/supervisor/wait_counts.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
 
@@ -296,16 +295,22 @@ static bool may_move_leader(const struct muster_world *w, uint32_t source)
            w->counting.has_led;
 }
 
-/* Whether the written load ended badly, although it soon worked again after a pause. */
+static bool heals_late(const struct muster_scenario *s, muster_time last_failed)
+{
+    return last_failed > s->duration + muster_time_max(usual_duration(s), STORM_END_MIN);
+}
+
+/* Whether the written load ended badly, although it worked again after a pause. */
 static bool may_be_storm(const struct muster_world *w, uint32_t source)
 {
     const struct muster_scenario *s = w->scenario;
     const muster_time calm = requests_last_fault_end(w), until = s->workload->until;
-    if (until <= calm || !recovery_wait_is_restored(w) || may_move_leader(w, source))
+    if (!recovery_wait_is_restored(w) || may_move_leader(w, source))
         return false;
     struct request_query q = source_query(w, source, MUSTER_ANY, calm, 0);
-    const muster_dur soon = muster_time_max(usual_duration(s), STORM_END_MIN);
-    if (requests_tally(w, q).last_failed > s->duration + soon)
+    if (heals_late(s, requests_tally(w, q).last_failed))
+        return true;
+    if (until <= calm)
         return false;
     q.from = until - calm < 2 * STORM_SIGN_MIN ? calm : calm + (until - calm) / 2;
     q.until = w->recovery->request_wait.began;
@@ -328,6 +333,7 @@ static void conclude_healed(const struct muster_world *w, uint32_t source, struc
         s->slowness = muster_time_since(t.last_failed, calm);
     if (may_be_storm(w, source))
         s->damage = DAMAGE_UNDER_LOAD;
+    s->is_late = heals_late(w->scenario, t.last_failed);
 }
 
 /* Whether no run of a command without a timeout has ended in the second half of the sample. */
@@ -450,28 +456,6 @@ static void review(struct muster_world *w)
         x->round = w->now;
 }
 
-void request_wait_count_from(struct muster_world *w, muster_time faults_end)
-{
-    struct request_wait *x = &w->recovery->request_wait;
-    const muster_time since = muster_time_max(faults_end, w->scenario->duration);
-    if (since == x->since || !w->waits)
-        return;
-    x->since = since;
-    x->waits_before = w->waits->count;
-}
-
-bool request_wait_is_overdue(struct muster_world *w)
-{
-    struct request_wait *x = &w->recovery->request_wait;
-    assert(w->waits && x->since > 0);
-    if (!recovery_wait_is_overdue(w, x->since))
-        return false;
-    if (w->now >= x->since + recovery_wait_limit(w->scenario) + EXTRA_PATIENCE)
-        return true;
-    x->was_busy = w->waits->count - x->waits_before >= CHEAP_WAITS;
-    return x->was_busy || w->shortcuts & MUSTER_SHORT_WAITS;
-}
-
 static bool applies(const struct muster_world *w)
 {
     const struct recovery_wait *x = w->recovery;
@@ -483,12 +467,12 @@ static bool applies(const struct muster_world *w)
 static bool advance_samples(struct muster_world *w)
 {
     struct request_survey *survey = w->recovery->request_wait.survey;
-    if (survey->from == 0 && request_wait_is_overdue(w)) {
+    if (survey->from == 0 && recovery_wait_is_overdue(w, w->recovery->request_wait.faults_end)) {
         survey->from = w->now + warm_up(w);
         schedule_round(w);
     }
     return survey->from > 0 && w->now >= survey->from &&
-           (is_sample_complete(w) || recovery_wait_is_overdue(w, survey->from));
+           (is_sample_complete(w) || recovery_wait_has_lost_patience(w, survey->from));
 }
 
 bool request_wait_advance(struct muster_world *w, bool precedes_finals)

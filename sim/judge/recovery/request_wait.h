@@ -7,17 +7,13 @@
  *
  * Only another run can show that the faults are to blame. programs/request_rules.c asks for it,
  * with a survey as the order, and judges both. That run has rounds too, and the same time for
- * its sample.
+ * its sample. A pause may itself heal a system, so what heals after one is repeated without any.
  *
  * request_wait.h and recovery_wait.h are one mechanism. */
 #ifndef MUSTER_SIM_JUDGE_RECOVERY_REQUEST_WAIT_H
 #define MUSTER_SIM_JUDGE_RECOVERY_REQUEST_WAIT_H
 
 #include "sim/world/observe/requests.h"
-
-#define REQUEST_WAIT_WAS_SHORT                                                                     \
-    "the wait for requests was short, because the programs are busy; if they need longer, raise "  \
-    "`duration`"
 
 enum request_damage {
     DAMAGE_NONE,
@@ -37,6 +33,7 @@ struct request_sample {
     bool has_stopped; /* it ended with nothing but failures */
     bool has_relapsed; /* at any time, a failure has followed an answer */
     bool is_limited;   /* at any time, many have done so in a row, as at a rate limit */
+    bool is_late;      /* DAMAGE_UNDER_LOAD: it went on failing long after the first pause */
     char error[400];   /* the latest; empty: none */
     muster_dur slowness; /* without damage: for how long after the faults it failed */
 };
@@ -54,18 +51,12 @@ struct request_survey {
 struct request_wait {
     struct request_survey *survey; /* in the arena; null: there has been no doubt */
     bool is_active, precedes_finals;
-    bool was_busy;                   /* so the deadline was the earlier one */
-    muster_time since;               /* from when the deadline counts */
-    uint64_t waits_before;           /* those of the programs, at that time */
+    muster_time faults_end;          /* for the deadline; the wait for recovery sets it */
     muster_time began, ended;        /* of the latest wait; 0: not yet */
     muster_time round;               /* when the current one began, or the next will */
     uint32_t rows_seen;
 };
 
-/* Call this at each step of the wait. faults_end: when the last one did. */
-void request_wait_count_from(struct muster_world *w, muster_time faults_end);
-/* Whether the deadline of all requests has come, final reads included. */
-bool request_wait_is_overdue(struct muster_world *w);
 /* Call this at each step of the wait while the system must recover. Returns whether the wait goes
  * on. precedes_finals: wait only until the load has worked once, which those may need. */
 bool request_wait_advance(struct muster_world *w, bool precedes_finals);

@@ -134,11 +134,13 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("eventually", TEXT, "liveness properties", .form = MUSTER_FIELD_LIST),
     FIELD("finally", MAPPING, "commands that must succeed once the system has recovered",
           .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),
-    FIELD("recovery", BOOLEAN,
-          "in virtual time, the system must recover after the faults; the run waits for that",
-          .otherwise = "true in a search of programs, and where other keys demand it"),
+    FIELD("recovery", TIME,
+          "in virtual time, the system must recover this soon after its faults and `duration`",
+          .least = MUSTER_SECOND, .most = TIME_MAX, .otherwise = "10m"),
+    FIELD("recovery", BOOLEAN, "… `false`: it need not recover"),
     FIELD("recovery", TEXT,
-          "as true, and these nodes or groups must recover even if others stay down or lose data",
+          "… these nodes or groups must, even if others stay down or lose data; one item may be "
+          "the time",
           .form = MUSTER_FIELD_LIST, .example = "[n1]"),
     FIELD("recurs", TEXT,
           "in virtual time: patterns for calls or log lines of programs that must go on after the "

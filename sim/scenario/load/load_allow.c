@@ -91,6 +91,9 @@ void load_allow(struct loader *l, const struct muster_doc *root)
         a.word = reason ? load_reason(l, reason) : nullptr;
         a.of = of ? load_nodes(l, of) : a.of;
         a.about = about ? load_pattern(l, about, "about") : nullptr;
+        if (a.word && a.word->rule && (of || about))
+            COMPLAIN(l, (of ? of : about)->key_mark, "'%s' is about the whole history; remove '%s'",
+                     a.word->name, (of ? of : about)->key);
         if (a.word)
             all[l->s->allow_count++] = a;
     }

@@ -3,8 +3,10 @@
 #include "sim/scenario/load/load_finally.h"
 
 #include "sim/document/search_keys.h"
-#include "sim/history/workload.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/scenario/stored/migration.h"
+
+#include <ctype.h>
 
 const struct muster_field muster_finally_fields[] = {
     FIELD("on", WHO, "nodes or groups that run the command, one after another",
@@ -16,9 +18,7 @@ const struct muster_field muster_finally_fields[] = {
           INTO(muster_entry, lasts), .least = 1, .most = TIME_MAX, .otherwise = "one attempt"),
     FIELD("timeout", TIME, "an attempt is killed, and has failed, after this time",
           INTO(muster_entry, exec.timeout), .least = 1, .most = TIME_MAX,
-          .otherwise = "the longest of `within`, four times `duration`, and 2m"),
-    FIELD("expects_errors", BOOLEAN,
-          "exit code 0 counts even after HTTP 5xx or a shell's error message"),
+          .otherwise = "the time for `recovery`, and at least `within`"),
     {0},
 };
 
@@ -62,34 +62,52 @@ static void load_check(struct loader *l, const struct muster_doc *item, struct m
     load_fixed_nodes(l, muster_field_value(item, "on"), "a final check", &e->who);
 }
 
-static void check_survivors(struct loader *l, const struct muster_doc *list)
+/* A time begins with a digit, and no name does. Returns whether the node is meant as one. */
+static bool load_time_to_recover(struct loader *l, const struct muster_doc *node)
 {
-    struct muster_selection who = {0};
-    if (!list->first)
-        COMPLAIN(l, list->mark, "list at least one node, or write 'recovery: false'");
-    if (!list->first || !load_selection(l, list, false, &who))
-        return;
-    for (uint32_t i = 0; i < who.count; i++)
-        if (who.at[i].selector.kind != MUSTER_SELECT_MEMBER &&
-            who.at[i].selector.kind != MUSTER_SELECT_GROUP)
+    muster_dur time = 0;
+    if (!node->text || !isdigit((unsigned char)node->text[0]) ||
+        find_member(l->s, node->text) != MUSTER_ANY)
+        return false;
+    if (muster_doc_duration(node, MUSTER_SECOND, TIME_MAX, false, &time, l->d) == 0)
+        l->s->recovery_within = time;
+    return true;
+}
+
+static void load_survivors(struct loader *l, const struct muster_doc *list)
+{
+    uint32_t count = 0;
+    for (const struct muster_doc *one = list->first; one; one = one->next) {
+        struct muster_selection who = {};
+        if (load_time_to_recover(l, one))
+            continue;
+        count++;
+        if (load_selection(l, one, false, &who) &&
+            (!one->text || (who.at->selector.kind != MUSTER_SELECT_MEMBER &&
+                            who.at->selector.kind != MUSTER_SELECT_GROUP)))
             COMPLAIN(l, list->mark, "'recovery' lists nodes or groups by name, or is true");
+    }
+    if (count == 0)
+        COMPLAIN(l, list->mark, "list at least one node, or write 'recovery: false'");
 }
 
 static void load_recovery(struct loader *l, const struct muster_doc *root)
 {
+    struct muster_scenario *s = l->s;
     const struct muster_doc *node = muster_field_value(root, "recovery");
-    const struct muster_workload *load = l->s->workload;
-    const bool is_implied = l->s->final_count > 0 || l->s->step_count > 0 ||
-                            (load && (load->command_count > 0 || load->write));
+    const bool applies = muster_recovery_applies(root);
     bool is_required = true;
+    s->recovery_within = muster_old_recovery_time(s);
     if (node && node->kind == MUSTER_NODE_SEQUENCE)
-        check_survivors(l, node);
-    else if (node ? muster_doc_boolean(node, &is_required, l->d) != 0
-                  : !is_implied && !l->s->tolerance)
+        load_survivors(l, node);
+    else if (node && !load_time_to_recover(l, node) &&
+             muster_doc_boolean(node, &is_required, &(struct muster_diagnostics){}) != 0)
+        COMPLAIN(l, node->mark, "'recovery' is a time such as 10m, false, or a list of nodes");
+    if (!node && !s->tolerance &&
+        !(applies && muster_host_of(s)->capabilities & MUSTER_HOST_VIRTUAL_TIME))
         return;
-    l->s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
-    if (node && is_required && !muster_recovery_applies(root) &&
-        !muster_host_of(l->s)->script_suffix && !l->s->rules)
+    s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
+    if (node && is_required && !applies && !muster_host_of(s)->script_suffix && !s->rules)
         COMPLAIN(l, node->key_mark,
                  "'recovery' needs 'process: command', a Lua script, or a 'workload' with "
                  "'clients'; otherwise name a property under 'eventually'");
@@ -99,6 +117,7 @@ void load_finally(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *list =
         muster_field_part(muster_scenario_fields, root, "finally", l->d);
+    load_recovery(l, root); /* for the default timeout */
     if (list && list->first && !muster_host_of(l->s)->check_recovery) {
         COMPLAIN(l, list->key_mark, "'finally' needs 'process: command' with 'time: virtual'");
     } else if (list && list->first) {
@@ -107,5 +126,4 @@ void load_finally(struct loader *l, const struct muster_doc *root)
             load_check(l, item, &all[l->s->final_count++]);
         l->s->finals = all;
     }
-    load_recovery(l, root);
 }

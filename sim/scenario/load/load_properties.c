@@ -5,6 +5,7 @@
 #include "sim/history/history_properties.h"
 #include "sim/history/workload.h"
 #include "sim/judge/all_runs/must_reach.h"
+#include "sim/judge/allowed.h"
 #include "sim/judge/expect/forbidden_events.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/match/event_names.h"
@@ -119,6 +120,8 @@ static void load_list(struct loader *l, const struct muster_doc *root, const cha
             COMPLAIN(l, one->mark, "'%s' is %s; list it under '%s'", p->name,
                      p->class == MUSTER_SAFETY ? "a safety property" : "a liveness property",
                      p->class == MUSTER_SAFETY ? "always" : "eventually");
+        if (allow_drops_rule(l->s, p->name))
+            COMPLAIN(l, one->mark, "'allow' turns '%s' off; remove one of the two", p->name);
         use(l, all, p)->named = true;
     }
 }
@@ -220,17 +223,14 @@ static void warn_of_shadowing(struct loader *l, const struct muster_doc *root)
     }
 }
 
-/* A model's rules count as named, so a run that does not exercise them fails. A scenario may choose
- * some of them in `always`. */
+/* A model's rules count as named, so a run that does not exercise them fails. */
 static void use_model(struct loader *l, struct muster_property_use *all)
 {
-    for (uint32_t i = 0; i < l->s->property_count; i++)
-        for (size_t rule = 0; rule < MUSTER_HISTORY_RULES; rule++)
-            if (all[i].property == &muster_history_properties[rule])
-                return;
-    for (size_t rule = 0; rule < MUSTER_HISTORY_RULES; rule++)
-        if (fits_workload(l, &muster_history_properties[rule]))
-            use(l, all, &muster_history_properties[rule])->named = true;
+    for (size_t rule = 0; rule < MUSTER_HISTORY_RULES; rule++) {
+        const struct muster_property *p = &muster_history_properties[rule];
+        if (fits_workload(l, p) && !allow_drops_rule(l->s, p->name))
+            use(l, all, p)->named = true;
+    }
 }
 
 /* These come last, so that they hide no more specific failure. Naming `recovery` turns it on. */

@@ -14,6 +14,7 @@
 #include "sim/history/operations.h"
 #include "sim/history/request_line.h"
 #include "sim/history/workload.h"
+#include "sim/judge/allowed.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/scenario/group_changes.h"
 #include "sim/scenario/key_variable.h"
@@ -37,15 +38,10 @@ static const struct muster_field command_fields[] = {
     FIELD("timeout", TIME, "a copy is killed after this time",
           INTO(muster_workload_command, entry.exec.timeout), .least = 1, .most = TIME_MAX,
           .otherwise = "that of `workload` if given, or none"),
-    FIELD("may_fail", BOOLEAN, "it need not succeed again after the faults",
-          INTO(muster_workload_command, may_fail)),
     FIELD("invariants", SCALAR,
           "failures that are violations at any time: exit codes, tests whose assertions count, or "
           "`" MUSTER_ALL_ASSERTIONS "` for those of all tests",
           .form = MUSTER_FIELD_LIST, .example = "[3, test_charged_once]"),
-    FIELD("expects_errors", BOOLEAN,
-          "it may mostly fail without faults, and exit code 0 counts even after HTTP errors, "
-          "refused connections or a shell's error message"),
     {0},
 };
 
@@ -95,7 +91,6 @@ const struct muster_field muster_workload_fields[] = {
           .otherwise = "with `$KEY`, `leader_elected`"),
     FIELD("timeout", TIME, "time after which an operation's outcome is unknown",
           INTO(muster_workload, timeout), .usual = MUSTER_SECOND, .least = 1, .most = TIME_MAX),
-    FIELD("expects_errors", BOOLEAN, "the operations of programs may mostly fail without faults"),
     FIELD("from", TIME, "when operations start", INTO(muster_workload, from), .most = TIME_MAX),
     FIELD("until", TIME, "when they stop", INTO(muster_workload, until), .least = 1,
           .most = TIME_MAX,
@@ -107,8 +102,7 @@ const struct muster_field muster_workload_fields[] = {
           INTO(muster_workload, settle), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
           .otherwise = "1s for set, queue and transactions, else 1ms"),
     FIELD("within", TIME,
-          "`read` is repeated for so long while it lacks an acknowledged id, even after `duration`;"
-          " it extends the wait for recovery",
+          "`read` is repeated for so long while it lacks an acknowledged id, even after `duration`",
           INTO(muster_workload, within), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
           .otherwise = "it is not repeated; for a queue, 1m"),
     FIELD("steps", NUMBER, "step budget of the linearizability search, per key",
@@ -353,6 +347,8 @@ static void load_commands(struct loader *l, const struct muster_doc *section,
     for (const struct muster_doc *item = list->first; item; item = item->next, c++) {
         *c = usual;
         load_command(l, item, c);
+        c->may_fail =
+            allow_covers_command(l->s, ALLOW_REQUESTS_FAIL, c, (uint32_t)(c - load->commands));
         for (uint32_t p = 0; p < l->s->members; p++) {
             copies[p] += c->runs_on[p] ? c->concurrency : 0;
             if (c->runs_on[p] && copies[p] > MUSTER_WORKLOAD_COPIES_MAX)

@@ -241,8 +241,7 @@ const struct muster_doc *muster_finding_set(const struct muster_doc *root,
     append_evidence(section, f, m);
     if (muster_doc_runs_programs(root))
         muster_doc_append_text(section, "architecture", ARCHITECTURE, m);
-    if (muster_doc_runs_programs(root) || muster_doc_runs_default_system(root))
-        muster_doc_append(section, "format", muster_doc_of_number(MUSTER_FINDING_FORMAT, m), m);
+    muster_doc_append(section, "format", muster_doc_of_number(MUSTER_FINDING_FORMAT, m), m);
     const uint32_t hidden = muster_finding_of(root).hidden;
     if (hidden > 0)
         muster_doc_append(section, "hidden", muster_doc_of_number(hidden, m), m);

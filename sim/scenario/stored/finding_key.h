@@ -9,7 +9,7 @@
 #include "sim/document/document_parts.h"
 #include "trace/reasons.h"
 
-#define MUSTER_FINDING_FORMAT 5 /* what this release writes as `format` */
+#define MUSTER_FINDING_FORMAT 6 /* what this release writes as `format` */
 
 struct muster_finding {
     const char *scenario;           /* the name of the one in which it was found */

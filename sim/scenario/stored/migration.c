@@ -5,6 +5,8 @@
 #include "config/node/old_keys.h"
 #include "config/yaml/fields.h"
 #include "sim/document/document_parts.h"
+#include "sim/history/workload.h"
+#include "sim/judge/thresholds.h"
 #include "sim/scenario/declared_redis.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/scenario/group_changes.h"
@@ -13,7 +15,8 @@
 
 #include <string.h>
 
-#define FORMAT_OF_0_9 4 /* of a finding */
+#define FORMAT_OF_0_9  4 /* of a finding */
+#define FORMAT_OF_0_10 5
 
 static const struct muster_old_key old_keys[] = {
     {"defends", "description"},
@@ -246,6 +249,9 @@ const struct muster_doc *muster_migrate_scenario(const struct muster_doc *root,
         muster_refuse(d, node->mark,
                       "version %.20s is not known; this muster reads versions 1 and 2", node->text);
     root = state_old_finding(m, root);
+    const struct muster_doc *found = muster_doc_get(muster_doc_get(root, "finding"), "property");
+    if (version == 1 || (found && muster_finding_of(root).format <= FORMAT_OF_0_10))
+        root = muster_migrate_rules(root, found ? found->text : NULL, m);
     if (version != 1)
         return root;
     struct migration x = {m, node->key_mark};
@@ -283,6 +289,20 @@ const struct muster_doc *muster_migrate_configs(const struct muster_doc *root,
         count += edits[count].with != old;
     }
     return count > 0 ? muster_doc_copy(root, edits, count, m) : root;
+}
+
+muster_dur muster_old_recovery_time(const struct muster_scenario *s)
+{
+    const muster_dur duration = muster_stretch_undo(muster_stretch_of(s->root), s->duration);
+    const muster_dur old = muster_time_max(muster_time_max(2 * MINUTE, 4 * duration),
+                                           s->workload ? 2 * s->workload->within : 0);
+    /* Requests and lasting damage had ten minutes anyway. */
+    static const char *const hangs[] = {"not_ready",    "crash_loop", "busy_loop",      "violated",
+                                        "not_repaired", "no_progress", "command_failed", NULL};
+    const struct muster_doc *reason = muster_doc_get(muster_doc_get(s->root, "finding"), "reason");
+    const bool is_old_hang = reason && muster_word_is_one_of(reason->text, hangs) &&
+                             muster_finding_of(s->root).format <= FORMAT_OF_0_10;
+    return old > RECOVERY_TIME || is_old_hang ? old : 0;
 }
 
 const char *muster_finding_older_release(const struct muster_doc *root)

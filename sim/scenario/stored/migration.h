@@ -24,6 +24,16 @@ const struct muster_doc *muster_migrate_scenario(const struct muster_doc *root,
                                                  struct muster_memory *m,
                                                  struct muster_diagnostics *d);
 
+/* Turn the waivers of 0.10.0, such as `may_stay`, into entries of `allow` (old_waivers.c). Call it
+ * last, when no later change can remove the group or command that an entry names. */
+const struct muster_doc *muster_migrate_waivers(const struct muster_doc *root,
+                                                struct muster_memory *m);
+
+/* Up to 0.10.0, naming some rules of a history under `always` turned the others off. Say so in
+ * `allow`, unless the scenario has that key. found: a rule that stays on; may be null. */
+const struct muster_doc *muster_migrate_rules(const struct muster_doc *root, const char *found,
+                                              struct muster_memory *m);
+
 /* The scenario `base` as a finding or a copy, `root`, sees it. A file of today's version has been
  * written against the migrated scenario. Any other is combined with the scenario as it is, and the
  * result is migrated. Either argument may be null. */
@@ -36,6 +46,12 @@ const struct muster_doc *muster_migrate_base(const struct muster_doc *base,
  * reported them. */
 const struct muster_doc *muster_migrate_configs(const struct muster_doc *root,
                                                 struct muster_memory *m);
+
+struct muster_scenario;
+/* Up to 0.10.0, the wait for recovery was two minutes, unless `duration` or `workload.within` was
+ * long. Returns that wait if it is longer than today's default, or if *s is a finding of that time
+ * which it has ended. Otherwise 0. *s has its workload. */
+muster_dur muster_old_recovery_time(const struct muster_scenario *s);
 
 /* As muster_scenario_resolve, but without the migration, so that a stored hash of the result stays
  * valid. Null if the scenario does not load. */

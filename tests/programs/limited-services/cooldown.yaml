@@ -12,4 +12,4 @@ workload:
   clients: [c1, c2]
   every: 200ms..400ms
   timeout: 5s
-  expects_errors: true  # most attempts fall into a cooldown
+allow: [{reason: mostly_fails}]  # most attempts fall into a cooldown

@@ -56,16 +56,6 @@ RULE(deferred_failure_keeps_the_class_of_its_property)
     assert_int_equal(fx.result.cause, MUSTER_CAUSE_UNMET);
 }
 
-RULE(late_progress_warns_unless_recovery_is_demanded)
-{
-    fx.wait.was_late = true;
-    assert_passes(ROW_LATE);
-    assert_true(note_with("only after `duration`")->is_warning);
-    fx.wait.is_demanded = true;
-    assert_passes(ROW_LATE);
-    assert_null(fx.result.notes);
-}
-
 RULE(named_property_without_anything_to_judge_does_not_pass)
 {
     struct property_facts p = {&safe, .is_in_force = true, .lack = ": no read"};

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules that tell whether a workload has tested anything. */
+#include "sim/judge/allowed.h"
 #include "tests/lib/judge_fixture.h"
 #include "trace/failure_evidence.h"
 
@@ -62,7 +63,11 @@ RULE(load_needs_ten_requests_before_the_faults_and_half_must_succeed)
     add_requests(0, 50, SECONDS(30), REQUEST_SUCCEEDED); /* after the fault */
     assert_passes(ROW_LOAD);
     assert_false(note_with("mostly fails")->is_reached);
-    fx.command.may_fail = true;
+    const struct allow_word *word = allow_words;
+    while (strcmp(word->name, "mostly_fails") != 0)
+        word++;
+    fx.scenario.allow = &(struct muster_allowance){word};
+    fx.scenario.allow_count = 1;
     assert_passes(ROW_LOAD);
     assert_null(fx.result.notes);
 }

@@ -17,28 +17,23 @@ RULE(unfinished_hook_fails_unless_recovery_has_settled_it)
 }
 
 /* Its first start took 1 s. */
-RULE(restart_fails_after_twice_the_first_start_and_ten_seconds)
+RULE(excused_restart_warns_after_twice_the_first_start_and_a_second)
 {
     n1->is_ready = false;
     n1->started = SECONDS(57);
     assert_passes(ROW_RESTART);
     assert_null(fx.result.notes);
-    n1->started = SECONDS(48);
+    n1->started -= 1;
     assert_passes(ROW_RESTART);
     assert_non_null(note_with("not ready after its restart"));
-    n1->started -= 1;
-    assert_decides(ROW_RESTART, JUDGE_FAIL, "never became ready after its restart");
 }
 
-RULE(node_may_wait_for_a_peer_or_for_the_end_of_a_fault)
+RULE(node_may_wait_for_a_peer)
 {
     n1->is_ready = false;
-    assert_true(readiness_is_hung(&fx.scenario, n1));
+    assert_true(readiness_is_hung(n1));
     n1->are_all_up = false;
-    assert_false(readiness_is_hung(&fx.scenario, n1));
-    n1->are_all_up = true;
-    n1->undisturbed_since = SECONDS(50);
-    assert_false(readiness_is_hung(&fx.scenario, n1));
+    assert_false(readiness_is_hung(n1));
 }
 
 RULE(node_that_always_exits_first_fails_unless_its_disk_did)

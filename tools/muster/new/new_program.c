@@ -304,8 +304,6 @@ static const struct muster_doc *default_request(struct program_draft *d)
     muster_doc_append(item, "run", run, m);
     muster_doc_append_text(item, "concurrency", "2", m);
     muster_doc_append_text(item, "timeout", "2s", m);
-    if (is_http && run == words) /* the command accepts a rejection, and itself fails on a 5xx */
-        muster_doc_append_text(item, "expects_errors", "true", m);
     return item;
 }
 
@@ -358,7 +356,6 @@ static const struct muster_doc *early_reads(struct program_draft *d, const char 
     muster_doc_append_text(item, "concurrency", "1", m);
     muster_doc_append_text(item, "every", "3s", m);
     muster_doc_append_text(item, "timeout", "1s", m);
-    muster_doc_append_text(item, "may_fail", "true", m);
     muster_doc_append(list, NULL, item, m);
     return list;
 }
@@ -380,11 +377,18 @@ static void write_server_tests(FILE *out, struct program_draft *d)
         muster_new_durability_sections(out, d->client, node, keys,
                                        d->reads_early ? early_reads(d, node) : NULL,
                                        final_checks(d, sender));
+        if (d->reads_early)
+            fputs("allow: [{reason: requests_fail, about: workload command},\n"
+                  "        {reason: mostly_fails, about: workload command}]\n", out);
     } else {
         struct muster_doc *loads = find_scripts(load_scripts, d->command, "client", &d->memory);
-        if (!loads->first && d->listener.port)
+        const bool has_default = !loads->first && d->listener.port;
+        if (has_default)
             muster_doc_append(loads, NULL, default_request(d), &d->memory);
         muster_new_test_sections(out, loads, final_checks(d, "client"), "client");
+        if (has_default && d->request == DRAFT_HTTP_ANY)
+            fputs("allow:  # the command accepts a rejection, and itself fails on a 5xx\n"
+                  "  - {reason: error_replies, about: '^workload command 1$'}\n", out);
     }
     const char *proxied = TEXT(d, "%s%s", d->proxy == DRAFT_PROXIED ? ", app" : "",
                                draft_process_list(d, DRAFT_STUBS));

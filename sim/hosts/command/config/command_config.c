@@ -22,8 +22,6 @@ static const char *const protocols[] = {"plain", "maelstrom", NULL};
 static const char *const tcp_models[] = {"ideal", "realistic", NULL};
 static const char *const resolvers[] = {"hosts", "dns", NULL};
 static const char *const slow_stops[] = {"fail", "warn", NULL};
-static const char *const kinds_of_damage[] = {"leaderless", "silent", "throwing", "flooding", NULL};
-static const char *const child_crashes[] = {"ignore", "fail", "warn", NULL};
 static const char *const no_limit[] = {"any", NULL};
 static const char *const timings[] = {"real", "virtual", NULL};
 
@@ -165,15 +163,6 @@ static const struct muster_field fields[] = {
           .most = WAIT_MAX),
     FIELD("slow_stop", WORD, "whether that SIGKILL fails the run or causes a warning",
           INTO(muster_service_config, allows_slow_stop), .words = slow_stops, .usual = true),
-    FIELD("child_crash", WORD,
-          "in virtual time: whether a child's fatal signal, or a thread's death, fails the run",
-          INTO(muster_service_config, warns_of_children), .words = child_crashes, .usual = true),
-    FIELD("may_stay", WORD, "in virtual time: the kinds of lasting damage that do not fail a run",
-          .form = MUSTER_FIELD_LIST, .words = kinds_of_damage),
-    FIELD("may_abort", TEXT,
-          "with a restart: SIGABRT is no bug within a second of a line that matches this pattern",
-          .example = "'lost the lease'"),
-    FIELD("may_abort", BOOLEAN, "… or `true`: SIGABRT is never one"),
     FIELD("restart", TEXT, "a Docker restart policy: `no`, `always` or `on-failure[:COUNT]`",
           .pattern = "no|always|unless-stopped|on-failure(:[0-9]+)?"),
     FIELD("server", BOOLEAN, "with `restart`: the program must keep running",
@@ -252,27 +241,6 @@ static const char *load_pattern(const struct muster_doc *mapping, const char *ke
     muster_refuse(d, node->mark,
                   "'%.60s' is no POSIX extended regular expression: %s", pattern, compiled.error);
     return NULL;
-}
-
-static void load_may_abort(struct muster_service_config *c, const struct muster_doc *mapping,
-                           struct muster_diagnostics *d)
-{
-    const struct muster_doc *value = muster_field_value(mapping, "may_abort");
-    if (!value)
-        return;
-    struct muster_diagnostics ignored = {0};
-    if (value->quoted || muster_doc_boolean(value, &c->may_abort.always, &ignored) != 0)
-        c->may_abort.after = load_pattern(mapping, "may_abort", d);
-    if (!muster_field_value(mapping, "restart") && !c->restart_after)
-        muster_refuse(d, value->key_mark, "'may_abort' needs a restart; add restart: always");
-}
-
-static void check_may_stay(const struct muster_doc *mapping, struct muster_diagnostics *d)
-{
-    const struct muster_doc *list = muster_field_value(mapping, "may_stay");
-    uint32_t kind;
-    for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next)
-        (void)muster_doc_word(one, kinds_of_damage, &kind, d);
 }
 
 bool muster_service_command_check(const struct muster_doc *list, struct muster_diagnostics *d)
@@ -486,8 +454,6 @@ static void load_program(struct muster_service_config *c, const struct muster_do
     muster_fields_default(more, c);
     muster_fields_check(&(struct muster_field_tables){{fields, more}}, mapping, d);
     muster_fields_load(fields, mapping, c, d);
-    load_may_abort(c, mapping, d);
-    check_may_stay(mapping, d);
     muster_fields_load(more, mapping, c, d);
     load_run(c, mapping, m, d);
     c->setup = load_command(mapping, "setup", m, d);

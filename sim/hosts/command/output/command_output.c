@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "sim/hosts/command/output/command_excerpt.h"
 #include "sim/hosts/command/output/crash_identity.h"
+#include "sim/judge/allowed.h"
 #include "sim/match/pattern.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
@@ -47,8 +48,33 @@ static void add(struct service_matcher *m, const char *pattern, uint32_t note)
                        (note == MUSTER_NOTE_LEADER_ELECTED && m->term > 0);
 }
 
+static void open_abort_notices(struct service_matcher *m, struct muster_world *w, uint32_t node)
+{
+    const struct muster_scenario *s = w->scenario;
+    const struct muster_evidence *e =
+        EVIDENCE(EXITED, .detail = "aborted", .node = muster_world_name(w, node));
+    m->abort_notice =
+        muster_memory_take(&m->memory, (s->allow_count + 1) * sizeof *m->abort_notice);
+    for (uint32_t i = 0; i < s->allow_count; i++) {
+        if (!allow_may_cover(s, &s->allow[i], e))
+            continue;
+        if (!s->allow[i].about)
+            m->abort_allowed_until = MUSTER_NEVER;
+        else if (!muster_pattern_compile(&m->abort_notice[m->abort_notices++], s->allow[i].about))
+            muster_memory_short();
+    }
+}
+
+static bool announces_abort(const struct service_matcher *m, const char *line)
+{
+    for (uint32_t i = 0; i < m->abort_notices; i++)
+        if (muster_pattern_first(&m->abort_notice[i], line))
+            return true;
+    return false;
+}
+
 void service_matcher_open(struct service_matcher *m, const struct muster_service_config *config,
-                          struct muster_world *w)
+                          struct muster_world *w, uint32_t node)
 {
     const struct muster_process *process = w->scenario->process;
     const struct muster_doc *events = config->events;
@@ -65,12 +91,7 @@ void service_matcher_open(struct service_matcher *m, const struct muster_service
             if (strcmp(process->note_names[i], e->key) == 0 && !muster_doc_is_null(e))
                 add(m, e->text, MUSTER_NOTE_CUSTOM + i);
     forbidden_lines_open(&m->forbidden, w, config, &m->memory);
-    m->may_abort_until = config->may_abort.always ? MUSTER_NEVER : 0;
-    if (!config->may_abort.after)
-        return;
-    m->abort_notice = muster_memory_take(&m->memory, sizeof *m->abort_notice);
-    if (!muster_pattern_compile(m->abort_notice, config->may_abort.after))
-        muster_memory_short();
+    open_abort_notices(m, w, node);
 }
 
 void service_matcher_close(struct service_matcher *m)
@@ -78,8 +99,8 @@ void service_matcher_close(struct service_matcher *m)
     for (uint32_t i = 0; i < m->count; i++)
         muster_pattern_free(&m->pattern[i].compiled);
     forbidden_lines_close(&m->forbidden);
-    if (m->abort_notice)
-        muster_pattern_free(m->abort_notice);
+    for (uint32_t i = 0; i < m->abort_notices; i++)
+        muster_pattern_free(&m->abort_notice[i]);
     for (size_t i = 0; i < SERVICE_UNFINISHED_MAX; i++)
         muster_memory_free(&m->stream[i].memory);
     muster_memory_free(&m->memory);
@@ -280,8 +301,14 @@ void service_matcher_read(struct service_matcher *m, struct service_line line, s
     for (uint32_t i = 0; i < m->count && !s->withholds; i++)
         if (m->pattern[i].known > 0)
             m->warning = PREMATURE;
-    if (m->abort_notice && line.stream > 0 && muster_pattern_first(m->abort_notice, line.text))
-        m->may_abort_until = line.time + ABORT_DELAY_MAX;
+    if (line.stream > 0 && size > 0) {
+        const size_t kept = size < sizeof m->last_line ? size : sizeof m->last_line - 1;
+        *(char *)mempcpy(m->last_line, line.text, kept) = 0;
+        m->last_line_at = line.time;
+    }
+    if (line.stream > 0 && announces_abort(m, line.text))
+        m->abort_allowed_until =
+            muster_time_max(m->abort_allowed_until, line.time + ABORT_DELAY_MAX);
     s->since = line.time;
     s->finished += line.is_unfinished ? 0 : size + 1;
     muster_memory_free(&s->memory);
@@ -302,24 +329,32 @@ static muster_dur longest_delay(const struct muster_world *w)
     return sum;
 }
 
+/* Whether the time for an announced abort lasts. A fault may have delayed the program. */
+static bool is_before(const struct muster_world *w, muster_time until)
+{
+    const muster_time delayed = muster_time_min(muster_time_add(until, longest_delay(w)),
+                                                muster_world_calm_since(w) + ABORT_DELAY_MAX);
+    return until > 0 && muster_world_now(w) < muster_time_max(until, delayed);
+}
+
 int service_matcher_status(const struct service_matcher *m, int status,
-                           const struct muster_world *w)
+                           const struct service_crash *crash, const struct muster_world *w)
 {
     const bool has_aborted = WIFSIGNALED(status) ? WTERMSIG(status) == SIGABRT
                                                  : WEXITSTATUS(status) == 128 + SIGABRT;
-    if (!has_aborted || m->may_abort_until == 0)
-        return status;
-    const muster_time delayed =
-        muster_time_min(muster_time_add(m->may_abort_until, longest_delay(w)),
-                        muster_world_calm_since(w) + ABORT_DELAY_MAX);
-    return muster_world_now(w) < muster_time_max(m->may_abort_until, delayed) ? 1 << 8 : status;
+    const bool is_allowed = crash->is_assertion && m->abort_allowed_until != MUSTER_NEVER
+                                ? announces_abort(m, crash->identity)
+                                : is_before(w, m->abort_allowed_until);
+    return has_aborted && is_allowed ? 1 << 8 : status;
 }
 
-bool service_matcher_has_other_assertion(const struct service_matcher *m,
-                                         const struct service_crash *crash)
+const char *service_matcher_abort_notice(const struct service_matcher *m,
+                                         const struct service_crash *crash,
+                                         const struct muster_world *w)
 {
-    return crash->is_assertion && m->abort_notice &&
-           !muster_pattern_first(m->abort_notice, crash->identity);
+    return crash->is_assertion                               ? crash->identity
+           : is_before(w, m->last_line_at + ABORT_DELAY_MAX) ? m->last_line
+                                                             : "";
 }
 
 static bool is_stuck(const struct service_stream *s, muster_time now)

@@ -35,15 +35,18 @@ struct service_matcher {
         bool withholds;    /* it has a match that more text could change */
     } stream[SERVICE_UNFINISHED_MAX];
     struct forbidden_lines forbidden;
-    struct muster_pattern *abort_notice; /* of `may_abort`; null: none */
-    muster_time may_abort_until;         /* 0: it has not announced that */
+    struct muster_pattern *abort_notice; /* those of the entries `aborted` in `allow` */
+    uint32_t abort_notices;
+    muster_time abort_allowed_until; /* 0: it has not announced that */
+    char last_line[256];             /* of the program itself */
+    muster_time last_line_at;
     const char *warning; /* about the line that was read last, for service_warn; null: none */
     bool is_ambiguous;   /* SERVICE_AMBIGUOUS has happened; the caller clears this */
 };
 
 /* Compile the patterns, in place of any earlier ones. The world gets the notes about them. */
 void service_matcher_open(struct service_matcher *m, const struct muster_service_config *config,
-                          struct muster_world *w);
+                          struct muster_world *w, uint32_t node);
 void service_matcher_close(struct service_matcher *m);
 /* Call `found` with a note for each match in a line, from left to right, and only once for a line
  * that comes again. In an unfinished line, a match is withheld if its captures could still grow. */
@@ -56,15 +59,16 @@ bool service_matcher_is_stuck(const struct service_matcher *m, muster_time now);
 void service_matcher_flush(struct service_matcher *m, muster_time now, service_found found,
                            void *cookie);
 
-/* The wait status of a program that has just exited, with an ordinary error in place of a SIGABRT
- * that `may_abort` allows. */
-int service_matcher_status(const struct service_matcher *m, int status,
-                           const struct muster_world *w);
 struct service_crash;
-/* Whether the program has aborted for a failed assertion that the pattern of `may_abort` does not
- * match. The line that it has announced is then no excuse. */
-bool service_matcher_has_other_assertion(const struct service_matcher *m,
-                                         const struct service_crash *crash);
+/* The wait status of a program that has just exited, with an ordinary error in place of a SIGABRT
+ * that `allow` covers. After a failed assertion, an entry must match that, and no earlier line. */
+int service_matcher_status(const struct service_matcher *m, int status,
+                           const struct service_crash *crash, const struct muster_world *w);
+/* A text that an entry would have to match for that; empty: none is recent enough. It points into
+ * *m or *crash. */
+const char *service_matcher_abort_notice(const struct service_matcher *m,
+                                         const struct service_crash *crash,
+                                         const struct muster_world *w);
 
 /* A leader_elected or leader_lost note. */
 struct muster_record service_leader_record(bool leads, uint64_t term);

@@ -91,7 +91,7 @@ static bool is_overdue(const struct native_run *run)
     const muster_time resumed = muster_time_max(x->majority.judged_at, x->request_wait.ended);
     const muster_time end = muster_time_max(run->scenario->duration, resumed);
     return !majority_is_awaited(run->world) && !request_wait_sustains_load(run->world) &&
-           native_now() >= end + recovery_wait_limit(run->scenario) / 2;
+           native_now() >= end + recovery_wait_patience(run->scenario) / 2;
 }
 
 void native_workers_kill(struct native_run *run, uint32_t roles)

@@ -150,7 +150,7 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     assert(e);
     struct native_worker *load = load_worker_of(n, e);
     if (!problem)
-        problem = native_replies_judge(n->run, c);
+        problem = native_replies_judge(n, c);
     if (problem || load)
         native_test_reports_quote(n, c->program, &c->quote);
     if (problem)

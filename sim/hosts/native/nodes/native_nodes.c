@@ -108,7 +108,7 @@ void native_start(void *self, uint32_t node, const struct muster_input *in)
         n->restarts.count = n->hooks_done = 0;
     n->restarts.is_automatic = false;
     service_matches_see(&n->run->leaders.matches, n->run->world, node, MUSTER_IN_START);
-    service_matcher_open(&n->matcher, n->config, n->run->world);
+    service_matcher_open(&n->matcher, n->config, n->run->world, n->index);
     (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_START,
                                                   .in_start.flags = in->start.flags});
     native_dns_start(n);
@@ -317,11 +317,12 @@ static void schedule_restart(struct native_node *n, int status)
                                      .disturbed = n->now.disturbed,
                                      .states_ready = n->config->ready.is_given,
                                      .was_ready = n->now.is_ready};
-    if (!service_matcher_has_other_assertion(&n->matcher, &n->now.quote.crash))
-        status = service_matcher_status(&n->matcher, status, n->run->world);
+    const struct service_crash *crash = &n->now.quote.crash;
+    const char *notice = service_matcher_abort_notice(&n->matcher, crash, n->run->world);
+    status = service_matcher_status(&n->matcher, status, crash, n->run->world);
     native_exec_interrupt(n);
     muster_outside_advance(n->run->world, native_now());
-    service_judge_restart(n->run->world, n->index, status, &n->now.quote);
+    service_judge_restart(n->run->world, n->index, status, &n->now.quote, notice);
     service_judge_uncaught(n->run->world, n->index, &facts, &n->now.quote);
     n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
     muster_outside_died(n->run->world, n->index);

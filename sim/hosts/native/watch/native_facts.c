@@ -53,7 +53,6 @@ struct node_facts native_node_facts(const struct native_node *n)
                     blocker && blocker->was_ready && blocker->started_up,
                     blocker && blocker->now.phase == NODE_IS_DOWN},
         .now = native_now(),
-        .undisturbed_since = world_undisturbed_since(run->world),
         .saw_fault = run->saw_fault,
         .are_all_up = are_all_up(run)};
 }
@@ -94,15 +93,8 @@ void native_warn_of_lost_output(struct native_node *n)
 
 void native_note_going_down(struct native_node *n)
 {
-    if (n->now.phase == NODE_IS_DOWN)
-        return;
-    const struct judge_facts run = judge_facts_of(n->run->world);
-    const struct node_facts facts = native_node_facts(n);
-    native_warn_of_lost_output(n);
-    if (readiness_was_missed(&run, &facts))
-        service_warn(n->run->world,
-                     "%s went down without becoming ready; `muster run -v` shows its output",
-                     n->name);
+    if (n->now.phase != NODE_IS_DOWN)
+        native_warn_of_lost_output(n);
 }
 
 /* ---- the whole run ---- */

@@ -164,9 +164,9 @@ static void child_ended(struct native_node *n, int status)
     if (!WIFSIGNALED(status) || !service_is_fatal(status) || native_disk_excuses(n, status))
         return;
     muster_outside_advance(n->run->world, native_now());
+    const struct service_crash *crash = &n->now.quote.crash;
     service_child_exit(&n->incarnations, n->run->world, n->index,
-                       service_matcher_status(&n->matcher, status, n->run->world),
-                       &n->now.quote.crash);
+                       service_matcher_status(&n->matcher, status, crash, n->run->world), crash);
     native_wake_at(n->run, 0);
 }
 

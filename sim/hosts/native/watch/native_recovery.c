@@ -51,7 +51,7 @@ static void check_readiness(struct native_node *n, struct recovery_status *statu
     }
 }
 
-/* In a run that does not demand recovery. A node that never starts, and a test that hangs, fail
+/* In a run that does not probe its nodes. A node that never starts, and a test that hangs, fail
  * such a run at once. */
 static bool is_worth_waiting_for(const struct native_node *n)
 {
@@ -79,7 +79,7 @@ static bool is_inexcusable(const struct native_node *n, enum recovery_level leve
         return true;
     const struct node_facts facts = native_node_facts(n);
     return s->recovery != MUSTER_RECOVERY_WAIVED &&
-           (readiness_is_hung(s, &facts) || (!n->was_ready && n->now.phase >= NODE_SETS_UP));
+           (readiness_is_hung(&facts) || (!n->was_ready && n->now.phase >= NODE_SETS_UP));
 }
 
 void native_check_recovery(void *self, uint32_t node, struct recovery_status *status)
@@ -103,7 +103,7 @@ void native_check_recovery(void *self, uint32_t node, struct recovery_status *st
         return;
     /* Its timeout may be longer than `within`. If it never gives up, the other checks decide. */
     const muster_time gives_up_by =
-        n->run->world->faults_end + recovery_wait_limit(n->run->scenario) / 12 * 11;
+        n->run->world->faults_end + recovery_wait_patience(n->run->scenario) / 12 * 11;
     if (native_now() < gives_up_by && muster_supervisor_awaits_reply((int)node))
         recovery_report(status, RECOVERY_UNCERTAIN, NULL, "%s still waits for a reply", n->name);
     native_exec_check_recovery(n, status);

@@ -4,12 +4,14 @@
 
 #include "sim/document/document_parts.h"
 #include "sim/hosts/native/load/native_workload.h"
+#include "sim/judge/allowed.h"
 #include "sim/judge/programs/load_rules.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/os/external_tool.h"
 #include "sim/supervisor/http_status.h"
 #include "sim/supervisor/node_files.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* 0 unless the data begins a final response. */
@@ -70,7 +72,7 @@ void native_replies_see(struct native_run *run, const struct muster_supervisor_e
 }
 
 static void add_success(struct native_run *run, const struct native_command *c,
-                        const struct muster_doc *item, bool is_load, uint32_t index)
+                        const struct muster_doc *item, bool is_load, const char *name)
 {
     const struct command_facts *known = run->facts.commands;
     while (known && known->item != item)
@@ -78,9 +80,8 @@ static void add_success(struct native_run *run, const struct native_command *c,
     struct command_facts *x = (struct command_facts *)(uintptr_t)known;
     if (!x) {
         x = muster_memory_take(&run->memory, sizeof *x);
-        const char *kind = is_load ? "workload command" : "final check";
         *x = (struct command_facts){run->facts.commands, item,
-                                    muster_tool_format(&run->memory, "%s %u", kind, index + 1),
+                                    muster_memory_copy(&run->memory, name, strlen(name)),
                                     is_load, .lowest_status = UINT32_MAX};
         run->facts.commands = x;
     }
@@ -90,8 +91,9 @@ static void add_success(struct native_run *run, const struct native_command *c,
         x->lowest_status = c->status;
 }
 
-const char *native_replies_judge(struct native_run *run, const struct native_command *c)
+const char *native_replies_judge(const struct native_node *n, const struct native_command *c)
 {
+    struct native_run *run = n->run;
     const struct native_worker *worker = native_worker_of(run, c->entry);
     const bool is_load = worker && worker->role == WORKER_LOAD;
     if (!is_load && !final_check_is(run->world, c->entry))
@@ -100,13 +102,17 @@ const char *native_replies_judge(struct native_run *run, const struct native_com
     const struct muster_doc *item =
         is_load ? item_of_workload_command(run->scenario->root, index)
                 : muster_doc_child(muster_doc_get(run->scenario->root, "finally"), index);
-    if (!item || item_expects_errors(item))
+    char name[32];
+    (void)snprintf(name, sizeof name, "%s %u", is_load ? "workload command" : "final check",
+                   index + 1);
+    const struct muster_evidence e =
+        allow_command_evidence(ALLOW_ERROR_REPLIES, name, c->entry->text, n->name);
+    if (!item || allow_covers(run->scenario, &e))
         return NULL;
     if (c->status >= 500)
-        return muster_tool_format(&run->memory,
-                                  "exited with 0, but got only server errors (HTTP %u)"
-                                  EXPECTS_ERRORS_ADVICE,
-                                  c->status);
-    add_success(run, c, item, is_load, index);
+        return muster_tool_format(
+            &run->memory, "exited with 0, but got only server errors (HTTP %u)%s", c->status,
+            allow_advice_for_command(run->scenario, ALLOW_ERROR_REPLIES, name).text);
+    add_success(run, c, item, is_load, name);
     return NULL;
 }
