@@ -62,12 +62,13 @@ class Incarnations(VerdictCase):
         self.write("exit 1", RESTARTS, timeline=[{"at": "0s", "name": "n1", "as": "x"}])
         self.assertIn("crash loop", self.play(1))
         self.write("idle", cluster={"groups": {"db": {"run": ["false"], **RESTARTS}}},
-                   timeline=[{"at": "1s", "pause": "n1", "for": "1s"}])
+                   timeline=[{"at": "1s", "pause": "n1", "for": "1s"}], recovery="10s")
         self.assertIn("db is still in a crash loop", self.play(2))
         self.write(FIRST + " && idle; exit 1", RESTARTS, 2,
                    timeline=[CRASH, {"at": "1s", "crash": "n2"}])
         self.warns("n1 ends the run in a crash loop")
-        self.write(FIRST + " && echo up && idle; exit 0", {**RESTARTS, **READY}, timeline=[CRASH])
+        self.write(FIRST + " && echo up && idle; exit 0", {**RESTARTS, **READY}, timeline=[CRASH],
+                   recovery="10s")
         self.assertIn("n1 is still in a crash loop", self.play(2))
 
     def test_a_crash_loop_may_last_as_long_as_its_fault(self):
