@@ -15,6 +15,24 @@ bool muster_recovery_applies(const struct muster_doc *root)
            muster_field_value(muster_field_value(root, "workload"), "clients");
 }
 
+static bool is_suite(const struct muster_doc *config)
+{
+    const struct muster_doc *key = muster_field_value(config, "test");
+    bool is_test = false;
+    return key && muster_doc_boolean(key, &is_test, &(struct muster_diagnostics){}) == 0 && is_test;
+}
+
+bool muster_only_runs_suite(const struct muster_doc *root)
+{
+    const struct muster_doc *cluster = muster_doc_get(root, "cluster");
+    const struct muster_doc *group = muster_doc_child(muster_doc_get(cluster, "groups"), 0);
+    while (group && !is_suite(group))
+        group = group->next;
+    return (group || is_suite(muster_doc_get(cluster, "config"))) &&
+           !muster_field_value(root, "workload") && !muster_field_value(root, "finally") &&
+           !muster_field_value(root, "prepare");
+}
+
 /* Every input of every release says when its faults end. */
 bool muster_faults_are_generated(const struct muster_doc *root)
 {
@@ -44,5 +62,10 @@ const struct muster_doc *muster_search_keys_apply(const struct muster_doc *root,
                                                   const struct muster_sources *sources,
                                                   struct muster_memory *m)
 {
-    return has_option(sources, MUSTER_SEARCH_STRICT) ? with_true(root, "strict", m) : root;
+    const bool is_strict = has_option(sources, MUSTER_SEARCH_STRICT);
+    if (!is_strict && !has_option(sources, MUSTER_SEARCH))
+        return root;
+    if (muster_only_runs_suite(root) && !muster_field_value(root, "recovery"))
+        root = with_true(root, "recovery", m);
+    return is_strict ? with_true(root, "strict", m) : root;
 }

@@ -62,6 +62,12 @@ def test_a_finding_of_an_earlier_release_keeps_its_two_minutes(project):
     assert run(project, slow_restart(200), finding=finding | {'format': 6})[0] == 0
 
 
+def test_a_test_suite_keeps_its_time_limit_unless_the_key_gives_it_more(project):
+    suite = {'test': True, 'run': ['sleep', '40']}
+    assert 'hangs' in run(project, suite, timeline=[])[1]
+    assert run(project, suite, timeline=[], recovery='1m')[0] == 0
+
+
 def test_false_turns_it_off(project):
     assert run(project, slow_restart(9999), recovery=False)[0] == 0
 

@@ -103,8 +103,9 @@ static void load_recovery(struct loader *l, const struct muster_doc *root)
     else if (node && !load_time_to_recover(l, node) &&
              muster_doc_boolean(node, &is_required, &(struct muster_diagnostics){}) != 0)
         COMPLAIN(l, node->mark, "'recovery' is a time such as 10m, false, or a list of nodes");
-    if (!node && !s->tolerance &&
-        !(applies && muster_host_of(s)->capabilities & MUSTER_HOST_VIRTUAL_TIME))
+    const bool is_default = applies && !muster_only_runs_suite(root) &&
+                            muster_host_of(s)->capabilities & MUSTER_HOST_VIRTUAL_TIME;
+    if (!node && !s->tolerance && !is_default)
         return;
     s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
     if (node && is_required && !applies && !muster_host_of(s)->script_suffix && !s->rules)

@@ -40,7 +40,7 @@ static struct muster_scenario *load_as_written(const struct muster_written_reque
     struct muster_sources sources = {0};
     struct muster_diagnostics d = {0};
     for (const struct muster_source *one = searched->sources.first; one; one = one->next)
-        if (strcmp(one->path, MUSTER_SEARCH_STRICT) != 0)
+        if (strcmp(one->path, MUSTER_SEARCH) != 0 && strcmp(one->path, MUSTER_SEARCH_STRICT) != 0)
             muster_source_add(&sources, one->path, one->text, one->size);
     struct muster_scenario *s =
         muster_scenario_load(searched->path, &sources, request->registry, &d);
@@ -84,11 +84,12 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         x->observer(x->observer_cookie, w, r);
 }
 
-/* A baseline is the same run with fewer checks, except for the key that a search may add. */
+/* A baseline is the same run with fewer checks, except for the keys that a search adds. */
 static bool passes_as_baseline(const struct seeds *x, const struct muster_run_result *result)
 {
     const struct muster_scenario *searched = x->request->scenario;
-    return result->code == 0 && !(searched->strict && result->mistakes.count > 0);
+    return result->code == 0 && searched->recovery == x->run->scenario->recovery &&
+           !(searched->strict && result->mistakes.count > 0);
 }
 
 /* A baseline has no expectations and is lenient, but any other check would fail it, too. */
