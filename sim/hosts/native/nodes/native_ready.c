@@ -16,6 +16,9 @@
 
 #define LISTENER_POLL (50 * MUSTER_MILLISECOND)
 #define LISTENER_WAIT (5 * MUSTER_SECOND) /* after which an exposed port may be unused */
+/* Thousands of probes would make the wait for a node that hangs cost minutes of real time. */
+#define LATE_AFTER (10 * MUSTER_SECOND) /* since `duration` and the node's start */
+#define LATE_POLL  (2 * MUSTER_SECOND)
 
 static uint16_t port_of(const struct native_node *n)
 {
@@ -117,7 +120,9 @@ static void start_probe(struct native_node *n)
     struct native_readiness *r = &n->now.readiness;
     const bool is_loopback = n->config->ready.is_loopback;
     r->asked = native_now();
-    r->next = r->asked + n->config->ready.every;
+    const muster_time since = muster_time_max(n->run->scenario->duration, n->incarnations.started);
+    const bool is_late = muster_time_since(r->asked, since) > LATE_AFTER;
+    r->next = r->asked + muster_time_max(n->config->ready.every, is_late ? LATE_POLL : 0);
     r->answer[0] = 0;
     if (n->config->ready.command.word[0])
         r->program = native_launch(n, &n->config->ready.command);
