@@ -12,7 +12,7 @@ REPEAT = [{'at': '500ms', 'pause': 'app', 'for': '100ms'},
           {'at': '1s', 'crash': 'app', 'disk': 'cached', 'for': '100ms'}]
 SERVER = '[ -e /ids ] && head -1 /ids >>/ids; touch /ids; exec sleep 999'
 STORE = """
-    import http.server, socket, sys
+    import http.server, os, socket
     ids = []
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
@@ -21,9 +21,9 @@ STORE = """
             self.send_response(200)
             self.end_headers()
             self.wfile.write(' '.join(ids).encode())
-    if PORT:
-        socket.socket().connect_ex(('127.0.0.1', PORT))
+    START
     http.server.HTTPServer(('', 8000), Handler).serve_forever()"""
+HAS_QUEUE = 'set  # not exactly-once, because a queue'
 CLIENT = ['--write', 'GET http://app:8000/$ID', '--read', 'GET http://app:8000/']
 
 
@@ -62,14 +62,30 @@ def test_an_id_at_the_seam_of_a_long_line_counts_once(project, before):
     project.passes('run', scenario(project, read, []))
 
 
-@pytest.mark.parametrize('copies, port, model', [
-    (1, 0, 'exactly-once'), (2, 0, 'set  # not exactly-once, because `read` prints ids twice'),
-    (1, 5672, 'set  # not exactly-once, because a queue')])
-def test_new_program(project, copies, port, model):
-    project.write('app.py', STORE.replace('COPIES', str(copies)).replace('PORT', str(port)))
+def send_to_redis(*words):
+    command = f'*{len(words)}\r\n' + ''.join(f'${len(w)}\r\n{w}\r\n' for w in words)
+    return (f"redis = socket.create_connection((os.environ['REDIS_HOST'], 6379)); "
+            f"redis.send({command.encode()})")
+
+
+@pytest.mark.parametrize('copies, start, model', [
+    (1, send_to_redis('get', 'jobs'), 'exactly-once'),
+    (2, '', 'set  # not exactly-once, because `read` prints ids twice'),
+    (1, "socket.socket().connect_ex(('127.0.0.1', 5672))", HAS_QUEUE),
+    (1, send_to_redis('blpop', 'jobs', '0'), HAS_QUEUE)],
+    ids=['store', 'repeats', 'broker', 'list'])
+def test_new_program(project, copies, start, model):
+    project.write('app.py', STORE.replace('COPIES', str(copies)).replace('START', start))
     project.passes('new', *CLIENT, '--', 'python3', 'app.py')
     assert f'model: {model}' in project.read('scenario.yaml')
     project.passes('run', 'scenario.yaml')
+
+
+def test_new_procfile_with_a_worker(project):
+    project.write('app.py', STORE.replace('COPIES', '1').replace('START', ''))
+    project.write('Procfile', 'web: python3 app.py\nworker: sleep 999\n')
+    project.passes('new', *CLIENT)
+    assert f'model: {HAS_QUEUE}' in project.read('scenario.yaml')
 
 
 @pytest.mark.parametrize('name, image, model', [

@@ -170,7 +170,7 @@ def test_the_lines_for_workers_suit_a_lease(project):
 # ---- queues ----
 
 @pytest.mark.parametrize('read, traits, model', [
-    ('done', [], 'set'), ('take', [], 'queue'), ('take', ['batch=1'], 'queue'),
+    ('done', [], 'exactly-once'), ('take', [], 'queue'), ('take', ['batch=1'], 'queue'),
     ('take', ['batch=1', 'empty=404'], 'queue'), ('take', ['empty=wait'], 'queue')])
 def test_a_read_allows_for_redelivery(project, read, traits, model):
     assert 'warning' not in project.passes('new', '--write', f'POST {URL}$ID', '--read', URL + read,
@@ -186,7 +186,7 @@ def test_a_read_allows_for_redelivery(project, read, traits, model):
 def test_a_list_with_pages_is_no_queue(project):
     output = project.passes('new', '--write', f'GET {URL}put/$ID', '--read', f'GET {URL}list',
                             '--', 'perl', 'item_server.pl', 'page=3')
-    assert 'paging' in output and written(project)['workload']['model'] == 'set'
+    assert 'paging' in output and written(project)['workload']['model'] == 'exactly-once'
 
 
 # ---- localhost ----

@@ -172,11 +172,11 @@ def test_key_follows_the_model_or_else_a_definition(project, load, app, client, 
 
 
 @pytest.mark.ci
-@pytest.mark.parametrize('put, get, model', [('$KEY', '$KEY', 'kv'), ('$ID', '', 'set')])
+@pytest.mark.parametrize('put, get, model', [('$KEY', '$KEY', 'kv'), ('$ID', '', 'exactly-once')])
 def test_new_states_the_model(project, put, get, model):
     project.passes('new', '--write', f'PUT {URL}{put} $ID', '--read', f'GET {URL}{get}',
                    '--', 'env', 'SECRET_KEY=dev', 'perl', 'key_server.pl')
-    assert f'  model: {model}\n' in project.read('scenario.yaml')
+    assert f'model: {model}' in project.read('scenario.yaml')
     project.passes('run', 'scenario.yaml', '--strict')
 
 
