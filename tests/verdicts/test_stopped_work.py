@@ -42,7 +42,8 @@ def test_a_heartbeat_hides_no_stopped_consumer(project):
     project.passes('run', 's.yaml', '--strict')
 
 
-@pytest.mark.parametrize('reaction, fails', [('exit(0)', True), ('idle()', True), ('nap(90)', False)])
+@pytest.mark.parametrize('reaction, fails',
+                         [('exit(0)', True), ('idle()', True), ('nap(90)', False)])
 def test_a_frequent_heartbeat_hides_no_consumer_with_a_thread(project, reaction, fails):
     write(project, {'app': f'''fork or do {{ ask("db", "NEXT") || {reaction}, nap(1) while 1 }};
                                ask("db", "BEAT"), nap(1) while 1'''})
