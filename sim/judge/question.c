@@ -13,6 +13,6 @@ const struct muster_topic_traits muster_topics[MUSTER_TOPICS] = {
     [MUSTER_ASK_FULL_LOAD_CONTROL] = {.is_order = true, .sustains_load = true},
     [MUSTER_ASK_LONGER_ROUNDS] = {.repeats_survey = true},
     [MUSTER_ASK_SIGNS_USUAL] = {.skipped_by = MUSTER_NO_SIGNS, .is_about_signs = true},
-    [MUSTER_ASK_SIGNS_LAST] = {.is_about_signs = true},
-    [MUSTER_ASK_SIGNS_CONTROL] = {.is_about_signs = true},
+    [MUSTER_ASK_SIGNS_LAST] = {.skipped_by = MUSTER_NO_SIGNS, .is_about_signs = true},
+    [MUSTER_ASK_SIGNS_CONTROL] = {.skipped_by = MUSTER_NO_SIGNS, .is_about_signs = true},
 };

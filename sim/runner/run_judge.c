@@ -263,8 +263,7 @@ static bool settle_questions(const struct muster_run_order *order, struct muster
     struct muster_world *w = end.world;
     const uint8_t allowed = order->shortcuts | (end.is_cut_short ? MUSTER_NO_OTHER_RUNS : 0);
     for (struct muster_question *q; (q = muster_world_next_question(w));) {
-        const bool is_only_a_sign = q->topic == MUSTER_ASK_SIGNS_USUAL;
-        if (!is_only_a_sign)
+        if (q->topic != MUSTER_ASK_SIGNS_USUAL)
             suspect(order);
         if (allowed & (MUSTER_NO_OTHER_RUNS | muster_topics[q->topic].skipped_by))
             q->answer = MUSTER_SKIPPED;
@@ -272,7 +271,7 @@ static bool settle_questions(const struct muster_run_order *order, struct muster
             give_up(q);
         else
             answer(w, q, order, controls);
-        if (q->answer == MUSTER_SKIPPED && !is_only_a_sign)
+        if (q->answer == MUSTER_SKIPPED && !muster_topics[q->topic].is_about_signs)
             w->shortcuts_taken |= MUSTER_NO_OTHER_RUNS;
     }
     return w->shortcuts_taken;

@@ -5,7 +5,7 @@
  * looks the same. Up to three other runs decide, so that this one and its hash stay as they are:
  *
  *   1. A control run shows what recurs, and whether the sign needs a fault. In a campaign, the
- *      baseline spares most inputs that run.
+ *      baseline stands in for it until a sign has lasted.
  *   2. The same run is repeated, and goes on until each sign has cleared or has outlasted its wait.
  *   3. A control run of that length shows whether time alone brings the sign about. */
 #include "sim/control.h"
@@ -265,7 +265,11 @@ static void follow_up(struct suspicion *x, const struct census *usual)
     for (uint32_t i = 0; i < longer->signs.count; i++) {
         if (longer->outcome[i].state == SIGN_CLEARED)
             continue;
-        if (!control && !(control = ask_longer_control(x)))
+        /* The baseline has another seed, and `muster run` must be able to repeat a finding. */
+        const struct sign_watch *own = ask(x, MUSTER_ASK_SIGNS_USUAL, nullptr);
+        if (own && damage_sign_is_usual(&x->run, &longer->signs.at[i], &own->census))
+            continue;
+        if (!own || (!control && !(control = ask_longer_control(x))))
             return;
         if (!damage_sign_is_usual(&run, &longer->signs.at[i], &control->census))
             report(x->c, &longer->signs.at[i], longer->outcome[i].deadline); /* the first counts */
@@ -290,8 +294,7 @@ static const struct census *find_signs(struct suspicion *x)
         return nullptr;
     if (usual && !learns && !x->keeps_links) {
         damage_signs_find(&x->run, usual, &x->signs);
-        if (x->signs.count == 0)
-            return usual;
+        return usual;
     }
     const struct sign_watch *control = ask(x, MUSTER_ASK_SIGNS_USUAL, nullptr);
     x->signs.count = 0;

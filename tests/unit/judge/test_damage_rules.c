@@ -126,9 +126,11 @@ TEST_AFTER(stop_a_poller, sign_fails_only_if_it_lasts_and_needs_a_fault)
 TEST_AFTER(stop_a_poller, baseline_spares_a_control_but_confirms_nothing)
 {
     fx.wait.usual = &usual;
-    assert_asks(ROW_LASTING_DAMAGE);
-    assert_int_equal(fx.result.question->topic, MUSTER_ASK_SIGNS_USUAL);
-    usual = seen;
+    struct sign_watch *longer = answer_with(MUSTER_ASK_SIGNS_LAST, &seen);
+    longer->outcome[0].state = SIGN_CLEARED;
+    assert_passes(ROW_LASTING_DAMAGE);
+    longer->outcome[0].state = SIGN_LASTED;
+    answer_with(MUSTER_ASK_SIGNS_USUAL, &seen);
     assert_passes(ROW_LASTING_DAMAGE);
 }
 
