@@ -26,7 +26,7 @@ int judge_fixture_reset(void **)
         fx.nodes[i] = (struct node_facts){
             i, fx.scenario.names[i], NODE_RUNS, .has_launched = true, .is_ready = true,
             .was_ready = true, .is_probed = true, .first_startup = SECONDS(1), .problem = "",
-            .now = SECONDS(60), .undisturbed_since = SECONDS(20), .saw_fault = true,
+            .now = SECONDS(60), .saw_fault = true,
             .are_all_up = true};
     fx.programs = (struct program_facts){true, fx.nodes, fx.symptoms, .has_program = true};
     fx.requests.row = fx.rows;
