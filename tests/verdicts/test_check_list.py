@@ -131,7 +131,7 @@ def test_a_forbidden_line_need_not_appear(project):
 def test_a_known_failure_without_faults_stays_known(project):
     program(project, '[ -e /ran ] || echo up; : >/ran', {'ready': {'output': 'up'}},
             duration='20s', timeline=[{'at': '1s', 'stop': 'n1', 'for': '1s'}])
-    assert 'service_runs' in project.fails('run', 's.yaml')
+    assert 'still not ready' in project.fails('run', 's.yaml')
     project.fails('fuzz', 's.yaml', '--runs', 1, '--shrink-time', 0, '-o', 'known')
     project.passes('fuzz', 's.yaml', '--runs', 1, '--known', 'known')
 
@@ -198,6 +198,6 @@ def test_a_message_does_not_wake_a_stalled_leader(project, steps_down, code):
         sleep 99''')
     program(project, f'exec perl node.pl {steps_down}',
             {'protocol': 'maelstrom', 'leads': {'output': 'won', 'until': 'lost'}}, 2,
-            workload={'model': 'kv', 'clients': 'all'}, lenient=True,
+            workload={'model': 'kv', 'clients': 'all'}, lenient=True, recovery=False,
             duration='5s', timeline=[{'at': '500ms', 'stall': 'n1', 'by': '2s'}])
     assert ('one_leader' in project.exits([code], 'run', 's.yaml')) == bool(code)

@@ -19,7 +19,7 @@ def test_it_excuses_only_its_own_failure(project, name, message, scripts, code):
     for script in 'one', 'two', 'again':
         project.write(f'{script}.sh', scripts.get(script, 'true'))
     scenario = {
-        'version': 2, 'duration': '4s', 'recovery': True, 'fuzz': {'faults': ['crash']},
+        'version': 2, 'duration': '4s', 'recovery': '20s', 'fuzz': {'faults': ['crash']},
         'cluster': {'process': 'command', 'nodes': 1, 'config': {
             'run': ['sh', '-c', RESTARTED], 'ready': {'output': 'up'}, 'restart_after': '1s'}}}
     if name == 'finally':

@@ -68,6 +68,13 @@ def test_a_test_suite_keeps_its_time_limit_unless_the_key_gives_it_more(project)
     assert run(project, suite, timeline=[], recovery='1m')[0] == 0
 
 
+def test_an_expected_condition_of_recovery_keeps_its_name(project):
+    project.passes('run', project.write('s.yaml', {
+        'version': 2, 'duration': '2s', 'expect_failure': 'caught_up', 'recovery': '5s',
+        'cluster': {'process': 'command', 'nodes': 1, 'config': {'run': ['sleep', '999']},
+                    'script': 'recovers_when("caught_up", function() return false end)'}}))
+
+
 def test_false_turns_it_off(project):
     assert run(project, slow_restart(9999), recovery=False)[0] == 0
 

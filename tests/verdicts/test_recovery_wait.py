@@ -65,7 +65,10 @@ def test_listed_nodes_must_recover_without_the_others(project, harm):
     for excused in True, ['n1', 'n2']:
         write(project, after_restart('sleep 999'), other, {'recovery': excused})
         said = project.exits([2], 'run', 's.yaml')
-        assert 'n1 is not ready' in said and '`recovery` could not be checked' in said
+        if 'disk' in harm:  # all nodes are up, so n1 waits for none of them
+            assert 'n1 is still not ready' in said
+        else:
+            assert 'n1 is not ready' in said and '`recovery` could not be checked' in said
     write(project, after_restart('sleep 999'), other, {'recovery': ['n1']})
     assert 'n1 is still not ready' in project.fails('run', 's.yaml')
     write(project, after_restart('sleep 9'), other, {'recovery': ['n1']})
@@ -230,9 +233,9 @@ def test_a_command_that_a_lost_node_excuses_is_named(project):
     (config(setup=['sleep', '5']), 'first start'),
     ({'timeline': [{'at': '1s', 'exec': 'n1', 'run': ['sleep', '5']}]}, 'end of exec')])
 def test_a_deadline_that_the_wait_lifts_is_named(project, late, name):
-    write(project, late)
+    write(project, late, {'recovery': False})
     project.fails('run', 's.yaml')
-    for check in {'recovery': True}, {'finally': [{'run': ['true']}]}:
+    for check in {}, {'finally': [{'run': ['true']}]}:
         write(project, late, check)
         assert f'not checked: `{name} within duration`' in project.passes('run', 's.yaml')
         write(project, late, check, {'duration': '9s'})
@@ -254,7 +257,7 @@ def test_a_hang_is_not_shrunk_to_a_slow_start(project):
     second = {'timeline': [{'at': '2s', 'stop': 'n1', 'for': '200ms'}], 'recovery': True}
     write(project, after_restart('[ -e /once ] && sleep 999; : >/once; sleep 60'), second)
     project.passes('shrink', 's.yaml', '-o', 'small.yaml')
-    assert re.search(r'waited 12\d s', project.read('small.yaml'))
+    assert re.search(r'waited 60\d s', project.read('small.yaml'))
     assert 'still not ready' in project.fails('run', 'small.yaml', '--fail-fast')
 
 
@@ -269,13 +272,13 @@ def test_a_repeated_hang_is_cut_short_but_a_new_one_is_not(project):
     from_snapshot = {'disk': {'model': 'durable'}, 'fuzz': {'from': '500ms'}}
     write(project, config(env={'AGAIN': 'sleep 999'}), from_snapshot)
     seconds, texts = search(2)
-    assert seconds < 90 and all(re.search(r'waited 12\d s', text) for text in texts)
+    assert seconds < 300 and all(re.search(r'waited 60\d s', text) for text in texts)
     assert search(0, '--known', 'findings')[0] < 90
     # The known finding is another scenario's, so the same symptom is new here.
     project.write('other.yaml', {'version': 2, 'name': 'other', 'include': 's.yaml'})
     project.fails('fuzz', 'other.yaml', '--known', 'findings', '--fail-fast', '--shrink-time', 0,
                   '--runs', 60, '-o', 'new', '--json', 'r.json')
-    assert re.search(r'waited 12\d s', json.loads(project.read('r.json'))['findings'][0]['text'])
+    assert re.search(r'waited 60\d s', json.loads(project.read('r.json'))['findings'][0]['text'])
 
 
 @pytest.mark.parametrize('pair', ['queue-redelivery'], indirect=True)

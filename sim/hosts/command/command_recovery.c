@@ -46,7 +46,8 @@ static void judge_recovery(void *, struct muster_world *w)
         return;
     muster_judged(w);
     if (x->stage == RECOVERY_WAIT_NOT_RECOVERED &&
-        w->scenario->recovery != MUSTER_RECOVERY_REQUIRED)
+        (w->scenario->recovery != MUSTER_RECOVERY_REQUIRED ||
+         w->scenario->expect_failure == &muster_services_recover))
         muster_violated_with(w, &x->evidence, "%s", x->text);
 }
 
