@@ -195,8 +195,8 @@ static void identify_programs(struct muster_fuzz *x)
         return;
     x->programs = muster_memory_take(&x->frames[0].memory, x->frame_count * sizeof *x->programs);
     for (uint32_t i = 0; i < x->frame_count; i++)
-        if (x->frames[i].real_programs)
-            x->programs[i] = muster_program_identity(x->frames[i].scenario);
+        x->programs[i] = x->frames[i].real_programs ? muster_program_identity(x->frames[i].scenario)
+                                                    : muster_model_identity(x->frames[i].scenario);
 }
 
 /* A file without identities does not say. Its cells do not count then, but its runs do. */

@@ -4,6 +4,7 @@
 
 #include "core/base/crc32c.h"
 #include "sim/document/document_parts.h"
+#include "sim/hosts.h"
 #include "sim/os/external_tool.h"
 #include "sim/scenario/start_date.h"
 #include "sim/world/scenario_hash.h"
@@ -18,6 +19,7 @@
 #include <unistd.h>
 
 #define DIRECTORIES_MAX 64 /* that are remembered, so that each is read once */
+#define SELF            "/proc/self/exe"
 
 struct project {
     struct muster_memory memory;
@@ -180,4 +182,15 @@ uint64_t muster_program_identity(const struct muster_scenario *s)
     }
     muster_memory_free(&x.memory);
     return hash | 1;
+}
+
+uint64_t muster_model_identity(const struct muster_scenario *s)
+{
+    static uint32_t executable; /* many scenarios share it */
+    struct stat status;
+    if (muster_host_of(s)->has_token) /* only that of Lua does */
+        return muster_program_identity(s);
+    if (!executable && stat(SELF, &status) == 0)
+        executable = hash_file(SELF, &status, NULL);
+    return muster_hash_mix(muster_program_identity(s), "", executable) | 1;
 }

@@ -12,5 +12,7 @@
  * The hash does not depend on where the project is, on the times of its files, on `fuzz` or on
  * `strict`. This reads all those files, and skips any that it cannot read. */
 uint64_t muster_program_identity(const struct muster_scenario *s);
+/* The same for a model: its scenario, its Lua files, and the executable if that has its process. */
+uint64_t muster_model_identity(const struct muster_scenario *s);
 
 #endif

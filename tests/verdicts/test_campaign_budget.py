@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shutil
+import shutil
 import subprocess
 import time
 
@@ -135,6 +136,33 @@ def test_a_merge_refuses_shards_of_different_programs(project, name):
     run_shard(project, 2)
     merge(project, 0)
     project.write(name, 'exec sleep infinity # version 2\n')
+    run_shard(project, 2)
+    assert 'have tested different versions of s' in merge(project, 2)
+
+
+def test_a_merge_refuses_shards_of_different_lua_models(project):
+    model = 'always("p", function() return true end) while sleep(%d) do end'
+    project.write('m.lua', model % 100)
+    project.write('s.yaml', {'version': 2, 'duration': '4s',
+                             'cluster': {'process': 'm.lua', 'nodes': 2}})
+    run_shard(project, 1)
+    run_shard(project, 2)
+    merge(project, 0)
+    project.write('m.lua', model % 200)
+    run_shard(project, 2)
+    assert 'have tested different versions of s' in merge(project, 2)
+
+
+def test_a_merge_refuses_shards_of_different_c_models(project, tmp_path_factory):
+    """The members of musterd are a C model, and another byte makes it another executable."""
+    project.write('s.yaml', {'version': 2, 'duration': '30s', 'cluster': {'nodes': 3}})
+    run_shard(project, 1)
+    run_shard(project, 2)
+    merge(project, 0)
+    other = shutil.copy(project.program, tmp_path_factory.mktemp('other'))
+    with open(other, 'ab') as file:
+        file.write(b'\0')
+    project.program = other
     run_shard(project, 2)
     assert 'have tested different versions of s' in merge(project, 2)
 
