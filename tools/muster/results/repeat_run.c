@@ -17,6 +17,7 @@
 #include "tools/muster/results/program_obstacles.h"
 #include "tools/muster/results/repeat_run.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -116,6 +117,39 @@ enum muster_trace_saving muster_repeat_save(const struct muster_scenario *s, uin
                        "'--html' or '--trace-dir' shows the whole run",
                        trace, FINDING_TRACE_MIB, s->path);
     return MUSTER_TRACE_SHORTENED;
+}
+
+int muster_repeat_mark_failed(const struct muster_scenario *s, const char *trace, bool compact,
+                              const struct muster_report_failure *f)
+{
+    static struct muster_diagnostics ignored;
+    struct muster_trace *t = muster_trace_file_verified(trace, &ignored);
+    if (!t)
+        return 0; /* it has no last line */
+    struct muster_memory m = {0};
+    const char *fresh = muster_text_joined(trace, ".new", &m);
+    struct muster_trace_writer *w = muster_trace_create_as(fresh, s, t->seed, compact);
+    int error = w ? 0 : errno;
+    if (w) {
+        muster_trace_append(w, t, 0, t->count);
+        struct muster_trace failed = *t;
+        (void)strcpy(failed.verdict, "unmet");
+        failed.property = f->property;
+        failed.text = f->text;
+        failed.evidence = f->evidence;
+        failed.failed_at = t->count > 0 ? muster_trace_at(t, t->count - 1)->time : 0;
+        failed.failed_record = 0;
+        error = -muster_trace_close_like(w, &failed);
+    }
+    if (!error && rename(fresh, trace) != 0)
+        error = errno;
+    if (error) {
+        (void)remove(fresh);
+        muster_options_say("cannot write the trace '%s': %s", trace, strerror(error));
+    }
+    muster_memory_free(&m);
+    muster_trace_free(t);
+    return error ? MUSTER_EXIT_IO : 0;
 }
 
 char *muster_repeat_story(const struct muster_scenario *s, uint64_t seed, const char *trace,

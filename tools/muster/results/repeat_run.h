@@ -4,6 +4,7 @@
 #ifndef MUSTER_TOOLS_MUSTER_RESULTS_REPEAT_RUN_H
 #define MUSTER_TOOLS_MUSTER_RESULTS_REPEAT_RUN_H
 
+#include "reports/report.h"
 #include "reports/story/story_lines.h"
 #include "tools/muster/results/disk_damage.h"
 
@@ -15,6 +16,10 @@ enum muster_trace_saving {
 /* Write the trace of a run to a path. If that does not save all of it, stderr says why. */
 enum muster_trace_saving muster_repeat_save(const struct muster_scenario *s, uint64_t seed,
                                             const char *trace, bool compact);
+/* Rewrite the last line of a seed's trace, to tell of a failure of all seeds together. Returns 0,
+ * or MUSTER_EXIT_IO after a message. */
+int muster_repeat_mark_failed(const struct muster_scenario *s, const char *trace, bool compact,
+                              const struct muster_report_failure *f);
 
 /* Draw the story of a run. trace: the path of its whole trace; null: it has none yet. Returns the
  * story on the heap, or null if there is none. source: may be null. */

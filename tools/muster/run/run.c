@@ -18,6 +18,7 @@
 #include "tools/muster/run/run_finding.h"
 #include "tools/muster/run/run_html.h"
 #include "tools/muster/run/run_state.h"
+#include "tools/muster/run/run_traces.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -39,22 +40,6 @@ static bool open_worker(void *cookie)
     x->real.watch = muster_progress_record;
     x->runner.watch_cookie = x->real.watch_cookie = &x->progress;
     return muster_runner_open(&x->runner);
-}
-
-static char *trace_path(const struct run *x, uint32_t scenario, uint64_t seed)
-{
-    char *path;
-    int n = asprintf(&path, "%s/%s-%" PRIu64 ".jsonl", x->request.trace_dir,
-                     x->suite.at[scenario].trace_name, seed);
-    return n < 0 ? NULL : path;
-}
-
-/* True if a run writes a trace even if it passes. */
-static bool is_traced(const struct run *x, uint32_t scenario, uint64_t seed)
-{
-    if (!x->request.trace_dir || x->request.trace_failures)
-        return false;
-    return x->trace_all || seed == x->scenarios[scenario].seed_first;
 }
 
 static void count_rule(void *cookie, uint32_t rule, const struct muster_record *)
@@ -88,8 +73,8 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
     struct run *x = cookie;
     const struct muster_scenario *s = x->suite.at[result->scenario].scenario;
     x->runner.tally = x->tallies[result->scenario];
-    char *path = x->request.trace_dir ? trace_path(x, result->scenario, seed) : NULL;
-    bool traced = is_traced(x, result->scenario, seed);
+    char *path = x->request.trace_dir ? muster_run_trace_path(x, result->scenario, seed) : NULL;
+    bool traced = muster_run_is_traced(x, result->scenario, seed);
     muster_progress_begin(&x->progress, result->scenario, seed, traced ? path : NULL);
     if (x->scenarios[result->scenario].real_traces) {
         muster_real_runs_play(&x->real, s, &x->scenarios[result->scenario], seed, x->runner.tally,
@@ -172,7 +157,7 @@ static void repeat_failures(struct run *x, uint32_t i)
         if (muster_interrupted && muster_service_is_virtual(x->suite.at[i].scenario))
             continue; /* it may take minutes */
         bool lost = x->request.trace_dir && !f->trace[0];
-        char *path = lost ? trace_path(x, i, s->runs[k].seed) : NULL;
+        char *path = lost ? muster_run_trace_path(x, i, s->runs[k].seed) : NULL;
         const struct muster_scenario *found = x->searches[i].found;
         const bool compact = x->request.trace_compact;
         const struct muster_failure_request request = failure_request(x, i);
@@ -185,22 +170,6 @@ static void repeat_failures(struct run *x, uint32_t i)
         else if (!is_known_failure(s, k))
             muster_failure_set_story(f, muster_real_story(s, s->runs[k].seed, &look));
         x->code = muster_more_severe(x->code, error);
-        free(path);
-    }
-}
-
-/* Delete the empty trace files of workers that died or were stopped. */
-static void delete_empty_traces(const struct run *x, uint32_t i)
-{
-    const struct muster_report_scenario *s = &x->scenarios[i];
-    for (uint64_t k = 0; s->runs && k < seeds_of(s); k++) {
-        const struct muster_report_run *r = &s->runs[k];
-        struct stat st;
-        if (!is_traced(x, i, r->seed) || (r->done && (!r->failure || r->failure->trace[0])))
-            continue;
-        char *path = trace_path(x, i, r->seed);
-        if (path && lstat(path, &st) == 0 && S_ISREG(st.st_mode) && st.st_size == 0)
-            unlink(path);
         free(path);
     }
 }
@@ -293,7 +262,8 @@ static void print_scenario(struct run *x, uint32_t i)
     repeat_failures(x, i);
     struct muster_check_list checks = {0};
     check_all_seeds(x, i, &checks);
-    delete_empty_traces(x, i);
+    muster_run_trace_joint_failure(x, i, failure_request(x, i));
+    muster_run_delete_empty_traces(x, i);
     muster_report_sum(s, &total);
     const bool has_passed = total.code == MUSTER_REPORT_PASSED;
     const bool is_shown = !x->request.quiet || !has_passed;
