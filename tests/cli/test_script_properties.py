@@ -29,7 +29,7 @@ class Results(ScriptCase):
         for result, said in (("false", "NOT a violation"), ("{}", "counts as true"),
                              ("0", "counts as true"), ("nil", "never exercised"),
                              ("e.member == me", "reads `me`")):
-            self.check(on_event("return " + result), 0, said, strict=False)
+            self.check(on_event("return " + result), 0, said, "lenient: true", strict=False)
         self.check(on_event("return false"), 2, "s.lua:2")
 
     def test_an_error_is_not_the_expected_violation(self):

@@ -24,13 +24,30 @@ def test_a_failure_has_its_own_name_and_shows_its_lines(project):
     assert "\n    a\n    b  c\n" in output and "\33" not in output
 
 
-def test_an_unused_invariant_fails_only_if_it_is_named(project):
+def test_an_invariant_that_is_never_called_fails(project):
     write(project, "")
+    for command in ("run",), ("fuzz", "--runs", 3):
+        assert "small was never exercised: no property" in project.exits([2], *command, "s.yaml")
+    write(project, "", lenient=True)
     assert "not checked: `small`, which no property" in project.passes("run", "s.yaml", "--strict")
     write(project, "small(true)")
     assert "`small`" not in project.passes("run", "s.yaml", "--strict")
     write(project, "", always=["small"])
     assert "never exercised" in project.fails("run", "s.yaml")
+
+
+def test_an_always_that_is_never_exercised_fails(project):
+    write(project, "small(true) if true then return end")
+    assert "ticks was never exercised" in project.exits([2], "run", "s.yaml")
+    write(project, "small(true) if true then return end", lenient=True)
+    assert "'ticks' was never exercised" in project.passes("run", "s.yaml")
+
+
+def test_the_invariant_of_a_module_need_not_apply(project):
+    write(project, "small(true)")
+    project.write("rules.lua", 'local rare = invariant "rare"')
+    project.write("m.lua", 'require "rules"\n' + project.read("m.lua"))
+    assert "not checked: `rare`" in project.passes("run", "s.yaml", "--strict")
 
 
 def test_a_remark_is_a_note_unless_it_is_refuted(project):

@@ -127,6 +127,18 @@ static void keep_filters(lua_State *l)
     lua_rawset(l, LUA_REGISTRYINDEX);
 }
 
+/* Whether the caller is code of the script itself, as opposed to a module. */
+static bool is_own_code(lua_State *l)
+{
+    lua_Debug caller;
+    if (!lua_getstack(l, 1, &caller) || !lua_getinfo(l, "S", &caller))
+        return true;
+    const struct muster_script_module *m = script_machine_of(l)->config->script->modules;
+    while (m && strcmp(m->path, caller.source) != 0)
+        m = m->next;
+    return !m && strcmp(caller.what, "tail") != 0;
+}
+
 static int declare_property(lua_State *l)
 {
     luaL_checktype(l, 2, LUA_TFUNCTION);
@@ -137,7 +149,8 @@ static int declare_property(lua_State *l)
     lua_pushvalue(l, 2);
     lua_rawset(l, -3);
     lua_getfield(l, LUA_REGISTRYINDEX, SCRIPT_KINDS);
-    lua_pushvalue(l, lua_upvalueindex(1));
+    lua_pushfstring(l, "%s%s", lua_tostring(l, lua_upvalueindex(1)),
+                    is_own_code(l) ? "" : SCRIPT_OF_MODULE);
     lua_rawseti(l, -2, (int)lua_objlen(l, -2) + 1);
     return 0;
 }

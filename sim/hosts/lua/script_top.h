@@ -13,6 +13,7 @@
 #define SCRIPT_PROPERTIES "properties"
 #define SCRIPT_FILTERS    "filters of %s" /* a list for each property that has any */
 #define SCRIPT_KINDS      "kinds"
+#define SCRIPT_OF_MODULE " of a module" /* follows the kind of a property that one declares */
 
 /* Open a machine in which the script can run so far and no further, as the part of `place`. False:
  * m->error says why. */

@@ -90,6 +90,8 @@ static bool is_expected(const struct rows *x, uint32_t i)
     /* In a finding, the search wrote the key. */
     if (p == &muster_recovery_property && !x->s->properties[i].named)
         return x->is_search || states_recovery(x) || (!x->s->lenient && !x->is_finding);
+    if (muster_property_is_stated(x->s, i) && !x->s->properties[i].named)
+        return true;
     if (!x->is_search)
         return false; /* each seed has failed or warned by itself */
     for (uint32_t k = 0; p->traits & MUSTER_JUDGES_COMMANDS && k < x->s->entry_count; k++)
@@ -158,6 +160,17 @@ static void add_property(const struct rows *x, uint32_t i)
     }
     if (!is_exercised && !is_expected(x, i))
         return;
+    if (!in_any_run && muster_property_is_stated(x->s, i) && !x->s->properties[i].named) {
+        if (!x->runs->has_failed)
+            add(x, MUSTER_CHECK_UNEXERCISED, p->name,
+                "%s was never exercised: %s; to allow that, add `lenient: true`",
+                p->name,
+                p->traits & MUSTER_IS_CALLED ? "no property has called it"
+                : p->class == MUSTER_SAFETY  ? "check its event names, and return true if it holds"
+                                             : "it needs the faults to end")
+                ->fails = MUSTER_CAUSE_UNEXERCISED;
+        return;
+    }
     struct muster_check *c =
         is_exercised ? add(x, MUSTER_CHECK_EXERCISED, p->name, "exercised")
         : reason[0]  ? add(x, MUSTER_CHECK_UNEXERCISED, p->name, "`%s` could not be checked: %s",

@@ -14,6 +14,12 @@ const char *muster_property_why_off(const struct muster_scenario *s,
     return system->why_off ? system->why_off(s, p) : NULL;
 }
 
+bool muster_property_is_stated(const struct muster_scenario *s, uint32_t property)
+{
+    return s->properties[property].property->traits & MUSTER_IS_STATED && !s->lenient &&
+           !muster_doc_get(s->root, "finding") && !muster_doc_get(s->root, "expect_failure");
+}
+
 void muster_exercised_add(uint64_t *set, const struct muster_world *w)
 {
     for (uint32_t i = 0; i < w->use_count; i++)

@@ -16,6 +16,9 @@ static inline bool muster_exercised_has(const uint64_t *set, uint32_t property)
 /* Why the system under test turns a property off in this scenario, as a clause; else null. */
 const char *muster_property_why_off(const struct muster_scenario *s,
                                     const struct muster_property *p);
+/* Whether the scenario's own script declares a property, by its index, so that some run must
+ * exercise it. Not so if the scenario is lenient or a finding, or expects a failure. */
+bool muster_property_is_stated(const struct muster_scenario *s, uint32_t property);
 /* Why a finished run has not exercised a property, by its index; null if that is not known. */
 const char *muster_unexercised_reason(const struct muster_world *w, uint32_t property);
 

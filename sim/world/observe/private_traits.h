@@ -16,5 +16,7 @@
 #define MUSTER_ONLY_RUNS 2048
 /* It judges the commands of `exec` entries. */
 #define MUSTER_JUDGES_COMMANDS 4096
+/* The scenario's own script declares it, and no module, so some run must exercise it. */
+#define MUSTER_IS_STATED 8192
 
 #endif
