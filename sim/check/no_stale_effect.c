@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a target starts no action with an epoch below one that it knows. */
+#include "core/base/crc32c.h"
 #include "sim/check/handlers.h"
 #include "sim/hosts.h"
 #include "sim/scenario.h"
@@ -11,12 +12,20 @@
 /* An action that a leader has sent without a token. */
 struct bare_action {
     uint64_t intent, term, process;
+    bool is_token; /* its term is the token of an earlier action, since it has reported none */
+};
+
+/* The latest token of a node that does not report its terms. */
+struct holder {
+    uint64_t token;
+    uint64_t actions; /* a Bloom filter of those that it has sent with tokens */
 };
 
 struct state {
     uint64_t highest[TARGETS]; /* epoch that the target has seen */
     uint64_t term[TARGETS];    /* the latest that a sender of such an epoch has claimed to lead */
     RING(struct bare_action, 16) bare;
+    struct holder holder[MUSTER_PROCESSES_MAX];
 };
 
 /* To a C process such as musterd, epoch 0 means a local action, which needs no token. */
@@ -25,11 +34,30 @@ static bool can_forget_tokens(const struct muster_world *w)
     return muster_world_host(w)->has_token;
 }
 
+static uint64_t bits_of(struct muster_bytes action)
+{
+    const uint32_t hash = muster_crc32c(0, action.at, action.size);
+    uint64_t bits = 0;
+    for (unsigned shift = 0; shift < 30; shift += 6)
+        bits |= UINT64_C(1) << (hash >> shift) % 64;
+    return bits;
+}
+
 HANDLER(on_sent, struct state, s)
 {
     const struct muster_observed *o = muster_world_observed(w, r->process);
-    if (r->out_action.epoch == 0 && o->claims && o->epoch > 0 && can_forget_tokens(w))
-        *RING_ADD(&s->bare) = (struct bare_action){r->tag, o->epoch, r->process};
+    if (!can_forget_tokens(w))
+        return;
+    struct holder *h = &s->holder[r->process];
+    const uint64_t token = r->out_action.epoch, action = bits_of(r->data);
+    if (o->claims && o->epoch > 0) {
+        if (token == 0)
+            *RING_ADD(&s->bare) = (struct bare_action){r->tag, o->epoch, r->process};
+    } else if (token > 0) {
+        *h = (struct holder){token, h->actions | action};
+    } else if ((h->actions & action) == action) {
+        *RING_ADD(&s->bare) = (struct bare_action){r->tag, h->token, r->process, true};
+    }
 }
 
 static void judge_bare_action(const struct state *s, struct muster_world *w,
@@ -40,14 +68,14 @@ static void judge_bare_action(const struct state *s, struct muster_world *w,
         const struct bare_action *a = RING_NEWEST(&s->bare, i);
         if (a->process != r->process || a->intent != r->target_started.intent)
             continue;
-        if (a->term < s->term[target])
+        const uint64_t latest = a->is_token ? s->highest[target] : s->term[target];
+        if (a->term < latest)
             muster_violated_with(w, EVIDENCE(STALE_EFFECT, .detail = "no_token"),
                                  "target " U64 " started an action that %s sent without a token as "
                                  "the leader of epoch " U64 ", after one of the leader of epoch "
                                  U64 "; pass the token, or give an action that needs none its own "
                                  "target: `targets: {NAME: {runs: ACTION}}`",
-                                 target, name_of(w, r), a->term,
-                                 s->term[target]);
+                                 target, name_of(w, r), a->term, latest);
         return;
     }
 }
