@@ -63,6 +63,7 @@ sim_sources += files(
   'hosts/command/command_overlap.c',
   'hosts/command/command_stale_holder.c',
   'hosts/command/config/command_variables.c',
+  'hosts/command/output/go_source.c',
   'hosts/command/output/python_group.c',
   'hosts/command/output/stack_trace.c',
   'hosts/command/config/stop_signals.c',

@@ -23,6 +23,7 @@ static bool shows_again(struct muster_known_finding *known, const struct muster_
     const bool is_old_crash = known->key.is_old && !known->key.outline && signal &&
                               strstr(known->key.words, strsignal(signal));
     if (is_old_crash || (may_follow && muster_failure_resembles(&known->key, &now)) ||
+        muster_failure_gains_place(&known->key, &now) ||
         (known->key.is_old && muster_failure_is(&known->key, &now)))
         known->key = now;
     return muster_failure_is(&known->key, &now);

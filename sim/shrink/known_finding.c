@@ -9,6 +9,7 @@
 #include "sim/luck.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/scenario/stored/finding_key.h"
+#include "sim/scenario/stored/migration.h"
 #include "sim/secrets/redaction.h"
 #include "sim/trace/stored_failure.h"
 
@@ -41,10 +42,26 @@ static bool was_always_quoted(struct muster_failure f)
            (f.cause != MUSTER_CAUSE_UNMET || f.evidence->reason == MUSTER_REASON_VIOLATED);
 }
 
-/* Such as "12", or "12+14+17" in a Go test. */
+/* Such as "12", or "12+14+17~4711" in a Go test. */
 static size_t size_of_lines(const char *text)
 {
-    return strspn(text, "0123456789") > 0 ? strspn(text, "0123456789+") : 0;
+    return strspn(text, "0123456789") > 0 ? strspn(text, "0123456789+~") : 0;
+}
+
+static void read_places(const char *identity, struct muster_failure_key *key)
+{
+    for (const char *at = identity; *at && strcmp(at, MUSTER_IDENTITY_PARTIAL) != 0;) {
+        const size_t lead = strncmp(at, " at ", 4) == 0 ? 4 : strncmp(at, ", ", 2) == 0 ? 2 : 0;
+        const char *colon = at + lead + strcspn(at + lead, " :");
+        const size_t lines = lead > 0 && *colon == ':' ? size_of_lines(colon + 1) : 0;
+        if (lines == 0) {
+            key->names = muster_crc32c(key->names, at++, 1);
+            continue;
+        }
+        key->places++;
+        key->has_wording |= memchr(colon + 1, '~', lines) != NULL;
+        at = colon + 1 + lines;
+    }
 }
 
 void muster_failure_key_make(const struct muster_scenario *s, struct muster_failure f,
@@ -62,6 +79,7 @@ void muster_failure_key_make(const struct muster_scenario *s, struct muster_fail
         key->is_assertion |= line > 0 && muster_identity_is_whole(f.identity);
         at += line;
     }
+    read_places(f.identity ? f.identity : "", key);
     muster_symptom_write(s, f, key->symptom);
     char identity[MUSTER_IDENTITY_SIZE];
     snprintf(identity, sizeof identity, "%s", f.identity ? f.identity : "");
@@ -135,13 +153,26 @@ bool muster_failure_is(const struct muster_failure_key *saved, const struct must
     return saved->is_whole || muster_failure_has_facts(saved, now);
 }
 
+bool muster_failure_gains_place(const struct muster_failure_key *saved,
+                                const struct muster_failure_key *now)
+{
+    if (saved->is_whole || strcmp(saved->property, now->property) != 0)
+        return false;
+    if (!saved->outline)
+        return strstr(saved->words, MUSTER_OLD_GROUP_QUOTE) && now->has_exited;
+    return saved->names == now->names && saved->places < now->places;
+}
+
 bool muster_failure_resembles(const struct muster_failure_key *saved,
                               const struct muster_failure_key *now)
 {
-    const bool has_moved = saved->outline && saved->outline == now->outline &&
+    /* Which messages of a Go test count depends on whether its source is at hand. */
+    const bool is_alike =
+        now->has_wording ? saved->names == now->names : saved->outline == now->outline;
+    const bool has_moved = saved->outline && is_alike &&
                            strcmp(saved->property, now->property) == 0 &&
                            (saved->is_assertion || muster_failure_has_facts(saved, now));
-    return has_moved || muster_failure_is(saved, now);
+    return has_moved || muster_failure_gains_place(saved, now) || muster_failure_is(saved, now);
 }
 
 bool muster_known_excuses(const struct muster_known_finding *known,

@@ -21,6 +21,8 @@ struct muster_failure_key {
     bool is_whole;     /* see muster_identity_is_whole */
     uint32_t outline;   /* a hash of the identity without lines and addresses; 0: it has none */
     bool is_assertion; /* the identity says where in the code it fails */
+    uint32_t names, places; /* a hash of the identity without its places, and their number */
+    bool has_wording;       /* it has the messages of a Go test */
 };
 
 struct muster_known_finding {
@@ -43,6 +45,9 @@ bool muster_failure_is(const struct muster_failure_key *saved,
 /* Whether they agree apart from their identities. */
 bool muster_failure_has_facts(const struct muster_failure_key *saved,
                               const struct muster_failure_key *now);
+/* Whether the saved one lacks a place that `now` has, so that its quote may be wrong as well. */
+bool muster_failure_gains_place(const struct muster_failure_key *saved,
+                                const struct muster_failure_key *now);
 /* Whether it may be the saved one after an edit, which can move an assertion or reword it. */
 bool muster_failure_resembles(const struct muster_failure_key *saved,
                               const struct muster_failure_key *now);

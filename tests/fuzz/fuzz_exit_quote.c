@@ -10,7 +10,7 @@
 static void check(const struct service_exit_quote *q)
 {
     char identity[MUSTER_IDENTITY_SIZE];
-    service_exit_identity(q, "timed out", identity);
+    service_exit_identity(q, "timed out", NULL, identity);
     assert(!identity[0] || strstr(identity, "; timed out")); /* it is never cut */
     assert(test_totals_find_gap(&q->tests.totals, 0) ||
            test_totals_sum(&q->tests.totals).failed == 0);

@@ -49,7 +49,7 @@ def identity_of(project, output, place='finally', **keys):
     project.fails(*CAMPAIGN, '-o', 'known')
     [finding] = project.glob('known/*.yaml')
     found = re.search(r'''(?s)identity:\s+['"](.*?)['"]\n''', finding.read_text())
-    return ' '.join(found[1].split()).replace('; exited with status 1', '')
+    return re.sub(r'~\d+|; exited with status 1', '', ' '.join(found[1].split()))
 
 
 @pytest.mark.ci
@@ -64,7 +64,7 @@ def test_each_kind_of_check(project, place):
     assert identity_of(project, (SAMPLES / 'cargo').read_text(), place) == CARGO
 
 
-def go_output(names, line=7, value='one'):
+def go_output(names, line=7, value='1'):
     return ''.join(f'--- FAIL: Test{name} (0.00s)\n    a_test.go:{line}: got {value}\n'
                    for name in names)
 
@@ -73,7 +73,8 @@ def go_output(names, line=7, value='one'):
 def test_known_tests_excuse_other_values_but_no_other_test_or_assertion(project):
     names = [f'Case{i:02}' for i in range(40)]
     assert 'more tests' in identity_of(project, go_output(names))
-    for is_known, output in ((True, go_output(names[::-1], value='another')),
+    for is_known, output in ((True, go_output(names[::-1], value='2')),
+                             (False, go_output(names, value='no order')),
                              (True, go_output(names, line=9)),  # an edit has moved it
                              (False, go_output(names, line=9, value='another')),
                              (False, go_output([*names, 'Zero']))):

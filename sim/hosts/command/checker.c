@@ -79,7 +79,7 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
     }
     const bool has_ended = wait_for_end(&child, config->check_timeout, &quote);
     const int status = child_kill(&child);
-    service_identify(w, &muster_service_check, &quote, child_end(status, how));
+    service_identify(w, &muster_service_check, config, &quote, child_end(status, how));
     if (!has_ended)
         muster_limit_reached(w, "'%s' has not ended in time; raise `check_timeout`", words[0]);
     else if (status != 0 && service_tests_failed(&quote.tests))

@@ -36,10 +36,14 @@ void service_not_executed(struct muster_world *w, uint32_t node, const char *pro
 }
 
 void service_identify(struct muster_world *w, const struct muster_property *p,
-                      const struct service_exit_quote *quote, const char *how)
+                      const struct muster_service_config *c, const struct service_exit_quote *quote,
+                      const char *how)
 {
     char identity[MUSTER_IDENTITY_SIZE];
-    service_exit_identity(quote, how, identity);
+    struct muster_memory m = {0};
+    const char *sources = muster_service_directory(c, c->run.file ? &c->run : &c->check, &m);
+    service_exit_identity(quote, how, sources, identity);
+    muster_memory_free(&m);
     world_identify(w, p, identity);
 }
 

@@ -65,9 +65,10 @@ void service_incarnations_finish(const struct service_incarnations *x, struct mu
  * `expect_failure`. */
 void service_not_executed(struct muster_world *w, uint32_t node, const char *property);
 
-/* Give the result of service_exit_identity to world_identify. */
+/* Give the result of service_exit_identity to world_identify. c: of the node that has run it. */
 void service_identify(struct muster_world *w, const struct muster_property *p,
-                      const struct service_exit_quote *quote, const char *how);
+                      const struct muster_service_config *c, const struct service_exit_quote *quote,
+                      const char *how);
 /* A process has died of a fatal signal. Call this before its record violates no_fatal_signal. */
 void service_identify_fatal_signal(struct muster_world *w, const struct service_crash *crash);
 /* A check has succeeded. If it is a test runner, the command fails unless it runs a test in some

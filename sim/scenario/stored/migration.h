@@ -13,6 +13,9 @@
 
 #define MUSTER_SCENARIO_VERSION 2 /* of every file that muster writes */
 
+/* What a finding up to 0.10.0 quotes instead of the members of a Python exception group. */
+#define MUSTER_OLD_GROUP_QUOTE "+------------------------------------"
+
 /* Rename the old keys of one file, before it is merged with files that may use the current ones. */
 const struct muster_doc *muster_migrate_file(const struct muster_doc *root, struct muster_memory *m,
                                              struct muster_diagnostics *d);

@@ -3,6 +3,7 @@
 #include "sim/hosts/command/output/command_exit_quote.h"
 
 #include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/hosts/command/output/python_group.h"
 
 #define ERROR_KEPT (500 * MUSTER_MILLISECOND)
 #define LINE_SIZE  4096 /* bytes of a line that are searched */
@@ -85,7 +86,11 @@ static void quote_line(struct service_exit_quote *q, const char *line, muster_ti
         q->text[0] = q->words[0] = 0;
         service_exit_quote_tests(q);
         append(q, error ? "; its last error: " : "; its last line: ", error ? error : line);
-        service_crash_set_error(&q->crash, error, q->in_traceback);
+        service_crash_set_error(&q->crash, error,
+                                !q->in_traceback                           ? CRASH_BEFORE_FRAMES
+                                : q->output.in_group && q->is_later_member ? CRASH_LATER_MEMBER
+                                                                           : CRASH_AFTER_FRAMES);
+        q->is_later_member = error && q->output.in_group;
         q->later_line[0] = 0;
     } else if (!is_indented && !is_trailer(line)) {
         service_text_append(q->later_line, sizeof q->later_line, line);
@@ -116,9 +121,11 @@ static bool read_report(struct service_exit_quote *q, const char *line)
 
 void service_exit_quote_add(struct service_exit_quote *q, const char *line, muster_time now)
 {
-    char plain[LINE_SIZE];
-    plain[0] = 0;
-    service_text_append(plain, sizeof plain, line);
+    char printed[LINE_SIZE];
+    printed[0] = 0;
+    service_text_append(printed, sizeof printed, line);
+    const char *plain = python_group_flatten(&q->output.in_group, printed);
+    q->is_later_member &= !strstr(printed, "+ Exception Group");
     if (plain[0])
         quote_line(q, plain, now);
     const unsigned readers = read_report(q, line) ? TEST_IDENTITY | TEST_QUOTE
@@ -136,11 +143,11 @@ void service_exit_quote_add(struct service_exit_quote *q, const char *line, must
     }
 }
 
-void service_exit_identity(const struct service_exit_quote *q, const char *how,
+void service_exit_identity(const struct service_exit_quote *q, const char *how, const char *sources,
                            char identity[static MUSTER_IDENTITY_SIZE])
 {
     struct muster_text t = muster_text_in(identity, MUSTER_IDENTITY_SIZE);
-    const bool has_places = test_identity_write(&q->tests.identity, &t);
+    const bool has_places = test_identity_write(&q->tests.identity, sources, &t);
     if (t.length == 0) {
         muster_text_add(&t, q->crash.identity);
         if (q->has_later_line && t.length > 0 && !strstr(identity, MUSTER_IDENTITY_PARTIAL))

@@ -17,6 +17,7 @@ struct service_exit_quote {
     char words[360];         /* the same without our labels, each part on a line */
     muster_time error_until; /* an error is kept until then, while its stack is printed */
     bool in_traceback;       /* of Python, whose exception comes last */
+    bool is_later_member;    /* the quoted error is in the current exception group */
     bool is_continued;       /* the error goes on in the next line */
     char later_line[160];    /* the last one after the quoted error or test, and no part of it */
     bool has_later_line;     /* the quote has it, because it may be the cause of the exit */
@@ -39,8 +40,8 @@ void service_exit_quote_tests(struct service_exit_quote *q);
  * so quote its last line too. runs_tests: what follows a failed test is only its cleanup. */
 void service_exit_quote_end(struct service_exit_quote *q, bool runs_tests);
 /* Write the identity of an exit: its failed tests, or else q->crash.identity, which may be empty.
- * how: such as "timed out". */
-void service_exit_identity(const struct service_exit_quote *q, const char *how,
+ * how: such as "timed out". sources: see test_identity_write. */
+void service_exit_identity(const struct service_exit_quote *q, const char *how, const char *sources,
                            char identity[static MUSTER_IDENTITY_SIZE]);
 
 #endif

@@ -3,6 +3,7 @@
 #include "sim/hosts/command/output/command_junit.h"
 
 #include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/hosts/command/output/python_group.h"
 #include "sim/hosts/command/output/test_outcome.h"
 
 #include <stdio.h>
@@ -120,7 +121,10 @@ static void end_line(struct service_junit *j, struct service_tests *tests)
 {
     char name[NAME_SIZE];
     test_identity_enter(&tests->identity, full_name(j, name), true);
-    (void)test_identity_add_frame(&tests->identity, j->line);
+    const char *line = python_group_flatten(&j->in_group, j->line);
+    if (!test_identity_add_frame(&tests->identity, line) && j->in_group && line[0] > ' ' &&
+        strcmp(line, PYTHON_TRACEBACK) != 0)
+        test_identity_end_failure(&tests->identity);
     tests->identity.current = 0;
     j->line[0] = 0;
     j->has_line = false;

@@ -21,6 +21,7 @@ struct service_junit {
     char message[SERVICE_JUNIT_TEXT_SIZE], body[SERVICE_JUNIT_TEXT_SIZE];
     char line[SERVICE_JUNIT_TEXT_SIZE]; /* of the body, which may be a stack frame */
     bool has_line;                      /* it is complete */
+    bool in_group;                      /* see python_group.h */
 };
 
 /* Add each test case with a <failure> or <error> to *tests, and count all in its totals. */

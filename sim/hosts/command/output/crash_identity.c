@@ -37,10 +37,18 @@ bool service_is_fatal(int status)
 
 /* ---- output ---- */
 
-void service_crash_set_error(struct service_crash *c, const char *error, bool ends_traceback)
+void service_crash_set_error(struct service_crash *c, const char *error, enum crash_error position)
 {
     /* Other errors, such as a call's that is passed on, can mean different bugs at one place. */
     static const char *const kinds[] = {"KeyError", "AssertionError", "panic: runtime error"};
+    const bool ends_traceback = position != CRASH_BEFORE_FRAMES;
+    if (position != CRASH_LATER_MEMBER) {
+        c->others[0] = 0;
+    } else if (strcmp(c->frame.place, c->traceback.place) != 0 &&
+               !strstr(c->others, c->frame.place)) {
+        service_text_append(c->others, sizeof c->others, ", ");
+        service_text_append(c->others, sizeof c->others, c->frame.place);
+    }
     c->has_error = error != NULL;
     c->kind = NULL;
     c->frame = (struct crash_frame){0};
@@ -189,6 +197,7 @@ static bool write_identity(const struct service_crash *c, int status, const char
         muster_text_add(t, c->frame.function);
         muster_text_add(t, " at ");
         muster_text_add(t, c->frame.place);
+        muster_text_add(t, c->others);
         return c->kind != NULL;
     }
     if (!signal && !stack)

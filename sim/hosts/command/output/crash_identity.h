@@ -19,14 +19,21 @@ struct service_crash {
     struct crash_frame {
         char function[96], place[TEST_PLACE_SIZE]; /* each may be empty */
     } frame, traceback; /* of the error that a message would quote; the latest of a traceback */
+    char others[2 * TEST_PLACE_SIZE]; /* ", PLACE" for each earlier member of its exception group */
     const char *kind;   /* of that error, if the rest of it is only data */
     bool has_error, awaits_frame;
     int code; /* of the latest exit with a stack, as a shell passes it on; 0: none */
 };
 
+enum crash_error {
+    CRASH_BEFORE_FRAMES,
+    CRASH_AFTER_FRAMES, /* the exception of a Python traceback */
+    CRASH_LATER_MEMBER, /* likewise, and the previous error was in the same exception group */
+};
+
 /* Take a line of output that begins an error, at `error`. Null: the last error is now too old to
- * explain an exit. ends_traceback: the line is the exception of a Python traceback. */
-void service_crash_set_error(struct service_crash *c, const char *error, bool ends_traceback);
+ * explain an exit. */
+void service_crash_set_error(struct service_crash *c, const char *error, enum crash_error position);
 /* Take any line of output, without color codes, after service_crash_set_error. */
 void service_crash_read(struct service_crash *c, const char *line);
 /* The program has ended with this wait status, or a child process has crashed: set c->identity.

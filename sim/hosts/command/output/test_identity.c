@@ -3,7 +3,9 @@
 #include "sim/hosts/command/output/test_identity.h"
 
 #include "core/base/crc32c.h"
+#include "sim/coverage/word_class.h"
 #include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/hosts/command/output/go_source.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -11,23 +13,23 @@
 
 #define LISTED_MAX   (TEST_IDENTITY_KEPT - 2) /* those that no order of the tests displaces */
 #define LISTED_BYTES 600                      /* no further test is listed after so many */
+#define WORDINGS     100000                   /* that an identity tells apart */
 
 static uint32_t add_hash(uint32_t hash, const char *text)
 {
     return muster_crc32c(hash, text, strlen(text) + 1);
 }
 
-static uint32_t line_of(const char *place)
+static bool has_place(const struct identified_test *t)
 {
-    const char *colon = strrchr(place, ':');
-    return colon ? (uint32_t)strtoul(colon + 1, NULL, 10) : 0;
+    return t->first[0] || t->failures > 0;
 }
 
-/* Whether `first` and `last` lack the line of a message. */
-static bool is_inner_message(const struct identified_test *t, size_t i)
+static uint32_t add_wording(uint32_t hash, const struct test_failure *f)
 {
-    const uint32_t line = t->message_line[i];
-    return line > 0 && line != line_of(t->first) && line != line_of(t->last);
+    char digits[sizeof "ffffffffffffffff"];
+    (void)snprintf(digits, sizeof digits, "%llx", (unsigned long long)f->wordings);
+    return add_hash(hash, digits);
 }
 
 static void add_to_digest(struct test_digest *d, const struct identified_test *t)
@@ -35,9 +37,9 @@ static void add_to_digest(struct test_digest *d, const struct identified_test *t
     d->count++;
     d->names += t->name_hash;
     d->places += add_hash(add_hash(t->name_hash, t->first), t->last);
-    for (size_t i = 0; i < TEST_MESSAGES_KEPT; i++)
-        d->places += is_inner_message(t, i) ? t->message_line[i] * (t->name_hash | 1) : 0;
-    d->lacks_place |= !t->first[0];
+    for (const struct test_failure *f = t->failure; f < t->failure + t->failures; f++)
+        d->places += add_wording(add_hash(t->name_hash, f->place), f);
+    d->lacks_place |= !has_place(t);
 }
 
 static bool precedes(const struct identified_test *a, const struct identified_test *b)
@@ -52,7 +54,7 @@ static void make_space(struct test_identity *x)
 {
     struct identified_test *end = x->at + x->count, *open = NULL, *last = x->at;
     for (struct identified_test *t = x->at; t < end; t++) {
-        if (!t->has_failed && (!open || (open->first[0] && !t->first[0])))
+        if (!t->has_failed && (!open || (has_place(open) && !has_place(t))))
             open = t;
         last = precedes(last, t) ? t : last;
     }
@@ -163,32 +165,77 @@ bool test_place_of_frame(const char *text, char ret[static TEST_PLACE_SIZE])
     return dot && is_frame(text, dot) && !is_in_library(text) && test_place_find(text, ret);
 }
 
-static void add_message(struct identified_test *t, uint32_t line)
+static struct identified_test *current_of(struct test_identity *x)
 {
-    size_t i = 0;
-    while (i < TEST_MESSAGES_KEPT - 1 && t->message_line[i] && t->message_line[i] != line)
+    assert(x->current <= x->count);
+    return x->current ? &x->at[x->current - 1] : NULL;
+}
+
+static void add_to_filter(uint64_t *filter, uint32_t hash)
+{
+    for (unsigned shift = 0; shift < 30; shift += 6)
+        *filter |= UINT64_C(1) << (hash >> shift) % 64;
+}
+
+static void add_failure(struct identified_test *t, const char place[static TEST_PLACE_SIZE])
+{
+    uint32_t i = 0;
+    while (i < t->failures && strcmp(t->failure[i].place, place) != 0)
         i++;
-    t->message_line[i] = i == TEST_MESSAGES_KEPT - 1 ? t->message_line[i] + line : line;
+    if (i == TEST_FAILURES_KEPT)
+        add_to_filter(&t->failure[--i].wordings, add_hash(0, place));
+    else if (i == t->failures)
+        memcpy(t->failure[t->failures++].place, place, TEST_PLACE_SIZE);
+    t->latest = i;
+}
+
+void test_identity_end_failure(struct test_identity *x)
+{
+    struct identified_test *t = current_of(x);
+    if (t && t->last[0])
+        add_failure(t, t->last);
+}
+
+void test_identity_add_words(struct test_identity *x, const char *text)
+{
+    struct identified_test *t = current_of(x);
+    uint32_t hash = 1;
+    if (!t || t->failures == 0)
+        return;
+    for (const char *at = text, *end = text + strlen(text); at < end;) {
+        const char *unit = service_text_after(at, "µs"); /* other units count as data */
+        const struct muster_word word =
+            muster_word_at((const uint8_t *)at, (size_t)(end - at), false);
+        if (!unit && (word.class == MUSTER_WORD_FIXED || *at & 0x80))
+            hash = muster_crc32c(hash, at, word.size);
+        at = unit ? unit : at + word.size;
+    }
+    add_to_filter(&t->failure[t->latest].wordings, hash);
 }
 
 bool test_identity_add_frame(struct test_identity *x, const char *line)
 {
-    assert(x->current <= x->count);
-    struct identified_test *t = x->current ? &x->at[x->current - 1] : NULL;
+    struct identified_test *t = current_of(x);
     const char *text = line + strspn(line, " \t"), *colon = strchr(text, ':');
-    if (!t || !test_place_of_frame(text, t->last))
+    const char *message = colon ? colon + 1 + strspn(colon + 1, "0123456789") : "";
+    char place[TEST_PLACE_SIZE] = "";
+    if (!t || !test_place_of_frame(text, place))
         return false;
-    if (strstr(t->last, ".go:") && colon && colon[1 + strspn(colon + 1, "0123456789")] == ':')
-        add_message(t, line_of(t->last));
+    if (strstr(place, ".go:") && *message == ':') {
+        add_failure(t, place);
+        test_identity_add_words(x, message);
+        return true;
+    }
+    memcpy(t->last, place, sizeof place);
     if (!t->first[0])
-        memcpy(t->first, t->last, sizeof t->first);
+        memcpy(t->first, place, sizeof place);
     return true;
 }
 
 void test_identity_set_outcome(struct test_identity *x, enum test_outcome outcome,
                                const char *message)
 {
-    struct identified_test *t = x->current ? &x->at[x->current - 1] : NULL;
+    struct identified_test *t = current_of(x);
     if (!t)
         return;
     t->outcome = outcome;
@@ -211,7 +258,7 @@ bool test_identity_is_innermost(const struct test_identity *x, const struct iden
 
 static bool has_own_failure(const struct test_identity *x, const struct identified_test *test)
 {
-    return test->first[0] ? test->has_failed : test_identity_is_innermost(x, test);
+    return has_place(test) ? test->has_failed : test_identity_is_innermost(x, test);
 }
 
 static const struct identified_test *next_failed(const struct test_identity *x,
@@ -225,28 +272,58 @@ static const struct identified_test *next_failed(const struct test_identity *x,
     return next;
 }
 
+/* Drop the messages that only log, and sort the others. */
+static void settle_failures(struct identified_test *t, const char *sources)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < t->failures; i++) {
+        const struct test_failure f = t->failure[i];
+        if (sources && f.wordings && go_source_only_logs(sources, t->name, f.place))
+            continue;
+        uint32_t at = kept++;
+        for (; at > 0 && strverscmp(t->failure[at - 1].place, f.place) > 0; at--)
+            t->failure[at] = t->failure[at - 1];
+        t->failure[at] = f;
+    }
+    t->failures = kept;
+}
+
 static void write_test(const struct identified_test *test, struct muster_text *t)
 {
+    const char *previous = test->last;
+    uint32_t wording = 0;
     muster_text_add(t, test->name);
     if (add_hash(0, test->name) != test->name_hash)
         muster_text_add_number(t, "#", test->name_hash);
-    muster_text_add(t, test->first[0] ? " at " : "");
+    muster_text_add(t, has_place(test) ? " at " : "");
     muster_text_add(t, test->first);
-    for (size_t i = 0; i < TEST_MESSAGES_KEPT; i++)
-        if (is_inner_message(test, i))
-            muster_text_add_number(t, "+", test->message_line[i]);
     if (strcmp(test->first, test->last) != 0) {
         muster_text_add(t, ", ");
         muster_text_add(t, test->last);
     }
+    for (const struct test_failure *f = test->failure; f < test->failure + test->failures; f++) {
+        const size_t file = strcspn(f->place, ":") + 1;
+        const bool follows = strncmp(previous, f->place, file) == 0;
+        wording = f->wordings ? add_wording(wording, f) : wording;
+        if (strcmp(f->place, test->last) == 0)
+            continue;
+        muster_text_add(t, follows ? "+" : previous[0] ? ", " : "");
+        muster_text_add(t, f->place + (follows ? file : 0));
+        previous = f->place;
+    }
+    if (wording != 0)
+        muster_text_add_number(t, "~", wording % WORDINGS);
 }
 
-bool test_identity_write(const struct test_identity *x, struct muster_text *t)
+bool test_identity_write(const struct test_identity *x, const char *sources, struct muster_text *t)
 {
+    struct test_identity own = *x;
     struct test_digest rest = x->rest;
     uint32_t listed = 0;
-    for (const struct identified_test *test = NULL; (test = next_failed(x, test));) {
-        rest.lacks_place |= !test->first[0];
+    for (struct identified_test *test = own.at; test < own.at + own.count; test++)
+        settle_failures(test, test->has_failed ? sources : NULL);
+    for (const struct identified_test *test = NULL; (test = next_failed(&own, test));) {
+        rest.lacks_place |= !has_place(test);
         if (listed == LISTED_MAX || t->length > LISTED_BYTES) {
             add_to_digest(&rest, test);
             continue;

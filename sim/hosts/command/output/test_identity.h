@@ -10,7 +10,7 @@
 #define TEST_IDENTITY_KEPT      16
 #define TEST_IDENTITY_NAME_SIZE 128
 #define TEST_PLACE_SIZE         64
-#define TEST_MESSAGES_KEPT      12
+#define TEST_FAILURES_KEPT      12
 #define TEST_MESSAGE_SIZE       160
 
 /* Why a test has failed. */
@@ -26,9 +26,13 @@ struct identified_test {
     /* The outer frames in the user's code, as FILE:LINE. With a helper, one is the assertion, and
      * the other is its call in the test. */
     char first[TEST_PLACE_SIZE], last[TEST_PLACE_SIZE];
-    /* The lines of all messages of a Go test, each once, up to the first 0. Any of them may be the
-     * assertion, because t.Log and t.Error print alike. The last one adds up all further ones. */
-    uint32_t message_line[TEST_MESSAGES_KEPT];
+    /* The failures of a test that has several: the messages of a Go test, or the members of a
+     * Python exception group. Each place comes once, and the last one stands for any further. */
+    struct test_failure {
+        char place[TEST_PLACE_SIZE];
+        uint64_t wordings; /* a Bloom filter of its messages, without their data */
+    } failure[TEST_FAILURES_KEPT];
+    uint32_t failures, latest; /* their number, and the index of the one that words belong to */
     bool has_failed; /* false: the result is not known yet */
     /* Not part of the identity: */
     enum test_outcome outcome;
@@ -68,13 +72,18 @@ bool test_place_find(const char *text, char ret[static TEST_PLACE_SIZE]);
 bool test_place_of_frame(const char *text, char ret[static TEST_PLACE_SIZE]);
 /* If a line is a stack frame in the user's code, add it to the current test and return true. */
 bool test_identity_add_frame(struct test_identity *x, const char *line);
+/* The last frame of the current test is the place of one of several failures. */
+void test_identity_end_failure(struct test_identity *x);
+/* Add a further line of the current test's latest message. */
+void test_identity_add_words(struct test_identity *x, const char *text);
 /* Set why the current test has failed, if there is one. */
 void test_identity_set_outcome(struct test_identity *x, enum test_outcome outcome,
                                const char *message);
 /* Whether a test has failed, and no subtest of it has. */
 bool test_identity_is_innermost(const struct test_identity *x, const struct identified_test *test);
 /* Append "NAME at FILE:LINE; …", or nothing if no test has failed. Returns false if one of them
- * lacks a place. */
-bool test_identity_write(const struct test_identity *x, struct muster_text *t);
+ * lacks a place. The places of a Go test's messages end with "~" and a hash of their wording.
+ * sources: a directory that may have the tests' source (go_source.h); may be null. */
+bool test_identity_write(const struct test_identity *x, const char *sources, struct muster_text *t);
 
 #endif

@@ -4,6 +4,8 @@
 
 #include "sim/hosts/command/output/command_excerpt.h"
 
+#define SOLE_MEMBER ") [single exception in " /* pytest's summary of an exception group */
+
 enum test_outcome test_outcome_of_exception(const char *text)
 {
     static const char *const types[] = {"Assertion", "ComparisonFailure", "MultipleFailuresError"};
@@ -15,7 +17,8 @@ enum test_outcome test_outcome_of_exception(const char *text)
     for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
         if (service_text_after(text, starts[i]))
             return TEST_ASSERTION;
-    for (size_t i = 0; text[type_size] != '(' && i < sizeof types / sizeof *types; i++)
+    const bool is_type = text[type_size] != '(' || strstr(text, SOLE_MEMBER);
+    for (size_t i = 0; is_type && i < sizeof types / sizeof *types; i++)
         if (memmem(text, type_size, types[i], strlen(types[i])))
             return TEST_ASSERTION;
     return TEST_ERROR;
@@ -28,7 +31,7 @@ enum test_outcome test_outcome_of_message(const char *text)
         "is unreachable", "no route to host", "no such host", "server misbehaving", "i/o timeout",
         "deadline exceeded", "timed out", "ECONNRE", ": EOF", "unexpected EOF", "bad connection",
         "closed network connection", "Received unexpected error", "on an `Err` value",
-        "Os { code: "};
+        "Os { code: ", SOLE_MEMBER};
     if (test_outcome_of_exception(text) == TEST_ASSERTION)
         return TEST_ASSERTION;
     for (size_t i = 0; i < sizeof errors / sizeof *errors; i++)

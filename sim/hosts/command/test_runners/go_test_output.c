@@ -67,7 +67,10 @@ static void read_outcome(struct reading *x)
 {
     const struct identified_test *test = current_test(x);
     const char *message = x->text > x->line ? after_location(x->text) : NULL;
+    const char *labeled = after_either(x->text, "Error: ", "Messages: ");
     char all[sizeof test->message] = "";
+    if (labeled && !x->o->go.is_log)
+        test_identity_add_words(&x->tests->identity, labeled);
     if (test && message && strstr(x->text, ".go:")) {
         service_text_append(all, sizeof all, x->text);
         service_text_append(all, sizeof all, test->message[0] ? "; " : "");
@@ -148,26 +151,33 @@ static bool read_text(struct reading *x)
     return false;
 }
 
-/* An event of `go test -json` has a line of the output of -v. */
+/* Decode a string of an event. key: with its quotes. Returns false if it is missing. */
+static bool read_field(const char *event, const char *key, char *value, size_t size)
+{
+    const char *at = after(after(strstr(event, key), key), ":\"");
+    if (at)
+        (void)service_text_unescape(value, size, at, '"');
+    return at != NULL;
+}
+
+/* An event of `go test -json` has a line of the output of -v. Only the event names its test, if
+ * several run at once. */
 static bool read_line(struct reading *x)
 {
-    static const char key[] = "\"Output\":\"";
-    const char *at = x->line[0] == '{' ? after(strstr(x->line, key), key) : NULL;
-    if (!at || !strstr(x->line, "\"Action\":\"output\""))
+    char line[LINE_SIZE], name[NAME_SIZE];
+    if (x->line[0] != '{' || !strstr(x->line, "\"Action\":\"output\"") ||
+        !read_field(x->line, "\"Output\"", line, sizeof line))
         return read_text(x);
-    char line[LINE_SIZE];
-    size_t used = 0;
-    for (; *at && *at != '"' && used + 1 < sizeof line; at++) {
-        const bool is_escaped = at[0] == '\\' && at[1];
-        at += is_escaped;
-        if (!is_escaped || *at != 'n')
-            line[used++] = is_escaped && *at == 't' ? '\t' : *at;
-    }
-    line[used] = 0;
-    struct reading inner = {x->o, x->tests, line, line + strspn(line, " \t"), 0};
-    if (inner.text[0])
-        (void)read_text(&inner);
-    x->readers |= inner.readers;
+    const struct identified_test *test = current_test(x);
+    const bool is_marked = strstr(x->line, "\"OutputType\":") != NULL;
+    const bool is_message = after(line, "    ") && !after(line + strspn(line, " "), "--- ");
+    if (is_message && read_field(x->line, "\"Test\"", name, sizeof name) &&
+        (!test || strcmp(test->name, name) != 0))
+        (void)read_test(x, name, false, TEST_BOTH);
+    x->o->go.marks_errors |= is_marked;
+    x->o->go.is_log = is_message && x->o->go.marks_errors && !is_marked;
+    x->readers |= test_output_read(x->o, x->tests, line);
+    x->o->go.is_log = false;
     return true;
 }
 

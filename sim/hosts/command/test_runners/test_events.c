@@ -77,7 +77,8 @@ bool emit_nested_test(struct reading *x, const char *suites, const char *name, c
 
 void emit_frame(struct reading *x, const char *text)
 {
-    x->readers |= test_identity_add_frame(&x->tests->identity, text) ? TEST_IDENTITY : 0;
+    if (!x->o->go.is_log && test_identity_add_frame(&x->tests->identity, text))
+        x->readers |= TEST_IDENTITY;
 }
 
 void emit_assertion(struct reading *x, const char *text, bool replaces)

@@ -55,13 +55,18 @@ static void read_message(struct reading *x)
     emit_quoted(x, NULL);
 }
 
-/* Python's reports also quote the source. Of chained exceptions, the last one counts. */
+/* Python's reports also quote the source. Of chained exceptions, the last one counts, and in a
+ * group any failed assertion. */
 static void read_python_outcome(struct reading *x)
 {
     const char *marked = after(x->line, "E  ");
     const char *text = marked ? marked + strspn(marked, " ") : x->line;
     const bool is_exception = x->o->outcome.in_traceback && x->text == x->line;
-    if (is_exception || (marked && !x->o->outcome.is_marked))
+    const struct identified_test *test = current_test(x);
+    const bool is_decided = x->o->in_group && test && test->outcome == TEST_ASSERTION;
+    if (is_exception && x->o->in_group)
+        test_identity_end_failure(&x->tests->identity);
+    if (!is_decided && (is_exception || (marked && !x->o->outcome.is_marked)))
         emit_outcome(x, test_outcome_of_exception(text), text);
     x->o->outcome.is_marked = marked || strcmp(x->line, "E") == 0;
     x->o->outcome.in_traceback =

@@ -25,7 +25,7 @@ enum test_section {
     TEST_JEST_FILE,
 };
 
-/* At the start when zeroed. Private to the parsers. */
+/* At the start when zeroed. Private to the parsers, apart from `in_group`. */
 struct test_output {
     enum test_section section;
     uint32_t explained; /* 1 + the index of the quoted test that assertions belong to; 0: none */
@@ -33,6 +33,7 @@ struct test_output {
     bool awaits_message;             /* its assertion is the next line … */
     bool in_diagnostics;             /* … or the key `error` of TAP */
     bool has_details;                /* so a final list of names would only repeat them */
+    bool in_group;                   /* see python_group.h */
     struct {
         bool is_marked, in_traceback; /* the previous line of a Python test */
         bool has_no_exceptions;       /* a point of TAP that is not Node's */
@@ -47,6 +48,7 @@ struct test_output {
     struct {
         uint64_t passed, skipped; /* in the current binary */
         bool has_ended, has_passed, has_failed_package;
+        bool marks_errors, is_log; /* -json does so since Go 1.27; the current line has no mark */
         char panic[160];
     } go;
     char mocha_title[TEST_IDENTITY_NAME_SIZE]; /* that goes on in the next line */
@@ -59,8 +61,8 @@ struct test_output {
     } node;
 };
 
-/* Take a line without color codes, and add what it says to *tests, which must be the same in all
- * calls. Returns the readers for which the line is part of a test's report. */
+/* Take a line without color codes, flattened with o->in_group, and add what it says to *tests,
+ * which must be the same in all calls. Returns the readers for which it is part of a report. */
 unsigned test_output_read(struct test_output *o, struct service_tests *tests, const char *line);
 /* Whether the runner uses this exit code for failed tests, as opposed to a crash or an abort. */
 bool test_output_explains_exit(const struct test_output *o, int code);

@@ -171,11 +171,14 @@ static bool has_declared_code(const struct native_worker *x, const int *status)
 }
 
 /* Tests that have only met an error vary with the faults, so they are left out. */
-static void describe(const struct test_identity *broken, struct broken_invariant *ret)
+static void describe(const struct test_identity *broken, const struct muster_service_config *c,
+                     struct broken_invariant *ret)
 {
     struct muster_text t = muster_text_in(ret->identity, sizeof ret->identity);
-    if (!test_identity_write(broken, &t))
+    struct muster_memory m = {0};
+    if (!test_identity_write(broken, muster_service_directory(c, &c->run, &m), &t))
         muster_text_add(&t, MUSTER_IDENTITY_PARTIAL);
+    muster_memory_free(&m);
     for (uint32_t i = 0; i < broken->count; i++) {
         service_text_append(ret->quote, sizeof ret->quote, i == 0 ? "" : "; also ");
         service_text_append(ret->quote, sizeof ret->quote, broken->at[i].name);
@@ -206,7 +209,7 @@ bool native_invariants_judge(struct native_worker *x, const struct native_comman
     }
     *ret = (struct broken_invariant){0};
     if (broken.count > 0)
-        describe(&broken, ret);
+        describe(&broken, x->run->node[x->node].config, ret);
     if (broken.count > 0 || has_declared_code(x, status))
         return true;
     if (is_unclear)

@@ -115,7 +115,7 @@ static void report_invariant(struct native_node *n, const struct native_command 
     if (is_test)
         world_identify(w, NULL, broken->identity);
     else
-        service_identify(w, NULL, &c->quote, problem);
+        service_identify(w, NULL, n->config, &c->quote, problem);
     const struct muster_evidence failure =
         *EVIDENCE(BROKEN_INVARIANT, .node = n->name, .subject = command,
                   .status = is_test ? NULL : status,
@@ -164,14 +164,14 @@ static void conclude(struct native_node *n, struct native_command *c, const char
                        problem, c->quote.text);
         if (!e->exec.may_fail)
             native_record_obstacles(n);
-        service_identify(n->run->world, NULL, &c->quote, problem);
+        service_identify(n->run->world, NULL, n->config, &c->quote, problem);
         failure = *EVIDENCE(COMMAND_FAILED, .node = n->name, .subject = describe(n, e, command),
                             .status = status, .quote = c->quote.words, .count = hash_of_lines(c));
         muster_outside_report(n->run->world, &failure);
         record(n, MUSTER_EVENT_EXEC_FAILED, e, text);
         muster_outside_report(n->run->world, NULL);
         /* If that has not failed the run, only a final check still can. */
-        service_identify(n->run->world, &muster_finally_property, &c->quote, problem);
+        service_identify(n->run->world, &muster_finally_property, n->config, &c->quote, problem);
     } else {
         record(n, MUSTER_EVENT_EXEC_SUCCEEDED, e, describe(n, e, command));
     }

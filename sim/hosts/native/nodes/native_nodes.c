@@ -407,7 +407,7 @@ void native_ended(void *self, int node, int program, int status)
         if (status == SERVICE_NOT_EXECUTED)
             service_not_executed(n->run->world, n->index, "service_runs");
         native_clues_exited(n, status);
-        service_identify(n->run->world, NULL, &n->now.quote, child_end(status, how));
+        service_identify(n->run->world, NULL, n->config, &n->now.quote, child_end(status, how));
         native_fail_with(n,
                          EVIDENCE(EXITED, .detail = sets_up ? "setup" : exit_detail(n, status),
                                   .status = &status, .quote = n->now.quote.words), "%s%s %s%s%s",
@@ -427,6 +427,7 @@ void native_pause(void *self, uint32_t node, bool paused)
     native_repairs_pause(n, paused);
     muster_supervisor_pause((int)node, paused);
     n->now.is_paused = paused;
+    n->now.resumed_at = paused ? 0 : native_now();
     n->run->leaders.node[n->index].is_waking = true;
     n->now.awake_at = paused ? 0 : deadline(n, WAKING_MAX);
     if (n->now.kill_at)

@@ -105,7 +105,7 @@ bool native_test_excuses(struct native_node *n, int status)
     const struct test_identity *tests = &q->tests.identity;
     char names[MUSTER_IDENTITY_SIZE];
     struct muster_text others = muster_text_in(names, sizeof names);
-    (void)test_identity_write(tests, &others);
+    (void)test_identity_write(tests, NULL, &others);
     const char *gap = test_totals_find_gap(&q->tests.totals, tests->named);
     const bool is_explained = WIFEXITED(status) && !q->has_later_error && !gap &&
                               test_output_explains_exit(&q->output, WEXITSTATUS(status));
