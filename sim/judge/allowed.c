@@ -23,6 +23,7 @@ const struct allow_word allow_words[] = {
     {"duplicate_items", MUSTER_REASON_DUPLICATE_ITEMS, .rule = "no_duplicate_items"},
     {"unexpected_items", MUSTER_REASON_ANOMALY, "unexpected", .rule = "no_unexpected_items"},
     {"uncaught_error", MUSTER_REASON_UNCAUGHT_ERROR, .numbers_vary = true},
+    {"ignored_cancel", MUSTER_REASON_LATE_JOB, "ignored_cancel"},
     {"stopped_work", MUSTER_REASON_LASTING_DAMAGE, "stopped_work"},
     {"throwing", MUSTER_REASON_LASTING_DAMAGE, "throwing", .numbers_vary = true},
     {"flooding", MUSTER_REASON_LASTING_DAMAGE, "flooding"},

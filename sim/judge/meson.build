@@ -24,6 +24,7 @@ sim_sources += files(
   'expect/expected_times.c',
   'expect/expected_work.c',
   'expect/forbidden_events.c',
+  'programs/action_rules.c',
   'programs/census.c',
   'programs/damage_signs.c',
   'programs/lasting_damage.c',

@@ -2,6 +2,7 @@
 """What muster has seen to be broken, or unable to fail, fails without any option. The waiver in
 the message lifts the failure, and the corrected program needs none."""
 import os
+import re
 
 import pytest
 
@@ -74,6 +75,13 @@ def test_a_silent_program_that_logs_to_a_file(project):
     assert 'matches `events.bad` to /tmp/app.log' in said
 
 
+@pytest.mark.parametrize('path', ['app.log', 'app.log.1', 'error_log', 'logs/today'])
+def test_a_banner_hides_no_log_file(project, path):
+    script = f'mkdir logs; echo up; echo %s >>{path}'
+    assert path in failure(project, 2, forbids(project, script % 'PANIC', 'PANIC'))
+    project.passes('run', '--strict', forbids(project, script % 'fine', 'PANIC'))
+
+
 @pytest.mark.parametrize('script', [
     'echo fine >>old.log', r'printf "\0PANIC\n" >/tmp/data', 'echo up; echo PANIC >/tmp/data'])
 def test_other_files_are_no_log(project, script):
@@ -87,6 +95,16 @@ def load(project, period, **keys):
     script = f'echo >>/tmp/n; [ $(($(wc -l </tmp/n) % {period})) = 1 ]'
     return write(project, 'exec sleep 99', duration='4s', workload={'commands': [
         {'run': ['sh', '-c', script], 'every': '200ms', 'concurrency': 1, **keys}]})
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('words, count', [((), 2), (('--trace-failures',), 1)])
+def test_seeds_that_fail_together_leave_failed_traces(project, words, count):
+    run = ('run', '--seeds', '1..2', '--trace-dir', 'traces', *words)
+    assert 'traces/s-2.jsonl' in failure(project, 2, load(project, 4), run)
+    ends = [path.read_text().splitlines()[-1] for path in project.glob('traces/*')]
+    assert len(ends) == count and all('mostly fails' in end and 'passed' not in end for end in ends)
+    project.passes('replay', 'traces/s-2.jsonl')
 
 
 @pytest.mark.ci
@@ -147,6 +165,17 @@ def test_a_deposed_leader_without_a_token(project):
     for action in 'act("write", 1)', 'leading(false); act("write")':
         project.passes('run', deposed(project, action))
     project.passes('run', deposed(project, 'act("log")', targets={'log': {'runs': 'log'}}))
+
+
+def test_a_holder_that_reports_no_term_and_forgets_its_token(project):
+    def without_terms(action):
+        file = deposed(project, action)
+        project.write('m.lua', re.sub(r'leading\(true, .\);', '', project.read('m.lua')))
+        return file
+
+    assert 'without a token' in failure(project, 1, without_terms('act("write")'))
+    for action in 'act("write", 1)', 'act("log")':
+        project.passes('run', without_terms(action))
 
 
 # ---- singleton services ----

@@ -127,9 +127,9 @@ void rule_log_file(const struct judge_case *c)
             judge_fail(c, MUSTER_CAUSE_UNMET, "never",
                        EVIDENCE(CANNOT_JUDGE, .node = name, .subject = x->logged_event,
                                 .detail = "log_file"),
-                       JUDGE_TEXT(c, "%s printed nothing, but wrote a line that matches "
-                                     "`events.%s` to %s; `never` reads only standard output and "
-                                     "error, so let the program log there",
+                       JUDGE_TEXT(c, "%s wrote a line that matches `events.%s` to %s; `never` "
+                                     "reads only standard output and error, so let the program "
+                                     "log there",
                                   name, x->logged_event, x->log_file));
     }
 }

@@ -49,7 +49,9 @@ struct node_symptoms {
     const char *missing_feature; /* a sentence about the latest one that the simulation lacks */
     bool has_ended_program, has_ended_command; /* soon after that */
     const char *spin, *endless_loop;           /* where, and a clause that says what it does */
-    const char *logged_event, *log_file; /* it has printed nothing, but logged one of `never` */
+    const char *logged_event, *log_file; /* it has logged one of `never` to a file */
+    const char *abandoned_action;        /* the first that its application did not cancel in time */
+    muster_time abandoned_at;
 };
 
 constexpr uint32_t DEAD_THREADS_MAX = 8; /* names on one node */

@@ -75,8 +75,15 @@ RULE(load_needs_ten_requests_before_the_faults_and_half_must_succeed)
 RULE(forbidden_line_in_a_log_file_fails)
 {
     fx.symptoms[1] = (struct node_symptoms){.logged_event = "panic", .log_file = "/app.log"};
-    assert_decides(ROW_LOG_FILE, JUDGE_FAIL, "n2 printed nothing");
+    assert_decides(ROW_LOG_FILE, JUDGE_FAIL, "n2 wrote a line that matches");
     assert_string_equal(fx.result.property, "never");
+}
+
+RULE(action_that_ignores_its_cancellation_fails)
+{
+    assert_passes(ROW_IGNORED_CANCEL);
+    fx.symptoms[1] = (struct node_symptoms){.abandoned_action = "drain"};
+    assert_decides(ROW_IGNORED_CANCEL, JUDGE_FAIL, "n2 went on with the action 'drain'");
 }
 
 static int leave_unprepared(void **state)

@@ -15,6 +15,7 @@
 #define NOTE(id)   (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
 #define LINE_START "{\"time\":"
 #define QUIET_TIME (10 * MUSTER_SECOND) /* after its last action, a policy has stopped acting */
+#define CANCEL_TIME MUSTER_SECOND       /* that a member gives a cancelled task */
 
 #define NEVER_RAN  "the action '%.*s' never ran"
 #define PROBE_GOAL "a health probe succeeds"
@@ -176,6 +177,18 @@ static void take_failure(struct native_deployment *x, const char *text)
     x->uses_systemctl |= strstr(text, "systemctl") != NULL;
 }
 
+/* The text begins with the action's name. A task cannot end in time if its node is paused. */
+static void take_abandoned(struct native_node *n, const char *text)
+{
+    struct node_symptoms *x = &n->run->symptoms[n->index];
+    const bool was_paused = n->now.resumed_at > 0 && native_now() < n->now.resumed_at + CANCEL_TIME;
+    if (x->abandoned_action || was_paused)
+        return;
+    const int size = (int)strcspn(text, " ");
+    x->abandoned_action = muster_tool_format(&n->run->memory, "%.*s", size, text);
+    x->abandoned_at = native_now();
+}
+
 static void take_line(struct native_node *n, const json_t *line)
 {
     struct native_daemon *x = n->now.daemon;
@@ -195,6 +208,8 @@ static void take_line(struct native_node *n, const json_t *line)
     } else if (kind == NOTE(PROGRAM_STARTED) || kind == NOTE(PROGRAM_ENDED) ||
                kind == NOTE(PROGRAM_FAILED)) {
         native_singleton_take(n, kind, number_of(line, "code"));
+    } else if (strcmp(event, "action_abandoned") == 0) {
+        take_abandoned(n, text);
     } else if (strcmp(event, "policy_work") == 0) {
         x->declares_work = true;
         (void)snprintf(x->work, sizeof x->work, "%s", text);

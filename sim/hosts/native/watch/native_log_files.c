@@ -6,6 +6,7 @@
 #include "sim/supervisor/node_files.h"
 #include "sim/world/outside.h"
 
+#include <fnmatch.h>
 #include <string.h>
 
 #define FILES_MAX 64 /* of a node; a program opens its log early */
@@ -20,13 +21,26 @@ struct native_log_files {
     } file[FILES_MAX];
 };
 
+static bool is_log(const char *path)
+{
+    static const char *const patterns[] = {"*[./_-]log",   "*[./_-]log[._-]*", "*/logfile*",
+                                           "*/log/*",      "*/logs/*",         "*.out",
+                                           "*.err"};
+    for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+        if (fnmatch(patterns[i], path, FNM_CASEFOLD) == 0)
+            return true;
+    return false;
+}
+
 void native_log_files_see(struct native_run *run, const struct muster_supervisor_event *e)
 {
     if ((e->kind != MUSTER_SV_PRINTED && e->kind != MUSTER_SV_WRITTEN) ||
         (uint32_t)e->node >= run->scenario->members)
         return;
     struct native_node *n = &run->node[e->node];
-    if (n->now.phase != NODE_RUNS || (n->log_files && n->log_files->has_printed) ||
+    const bool has_printed = n->log_files && n->log_files->has_printed;
+    if (n->now.phase != NODE_RUNS ||
+        (has_printed && (e->kind == MUSTER_SV_PRINTED || !is_log(e->file.path))) ||
         !forbidden_lines_apply(run->scenario, n->config))
         return;
     if (!n->log_files)
@@ -67,7 +81,9 @@ void native_log_files_report(struct native_run *run)
         const struct native_log_files *x = muster_outside_has_failed(run->world) ? NULL
                                                                                  : n->log_files;
         struct node_symptoms *found = &run->symptoms[n->index];
-        for (uint32_t i = 0; x && !x->has_printed && !found->logged_event && i < x->count; i++) {
+        for (uint32_t i = 0; x && !found->logged_event && i < x->count; i++) {
+            if (x->has_printed && !is_log(x->file[i].path))
+                continue;
             found->logged_event = find_event(n, x->file[i].path, x->file[i].written);
             found->log_file = x->file[i].path;
         }

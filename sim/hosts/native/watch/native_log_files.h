@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Notices a program that prints nothing, but writes a line that `never` forbids to a file.
- * Patterns read only standard output and error, so that check could not have failed. */
+/* Notices a program that writes a line that `never` forbids to a log file: one that has the name of
+ * a log, or any if the program prints nothing. Patterns read only standard output and error, so
+ * that check could not have failed. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_LOG_FILES_H
 #define MUSTER_SIM_HOSTS_NATIVE_WATCH_NATIVE_LOG_FILES_H
 

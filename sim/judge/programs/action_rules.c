@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The rule for the actions of an application with an embedded member: see rows.h. */
+#include "sim/judge/allowed.h"
+#include "sim/judge/rows.h"
+
+#include <inttypes.h>
+
+/* No run can be sure to see the harm, which needs another leader to repeat the action meanwhile. */
+void rule_ignored_cancel(const struct judge_case *c)
+{
+    const struct muster_scenario *s = c->facts->scenario;
+    const struct program_facts *all = c->facts->programs;
+    for (uint32_t p = 0; p < s->members && !c->facts->is_stopped; p++) {
+        const struct node_symptoms *x = &all->symptoms[p];
+        if (!x->abandoned_action)
+            continue;
+        const struct muster_evidence e =
+            *EVIDENCE(LATE_JOB, .node = all->nodes[p].name, .subject = x->abandoned_action,
+                      .detail = "ignored_cancel");
+        if (allow_covers(s, &e))
+            continue;
+        judge_fail(c, MUSTER_CAUSE_VIOLATION, "service_runs", &e,
+                   JUDGE_TEXT(c, "%s went on with the action '%s' at %" PRIu64 " s, 1 s after its "
+                                 "cancellation; finish a task once muster_task_is_cancelled says "
+                                 "so%s",
+                              e.node, e.subject, x->abandoned_at / MUSTER_SECOND,
+                              allow_advice(s, &e).text));
+        return;
+    }
+}
