@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The error and the place of a stack trace, in the layouts of each runtime. */
 #include "sim/hosts/command/output/stack_trace.h"
+#include "sim/hosts/command/output/thread_death.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>
@@ -98,6 +99,16 @@ TEST(a_member_of_a_group_has_a_place)
     const struct found f = read_text(GROUP("2") MEMBER("3") SECOND "    | OSError: full\n" END);
     assert_int_equal(f.count, 2);
     assert_string_equal(f.last.error, "OSError: full");
+}
+
+TEST(a_thread_dies_of_the_first_member_of_a_group)
+{
+    struct thread_death d;
+    char text[] = GROUP("2") "    | OSError: full\n" SECOND MEMBER("3") END, *rest = text;
+    assert_true(thread_death_begin(&d, "Exception in thread poller:"));
+    for (const char *line; (line = strsep(&rest, "\n"));)
+        thread_death_continue(&d, line);
+    assert_string_equal(d.error, "OSError: full");
 }
 
 TEST(the_depth_of_a_recursion_does_not_count)

@@ -3,6 +3,7 @@
 #include "sim/hosts/command/output/thread_death.h"
 
 #include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/hosts/command/output/python_group.h"
 
 #include <assert.h>
 
@@ -51,6 +52,7 @@ bool thread_death_begin(struct thread_death *ret, const char *line)
 
 void thread_death_continue(struct thread_death *d, const char *line)
 {
+    line = python_group_flatten(&d->in_group, line);
     switch (d->stage) {
     case THREAD_DEATH_BEFORE_MESSAGE:
         add_error(d, " ");

@@ -14,6 +14,7 @@ struct thread_death {
         THREAD_DEATH_IN_TRACEBACK,
         THREAD_DEATH_AFTER_TRACEBACK, /* a chained exception may follow */
     } stage;
+    bool in_group; /* see python_group.h */
 };
 
 /* Whether a line begins such a report. *ret is overwritten in any case. */
