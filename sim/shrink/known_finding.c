@@ -168,7 +168,7 @@ bool muster_failure_resembles(const struct muster_failure_key *saved,
 {
     /* Which messages of a Go test count depends on whether its source is at hand. */
     const bool is_alike =
-        now->has_wording ? saved->names == now->names : saved->outline == now->outline;
+        saved->outline == now->outline || (now->has_wording && saved->names == now->names);
     const bool has_moved = saved->outline && is_alike &&
                            strcmp(saved->property, now->property) == 0 &&
                            (saved->is_assertion || muster_failure_has_facts(saved, now));

@@ -51,7 +51,8 @@ def test_the_invariant_of_a_module_need_not_apply(project):
 
 
 def test_a_remark_is_a_note_unless_it_is_refuted(project):
-    write(project, 'remark("no third tick", e[1] == 3) remark("no fourth tick", e[1] == 4)')
+    write(project, 'remark("no third tick", e[1] == 3) remark("no fourth tick", e[1] == 4)',
+          lenient=True)
     output = project.passes("run", "s.yaml", "--strict")
     assert "note: no fourth tick" in output and "third" not in output
 

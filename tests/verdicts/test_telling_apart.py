@@ -115,6 +115,7 @@ def test_the_members_of_an_exception_group_count(project, runner, one, other, co
     found = findings(project, 1)
     assert len(found) == count
     assert any('KeyError' in f['text'] and 'test_orders.py:2' in f['identity'] for f in found)
+    assert not any(':11' in f['identity'] for f in found), 'the group itself is no failure'
 
 
 # ---- Go ----

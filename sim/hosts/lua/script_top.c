@@ -134,7 +134,7 @@ static bool is_own_code(lua_State *l)
     if (!lua_getstack(l, 1, &caller) || !lua_getinfo(l, "S", &caller))
         return true;
     const struct muster_script_module *m = script_machine_of(l)->config->script->modules;
-    while (m && strcmp(m->path, caller.source) != 0)
+    while (m && strcmp(m->path, caller.source + strspn(caller.source, "@=")) != 0)
         m = m->next;
     return !m && strcmp(caller.what, "tail") != 0;
 }

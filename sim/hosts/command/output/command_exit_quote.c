@@ -75,6 +75,8 @@ static void quote_line(struct service_exit_quote *q, const char *line, muster_ti
 {
     const bool is_indented = line[0] == ' ' || line[0] == '\t';
     const bool has_test = service_tests_failed(&q->tests);
+    const bool begins_traceback = service_text_after(line, "Traceback (most") != NULL;
+    q->in_traceback &= !begins_traceback; /* that of a group has no exception */
     const char *error = q->in_traceback && !is_indented ? line : find_error(line);
     if (has_test && now < q->test_until)
         error = NULL;
@@ -102,8 +104,7 @@ static void quote_line(struct service_exit_quote *q, const char *line, muster_ti
         q->error_until = now + ERROR_KEPT;
     q->is_continued =
         error && service_text_after(error, "panicked at ") && line[strlen(line) - 1] == ':';
-    q->in_traceback =
-        service_text_after(line, "Traceback (most") || (q->in_traceback && is_indented);
+    q->in_traceback = begins_traceback || (q->in_traceback && is_indented);
 }
 
 /* A report that follows other output about failed tests would only repeat them. */

@@ -95,10 +95,11 @@ void emit_assertion(struct reading *x, const char *text, bool replaces)
 /* Of chained exceptions, the last one has failed the test. */
 void emit_traceback(struct reading *x)
 {
-    const bool is_exception = x->o->in_traceback && x->text == x->line;
+    const bool begins = after(x->line, "Traceback (most") != NULL;
+    const bool is_exception = x->o->in_traceback && x->text == x->line && !begins;
     if (is_exception)
         emit_assertion(x, x->line, true);
-    x->o->in_traceback = after(x->line, "Traceback (most") || (x->o->in_traceback && !is_exception);
+    x->o->in_traceback = begins || (x->o->in_traceback && !is_exception);
 }
 
 void emit_outcome(struct reading *x, enum test_outcome outcome, const char *message)

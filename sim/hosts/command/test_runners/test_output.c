@@ -61,7 +61,8 @@ static void read_python_outcome(struct reading *x)
 {
     const char *marked = after(x->line, "E  ");
     const char *text = marked ? marked + strspn(marked, " ") : x->line;
-    const bool is_exception = x->o->outcome.in_traceback && x->text == x->line;
+    const bool begins = after(x->line, "Traceback (most") != NULL;
+    const bool is_exception = x->o->outcome.in_traceback && x->text == x->line && !begins;
     const struct identified_test *test = current_test(x);
     const bool is_decided = x->o->in_group && test && test->outcome == TEST_ASSERTION;
     if (is_exception && x->o->in_group)
@@ -69,8 +70,7 @@ static void read_python_outcome(struct reading *x)
     if (!is_decided && (is_exception || (marked && !x->o->outcome.is_marked)))
         emit_outcome(x, test_outcome_of_exception(text), text);
     x->o->outcome.is_marked = marked || strcmp(x->line, "E") == 0;
-    x->o->outcome.in_traceback =
-        after(x->line, "Traceback (most") || (x->o->outcome.in_traceback && !is_exception);
+    x->o->outcome.in_traceback = begins || (x->o->outcome.in_traceback && !is_exception);
 }
 
 /* The quote may have more than the line that names the exception. */
