@@ -3,6 +3,7 @@
 #define MUSTER_BANNED_ALLOW_HEAP
 #include "core/banned.h"
 
+#include "sim/trace/joint_failure.h"
 #include "sim/trace/trace.h"
 
 #include <stdio.h>
@@ -55,13 +56,20 @@ static const char *differing_field(const struct muster_trace *ta, const struct m
     return same_data(a->data, b->data) ? NULL : "data";
 }
 
+static bool have_same_verdict(const struct muster_trace *a, const struct muster_trace *b)
+{
+    return strcmp(a->verdict, b->verdict) == 0 ||
+           strcmp(a->evidence.detail, MUSTER_DETAIL_OF_ALL_SEEDS) == 0 ||
+           strcmp(b->evidence.detail, MUSTER_DETAIL_OF_ALL_SEEDS) == 0;
+}
+
 static void describe_ends(const struct muster_trace *a, const struct muster_trace *b,
                           struct muster_divergence *d)
 {
     if (a->complete != b->complete)
         snprintf(d->text, sizeof d->text, "the records are the same, but the %s trace is truncated",
                  a->complete ? "second" : "first");
-    else if (a->hash != b->hash || strcmp(a->verdict, b->verdict) != 0)
+    else if (a->hash != b->hash || !have_same_verdict(a, b))
         snprintf(d->text, sizeof d->text,
                  "the records are the same, but the last lines differ: %s %016llx and %s %016llx",
                  a->verdict, (unsigned long long)a->hash, b->verdict, (unsigned long long)b->hash);

@@ -11,6 +11,7 @@
 #include "sim/runner/run_cache.h"
 #include "sim/runner/run_costs.h"
 #include "sim/runner/trace_run.h"
+#include "sim/trace/joint_failure.h"
 #include "tools/muster/cli/options.h"
 #include "tools/muster/cli/trace_file.h"
 #include "tools/muster/replay/replay_inspect.h"
@@ -137,6 +138,9 @@ int muster_repeat_mark_failed(const struct muster_scenario *s, const char *trace
         failed.property = f->property;
         failed.text = f->text;
         failed.evidence = f->evidence;
+        if (failed.evidence.reason == MUSTER_REASON_NONE)
+            failed.evidence.reason = MUSTER_REASON_EXPECTATION;
+        (void)strcpy(failed.evidence.detail, MUSTER_DETAIL_OF_ALL_SEEDS);
         failed.failed_at = t->count > 0 ? muster_trace_at(t, t->count - 1)->time : 0;
         failed.failed_record = 0;
         error = -muster_trace_close_like(w, &failed);
