@@ -44,14 +44,20 @@ struct node_facts {
     bool saw_fault, are_all_up;
 };
 
+/* An action whose task an application did not end in time after its cancellation. */
+struct abandoned_action {
+    const struct abandoned_action *next;
+    const char *name;
+    muster_time at; /* for the first time */
+};
+
 /* What a node has met or done that may explain a failure. Each pointer may be null. */
 struct node_symptoms {
     const char *missing_feature; /* a sentence about the latest one that the simulation lacks */
     bool has_ended_program, has_ended_command; /* soon after that */
     const char *spin, *endless_loop;           /* where, and a clause that says what it does */
     const char *logged_event, *log_file; /* it has logged one of `never` to a file */
-    const char *abandoned_action;        /* the first that its application did not cancel in time */
-    muster_time abandoned_at;
+    const struct abandoned_action *abandoned;
 };
 
 constexpr uint32_t DEAD_THREADS_MAX = 8; /* names on one node */

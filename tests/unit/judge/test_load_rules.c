@@ -82,7 +82,7 @@ RULE(forbidden_line_in_a_log_file_fails)
 RULE(action_that_ignores_its_cancellation_fails)
 {
     assert_passes(ROW_IGNORED_CANCEL);
-    fx.symptoms[1] = (struct node_symptoms){.abandoned_action = "drain"};
+    fx.symptoms[1].abandoned = &(struct abandoned_action){.name = "drain"};
     assert_decides(ROW_IGNORED_CANCEL, JUDGE_FAIL, "n2 went on with the action 'drain'");
 }
 

@@ -180,13 +180,18 @@ static void take_failure(struct native_deployment *x, const char *text)
 /* The text begins with the action's name. A task cannot end in time if its node is paused. */
 static void take_abandoned(struct native_node *n, const char *text)
 {
-    struct node_symptoms *x = &n->run->symptoms[n->index];
-    const bool was_paused = n->now.resumed_at > 0 && native_now() < n->now.resumed_at + CANCEL_TIME;
-    if (x->abandoned_action || was_paused)
+    struct native_run *run = n->run;
+    const uint32_t machine = muster_machine_of(run->scenario, n->index);
+    struct native_machine *m = &run->deployment->machine[machine];
+    if (!m->daemon || (n->now.resumed_at > 0 && native_now() < n->now.resumed_at + CANCEL_TIME))
         return;
-    const int size = (int)strcspn(text, " ");
-    x->abandoned_action = muster_tool_format(&n->run->memory, "%.*s", size, text);
-    x->abandoned_at = native_now();
+    const char *name = muster_tool_format(&run->memory, "%.*s", (int)strcspn(text, " "), text);
+    for (const struct abandoned_action *a = m->abandoned; a; a = a->next)
+        if (strcmp(a->name, name) == 0)
+            return;
+    struct abandoned_action *a = muster_memory_take(&run->memory, sizeof *a);
+    *a = (struct abandoned_action){m->abandoned, name, native_now()};
+    m->abandoned = a;
 }
 
 static void take_line(struct native_node *n, const json_t *line)

@@ -13,6 +13,7 @@
 struct native_machine {
     const struct native_node *daemon; /* null: this is no such machine */
     uint64_t bytes[2];                /* of traffic, in the current period and the one before */
+    const struct abandoned_action *abandoned; /* by the application of `daemon` */
     struct native_hang {
         muster_time since; /* of a pause that has no end; 0: none is open */
         bool is_of_primary;

@@ -128,6 +128,11 @@ static void report(struct native_run *run)
         x->has_ended_program = n->missing.has_ended_program;
         x->has_ended_command = n->missing.has_ended_command;
     }
+    for (uint32_t p = 0; run->deployment && p < count; p++) {
+        const struct native_machine *m = &run->deployment->machine[p];
+        if (m->abandoned)
+            run->symptoms[m->daemon->index].abandoned = m->abandoned;
+    }
     f->nodes = nodes;
     f->saw_fault = run->saw_fault;
     native_requests_report(run);
