@@ -142,7 +142,7 @@ int muster_repeat_mark_failed(const struct muster_scenario *s, const char *trace
             failed.evidence.reason = MUSTER_REASON_EXPECTATION;
         (void)strcpy(failed.evidence.detail, MUSTER_DETAIL_OF_ALL_SEEDS);
         failed.failed_at = t->count > 0 ? muster_trace_at(t, t->count - 1)->time : 0;
-        failed.failed_record = 0;
+        failed.failed_record = t->count;
         error = -muster_trace_close_like(w, &failed);
     }
     if (!error && rename(fresh, trace) != 0)

@@ -38,7 +38,7 @@ void muster_run_trace_joint_failure(struct run *x, uint32_t i,
                          ? muster_run_trace_path(x, i, r->seed)
                          : NULL;
         int error = 0;
-        if (path && r->failure && !is_saved)
+        if (path && r->failure)
             error = muster_failure_repeat(f, r->seed, &request, path, compact, NULL);
         if (path && !error)
             error = muster_repeat_mark_failed(request.scenario, path, compact, f);
