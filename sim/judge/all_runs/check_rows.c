@@ -161,7 +161,9 @@ static void add_property(const struct rows *x, uint32_t i)
     if (!is_exercised && !is_expected(x, i))
         return;
     if (!in_any_run && muster_property_is_stated(x->s, i) && !x->s->properties[i].named) {
-        if (!x->runs->has_failed)
+        if (x->runs->has_fewer_seeds)
+            add(x, MUSTER_CHECK_OFF, p->name, "because not all of the scenario's seeds ran");
+        else if (!x->runs->has_failed)
             add(x, MUSTER_CHECK_UNEXERCISED, p->name,
                 "%s was never exercised: %s; to allow that, add `lenient: true`",
                 p->name,
