@@ -34,6 +34,7 @@ static const struct muster_question *order(const struct judge_case *c, struct mu
         to->damage = s->damage;
         to->node = s->node;
         to->size = s->size;
+        to->is_late = s->is_late;
         memcpy(to->function, s->function, sizeof to->function);
     }
     wanted->from = survey->from;

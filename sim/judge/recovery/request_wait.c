@@ -226,7 +226,8 @@ static bool needs_more(struct muster_world *w, uint32_t source, struct request_s
     if (w->question->topic == MUSTER_ASK_FULL_LOAD) {
         const struct request_tally all =
             source_tally_on(w, source, s->node, requests_last_fault_end(w), 0);
-        if (all.streak >= STREAK_UNDER_LOAD + all.requests - all.answers)
+        const uint32_t streak = STREAK_UNDER_LOAD + all.requests - all.answers;
+        if (all.streak >= (s->is_late ? smaller(streak, STREAK_MAX) : streak))
             s->damage = DAMAGE_NONE;
     }
     if (request_wait_sustains_load(w))
@@ -295,9 +296,22 @@ static bool may_move_leader(const struct muster_world *w, uint32_t source)
            w->counting.has_led;
 }
 
-static bool heals_late(const struct muster_scenario *s, muster_time last_failed)
+/* The first pauses are short. This is when they are over. */
+static muster_time end_of_first_rounds(const struct muster_scenario *s)
 {
-    return last_failed > s->duration + muster_time_max(usual_duration(s), STORM_END_MIN);
+    return s->duration + muster_time_max(usual_duration(s), STORM_END_MIN);
+}
+
+/* Whether it failed even after those. That means nothing if it often does so anyway. */
+static bool heals_late(const struct muster_world *w, uint32_t source)
+{
+    const muster_time calm = requests_last_fault_end(w), soon = end_of_first_rounds(w->scenario);
+    const muster_time from = muster_time_max(calm, w->scenario->duration);
+    const struct request_tally before = source_before_faults(w, source);
+    const struct request_tally first = source_tally_on(w, source, MUSTER_ANY, from, soon);
+    return source_tally_on(w, source, MUSTER_ANY, calm, 0).last_failed > soon &&
+           ((first.requests > 0 && first.answers == 0) ||
+            (before.relapses == 0 && before.answers >= LOAD_REQUESTS_MIN));
 }
 
 /* Whether the written load ended badly, although it worked again after a pause. */
@@ -308,10 +322,8 @@ static bool may_be_storm(const struct muster_world *w, uint32_t source)
     if (!recovery_wait_is_restored(w) || may_move_leader(w, source))
         return false;
     struct request_query q = source_query(w, source, MUSTER_ANY, calm, 0);
-    if (heals_late(s, requests_tally(w, q).last_failed))
-        return true;
-    if (until <= calm)
-        return false;
+    if (until <= calm || requests_tally(w, q).last_failed > end_of_first_rounds(s))
+        return heals_late(w, source);
     q.from = until - calm < 2 * STORM_SIGN_MIN ? calm : calm + (until - calm) / 2;
     q.until = w->recovery->request_wait.began;
     const struct request_tally late = requests_tally(w, q);
@@ -333,7 +345,7 @@ static void conclude_healed(const struct muster_world *w, uint32_t source, struc
         s->slowness = muster_time_since(t.last_failed, calm);
     if (may_be_storm(w, source))
         s->damage = DAMAGE_UNDER_LOAD;
-    s->is_late = heals_late(w->scenario, t.last_failed);
+    s->is_late = s->damage == DAMAGE_UNDER_LOAD && heals_late(w, source);
 }
 
 /* Whether no run of a command without a timeout has ended in the second half of the sample. */
