@@ -102,7 +102,7 @@ class Commands(VirtualCase):
     def test_a_failure_at_the_end_is_not_blamed_on_bookkeeping(self):
         self.write("idle", cluster={"script": 'eventually("p", function() return false end)'})
         output = self.play(2)
-        self.assertIn("140.000 s  the run ends", output)
+        self.assertIn("620.000 s  the run ends", output)
         self.assertNotIn("system_calls", output)
 
     @pytest.mark.ci
