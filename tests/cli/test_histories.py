@@ -155,7 +155,9 @@ class Workloads(Case):
         self.play("queue", "loses", more="allow: [{reason: duplicate_items}]", code=1)
 
     def test_no_success_and_no_budget_are_no_pass(self):
-        self.assertIn("no operation succeeded", self.play("register", "dead", code=2))
+        self.assertIn("still fails", self.play("register", "dead", code=2))
+        self.assertIn("no operation succeeded",
+                      self.play("register", "dead", more="recovery: false", code=2))
         self.assertIn("linearizability is unknown",
                       self.play("register", keys=", clients: all, steps: 5", code=2))
 
@@ -168,9 +170,11 @@ class Workloads(Case):
 
     def test_what_was_never_checked_is_reported(self):
         keys = ", clients: all, operations: {read: 1, write: 1}"
+        off = "recovery: false"  # or its failure would come first
         for f in "read", "write":
-            self.assertIn(f"no {f} succeeded", self.play("register", f, keys, code=2))
-        self.assertIn("no final read was answered by n2", self.play("set", "tires", code=2))
+            self.assertIn(f"no {f} succeeded", self.play("register", f, keys, off, code=2))
+        self.assertIn("no final read was answered by n2",
+                      self.play("set", "tires", more=off, code=2))
         for bug, goal in ("cas", "a 'cas' operation succeeds"), ("mute", "n2 answers operations"):
             self.assertIn(goal, self.play("register", bug))
             self.run_("run", "s.yaml", "--strict", code=2)
