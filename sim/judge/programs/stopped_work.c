@@ -213,8 +213,10 @@ enum work_state work_state_of(const struct sign_facts *run, const struct census 
     const struct doers before = count_doers(&x, usual), now = count_doers(&x, x.seen);
     if (now.count == 0)
         return is_demanded(&x) ? WORK_HAS_STOPPED : judge_lost_work(&x);
-    const bool has_moved = is_server(&x) && now.rate + rate_of(usual, h) / 2 >= before.rate;
-    return now.count < before.count && h->kind != HABIT_LINE && is_silent(&x) && !has_moved
-               ? WORK_HAS_STOPPED
-               : WORK_GOES_ON;
+    if (now.count >= before.count || h->kind == HABIT_LINE)
+        return WORK_GOES_ON;
+    const bool has_moved = now.rate + rate_of(usual, h) / 2 >= before.rate;
+    const bool has_stopped = has_moved ? is_silent(&x) && !is_server(&x)
+                                       : is_silent(&x) || judge_lost_work(&x) == WORK_HAS_STOPPED;
+    return has_stopped ? WORK_HAS_STOPPED : WORK_GOES_ON;
 }

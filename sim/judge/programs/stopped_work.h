@@ -3,10 +3,9 @@
  * whichever node shows it. A node that has shown it in the control run, and no longer does, has
  * stopped that work in two cases:
  *
- *   - No node shows it any more, nothing has taken its place, and whatever did it has all but
- *     stopped: the node, or a thread that did nothing else.
- *   - Fewer nodes show it, and this one no longer contacts anybody, although it is not a server
- *     whose clients have moved to another. */
+ *   - No other node has taken it over, nothing has taken its place, and whatever did it has all
+ *     but stopped: the node, or a thread that did nothing else.
+ *   - Fewer nodes make the call, and this one, which is no server, no longer contacts anybody. */
 #ifndef MUSTER_SIM_JUDGE_PROGRAMS_STOPPED_WORK_H
 #define MUSTER_SIM_JUDGE_PROGRAMS_STOPPED_WORK_H
 

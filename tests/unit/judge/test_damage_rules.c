@@ -99,6 +99,18 @@ TEST_AFTER(stop_a_poller, one_of_two_may_fall_silent_only_if_its_clients_have_mo
     assert_int_equal(state_of_poll(SIGNS_DECIDED), WORK_HAS_STOPPED);
 }
 
+TEST_AFTER(stop_a_poller, replica_with_a_heartbeat_has_stopped_unless_another_does_its_share)
+{
+    does(&usual, 1, POLL, 1, 60);
+    does(&usual, 0, BEAT, 20, 60);
+    does(&seen, 0, BEAT, 20, 60);
+    does(&seen, 0, OTHER, 20, 60)->kind = HABIT_CONTACT;
+    struct census_habit *other = does(&seen, 1, POLL, 1, 60);
+    assert_int_equal(state_of_poll(SIGNS_DECIDED), WORK_HAS_STOPPED);
+    other->recent *= 2;
+    assert_int_equal(state_of_poll(SIGNS_DECIDED), WORK_GOES_ON);
+}
+
 /* ---- the rule ---- */
 
 static struct sign_watch *answer_with(enum muster_topic topic, const struct census *c)
