@@ -175,4 +175,5 @@ def test_refusals_in_a_lua_model_with_a_leader_are_no_sign_of_a_storm(project):
         'timeline': [{'at': '1s', 'pause': 'n1', 'for': '10ms'}],
         'fuzz': {'faults': ['pause'], 'until': '2s', 'try_checks': False}})
     project.passes('fuzz', 's.yaml', '--runs', 4, '--json', 'r.json')
-    assert json.loads(project.read('r.json'))['costs']['controls']['runs'] == 0
+    # The written run has a fault, so one control shows which work recurs.
+    assert json.loads(project.read('r.json'))['costs']['controls']['runs'] == 1
