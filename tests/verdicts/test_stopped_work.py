@@ -56,7 +56,7 @@ def test_a_frequent_heartbeat_hides_no_consumer_with_a_thread(project, reaction,
 def test_a_call_that_may_be_an_idle_ping_is_named_and_can_be_demanded(project):
     write(project, {'app': worker(1, 1)})
     assert "add `recurs: ['^NEXT$']`" in ' '.join(project.passes('run', 's.yaml').split())
-    write(project, {'app': worker(1, 1)}, recurs=['^NEXT$'])
+    write(project, {'app': worker(1, 1)}, recurs=['^NEXT$'], allow=[{'reason': 'stopped_work'}])
     assert 'app no longer sends NEXT' in failure(project)
     write(project, {'app': worker(1, 0)}, recurs=['^NEXT$'])
     project.passes('run', 's.yaml', '--strict')

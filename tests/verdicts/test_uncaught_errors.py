@@ -36,6 +36,7 @@ def need(program):
     (python('try: {}[1]\nexcept KeyError: raise OSError("a\\nb")'), 'OSError: a'),
     (python('raise ExceptionGroup("all", [OSError("a")])'), ''),
     (python('import atexit; atexit.register(print, "bye"); 1 / 0'), 'ZeroDivisionError'),
+    (python('import atexit, time; atexit.register(time.sleep, 3); {}[3]'), 'KeyError: 3'),
     (python('raise ValueError("it\'s [long] " * 60)'), 'ValueError'),
     (['python3', '-S', '-m', 'app'], 'KeyError: 2'),
     (['sh', '-c', 'python3 -S app.py || { echo the script has failed; exit 3; }'], 'KeyError: 2'),
@@ -49,6 +50,16 @@ def test_it_fails_until_the_printed_entry_is_added(project, run, error):
     project.write('allowed.yaml', f'include: s.yaml\n{entry}\n')
     project.passes('run', '--strict', 'allowed.yaml')
     write(project, python('raise LookupError("another")'))
+    assert DIED in project.fails('run', 'allowed.yaml')
+
+
+def test_an_entry_allows_no_equal_error_from_another_place(project):
+    project.write('app.py', 'import sys\ndef poll(): {}[1]\ndef store(): {}[1]\n'
+                            'globals()[sys.argv[1]]()')
+    output = project.fails('run', write(project, ['python3', '-S', 'app.py', 'poll']))
+    project.write('allowed.yaml', f"include: s.yaml\n{re.search('`(allow: .*?])`', output)[1]}\n")
+    project.passes('run', 'allowed.yaml')
+    write(project, ['python3', '-S', 'app.py', 'store'])
     assert DIED in project.fails('run', 'allowed.yaml')
 
 

@@ -124,9 +124,10 @@ void service_judge_uncaught(struct muster_world *w, uint32_t node, const struct 
     if (service_is_fatal(x->status) || !uncaught_error_fails(x))
         return;
     const struct muster_service_config *config = muster_service_config_of(w, node);
+    const char *place = quote->crash.identity; /* the same words may come from another bug */
     struct muster_evidence e = *EVIDENCE(UNCAUGHT_ERROR, .node = muster_world_name(w, node),
-                                         .subject = quote->words, .status = &x->status,
-                                         .quote = quote->words);
+                                         .subject = place[0] ? place : quote->words,
+                                         .status = &x->status, .quote = quote->words);
     e.subject[strcspn(e.subject, "\n")] = 0;
     if (allow_covers(w->scenario, &e))
         return;

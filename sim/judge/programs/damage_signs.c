@@ -73,7 +73,7 @@ static bool is_allowed(const struct sign_facts *run, struct damage_sign sign, ui
 {
     sign.node = node;
     const struct muster_evidence e = damage_evidence(run->scenario, &sign);
-    return allow_covers(run->scenario, &e);
+    return !sign.is_demanded && allow_covers(run->scenario, &e);
 }
 
 /* A node with another config than in the control run may differ on purpose. */
@@ -138,13 +138,17 @@ static void find_leaderless(const struct search *x, uint32_t node)
 static void find_stopped_work(const struct search *x, uint32_t node)
 {
     bool may_stop = false;
-    for (enum habit_kind kind = HABIT_CALL; kind <= HABIT_CONTACT && !may_stop; kind++) {
+    for (enum habit_kind kind = HABIT_CALL; kind <= HABIT_CONTACT; kind++) {
+        const bool is_covered = may_stop;
         CENSUS_EACH (h, x->usual) {
             if (h->node != node || h->kind != kind || !work_recurs(x->run, x->usual, h) ||
+                (is_covered && !work_is_demanded(x->run->scenario, h)) ||
                 work_state_of(x->run, x->usual, h) != WORK_HAS_STOPPED)
                 continue;
             const uint32_t before = x->found->count;
-            add(x, (struct damage_sign){SIGN_STOPPED_WORK, node, h->name, .habit_kind = kind},
+            add(x,
+                (struct damage_sign){SIGN_STOPPED_WORK, node, h->name, .habit_kind = kind,
+                                     .is_demanded = work_is_demanded(x->run->scenario, h)},
                 h->text);
             may_stop |= x->found->count == before;
         }

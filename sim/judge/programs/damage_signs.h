@@ -18,6 +18,7 @@ struct damage_sign {
     uint32_t habit; /* its name */
     uint32_t level; /* the old threads that the node should have, or its calls in a window */
     enum habit_kind habit_kind;
+    bool is_demanded; /* by `recurs`, so `allow` cannot cover it */
     char text[CENSUS_TEXT_SIZE]; /* the call, line or error; may be empty, like the next */
     char thread[48];
 };

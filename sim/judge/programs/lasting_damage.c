@@ -115,7 +115,9 @@ static void report(const struct judge_case *c, const struct damage_sign *sign, m
                JUDGE_TEXT(c, "in a longer run, %" PRIu64 " s after the last fault, %s; that does "
                              "not happen without faults%s",
                           muster_time_since(at, c->facts->faults.ended) / MUSTER_SECOND,
-                          describe(c, sign), allow_advice(c->facts->scenario, &e).text));
+                          describe(c, sign),
+                          sign->is_demanded ? ", and `recurs` demands it"
+                                            : allow_advice(c->facts->scenario, &e).text));
 }
 
 /* Only a call that is long overdue is worth a note. */
@@ -193,12 +195,11 @@ static const struct sign_watch *ask(const struct suspicion *x, enum muster_topic
         judge_abstain(c, JUDGE_TEXT(c, "stopped work was not judged, because the run without "
                                        "faults fails: %s", q->problem));
     } else if (q && q->answer == MUSTER_UNFINISHED) {
-        const struct muster_evidence e = damage_evidence(s, x->signs.at);
         judge_fail(c, MUSTER_CAUSE_LIMIT, MUSTER_LIMITS,
                    EVIDENCE(LASTING_DAMAGE, .detail = "unconfirmed"),
                    JUDGE_TEXT(c, "at the end, %s, and the run that would show whether that lasts "
-                                 "could not finish: %s%s",
-                              describe(c, x->signs.at), q->problem, allow_advice(s, &e).text));
+                                 "could not finish: %s",
+                              describe(c, x->signs.at), q->problem));
     }
     return q && q->answer == MUSTER_ANSWERED ? q->data : nullptr;
 }

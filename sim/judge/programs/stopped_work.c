@@ -194,11 +194,11 @@ bool work_is_named(const char *pattern, const struct census_habit *h)
     return matches;
 }
 
-static bool is_demanded(const struct comparison *x)
+bool work_is_demanded(const struct muster_scenario *s, const struct census_habit *h)
 {
-    const struct muster_doc *list = muster_doc_get(x->run->scenario->root, "recurs");
+    const struct muster_doc *list = muster_doc_get(s->root, "recurs");
     for (const struct muster_doc *one = list ? list->first : nullptr; one; one = one->next)
-        if (work_is_named(one->text, x->work))
+        if (work_is_named(one->text, h))
             return true;
     return false;
 }
@@ -212,7 +212,7 @@ enum work_state work_state_of(const struct sign_facts *run, const struct census 
         return WORK_GOES_ON;
     const struct doers before = count_doers(&x, usual), now = count_doers(&x, x.seen);
     if (now.count == 0)
-        return is_demanded(&x) ? WORK_HAS_STOPPED : judge_lost_work(&x);
+        return work_is_demanded(run->scenario, h) ? WORK_HAS_STOPPED : judge_lost_work(&x);
     if (now.count >= before.count || h->kind == HABIT_LINE)
         return WORK_GOES_ON;
     const bool has_moved = now.rate + rate_of(usual, h) / 2 >= before.rate;

@@ -16,6 +16,8 @@ static bool was_running(const struct exit_facts *x)
 
 bool uncaught_error_fails(const struct exit_facts *x)
 {
+    /* A runtime may wait for other threads and for exit hooks. A wrapper script soon follows it. */
+    const muster_time died = muster_time_max(x->reported, x->reporter_ended);
     return WIFEXITED(x->status) && WEXITSTATUS(x->status) != 0 && x->reported > 0 &&
-           x->ended <= x->reported + EXIT_DELAY_MAX && was_running(x);
+           x->ended <= died + EXIT_DELAY_MAX && was_running(x);
 }

@@ -10,6 +10,7 @@ struct exit_facts {
     int status; /* as waitpid gives it */
     muster_time started, ended;
     muster_time reported;  /* when its runtime last reported an uncaught error; 0: it has not */
+    muster_time reporter_ended; /* the process whose main thread did so; 0: there is none */
     muster_time disturbed; /* when a fault was first in effect in its life; or MUSTER_NEVER */
     bool states_ready, was_ready;
 };

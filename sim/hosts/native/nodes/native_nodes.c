@@ -218,6 +218,8 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
         muster_history_is_report(n->run->world, n->index, line))
         native_report(n, line);
     service_exit_quote_add(&n->now.quote, line, native_now());
+    if (n->now.quote.uncaught_at == native_now())
+        n->now.reporter = n->run->event_thread;
     native_dead_threads_read(n, line);
     native_census_read(n, line);
     native_daemon_read(n, line);
@@ -314,6 +316,7 @@ static void schedule_restart(struct native_node *n, int status)
                                      .started = n->incarnations.started,
                                      .ended = native_now(),
                                      .reported = n->now.quote.uncaught_at,
+                                     .reporter_ended = n->now.reporter_ended,
                                      .disturbed = n->now.disturbed,
                                      .states_ready = n->config->ready.is_given,
                                      .was_ready = n->now.is_ready};

@@ -153,6 +153,8 @@ static void identify_crash(struct native_node *n, const struct muster_supervisor
     struct service_crash *c =
         e->process.program == n->now.program ? &n->now.quote.crash : &of_command;
     const bool is_fatal = WIFSIGNALED(status) && service_is_fatal(status);
+    if (e->process.id == n->now.reporter && status != 0)
+        n->now.reporter_ended = native_now();
     if (is_fatal || (WIFEXITED(status) && e->stack) || e->process.id == e->process.program)
         service_crash_identify(c, status, e->stack);
     if (is_fatal)
