@@ -103,8 +103,9 @@ void sv_notify(struct muster_supervisor_event event)
     n->event.data = n->data;
     if (event.size)
         memcpy(n->data, event.data, event.size);
-    /* A writer loop makes most sends, so their stacks would tell little. */
-    if (sv.current && sv.current->id == event.thread && event.kind != MUSTER_SV_SENT)
+    /* A writer loop makes most sends, so their stacks would tell little. Lines need none. */
+    if (sv.current && sv.current->id == event.thread && event.kind != MUSTER_SV_SENT &&
+        event.kind != MUSTER_SV_PRINTED)
         n->event.stack = sv_stack_of(sv.current, USER_FRAMES);
     STAILQ_INSERT_TAIL(&sv.notices, n, in_queue);
 }

@@ -182,7 +182,8 @@ class Properties(ActivityCase):
         self.assertIn("a.tmp was renamed before", self.check(1, script, member % ""))
 
     def test_filters_select_events(self):
-        self.check(0, '''always("p", function(e) print(e.event, e.size, e.peer, e.data) end,
+        self.check(0, '''always("p", function(e) print(e.event, e.size, e.peer, e.data)
+            return true end,
             {event = "net.sent", of = "n2", peer = "n1", port = 6379, nth = 2})''', ECHO, nodes=2,
                    trace_payloads=9)
         self.assertEqual([r["data"].split()[1:] for r in self.records("property_print")],

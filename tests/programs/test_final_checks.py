@@ -120,7 +120,7 @@ class Recovery(FinalCase):
                            generate = function() return {f = "read"} end, final = {{f = "read"}}}"""
         self.write("serves() { [[ $line != *final* ]]; }" + SERVER,
                    workload={"model": "lua", "script": model, "clients": "all", "every": "1s"})
-        self.assertIn("no client completed the final operations", self.verdict(2))
+        self.assertIn("the final read of n1 still fails", self.verdict(2))
 
 
 class Finally(FinalCase):

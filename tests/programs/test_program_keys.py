@@ -199,7 +199,7 @@ class Exec(KeysCase):
     def test_a_command_that_does_not_end(self):
         entry = {"at": "1s", "exec": "n1", "run": shell("(sleep 5; echo late)")}
         self.write({}, entry)
-        self.assertIn("had not finished", self.play(2))
+        self.assertIn("recovery not met", self.play(2))
         self.assertEqual(self.lines({}, {**entry, "timeout": "2s", "may_fail": True}), [])
         self.assertEqual(self.seconds("exec.failed"), [3])
         self.assertEqual(self.lines({}, entry, {"at": "2s", "crash": "n1", "for": "1s"}), [])

@@ -31,7 +31,7 @@ class Histories(VirtualCase):
 
     def test_a_client_that_never_answers_does_not_pass(self):
         self.write("idle", workload={"model": "register", "clients": "all"})
-        self.assertIn("linearizable (not exercised)", self.play(2))
+        self.assertIn("the final read of n1 still fails", self.play(2))
 
     def test_a_program_reports_its_own_operations(self):
         for code, value in (0, 1), (1, 2):

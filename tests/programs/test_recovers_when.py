@@ -31,12 +31,12 @@ MODEL = """return {step = function() return true end, generate = function() retu
     ("recovers_when", 1, {"recovery": True}, None),
     ("eventually", 1, {"recovery": True}, "the final put of n2 still fails"),
     ("recovers_when", 3, {"recovery": True}, None),
-    ("recovers_when", 9, {"recovery": True}, "enough does not hold: 5 distinct writes"),
+    ("recovers_when", 9, {"recovery": "2m"}, "enough does not hold: 5 distinct writes"),
     ("recovers_when", 9, {"recovery": True, "lenient": True, "fuzz": {"until": "1s"},
                           "timeline": [{"at": "1s", "crash": "n2"}]}, None),
     ("recovers_when", 1, {}, None),
     ("recovers_when", 3, {}, None),
-    ("recovers_when", 9, {}, "never true in the final"),
+    ("recovers_when", 99, {}, "enough does not hold"),
     ("recovers_when", 3, {"recovery": False}, "never true in the final"),
 ])
 def test_verdict(tmp_path, declaration, writes, keys, failure):

@@ -77,6 +77,13 @@ def test_a_log_line_is_work_too(project):
     project.passes('run', 's.yaml', '--strict')
 
 
+def test_a_thread_that_only_logs_is_missed_beside_other_work(project):
+    write(project, {'app': '''fork or do { ask("db", "BEAT"), nap(1) while 1 };
+        while (1) { $at = time; nap(1); idle() if time > $at + 2; print "flushed\\n" }'''},
+          [{'at': '5s', 'pause': 'app', 'for': '3s'}])
+    assert "app no longer prints 'flushed'" in failure(project)
+
+
 def test_a_worker_that_never_makes_its_first_call_fails(project):
     write(project, {'app': 'nap(6); ask("db", "NEXT") || idle(), nap(1) while 1'})
     assert 'app no longer sends NEXT' in failure(project)

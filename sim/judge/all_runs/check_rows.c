@@ -135,6 +135,13 @@ static void add_unused_tolerance(const struct rows *x)
             "(`until_progress`)");
 }
 
+/* Any other scenario may well be about a fault that never ends. */
+static bool relies_on_recovery(const struct rows *x)
+{
+    const struct muster_scenario *s = x->s;
+    return x->is_search || states_recovery(x) || s->final_count > 0 || s->workload || s->tolerance;
+}
+
 static void add_property(const struct rows *x, uint32_t i)
 {
     const struct muster_property *p = x->s->properties[i].property;
@@ -160,6 +167,10 @@ static void add_property(const struct rows *x, uint32_t i)
     }
     if (!is_exercised && !is_expected(x, i))
         return;
+    if (!is_exercised && p == &muster_recovery_property && reason[0] && !relies_on_recovery(x)) {
+        add(x, MUSTER_CHECK_OFF, p->name, "because %s", reason);
+        return;
+    }
     if (!in_any_run && muster_property_is_stated(x->s, i) && !x->s->properties[i].named) {
         if (x->runs->has_fewer_seeds)
             add(x, MUSTER_CHECK_OFF, p->name, "because not all of the scenario's seeds ran");

@@ -40,6 +40,7 @@ static void notify_line(struct output *o, bool is_whole)
     sv_notify((struct muster_supervisor_event){
         .kind = is_whole ? MUSTER_SV_PRINTED : MUSTER_SV_UNFINISHED,
         .node = o->service,
+        .thread = is_whole && sv.current ? sv.current->id : 0,
         .data = o->line.at,
         .size = size,
         .output = {.program = o->program, .stream = o->stream}});
