@@ -124,11 +124,12 @@ void service_judge_uncaught(struct muster_world *w, uint32_t node, const struct 
     if (service_is_fatal(x->status) || !uncaught_error_fails(x))
         return;
     const struct muster_service_config *config = muster_service_config_of(w, node);
-    const char *place = quote->crash.identity; /* the same words may come from another bug */
     struct muster_evidence e = *EVIDENCE(UNCAUGHT_ERROR, .node = muster_world_name(w, node),
-                                         .subject = place[0] ? place : quote->words,
                                          .status = &x->status, .quote = quote->words);
-    e.subject[strcspn(e.subject, "\n")] = 0;
+    /* The same words may come from another bug, so an entry of `allow` names their place too. */
+    const char *place = quote->crash.identity;
+    (void)snprintf(e.subject, sizeof e.subject, "%.*s%s%.*s", (int)strcspn(place, ";"), place,
+                   place[0] ? ": " : "", (int)strcspn(quote->words, "\n"), quote->words);
     if (allow_covers(w->scenario, &e))
         return;
     const struct allow_advice advice = allow_advice(w->scenario, &e);
