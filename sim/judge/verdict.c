@@ -137,7 +137,9 @@ static const struct muster_question *evaluate(struct muster_world *w, enum judge
     f->is_stopped = w->failed;
     f->failure = judge_failure(w);
     f->shortcuts_taken = w->shortcuts_taken;
-    f->has_open_failure = f->failure || (f->wait && f->wait->deferred.property);
+    f->has_open_failure = f->failure || (f->wait && (f->wait->deferred.property ||
+                                                     (f->wait->majority.failure[0] &&
+                                                      !f->wait->majority.lacks_only_commands)));
     judge_rows[row].rule(&(struct judge_case){f, judgment_of(w)->state.answers, m, &r});
     if (r.decision == JUDGE_ASK)
         return r.question;

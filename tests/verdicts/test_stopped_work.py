@@ -138,6 +138,19 @@ def test_work_that_only_requests_cause_is_compared_under_load(project, gives_up)
         project.passes('run', 's.yaml', '--strict')
 
 
+@pytest.mark.parametrize('reaction', ['nap(20)', 'idle()'])
+def test_an_outage_that_ends_on_progress_is_followed_up(project, reaction):
+    write(project, {'db': (SERVER, READY | {'nodes': 2}),
+                    'app': (f'ask("db1", "NEXT") || {reaction}, nap(1) while 1', {'after': ['db']}),
+                    'client': ('', {'idle': True})},
+          [{'at': '5s', 'crash': 'db1', 'until_progress': True}], tolerates={'db': 1}, seeds=1,
+          duration='10s', workload={'commands': [{'on': 'client', 'run': ['true'], 'every': '1s'}]})
+    if reaction == 'idle()':
+        assert 'app no longer sends NEXT' in failure(project)
+    else:
+        project.passes('run', 's.yaml')
+
+
 def test_a_harmless_stack_trace_hides_none_with_the_same_words(project):
     program = r'''while (1) { print "Error: refused\n    at report (stats.js:1:2)\n"; nap(0.5);
         $hurt = 1 unless ask("db", "NEXT");

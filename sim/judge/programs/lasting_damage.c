@@ -187,6 +187,8 @@ static const struct sign_watch *ask(const struct suspicion *x, enum muster_topic
     if (topic == MUSTER_ASK_SIGNS_LAST) {
         question.scenario.timeline = s->timeline;
         question.scenario.entry_count = s->entry_count;
+        /* `majority_works` decides when an outage ends, so the repeat needs it. */
+        question.scenario.property_count = s->tolerance ? s->property_count : 0;
     }
     question.scenario.final_count = s->final_count;
     question.scenario.events_max = EVENTS_MAX;

@@ -1,4 +1,4 @@
-# failure: expect.*polled|recovery.*n1 still sends nothing
+# failure: expect.*polled|recovery.*n1 no longer sends PING
 # no explore: there are no files
 version: 2
 include: [scenario.yaml]
