@@ -148,7 +148,10 @@ def test_readme(home):
     checkout(home)
     text = (ROOT / 'README.md').read_text()
     export = re.search(r'^export PATH=.*', text, re.M)[0]
-    follow(f'```console\n$ {export}\n```\n{text}', home, os.defpath)
+    for name in 'cc', 'gcov':  # a reader who has built muster has its compiler
+        (home.parent / 'bin' / name).write_text(f'#!/bin/sh\nexec {shutil.which(name)} "$@"\n')
+        (home.parent / 'bin' / name).chmod(0o755)
+    follow(f'```console\n$ {export}\n```\n{text}', home, f'{home.parent}/bin:{os.defpath}')
 
 
 def test_every_task_has_a_transcript_that_is_run():

@@ -334,7 +334,8 @@ void rule_lasting_damage(const struct judge_case *c)
             judge_abstain(c, "stopped work was not judged, because the programs have too many "
                              "kinds of call and log line");
         note_unclear_work(c, &x->run, usual);
-    } else if (applies && f->wait->stage != RECOVERY_WAIT_NOT_RECOVERED) {
+    } else if (applies && f->wait->stage != RECOVERY_WAIT_NOT_RECOVERED &&
+               f->wait->stage != RECOVERY_WAIT_CHECK_FAILED) {
         damage_signs_find(&x->run, nullptr, &x->signs);
         if (x->signs.count > 0 || work_is_in_doubt(&x->run))
             judge_note(c, MUSTER_GOAL_NOTE, false, NOT_JUDGED);
