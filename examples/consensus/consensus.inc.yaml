@@ -192,6 +192,7 @@ cluster:
     local repeats = {}
     always("no_snapshot_loop", function(e)
       if e.event == "restart" or e.event == "applied" then counts[e.member] = nil end
+      if e.event == "applied" then return true end
       if e.event ~= "restored" then return end
       repeats[e.member] = counts[e.member] == e[1] and repeats[e.member] + 1 or 1
       counts[e.member] = e[1]

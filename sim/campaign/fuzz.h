@@ -143,7 +143,7 @@ struct muster_fuzz_baseline {
     struct muster_guide *guide;
     struct muster_avoidance avoidance;
     struct muster_run_profile profile;
-    struct census *usual; /* see run_order.h; shared like the guide, and null if values vary */
+    struct census *usual; /* see run_order.h; shared like the guide */
     uint64_t ended_early, repeated_in_full; /* inputs */
     uint16_t noted_unjudged;                 /* a bit for each enum muster_unjudged */
     bool owes_own_start;                    /* see muster_fuzz_share_start */

@@ -122,9 +122,8 @@ void muster_fuzz_make_baseline(struct muster_fuzz *x, uint32_t i)
     make_baseline(&x->plans[0], f, 0);
     if (f->real_programs) {
         x->baselines[i].guide = muster_subprocess_share(sizeof *x->baselines[i].guide);
-        const bool has_usual = f->scenario->fuzz.choice_count == 0;
-        x->baselines[i].usual = has_usual ? muster_subprocess_share(sizeof(struct census)) : NULL;
-        if (!x->baselines[i].guide || (has_usual && !x->baselines[i].usual))
+        x->baselines[i].usual = muster_subprocess_share(sizeof *x->baselines[i].usual);
+        if (!x->baselines[i].guide || !x->baselines[i].usual)
             muster_memory_short();
         muster_guide_open(x->baselines[i].guide, f);
         f->matrix = muster_memory_take(&f->memory, sizeof *f->matrix);

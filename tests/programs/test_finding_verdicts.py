@@ -54,7 +54,7 @@ class Shrinking(Campaign):
 
     def test_final_checks_stay(self):
         self.scenario(SKIPS, fuzz=PAUSES, **{"finally": [{"on": "n1", "run": COUNT}]})
-        self.assertIn("recovery: true", self.find(2))
+        self.assertIn("Fails: finally", self.find(2))
         self.fix(FIXED, 2)
 
     def test_a_test_service_can_still_finish(self):

@@ -195,7 +195,7 @@ static const struct sign_watch *ask(const struct suspicion *x, enum muster_topic
     const struct muster_question *q = judge_ask(c, &question);
     if (q && q->answer == MUSTER_UNFINISHED && x->signs.count == 0) {
         judge_abstain(c, JUDGE_TEXT(c, "stopped work was not judged, because the run without "
-                                       "faults fails: %s", q->problem));
+                                       "faults could not finish: %s", q->problem));
     } else if (q && q->answer == MUSTER_UNFINISHED) {
         judge_fail(c, MUSTER_CAUSE_LIMIT, MUSTER_LIMITS,
                    EVIDENCE(LASTING_DAMAGE, .detail = "unconfirmed"),
@@ -295,7 +295,7 @@ static const struct census *find_signs(struct suspicion *x)
     if (x->signs.count == 0 && !learns && !work_is_in_doubt(&x->run) &&
         !muster_doc_get(x->run.scenario->root, "recurs"))
         return nullptr;
-    if (usual && !learns && !x->keeps_links) {
+    if (usual && !learns && !x->keeps_links && !work_is_unknown_to(&x->run, usual)) {
         damage_signs_find(&x->run, usual, &x->signs);
         return usual;
     }

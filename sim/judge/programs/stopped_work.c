@@ -72,6 +72,17 @@ bool work_is_in_doubt(const struct sign_facts *run)
     return false;
 }
 
+bool work_is_unknown_to(const struct sign_facts *run, const struct census *baseline)
+{
+    CENSUS_EACH (h, run->census) {
+        const struct census_habit *usual = census_find(baseline, h->node, h->name);
+        if (h->kind == HABIT_CALL && h->count_before_faults > 0 && h->bursts >= 3 &&
+            run->kin[h->node].is_active && !goes_on(run, h, h->pulse.longest_gap) && !usual)
+            return true;
+    }
+    return false;
+}
+
 /* ---- the node that has done the work ---- */
 
 static bool is_server(const struct comparison *x)

@@ -38,6 +38,8 @@ enum work_state work_state_of(const struct sign_facts *run, const struct census 
                              const struct census_habit *h);
 /* Without another run: whether anything is missing that may be such work. */
 bool work_is_in_doubt(const struct sign_facts *run);
+/* Whether work has ended that a baseline knows nothing of, as if its config had other values. */
+bool work_is_unknown_to(const struct sign_facts *run, const struct census *baseline);
 /* Whether any pattern of `recurs` names a habit, and whether this one does. */
 bool work_is_demanded(const struct muster_scenario *s, const struct census_habit *h);
 bool work_is_named(const char *pattern, const struct census_habit *h);

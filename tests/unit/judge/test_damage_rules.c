@@ -146,6 +146,15 @@ TEST_AFTER(stop_a_poller, baseline_spares_a_control_but_confirms_nothing)
     assert_passes(ROW_LASTING_DAMAGE);
 }
 
+TEST_AFTER(stop_a_poller, baseline_that_lacks_a_call_does_not_stand_in)
+{
+    fx.wait.usual = &usual;
+    usual.habit_count = 0;
+    seen.habit[0].count_before_faults = 9;
+    assert_asks(ROW_LASTING_DAMAGE);
+    assert_int_equal(fx.result.question->topic, MUSTER_ASK_SIGNS_USUAL);
+}
+
 TEST_AFTER(stop_a_poller, unclear_work_is_named)
 {
     does(&usual, 0, BEAT, 1, 60);
