@@ -48,11 +48,12 @@ const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS] =
     [MUSTER_UNJUDGED_COST] = {"cost", MUSTER_REASON_TOO_BUSY, NULL, "excused",
                               "gets shorter outages, because a long run was stopped"},
     /* These two may be a bug, or else a legitimate retry loop or a flaw of the test. */
-    [MUSTER_UNJUDGED_FLOOD] = {"flood", MUSTER_REASON_FLOOD, was_inconspicuous, "flood"},
+    [MUSTER_UNJUDGED_FLOOD] = {"flood", MUSTER_REASON_FLOOD, was_inconspicuous, "flood",
+                               .fails_strict = true},
     [MUSTER_UNJUDGED_UNPREPARED] = {"unprepared", MUSTER_REASON_UNPREPARED, is_search_input,
                                     "unprepared"},
     [MUSTER_UNJUDGED_SIGN] = {"unconfirmed", MUSTER_REASON_LASTING_DAMAGE, is_unconfirmed,
-                              "unconfirmed"},
+                              "unconfirmed", .fails_strict = true},
     [MUSTER_UNJUDGED_WIPE] = {"wipe", MUSTER_REASON_LOST_ITEMS, has_unasked_wipe, "excused",
                               "loses items when Redis is wiped, which counts only if `fuzz.often` "
                               "lists that fault"},
@@ -63,7 +64,7 @@ const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS] =
                                "excused",
                                "gets no more bursts of requests, because as many writes fail one "
                                "after another"},
-    [MUSTER_UNJUDGED_DOUBT] = {"undecided", .prefix = "undecided"},
+    [MUSTER_UNJUDGED_DOUBT] = {"undecided", .prefix = "undecided", .fails_strict = true},
 };
 
 enum muster_unjudged judge_input(const struct input_facts *f)

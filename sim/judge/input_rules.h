@@ -46,9 +46,9 @@ struct muster_unjudged_kind {
     enum muster_reason reason; /* that the failure must have; MUSTER_REASON_NONE: any */
     bool (*applies)(const struct input_facts *f); /* null: the reason suffices */
     const char *prefix;      /* of its files in OUT/unshrunk */
-    /* A clause about the scenario. Null: the input may hide a bug, so `strict` fails the search. */
-    const char *consequence;
+    const char *consequence; /* a clause about the scenario; null: each input gets its own note */
     bool needs_control;      /* to fail alike */
+    bool fails_strict;       /* the input looked like a bug, and nothing explains it */
 };
 extern const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS];
 

@@ -58,8 +58,8 @@ DEFECTS = {
                       'mine'),
     'hangs': (PROGRAMS, after_restart('sleep 9999'), 'recovery'),
     'hangs-beside-lost-disk': (PROGRAMS, merged(after_restart('sleep 9999'), LOST_DISK),
-                               'service_runs'),
-    'never-ready': (PROGRAMS, merged(config(ready={'output': 'never'}), LEFT_DOWN), 'service_runs'),
+                               'recovery'),
+    'never-ready': (PROGRAMS, merged(config(ready={'output': 'never'}), LEFT_DOWN), 'recovery'),
     'loses-items': (['clients'], config(key='other'), 'no_lost_items'),
     'refuses-reads': (['clients'], config(refuses=True) | {'recovery': True}, 'recovery'),
 }

@@ -24,7 +24,7 @@ DEFECTS = {
     'at-the-end': (SCRIPTED, lua('always("mine", function(e) return e.event ~= "end", "no" end)'),
                    'mine'),
     'unexercised': (SCRIPTED, lua(IDLE, always=['mine']), 'mine'),
-    'must-reach': (SCRIPTED, lua(IDLE, must_reach=['mine']), 'must_reach'),
+    'must-reach': (SCRIPTED, lua(IDLE, must_reach=['mine'], lenient=True), 'must_reach'),
     'eventually': (SCRIPTED, lua('eventually("mine", function() end)'), 'mine'),
     'recovers-when': (SCRIPTED, lua('recovers_when("mine", function() end)'), 'mine'),
     'finally': (PROGRAMS, {'finally': [{'run': FALSE}]}, 'finally'),

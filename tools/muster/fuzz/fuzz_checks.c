@@ -247,7 +247,7 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
     if (c->shared.strict && c->warnings.count > 0 && x->code == 0)
         muster_fuzz_fail(c, "strict: %s", c->warnings.at[0].text);
     for (uint32_t i = 0; c->shared.strict && i < MUSTER_UNJUDGED_KINDS; i++)
-        if (x->unjudged[i].count > 0 && !muster_unjudged_kinds[i].consequence && x->code == 0)
+        if (x->unjudged[i].count > 0 && muster_unjudged_kinds[i].fails_strict && x->code == 0)
             muster_fuzz_fail(c, "strict: an input was not judged: %s", x->unjudged[i].text);
 }
 
