@@ -25,7 +25,8 @@ KEYS = {"version", "duration", "include", "cluster", "seeds", *STEPS}
 ALL_KEYS = {*KEYS, "name", "description", "defends", "tags", "origin", "env", "parameters",
             "network", "clocks", "store", "disk", "health", "targets", "schedule", "luck",
             "recovery", "strict", "assumptions", "expect_failure", "events_max", "trace_payloads",
-            "lenient", "must_reach", "fuzz", "finding", "tolerates", "stretch", "never",
+            "lenient", "must_reach", "fuzz", "finding", "tolerates", "stretch", "never", "allow",
+            "recurs",
             "prepare", "action_on_crash"}
 OUR_PROCESS = re.compile(r"""\bprocess["']? *: *["']?(command|lua|\S+\.lua)\b""")
 OUR_VALUES = {"version": r"[12](?![\w.])",
