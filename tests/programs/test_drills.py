@@ -98,7 +98,7 @@ def test_a_repair_on_the_wrong_machine_is_found_and_its_fix_passes(project):
     (('restart.sh', KILL, '[ -e /ran ] && exit; : >/ran; sed -i s/200/500/ web.py; ' + KILL),
      'it was killed, but is not healthy again')])
 def test_a_repair_that_does_not_repair(project, change, message):
-    handler = 'import signal\nsignal.signal(15, lambda *_: exit())\n'
+    handler = 'import signal, sys\nsignal.signal(15, lambda *_: sys.exit())\n'
     restarts(project, ON_SUBJECT, change, ('web.py', 'while True:', handler + 'while True:'))
     assert message in run(project, 2, HANG)
 

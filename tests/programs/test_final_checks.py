@@ -69,11 +69,14 @@ class Recovery(FinalCase):
     def test_the_scenarios_own_faults_excuse_it(self):
         for fault in ({"crash": "n2"}, {"pause": "n2"}, {"pause": "n2", "for": "1h"},
                       {"partition": [["n1"], ["n2"]]}, {"link": "n1-n2", "loss": "100%"},
-                      {"dns": "fail"}, {"crash": "n2", "disk": "lost", "for": "1s"}):
+                      {"dns": "fail"}):
             with self.subTest(fault):
                 self.write(f"{AGAIN} || echo up; {IDLE}", READY, 2, recovery=True,
                            timeline=[CRASH, {"at": "1s", **fault}])
                 self.assertIn("`recovery` could not be checked", self.verdict(2))
+        self.write(f"{AGAIN} || echo up; {IDLE}", READY, 2, recovery="30s",
+                   timeline=[CRASH, {"at": "1s", "crash": "n2", "disk": "lost", "for": "1s"}])
+        self.assertIn("n1 is still not ready", self.verdict(2))  # its own disk is intact
 
     @pytest.mark.ci
     def test_a_crash_loop_fails_but_not_one_that_ends(self):
