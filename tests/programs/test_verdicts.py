@@ -35,7 +35,7 @@ class Incarnations(VerdictCase):
         self.write(script, READY, 2, timeline=[CRASH, {"at": "1s", "crash": "n2"}])
         self.warns("not ready after its restart")
         self.write("idle", READY, timeline=[STOP])
-        self.warns("`recovery` could not be checked")
+        self.assertIn("not checked: `recovery`", self.play(0))
         self.write("exit", {**READY, "restart_after": "7s"})
         self.assertIn("never became ready", self.play(1))
 

@@ -4,7 +4,6 @@ import json
 import os
 import re
 import shutil
-import shutil
 import subprocess
 import time
 
