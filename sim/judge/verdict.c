@@ -16,6 +16,7 @@ bool judge_create(struct muster_world *w)
 
 struct judgment *judgment_of(struct muster_world *w)
 {
+    assert(w->judgment);
     if (!w->is_judging)
         w->judgment->state = (struct judgment_state){};
     w->is_judging = true;
