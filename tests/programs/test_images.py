@@ -166,7 +166,7 @@ class Running(ImageCase):
                        always=["no_fatal_signal"], eventually=["services_recover"])
             output = self.play(None if message else 0)
             if message:
-                self.assertRegex(output, "(services_recover|no_fatal_signal) .*\n.*" + message)
+                self.assertRegex(output, "(recovery|no_fatal_signal) .*\n.*" + message)
 
 
 class Unpacking(ImageCase):

@@ -386,10 +386,18 @@ static bool judge_storm(const struct judge_case *c, const struct request_survey 
          (has_damage(*paused, DAMAGE_PARTIAL, DAMAGE_TOTAL) &&
           !judge_damage(c, MUSTER_ASK_ROUNDS_CONTROL, *paused))))
         return false;
-    for (uint32_t i = 0; usual && i < REQUEST_SOURCES; i++)
-        if (loaded->sample[i].damage != DAMAGE_NONE &&
-            (*paused)->sample[i].damage == DAMAGE_UNDER_LOAD)
+    for (uint32_t i = 0; usual && i < REQUEST_SOURCES; i++) {
+        if (loaded->sample[i].damage == DAMAGE_NONE ||
+            (*paused)->sample[i].damage != DAMAGE_UNDER_LOAD)
+            continue;
+        /* A late sample may fall into one of the outages that the control has, too. */
+        if (survey.sample[i].is_late && usual->sample[i].is_limited)
+            judge_abstain(c, JUDGE_TEXT(c, "recovery under the full load was not judged, because "
+                                           "%s also fails for long periods without faults",
+                                        name_of(c, &survey, i)));
+        else
             judge_gap(c, loaded, i, &usual->sample[i]);
+    }
     if (has_failed(c))
         c->result->shortcuts |= c->facts->shortcuts & MUSTER_SHORT_WAITS;
     return true;
