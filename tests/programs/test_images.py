@@ -131,7 +131,7 @@ class Running(ImageCase):
         self.assertEqual(
             self.lines("trap 'echo reloaded' HUP; sleep 99 & wait",
                        {"ready": {"command": ["sh", "-c", "sleep 0.1; " + probe]}},
-                       timeline=[{"at": "2s", "crash": "n1", "for": "1s"}]),
+                       timeline=[{"at": "2s", "crash": "n1", "for": "1s"}], recovery=False),
             ["probed", "reloaded"] * 2)
 
     def compare_with_another_user(self):

@@ -48,7 +48,8 @@ CUT = {'partition': [['leader'], ['all']]}
 
 def write(project, timeline, config=None, **keys):
     project.write('s.yaml', {
-        'version': 2, 'seeds': 2, 'duration': '12s', 'tolerates': 1, 'timeline': timeline,
+        'version': 2, 'recovery': '2m',
+        'seeds': 2, 'duration': '12s', 'tolerates': 1, 'timeline': timeline,
         'cluster': {'process': 'lua', 'nodes': 3, 'script': MODEL, 'config': config or {}}} | keys)
 
 
