@@ -90,8 +90,8 @@ void muster_run_hincrbyfloat(struct muster_call *c)
     if (muster_error_if(c, m && !muster_text_long_decimal(muster_keyspace_value(c->r->keys, m), &v),
                         "ERR hash value is not a float"))
         return;
-    if (muster_error_if(c, isinf(v + by) || isnan(v + by),
-                        "ERR increment would produce NaN or Infinity"))
+    v += by;
+    if (muster_error_if(c, !isfinite(v), "ERR increment would produce NaN or Infinity"))
         return;
     struct muster_bytes text = muster_long_decimal_text(v, room);
     if (store(c, n, text))

@@ -294,8 +294,8 @@ void muster_run_incrbyfloat(struct muster_call *c)
         muster_reply_error(c, "ERR value is not a valid float");
         return;
     }
-    if (muster_error_if(c, isinf(v) || isnan(v),
-                        "ERR increment would produce NaN or Infinity"))
+    v += by;
+    if (muster_error_if(c, !isfinite(v), "ERR increment would produce NaN or Infinity"))
         return;
     struct muster_bytes text = muster_long_decimal_text(v, room);
     if (store(c, c->argv[1], text, 0, true))

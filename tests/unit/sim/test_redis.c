@@ -15,6 +15,8 @@ TEST_IN(set_up, strings_answer_as_redis_does)
     EXPECT("DECR|a", ":41");
     EXPECT("APPEND|a|x", ":3");
     EXPECT("INCR|a", "-ERR value is not an integer or out of range");
+    EXPECT("INCRBYFLOAT|b|2.5", "2.5");
+    EXPECT("INCRBYFLOAT|b|1e2", "102.5");
     EXPECT("MSET|b|1|c|2", "+OK");
     EXPECT("MGET|a|b|nope|c", "[41x 1 nil 2]");
     EXPECT("GETDEL|b", "1");
@@ -33,6 +35,7 @@ TEST_IN(set_up, hashes_and_sets_keep_their_types)
     EXPECT("HSET|h|a|1|b|2|a|3", ":2");
     EXPECT("HGETALL|h", "[a 3 b 2]");
     EXPECT("HMGET|h|b|x", "[2 nil]");
+    EXPECT("HINCRBYFLOAT|h|b|0.5", "2.5");
     EXPECT("GET|h", WRONGTYPE);
     EXPECT("SADD|h|x", WRONGTYPE);
     EXPECT("HDEL|h|a|b|c", ":2");
