@@ -64,6 +64,7 @@ def program(request, project):
 def write(project, command, *timeline, **config):
     project.write('s.yaml', {
         'version': 2, 'seeds': 2, 'duration': '4500ms', 'timeline': list(timeline),
+        'recovery': False,
         'cluster': {'process': 'command', 'nodes': 1, 'config': {'run': command, **config}}})
 
 

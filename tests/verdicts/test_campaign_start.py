@@ -66,14 +66,11 @@ def test_each_seed_is_judged_as_written(project, seed, options):
     assert 'fails as it is written' in said and f'--seed {seed}' in said
 
 
-def test_a_baseline_still_demands_recovery(project, log):
-    """As written, nothing probes the node at the end."""
+def test_a_run_and_a_campaign_both_demand_recovery(project):
     write(project, {'run': ['sh', '-c', ': > ok; sleep 2; rm ok; exec sleep infinity'],
                     'ready': {'command': ['test', '-e', 'ok']}})
-    project.passes('run', 's.yaml')
-    log.take()
+    assert 'still unhealthy' in project.exits([2], 'run', 's.yaml')
     assert 'still unhealthy' in project.exits([2], *FUZZ, '--fail-fast')
-    assert 'baseline' in purposes(log)
 
 
 def test_a_fatal_signal_fails_a_run_and_a_campaign_alike(project):
