@@ -4,6 +4,8 @@
 #ifndef MUSTER_SIM_SHORTCUTS_H
 #define MUSTER_SIM_SHORTCUTS_H
 
+#include "trace/reasons.h"
+
 /* Bits. */
 enum muster_shortcut {
     MUSTER_SHORT_WAITS = 1,      /* it gives up early in the wait for recovery */
@@ -14,5 +16,11 @@ enum muster_shortcut {
     /* With one of these, a run fails on less evidence than usual. */
     MUSTER_GIVES_UP_EARLY = MUSTER_SHORT_WAITS | MUSTER_PRESUMED_SPINS,
 };
+
+/* Those of a run that only shows whether this failure occurs again. */
+static inline uint8_t muster_shortcuts_to_repeat(const struct muster_evidence *failure)
+{
+    return failure->reason == MUSTER_REASON_LASTING_DAMAGE ? 0 : MUSTER_NO_SIGNS;
+}
 
 #endif

@@ -59,6 +59,7 @@ static bool fails_if_spared(struct search *x, enum spare how, uint32_t groups)
         muster_memory_take(&x->memory, x->files.count * sizeof *spared.listed),
         .spares_listed = how == ONLY_THESE, .after = x->after, .part = x->part};
     const struct muster_experiment e = {&x->scenario, x->trace->seed, MUSTER_FOR_REPORT,
+                                        muster_shortcuts_to_repeat(&x->trace->evidence),
                                         .options.spared = &spared,
                                         .snapshot = {x->text.text, x->text.registry,
                                                      muster_snapshots_time_for(&x->scenario)},

@@ -14,6 +14,7 @@ struct judgment {
         enum judge_row next_question; /* the rows before it need no further answer */
         const struct muster_question *answers[MUSTER_TOPICS];
         struct muster_memory memory; /* of the questions */
+        bool has_ended_checks;       /* the expectations and properties */
         bool is_expected;
         uint32_t second_violation; /* as in struct judge_result, like the next two */
         char caveat[400], identity[128];

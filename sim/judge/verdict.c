@@ -138,9 +138,10 @@ static const struct muster_question *evaluate(struct muster_world *w, enum judge
     f->is_stopped = w->failed;
     f->failure = judge_failure(w);
     f->shortcuts_taken = w->shortcuts_taken;
-    f->has_open_failure = f->failure || (f->wait && (f->wait->deferred.property ||
-                                                     (f->wait->majority.failure[0] &&
-                                                      !f->wait->majority.lacks_only_commands)));
+    f->has_open_failure = (f->failure && judge_rank(failed_rows(w)) != ROW_PROPERTY_LIMIT) ||
+                          (f->wait && (f->wait->deferred.property ||
+                                       (f->wait->majority.failure[0] &&
+                                        !f->wait->majority.lacks_only_commands)));
     judge_rows[row].rule(&(struct judge_case){f, judgment_of(w)->state.answers, m, &r});
     if (r.decision == JUDGE_ASK)
         return r.question;
@@ -171,6 +172,16 @@ void judge_programs(struct muster_world *w, enum judge_stage stage,
     evaluate_stage(w, stage, &f);
 }
 
+static void end_checks(struct muster_world *w)
+{
+    struct judgment_state *x = &judgment_of(w)->state;
+    if (x->has_ended_checks)
+        return;
+    x->has_ended_checks = true;
+    expect_finish(w);
+    properties_end(w);
+}
+
 /* ---- questions ---- */
 
 struct muster_question *muster_world_next_question(struct muster_world *w)
@@ -186,6 +197,8 @@ struct muster_question *muster_world_next_question(struct muster_world *w)
     struct judge_facts f = judge_facts_of(w);
     judge_facts_add_programs(&f, w, w->host->facts(w->outside));
     for (; x->next_question < JUDGE_ROWS; x->next_question++) {
+        if (x->next_question == ROW_LASTING_DAMAGE) /* a violation spares its other runs */
+            end_checks(w);
         const struct muster_question *q = judge_rows[x->next_question].stage == STAGE_QUESTIONS
                                               ? evaluate(w, x->next_question, &f, &x->memory)
                                               : nullptr;
@@ -258,8 +271,7 @@ static void decide(struct muster_world *w)
     for (struct muster_question *q; (q = muster_world_next_question(w));)
         q->answer = MUSTER_SKIPPED;
     w->stopped = true;
-    expect_finish(w);
-    properties_end(w);
+    end_checks(w);
     struct judge_facts f = judge_facts_of(w);
     judge_facts_add_end(&f, w, properties);
     evaluate_stage(w, STAGE_END, &f);

@@ -58,9 +58,9 @@ static void set_try(const struct search *s, struct candidate *c, uint64_t seed)
     c->try.events_max = s->goal.events_max;
     c->try.limits = s->goal.limits;
     c->try.until = s->goal.until;
-    const bool seeks_other_failure = s->outcome.code != MUSTER_RUN_PASSED &&
-                                     s->outcome.evidence.reason != MUSTER_REASON_LASTING_DAMAGE;
-    c->try.shortcuts = s->goal.shortcuts | (seeks_other_failure ? MUSTER_NO_SIGNS : 0);
+    c->try.shortcuts = s->goal.shortcuts;
+    if (s->outcome.code != MUSTER_RUN_PASSED)
+        c->try.shortcuts |= muster_shortcuts_to_repeat(&s->outcome.evidence);
     c->try.seed = seed;
     c->try.text = muster_document_write(c->root, &style, &c->memory, &c->try.size);
 }

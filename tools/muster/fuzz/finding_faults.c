@@ -164,7 +164,8 @@ bool muster_fuzz_needs(const struct muster_finding_file *file, struct muster_fau
     struct muster_scenario without = *s;
     struct exclusion x = {faults, file->failure.hung};
     const struct muster_experiment e = {
-        s, file->failure.seed, MUSTER_FOR_REPORT, .options.change = change,
+        s, file->failure.seed, MUSTER_FOR_REPORT,
+        muster_shortcuts_to_repeat(&file->failure.evidence), .options.change = change,
         .observer = {NULL, &x, sizeof x, run_changed},
         .snapshot = {file->text, file->registry, muster_snapshots_time_for(s)}, .say = file->say};
     const bool has_run = exclude_all(&without, faults, file->memory) &&
