@@ -31,6 +31,7 @@ static bool had_no_chance(const struct muster_trace *t, const struct muster_dama
     struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_NET_SENT);
     bool has_written = false, has_gone_on = false;
     muster_kinds_add(&kinds, MUSTER_LOG_LINE);
+    muster_kinds_add(&kinds, MUSTER_EVENT_OP_OK);
     for (uint16_t kind = MUSTER_EVENT_FILE_CREATED; muster_event_is_file(kind); kind++)
         muster_kinds_add(&kinds, kind);
     for (size_t i = muster_trace_until(t, f->damaged);

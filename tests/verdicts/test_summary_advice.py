@@ -119,6 +119,14 @@ def test_no_sync_is_advised_for_a_crash_that_precedes_it(project, store):
         assert 'fix: no sync helps' in project.fails('run', 's.yaml')
 
 
+def test_a_sync_is_advised_for_a_command_that_has_acknowledged_its_write(project):
+    write(project, {'app': 'idle();'}, disk={'model': 'xfs'},
+          workload={'write': 'echo $ID >>items', 'read': 'touch items; cat items',
+                    'clients': ['app']},
+          timeline=[{'after': '1s', 'when': 'op.ok', 'then': '1ms', 'crash': 'app', 'for': '1s'}])
+    assert 'fix: sync the file' in project.fails('run', 's.yaml')
+
+
 def test_a_failed_sync_is_no_missing_sync(project):
     write(project, {'app': """die "lost\\n" if -e 'f' && read_file('f') ne 'x' x 40000;
         write_file('f', ''); sync_file('.'); nap(1); write_file('f', 'x' x 40000);
