@@ -193,15 +193,17 @@ def test_after_a_panic_only_separate_tests_can_go_on(project):
 @pytest.mark.parametrize('tracer', [[], ['--timid']])
 def test_stalls_and_coverage_py_work_together(project, tracer):
     def measured():
-        data = coverage.CoverageData(str(project.path / '.coverage'))
-        data.read()
-        return {Path(name).name: sorted(data.arcs(name)) for name in data.measured_files()}
+        arcs = ('import coverage, os; d = coverage.CoverageData(); d.read(); print(sorted('
+                '(os.path.basename(name), sorted(d.arcs(name))) for name in d.measured_files()))')
+        return subprocess.check_output([PYTHON, '-c', arcs], cwd=project.path, text=True)
 
-    coverage = pytest.importorskip('coverage')
+    if subprocess.run([PYTHON, '-c', 'import coverage']).returncode != 0:
+        pytest.skip('needs the package python3-coverage')
     command = PYTHON, '-m', 'coverage', 'run', '--branch', *tracer, 'race.py'
     project.write('race.py', FIXED + 'test_race()\nadd()\n')
     subprocess.run(command, cwd=project.path, check=True)
     native = measured()
+    assert 'race.py' in native
     said = project.passes('test', '--seed', 2, '--collect', '.', '--', *command)
     assert 'collected .coverage' in said and 'Warning' not in said and measured() == native
     project.write('race.py', RACE + 'test_race()\n')

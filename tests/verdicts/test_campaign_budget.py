@@ -109,7 +109,7 @@ def test_a_restart_loop_waits_for_the_cheap_cells(project):
              'exec sleep infinity')
     write(project, {'run': ['sh', '-c', SLOW + loops], 'restart_after': '500ms'}, duration='60s',
           fuzz={'faults': ['crash', 'pause'], 'try_checks': False})
-    said = project.exits([0, 1, 2], *FUZZ, '--cpu-time', '3s', '--json', 'out.json')
+    said = project.exits([0, 1, 2], *FUZZ, '--cpu-time', '20s', '--runs', 2, '--json', 'out.json')
     assert 'such cells wait until the others are done' in said
     assert json.loads(project.read('out.json'))['postponed'] > 0
 

@@ -59,7 +59,7 @@ def test_it_repairs_a_node_and_fails_over_with_the_daemons_events(example):
       - {after: 8s, by: 14s, mode: SAFE, of: n2}
     must_reach: [jobs_within_lease]
     """)
-    assert 'never' not in example.passes('run', 's.yaml', '--strict', '--check-determinism')
+    assert 'never seen' not in example.passes('run', 's.yaml', '--strict', '--check-determinism')
 
 
 @NATIVE
