@@ -123,7 +123,7 @@ def test_a_sync_is_advised_for_a_command_that_has_acknowledged_its_write(project
     write(project, {'app': 'idle();'}, disk={'model': 'xfs'},
           workload={'write': 'echo $ID >>items', 'read': 'touch items; cat items',
                     'clients': ['app']},
-          timeline=[{'after': '1s', 'when': 'op.ok', 'then': '1ms', 'crash': 'app', 'for': '1s'}])
+          timeline=[{'after': '1s', 'when': 'op_ok', 'then': '1ms', 'crash': 'app', 'for': '1s'}])
     assert 'fix: sync the file' in project.fails('run', 's.yaml')
 
 
