@@ -14,10 +14,11 @@ struct process {
     struct muster_health_reading health;
     bool is_healthy;           /* by the last answer of its health source */
     muster_time healthy_until; /* true time: when that was last so */
-    bool is_blocked;           /* by its last note about the storm */
+    bool is_blocked;           /* by its last note about the storm, like the next */
+    bool is_in_storm;          /* also in one that is acknowledged */
     muster_time blocked_since; /* true time */
     muster_time lifted;        /* true time: when its block last ended without an operator */
-    /* During this block it fell ill, and left fewer healthy members than were acknowledged. */
+    /* During this storm it fell ill, and left fewer healthy members than were acknowledged. */
     muster_time worsened; /* own clock; 0: it did not */
     uint64_t left;        /* at most so many */
 };
@@ -56,7 +57,7 @@ HANDLER(on_reply, struct process, p)
         return;
     set_healthy(p, r->time, !p->is_healthy);
     const struct cluster *x = muster_shared(w);
-    if (p->is_healthy || !p->is_blocked || (x->verbs & (VERBS_THAT_DELAY | VERB(PARTITION))))
+    if (p->is_healthy || !p->is_in_storm || (x->verbs & (VERBS_THAT_DELAY | VERB(PARTITION))))
         return;
     const uint32_t left = count_others(w, r);
     if (left + 1 < x->acknowledged) {
@@ -68,7 +69,7 @@ HANDLER(on_reply, struct process, p)
 HANDLER(on_gone, struct process, p)
 {
     set_healthy(p, r->time, false);
-    p->is_blocked = false;
+    p->is_blocked = p->is_in_storm = false;
     p->worsened = 0;
 }
 
@@ -91,10 +92,11 @@ HANDLER(on_storm, struct process, p)
               "takes a storm for acknowledged that began " SECONDS
               " after the last acknowledgement",
               SECONDS_OF(p->blocked_since - x->commanded));
-    if (is_ordered || !was_blocked)
+    if (is_ordered || !p->is_in_storm)
         p->worsened = 0;
-    else if (!p->is_blocked)
+    else if (was_blocked && !p->is_blocked)
         p->lifted = r->time;
+    p->is_in_storm = r->storm.storm != MUSTER_STORM_NONE;
     if (is_ordered && r->storm.storm == MUSTER_STORM_ACKNOWLEDGED &&
         (x->acknowledged == 0 || r->storm.healthy < x->acknowledged))
         x->acknowledged = 1 + r->storm.healthy;
