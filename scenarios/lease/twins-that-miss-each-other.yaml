@@ -5,7 +5,7 @@ version: 2
 name: twins-that-miss-each-other
 description: R9, who hears another ask under its own name finds out who that is
 tags: [twin, partition]
-seeds: 51..100
+seeds: 1..50
 duration: 35s
 cluster:
   nodes: 3

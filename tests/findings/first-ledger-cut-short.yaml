@@ -11,7 +11,6 @@ cluster:
   configs: {voters: {authority: voters}}
 timeline:
   - {at: 3s, stop: n1}
-  - {at: 3s, pause_recovery: true}
   - {at: 4s, restart: n1, config: voters}
   - {at: 4s, phase: SAFE_MODE}
   - {at: 4s, for: 1s, crash: n1}
