@@ -92,7 +92,7 @@ static void write_line(struct muster_log_repeats *r, struct muster_log_repeat *o
 static void hold_line(struct muster_log_repeat *one, const char *line)
 {
     free(one->held);
-    one->held = strcpy(live_alloc(strlen(line) + 1), line);
+    one->held = memcpy(live_alloc(strlen(line) + 1), line, strlen(line) + 1);
     one->count++;
 }
 

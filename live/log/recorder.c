@@ -28,7 +28,7 @@
 #define PAUSE            (60 * MUSTER_SECOND)  /* before a disk that has failed is tried again */
 #define PATIENCE         MUSTER_SECOND         /* for the disk, when the daemon starts or ends */
 
-extern char **environ;
+extern char **environ; /* NOLINT(readability-redundant-declaration): macOS does not declare it */
 
 struct muster_live_recorder {
     struct muster_recorder_options o;

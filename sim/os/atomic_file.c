@@ -27,9 +27,11 @@ bool muster_atomic_commit(FILE *out, const char *path, bool sync)
         return false;
     snprintf(draft, sizeof draft, "%s.tmp", path);
     const bool written = fflush(out) == 0 && !ferror(out) && (!sync || fsync(fileno(out)) == 0);
-    if (fclose(out) == 0 && written && rename(draft, path) == 0)
+    int error = written ? 0 : errno ? errno : EIO;
+    if (fclose(out) != 0 || (!error && rename(draft, path) != 0))
+        error = errno;
+    if (!error)
         return true;
-    const int error = errno ? errno : EIO;
     unlink(draft);
     errno = error;
     return false;

@@ -55,7 +55,7 @@ static const struct muster_redaction *mask_recording(struct muster_trace *t,
     muster_kinds_add(&kinds, MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION);
     for (size_t i = 0; (i = muster_trace_find(t, &kinds, i)) != MUSTER_NO_RECORD; i++)
         add_from_data(&x, muster_trace_at(t, i)->data);
-    const bool has_secrets = x.root && muster_redaction_has_values(x.found);
+    const bool has_secrets = t->sources.first && x.root && muster_redaction_has_values(x.found);
     if (has_secrets) {
         const char *text = muster_doc_yaml(
             muster_redact_document(x.found, muster_doc_with(x.root, "env", NULL, m), m), m);
@@ -105,7 +105,7 @@ static struct muster_trace *masked_copy(struct muster_trace *t,
     if (!muster_trace_verify(t, d))
         return NULL;
     int fd = muster_temporary_file_large_unnamed(), error = fd < 0 ? errno : 0;
-    if (!error) {
+    if (fd >= 0) {
         FILE *out = fdopen(fd, "w");
         if (!out)
             muster_memory_short();

@@ -7,11 +7,9 @@
 #include "sim/supervisor/net/http_stream.h"
 #include "sim/wire/call_names.h"
 #include "sim/wire/http2_calls.h"
+#include "trace/inline_xxhash.h"
 
 #include <stdlib.h>
-
-#define XXH_INLINE_ALL
-#include <xxhash.h>
 
 #define STATEMENTS_MAX 1024
 

@@ -8,6 +8,7 @@
 #include "tests/lib/built_guard.h"
 #include "tests/lib/unit_test.h"
 
+#include <assert.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -84,7 +85,7 @@ static inline void script(const char *name, const char *text)
     snprintf(c->name, sizeof c->name, "%s", name);
     snprintf(path, sizeof f.path[0], "%s/%s", f.folder, name);
     FILE *file = fopen(path, "w");
-    assert_non_null(file);
+    assert(file);
     fprintf(file, "#!/bin/sh\ncd '%s' || exit 9\n%s\n", f.folder, text);
     assert_int_equal(fclose(file), 0);
     assert_int_equal(chmod(path, 0755), 0);
@@ -200,7 +201,7 @@ static inline const char *read_text(const char *name)
 {
     static char text[65536];
     FILE *file = fopen(file_path(name), "r");
-    assert_non_null(file);
+    assert(file);
     text[fread(text, 1, sizeof text - 1, file)] = 0;
     fclose(file);
     return text;

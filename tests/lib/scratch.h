@@ -3,6 +3,7 @@
 #ifndef MUSTER_TESTS_LIB_SCRATCH_H
 #define MUSTER_TESTS_LIB_SCRATCH_H
 
+#include <assert.h>
 #include <fcntl.h>
 #include <ftw.h>
 #include <sched.h>
@@ -51,7 +52,7 @@ static inline const char *scratch_path(const char *name)
 static inline void scratch_write(const char *name, const void *data, size_t size)
 {
     FILE *file = fopen(scratch_path(name), "w");
-    assert_non_null(file);
+    assert(file);
     assert_int_equal(fwrite(data, 1, size, file), size);
     assert_int_equal(fclose(file), 0);
 }

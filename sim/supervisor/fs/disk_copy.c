@@ -53,7 +53,7 @@ int sv_clone_file(int from, const char *real)
     static char block[MAX(COPY_BYTES, XATTR_SIZE_MAX)], names[XATTR_LIST_MAX];
     struct stat status = {0};
     const int to = open(real, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    sv_disk_require(to >= 0 && fstat(from, &status) == 0, real);
+    sv_disk_require(to >= 0 && from >= 0 && fstat(from, &status) == 0, real);
     /* Cached pages of preallocated space count as data, so reading ahead would visit all of it. */
     posix_fadvise(from, 0, 0, POSIX_FADV_RANDOM);
     for (off_t at = 0; (at = sv_next_data(from, at)) < status.st_size; at += COPY_BYTES) {

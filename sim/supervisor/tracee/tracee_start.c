@@ -176,13 +176,19 @@ static void set_limit(int resource, rlim_t value)
     setrlimit(resource, &limit);
 }
 
+static bool open_as(const char *path, int flags, int number)
+{
+    const int fd = open(path, flags | O_CLOEXEC);
+    return fd >= 0 && dup2(fd, number) >= 0;
+}
+
 static bool set_descriptors(const struct sv_node *n, bool has_input)
 {
     int output[2];
     if (dup2(sv.shared_fd, SHARED_FD) < 0 || dup2(sv.courier[1], COURIER_FD) < 0 ||
-        dup2(open(n->directory, O_PATH | O_CLOEXEC), DIRECTORY_FD) < 0 ||
-        dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), 0) < 0 || pipe2(output, O_CLOEXEC) != 0 ||
-        dup2(output[1], 1) < 0 || dup2(output[1], 2) < 0 || (has_input && dup2(output[0], 0) < 0))
+        !open_as(n->directory, O_PATH, DIRECTORY_FD) || !open_as("/dev/null", O_RDONLY, 0) ||
+        pipe2(output, O_CLOEXEC) != 0 || dup2(output[1], 1) < 0 || dup2(output[1], 2) < 0 ||
+        (has_input && dup2(output[0], 0) < 0))
         return false;
     if (syscall(SYS_close_range, 3, SHARED_FD - 1, 0) != 0 ||
         syscall(SYS_close_range, DIRECTORY_FD + 1, ~0U, 0) != 0)

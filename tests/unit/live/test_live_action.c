@@ -120,6 +120,7 @@ TEST_IN(set_up, environment_is_the_daemons_and_ours)
     expect_end(0, UINT64_MAX, MUSTER_RESULT_SUCCESS, 0);
     FILE *file = fopen(f.path[0], "r");
     static char text[65536];
+    assert(file);
     size_t size = fread(text, 1, sizeof text - 1, file);
     fclose(file);
     for (size_t i = 0; i < sizeof expected / sizeof expected[0]; i++) {

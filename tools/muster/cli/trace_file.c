@@ -54,9 +54,10 @@ static int copy_tidily(const char *path, struct muster_bytes beginning, FILE *re
     size_t size = beginning.size;
     if (size > 0)
         memcpy(piece, beginning.at, size);
-    while (!error && (size += fread(piece + size, 1, PIECE_SIZE - size, rest)) > 0 &&
-           !ferror(rest)) {
-        const size_t part = size - (size == PIECE_SIZE && piece[size - 1] == '\r');
+    for (bool has_more = true; !error && has_more;) {
+        size += fread(piece + size, 1, PIECE_SIZE - size, rest);
+        has_more = !feof(rest) && !ferror(rest);
+        const size_t part = size - (has_more && size == PIECE_SIZE && piece[size - 1] == '\r');
         error = write_all(fd, piece, muster_saved_text_tidy((char *)piece, part));
         size -= part;
         memmove(piece, piece + part, size);

@@ -139,8 +139,8 @@ static bool write_lcov(FILE *out)
     muster_memory_free(&m);
     if (!scripts)
         return false;
-    for (size_t size; (size = fread(block, 1, sizeof block, scripts)) > 0;)
-        (void)fwrite(block, 1, size, out);
+    while (!feof(scripts) && !ferror(scripts))
+        (void)fwrite(block, 1, fread(block, 1, sizeof block, scripts), out);
     (void)fclose(scripts);
     return true;
 }
