@@ -99,8 +99,8 @@ def outcome(tmp_path_factory):
         trace = ''.join(map(project.read, project.glob('traces/*.jsonl')))
         records = [line for line, name in re.findall(r'^({"i".*?"k":"(.*?)".*)', trace, re.M)
                    if name not in ECHOES]
-        return Outcome(code, frozenset(re.findall(r'(?:warning|error|note): (.*)', output)),
-                       hash(re.sub(r'"[icm]":\d+', '', ''.join(records))))
+        messages = re.findall(r'(?:warning|error|note|not checked): (.*)', output)
+        return Outcome(code, frozenset(messages), hash(re.sub(r'"[icm]":\d+', '', ''.join(records))))
 
     return lambda kind, probe: run(scenario(kind, probe))
 
