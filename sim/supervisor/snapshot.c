@@ -10,7 +10,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 
-static struct sv_shared *saved_shared;
+static void *saved_shared; /* a copy of sv.shared, without its alignment */
 
 bool muster_supervisor_can_freeze(void)
 {
