@@ -11,6 +11,8 @@ const struct muster_topic_traits muster_topics[MUSTER_TOPICS] = {
     [MUSTER_ASK_LIGHT_CONTROL] = {.is_order = true, .is_light = true},
     [MUSTER_ASK_FULL_LOAD] = {.is_order = true, .sustains_load = true},
     [MUSTER_ASK_FULL_LOAD_CONTROL] = {.is_order = true, .sustains_load = true},
+    [MUSTER_ASK_LATE_LOAD] = {.is_order = true, .sustains_load = true},
+    [MUSTER_ASK_LATE_LOAD_CONTROL] = {.is_order = true, .sustains_load = true},
     [MUSTER_ASK_LONGER_ROUNDS] = {.repeats_survey = true},
     [MUSTER_ASK_SIGNS_USUAL] = {.skipped_by = MUSTER_NO_SIGNS, .is_about_signs = true},
     [MUSTER_ASK_SIGNS_LAST] = {.skipped_by = MUSTER_NO_SIGNS, .is_about_signs = true},

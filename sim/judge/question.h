@@ -17,6 +17,8 @@ enum muster_topic : uint8_t {
     MUSTER_ASK_LIGHT_CONTROL,     /* and without faults? */
     MUSTER_ASK_FULL_LOAD,         /* how many succeed if the load goes on? */
     MUSTER_ASK_FULL_LOAD_CONTROL, /* and without faults? */
+    MUSTER_ASK_LATE_LOAD,         /* and if it goes on for all the time to recover? */
+    MUSTER_ASK_LATE_LOAD_CONTROL, /* and without faults? */
     MUSTER_ASK_LONGER_ROUNDS,     /* did the round after a pause work only by chance? */
     MUSTER_ASK_PREPARATION,       /* does `prepare` end without faults? */
     MUSTER_ASK_LOOPS,             /* does a program spin, or loop for ever, without faults? */

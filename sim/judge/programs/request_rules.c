@@ -323,15 +323,13 @@ static const struct muster_question *ask_full_load(const struct judge_case *c,
 {
     struct muster_workload *load = muster_memory_take(c->memory, sizeof *load);
     *load = *s.workload;
-    const struct muster_scenario *tested = c->facts->scenario;
     const bool is_short = c->facts->shortcuts & MUSTER_SHORT_WAITS;
     const muster_dur length =
         muster_time_max(STORM_LENGTH, 2 * muster_stretch_undo(load->stretch, s.duration)) /
         (is_short ? STORM_SHORT_DIVISOR : 1);
-    survey->from = c->facts->wait->request_wait.began + length;
-    for (uint32_t i = 0; i < REQUEST_SOURCES && !is_short; i++)
-        if (survey->sample[i].is_late) /* it may wait for a timer, so it gets all its time */
-            survey->from = c->facts->wait->request_wait.began + recovery_wait_limit(tested);
+    const bool is_late = topic == MUSTER_ASK_LATE_LOAD || topic == MUSTER_ASK_LATE_LOAD_CONTROL;
+    survey->from = c->facts->wait->request_wait.began +
+                   (is_late ? recovery_wait_limit(c->facts->scenario) : length);
     load->until = survey->from + 2 * STORM_LENGTH;
     s.workload = load;
     s.expect_count = 0;
@@ -355,12 +353,46 @@ static bool repeat_survey(const struct judge_case *c, enum muster_topic topic,
     return q;
 }
 
-static bool has_large_gap(const struct request_survey *loaded, const struct request_survey *usual)
+/* The surveys of a run under the unbroken load and of its control, each null if there is none. */
+struct full_load {
+    const struct muster_question *last; /* null while it is open */
+    const struct request_survey *loaded, *usual;
+};
+
+static struct full_load run_full_load(const struct judge_case *c, enum muster_topic topic,
+                                      enum muster_topic control, struct request_survey *survey)
+{
+    struct full_load x = {ask_full_load(c, topic, *c->facts->scenario, survey)};
+    x.loaded = x.last ? result_of(x.last) : NULL;
+    if (x.loaded && has_damage(x.loaded, DAMAGE_UNDER_LOAD, DAMAGE_UNDER_LOAD))
+        x.last = ask_full_load(c, control, muster_without_faults(c->facts->scenario, c->memory),
+                               survey);
+    x.usual = x.last ? result_of(x.last) : NULL;
+    return x;
+}
+
+static bool falls_short(struct full_load x, uint32_t i)
+{
+    return x.usual && x.loaded->sample[i].damage != DAMAGE_NONE &&
+           requests_fall_short(x.loaded->sample[i].rate, x.usual->sample[i].rate, LARGE_GAP);
+}
+
+static bool has_large_gap(struct full_load x)
 {
     for (uint32_t i = 0; i < REQUEST_SOURCES; i++)
-        if (loaded->sample[i].damage != DAMAGE_NONE &&
-            requests_fall_short(loaded->sample[i].rate, usual->sample[i].rate, LARGE_GAP))
+        if (falls_short(x, i))
             return true;
+    return false;
+}
+
+/* A source that has healed late may wait for a timer, so it gets all the time to recover. Such runs
+ * are costly, and would show nothing at a rate limit. */
+static bool needs_more_time(const struct judge_case *c, const struct request_survey *survey,
+                            struct full_load x)
+{
+    for (uint32_t i = 0; i < REQUEST_SOURCES; i++)
+        if (survey->sample[i].is_late && falls_short(x, i) && !x.usual->sample[i].is_limited)
+            return !(c->facts->shortcuts & MUSTER_SHORT_WAITS);
     return false;
 }
 
@@ -368,20 +400,19 @@ static bool has_large_gap(const struct request_survey *loaded, const struct requ
 static bool judge_storm(const struct judge_case *c, const struct request_survey **paused)
 {
     struct request_survey survey = **paused;
-    const struct muster_question *q =
-        ask_full_load(c, MUSTER_ASK_FULL_LOAD, *c->facts->scenario, &survey);
-    const struct request_survey *loaded = q ? result_of(q) : NULL;
-    if (loaded && has_damage(loaded, DAMAGE_UNDER_LOAD, DAMAGE_UNDER_LOAD))
-        q = ask_full_load(c, MUSTER_ASK_FULL_LOAD_CONTROL,
-                          muster_without_faults(c->facts->scenario, c->memory), &survey);
+    struct full_load x =
+        run_full_load(c, MUSTER_ASK_FULL_LOAD, MUSTER_ASK_FULL_LOAD_CONTROL, &survey);
+    if (needs_more_time(c, &survey, x))
+        x = run_full_load(c, MUSTER_ASK_LATE_LOAD, MUSTER_ASK_LATE_LOAD_CONTROL, &survey);
+    const struct muster_question *q = x.last;
+    const struct request_survey *loaded = x.loaded, *usual = x.usual;
     if (!q)
         return false;
-    const struct request_survey *usual = result_of(q);
     for (uint32_t i = 0; !usual && q->answer != MUSTER_SKIPPED && i < REQUEST_SOURCES; i++)
         if (survey.sample[i].damage == DAMAGE_UNDER_LOAD)
             report_unjudged(c, &survey, i, "with a longer load", q);
     /* A short round may have missed damage that does not depend on the load, and may end. */
-    if (usual && has_large_gap(loaded, usual) &&
+    if (has_large_gap(x) &&
         (!repeat_survey(c, MUSTER_ASK_LONGER_ROUNDS, paused) ||
          (has_damage(*paused, DAMAGE_PARTIAL, DAMAGE_TOTAL) &&
           !judge_damage(c, MUSTER_ASK_ROUNDS_CONTROL, *paused))))
@@ -391,7 +422,7 @@ static bool judge_storm(const struct judge_case *c, const struct request_survey 
             (*paused)->sample[i].damage != DAMAGE_UNDER_LOAD)
             continue;
         /* A late sample may fall into one of the outages that the control has, too. */
-        if (survey.sample[i].is_late && usual->sample[i].is_limited)
+        if (survey.sample[i].is_late && usual->sample[i].is_limited && falls_short(x, i))
             judge_abstain(c, JUDGE_TEXT(c, "recovery under the full load was not judged, because "
                                            "%s also fails for long periods without faults",
                                         name_of(c, &survey, i)));

@@ -223,7 +223,7 @@ static bool needs_more(struct muster_world *w, uint32_t source, struct request_s
     const muster_time from = order_of(w)->from;
     const struct request_query q = source_query(w, source, s->node, from, 0);
     const struct request_tally t = requests_tally(w, q);
-    if (w->question->topic == MUSTER_ASK_FULL_LOAD) {
+    if (w->question->topic == MUSTER_ASK_FULL_LOAD || w->question->topic == MUSTER_ASK_LATE_LOAD) {
         const struct request_tally all =
             source_tally_on(w, source, s->node, requests_last_fault_end(w), 0);
         const uint32_t streak = STREAK_UNDER_LOAD + all.requests - all.answers;
