@@ -71,6 +71,8 @@ def generated():
 def scenario(config):
     """`witness` applies to n3. Members fail twice, around a failover and a Redis outage."""
     config = {key: value for key, value in config.items() if key not in OF_THE_MACHINE}
+    if config.get('bootstrap') is False:  # nobody would lead until an operator steps in
+        del config['bootstrap']
     if 'policy' in config:
         config |= POLICY | {'recovery_actions': {}}
     if 'phases' in config:
