@@ -279,6 +279,9 @@ static void execute(struct scripted_node *n, struct node_pending *p, struct must
         read_all(n, w);
     } else if (strcmp(argv[0], "EVALSHA") == 0 && !n->scripts_known) {
         muster_flat_text(w, MUSTER_FLAT_ERROR, "NOSCRIPT No matching script.");
+    } else if (strcmp(argv[0], "EVAL") == 0 && strstr(argv[3], ":ledger:")) {
+        snprintf(n->own_ledger, sizeof n->own_ledger, "%s", argv[4]);
+        muster_flat_text(w, MUSTER_FLAT_STATUS, "OK");
     } else if (strncmp(argv[0], "EVAL", 4) == 0) {
         n->scripts_known = true;
         if (p->argc == 9 && (!n->leader[0] || strcmp(n->leader, argv[5]) == 0)) /* RESTORE */

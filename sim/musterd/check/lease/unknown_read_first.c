@@ -49,7 +49,8 @@ HANDLER(on_request, struct process, p)
         lane_of(p, r->tag)->reading = r->tag;
     else if (muster_text_equal(command, "HGETALL"))
         p->lane[LANE_WORK].reading = r->tag;
-    else if (muster_text_equal(command, "EVAL") || muster_text_equal(command, "EVALSHA"))
+    else if ((muster_text_equal(command, "EVAL") || muster_text_equal(command, "EVALSHA")) &&
+             ask != MUSTER_ASK_LEDGER_SET) /* which is safe to repeat */
         run_script(lane_of(p, r->tag), w, r);
 }
 
