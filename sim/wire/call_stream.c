@@ -349,17 +349,23 @@ static void see_reply(void *state, const void *bytes, size_t size)
     s->prepared[0] = 0;
 }
 
+/* 0: any data is its reply. PostgreSQL may answer parts of a query, or of a series of messages that
+ * ends with Sync, before it has committed them. */
 static uint32_t latest(const void *state)
 {
     const struct call_stream *s = state;
-    return s->http2 ? http2_calls_latest(s->http2) : 0;
+    return s->http2 ? http2_calls_latest(s->http2)
+                    : s->protocol == CALLS_POSTGRES && (s->head[0] == 'Q' || s->head[0] == 'S');
 }
 
 static bool is_reply(const void *state, uint32_t request, const void *data, size_t size)
 {
+    static const char ready_for_query[POSTGRES_HEAD] = {'Z', 0, 0, 0, 5};
     const struct call_stream *s = state;
-    return request == 0 ||
-           http2_calls_is_reply(s->http2, request, (struct muster_bytes){data, size});
+    if (request == 0)
+        return true;
+    return s->http2 ? http2_calls_is_reply(s->http2, request, (struct muster_bytes){data, size})
+                    : memmem(data, size, ready_for_query, sizeof ready_for_query) != NULL;
 }
 
 static void forget(void *state)

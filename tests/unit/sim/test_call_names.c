@@ -270,6 +270,30 @@ TEST(statements)
     reconnect();
 }
 
+TEST(postgres_has_replied_once_it_has_committed)
+{
+    start_postgres();
+    put_postgres('B', BYTES("\0\0"));
+    put_postgres('H', BYTES(""));
+    put_postgres('E', BYTES("\0\0\0\0\0"));
+    put_postgres('H', BYTES(""));
+    put_postgres('S', BYTES(""));
+    expect_message("SQL", false);
+    put_postgres('2', BYTES(""));
+    assert_false(reply_with_frames());
+    put_postgres('C', BYTES("INSERT 0 1\0"));
+    assert_false(reply_with_frames());
+    put_postgres('Z', BYTES("I"));
+    assert_true(reply_with_frames());
+
+    put_postgres('P', BYTES("\0UPDATE jobs\0\0\0"));
+    put_postgres('H', BYTES(""));
+    expect_message("PREPARE UPDATE jobs", false);
+    put_postgres('1', BYTES(""));
+    assert_true(reply_with_frames());
+    reconnect();
+}
+
 TEST(prepared_statements_of_postgres)
 {
     start_postgres();
