@@ -312,7 +312,7 @@ export const viewChecks = {
         await shows(page, '.hint', /not to scale/);
         const box = await (await page.$('.chart')).boundingBox();
         await page.mouse.click(box.x + box.width * 0.75, box.y + box.height - 6);
-        await shows(page, '.details h3', /client at (8|9|1\d)\./);
+        await shows(page, '.details h3', /client at 0m(0?[89]|1\d)\./);
     },
 
     async 'view: a power failure is named, with the writes that it lost'(reports) {
