@@ -55,6 +55,6 @@ def test_a_note_says_that_necessary_runs_have_exceeded_the_limit(project):
     """`check` runs on the host, in real time."""
     project.write('s.yaml', {'version': 2, 'seeds': 1, 'duration': '1s', 'cluster': {
         'process': 'command', 'nodes': 1,
-        'config': {'run': ['sleep', '99'], 'check': ['sh', '-c', 'sleep 2.1']}}})
+        'config': {'run': ['sleep', '99'], 'check': ['sh', '-c', 'sleep 3.1']}}})
     said = project.passes('fuzz', 's.yaml', '--time', '1s')
     assert "s more than '--time'" in said and '\n1 run,' in said
