@@ -102,7 +102,7 @@ static void handle_failure(void)
         continue;
     for (int i = 0; is("detour") && i < 1000; i++)
         ask("8001");
-    while (is("spins") || (is("computes") && counter < 500000000))
+    while (is("spins") || (is("computes") && counter < 150000000))
         count();
 }
 
