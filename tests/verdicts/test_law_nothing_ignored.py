@@ -100,7 +100,8 @@ def outcome(tmp_path_factory):
         records = [line for line, name in re.findall(r'^({"i".*?"k":"(.*?)".*)', trace, re.M)
                    if name not in ECHOES]
         messages = re.findall(r'(?:warning|error|note|not checked): (.*)', output)
-        return Outcome(code, frozenset(messages), hash(re.sub(r'"[icm]":\d+', '', ''.join(records))))
+        behavior = hash(re.sub(r'"[icm]":\d+', '', ''.join(records)))
+        return Outcome(code, frozenset(messages), behavior)
 
     return lambda kind, probe: run(scenario(kind, probe))
 
