@@ -105,6 +105,7 @@ void node_orders_advance(struct muster_node *n, struct muster_effects *out)
 {
     if (!node_keeps_orders(n) || standing(n)->refused) /* the files may be a twin's */
         return;
+    n->orders_idle = false;
     if (n->exchange)
         mark_record(n);
     else
@@ -128,12 +129,16 @@ void node_orders_finish(struct muster_node *n, struct muster_effects *out)
         node_orders_advance(n, out);
 }
 
-muster_time node_orders_deadline(const struct muster_node *n)
+muster_time node_orders_deadline(struct muster_node *n)
 {
     if (!node_keeps_orders(n))
         return MUSTER_NEVER;
     const muster_time t = muster_orders_file_deadline(&n->orders_file, &n->orders);
-    return n->exchange ? muster_time_min(t, node_exchange_deadline(n)) : t;
+    if (!n->exchange)
+        return t;
+    n->orders_idle = n->kind == &muster_coordinator_redis && t == MUSTER_NEVER &&
+                     n->orders.is_read && node_exchange_is_idle(n);
+    return muster_time_min(t, node_exchange_deadline(n));
 }
 
 /* ---- state ---- */

@@ -20,7 +20,7 @@ void node_orders_disk(struct muster_node *n, const struct muster_input *in,
 void node_orders_advance(struct muster_node *n, struct muster_effects *out);
 /* At the end of an input: answer a pause, and pass on what the orchestrator has ordered. */
 void node_orders_finish(struct muster_node *n, struct muster_effects *out);
-muster_time node_orders_deadline(const struct muster_node *n);
+muster_time node_orders_deadline(struct muster_node *n);
 
 void node_orders_state(struct muster_node *n, struct muster_state *s);
 

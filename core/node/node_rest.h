@@ -6,8 +6,8 @@
  * it: such calls go through `touch` and `wake`. The coordinator's rest also ends at a set time.
  * A rest changes no effect and no deadline, which tests/musterd/resting compares.
  *
- * Only the Redis coordinator and the basic orchestrator rest. A program that has copied one of
- * their tables may have put an `advance` of its own into it. */
+ * Only the Redis coordinator, the orders that it carries and the basic orchestrator rest. A program
+ * that has copied one of their tables may have put an `advance` of its own into it. */
 #ifndef MUSTER_CORE_NODE_NODE_REST_H
 #define MUSTER_CORE_NODE_NODE_REST_H
 
@@ -97,6 +97,18 @@ static inline muster_time orchestrator_deadline(struct muster_node *n)
     n->orchestrator_rests = n->plan == &muster_orchestrator_recovery && t == MUSTER_NEVER &&
                             muster_basic_recovery_rests(n->orchestrator, n->now);
     return n->plan->deadline ? muster_time_min(t, n->plan->deadline(n->orchestrator)) : t;
+}
+
+/* ---- the orders ---- */
+
+/* They rest while no member has any, and no new leader or electorate must ask for them.
+ * node_orders_deadline begins the rest, and node_exchange_wake ends it. */
+static inline bool orders_rest(struct muster_node *n)
+{
+    if (!n->orders_idle || n->orders.edits != 0)
+        return false;
+    const struct muster_standing *s = standing(n);
+    return !s->is_joint && (s->epoch == 0 || s->epoch == n->informed);
 }
 
 #endif

@@ -382,6 +382,7 @@ void node_exchange_reply(struct muster_node *n, const struct muster_input *in,
 
 void node_exchange_wake(struct muster_node *n)
 {
+    n->orders_idle = false;
     n->exchange->is_active = true;
     n->exchange->read_at = n->now;
 }
@@ -389,6 +390,11 @@ void node_exchange_wake(struct muster_node *n)
 bool node_exchange_is_active(const struct muster_node *n)
 {
     return n->exchange->is_active;
+}
+
+bool node_exchange_is_idle(const struct muster_node *n)
+{
+    return !n->exchange->is_active && !n->exchange->is_joint;
 }
 
 void node_exchange_advance(struct muster_node *n, struct muster_effects *out)

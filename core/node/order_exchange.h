@@ -44,6 +44,8 @@ void node_exchange_reply(struct muster_node *n, const struct muster_input *in,
 void node_exchange_wake(struct muster_node *n);
 /* Whether it reads the keys. */
 bool node_exchange_is_active(const struct muster_node *n);
+/* Whether node_exchange_advance has nothing to do until the orders or the standing change. */
+bool node_exchange_is_idle(const struct muster_node *n);
 /* Whether this leader knows every order that was confirmed before its election. If not, it asks. */
 bool node_exchange_catch_up(struct muster_node *n, uint64_t epoch);
 /* Read the keys if that is due. Call it once the disk has been read. */
