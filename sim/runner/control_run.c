@@ -194,8 +194,8 @@ static bool run_like_asker(const struct muster_run_order *asker, const struct mu
     const struct muster_sources *sources = &asker->scenario->sources;
     const size_t reply_size = sizeof *x.reply + (x.question ? x.question->size : 0);
     const size_t size = sizeof(struct job) + reply_size;
-    if (!asker->start || !sources->sealed || sources->first != sources->last ||
-        size > MUSTER_SNAPSHOT_JOB_MAX)
+    assert(size <= MUSTER_SNAPSHOT_JOB_MAX);
+    if (!asker->start || !sources->sealed || sources->first != sources->last)
         return false;
     struct muster_memory m = {0};
     struct job *job = muster_memory_take(&m, size);

@@ -18,7 +18,7 @@
 #include "sim/run/run_order.h"
 #include "sim/runner/jobs.h"
 
-#define MUSTER_SNAPSHOT_JOB_MAX (128 << 10) /* bytes */
+#define MUSTER_SNAPSHOT_JOB_MAX (512 << 10) /* bytes; must hold the largest question of the judge */
 
 /* ---- in the parent ---- */
 
