@@ -166,8 +166,9 @@ void story_repeated_end(struct muster_plan *p, const struct muster_plan_frame *f
     add_entry(p, MUSTER_FAULT_SWITCHOVER, at + 6 * step + stay, 0, WORD("switchover", first));
 }
 
-/* A leader that is cut off is told of a phase. Its successor dies while it answers an anomaly,
- * which may change the phase, too. Then the first member leads once more, and knows of both. */
+/* A leader that is cut off is told of a phase, or of several because it confirms none. Its
+ * successor dies while it answers an anomaly. That or an operator may change the phase, too. Then
+ * the first member leads once more, and knows of both. */
 void story_two_phases(struct muster_plan *p, const struct muster_plan_frame *f,
                       struct muster_random *r)
 {
@@ -177,9 +178,14 @@ void story_two_phases(struct muster_plan *p, const struct muster_plan_frame *f,
     at += draw_length(r, p->pace / 2, p->pace);
     add_entry(p, MUSTER_FAULT_PARTITION, at, draw_stay(f, 8 * p->pace, 9 * p->pace, r),
               CUT(first, "store"));
-    const char *phase = draw_phase(p, r);
-    add_entry(p, MUSTER_FAULT_PHASE, at + draw_length(r, MUSTER_MILLISECOND, p->pace), 0,
-              WORD("phase", phase), WORD("on", first));
+    muster_time told = at;
+    for (uint64_t left = muster_random_between(r, 1, 3); left > 0; left--) {
+        const char *phase = draw_phase(p, r);
+        told += draw_length(r, MUSTER_MILLISECOND, p->pace);
+        add_entry(p, MUSTER_FAULT_PHASE, told, 0, WORD("phase", phase), WORD("on", first));
+    }
+    if (one_in(r, 2))
+        add_order(p, MUSTER_FAULT_PHASE, true, at + 7 * p->pace, r);
     const muster_dur reported = draw_length(r, p->pace / 8, p->pace / 2);
     set_moment(add_entry(p, MUSTER_FAULT_ANOMALY, at, 0,
                          MAP("anomaly", WORD("type", draw_anomaly(p, r)), WORD("severity", "0.9"),
