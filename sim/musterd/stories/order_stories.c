@@ -167,8 +167,8 @@ void story_repeated_end(struct muster_plan *p, const struct muster_plan_frame *f
 }
 
 /* A leader that is cut off is told of a phase, or of several because it confirms none. Its
- * successor dies while it answers an anomaly. That or an operator may change the phase, too. Then
- * the first member leads once more, and knows of both. */
+ * successor is told of another. Or that dies while it answers an anomaly, which may change the
+ * phase, too, and then the first member leads once more, and knows of both. */
 void story_two_phases(struct muster_plan *p, const struct muster_plan_frame *f,
                       struct muster_random *r)
 {
@@ -184,9 +184,11 @@ void story_two_phases(struct muster_plan *p, const struct muster_plan_frame *f,
         told += draw_length(r, MUSTER_MILLISECOND, p->pace);
         add_entry(p, MUSTER_FAULT_PHASE, told, 0, WORD("phase", phase), WORD("on", first));
     }
-    if (one_in(r, 2))
-        add_order(p, MUSTER_FAULT_PHASE, true, at + 7 * p->pace, r);
     const muster_dur reported = draw_length(r, p->pace / 8, p->pace / 2);
+    if (one_in(r, 2)) {
+        set_moment(add_order(p, MUSTER_FAULT_PHASE, true, at, r), NOTE(LEADER_ELECTED), reported);
+        return;
+    }
     set_moment(add_entry(p, MUSTER_FAULT_ANOMALY, at, 0,
                          MAP("anomaly", WORD("type", draw_anomaly(p, r)), WORD("severity", "0.9"),
                              WORD("confidence", "0.9"))),
