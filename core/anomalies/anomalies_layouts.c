@@ -27,16 +27,20 @@ static const struct muster_layout muster_condition_facts_layout =
                   KEPT(struct muster_condition_facts, duration, failed, active, severity_ppm,
                        confidence_ppm, recurrence_count, step, simultaneous_faults));
 
+static const struct muster_layout muster_answer_wait_layout =
+    MUSTER_LAYOUT(struct muster_answer_wait,
+                  KEPT(struct muster_answer_wait, action, phase, decision, due),
+                  PART(struct muster_answer_wait, block, muster_why_not_layout));
+
 static const struct muster_layout muster_anomaly_layout = MUSTER_LAYOUT(
     struct muster_anomaly,
     KEPT(struct muster_anomaly, policy, type, name, metadata, first_seen, last_seen, answered,
          strength, chain, step, phase, beyond, failures, blocked, comes_again, due),
-    KEPT(struct muster_anomaly, intent, answer, answer_phase, answer_decision, answer_due),
-    KEPT(struct muster_anomaly, report_id, occurrence_id, is_over),
+    KEPT(struct muster_anomaly, intent, report_id, occurrence_id, is_over),
     INDEX(struct muster_anomaly, origin, MUSTER_MEMBERS_MAX),
     PART(struct muster_anomaly, facts, muster_condition_facts_layout),
     PART(struct muster_anomaly, block, muster_why_not_layout),
-    PART(struct muster_anomaly, answer_block, muster_why_not_layout));
+    PART(struct muster_anomaly, answer, muster_answer_wait_layout));
 
 static const struct muster_layout muster_enhanced_recovery_layout =
     MUSTER_LAYOUT(struct muster_enhanced_recovery,

@@ -107,23 +107,34 @@ static bool is_due(const struct muster_enhanced_recovery *e, const struct muster
                              ask(e, t, x, action).result == MUSTER_RESULT_SUCCESS);
 }
 
+static void try_answer(struct muster_enhanced_recovery *e, struct muster_turn *t,
+                       const struct muster_anomaly *x, struct muster_answer_wait *w,
+                       uint32_t action)
+{
+    struct muster_trigger trigger = chain_trigger(e, x, action);
+    if (w->action != action || is_passing(w->block.result))
+        muster_why_not_clear(&w->block);
+    enum muster_result result = consider(e, t, &trigger, &w->block);
+    w->action = is_obstacle(result) || is_passing(result) ? action : MUSTER_NAME_NONE;
+    w->phase = e->phase.current;
+    w->due = muster_time_max(muster_time_add(t->now, MUSTER_CHAIN_PAUSE), w->block.until);
+}
+
+/* A stronger answer may wait a day for its limit, so a weaker one waits beside it. */
 void chain_answer(struct muster_enhanced_recovery *e, struct muster_turn *t,
                   struct muster_anomaly *x, uint32_t action, enum muster_decision decision)
 {
-    struct muster_trigger trigger = chain_trigger(e, x, action);
-    struct muster_why_not once = {0, MUSTER_RESULT_SUCCESS, 0};
-    if (x->answer != MUSTER_NAME_NONE && decision < x->answer_decision) {
-        consider(e, t, &trigger, &once);
-        return; /* the stronger answer still waits */
+    struct muster_answer_wait once = {.action = MUSTER_NAME_NONE}, *place = &once;
+    EACH_ANSWER(w, x) {
+        if (w->action != MUSTER_NAME_NONE && decision < w->decision)
+            continue;
+        if (place == &once)
+            place = w;
+        else
+            w->action = MUSTER_NAME_NONE;
     }
-    if (x->answer != action || is_passing(x->answer_block.result))
-        muster_why_not_clear(&x->answer_block);
-    enum muster_result result = consider(e, t, &trigger, &x->answer_block);
-    x->answer = is_obstacle(result) || is_passing(result) ? action : MUSTER_NAME_NONE;
-    x->answer_decision = decision;
-    x->answer_phase = e->phase.current;
-    x->answer_due =
-        muster_time_max(muster_time_add(t->now, MUSTER_CHAIN_PAUSE), x->answer_block.until);
+    place->decision = decision;
+    try_answer(e, t, x, place, action);
 }
 
 /* ---- steps ---- */
@@ -277,7 +288,7 @@ static void drop_inactive(struct muster_enhanced_recovery *e, struct muster_turn
         struct muster_anomaly *x = &e->anomaly[i];
         if (!chain_is_taken(x) || chain_is_active(e, x, t->now))
             continue;
-        x->answer = MUSTER_NAME_NONE;
+        x->answer[0].action = x->answer[1].action = MUSTER_NAME_NONE;
         if (x->chain != MUSTER_CHAIN_WAITS)
             x->policy = MUSTER_NAME_NONE;
     }
@@ -285,17 +296,17 @@ static void drop_inactive(struct muster_enhanced_recovery *e, struct muster_turn
 
 /* Try an answer again that an obstacle has stopped, unless the phase has changed since. */
 static void answer_again(struct muster_enhanced_recovery *e, struct muster_turn *t,
-                         struct muster_anomaly *x)
+                         const struct muster_anomaly *x, struct muster_answer_wait *w)
 {
-    if (x->answer_phase == e->phase.current) {
-        chain_answer(e, t, x, x->answer, x->answer_decision);
+    if (w->phase == e->phase.current) {
+        try_answer(e, t, x, w, w->action);
         return;
     }
-    struct muster_trigger trigger = chain_trigger(e, x, x->answer);
+    struct muster_trigger trigger = chain_trigger(e, x, w->action);
     trigger.remedy = "another report: the phase has changed";
     muster_intents_refuse(&e->base.intents, t, &trigger, MUSTER_RESULT_CONDITION_NOT_MET,
-                          &x->answer_block);
-    x->answer = MUSTER_NAME_NONE;
+                          &w->block);
+    w->action = MUSTER_NAME_NONE;
 }
 
 bool chain_has_anomalies(const struct muster_enhanced_recovery *e)
@@ -310,8 +321,9 @@ bool chain_has_anomalies(const struct muster_enhanced_recovery *e)
 static uint32_t awaited_action(const struct muster_enhanced_recovery *e,
                                const struct muster_anomaly *x)
 {
-    if (x->answer != MUSTER_NAME_NONE)
-        return x->answer;
+    EACH_ANSWER(w, x)
+        if (w->action != MUSTER_NAME_NONE)
+            return w->action;
     if (x->chain == MUSTER_CHAIN_DUE)
         return step_of(e, x)->action;
     for (uint32_t i = 0; x->blocked != 0 && i < chain_policy(e, x)->count; i++)
@@ -354,9 +366,10 @@ void chain_advance(struct muster_enhanced_recovery *e, struct muster_turn *t)
     const uint32_t count = list_in_turn(e, list);
     for (uint32_t i = 0; i < count; i++) {
         struct muster_anomaly *x = list[i];
-        if (x->answer != MUSTER_NAME_NONE && t->notes_left > 0 &&
-            is_due(e, t, x, x->answer_due, &x->answer_block, x->answer))
-            answer_again(e, t, x);
+        EACH_ANSWER(w, x)
+            if (w->action != MUSTER_NAME_NONE && t->notes_left > 0 &&
+                is_due(e, t, x, w->due, &w->block, w->action))
+                answer_again(e, t, x, w);
     }
     for (uint32_t i = 0; i < count; i++) {
         struct muster_anomaly *x = list[i];
@@ -376,8 +389,9 @@ muster_time chain_deadline(const struct muster_enhanced_recovery *e)
         if (chain_is_taken(x) &&
             (x->chain == MUSTER_CHAIN_DUE || (x->chain == MUSTER_CHAIN_RESTS && x->blocked != 0)))
             t = muster_time_min(t, x->due);
-        if (chain_is_taken(x) && x->answer != MUSTER_NAME_NONE)
-            t = muster_time_min(t, x->answer_due);
+        EACH_ANSWER(w, x)
+            if (chain_is_taken(x) && w->action != MUSTER_NAME_NONE)
+                t = muster_time_min(t, w->due);
     }
     return t;
 }
@@ -431,8 +445,9 @@ void chain_done(struct muster_enhanced_recovery *e, struct muster_turn *t,
 static void forget_blocked(struct muster_anomaly *x)
 {
     x->blocked = 0;
-    if (is_passing(x->answer_block.result))
-        x->answer = MUSTER_NAME_NONE;
+    EACH_ANSWER(w, x)
+        if (is_passing(w->block.result))
+            w->action = MUSTER_NAME_NONE;
 }
 
 void chain_ended(struct muster_enhanced_recovery *e, struct muster_turn *t,

@@ -33,7 +33,7 @@ static void end_chain(const struct muster_enhanced_recovery *e, struct muster_an
     x->step = x->beyond = 0;
     x->blocked = x->intent = 0;
     x->comes_again = false;
-    x->answer = MUSTER_NAME_NONE;
+    x->answer[0].action = x->answer[1].action = MUSTER_NAME_NONE;
     x->answered = e->changes - 1; /* any other number has the next report answered anew */
 }
 

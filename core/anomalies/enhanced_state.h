@@ -90,6 +90,17 @@ enum muster_chain {
     MUSTER_CHAIN_WAITS, /* `intent` has not ended */
 };
 
+/* An action of the phase-aware handler that waits until no rule stops it. */
+struct muster_answer_wait {
+    uint32_t action; /* MUSTER_NAME_NONE: none waits */
+    uint32_t phase;  /* the one that decided on it */
+    enum muster_decision decision;
+    muster_time due;
+    struct muster_why_not block;
+};
+
+#define EACH_ANSWER(w, x) for (auto w = &(x)->answer[0]; w < (x)->answer + 2; w++)
+
 struct muster_anomaly {
     uint32_t policy; /* index; MUSTER_POLICIES_MAX: none; MUSTER_NAME_NONE: a free place */
     uint32_t type;   /* index of types, or MUSTER_NAME_NONE: no condition names the type */
@@ -111,13 +122,7 @@ struct muster_anomaly {
     muster_time due;  /* of the present step; at rest, when to look at `blocked` again */
     uint64_t intent;
     struct muster_why_not block; /* the rule that stopped the step; at rest, the whole chain */
-    /* The action of the phase-aware handler that waits until no rule stops it, or
-     * MUSTER_NAME_NONE. */
-    uint32_t answer;
-    uint32_t answer_phase; /* the one that decided on it */
-    enum muster_decision answer_decision;
-    muster_time answer_due;
-    struct muster_why_not answer_block;
+    struct muster_answer_wait answer[2]; /* the second is for one that is weaker than the first */
     uint32_t origin;                   /* 1 + the member that it was forwarded from; 0: own */
     uint64_t report_id, occurrence_id; /* of a forwarded one, as last seen */
 };

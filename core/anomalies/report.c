@@ -29,10 +29,9 @@ static void reset(struct muster_anomaly *x, muster_time now)
     x->first_seen = now;
     x->is_over = false;
     x->failures = x->beyond = 0;
-    x->answer = MUSTER_NAME_NONE;
+    x->answer[0].action = x->answer[1].action = MUSTER_NAME_NONE;
     muster_condition_facts_init(&x->facts);
     muster_why_not_clear(&x->block);
-    muster_why_not_clear(&x->answer_block);
     if (x->chain == MUSTER_CHAIN_DUE)
         x->chain = MUSTER_CHAIN_RESTS;
     x->blocked = 0;
@@ -41,7 +40,8 @@ static void reset(struct muster_anomaly *x, muster_time now)
 
 static bool is_at_rest(const struct muster_anomaly *x)
 {
-    return x->chain == MUSTER_CHAIN_RESTS && x->answer == MUSTER_NAME_NONE && x->blocked == 0;
+    return x->chain == MUSTER_CHAIN_RESTS && x->blocked == 0 &&
+           x->answer[0].action == MUSTER_NAME_NONE && x->answer[1].action == MUSTER_NAME_NONE;
 }
 
 /* Whether to take the place of x rather than that of y for a new anomaly. */
@@ -65,11 +65,12 @@ static void drop(struct muster_enhanced_recovery *e, struct muster_turn *t,
     if (rests && x->blocked != 0)
         step = (uint32_t)__builtin_ctzll(x->blocked);
     chain_mark_dropped(e, x);
-    if (x->answer != MUSTER_NAME_NONE) {
-        struct muster_trigger answer = chain_trigger(e, x, x->answer);
+    EACH_ANSWER(w, x) {
+        if (w->action == MUSTER_NAME_NONE)
+            continue;
+        struct muster_trigger answer = chain_trigger(e, x, w->action);
         answer.remedy = "fewer anomalies at a time";
-        muster_intents_refuse(&e->base.intents, t, &answer, MUSTER_RESULT_CONDITION_NOT_MET,
-                              &x->answer_block);
+        muster_intents_refuse(&e->base.intents, t, &answer, MUSTER_RESULT_CONDITION_NOT_MET, &w->block);
     }
     if ((rests && x->blocked == 0) || step >= chain_policy(e, x)->count)
         return;
