@@ -58,8 +58,14 @@ muster_time muster_check_free_since(const struct muster_world *w, uint32_t proce
             return MUSTER_NEVER;
     muster_time since = muster_time_max(o->last_end, muster_world_calm_since(w));
     since = muster_time_max(since, cluster ? o->led_since : 0);
-    for (uint32_t p = 0; p < muster_world_members(w); p++)
+    /* A new leader waits for a dead voter that has the only copy of the ledger. */
+    const bool may_lack_ledger = cluster && c->hold_history && muster_config_trusts_store(c) &&
+                                 !(muster_world_scenario(w)->assumptions & MUSTER_ASSUME_STORE);
+    for (uint32_t p = 0; p < muster_world_members(w); p++) {
         since = muster_time_max(since, muster_world_observed(w, p)->resumed_at);
+        if (may_lack_ledger && !muster_is_up(w, p))
+            since = muster_time_max(since, muster_time_add(o->led_since, c->health_ttl));
+    }
     return muster_time_max(since, o->up_since);
 }
 
