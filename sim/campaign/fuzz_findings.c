@@ -77,7 +77,7 @@ static bool belongs_to(const struct muster_fuzz_finding *f, const struct failure
     return strcmp(f->symptom, failure->key.symptom) == 0 &&
            strcmp(f->scenario, failure->scenario) == 0 && f->origin == failure->origin &&
            f->had_wipe == failure->has_wipe &&
-           !(f->known && f->faults != 0 && failure->faults == 0);
+           (!f->known || f->faults == 0 || (f->faults & failure->faults));
 }
 
 /* Returns x->finding_count if the failure is new. */
@@ -187,6 +187,8 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
                                       .seed = muster_plan_first_seed(&x->plans[input]),
                                       .pattern = x->plans[input].pattern};
     const struct muster_fuzz_failure *first = enqueue(x, input, x->finding_count, failure->faults);
+    x->shrinking_cpu += first->cpu; /* confirming it counts towards the same share */
+    x->shrinking_took += first->cpu;
     x->finding_count++;
     x->ways++;
     snprintf(f->scenario, sizeof f->scenario, "%s", failure->scenario);
@@ -210,8 +212,9 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
 static void count_failure(struct muster_fuzz *x, uint32_t input, const struct failure *failure)
 {
     const uint32_t i = find_finding(x, failure);
-    struct muster_known_finding *known =
-        i < x->finding_count ? x->findings[i].known : find_known(x, failure);
+    struct muster_known_finding *known = find_known(x, failure);
+    if (!known && i < x->finding_count)
+        known = x->findings[i].known;
     if (known) {
         known->count++;
         return;

@@ -117,7 +117,10 @@ static enum muster_jobs_end run_campaign(struct muster_nearby_search *n, struct 
     c->target.aims_at_files = muster_aims_at_files(n->finding);
     c->turns.weight = 1;
     c->frame.finding = n->finding;
-    c->frame.crash_variants &= MUSTER_CRASH_WAYS | muster_crash_variants_used(n->finding);
+    /* A power failure instead of a kill could meet another bug, such as a missing sync. */
+    const bool tears = muster_finding_faults(n->finding) & MUSTER_FAULT_SET(CRASH_TORN);
+    c->frame.crash_variants &= MUSTER_CRASH_KILL | muster_crash_variants_used(n->finding) |
+                               (tears ? MUSTER_CRASH_POWER_LOSS : 0);
     x->request = (struct muster_fuzz_request){.first = 1,
                                               .last = stored.search_runs,
                                               .shards = 1,

@@ -175,6 +175,27 @@ bool muster_failure_resembles(const struct muster_failure_key *saved,
     return has_moved || muster_failure_gains_place(saved, now) || muster_failure_is(saved, now);
 }
 
+/* Such a failure is the same bug after any fault. A lost item or a failed check can have many. */
+static bool names_cause(const struct muster_failure_key *key)
+{
+    return key->places > 0 || key->cause == MUSTER_CAUSE_CRASH ||
+           (key->reason != MUSTER_REASON_COMMAND_FAILED && (key->has_exited || key->was_signaled));
+}
+
+/* These kinds of a scenario, with `crash` only for a kill, and `crash_torn` for any power failure.
+ * includes_milder: what such a fault does besides. */
+static muster_fault_set tell_crashes_apart(const struct muster_scenario *s, muster_fault_set kinds,
+                                           bool includes_milder)
+{
+    const muster_fault_set kill = MUSTER_FAULT_SET(CRASH), power = MUSTER_FAULT_SET(CRASH_TORN);
+    const uint32_t ways = kinds & kill ? muster_crash_variants_used(s) : 0;
+    if (ways & MUSTER_CRASH_POWER_LOSS)
+        kinds = (ways & MUSTER_CRASH_KILL ? kinds : kinds & ~kill) | power;
+    if (includes_milder && (kinds & MUSTER_FAULT_SET(CRASH_LOST)))
+        kinds |= power;
+    return includes_milder && (kinds & power) ? kinds | kill : kinds;
+}
+
 bool muster_known_excuses(const struct muster_known_finding *known,
                           const struct muster_failure_key *now, const struct muster_scenario *s,
                           muster_fault_set added)
@@ -182,11 +203,16 @@ bool muster_known_excuses(const struct muster_known_finding *known,
     static const struct muster_doc no_entries = {.kind = MUSTER_NODE_SEQUENCE};
     if (!known->still_fails || !muster_failure_is(&known->key, now))
         return false;
-    /* A bug that needs faults does not explain a failure without them. */
     const muster_fault_set needed = muster_finding_faults(known->scenario);
-    if (s && muster_doc_runs_programs(s->root) && (needed & MUSTER_STORE_WIPES))
-        return ((added | muster_added_faults(s, &no_entries)) & MUSTER_STORE_WIPES) != 0;
-    return !s || added != 0 || needed == 0 || (needed & muster_added_faults(s, &no_entries));
+    if (!s || needed == 0)
+        return true;
+    const muster_fault_set all = added | muster_added_faults(s, &no_entries);
+    if (muster_doc_runs_programs(s->root) && (needed & MUSTER_STORE_WIPES))
+        return (all & MUSTER_STORE_WIPES) != 0;
+    /* A bug that needs faults does not explain a failure without them. */
+    const muster_fault_set tried = added ? added : all;
+    return (added && names_cause(now)) || (tell_crashes_apart(known->scenario, needed, false) &
+                                           tell_crashes_apart(s, tried, true));
 }
 
 static void make_stored_key(const struct muster_scenario *s, struct muster_finding f,

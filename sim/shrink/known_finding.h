@@ -52,7 +52,7 @@ bool muster_failure_gains_place(const struct muster_failure_key *saved,
 bool muster_failure_resembles(const struct muster_failure_key *saved,
                               const struct muster_failure_key *now);
 /* Whether a known finding excuses a failure of s, a scenario to which a search has added these
- * kinds of faults. s may be null. */
+ * kinds of faults. Unless the failure names its cause, they must share a kind. s may be null. */
 bool muster_known_excuses(const struct muster_known_finding *known,
                           const struct muster_failure_key *now, const struct muster_scenario *s,
                           muster_fault_set added);
