@@ -88,16 +88,6 @@ enum muster_fault {
         MUSTER_FAULT_COUNT
 };
 
-/* What `reset` does to the reply to the call that has fired its entry. */
-enum muster_reply_fault {
-    MUSTER_REPLY_ANY, /* it hits all connections instead */
-    MUSTER_REPLY_LOST,
-    MUSTER_REPLY_CLOSED,
-    MUSTER_REPLY_HALF,
-    MUSTER_REPLY_COMPLETE,
-    MUSTER_REPLY_NEVER,
-};
-
 /* A set of kinds, with a bit for each. */
 #if __BYTE_ORDER__ != __ORDER_LITTLE_ENDIAN__
 #error "the simulator needs a little-endian target"

@@ -269,7 +269,7 @@ struct muster_entry {
             struct muster_endpoint_ref endpoint;
             uint32_t connection; /* 0 all, 1 the subscription */
             bool silent;         /* neither end is told */
-            uint32_t reply;      /* enum muster_reply_fault */
+            uint32_t reply;      /* enum muster_reply_fault, in sim/reply_faults.h */
         } reset;
         struct {
             enum muster_clock_which which;
@@ -327,6 +327,7 @@ struct muster_entry {
             const struct muster_doc *words; /* a list: the program and its arguments */
             muster_dur timeout;             /* 0: none */
             bool may_fail;
+            uint32_t size; /* in bytes, of the id of an extra write; 0: it is not padded */
         } exec;
         struct {
             muster_dur by;    /* 0: until `for` ends */

@@ -2,6 +2,7 @@
 /* Entries of a timeline in words: "n1 is cut off from n2 and n3". */
 #include "reports/story/teller.h"
 
+#include "sim/reply_faults.h"
 #include "sim/verb.h"
 
 #include <string.h>
@@ -354,12 +355,9 @@ static const char *reset_words(struct teller *t, const struct fault *f, const ch
 
 static const char *reply_words(struct teller *t, const struct fault *f)
 {
-    static const char *const outcomes[][2] = {
-        {"lost", "is lost in a reset"},
-        {"closed", "is lost in a clean close"},
-        {"half", "is cut in half by a reset"},
-        {"complete", "is followed by a reset of the idle connection"},
-        {"never", "does not come"}};
+#define X(id, word, moment, ending, outcome) {word, outcome},
+    static const char *const outcomes[][2] = {MUSTER_REPLY_FAULTS(X)};
+#undef X
     const uint64_t cause = muster_trace_at(t->trace, f->record)->cause;
     const uint32_t caller = cause > 0 && cause <= f->record
                                 ? muster_trace_at(t->trace, cause - 1)->process

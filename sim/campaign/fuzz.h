@@ -142,6 +142,7 @@ struct muster_fuzz_baseline {
      * which copies the page tables of all else. Workers only read what the baseline has set. */
     struct muster_guide *guide;
     struct muster_avoidance avoidance;
+    struct muster_skipped skipped; /* by the request or by the scenario */
     struct muster_run_profile profile;
     struct census *usual; /* see run_order.h; shared like the guide */
     uint64_t ended_early, repeated_in_full; /* inputs */

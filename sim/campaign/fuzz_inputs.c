@@ -39,7 +39,7 @@ void muster_fuzz_make_input(struct muster_fuzz *x, uint32_t i, uint64_t seed)
                                               .kept = x->kept,
                                               .kept_count = x->kept_count,
                                               .frame_index = frame};
-    muster_schedule_make(turn, &x->request.skipped, &b->avoidance);
+    muster_schedule_make(turn, &b->skipped, &b->avoidance);
 }
 
 /* Keep a plan for mutations. It replaces the oldest in memory, whose file stays. */
@@ -137,7 +137,7 @@ static void open_matrix(const struct muster_fuzz *x, uint32_t i)
     m->baseline = x->programs ? x->programs[i] : NO_PROGRAM;
     m->shard = x->request.shard;
     m->shards = x->request.shards;
-    m->skipped = x->request.skipped;
+    m->skipped = x->baselines[i].skipped;
     m->earlier = f->stored_matrix;
     muster_matrix_open(m, f, x->baselines[i].guide, &x->seen[0].operations);
 }
@@ -162,6 +162,7 @@ void muster_fuzz_open_inputs(struct muster_fuzz *x)
     const bool avoids = !x->request.unguided && !x->request.skipped.avoidance;
     for (uint32_t i = 0; i < x->frame_count; i++) {
         x->baselines[i].made = (x->next - x->request.first) / x->request.shards / x->frame_count;
+        x->baselines[i].skipped = muster_patterns_left_out(&x->frames[i], x->request.skipped);
         x->frames[i].avoidance = avoids ? &x->baselines[i].avoidance : NULL;
     }
 }

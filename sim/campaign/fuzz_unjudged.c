@@ -40,6 +40,7 @@ struct input_facts muster_fuzz_facts_of(const struct muster_fuzz *x, uint32_t in
     const muster_fault_set wipes = kinds_of(p) & MUSTER_STORE_WIPES;
     facts.is_stretched = plan_is_stretched(p, f);
     facts.has_burst = plan_has_burst(p);
+    facts.has_large_write = plan_largest_write(p) > 0;
     facts.has_wipe = wipes != 0;
     facts.has_unasked_wipe = wipes != 0 && muster_faults_unasked(f->scenario, wipes);
     return facts;
@@ -62,6 +63,8 @@ static bool fails_without_faults(struct muster_fuzz *x, uint32_t input,
                          &x->runner.first, &o);
     if (o.code == MUSTER_RUN_PASSED)
         return false;
+    if (plan_largest_write(&x->plans[input]) > 0)
+        return true; /* the system does not take that write, whatever the faults make of it */
     /* A run ends with the first program that finishes. Which of several that is may vary. */
     if (has_finished(result->code, &result->evidence) && has_finished(o.code, &o.evidence) &&
         o.failed_at <= result->failed_at + MUSTER_SECOND)
@@ -117,5 +120,8 @@ void muster_fuzz_learn_unjudged(struct muster_fuzz *x, uint32_t input)
     else if (result->unjudged == MUSTER_UNJUDGED_LENGTH)
         limit = tried.by / SHORTER;
     b->observed.stretch_max = muster_time_min(b->observed.stretch_max, limit);
+    const uint32_t size = plan_largest_write(&x->plans[input]);
+    if (why == MUSTER_UNJUDGED_SIZE && (!b->observed.failed_size || size < b->observed.failed_size))
+        b->observed.failed_size = size;
     b->observed.fails_in_bursts |= result->unjudged == MUSTER_UNJUDGED_BURST;
 }

@@ -89,6 +89,7 @@ struct muster_baseline {
     uint64_t waits_until_first, waits_until_calm; /* the ends of the period for faults */
     muster_dur stretch_max; /* lowered by runs that cost too much or fail; 0: none is allowed */
     bool fails_in_bursts;
+    uint32_t failed_size; /* of the smallest write that has failed a run without faults; 0: none */
     uint32_t key_count;
     char key[MUSTER_BASELINE_KEYS][48]; /* prefixes of Redis keys; need no escaping in YAML */
 };

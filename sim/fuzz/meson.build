@@ -22,6 +22,7 @@ sim_sources += files(
   'plan/fit_model.c',
   'guide.c',
   'plan/left_out.c',
+  'large_writes.c',
   'line_faults.c',
   'matrix/matrix.c',
   'matrix/matrix_rows.c',

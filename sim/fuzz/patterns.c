@@ -3,6 +3,7 @@
 #include "sim/fuzz/patterns.h"
 
 #include "sim/fuzz/deployment.h"
+#include "sim/scenario/fuzz_faults.h"
 
 #include <string.h>
 
@@ -15,6 +16,12 @@ const char *const muster_strategy_names[] = {
     .column = {MUSTER_ROW_##kind, MUSTER_FAULT_##fault, {MUSTER_##tier, MUSTER_##secondary},       \
                __VA_ARGS__}
 #define DRILL(kind, fault, ...) COLUMN(kind, fault, OPENING, OPENING, ALONE, __VA_ARGS__)
+/* A cell of the product in sim/reply_faults.h. A caller that hangs would miss the other faults. */
+#define REPLY(name, reply, fault, tier, secondary, check, summary, ...)                            \
+    {name, "tour", summary,                                                                        \
+     COLUMN(CALL, fault, tier, secondary,                                                          \
+            MUSTER_FAULT_##fault == MUSTER_FAULT_RESET ? CALLS : ALONE, check, add_reply_fault,    \
+            reply, __VA_ARGS__)}
 #define ALONE  0
 #define BY_ROW COLUMN_BY_ROW
 #define CALLS  6 /* in one run; with many more, correct programs often run out of retries */
@@ -54,6 +61,14 @@ const struct muster_pattern muster_patterns[] = {
      DRILL(ACTION, CRASH, check_action_failure, add_action_failure, "start")},
     {"busiest_fails_at_end", "transitions", "The busiest machine fails as the action ends",
      DRILL(ACTION, CRASH, check_action_failure, add_action_failure)},
+    REPLY("reply_lost", "lost", RESET, ROUTINE, SECONDARY, check_reply,
+          "The connection is reset in place of the reply", .opens = true),
+    {"caller_killed", "tour", "The caller is killed just after the call",
+     COLUMN(CALL, CRASH, ROUTINE, SECONDARY, CALLS, check_caller, add_caller_fault, .opens = true)},
+    {"downtime", "sweep", "A dependency is down for a minute, or another node for most of the load",
+     COLUMN(NODES, CRASH, SECONDARY, OPENING, ALONE, check_outage, add_downtime)},
+    REPLY("request_lost", "unsent", RESET, ROUTINE, RARE, check_write,
+          "The connection is reset just before the request is written", .opens = true),
     {"power_failure", "sweep", "All nodes of the kind lose power, late in the load",
      COLUMN(NODES, CRASH, OPENING, SECONDARY, GROUPS, check_power_failure, add_power_failure, NULL,
             true)},
@@ -67,30 +82,27 @@ const struct muster_pattern muster_patterns[] = {
     {"leader_crashed", "sweep", "The leader crashes, and stays down",
      COLUMN(LEADER, CRASH, OPENING, OPENING, ALONE, NULL, add_leader_outage)},
     {"restart", "sweep", "A node is killed, and restarts soon",
-     COLUMN(NODES, CRASH, ROUTINE, OPENING, BY_ROW, check_outage, add_outage)},
+     COLUMN(NODES, CRASH, OPENING, ROUTINE, BY_ROW, check_outage, add_outage)},
     {"isolation", "sweep", "A node is cut off",
-     COLUMN(NODES, PARTITION, ROUTINE, OPENING, BY_ROW, check_isolation, add_outage)},
+     COLUMN(NODES, PARTITION, OPENING, ROUTINE, BY_ROW, check_isolation, add_outage)},
     {"pause", "sweep", "A node is paused",
-     COLUMN(NODES, PAUSE, ROUTINE, OPENING, BY_ROW, check_pause, add_outage)},
+     COLUMN(NODES, PAUSE, OPENING, ROUTINE, BY_ROW, check_pause, add_outage)},
     {"torn_write_xfs", "crash_sweep", "The power fails between a write and its sync, on XFS",
-     COLUMN(FILE, CRASH_TORN, OPENING, SECONDARY, FILES, check_torn_xfs, add_file_crash, "xfs")},
+     COLUMN(FILE, CRASH_TORN, OPENING, LAST, FILES, check_torn_xfs, add_file_crash, "xfs")},
     {"torn_write_ext4", "crash_sweep", "The power fails between a write and its sync, on ext4",
-     COLUMN(FILE, CRASH_TORN, OPENING, SECONDARY, FILES, check_torn_ext4, add_file_crash, "ext4")},
+     COLUMN(FILE, CRASH_TORN, OPENING, LAST, FILES, check_torn_ext4, add_file_crash, "ext4")},
     {"first_start_power_failure", "sweep", "The power fails just before the preparation ends",
      COLUMN(NODES, CRASH, OPENING, SECONDARY, GROUPS, check_first_start,
             add_first_start_power_failure, NULL, true)},
     {"interrupted_start", "sweep", "The power fails after each of the first eight syncs",
      COLUMN(NODES, CRASH, OPENING, SECONDARY, ALONE, check_interrupted_start, add_interrupted_start,
             NULL, true)},
-    {"downtime", "sweep", "A node is killed, and stays down for most of the load",
-     COLUMN(NODES, CRASH, SECONDARY, OPENING, ALONE, check_outage, add_downtime)},
-    {"reply_lost", "tour", "The connection is reset in place of the reply",
-     COLUMN(CALL, RESET, ROUTINE, SECONDARY, CALLS, check_reply, add_reply_fault, "lost",
-            .opens = true)},
-    {"caller_killed", "tour", "The caller is killed just after the call",
-     COLUMN(CALL, CRASH, ROUTINE, SECONDARY, CALLS, check_caller, add_caller_fault, .opens = true)},
-    {"idle_reset", "tour", "The connection is reset after the reply, while it is idle",
-     COLUMN(CALL, RESET, ROUTINE, RARE, CALLS, check_idle_reset, add_reply_fault, "complete")},
+    REPLY("reply_closed", "closed", RESET, ROUTINE, RARE, check_cut_reply,
+          "The connection is closed cleanly in place of the reply"),
+    REPLY("idle_reset", "complete", RESET, ROUTINE, RARE, check_idle_reset,
+          "The connection is reset after the reply, while it is idle"),
+    {"large_write", "crash_sweep", "The power fails between a large write and its sync",
+     COLUMN(FILE, CRASH_TORN, ROUTINE, LAST, FILES, check_large_write, add_file_crash)},
     {"caller_paused", "tour", "A caller with peers is paused before its next call",
      COLUMN(CALL, PAUSE, ROUTINE, RARE, ALONE, check_caller_with_peers, add_caller_fault)},
     {"leader_paused", "sweep", "The leader is paused",
@@ -100,9 +112,9 @@ const struct muster_pattern muster_patterns[] = {
      COLUMN(LINK, RESET, ROUTINE, SECONDARY, ALONE, check_reconnection, add_reconnection,
             .others = FAULT(CRASH) | FAULT(STORE_CRASH) | FAULT(STORE_RESET))},
     {"kill_at_file", "crash_sweep", "The node is killed just after the file operation",
-     COLUMN(FILE, CRASH, ROUTINE, RARE, FILES, NULL, add_file_crash)},
+     COLUMN(FILE, CRASH, ROUTINE, LAST, FILES, NULL, add_file_crash)},
     {"power_failure_at_file", "crash_sweep", "The power fails just after the file operation",
-     COLUMN(FILE, CRASH, ROUTINE, RARE, FILES, check_file_power_failure, add_file_crash, NULL,
+     COLUMN(FILE, CRASH, ROUTINE, LAST, FILES, check_file_power_failure, add_file_crash, NULL,
             true)},
     {"burst", "tour", "Bursts of requests meet a server that hangs",
      {15, 0, 3, 2}, plan_suits_bursts, pattern_burst, MUSTER_COST_BURST, true,
@@ -119,16 +131,24 @@ const struct muster_pattern muster_patterns[] = {
      COLUMN(LINK, SHORT_READS, ROUTINE, ROUTINE, GROUPS, check_stream, add_link_fault)},
     {"proxy_errors", "tour", "A proxy answers with 503, with 504 and with 429",
      COLUMN(LINK, ANSWER, ROUTINE, SECONDARY, ALONE, check_http, add_proxy_errors)},
-    {"reply_closed", "tour", "The connection is closed cleanly in place of the reply",
-     COLUMN(CALL, RESET, SECONDARY, RARE, CALLS, check_cut_reply, add_reply_fault, "closed",
-            .opens = true)},
-    {"half_reply", "tour", "Half of the reply arrives, and then a reset",
-     COLUMN(CALL, RESET, SECONDARY, RARE, CALLS, check_cut_reply, add_reply_fault, "half")},
+    REPLY("half_reply", "half", RESET, SECONDARY, RARE, check_cut_reply,
+          "Half of the reply arrives, and then a reset"),
+    REPLY("half_reply_closed", "half_closed", RESET, SECONDARY, RARE, check_cut_reply,
+          "Half of the reply arrives, and then a clean close"),
+    REPLY("idle_closed", "complete_closed", RESET, SECONDARY, RARE, check_idle_reset,
+          "The connection is closed cleanly after the reply, while it is idle"),
+    REPLY("half_request", "half_sent", RESET, SECONDARY, RARE, check_write,
+          "Half of the request is written, and then the connection is reset"),
+    {"reply_partition", "tour", "The reply is lost, and the link is then cut for a minute",
+     COLUMN(CALL, PARTITION, SECONDARY, RARE, ALONE, check_reply_partition, add_reply_partition,
+            "lost")},
     {"silent_server", "tour", "The server accepts a connection, and never answers on it",
      COLUMN(CALL, NO_REPLY, ROUTINE, RARE, ALONE, check_silent_server, add_silent_server, "never",
             .others = FAULT(RESET))},
-    {"no_reply", "tour", "The reply never comes, while other connections work",
-     COLUMN(CALL, NO_REPLY, ROUTINE, RARE, ALONE, check_no_reply, add_reply_fault, "never")},
+    REPLY("no_reply", "never", NO_REPLY, ROUTINE, RARE, check_no_reply,
+          "The reply never comes, while other connections work"),
+    REPLY("half_reply_stalled", "half_stalled", NO_REPLY, SECONDARY, RARE, check_cut_reply,
+          "Half of the reply arrives, and then nothing more"),
     {"link_cut", "sweep", "Only this link is cut",
      COLUMN(LINK, PARTITION, SECONDARY, SECONDARY, ALONE, check_partition, add_link_fault)},
     {"long_partition", "sweep", "The link is cut for as long as a long outage",
@@ -203,6 +223,43 @@ bool muster_patterns_skip(struct muster_skipped *skipped, const char *name)
             (strcmp(name, "matrix") == 0 && muster_patterns[i].column.rows != MUSTER_ROW_NONE))
             is_known = skipped->pattern[i] = true;
     return is_known;
+}
+
+const char *muster_pattern_name(uint32_t index)
+{
+    index += MUSTER_PATTERN_FIRST;
+    return index < muster_pattern_count ? muster_patterns[index].name : NULL;
+}
+
+muster_fault_set muster_pattern_kind(const char *name)
+{
+    for (uint32_t i = MUSTER_PATTERN_FIRST; i < muster_pattern_count; i++)
+        if (strcmp(name, muster_patterns[i].name) == 0 && muster_patterns[i].column.rows)
+            return muster_fault_only(muster_patterns[i].column.fault);
+    return 0;
+}
+
+struct muster_skipped muster_patterns_left_out(const struct muster_plan_frame *f,
+                                               struct muster_skipped skipped)
+{
+    const struct muster_doc *fuzz = f->scenario ? muster_doc_get(f->scenario->root, "fuzz") : NULL;
+    const struct muster_doc *only = muster_doc_child(muster_doc_get(fuzz, "faults"), 0);
+    bool lists_patterns = only && !f->finding;
+    for (; only; only = only->next)
+        lists_patterns &= muster_fault_word_is_pattern(only->text);
+    for (uint32_t i = MUSTER_PATTERN_FIRST; fuzz && i < muster_pattern_count; i++)
+        skipped.pattern[i] |=
+            muster_fault_list_has_pattern(fuzz, "without", muster_patterns[i].name) ||
+            (lists_patterns && !muster_pattern_is_wanted(f, i));
+    return skipped;
+}
+
+bool muster_pattern_is_wanted(const struct muster_plan_frame *f, uint32_t pattern)
+{
+    const struct muster_doc *fuzz = f->scenario ? muster_doc_get(f->scenario->root, "fuzz") : NULL;
+    const char *name = muster_patterns[pattern].name;
+    return fuzz && (muster_fault_list_has_pattern(fuzz, "often", name) ||
+                    muster_fault_list_has_pattern(fuzz, "faults", name));
 }
 
 bool muster_strategy_is_skipped(const struct muster_skipped *skipped, const char *strategy)

@@ -50,6 +50,11 @@ extern const char *const muster_strategy_names[];
 /* Add the patterns with this name or strategy; "matrix" stands for all columns, and "avoidance" for
  * that. Returns false for any other name, and for those first rows. */
 bool muster_patterns_skip(struct muster_skipped *skipped, const char *name);
+/* Those, and the patterns that the lists in the frame's `fuzz` section exclude. */
+struct muster_skipped muster_patterns_left_out(const struct muster_plan_frame *f,
+                                               struct muster_skipped skipped);
+/* Whether its `often` or `faults` names this one. */
+bool muster_pattern_is_wanted(const struct muster_plan_frame *f, uint32_t pattern);
 /* Whether any pattern of this strategy is among them. */
 bool muster_strategy_is_skipped(const struct muster_skipped *skipped, const char *strategy);
 

@@ -8,6 +8,8 @@
 #define EARLY_INPUTS  256 /* without mutation, because nearly every run still finds something new */
 #define NEARBY_INPUTS 20
 #define TURN          256 /* in fixed point, so that rounding does not reorder the turns */
+#define WANTED        4   /* multiplies the share of a pattern that the scenario names */
+#define LARGE_ONE_IN  4   /* of the search's inputs has a large write */
 #define NO_PATTERN    MUSTER_PATTERN_BASELINE
 
 /* ---- whose turn it is ---- */
@@ -25,7 +27,7 @@ static struct cycle cycle_of(const struct muster_strategy_turn *t, enum muster_s
     for (uint32_t i = MUSTER_PATTERN_FIRST; i < muster_pattern_count; i++) {
         const struct muster_pattern *row = &muster_patterns[i];
         if (row->share[stage] > 0 && !skipped->pattern[i] && (!row->applies || row->applies(t)))
-            c.share[i] = row->share[stage];
+            c.share[i] = row->share[stage] * (muster_pattern_is_wanted(t->frame, i) ? WANTED : 1);
         c.length += c.share[i];
     }
     return c;
@@ -161,7 +163,7 @@ static bool generate(const struct muster_strategy_turn *t, uint32_t pattern,
     struct muster_plan *p = t->plan;
     const struct muster_pattern *row = &muster_patterns[pattern];
     if (row->cost != MUSTER_COST_PLAIN && !t->frame->finding &&
-        !plan_can_afford(t->guide, row->cost))
+        !muster_pattern_is_wanted(t->frame, pattern) && !plan_can_afford(t->guide, row->cost))
         return false;
     if (!row->generate(t))
         return false;
@@ -173,6 +175,9 @@ static bool generate(const struct muster_strategy_turn *t, uint32_t pattern,
         add_commands(p, t->frame, r);
     if (!p->keeps_seed)
         plan_add_absence(p, t->frame, r);
+    struct muster_random own = side_generator(r, UINT64_C(0x6c61726765));
+    if (t->guide && !p->keeps_seed && p->count > 0 && one_in(&own, LARGE_ONE_IN))
+        plan_add_large_write(p, t->frame, p->entry[below(&own, p->count)].when.at, &own);
     if (!complete(t, pattern, avoidance, r))
         return false;
     if (t->guide && !p->keeps_seed)

@@ -16,7 +16,8 @@ enum muster_input_cost plan_cost_kind(const struct muster_plan *p,
 {
     if (plan_has_burst(p))
         return MUSTER_COST_BURST;
-    return plan_is_stretched(p, f) ? MUSTER_COST_OUTAGE : MUSTER_COST_PLAIN;
+    const bool is_long = plan_is_stretched(p, f) && p->stretch.by > PLAN_MINUTE_STRETCH;
+    return is_long ? MUSTER_COST_OUTAGE : MUSTER_COST_PLAIN;
 }
 
 void plan_charge_run(struct muster_guide *g, const struct muster_plan *p,

@@ -39,7 +39,7 @@ static bool may_hit(const struct aim *a, uint32_t node)
 
 static struct dependency dependency_of(const struct muster_matrix_row *link)
 {
-    assert(link->kind == MUSTER_ROW_LINK);
+    assert(link->kind == MUSTER_ROW_LINK || link->kind == MUSTER_ROW_CALL);
     return (struct dependency){link->node, link->peer, link->port, true, link->recurs};
 }
 
@@ -393,10 +393,21 @@ static void add_missed_writes(const struct aim *a, struct dependency, uint64_t r
 
 /* ---- columns ---- */
 
+bool column_can_cut(const struct aim *a, const struct muster_matrix_row *row)
+{
+    return can_cut(a, dependency_of(row));
+}
+
+struct muster_plan_entry *column_cut_link(const struct aim *a, const struct muster_matrix_row *row,
+                                          struct plan_period period)
+{
+    return disturb(a, dependency_of(row), MUSTER_FAULT_PARTITION, period);
+}
+
 /* The workload's own link is the one that an isolated server loses. */
 const char *check_partition(const struct aim *a, const struct muster_matrix_row *row)
 {
-    return column_if(!row->is_load && row->peer != STORE && can_cut(a, dependency_of(row)));
+    return column_if(!row->is_load && row->peer != STORE && column_can_cut(a, row));
 }
 
 const char *check_stream(const struct aim *, const struct muster_matrix_row *row)
@@ -419,14 +430,13 @@ static bool write_short_reads(const struct aim *a, struct muster_plan_entry *e, 
 void add_link_fault(const struct cell_turn *c)
 {
     const struct aim *a = c->a;
-    const struct dependency d = dependency_of(c->row);
     if (c->column->fault == MUSTER_FAULT_PARTITION) {
-        (void)disturb(a, d, MUSTER_FAULT_PARTITION, column_part_of_load(a, 2, 18));
+        (void)column_cut_link(a, c->row, column_part_of_load(a, 2, 18));
         return;
     }
     struct muster_plan_entry *e =
         plan_next_entry(a->p, a->f, c->column->fault, (struct plan_period){a->from, a->span}, a->r);
-    a->p->count += e && write_short_reads(a, e, d);
+    a->p->count += e && write_short_reads(a, e, dependency_of(c->row));
 }
 
 void add_proxy_errors(const struct cell_turn *c)
@@ -446,6 +456,8 @@ static const char *check_stretch(const struct aim *a, bool suits)
 {
     if (suits && plan_sets(a->f, "length"))
         return "remove `fuzz.length`";
+    if (suits && plan_excludes_long_outages(a->f))
+        return "remove long_outage from `fuzz.without`";
     if (suits && a->f->scenario->recovery == MUSTER_RECOVERY_WAIVED)
         return "remove `recovery: false`";
     return column_if(suits && plan_is_worth_stretching(a->f, a->f->baseline->stretch_max));
@@ -492,7 +504,7 @@ const char *check_long_outage(const struct aim *a, const struct muster_matrix_ro
 
 const char *check_long_partition(const struct aim *a, const struct muster_matrix_row *row)
 {
-    return can_cut(a, dependency_of(row)) ? check_long_absence(a, row) : COLUMN_UNSUITED;
+    return column_can_cut(a, row) ? check_long_absence(a, row) : COLUMN_UNSUITED;
 }
 
 /* Programs without any link may still share a lease, in a file. */

@@ -3,6 +3,7 @@
 #include "sim/fuzz/services.h"
 
 #include "sim/history/workload.h"
+#include "sim/scenario/fuzz_faults.h"
 
 #define WAITS_BUDGET UINT64_C(30000) /* for a stretch; a few CPU seconds */
 #define SAMPLE_WAITS (WAITS_BUDGET / 16)  /* give the rate in a stretch */
@@ -70,11 +71,18 @@ static muster_dur affordable_at_baseline_rate(const struct muster_plan_frame *f)
     return plan_is_worth_stretching(f, limit) ? limit : 0;
 }
 
+bool plan_excludes_long_outages(const struct muster_plan_frame *f)
+{
+    return muster_fault_list_of(muster_doc_get(f->scenario->root, "fuzz"), "without").variants &
+           MUSTER_VARIANT_LONG_OUTAGE;
+}
+
 muster_dur plan_stretch_limit(const struct muster_plan_frame *f)
 {
     const struct muster_plan *p = f->base;
     if (f->baseline->waits.count == 0 || plan_sets(f, "length") || p->stretch.by > 0 ||
-        has_deadline(f) || earliest_stretch(p, f) + MUSTER_MILLISECOND >= plan_end_of_load(p))
+        plan_excludes_long_outages(f) || has_deadline(f) ||
+        earliest_stretch(p, f) + MUSTER_MILLISECOND >= plan_end_of_load(p))
         return 0;
     /* A stretch thins the load, so a baseline with load does not show what one costs. */
     return f->scenario->workload ? STRETCH_MAX : affordable_at_baseline_rate(f);

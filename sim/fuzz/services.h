@@ -21,6 +21,16 @@ muster_time aim_first_start_time(const struct aim *a);
 /* Let all entries of the plan strike from then on. */
 void aim_allow_first_start(const struct aim *a);
 
+/* ---- large_writes.c ---- */
+
+/* Whether the workload has writes, and the system has not failed at the smallest of the large. */
+bool plan_can_write_large(const struct muster_plan_frame *f);
+/* Add one to the load, if that holds and it fits. */
+void plan_add_large_write(struct muster_plan *p, const struct muster_plan_frame *f, muster_time at,
+                          struct muster_random *r);
+/* The size of the plan's largest, in bytes; 0: it has none. */
+uint32_t plan_largest_write(const struct muster_plan *p);
+
 /* ---- service_cost.c ---- */
 
 /* Works for any frame with a scenario. */
@@ -46,6 +56,11 @@ bool plan_sends_load(const struct muster_plan_frame *f, uint32_t node);
 
 /* ---- service_time.c ---- */
 
+/* An outage of a minute, and the time that it adds to a run. That costs about as much as any run. */
+#define PLAN_MINUTE         (60 * MUSTER_SECOND)
+#define PLAN_MINUTE_STRETCH (75 * MUSTER_SECOND)
+
+bool plan_excludes_long_outages(const struct muster_plan_frame *f);
 /* The longest stretch that the scenario allows; may be 0. Without a workload, the baseline must
  * also make it affordable. With one, only a run can show that it is not. */
 muster_dur plan_stretch_limit(const struct muster_plan_frame *f);

@@ -4,9 +4,9 @@
 #define MUSTER_SIM_FUZZ_STRATEGY_H
 
 #include "sim/fuzz/guide.h"
+#include "sim/pattern_names.h"
 
 #define MUSTER_FUZZ_CORPUS_MAX 4096 /* plans kept in memory */
-#define MUSTER_PATTERNS_MAX    80   /* rows of the table in patterns.h */
 
 /* Patterns that are switched off. Empty when zeroed. */
 struct muster_skipped {

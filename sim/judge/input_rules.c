@@ -6,7 +6,9 @@
 
 bool judge_may_abstain(const struct input_facts *f)
 {
-    return f->is_generated && f->is_excusable && (f->is_stretched || f->has_burst || f->has_wipe);
+    return f->is_generated &&
+           (f->has_large_write ||
+            (f->is_excusable && (f->is_stretched || f->has_burst || f->has_wipe)));
 }
 
 /* A flood in a run that is overdue may be a system that never recovers. */
@@ -30,6 +32,12 @@ static bool may_fail_by_length(const struct input_facts *f)
 {
     return f->is_generated && f->is_stretched && f->is_excusable &&
            !(f->shortcuts & MUSTER_GIVES_UP_EARLY);
+}
+
+/* No scenario has promised that its system takes such writes, so even a crash is no finding. */
+static bool may_fail_by_size(const struct input_facts *f)
+{
+    return f->is_generated && f->has_large_write;
 }
 
 /* The control run for lost items has sent the same writes one after another, and missed some too. A
@@ -57,6 +65,9 @@ const struct muster_unjudged_kind muster_unjudged_kinds[MUSTER_UNJUDGED_KINDS] =
     [MUSTER_UNJUDGED_WIPE] = {"wipe", MUSTER_REASON_LOST_ITEMS, has_unasked_wipe, "excused",
                               "loses items when Redis is wiped, which counts only if `fuzz.often` "
                               "lists that fault"},
+    [MUSTER_UNJUDGED_SIZE] = {"size", MUSTER_REASON_NONE, may_fail_by_size, "excused",
+                              "gets smaller writes, because a large one fails it without faults",
+                              .needs_control = true},
     [MUSTER_UNJUDGED_LENGTH] = {"length", MUSTER_REASON_NONE, may_fail_by_length, "excused",
                                 "gets shorter outages, because a long run fails without faults",
                                 .needs_control = true},

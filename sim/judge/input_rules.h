@@ -17,6 +17,7 @@ enum muster_unjudged : int32_t {
     MUSTER_UNJUDGED_UNPREPARED,
     MUSTER_UNJUDGED_SIGN,
     MUSTER_UNJUDGED_WIPE,
+    MUSTER_UNJUDGED_SIZE,
     MUSTER_UNJUDGED_LENGTH,
     MUSTER_UNJUDGED_BURST,
     MUSTER_UNJUDGED_DOUBT, /* it has not failed, but a rule has abstained (rule.h) */
@@ -28,7 +29,7 @@ enum muster_unjudged : int32_t {
 struct input_facts {
     bool is_generated; /* it has a plan for real programs, as opposed to a file that stands alone */
     bool is_baseline;
-    bool is_stretched, has_burst;
+    bool is_stretched, has_burst, has_large_write;
     bool has_wipe, has_unasked_wipe; /* of Redis; the latter is not listed in `fuzz.often` */
     bool reads_one_item;             /* its `workload.read` uses $ID */
     bool is_under_suspicion;         /* the run was overdue, or its history was already invalid */

@@ -52,7 +52,8 @@ static struct muster_entry name_of(const struct muster_entry *fault)
     return e;
 }
 
-/* least: the first role that is removed. keeps_links: those that never end stay nevertheless. */
+/* least: the first role that is removed. Large writes stay nevertheless, because a system may fail
+ * at their size alone. keeps_links: so do those that never end. */
 static struct muster_scenario remove_entries(const struct muster_scenario *s,
                                              enum muster_entry_role least,
                                              const struct muster_doc *own, bool keeps_links,
@@ -66,6 +67,7 @@ static struct muster_scenario remove_entries(const struct muster_scenario *s,
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
         const bool stays = muster_entry_role(s, e) < least || is_own(s, e, own) ||
+                           (e->verb == MUSTER_DO_EXEC && e->exec.size > 0) ||
                            (keeps_links && e->verb == MUSTER_DO_LINK && e->lasts == 0);
         const bool has_nodes = e->who.count > 0 || e->verb == MUSTER_DO_PARTITION;
         if (!stays && (e->binding == MUSTER_ANY || !has_nodes))

@@ -52,7 +52,7 @@ const struct muster_fault_keys muster_fault_keys[] = {
     {"target", "", "for runs result takes heals recovers_in fences deduplicates busy on_crash",
      "heals recovers_in", "all"},
     {"command", "", "as to", "", "all"},
-    {"exec", "", "as run may_fail timeout", "all", "all"},
+    {"exec", "", "as run may_fail timeout size", "all", "all"},
     {"health", "", "for as", "all", "all"},
     {"program", "", "for as exits_after code stops_in on_change_takes", "all", "all"},
     {"trigger", "", "as on reason", "all", "all"},

@@ -4,10 +4,12 @@
 
 #include "config/yaml/fields.h"
 #include "sim/document/document_parts.h"
+#include "sim/pattern_names.h"
 
 #include <string.h>
 
-static const char *const variant_names[] = {"power_loss", "kill", "new_address", NULL};
+static const char *const variant_names[] = {"power_loss", "kill",        "new_address",
+                                            "burst",      "long_outage", NULL};
 
 struct muster_fault_words muster_fault_list_words(struct muster_fault_list list)
 {
@@ -22,7 +24,7 @@ struct muster_fault_words muster_fault_list_words(struct muster_fault_list list)
     return words;
 }
 
-struct muster_fault_list muster_fault_list_find(const char *word, bool with_family)
+static struct muster_fault_list find_fault(const char *word, bool with_family)
 {
     muster_fault_set exact = 0, family = 0;
     const size_t size = strlen(word);
@@ -38,6 +40,30 @@ struct muster_fault_list muster_fault_list_find(const char *word, bool with_fami
             family |= muster_fault_only(i);
     }
     return (struct muster_fault_list){.kinds = exact && !with_family ? exact : exact | family};
+}
+
+bool muster_fault_word_is_pattern(const char *word)
+{
+    uint32_t i = 0;
+    while (muster_pattern_name(i) && strcmp(word, muster_pattern_name(i)) != 0)
+        i++;
+    return muster_pattern_name(i) && find_fault(word, false).kinds == 0;
+}
+
+struct muster_fault_list muster_fault_list_find(const char *word, bool excludes)
+{
+    struct muster_fault_list list = find_fault(word, excludes);
+    if (!excludes && list.kinds == 0)
+        list.kinds = muster_pattern_kind(word);
+    return list;
+}
+
+bool muster_fault_list_has_pattern(const struct muster_doc *fuzz, const char *key, const char *name)
+{
+    const struct muster_doc *word = muster_doc_child(muster_doc_get(fuzz, key), 0);
+    while (word && strcmp(word->text, name) != 0)
+        word = word->next;
+    return word && muster_fault_word_is_pattern(name);
 }
 
 struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, const char *key)
@@ -79,7 +105,7 @@ uint32_t muster_crash_variants_allowed(const struct muster_doc *fuzz)
         variants = MUSTER_CRASH_VARIANTS;
     if ((listed.kinds | often.kinds) & MUSTER_FAULT_SET(DNS))
         variants |= MUSTER_CRASH_NEW_ADDRESS;
-    return variants & ~muster_fault_list_of(fuzz, "without").variants;
+    return variants & MUSTER_CRASH_VARIANTS & ~muster_fault_list_of(fuzz, "without").variants;
 }
 
 uint32_t muster_crash_variants_used(const struct muster_scenario *s)

@@ -23,7 +23,7 @@ enum {
 /* Those of these kinds that a scenario lists under neither `faults` nor `often`. */
 muster_fault_set muster_faults_unasked(const struct muster_scenario *s, muster_fault_set kinds);
 
-/* Further variants, which other keys than the lists exclude. */
+/* Further variants, which are named after their patterns. */
 enum {
     MUSTER_VARIANT_BURST = 8,        /* an `exec` that adds requests to the workload */
     MUSTER_VARIANT_LONG_OUTAGE = 16, /* a fault that needs a `stretch` to last so long */
@@ -35,13 +35,18 @@ struct muster_fault_list {
 };
 
 struct muster_fault_words {
-    const char *at[MUSTER_FAULT_COUNT + 4]; /* constants; ends with null */
+    const char *at[MUSTER_FAULT_COUNT + 6]; /* constants; ends with null */
 };
 struct muster_fault_words muster_fault_list_words(struct muster_fault_list list);
 
-/* What a word stands for: a variant, a kind, or else all kinds WORD_*. with_family: those in any
- * case. Empty if the word is unknown. */
-struct muster_fault_list muster_fault_list_find(const char *word, bool with_family);
+/* What a word stands for: a variant, a kind, or else all kinds WORD_*. Under `without`, it has those
+ * in any case. Elsewhere, the name of a pattern stands for the kind that it needs. */
+struct muster_fault_list muster_fault_list_find(const char *word, bool excludes);
+/* Whether a word is the name of a pattern, and not that of a kind too. */
+bool muster_fault_word_is_pattern(const char *word);
+/* Whether `faults`, `often` or `without` has such a word. fuzz: the section, or null. */
+bool muster_fault_list_has_pattern(const struct muster_doc *fuzz, const char *key,
+                                   const char *name);
 /* What `faults`, `often` or `without` names. fuzz: the section, or null. */
 struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, const char *key);
 

@@ -14,6 +14,9 @@ static const struct muster_field exec_fields[] = {
           INTO(muster_entry, exec.may_fail)),
     FIELD("timeout", TIME, "the command is killed, and has failed, after this time",
           INTO(muster_entry, exec.timeout), .least = 1, .otherwise = "none"),
+    FIELD("size", NUMBER, "with `workload.write`: its `$ID` is padded to so many bytes",
+          INTO(muster_entry, exec.size), .least = 1, .most = MUSTER_REQUEST_ID_MAX,
+          .otherwise = "no padding"),
     {0},
 };
 
@@ -61,6 +64,15 @@ static void check_request(struct loader *l, const struct muster_entry *e)
             COMPLAIN(l, run->mark, "'exec' must name nodes on which '%.60s' runs", run->text);
 }
 
+static void check_size(struct loader *l, struct muster_mark mark, const struct muster_entry *e)
+{
+    if (!muster_is_extra_request(e) || strcmp(e->exec.words->text, MUSTER_EXTRA_WRITE) != 0)
+        COMPLAIN(l, mark, "'size' needs 'run: workload.write'");
+    else if (e->exec.size > muster_workload_id_max(l->s->workload))
+        COMPLAIN(l, mark, "a command's $ID has at most %d bytes; lower 'size'",
+                 MUSTER_COMMAND_ID_MAX);
+}
+
 static uint32_t read_exec(struct loader *l, const struct muster_doc *node,
                           const struct muster_doc *value, struct muster_entry *e)
 {
@@ -74,6 +86,8 @@ static uint32_t read_exec(struct loader *l, const struct muster_doc *node,
     const uint32_t count = read_subjects(l, node, value, e);
     if (names_request(l, run))
         check_request(l, e);
+    if (e->exec.size > 0 && l->d->errors == 0)
+        check_size(l, muster_doc_get(node, "size")->mark, e);
     return count;
 }
 

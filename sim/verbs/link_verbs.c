@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* link, reset: how a link behaves, and connections that break. */
 #include "sim/document/document_parts.h"
+#include "sim/reply_faults.h"
 #include "sim/verbs/verb_helpers.h"
 #include "sim/world/machines/store_client.h"
 #include "sim/world/observe/event_filter.h"
@@ -217,7 +218,9 @@ const struct muster_timeline_verb muster_verb_link = {
 /* ---- reset ---- */
 
 static const char *const connections[] = {"all", "subscription", NULL};
-static const char *const replies[] = {"lost", "closed", "half", "complete", "never", NULL};
+#define X(id, word, ...) word,
+static const char *const replies[] = {MUSTER_REPLY_FAULTS(X) NULL};
+#undef X
 
 static const struct muster_field reset_fields[] = {
     FIELD("endpoint", TEXT, "the other end: the `store` or, for programs in virtual time, a node",
@@ -232,7 +235,7 @@ static const struct muster_field reset_fields[] = {
           INTO(muster_entry, reset.silent)),
     FIELD("reply", WORD,
           "with `calls`: only that call's connection is hit, and this becomes of its reply; `for` "
-          "ends `never`",
+          "ends a silence",
           INTO(muster_entry, reset.reply), .words = replies, .otherwise = "all connections"),
     {0},
 };
@@ -258,7 +261,7 @@ static uint32_t read_reset(struct loader *l, const struct muster_doc *node,
     const struct muster_doc *endpoint = muster_field_value(node, "endpoint");
     muster_fields_load(reset_fields, node, e, l->d);
     if (muster_field_value(node, "reply") && l->d->errors == 0) {
-        e->reset.reply += MUSTER_REPLY_LOST;
+        e->reset.reply++; /* past MUSTER_REPLY_ANY */
         check_reply(l, node, e);
     }
     e->reset.endpoint = (struct muster_endpoint_ref){MUSTER_AT_STORE, MUSTER_ANY};
@@ -311,14 +314,14 @@ static uint32_t reset(struct muster_world *w, uint32_t p, const struct muster_en
 
 static enum muster_fault reset_fault(const struct muster_entry *e)
 {
-    if (e->reset.reply == MUSTER_REPLY_NEVER)
+    if (muster_reply_is_held(e->reset.reply))
         return MUSTER_FAULT_NO_REPLY;
     return e->reset.silent ? MUSTER_FAULT_RESET_SILENT : MUSTER_FAULT_RESET;
 }
 
 static const char *why_reset_is_idle(const struct muster_scenario *, const struct muster_entry *e)
 {
-    if (e->reset.reply == MUSTER_REPLY_COMPLETE)
+    if (e->reset.reply >= MUSTER_REPLY_COMPLETE)
         return "its call got no reply, or the connection ended before it was idle";
     return e->reset.reply ? "its call got no reply" : "no connection was open";
 }

@@ -21,7 +21,7 @@ RELATED = {
                     'verdicts/campaign_*',
     'sim/explore': 'explore* cli/explore programs/power_loss verdicts/pairs',
     'sim/fuzz': 'plan cli/fuzz* programs/strategies programs/fuzz_faults programs/fault_matrix '
-                'verdicts/*search*',
+                'programs/first_pass programs/large_writes verdicts/*search*',
     'sim/history': 'cli/histor* programs/lost_data programs/consensus programs/raft_rules',
     'sim/hosts': 'programs/*',
     'sim/hosts/command': 'verdicts/runner_totals programs/failed_tests programs/*',

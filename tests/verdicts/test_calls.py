@@ -58,8 +58,8 @@ time.sleep(99)'''
 ORDER = {'when': 'net.sent', 'of': 'client', 'calls': 'POST /orders/*', 'nth': 2}
 
 
-def write(project, *faults, is_local=False, **more):
-    client = {'run': ['python3', '-c', CLIENT, 'localhost' if is_local else 'api'],
+def write(project, *faults, is_local=False, client=CLIENT, **more):
+    client = {'run': ['python3', '-c', client, 'localhost' if is_local else 'api'],
               'after': ['api'], **({'network': 'api'} if is_local else {})}
     project.write('s.yaml', {
         'version': 2, 'seeds': 1, 'duration': '8s', 'timeline': list(faults), **more,
@@ -76,17 +76,49 @@ def results(log):
     ({'reply': 'lost'}, 'ConnectionResetError', '900'),
     ({'reply': 'closed'}, 'RemoteDisconnected', '900'),
     ({'reply': 'half'}, 'ConnectionResetError', '900'),
+    ({'reply': 'half_closed'}, 'IncompleteRead', '900'),
+    ({'reply': 'half_stalled'}, 'TimeoutError', '900'),
+    ({'reply': 'half_stalled', 'for': '1s'}, '900', '900'),
     ({'reply': 'complete'}, '900', 'ConnectionResetError'),
+    ({'reply': 'complete_closed'}, '900', 'BrokenPipeError|RemoteDisconnected'),
     ({'reply': 'never'}, 'TimeoutError', '900'),
     ({'reply': 'never', 'for': '1s'}, '900', '900')])
 def test_only_one_connection_is_hit(project, keys, second, third, is_local):
     write(project, {**ORDER, 'reset': 'client', **keys}, is_local=is_local)
     log = project.passes('logs', 's.yaml')
-    assert results(log) == ['900', second, third]
+    assert re.fullmatch(f'900 {second} ({third})', ' '.join(results(log)))
     assert log.count('got /orders/new 900') == 3
     assert 'executed /orders/1' in log
     assert "the reply to the call 'POST /orders/*' of client" in log
     project.passes('run', 's.yaml', '--strict')
+
+
+WRITER = r'''import os, socket, sys, time
+def attempt(step, *words):
+    try:
+        return step(*words)
+    except OSError as error:
+        return type(error).__name__
+for _ in range(40):
+    s = socket.create_connection((sys.argv[1], 80))
+    parts = b"POST /orders/1 HTTP/1.1\r\nContent-Length: 8\r\n\r\n", b"12345678"
+    print("got", *(attempt(os.write, s.fileno(), part) for part in parts), attempt(s.recv, 4),
+          flush=True)
+    s.close()
+    time.sleep(0.05)
+time.sleep(99)'''
+
+
+@pytest.mark.parametrize('is_local', [False, True])
+@pytest.mark.parametrize('reply, seen', [
+    ('unsent', "ConnectionResetError BrokenPipeError b''"),
+    ('half_sent', '46 4 ConnectionResetError')])
+def test_a_write_itself_fails_and_the_server_executes_nothing(project, reply, seen, is_local):
+    write(project, {'whenever': 'net.sent', 'of': 'client', 'calls': 'POST /orders/*',
+                    'reset': 'client', 'reply': reply}, is_local=is_local, client=WRITER,
+          recovery=False)
+    log = project.passes('logs', 's.yaml')
+    assert re.findall(r'\| got (.*)', log) == [seen] * 40 and 'executed' not in log
 
 
 @pytest.mark.parametrize('reply, seen', [
@@ -221,7 +253,7 @@ def test_only_a_reply_is_an_effect(project, seconds, has_effect):
     ({'at': '1s', 'calls': 'GET', 'crash': 'n1'}, "'calls' needs 'when: EVENT'"),
     ({'when': 'net.received', 'calls': 'GET', 'crash': 'n1'}, "'calls' applies only to net.sent"),
     (fault('lost', 'x' * 80), 'no call has so long a name'),
-    (fault('late', 'GET'), 'lost, closed, half, complete, never'),
+    (fault('late', 'GET'), 'lost, closed, never, half'),
     (fault('lost', 'GET', silent=True), "remove 'silent'"),
     (fault('lost', 'GET', then='1s'), "remove 'then'"),
     (fault('lost', 'GET', **{'for': '1s'}), "'for' has no effect")])

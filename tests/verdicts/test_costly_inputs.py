@@ -70,9 +70,9 @@ def long_outages(project):
 
 
 def follow_advice(project, needed, output):
-    [line] = re.findall(f'it needs {needed}; if your system need not survive one, set (.*)', output)
-    if inside := re.fullmatch(r'`(.*)` inside your `(\w+)` key', line):
-        line = '%s: {%s}' % (inside[2], inside[1].replace('` and `', ', '))
+    [line] = re.findall(f'it needs {needed}\\n +if your system .*?, set (.*)', output)
+    if inside := re.fullmatch(r'`(.*)` inside your `fuzz` key', line):
+        line = 'fuzz: {%s}' % inside[1]
     else:
         assert '\nfuzz:' not in project.read('s.yaml')
     (project.path / 's.yaml').rename(project.path / 'old.yaml')
@@ -102,15 +102,6 @@ def test_finding_that_needs_a_burst_says_how_to_exclude_it(project, shrink_time)
     assert 'long outage' not in output
     follow_advice(project, 'a burst of requests', output)
     project.passes(*fuzz(14))
-
-
-def test_the_advice_against_bursts_keeps_overlapping_writes(project):
-    items = {'write': './p 10.0.0.1 && echo $ID >>$MUSTER_STATE/all', 'clients': ['client'],
-             'read': 'cat $MUSTER_STATE/all', 'every': '1s', 'overlap': True}
-    write(project, 'served < 20', {'concurrency': 1}, items, **{'finally': [REQUEST]},
-          fuzz={'nodes': ['app'], 'length': '1ms..5s'})
-    output = project.fails(*fuzz(14, '--fail-fast'))
-    assert 'set `concurrency: 2` and `overlap: true` inside your `workload` key' in output
 
 
 @pytest.mark.parametrize('shrink_time', [0, pytest.param('10m', marks=pytest.mark.slow)])

@@ -2,7 +2,8 @@
 /* The columns for one call of a program: see columns.h. They spare its other connections. */
 #include "sim/fuzz/matrix/columns.h"
 
-#define CALLERS_MAX 5 /* of one cell, so that those of a run fit */
+#define CALLERS_MAX        5 /* of one cell, so that those of a run fit */
+#define RECONNECTION_TRIPS 4
 
 /* ---- which rows ---- */
 
@@ -15,6 +16,20 @@ const char *check_reply(const struct aim *, const struct muster_matrix_row *row)
 const char *check_cut_reply(const struct aim *, const struct muster_matrix_row *row)
 {
     return column_if(row->gets_reply && !row->is_load && !row->recurs);
+}
+
+const char *check_write(const struct aim *, const struct muster_matrix_row *row)
+{
+    return column_if(row->has_connection && !row->is_load);
+}
+
+/* Such a run is costly, and a client that reconnects treats its other calls alike. */
+const char *check_reply_partition(const struct aim *a, const struct muster_matrix_row *row)
+{
+    if (!row->gets_reply || !row->comes_first || row->is_repeat ||
+        !(a->p->allowed & FAULT(RESET)))
+        return COLUMN_UNSUITED;
+    return column_if(column_can_cut(a, row));
 }
 
 /* Without the opt-in, `silent_server` is this fault for the first call on a connection. */
@@ -119,6 +134,24 @@ static void for_callers(const struct cell_turn *c, void (*add)(const struct cell
 void add_reply_fault(const struct cell_turn *c)
 {
     for_callers(c, break_reply);
+}
+
+/* The partition begins within the call or within the first attempts to reconnect. */
+void add_reply_partition(const struct cell_turn *c)
+{
+    const struct aim *a = c->a;
+    const struct plan_period period = column_minute(a);
+    const struct cell_turn reset = {a, c->row, &(struct muster_column){.fault = MUSTER_FAULT_RESET,
+                                                                       .how = c->column->how},
+                                    .count = 1, .at = period.from};
+    const uint32_t before = a->p->count;
+    break_reply(&reset, c->row->node);
+    struct muster_plan_entry *e = a->p->count > before ? column_cut_link(a, c->row, period) : NULL;
+    if (!e)
+        return;
+    e->when = a->p->entry[before].when;
+    e->when.then = muster_random_below(a->r, RECONNECTION_TRIPS * plan_round_trip(a->f)) /
+                   MUSTER_MICROSECOND * MUSTER_MICROSECOND;
 }
 
 /* The kind of fault stays opt-in for all other inputs. */

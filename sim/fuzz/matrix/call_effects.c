@@ -49,6 +49,8 @@ enum call_effect call_effect_of(const char *name, bool is_sql)
     if (begins_with_one_of(name, "SSLREQUEST STARTUP PASSWORD LOGIN HELLO AUTH CLIENT TLS ") ||
         strcmp(name, "HTTP/2 preface") == 0 || (!is_sql && strcmp(name, "SELECT") == 0))
         return CALL_OPENS;
+    if (call_is_anonymous(name))
+        return CALL_CHANGES_LATER; /* for all we know */
     if (is_sql)
         return effect_of_statement(name);
     if (begins_with_one_of(name, "PING INFO COMMAND "))

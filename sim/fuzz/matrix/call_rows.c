@@ -159,15 +159,6 @@ static bool is_ambiguous(const struct builder *b, const struct muster_call_kind 
     return false;
 }
 
-/* A cluster that is tested itself, and a lock, begin with their leader. */
-static bool tests_a_leader(const struct muster_matrix *m)
-{
-    for (const struct muster_matrix_row *row = m->row; row < m->row + m->row_count; row++)
-        if (row->kind == MUSTER_ROW_LEADER && !row->is_secondary)
-            return true;
-    return false;
-}
-
 static bool has_routine_row(const struct builder *b, const struct muster_call_kind *call)
 {
     return is_relevant(b, call) && calls_is_routine(b, call) && !is_handshake(b, call);
@@ -187,8 +178,7 @@ static void add_position(const struct builder *b, const struct muster_call_kind 
     row.is_minor |= position > 1 && effect < CALL_CHANGES_LATER;
     row.is_of_leader = plan_has_roles(b->a.f) && callers == 1 &&
                        call->node == b->a.f->baseline->leader;
-    row.comes_first = effect >= CALL_CHANGES_LATER && is_frequent && !row.is_secondary &&
-                      !tests_a_leader(b->m);
+    row.comes_first = effect >= CALL_CHANGES_LATER && !row.is_secondary;
     row.is_repeat = position > 1;
     if (count > 1 || is_ambiguous(b, call))
         (void)snprintf(row.call, sizeof row.call, "%.*s [%u]",

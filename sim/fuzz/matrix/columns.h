@@ -49,16 +49,24 @@ static inline const char *column_if(bool suits)
 /* From one twentieth of the time under load to another. */
 struct plan_period column_part_of_load(const struct aim *a, uint32_t from, uint32_t until);
 
+/* A minute, which outlasts most retries, if the plan can be stretched for that. Otherwise most of the
+ * time under load. */
+struct plan_period column_minute(const struct aim *a);
+/* Partition the link of a row. The second appends an entry, and returns it; null if it cannot. */
+bool column_can_cut(const struct aim *a, const struct muster_matrix_row *row);
+struct muster_plan_entry *column_cut_link(const struct aim *a, const struct muster_matrix_row *row,
+                                          struct plan_period period);
+
 /* node_columns.c */
 column_check check_power_failure, check_all_killed, check_outage, check_pause, check_isolation,
     check_leader_clients, check_disk, check_syncs;
 column_maker add_power_failure, add_outage, add_downtime, add_disk_fault, add_leader_outage;
 /* call_columns.c */
-column_check check_reply, check_cut_reply, check_no_reply, check_idle_reset, check_caller,
-    check_caller_with_peers, check_silent_server;
-column_maker add_reply_fault, add_silent_server, add_caller_fault;
+column_check check_write, check_reply, check_reply_partition, check_cut_reply, check_no_reply,
+    check_idle_reset, check_caller, check_caller_with_peers, check_silent_server;
+column_maker add_reply_fault, add_reply_partition, add_silent_server, add_caller_fault;
 /* crash_sweep.c */
-column_check check_torn_xfs, check_torn_ext4, check_file_power_failure;
+column_check check_torn_xfs, check_torn_ext4, check_large_write, check_file_power_failure;
 column_maker add_file_crash;
 /* drills.c */
 /* Why a run of the plan that passed does not pass a cell of this column; "" if it does. */

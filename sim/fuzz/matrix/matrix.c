@@ -15,6 +15,7 @@ static const struct muster_column *column_of(const struct muster_matrix_cell *c)
 
 /* ---- whose turn it is ---- */
 
+/* The calls of the first pass are many, so their cells are packed more densely than others. */
 static bool is_first(const struct muster_matrix_cell *c)
 {
     return c->comes_first && c->tier == MUSTER_OPENING;
@@ -29,10 +30,9 @@ static uint64_t urgency_of(const struct muster_strategy_turn *t, const struct mu
     const bool is_costly = !plan_can_afford(t->guide, muster_patterns[c->pattern].cost);
     const uint64_t age = c->tried_in > 0 ? m->campaign - c->tried_in : UINT16_MAX;
     const uint64_t tiers = MUSTER_TIERS, tier = (is_costly ? tiers : c->tier) + c->repeat * tiers;
-    const uint64_t kind = is_drill ? 0 : is_first(c) ? 1 : 2;
     const uint64_t turns = is_drill ? 0 : m->turns[c->tier][c->pattern];
     const uint64_t rank = c->is_costly ? UINT16_MAX : muster_time_since(UINT16_MAX - 1, age);
-    return rank << 48 | tier << 42 | kind << 40 | turns << 8 | c->pattern;
+    return rank << 48 | tier << 42 | (uint64_t)!is_drill << 40 | turns << 8 | c->pattern;
 }
 
 struct muster_matrix_cell *muster_matrix_next(const struct muster_strategy_turn *t)
@@ -143,7 +143,8 @@ bool muster_matrix_generate(const struct muster_strategy_turn *t, struct muster_
         if (can_share(m, first, c) && has_room_for(m, cells, turn.count, c))
             cells[turn.count++] = c;
     /* A leak shows only after several faults, so the first cells repeat to fill their run. */
-    const bool fills = most_shared(first) == SHARED_MAX && !first->is_retry;
+    const bool fills = most_shared(first) == SHARED_MAX && !first->is_retry &&
+                       m->row[first->row].timing == MUSTER_ROUTINELY;
     for (uint32_t i = 0; fills && turn.count < SHARED_MAX; i++)
         cells[turn.count++] = cells[i];
     const muster_time provoked = provoke(&a, &m->row[first->row], first->is_retry);
@@ -197,6 +198,29 @@ static void retry(const struct muster_matrix *m, struct muster_matrix_cell *c)
     postpone(c, kind >= MUSTER_ROW_CALL ? MUSTER_TIERS : !muster_row_has_drills(kind));
 }
 
+/* The two ends of what a cell's fault breaks; twice the same for a fault of one node. */
+static uint32_t target_of(const struct muster_matrix *m, const struct muster_matrix_cell *c)
+{
+    const struct muster_matrix_row *row = &m->row[c->row];
+    const bool has_peer = row->kind == MUSTER_ROW_LINK || row->kind == MUSTER_ROW_CALL;
+    const uint8_t fault = column_of(c)->fault;
+    if (has_peer && fault != MUSTER_FAULT_CRASH && fault != MUSTER_FAULT_PAUSE)
+        return (uint32_t)row->node << 16 | row->peer;
+    const uint32_t node = row->kind == MUSTER_ROW_LINK ? row->peer : row->node;
+    return node << 16 | node;
+}
+
+/* The same kind of fault on the same target would mostly show the same bug again. */
+static void postpone_alike(struct muster_matrix *m, const struct muster_matrix_cell *failed)
+{
+    for (struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++)
+        if (c->state == MUSTER_CELL_DUE && c->tier != MUSTER_OPENING &&
+            column_of(c)->fault == column_of(failed)->fault &&
+            column_of(c)->loses_power == column_of(failed)->loses_power &&
+            target_of(m, c) == target_of(m, failed))
+            c->tier = MUSTER_LAST;
+}
+
 void muster_matrix_judge(struct muster_matrix *m, const struct muster_plan *p,
                          struct muster_cell_result result)
 {
@@ -240,6 +264,8 @@ void muster_matrix_judge(struct muster_matrix *m, const struct muster_plan *p,
             c->symptom = result.symptom;
             c->repeat = hits > 1 ? MUSTER_REPEAT_DUE : MUSTER_REPEAT_NONE;
             c->tier = hits > 1 && c->tier < MUSTER_RARE ? MUSTER_RARE : c->tier;
+            if (result.has_failed)
+                postpone_alike(m, c);
         }
     }
 }
@@ -250,6 +276,10 @@ struct muster_matrix_totals muster_matrix_total(const struct muster_matrix *m)
     uint32_t left[MUSTER_TIERS][MUSTER_PATTERNS_MAX][2] = {0};
     for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++) {
         totals.cells[c->state]++;
+        const bool counts =
+            c->is_of_first_pass && !(m->is_open && c->state == MUSTER_CELL_ELSEWHERE);
+        totals.first_pass += counts;
+        totals.first_pass_left += counts && c->state <= MUSTER_CELL_RUNNING;
         totals.earlier += c->tried_in > 0 && c->state == MUSTER_CELL_DUE;
         const uint32_t batch = column_of(c)->shared == COLUMN_BY_ROW ? 0 : c->pattern;
         if ((c->state != MUSTER_CELL_DUE && c->state != MUSTER_CELL_RUNNING) ||

@@ -13,7 +13,7 @@
 #include <stdio.h>
 
 #define MUSTER_MATRIX_ROWS  320
-#define MUSTER_MATRIX_CELLS 2048
+#define MUSTER_MATRIX_CELLS 4096
 #define MUSTER_MATRIX_STEPS 96 /* of all handshakes */
 
 enum muster_row_kind : uint8_t {
@@ -51,7 +51,7 @@ struct muster_matrix_row {
     /* Its cells are less urgent: the node or disk of a dependency, or traffic that is not between
      * a program and its dependency. */
     bool is_secondary;
-    bool comes_first;    /* a routine call that changes something in a dependency */
+    bool comes_first;    /* a call that changes something in a dependency, or may do so */
     bool is_repeat;      /* a call that is not the first of its name in a request */
     bool is_minor;       /* a call that a driver makes by itself, or a repeated read */
     uint8_t first_step, steps; /* a handshake's calls, in the matrix's `step`; else no steps */
@@ -84,13 +84,13 @@ enum muster_cell_state {
     MUSTER_CELL_STATES,
 };
 
-/* Cells run in this order. The search gets no input before the first tier is done. */
+/* Cells run in this order. The search gets no input during the first tier, the "first pass". */
 enum muster_cell_tier {
     MUSTER_OPENING,
     MUSTER_ROUTINE,
     MUSTER_SECONDARY,
     MUSTER_RARE,
-    MUSTER_LAST, /* a dependency's own recovery */
+    MUSTER_LAST, /* a dependency's own files, and what would probably repeat a failure */
     MUSTER_TIERS,
 };
 
@@ -104,7 +104,8 @@ struct muster_matrix_cell {
     bool is_retry;    /* its fault has had no effect once */
     bool runs_alone;
     bool is_costly;   /* its run was stopped for that, so it waits for all cheap cells */
-    bool comes_first; /* while it is in the first tier, it precedes all but drills */
+    bool comes_first; /* like its row, and in a column that `opens` */
+    bool is_of_first_pass; /* it has begun in the first tier, untried by earlier campaigns */
     uint32_t tried_in; /* the latest campaign of its corpus that has finished it; 0: none */
     uint32_t symptom; /* of its failure: see muster_fuzz_add_failure */
     uint64_t input;   /* the number of its latest; 0: none */
@@ -179,6 +180,7 @@ void muster_matrix_judge(struct muster_matrix *m, const struct muster_plan *p,
 struct muster_matrix_totals {
     uint32_t cells[MUSTER_CELL_STATES];
     uint32_t earlier;     /* of those that are due: an earlier campaign has tried them */
+    uint32_t first_pass, first_pass_left; /* without those of other shards, unless it is merged */
     uint32_t inputs_left; /* an estimate for those that are due or running, without the search */
     uint32_t costly_left; /* those of them that have been stopped before */
     uint16_t left_of[MUSTER_PATTERNS_MAX]; /* the others, by pattern */

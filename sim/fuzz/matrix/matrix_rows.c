@@ -44,6 +44,16 @@ static struct plan_scalar check_fault(const struct builder *b, const struct must
     return (struct plan_scalar){COLUMN_UNSUITED};
 }
 
+static struct plan_scalar why_skipped(const struct muster_plan_frame *f, uint32_t pattern)
+{
+    const char *name = muster_patterns[pattern].name;
+    if (muster_fault_list_has_pattern(muster_doc_get(f->scenario->root, "fuzz"), "without", name))
+        return plan_format("remove %s from `fuzz.without`", name);
+    return muster_patterns_left_out(f, (struct muster_skipped){0}).pattern[pattern]
+               ? plan_format("add %s to `fuzz.faults`", name)
+               : plan_format("remove --skip-strategy");
+}
+
 /* Returns false if the cell is on. Otherwise *ret is as from a column_check. */
 static bool is_off(const struct builder *b, const struct muster_matrix_row *row, uint32_t pattern,
                    struct plan_scalar *ret)
@@ -67,7 +77,7 @@ static bool is_off(const struct builder *b, const struct muster_matrix_row *row,
     else if (f->bounds.low > 1)
         *ret = plan_format("fuzz: {count: 1..%u}", (unsigned)f->bounds.high);
     else if (b->m->skipped.pattern[pattern])
-        *ret = plan_format("remove --skip-strategy");
+        *ret = why_skipped(f, pattern);
     else
         return false;
     return true;
@@ -97,7 +107,7 @@ static bool is_fault_of_finding(const struct muster_scenario *s, const struct mu
 
 static uint8_t tier_of(const struct muster_column *column, const struct muster_matrix_row *row)
 {
-    if (row->kind == MUSTER_ROW_FILE && row->is_secondary && row->timing == MUSTER_AFTER_CAUSE)
+    if (column->tier[row->is_secondary] == MUSTER_LAST)
         return MUSTER_LAST;
     const bool is_rare =
         (row->timing != MUSTER_ROUTINELY && row->kind != MUSTER_ROW_ACTION) || row->is_minor;
@@ -125,7 +135,8 @@ static void add_cell(const struct builder *b, uint32_t index, uint32_t pattern)
         m->earlier ? muster_matrix_find(m->earlier, row->label, pattern) : NULL;
     struct plan_scalar enable = {""};
     c.comes_first = !finding && comes_first(&muster_patterns[pattern].column, row);
-    c.tier = c.comes_first || (finding && row->timing <= MUSTER_RARELY)
+    const bool is_asked = finding || muster_pattern_is_wanted(b->a.f, pattern);
+    c.tier = c.comes_first || (is_asked && row->timing <= MUSTER_RARELY)
                  ? MUSTER_OPENING
                  : tier_of(&muster_patterns[pattern].column, row);
     c.state = is_own(b, &c) ? MUSTER_CELL_DUE : MUSTER_CELL_ELSEWHERE;
@@ -135,6 +146,7 @@ static void add_cell(const struct builder *b, uint32_t index, uint32_t pattern)
         return;
     (void)snprintf(c.enable, sizeof c.enable, "%.95s", enable.text);
     c.tried_in = earlier ? earlier->tried_in : 0;
+    c.is_of_first_pass = c.tier == MUSTER_OPENING && c.state != MUSTER_CELL_OFF && c.tried_in == 0;
     if (earlier && c.state == MUSTER_CELL_DUE && m->earlier->baseline == m->baseline &&
         earlier->state >= MUSTER_CELL_UNJUDGED && earlier->state != MUSTER_CELL_FAILED) {
         c.state = earlier->state; /* its shard was interrupted */

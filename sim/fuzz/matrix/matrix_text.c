@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Stores the cells of a matrix: see matrix.h. A line has these fields, separated by tabs: "cell",
  * the scenario, the baseline's hash, the symptom, the state, the pattern, the kind of row, its
- * label, how to turn the cell on, and the latest campaign that has tried it, which is optional. */
+ * label, how to turn the cell on, the latest campaign that has tried it, and "first" for a cell of
+ * the first pass. The last two are optional. */
 #include "sim/fuzz/patterns.h"
 
 #include <inttypes.h>
 
-enum { TAG, SCENARIO, BASELINE, SYMPTOM, STATE, PATTERN, KIND, LABEL, ENABLE, TRIED_IN, FIELDS };
+enum {
+    TAG, SCENARIO, BASELINE, SYMPTOM, STATE, PATTERN, KIND, LABEL, ENABLE, TRIED_IN, PASS, FIELDS
+};
 
 const char *const muster_row_kind_names[MUSTER_ROW_KINDS + 1] = {
     "", "deployment", "action", "nodes", "leader", "link", "call", "file", NULL};
@@ -38,10 +41,11 @@ static uint32_t find_latest_try(const struct muster_matrix *m, const struct must
 void muster_matrix_write(FILE *out, const struct muster_matrix *m, uint32_t scenario)
 {
     for (const struct muster_matrix_cell *c = m->cell; c < m->cell + m->cell_count; c++)
-        fprintf(out, "cell\t%u\t%" PRIu64 "\t%u\t%s\t%s\t%s\t%s\t%s\t%u\n", scenario, m->baseline,
+        fprintf(out, "cell\t%u\t%" PRIu64 "\t%u\t%s\t%s\t%s\t%s\t%s\t%u%s\n", scenario, m->baseline,
                 c->symptom, state_names[c->repeat ? TO_REPEAT : c->state],
                 muster_patterns[c->pattern].name, muster_row_kind_names[m->row[c->row].kind],
-                m->row[c->row].label, c->enable, find_latest_try(m, c));
+                m->row[c->row].label, c->enable, find_latest_try(m, c),
+                c->is_of_first_pass ? "\tfirst" : "");
 }
 
 void muster_matrix_keep_order_only(struct muster_matrix *m)
@@ -62,7 +66,7 @@ static uint32_t find_name(const char *const *names, struct muster_bytes field)
     return i;
 }
 
-/* False unless the line has that many. The last may be missing, and is then empty. */
+/* False unless the line has that many. The optional ones are empty if they are missing. */
 static bool split(const char *line, const char *end, struct muster_bytes field[static FIELDS])
 {
     struct muster_bytes rest = {(const uint8_t *)line, (size_t)(end - line)};
@@ -103,6 +107,7 @@ static void read_line(struct muster_matrix *m, const char *line, const char *end
     const uint8_t state = (uint8_t)find_name(state_names, field[STATE]);
     struct muster_matrix_cell c = {.state = state == TO_REPEAT ? MUSTER_CELL_PASSED : state,
                                    .repeat = state == TO_REPEAT ? MUSTER_REPEAT_DUE : 0,
+                                   .is_of_first_pass = muster_text_equal(field[PASS], "first"),
                                    .symptom = (uint32_t)number[SYMPTOM]};
     if (muster_text_parse_u64(field[TRIED_IN], &number[TRIED_IN]) != 0)
         number[TRIED_IN] = c.state == MUSTER_CELL_PASSED || c.state == MUSTER_CELL_NO_EFFECT;

@@ -12,6 +12,16 @@ struct plan_period column_part_of_load(const struct aim *a, uint32_t from, uint3
     return (struct plan_period){a->from + from * unit, (until - from) * unit};
 }
 
+struct plan_period column_minute(const struct aim *a)
+{
+    const struct plan_period usual = column_part_of_load(a, 2, 14);
+    if (usual.length >= PLAN_MINUTE || a->f->baseline->stretch_max < PLAN_MINUTE_STRETCH)
+        return usual;
+    const struct plan_period period = {plan_stretch_start(a), PLAN_MINUTE};
+    plan_stretch(a, period.from, PLAN_MINUTE_STRETCH);
+    return period;
+}
+
 static bool is_store(const struct muster_matrix_row *row)
 {
     return row->node == MUSTER_PEER_STORE;
@@ -158,7 +168,7 @@ void add_outage(const struct cell_turn *c)
 /* Sessions and leases expire meanwhile, and there is time left to see what follows. */
 void add_downtime(const struct cell_turn *c)
 {
-    take_away(c, column_part_of_load(c->a, 2, 14), 1);
+    take_away(c, c->row->is_secondary ? column_minute(c->a) : column_part_of_load(c->a, 2, 14), 1);
 }
 
 /* ---- the leader ---- */

@@ -2,6 +2,7 @@
 /* Crashes of unmodified programs, aimed at their file operations. A site is a routine kind of
  * operation with its call stack; the sweep visits all sites in turn, many in each run. */
 #include "sim/fuzz/matrix/columns.h"
+#include "sim/fuzz/services.h"
 
 #define POWER_LOSS (FAULT(CRASH) | FAULT(CRASH_TORN))
 #define STRIKES    12 /* in one input, at most */
@@ -62,7 +63,8 @@ bool plan_loses_data(const struct muster_plan_frame *f)
 enum blow {
     KILL,
     POWER_FAILURE,
-    TORN_WRITE, /* a power failure between a write and its sync */
+    TORN_WRITE,  /* a power failure between a write and its sync */
+    TORN_RECORD, /* likewise, but never with the metadata alone */
 };
 
 static bool is_rare(const struct aim *a, const struct muster_operation *op)
@@ -135,7 +137,7 @@ static bool strike(const struct aim *a, const struct muster_file_site *site, uin
 {
     struct muster_plan *p = a->p;
     const bool tears = (p->allowed & FAULT(CRASH_TORN)) &&
-                       (!(p->allowed & FAULT(CRASH)) || blow == TORN_WRITE ||
+                       (!(p->allowed & FAULT(CRASH)) || blow >= TORN_WRITE ||
                         (blow == POWER_FAILURE && one_in(a->r, 2)));
     const bool keeps_size = tears && blow == TORN_WRITE && p->count % 2 == 0;
     const struct plan_period down = {window.from, draw_length(a->r, p->pace / 16, p->pace / 4)};
@@ -220,6 +222,13 @@ const char *check_torn_ext4(const struct aim *a, const struct muster_matrix_row 
     return check_torn(a, row, model == MUSTER_MODEL_LINUX || model == MUSTER_MODEL_EXT4);
 }
 
+const char *check_large_write(const struct aim *a, const struct muster_matrix_row *row)
+{
+    return check_torn(a, row,
+                      a->f->scenario->disk_model != MUSTER_MODEL_DURABLE &&
+                          row->timing == MUSTER_ROUTINELY && plan_can_write_large(a->f));
+}
+
 const char *check_file_power_failure(const struct aim *a, const struct muster_matrix_row *row)
 {
     return column_if(a->f->scenario->disk_model != MUSTER_MODEL_DURABLE &&
@@ -229,7 +238,7 @@ const char *check_file_power_failure(const struct aim *a, const struct muster_ma
 static bool restarts_last(const struct muster_plan *p, const char *node)
 {
     for (const struct muster_plan_entry *e = p->entry; e < p->entry + p->count; e++)
-        if (e->cell && e->when.event == 0 && entry_names(e, node))
+        if (e->cell && e->when.event == 0 && e->fault == MUSTER_FAULT_CRASH && entry_names(e, node))
             return true;
     return false;
 }
@@ -240,14 +249,20 @@ void add_file_crash(const struct cell_turn *c)
     const struct aim *a = c->a;
     const struct muster_operation *op = &c->row->site.op;
     const bool tears = c->column->fault == MUSTER_FAULT_CRASH_TORN;
-    const enum blow blow = tears ? TORN_WRITE : c->column->loses_power ? POWER_FAILURE : KILL;
+    const bool is_large = c->column->check == check_large_write;
+    const enum blow blow = is_large                 ? TORN_RECORD
+                           : tears                  ? TORN_WRITE
+                           : c->column->loses_power ? POWER_FAILURE
+                                                    : KILL;
     const bool is_routine = c->row->timing == MUSTER_ROUTINELY;
     const uint32_t turns = tears && is_routine ? STRIKES : c->count, before = a->p->count;
     const muster_dur turn = is_routine ? column_part_of_load(a, 0, 18).length / turns : 0;
     uint32_t node = c->row->node;
     if (!muster_member_set_has(plan_members(a->f), node))
         node = draw_among(aim_performers(a, op), a->r);
-    if (tears && a->f->scenario->disk_model == MUSTER_MODEL_LINUX)
+    if (is_large && !plan_can_write_large(a->f)) /* an earlier input has shown that */
+        return;
+    if (c->column->how && a->f->scenario->disk_model == MUSTER_MODEL_LINUX)
         a->p->file_system = strcmp(c->column->how, "xfs") == 0 ? MUSTER_MODEL_XFS
                                                                : MUSTER_MODEL_EXT4;
     for (uint32_t i = c->index; i < turns; i += c->count) {
@@ -255,8 +270,10 @@ void add_file_crash(const struct cell_turn *c)
         const muster_dur wait = i == c->index ? a->span : muster_time_max(turn, period);
         if (!strike(a, &c->row->site, node, (struct plan_period){c->at + i * turn, wait}, blow))
             break;
-        if (i == c->index)
+        if (i == c->index || is_large)
             a->p->entry[a->p->count - 1].when.nth = 1;
+        if (is_large)
+            plan_add_large_write(a->p, a->f, c->at + i * turn, a->r);
     }
     if (a->p->count > before && !restarts_last(a->p, a->f->names[node]))
         restart_last(a, plan_only(node));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The section `fuzz:`: within what bounds `muster fuzz` may hurt a scenario. */
 #include "sim/document/document_parts.h"
+#include "sim/pattern_names.h"
 #include "sim/scenario/config_choices.h"
 #include "sim/scenario/fuzz_faults.h"
 #include "sim/scenario/load/scenario_inside.h"
@@ -11,15 +12,16 @@
 
 const struct muster_field muster_fuzz_fields[] = {
     FIELD("faults", TEXT,
-          "fault kinds that may be added: `crash`, or `store` for every "
-          "`store_…`",
+          "the only faults that may be added: kinds such as `crash`, `store` for every `store_…`, "
+          "or patterns such as `long_outage`",
           .form = MUSTER_FIELD_LIST, .otherwise =
               "all but those that `muster fuzz --left-out` lists"),
     FIELD("without", TEXT,
-          "fault kinds that are never added, such as `power_loss`, `kill` or `new_address`",
+          "kinds or patterns that are never added, such as `power_loss`, `burst` or `reply_lost`",
           .form = MUSTER_FIELD_LIST),
     FIELD("often", TEXT,
-          "fault kinds that any plan may use; with `surroundings`, also musterd's fault patterns",
+          "kinds or patterns to allow and to favor; with `surroundings`, also musterd's fault "
+          "patterns",
           .form = MUSTER_FIELD_LIST),
     FIELD("nodes", TEXT,
           "which nodes or groups may be hit; any other keeps its state, but its connections to "
@@ -59,10 +61,23 @@ const struct muster_field muster_fuzz_fields[] = {
     {0},
 };
 
+static void refuse_fault(struct loader *l, const struct muster_doc *word)
+{
+    const struct muster_fault_words faults = muster_fault_list_words(
+        (struct muster_fault_list){MUSTER_FAULT_SET_ALL, MUSTER_CRASH_VARIANTS});
+    const char *names[sizeof faults.at / sizeof *faults.at + MUSTER_PATTERNS_MAX] = {NULL};
+    uint32_t count = 0;
+    for (; faults.at[count]; count++)
+        names[count] = faults.at[count];
+    for (uint32_t i = 0; muster_pattern_name(i); i++)
+        if (muster_fault_word_is_pattern(muster_pattern_name(i)))
+            names[count++] = muster_pattern_name(i);
+    complain_unknown(l, word, "fault", names);
+}
+
 static void load_faults(struct loader *l, const struct muster_doc *fuzz, const char *key,
                         muster_fault_set *ret_faults)
 {
-    const struct muster_fault_list known = {MUSTER_FAULT_SET_ALL, MUSTER_CRASH_VARIANTS};
     const struct muster_doc *list = muster_field_part(muster_fuzz_fields, fuzz, key, l->d);
     if (!list)
         return;
@@ -70,8 +85,8 @@ static void load_faults(struct loader *l, const struct muster_doc *fuzz, const c
         if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "the name of a fault", l->d) != 0)
             continue;
         const struct muster_fault_list found = muster_fault_list_find(one->text, false);
-        if (found.kinds == 0 && found.variants == 0)
-            complain_unknown(l, one, "fault", muster_fault_list_words(known).at);
+        if (found.kinds == 0 && found.variants == 0 && !muster_fault_word_is_pattern(one->text))
+            refuse_fault(l, one);
     }
     *ret_faults = muster_fault_list_of(fuzz, key).kinds;
 }
@@ -81,7 +96,10 @@ static void check_often(struct loader *l, const struct muster_doc *fuzz, muster_
     for (const struct muster_doc *one = muster_doc_child(muster_doc_get(fuzz, "often"), 0);
          one && l->d->errors == 0; one = one->next) {
         const struct muster_fault_list found = muster_fault_list_find(one->text, false);
-        if (!(found.kinds & ~without) && !(found.variants & muster_crash_variants_allowed(fuzz)))
+        if (muster_fault_word_is_pattern(one->text)
+                ? muster_fault_list_has_pattern(fuzz, "without", one->text)
+                : !(found.kinds & ~without) &&
+                      !(found.variants & muster_crash_variants_allowed(fuzz)))
             COMPLAIN(l, one->mark, "'without' excludes '%s'; remove it from one list", one->text);
     }
 }
@@ -96,7 +114,7 @@ static void load_kinds(struct loader *l, const struct muster_doc *fuzz)
     b->kinds |= b->often_kinds;
     const uint32_t wanted = muster_fault_list_of(fuzz, "faults").variants |
                             muster_fault_list_of(fuzz, "often").variants;
-    if (wanted != 0 && !(b->kinds & MUSTER_FAULT_SET(CRASH)))
+    if ((wanted & MUSTER_CRASH_VARIANTS) && !(b->kinds & MUSTER_FAULT_SET(CRASH)))
         COMPLAIN(l, fuzz->mark,
                  "a node gets a 'new_address' after a crash; list 'crash' or 'kill', too");
     if (!(muster_crash_variants_allowed(fuzz) & MUSTER_CRASH_WAYS))

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Spoils the reply to one request, as a proxy on the client's side of the connection would. The
+/* Spoils one request or its reply, as a proxy on the client's side of the connection would. The
  * reply is the first new data that the server sends once the request has reached it, unless
  * the request reader knows better. */
 #include "sim/supervisor/net/socket_state.h"
+#include "sim/supervisor/tracee/tracee.h"
 
 #define TIME_TO_READ (20 * MILLISECOND) /* half of a reply */
 /* The silence that makes a connection idle: after a reply, after a request, and after a reply once
@@ -15,7 +16,7 @@ static struct sv_socket *find_end(uint64_t connection, bool is_client)
 {
     FOR_EACH_CANDIDATE (end, BY_CONNECTION, connection)
         if (end->tcp.connection == connection && end->tcp.is_client == is_client &&
-            end->state == CONNECTED)
+            (end->state == CONNECTED || end->state == ACCEPTING))
             return end;
     return NULL;
 }
@@ -34,40 +35,62 @@ static void reset_server(const struct sv_socket *client)
         sv_tcp_reset(server);
 }
 
+static void end_connection(struct sv_socket *s)
+{
+    s->tcp.fault.stage = REPLY_CUT;
+    reset_server(s);
+    if (s->tcp.fault.how.ending == MUSTER_SV_BY_RESET)
+        sv_tcp_reset(s);
+    else
+        sv_tcp_end_input(s);
+}
+
 static void on_timer(struct sv_event *e)
 {
     struct sv_socket *s = OWNER(e, sv_socket, tcp.fault.timer);
     const bool was_cut = s->tcp.fault.stage == REPLY_CUT;
     s->tcp.fault.stage = REPLY_UNSPOILED;
-    if (!strikes(s) && !(was_cut && s->state == CONNECTED))
-        return;
-    reset_server(s);
-    sv_tcp_reset(s);
+    if (strikes(s) || (was_cut && s->state == CONNECTED))
+        end_connection(s);
 }
 
-static void reset_after(struct sv_socket *s, int64_t delay)
+static void end_after(struct sv_socket *s, int64_t delay)
 {
     s->tcp.fault.timer.fire = on_timer;
     sv_event_at(&s->tcp.fault.timer, sv_now() + delay);
 }
 
-static void cut_reply(struct sv_socket *s, const char *data, size_t size)
+/* data: what is new in the packet. A silence leaves the rest of that to be held. */
+static void cut_reply(struct sv_socket *s, const struct sv_packet *p, const char *data, size_t size)
 {
-    const enum muster_supervisor_reply how = s->tcp.fault.how;
-    s->tcp.fault.stage = REPLY_CUT;
-    if (how == MUSTER_SV_REPLY_HALF) {
-        if (size > 1) {
-            sv_socket_enqueue(s, data, size / 2);
-            sv_notify_receipt(s, s->tcp.received, data, size / 2);
-        }
-        reset_after(s, TIME_TO_READ);
-        return;
+    struct sv_reply_fault *f = &s->tcp.fault;
+    if (f->how.moment == MUSTER_SV_IN_REPLY && size > 1) {
+        sv_socket_enqueue(s, data, size / 2);
+        sv_notify_receipt(s, s->tcp.received, data, size / 2);
+        s->tcp.received += f->how.ending == MUSTER_SV_BY_SILENCE ? size / 2 : 0;
     }
-    reset_server(s);
-    if (how == MUSTER_SV_REPLY_LOST)
-        sv_tcp_reset(s);
-    else
-        sv_tcp_end_input(s);
+    f->stage = f->how.ending == MUSTER_SV_BY_SILENCE ? REPLY_HELD : REPLY_CUT;
+    if (f->stage == REPLY_CUT && f->how.moment == MUSTER_SV_IN_REPLY) {
+        end_after(s, TIME_TO_READ);
+    } else if (f->stage == REPLY_CUT) {
+        sv_notify_packet(p, MUSTER_SV_LOST, NULL);
+        end_connection(s);
+    }
+}
+
+/* The thread has not run since its write, so that call can get another result. The data is on its
+ * way to a socket that is gone. */
+static void cut_request(struct sv_socket *s)
+{
+    const struct sv_reply_fault *f = &s->tcp.fault;
+    struct sv_thread *t;
+    end_connection(s);
+    TAILQ_FOREACH (t, &s->file.node->threads, in_node) {
+        if (t->id != f->writer || t->in_call)
+            continue;
+        const long half = f->how.moment == MUSTER_SV_IN_REQUEST ? (long)RESULT_OF(t->regs) / 2 : 0;
+        sv_answer(t, half > 0 ? half : -sv_socket_take_error(s));
+    }
 }
 
 bool sv_reply_fault_drops(struct sv_socket *s, const struct sv_packet *p, const char *data)
@@ -79,40 +102,41 @@ bool sv_reply_fault_drops(struct sv_socket *s, const struct sv_packet *p, const 
         (!s->tcp.requests || sv.options.request_reader->is_reply(s->tcp.requests, f->request,
                                                                  data + old, p->size - old))) {
         f->replied_at = sv_now();
-        f->stage = f->how == MUSTER_SV_REPLY_COMPLETE ? REPLY_DELIVERED
-                   : strikes(s)                       ? REPLY_HELD
-                                                      : REPLY_UNSPOILED;
-        if (f->stage == REPLY_HELD && f->how != MUSTER_SV_REPLY_NEVER) {
-            if (f->how != MUSTER_SV_REPLY_HALF)
-                sv_notify_packet(p, MUSTER_SV_LOST, NULL);
-            cut_reply(s, data + old, p->size - old);
-        }
+        f->stage = f->how.moment == MUSTER_SV_AFTER_REPLY ? REPLY_DELIVERED : REPLY_UNSPOILED;
+        if (f->stage == REPLY_UNSPOILED && strikes(s))
+            cut_reply(s, p, data + old, p->size - old);
     }
     if (f->stage == REPLY_DELIVERED && is_new)
-        reset_after(s, sv_now() < f->replied_at + SECOND ? IDLE : IDLE_BUSY);
+        end_after(s, sv_now() < f->replied_at + SECOND ? IDLE : IDLE_BUSY);
     return f->stage == REPLY_CUT;
 }
 
 void sv_reply_fault_see_write(struct sv_socket *s)
 {
+    s->tcp.fault.writer = sv.current ? sv.current->id : 0;
     if (s->tcp.fault.stage == REPLY_DELIVERED)
-        reset_after(s, IDLE_WAITING);
+        end_after(s, IDLE_WAITING);
 }
 
 void muster_supervisor_spoil_reply(uint64_t connection, uint64_t offset,
-                                   enum muster_supervisor_reply how, uint32_t tag)
+                                   struct muster_supervisor_reply how, uint32_t tag)
 {
     struct sv_socket *s = connection ? find_end(connection, true) : NULL;
     if (!s)
         return;
     struct sv_reply_fault *f = &s->tcp.fault;
-    const bool yields = f->how == MUSTER_SV_REPLY_COMPLETE && how != MUSTER_SV_REPLY_COMPLETE;
+    const bool yields = f->stage != REPLY_CUT && f->how.moment == MUSTER_SV_AFTER_REPLY &&
+                        how.moment != MUSTER_SV_AFTER_REPLY;
     if (f->stage != REPLY_UNSPOILED && !yields)
         return;
     sv_event_cancel(&f->timer);
-    *f = (struct sv_reply_fault){.stage = REPLY_AWAITED, .how = how, .tag = tag, .offset = offset};
+    *f = (struct sv_reply_fault){.how = how, .tag = tag, .offset = offset, .writer = f->writer};
     if (s->tcp.requests)
         f->request = sv.options.request_reader->latest(s->tcp.requests);
+    if (how.moment >= MUSTER_SV_BEFORE_REPLY)
+        f->stage = REPLY_AWAITED;
+    else if (strikes(s))
+        cut_request(s);
 }
 
 static void release(struct sv_socket *s)
@@ -134,7 +158,7 @@ void muster_supervisor_release_replies(uint32_t tag)
     struct sv_socket *s;
     for (int i = 0; i < sv.node_count; i++)
         TAILQ_FOREACH (s, &sv.nodes[i]->sockets, in_node)
-            if (s->tcp.fault.how == MUSTER_SV_REPLY_NEVER && s->tcp.fault.tag == tag)
+            if (s->tcp.fault.how.ending == MUSTER_SV_BY_SILENCE && s->tcp.fault.tag == tag)
                 release(s);
 }
 

@@ -88,11 +88,12 @@ struct sv_reply_fault {
         REPLY_CUT,       /* nothing more arrives */
         REPLY_HELD,      /* what arrives is acknowledged, but the program does not get it */
     } stage;
-    enum muster_supervisor_reply how;
+    struct muster_supervisor_reply how;
     uint32_t tag;
     uint32_t request; /* as the request reader knows it */
     bool holds_fin;
     uint64_t offset; /* of the request's last write */
+    pid_t writer;    /* the thread that has made the latest write */
     int64_t replied_at;
     struct sv_bytes held;
     struct sv_event timer;

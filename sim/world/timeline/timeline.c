@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fires the entries of the timeline, at a time or on an event, and ends them. */
+#include "sim/reply_faults.h"
 #include "sim/verb.h"
 #include "sim/world/machines/action_labels.h"
 #include "sim/world/machines/store_client.h"
@@ -106,7 +107,8 @@ void timeline_on_record(struct muster_world *w, const struct muster_record *r)
                              state->caller_port == r->net_sent.local_port;
         if (!goes_on && !is_awaited(w, e, state, r))
             continue;
-        if (e->filter && e->filter->calls && r->is_partial) { /* the server must get all of it */
+        const bool awaits_all = e->verb != MUSTER_DO_RESET || e->reset.reply != MUSTER_REPLY_UNSENT;
+        if (e->filter && e->filter->calls && r->is_partial && awaits_all) {
             state->unfinished = r->connection;
             state->caller_port = (uint16_t)r->net_sent.local_port;
             continue;

@@ -43,6 +43,16 @@ TEST(confirmed_sign_counts)
     assert_int_equal(judge_input(f), MUSTER_JUDGED);
 }
 
+TEST(large_write_is_excused_only_by_a_control_that_fails_alike)
+{
+    struct input_facts *f = INPUT(.reason = MUSTER_REASON_EXITED, .has_large_write = true);
+    assert_int_equal(judge_input(f), MUSTER_UNJUDGED_ASK);
+    f->control = CONTROL_DIFFERS;
+    assert_int_equal(judge_input(f), MUSTER_JUDGED);
+    f->control = CONTROL_FAILS_ALIKE;
+    assert_int_equal(judge_input(f), MUSTER_UNJUDGED_SIZE);
+}
+
 TEST(long_input_is_excused_only_by_a_control_that_fails_alike)
 {
     struct input_facts *f = INPUT(.reason = MUSTER_REASON_EXITED, .is_stretched = true);

@@ -62,12 +62,22 @@ static void show_campaign(const struct muster_fuzz *x)
 {
     const muster_dur wall = muster_runner_now() - x->started + 1;
     const double rate = (double)x->runs * (double)MUSTER_SECOND / (double)wall;
-    char line[LINE_SIZE], elapsed[32];
+    char line[LINE_SIZE], elapsed[32], pass[48] = "";
+    uint32_t cells = 0, left = 0;
+    for (uint32_t i = 0; x->draws && i < x->frame_count; i++) {
+        const struct muster_matrix *m = x->frames[i].matrix;
+        const struct muster_matrix_totals totals =
+            m ? muster_matrix_total(m) : (struct muster_matrix_totals){0};
+        cells += totals.first_pass;
+        left += totals.first_pass_left;
+    }
+    if (left > 0)
+        snprintf(pass, sizeof pass, "first pass %" PRIu32 " of %" PRIu32 ", ", cells - left, cells);
     muster_report_duration(wall, elapsed, sizeof elapsed);
     snprintf(line, sizeof line,
-             "%s%s: %" PRIu64 " %s (%.*f/%s), %" PRIu64 " failed (%u distinct), "
+             "%s%s: %s%" PRIu64 " %s (%.*f/%s), %" PRIu64 " failed (%u distinct), "
              "%u coverage points, corpus %" PRIu64,
-             x->draws ? "" : "rerunning stored inputs, ", elapsed, x->runs,
+             x->draws ? "" : "rerunning stored inputs, ", elapsed, pass, x->runs,
              x->runs == 1 ? "run" : "runs", rate < 10 ? 1 : 0, rate < 1 ? rate * 60 : rate,
              rate < 1 ? "min" : "s", x->failed, (unsigned)x->ways, (unsigned)x->cells,
              x->kept_count);

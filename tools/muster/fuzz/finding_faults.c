@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "sim/history/workload.h"
+#include "sim/reply_faults.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
 #include "sim/runner/snapshots.h"
@@ -51,11 +52,11 @@ static bool is_own(const struct muster_entry *e, const struct muster_doc *own)
 
 static bool is_burst(const struct muster_entry *e)
 {
-    return e->verb == MUSTER_DO_EXEC && e->exec.words->kind == MUSTER_NODE_SCALAR &&
-           strncmp(e->exec.words->text, MUSTER_EXTRA_REQUEST, strlen(MUSTER_EXTRA_REQUEST)) == 0;
+    return e->verb == MUSTER_DO_EXEC && muster_is_extra_request(e) && e->exec.size == 0;
 }
 
-muster_dur muster_fuzz_ordinary_length(const struct muster_scenario *s)
+/* The duration without a stretch. An outage that lasts longer is a long one. */
+static muster_dur ordinary_length(const struct muster_scenario *s)
 {
     return muster_stretch_undo(muster_stretch_of(s->root), s->duration);
 }
@@ -71,7 +72,7 @@ uint32_t muster_fuzz_added_variants(const struct muster_finding_file *file)
             continue;
         if (is_burst(e))
             variants |= MUSTER_VARIANT_BURST;
-        if (muster_stretch_of(s->root).by > 0 && e->lasts > muster_fuzz_ordinary_length(s))
+        if (muster_stretch_of(s->root).by > 0 && e->lasts > ordinary_length(s))
             variants |= MUSTER_VARIANT_LONG_OUTAGE;
     }
     muster_scenario_free(s);
@@ -107,7 +108,7 @@ static bool exclude(struct muster_entry *e, struct muster_fault_list excluded,
         ((excluded.variants & MUSTER_VARIANT_BURST) && is_burst(e)))
         e->at = s->duration + 1; /* it never fires, and the others keep their numbers */
     if (excluded.variants & MUSTER_VARIANT_LONG_OUTAGE)
-        e->lasts = muster_time_min(e->lasts, muster_fuzz_ordinary_length(s));
+        e->lasts = muster_time_min(e->lasts, ordinary_length(s));
     if ((excluded.variants & MUSTER_CRASH_POWER_LOSS) && e->verb == MUSTER_DO_CRASH &&
         e->crash.disk != MUSTER_DISK_GONE)
         e->crash.disk = MUSTER_DISK_CACHED;

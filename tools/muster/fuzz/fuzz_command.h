@@ -125,8 +125,6 @@ void muster_fuzz_write_patterns(json_t *object, const struct muster_fuzz *x);
 
 /* finding_faults.c: print the timeline of a finding that has a file. */
 void muster_fuzz_print_faults(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);
-/* The duration of a scenario without its stretch. An outage that lasts longer is a long one. */
-muster_dur muster_fuzz_ordinary_length(const struct muster_scenario *s);
 /* MUSTER_VARIANT_* for the bursts and long outages that a saved finding adds to its scenario. */
 uint32_t muster_fuzz_added_variants(const struct muster_finding_file *file);
 /* Without these, an ordinary crash or a broken connection still takes their place. */

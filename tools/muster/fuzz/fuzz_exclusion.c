@@ -3,7 +3,6 @@
  * this prints the line that excludes it. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
-#include "sim/history/workload.h"
 #include "sim/os/external_tool.h"
 #include "sim/runner/budget.h"
 
@@ -84,46 +83,13 @@ void muster_fuzz_find_debatable(const struct muster_fuzz *x, struct muster_fuzz_
             f->debatable.variants |= bit;
 }
 
-/* End a line with the setting to make. A file cannot have a key twice, so the whole key is printed
- * only if the scenario lacks it. */
-static void print_setting(const char *key, bool has_key, const char *setting)
-{
-    if (has_key)
-        printf("set `%s` inside your `%s` key\n", setting, key);
-    else
-        printf("set %s: {%s}\n", key, setting);
-}
-
-/* A stated `concurrency` also applies to the commands, and changes the default of `overlap`. */
-static void print_burst(const struct muster_scenario *s, const char *needs)
-{
-    const struct muster_workload *load = s->workload;
-    bool has_clients = false;
-    for (uint32_t p = 0; p < s->members; p++)
-        has_clients |= load->is_client[p];
-    const unsigned usual = has_clients ? load->concurrency : MUSTER_COMMAND_COPIES;
-    printf("    it %s a burst of requests; if your system need not survive one, set "
-           "`concurrency: %u`%s inside your `workload` key\n", needs, usual,
-           load->halves_turns ? " and `overlap: true`" : "");
-    if (load->command_count > 0 && usual != MUSTER_COMMAND_COPIES)
-        printf("    then also write `concurrency: %d` in each command that states none\n",
-               MUSTER_COMMAND_COPIES);
-}
-
-/* Each line states what the scenario had by default, so that it keeps its other inputs. */
-static void print_extras(const struct muster_scenario *s, uint32_t variants, bool has_key)
+static void print_extras(uint32_t variants)
 {
     const char *needs = (variants & UNTESTED) ? "may need" : "needs";
-    char length[64];
-    struct muster_text t = muster_text_in(length, sizeof length);
-    muster_text_add(&t, "length: 1ms..");
-    muster_text_add_duration(&t, muster_fuzz_ordinary_length(s));
-    if (variants & MUSTER_VARIANT_LONG_OUTAGE) {
-        printf("    it %s a long outage; if your system need not survive one, ", needs);
-        print_setting("fuzz", has_key, length);
-    }
-    if ((variants & MUSTER_VARIANT_BURST) && s->workload)
-        print_burst(s, needs);
+    if (variants & MUSTER_VARIANT_LONG_OUTAGE)
+        printf("    it %s a long outage\n", needs);
+    if (variants & MUSTER_VARIANT_BURST)
+        printf("    it %s a burst of requests\n", needs);
 }
 
 void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
@@ -133,9 +99,7 @@ void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muste
         return;
     const struct muster_fault_words words = muster_fault_list_words(f->debatable);
     const struct muster_doc *key = muster_doc_get(s->root, "fuzz");
-    const uint32_t extras = x->frames[f->frame].real_programs ? f->debatable.variants : 0;
-    if (extras)
-        print_extras(s, extras, key);
+    print_extras(f->debatable.variants);
     if (!words.at[0])
         return;
     struct muster_memory m = {0};
@@ -146,6 +110,7 @@ void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muste
     for (const char *const *word = words.at; *word; word++)
         list = muster_tool_format(&m, "%s%s%s", list, *word, word[1] ? ", " : "]");
     printf("    if your system need not survive %s, ", words.at[1] ? "these faults" : "this fault");
-    print_setting("fuzz", key || (extras & MUSTER_VARIANT_LONG_OUTAGE), list);
+    /* A file cannot have a key twice. */
+    printf(key ? "set `%s` inside your `fuzz` key\n" : "set fuzz: {%s}\n", list);
     muster_memory_free(&m);
 }

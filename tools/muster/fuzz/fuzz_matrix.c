@@ -116,11 +116,15 @@ static void print_columns_off(const struct muster_matrix *m)
         is_on[c->pattern] |= c->state != MUSTER_CELL_OFF;
         has_silent_server |= c->state != MUSTER_CELL_OFF && is_column(c->pattern, "silent_server");
     }
-    for (uint32_t i = 0; i < muster_pattern_count; i++)
-        if (is_off[i] && !is_on[i])
-            printf("%s %s%s", count++ == 0 ? " (off:" : ",", muster_patterns[i].name,
-                   has_silent_server && is_column(i, "no_reply") ? " except on new connections"
-                                                                 : "");
+    muster_fault_set named = 0; /* the name of a kind stands for all of its columns */
+    for (uint32_t i = 0; i < muster_pattern_count; i++) {
+        const uint32_t fault = muster_patterns[i].column.fault;
+        if (!is_off[i] || is_on[i] || (named & muster_fault_only(fault)))
+            continue;
+        named |= is_column(i, muster_fault_names[fault]) ? muster_fault_only(fault) : 0;
+        printf("%s %s%s", count++ == 0 ? " (off:" : ",", muster_patterns[i].name,
+               has_silent_server && is_column(i, "no_reply") ? " except on new connections" : "");
+    }
     fputs(count > 0 ? ")" : "", stdout);
 }
 
@@ -129,6 +133,12 @@ static void print_progress(const struct muster_fuzz *x, const char *name,
 {
     const struct progress p = progress_of(x, m);
     const uint64_t seconds = p.cpu_left / MUSTER_SECOND + 1;
+    if (p.totals.first_pass_left > 0)
+        muster_inert_printf(stdout, "%s: first pass: incomplete, %" PRIu32 " of %" PRIu32
+                            " cells are left\n", name, p.totals.first_pass_left,
+                            p.totals.first_pass);
+    else if (p.totals.first_pass > 0)
+        muster_inert_printf(stdout, "%s: first pass: complete\n", name);
     muster_inert_printf(stdout, "%s: fault matrix: %" PRIu32 " of %" PRIu32 " cells done", name,
                         p.done, p.total);
     print_count(p.totals.cells[MUSTER_CELL_FAILED], "failed");
@@ -315,6 +325,8 @@ void muster_fuzz_write_matrices(json_t *object, const struct muster_fuzz_command
         muster_json_put_integer(o, "done", p.done);
         muster_json_put_integer(o, "due", p.due);
         muster_json_put_integer(o, "total", p.total);
+        muster_json_put_integer(o, "first_pass", p.totals.first_pass);
+        muster_json_put_integer(o, "first_pass_left", p.totals.first_pass_left);
         muster_json_put_integer(o, "rows_left_out", m->left_out);
         muster_json_put_integer(o, "cpu_left_ns", p.cpu_left);
         muster_json_put_if_any(o, "scenario", muster_fuzz_label(x, frame));

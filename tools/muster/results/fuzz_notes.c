@@ -18,6 +18,8 @@ static void add_requested_kinds(struct muster_check_list *list, const struct mus
     muster_plan_left_out(s, left);
     for (const struct muster_doc *word = muster_doc_child(muster_doc_get(fuzz, key), 0); word;
          word = word->next) {
+        if (muster_fault_word_is_pattern(word->text))
+            continue; /* its cells say what they lack */
         muster_fault_set kinds = muster_fault_list_find(word->text, false).kinds &
                                  ~muster_fault_list_of(fuzz, "without").kinds;
         for (uint32_t i = MUSTER_PLAN_EXCLUDED_MAX; kinds && i < MUSTER_PLAN_REASONS; i++) {

@@ -6,6 +6,7 @@
 #include "sim/hosts/native/watch/native_coverage.h"
 #include "sim/hosts/native/watch/native_deployment.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/reply_faults.h"
 #include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/listeners.h"
 #include "sim/supervisor/loops.h"
@@ -97,12 +98,12 @@ bool native_spoils_reply(void *self, uint32_t entry)
 
 static void spoil_reply(const struct native_run *run, const struct muster_entry *e)
 {
-    static const enum muster_supervisor_reply ways[] = {
-        [MUSTER_REPLY_LOST] = MUSTER_SV_REPLY_LOST,
-        [MUSTER_REPLY_CLOSED] = MUSTER_SV_REPLY_CLOSED,
-        [MUSTER_REPLY_HALF] = MUSTER_SV_REPLY_HALF,
-        [MUSTER_REPLY_COMPLETE] = MUSTER_SV_REPLY_COMPLETE,
-        [MUSTER_REPLY_NEVER] = MUSTER_SV_REPLY_NEVER};
+    static const struct muster_supervisor_reply ways[] = {
+#define X(id, word, moment, ending, ...)                                                           \
+    [MUSTER_REPLY_##id] = {MUSTER_SV_##moment, MUSTER_SV_BY_##ending},
+        MUSTER_REPLY_FAULTS(X)
+#undef X
+    };
     const uint32_t entry = (uint32_t)(e - run->scenario->timeline);
     const struct muster_outside_write call = muster_outside_write_of(run->world, entry);
     muster_supervisor_spoil_reply(call.connection, call.offset, ways[e->reset.reply], entry);

@@ -389,6 +389,20 @@ static void on_exit_status(struct native_node *n, struct native_item_client *c, 
     }
 }
 
+/* The padding is hexadecimal, so that it needs no quoting, holds no id, and hardly compresses. */
+static const char *format_id(struct native_run *run, uint32_t number, struct muster_memory *m)
+{
+    const char *id = muster_tool_format(m, MUSTER_ITEM_FORMAT, number);
+    const size_t size = items_get(run, number)->size;
+    if (size <= strlen(id))
+        return id;
+    char *padded = memcpy(muster_memory_take(m, size + 1), id, strlen(id));
+    struct muster_random random = {number};
+    for (size_t i = strlen(id); i < size; i++)
+        padded[i] = "0123456789abcdef"[muster_random_below(&random, 16)];
+    return padded;
+}
+
 static void start_command(struct native_node *n, struct native_item_client *c)
 {
     const struct muster_workload *load = n->run->scenario->workload;
@@ -399,7 +413,7 @@ static void start_command(struct native_node *n, struct native_item_client *c)
     struct muster_memory m = {0};
     struct muster_doc *overrides = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
-    const char *id = muster_tool_format(&m, MUSTER_ITEM_FORMAT, writes ? c->operation : c->item);
+    const char *id = format_id(n->run, writes ? c->operation : c->item, &m);
     if (writes || (!key && c->step != READ_ALL))
         muster_doc_append_text(env, "ID", id, &m);
     c->reply = (struct key_reply){0};

@@ -22,6 +22,7 @@ enum { ITEM_PRINTED = 1, ITEM_FOUND = 2 };
 
 /* What the reads of all clients know of an item. */
 struct native_item {
+    uint32_t size;        /* to which its id is padded; 0: it is not */
     bool is_delivered;    /* one has taken it out of a queue */
     uint32_t finder;      /* 1 + the node that has last read it by its id; 0: none */
     uint32_t server;      /* as in that node's client */

@@ -9,6 +9,7 @@
 #include "sim/history/http_request.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/hosts/native/load/native_items.h"
 #include "sim/hosts/native/load/native_preparation.h"
 #include "sim/hosts/native/watch/native_replies.h"
 #include "sim/judge/all_runs/must_reach.h"
@@ -211,12 +212,14 @@ void native_exec_kill(struct native_node *n, const struct muster_entry *e, const
     }
 }
 
-static void add_request(struct native_node *n, const char *name)
+static void add_request(struct native_node *n, const struct muster_entry *e)
 {
     const struct muster_workload *load = n->run->scenario->workload;
-    const uint32_t command = muster_workload_command_named(load, name);
+    const uint32_t command = muster_workload_command_named(load, e->exec.words->text);
     if (command == load->command_count) {
-        muster_workload_add_write(n->run->world, n->index);
+        const uint32_t operation = muster_workload_add_write(n->run->world, n->index);
+        if (operation > 0)
+            items_get(n->run, operation)->size = e->exec.size;
         return;
     }
     const struct native_worker once = {.entry = load->commands[command].entry,
@@ -233,7 +236,7 @@ void native_exec(void *self, uint32_t node, const struct muster_entry *e)
     char text[160];
     assert(e->verb == MUSTER_DO_EXEC);
     if (muster_is_extra_request(e)) {
-        add_request(n, e->exec.words->text);
+        add_request(n, e);
         return;
     }
     if (native_preparation_adopts(n->run, node, e))
