@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The kinds of faults and commands in a timeline, by name: one axis of coverage, and the values of
- * `fuzz: {faults: […]}`. Append kinds, never reorder them. */
+ * `fuzz: {often: […]}`. Append kinds, never reorder them. */
 #ifndef MUSTER_SIM_FAULT_KINDS_H
 #define MUSTER_SIM_FAULT_KINDS_H
 

@@ -22,4 +22,4 @@ cluster:
     end
     broken()
     sleep(1e6)
-fuzz: {faults: [pause, crash], length: 20ms..100ms}
+fuzz: {often: [pause, crash], without: [others], length: 20ms..100ms}

@@ -4,4 +4,4 @@ allow: [{reason: child_crash}, {reason: dead_thread}]
 cluster: {process: command, nodes: 2, config: {time: virtual, run: [perl, programs.pl, timeout],
                                                resolver: hosts, tcp: ideal, root: shared, port: auto, slow_stop: fail}}
 disk: {model: durable}
-fuzz: {faults: [crash, partition]}  # so that the length of a fault decides
+fuzz: {often: [crash, partition], without: [others]}  # so that the length of a fault decides

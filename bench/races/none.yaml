@@ -18,4 +18,5 @@ always: [linearizable]
 fuzz:  # the server does not handle I/O errors
   from: 200ms
   nodes: [server]
-  faults: [crash, pause, slow, stall, partition, partition_one_way, link, reset]
+  often: [crash, pause, slow, stall, partition, partition_one_way, link, reset]
+  without: [others]

@@ -20,5 +20,7 @@ cluster:
       return true
     end)
 fuzz:  # the scenario-silent-*.yaml files have silent resets and DNS faults
-  faults: [crash, stop, pause, slow, stall, partition, partition_one_way, link, reset, clock_drift,
-           store_crash, store_answer, store_slow, store_reset, store_lose_reply, store_forget_scripts]
+  often: [crash, stop, pause, slow, stall, partition, partition_one_way, link, reset, clock_drift,
+          store_crash, store_answer, store_slow, store_reset, store_lose_reply,
+          store_forget_scripts]
+  without: [others]

@@ -5,4 +5,4 @@ cluster: {process: election.lua, nodes: 3, config: {ttl: 3s}}
 store: {persistence: none}        # Redis loses its keys when it crashes
 always: [one_leader]              # invariant: never two leaders at once
 expect: [{at: 60s, leader: any}]  # and there is a leader at the end
-fuzz: {faults: [crash, partition, store_crash]}
+fuzz: {often: [crash, partition, store_crash], without: [others]}

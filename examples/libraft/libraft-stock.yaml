@@ -8,7 +8,8 @@ network: {latency: 1ms..20ms}
 disk: {sync: 1ms..30ms}
 eventually: [raft_progress]
 fuzz:
-  faults: [crash, crash_torn, pause, slow, partition, partition_one_way, link, disk_error, disk_slow]
+  often: [crash, crash_torn, pause, slow, partition, partition_one_way, link, disk_error, disk_slow]
+  without: [others]
   count: 6..24
   length: 10ms..3s
   until: 18s

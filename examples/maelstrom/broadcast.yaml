@@ -6,4 +6,4 @@ cluster:
   nodes: 3
   config: {protocol: maelstrom, run: [python3, gossip.py]}
 workload: {model: set, clients: all, every: 100ms..500ms}
-fuzz: {faults: [partition, pause]}
+fuzz: {often: [partition, pause], without: [others]}

@@ -7,4 +7,6 @@ duration: 10s
 cluster: {process: abd.lua, nodes: [s1, s2, s3, c1, c2, c3], config: {write_back: true}}
 network: {datagram: {latency: 1ms..10ms, loss: 10%}}
 workload: {model: register, clients: [c1, c2, c3], operations: {read: 3, write: 1}}
-fuzz: {faults: [partition, partition_one_way, link, pause, slow]} # servers have no disk, so they cannot restart
+fuzz:  # servers have no disk, so they cannot restart
+  often: [partition, partition_one_way, link, pause, slow]
+  without: [others]

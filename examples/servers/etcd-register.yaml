@@ -8,4 +8,4 @@ cluster:
     run: [python3, etcd_client.py]
 tolerates: {etcd: 1}
 workload: {model: register, clients: [client1, client2, client3], every: 200ms..600ms}
-fuzz: {faults: [partition]}
+fuzz: {often: [partition], without: [others]}

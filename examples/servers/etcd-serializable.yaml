@@ -7,4 +7,4 @@ cluster:
   config:
     run: [python3, etcd_client.py, --serializable]
 workload: {model: register, clients: [client1, client2, client3], every: 200ms..600ms}
-fuzz: {faults: [partition]}
+fuzz: {often: [partition], without: [others]}

@@ -8,4 +8,4 @@ cluster:
     run: [python3, sentinel_client.py]
 tolerates: {redis: 1, sentinel: 1}
 workload: {model: set, clients: [client], operations: {add: 1}, every: 100ms..300ms}
-fuzz: {faults: [partition]}
+fuzz: {often: [partition], without: [others]}

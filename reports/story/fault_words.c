@@ -355,7 +355,7 @@ static const char *reset_words(struct teller *t, const struct fault *f, const ch
 
 static const char *reply_words(struct teller *t, const struct fault *f)
 {
-#define X(id, word, moment, ending, outcome) {word, outcome},
+#define X(id, word, moment, ending, column, outcome) {word, outcome},
     static const char *const outcomes[][2] = {MUSTER_REPLY_FAULTS(X)};
 #undef X
     const uint64_t cause = muster_trace_at(t->trace, f->record)->cause;

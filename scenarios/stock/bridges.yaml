@@ -26,8 +26,9 @@ fuzz:
   surroundings: true
   from: 40s
   until: 110s
-  faults: [crash, pause, partition, step_down]
-  often: [switchover, pause_recovery, stop]
+  often: [switchover, switchover, pause_recovery, pause_recovery, stop, stop, crash, pause,
+          partition, step_down]
+  without: [others]
   length: 100ms..60s
   count: 1..12
 eventually: [leader_returns, intents_end]

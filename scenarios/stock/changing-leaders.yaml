@@ -48,6 +48,6 @@ fuzz:
   surroundings: true
   count: 1..4
   length: 100ms..20s
-  faults: [switchover, dry_run, phase, anomaly, crash, pause, partition]
-  often: [phase, partition]
+  often: [phase, phase, partition, partition, switchover, dry_run, anomaly, crash, pause]
+  without: [others]
 eventually: [leader_returns, members_listed, intents_end, faults_answered]

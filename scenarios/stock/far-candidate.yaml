@@ -18,6 +18,6 @@ cluster:
     heartbeat_every: 1200ms
 network: {latency: 1ms..5ms, links: {n1-store: {latency: 300ms}}}
 fuzz:
-  faults: [crash, stop, pause, link, store_slow, store_lose_reply, step_down]
-  often: [stop, store_slow]
+  often: [stop, stop, store_slow, store_slow, crash, pause, link, store_lose_reply, step_down]
+  without: [others]
 eventually: [members_listed]

@@ -18,6 +18,7 @@ cluster:
     heartbeat_every: 1600ms
 network: {latency: 60ms..80ms}
 fuzz:
-  faults: [crash, stop, pause, partition, partition_one_way, reset, reset_silent, store_reset, store_crash, store_lose_reply]
-  often: [reset, reset_silent]
+  often: [reset, reset, reset_silent, reset_silent, crash, stop, pause, partition,
+          partition_one_way, store_reset, store_crash, store_lose_reply]
+  without: [others]
 eventually: [members_listed, leadership_stable]

@@ -24,5 +24,9 @@ timeline:
   - {at: 20s, step_down: leader}
   - {after: 20s, when: leader_elected, pause: leader, for: 10s}
   - {after: 20s, when: leader_elected, then: 2ms, store: crash, for: 1s}
-fuzz: {surroundings: true, faults: [pause, slow, partition, link, reset, store_slow, health], count: 1..8}
+fuzz:
+  surroundings: true
+  often: [pause, slow, partition, link, reset, store_slow, health]
+  without: [others]
+  count: 1..8
 eventually: [leader_returns, members_listed]

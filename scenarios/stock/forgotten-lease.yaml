@@ -35,8 +35,9 @@ fuzz:
   surroundings: true
   from: 20s
   until: 38s
-  faults: [crash, pause, partition, store_slow, disk_slow]
-  often: [store_evict, store_flushall]
+  often: [store_evict, store_evict, store_flushall, store_flushall, crash, pause, partition,
+          store_slow, disk_slow]
+  without: [others]
   nodes: [n2, n3]
   length: 1ms..12s
   count: 1..8

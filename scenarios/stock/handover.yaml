@@ -30,5 +30,7 @@ targets:
 fuzz:
   surroundings: true
   length: 100ms..20s
-  faults: [crash, crash_torn, stop, pause, partition, link, clock_wall, store_flushall, store_crash, store_evict, disk_full, disk_error, disk_slow, target, step_down, switchover]
+  often: [crash, crash_torn, stop, pause, partition, link, clock_wall, store_flushall, store_crash,
+          store_evict, disk_full, disk_error, disk_slow, target, step_down, switchover]
+  without: [others]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

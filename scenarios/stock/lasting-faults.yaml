@@ -31,6 +31,7 @@ fuzz:
   surroundings: true
   count: 1..2
   length: 20s..35s
-  faults: [partition, disk_read_only, disk_error, disk_full, target, switchover]
-  often: [partition, disk_read_only, switchover]
+  often: [partition, partition, disk_read_only, disk_read_only, switchover, switchover, disk_error,
+          disk_full, target]
+  without: [others]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

@@ -41,6 +41,6 @@ fuzz:
   count: 1..6
   until: 24s
   length: 100ms..10s
-  faults: [acknowledge, step_down, switchover, health, crash]
-  often: [acknowledge, switchover]
+  often: [acknowledge, acknowledge, switchover, switchover, step_down, health, crash]
+  without: [others]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered, chains_followed]

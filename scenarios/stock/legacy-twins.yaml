@@ -23,5 +23,5 @@ fuzz:
   until: 95s
   count: 1..3
   length: 1s..30s
-  faults: [twin, crash, stop, step_down]
-  often: [twin]
+  often: [twin, twin, crash, stop, step_down]
+  without: [others]

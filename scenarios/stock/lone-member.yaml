@@ -27,5 +27,7 @@ timeline:
   - {at: 3s, work: {id: once, action: cache_purge}, on: n1, every: 3s, count: 10}
 fuzz:
   surroundings: true
-  faults: [program, crash, crash_torn, stop, pause, slow, clock_wall, health, target, trigger, disk_full, disk_error, disk_slow, step_down, pause_recovery]
+  often: [program, crash, crash_torn, stop, pause, slow, clock_wall, health, target, trigger,
+          disk_full, disk_error, disk_slow, step_down, pause_recovery]
+  without: [others]
 eventually: [leader_returns, intents_end, faults_answered, work_ends]

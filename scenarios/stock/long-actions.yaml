@@ -23,6 +23,7 @@ fuzz:
   surroundings: true
   count: 1..4
   length: 5s..25s
-  faults: [crash, stop, pause, partition, link, reset_silent, store_crash, target, step_down, switchover]
-  often: [partition, switchover]
+  often: [partition, partition, switchover, switchover, crash, stop, pause, link, reset_silent,
+          store_crash, target, step_down]
+  without: [others]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

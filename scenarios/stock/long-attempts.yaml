@@ -22,8 +22,9 @@ cluster:
 fuzz:
   surroundings: true
   until: 18s
-  faults: [crash, reset, trigger]
-  often: [partition, switchover, store_answer, store_forget_scripts]
+  often: [partition, partition, switchover, switchover, store_answer, store_answer,
+          store_forget_scripts, store_forget_scripts, crash, reset, trigger]
+  without: [others]
   length: 1ms..10s
   count: 1..8
 eventually: [leader_returns, campaign_repeated]

@@ -33,6 +33,6 @@ fuzz:
   surroundings: true
   count: 1..3
   length: 100ms..5s
-  faults: [crash_lost, crash, disk_dump, disk_restore, step_down]
-  often: [crash_lost]
+  often: [crash_lost, crash_lost, crash, disk_dump, disk_restore, step_down]
+  without: [others]
 eventually: [leader_returns, work_ends]

@@ -21,6 +21,6 @@ fuzz:
   surroundings: true
   length: 1s..20s
   until: 55s
-  faults: [restart, crash, stop, switchover, work]
-  often: [restart, crash]
+  often: [restart, restart, crash, crash, stop, switchover, work]
+  without: [others]
 eventually: [leader_returns, members_listed, work_ends]

@@ -40,6 +40,7 @@ fuzz:
   surroundings: true
   length: 100ms..10s
   count: 1..6
-  often: [phase, crash]
-  faults: [crash, crash_torn, stop, pause, partition, link, store_flushall, switchover, phase, dry_run]
+  often: [phase, phase, crash, crash, crash_torn, stop, pause, partition, link, store_flushall,
+          switchover, dry_run]
+  without: [others]
 eventually: [leader_returns, members_listed, intents_end]

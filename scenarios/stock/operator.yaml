@@ -37,6 +37,8 @@ fuzz:
   surroundings: true
   length: 500ms..20s
   count: 1..12
-  faults: [crash, crash_torn, stop, pause, slow, partition, link, reset, store_flushall, store_crash, store_slow, store_evict, disk_full, disk_error, disk_slow, step_down, switchover, pause_recovery, trigger]
-  often: [switchover, pause_recovery, trigger]
+  often: [switchover, switchover, pause_recovery, pause_recovery, trigger, trigger, crash,
+          crash_torn, stop, pause, slow, partition, link, reset, store_flushall, store_crash,
+          store_slow, store_evict, disk_full, disk_error, disk_slow, step_down]
+  without: [others]
 eventually: [leader_returns, intents_end, faults_answered]

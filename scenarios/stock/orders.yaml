@@ -58,7 +58,8 @@ fuzz:
   surroundings: true
   length: 100ms..20s
   count: 1..12
-  often: [phase, dry_run, anomaly, switchover]
-  faults: [crash, crash_torn, stop, pause, partition, link, disk_error, disk_slow, store_flushall, step_down, switchover,
-           anomaly, phase, dry_run]
+  often: [phase, phase, dry_run, dry_run, anomaly, anomaly, switchover, switchover, crash,
+          crash_torn, stop, pause, partition, link, disk_error, disk_slow, store_flushall,
+          step_down]
+  without: [others]
 eventually: [leader_returns, members_listed, intents_end, faults_answered]

@@ -25,8 +25,9 @@ fuzz:
   surroundings: true
   from: 6s
   until: 26s
-  faults: [pause, partition, switchover]
-  often: [crash, store_failover, store_lose_reply, store_slow]
+  often: [crash, crash, store_failover, store_failover, store_lose_reply, store_lose_reply,
+          store_slow, store_slow, pause, partition, switchover]
+  without: [others]
   length: 1ms..10s
   count: 1..8
 eventually: [leader_returns, members_listed]

@@ -20,7 +20,9 @@ cluster:
 fuzz:
   surroundings: true
   length: 100ms..20s
-  faults: [program, crash, crash_torn, stop, pause, slow, partition, link, clock_drift, store_flushall, store_crash, store_evict, store_lose_reply, disk_slow, step_down, switchover]
-  often: [program]
+  often: [program, program, crash, crash_torn, stop, pause, slow, partition, link, clock_drift,
+          store_flushall, store_crash, store_evict, store_lose_reply, disk_slow, step_down,
+          switchover]
+  without: [others]
   config: {restarts: {reset_after: 100ms..1500ms}}
 eventually: [leader_returns, members_listed, leadership_stable]

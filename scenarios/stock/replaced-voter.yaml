@@ -42,6 +42,6 @@ fuzz:
   until: 42s
   count: 2..8
   length: 1ms..6s
-  faults: [crash, partition, pause]
-  often: [store_evict, store_flushall]
+  often: [store_evict, store_evict, store_flushall, store_flushall, crash, partition, pause]
+  without: [others]
 eventually: [leader_returns]

@@ -17,8 +17,8 @@ timeline:
   - {at: 5s, work: {id: quick, action: cache_purge}, on: any, every: 900ms, count: 35}
 fuzz:
   surroundings: true
-  often: [stop]
   count: 1..8
   length: 100ms..20s
-  faults: [stop, step_down, switchover, crash]
+  often: [stop, stop, step_down, switchover, crash]
+  without: [others]
 eventually: [leader_returns, members_listed, leadership_stable, work_ends]

@@ -40,5 +40,6 @@ fuzz:
   surroundings: true
   from: 12s
   length: 500ms..12s
-  faults: [crash, stop, pause, partition, disk_full, disk_slow, store_slow, step_down, switchover]
+  often: [crash, stop, pause, partition, disk_full, disk_slow, store_slow, step_down, switchover]
+  without: [others]
 eventually: [leader_returns, intents_end]

@@ -33,4 +33,4 @@ timeline:
   - {at: 45s, crash: n1, disk: lost}
   - {at: 50s, restart: n1, electorate: first}
   - {at: 70s, dry_run: true, on: n1}
-fuzz: {faults: [dry_run, phase, work]}
+fuzz: {often: [dry_run, phase, work], without: [others]}

@@ -31,7 +31,8 @@ fuzz:
   surroundings: true
   from: 10s
   nodes: [n1]
-  faults: [pause]
+  often: [pause]
+  without: [others]
   length: 700ms..2500ms
   count: 2..8
   config: {poll_interval: 3s..6s, cooldowns: {safe_mode: 2..8}}

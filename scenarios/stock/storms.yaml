@@ -37,6 +37,7 @@ timeline:
 fuzz:
   surroundings: true
   length: 100ms..20s
-  faults: [health, anomaly, acknowledge, crash, crash_torn, stop, partition, step_down]
-  often: [health, anomaly, crash, partition]
+  often: [health, health, anomaly, anomaly, crash, crash, partition, partition, acknowledge,
+          crash_torn, stop, step_down]
+  without: [others]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered, chains_followed]

@@ -28,7 +28,7 @@ timeline:
 fuzz:
   surroundings: true
   length: 4s..30s
-  faults: [disk_read_only, partition, crash, stop, step_down, switchover]
-  often: [partition, switchover]
+  often: [partition, partition, switchover, switchover, disk_read_only, crash, stop, step_down]
+  without: [others]
   config: {authority: [voters, store]}
 eventually: [leader_returns, members_listed, intents_end]

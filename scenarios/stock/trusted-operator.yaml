@@ -33,6 +33,7 @@ timeline:
 fuzz:
   surroundings: true
   length: 500ms..20s
-  faults: [crash, stop, pause, partition, disk_full, disk_slow, disk_read_only, store_slow, step_down, switchover, trigger]
-  often: [disk_read_only, stop, switchover, trigger]
+  often: [disk_read_only, disk_read_only, stop, stop, switchover, switchover, trigger, trigger,
+          crash, pause, partition, disk_full, disk_slow, store_slow, step_down]
+  without: [others]
 eventually: [leader_returns, intents_end, faults_answered]

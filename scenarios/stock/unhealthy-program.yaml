@@ -23,7 +23,8 @@ timeline:
 fuzz:
   surroundings: true
   length: 100ms..20s
-  faults: [health, program, crash, stop, pause, partition, clock_drift, store_flushall, store_lose_reply, disk_read_only, step_down, switchover]
-  often: [health]
+  often: [health, health, program, crash, stop, pause, partition, clock_drift, store_flushall,
+          store_lose_reply, disk_read_only, step_down, switchover]
+  without: [others]
   config: {authority: [voters, store]}
 eventually: [leader_returns, members_listed, leadership_stable]

@@ -26,5 +26,7 @@ targets:
   things: {runs: default, takes: 100ms}
 fuzz:
   surroundings: true
-  faults: [crash, stop, pause, partition, partition_one_way, link, health, trigger, store_crash, step_down]
+  often: [crash, stop, pause, partition, partition_one_way, link, health, trigger, store_crash,
+          step_down]
+  without: [others]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, decision_reaches_all]

@@ -34,6 +34,6 @@ fuzz:
   length: 4s..12s
   count: 1..8
   nodes: [n1, n2]
-  faults: [crash, stop, pause, partition, store_flushall, switchover]
-  often: [pause, store_flushall]
+  often: [pause, pause, store_flushall, store_flushall, crash, stop, partition, switchover]
+  without: [others]
 eventually: [leader_returns, work_ends]

@@ -30,6 +30,8 @@ timeline:
 fuzz:
   surroundings: true
   length: 100ms..20s
-  faults: [crash, crash_torn, stop, pause, partition, link, store_flushall, store_crash, store_restore, store_dump, store_lose_reply, disk_full, disk_error, switchover, work]
-  often: [work, partition, store_restore, disk_error]
+  often: [work, work, partition, partition, store_restore, store_restore, disk_error, disk_error,
+          crash, crash_torn, stop, pause, link, store_flushall, store_crash, store_dump,
+          store_lose_reply, disk_full, switchover]
+  without: [others]
 eventually: [leader_returns, members_listed, leadership_stable, work_ends]

@@ -27,7 +27,7 @@ bool plan_can_write_large(const struct muster_plan_frame *f)
     const struct muster_doc *fuzz = muster_doc_get(f->scenario->root, "fuzz");
     return count_sizes(f) > 0 && !muster_fault_list_has_pattern(fuzz, "without", "large_write") &&
            ((f->bounds.kinds & FAULT(EXEC)) ||
-            muster_fault_list_has_pattern(fuzz, "faults", "large_write"));
+            muster_fault_list_has_pattern(fuzz, "often", "large_write"));
 }
 
 void plan_add_large_write(struct muster_plan *p, const struct muster_plan_frame *f, muster_time at,

@@ -3,6 +3,7 @@
 #include "sim/fuzz/patterns.h"
 
 #include "sim/fuzz/deployment.h"
+#include "sim/reply_faults.h"
 #include "sim/scenario/fuzz_faults.h"
 
 #include <string.h>
@@ -16,17 +17,37 @@ const char *const muster_strategy_names[] = {
     .column = {MUSTER_ROW_##kind, MUSTER_FAULT_##fault, {MUSTER_##tier, MUSTER_##secondary},       \
                __VA_ARGS__}
 #define DRILL(kind, fault, ...) COLUMN(kind, fault, OPENING, OPENING, ALONE, __VA_ARGS__)
-/* A cell of the product in sim/reply_faults.h. A caller that hangs would miss the other faults. */
-#define REPLY(name, reply, fault, tier, secondary, check, summary, ...)                            \
-    {name, "tour", summary,                                                                        \
-     COLUMN(CALL, fault, tier, secondary,                                                          \
-            MUSTER_FAULT_##fault == MUSTER_FAULT_RESET ? CALLS : ALONE, check, add_reply_fault,    \
-            reply, __VA_ARGS__)}
 #define ALONE  0
 #define BY_ROW COLUMN_BY_ROW
 #define CALLS  6 /* in one run; with many more, correct programs often run out of retries */
 #define FILES  8
 #define GROUPS 12
+
+/* The columns for the product in sim/reply_faults.h follow from the moment and the ending. A caller
+ * that meets a silence may hang, so that cell runs alone. */
+#define BEFORE_REQUEST_TEXT "just before the request is written"
+#define IN_REQUEST_TEXT     "after half of the request"
+#define BEFORE_REPLY_TEXT   "in place of the reply"
+#define IN_REPLY_TEXT       "after half of the reply"
+#define AFTER_REPLY_TEXT    "after the reply, while it is idle"
+#define RESET_TEXT          "The connection is reset "
+#define CLOSE_TEXT          "The connection is closed cleanly "
+#define SILENCE_TEXT        "The connection falls silent "
+enum { BEFORE_REQUEST, IN_REQUEST, BEFORE_REPLY, IN_REPLY, AFTER_REPLY };
+enum { RESET, CLOSE, SILENCE };
+#define CALL_FAULT(id, word, moment, ending, name, ...)                                            \
+    {name, "tour", ending##_TEXT moment##_TEXT,                                                    \
+     .column = {MUSTER_ROW_CALL, ending == SILENCE ? MUSTER_FAULT_NO_REPLY : MUSTER_FAULT_RESET,   \
+                {moment == IN_REQUEST || moment == IN_REPLY ? MUSTER_SECONDARY : MUSTER_ROUTINE,   \
+                 MUSTER_REPLY_##id == MUSTER_REPLY_LOST ? MUSTER_SECONDARY : MUSTER_RARE},         \
+                ending == SILENCE ? ALONE : CALLS,                                                 \
+                moment <= IN_REQUEST                      ? check_write                            \
+                : moment == AFTER_REPLY                   ? check_idle_reset                       \
+                : MUSTER_REPLY_##id == MUSTER_REPLY_LOST  ? check_reply                            \
+                : MUSTER_REPLY_##id == MUSTER_REPLY_NEVER ? check_no_reply                         \
+                                                          : check_cut_reply,                       \
+                add_reply_fault, word,                                                             \
+                .opens = ending == RESET && (moment == BEFORE_REQUEST || moment == BEFORE_REPLY)}},
 
 /* The shares are those of: nearby; program first, early, late; model early, late; blind. */
 const struct muster_pattern muster_patterns[] = {
@@ -61,19 +82,6 @@ const struct muster_pattern muster_patterns[] = {
      DRILL(ACTION, CRASH, check_action_failure, add_action_failure, "start")},
     {"busiest_fails_at_end", "transitions", "The busiest machine fails as the action ends",
      DRILL(ACTION, CRASH, check_action_failure, add_action_failure)},
-    REPLY("reply_lost", "lost", RESET, ROUTINE, SECONDARY, check_reply,
-          "The connection is reset in place of the reply", .opens = true),
-    {"caller_killed", "tour", "The caller is killed just after the call",
-     COLUMN(CALL, CRASH, ROUTINE, SECONDARY, CALLS, check_caller, add_caller_fault, .opens = true)},
-    {"downtime", "sweep", "A dependency is down for a minute, or another node for most of the load",
-     COLUMN(NODES, CRASH, SECONDARY, OPENING, ALONE, check_outage, add_downtime)},
-    REPLY("request_lost", "unsent", RESET, ROUTINE, RARE, check_write,
-          "The connection is reset just before the request is written", .opens = true),
-    {"power_failure", "sweep", "All nodes of the kind lose power, late in the load",
-     COLUMN(NODES, CRASH, OPENING, SECONDARY, GROUPS, check_power_failure, add_power_failure, NULL,
-            true)},
-    {"all_killed", "sweep", "All nodes of the kind are killed, if the scenario excludes power loss",
-     COLUMN(NODES, CRASH, OPENING, SECONDARY, GROUPS, check_all_killed, add_power_failure)},
     {"leader_keeps_clients", "sweep", "The leader is cut off from all but its clients",
      COLUMN(LEADER, PARTITION, OPENING, OPENING, ALONE, check_leader_clients, add_leader_outage,
             "clients")},
@@ -81,6 +89,16 @@ const struct muster_pattern muster_patterns[] = {
      COLUMN(LEADER, PARTITION, OPENING, OPENING, ALONE, NULL, add_leader_outage)},
     {"leader_crashed", "sweep", "The leader crashes, and stays down",
      COLUMN(LEADER, CRASH, OPENING, OPENING, ALONE, NULL, add_leader_outage)},
+    {"downtime", "sweep", "A dependency is down for a minute, or another node for most of the load",
+     COLUMN(NODES, CRASH, SECONDARY, OPENING, ALONE, check_outage, add_downtime)},
+    MUSTER_REPLY_FAULTS(CALL_FAULT)
+    {"caller_killed", "tour", "The caller is killed just after the call",
+     COLUMN(CALL, CRASH, ROUTINE, SECONDARY, CALLS, check_caller, add_caller_fault, .opens = true)},
+    {"power_failure", "sweep", "All nodes of the kind lose power, late in the load",
+     COLUMN(NODES, CRASH, OPENING, SECONDARY, GROUPS, check_power_failure, add_power_failure, NULL,
+            true)},
+    {"all_killed", "sweep", "All nodes of the kind are killed, if the scenario excludes power loss",
+     COLUMN(NODES, CRASH, OPENING, SECONDARY, GROUPS, check_all_killed, add_power_failure)},
     {"restart", "sweep", "A node is killed, and restarts soon",
      COLUMN(NODES, CRASH, OPENING, ROUTINE, BY_ROW, check_outage, add_outage)},
     {"isolation", "sweep", "A node is cut off",
@@ -97,10 +115,6 @@ const struct muster_pattern muster_patterns[] = {
     {"interrupted_start", "sweep", "The power fails after each of the first eight syncs",
      COLUMN(NODES, CRASH, OPENING, SECONDARY, ALONE, check_interrupted_start, add_interrupted_start,
             NULL, true)},
-    REPLY("reply_closed", "closed", RESET, ROUTINE, RARE, check_cut_reply,
-          "The connection is closed cleanly in place of the reply"),
-    REPLY("idle_reset", "complete", RESET, ROUTINE, RARE, check_idle_reset,
-          "The connection is reset after the reply, while it is idle"),
     {"large_write", "crash_sweep", "The power fails between a large write and its sync",
      COLUMN(FILE, CRASH_TORN, ROUTINE, LAST, FILES, check_large_write, add_file_crash)},
     {"caller_paused", "tour", "A caller with peers is paused before its next call",
@@ -131,24 +145,12 @@ const struct muster_pattern muster_patterns[] = {
      COLUMN(LINK, SHORT_READS, ROUTINE, ROUTINE, GROUPS, check_stream, add_link_fault)},
     {"proxy_errors", "tour", "A proxy answers with 503, with 504 and with 429",
      COLUMN(LINK, ANSWER, ROUTINE, SECONDARY, ALONE, check_http, add_proxy_errors)},
-    REPLY("half_reply", "half", RESET, SECONDARY, RARE, check_cut_reply,
-          "Half of the reply arrives, and then a reset"),
-    REPLY("half_reply_closed", "half_closed", RESET, SECONDARY, RARE, check_cut_reply,
-          "Half of the reply arrives, and then a clean close"),
-    REPLY("idle_closed", "complete_closed", RESET, SECONDARY, RARE, check_idle_reset,
-          "The connection is closed cleanly after the reply, while it is idle"),
-    REPLY("half_request", "half_sent", RESET, SECONDARY, RARE, check_write,
-          "Half of the request is written, and then the connection is reset"),
     {"reply_partition", "tour", "The reply is lost, and the link is then cut for a minute",
      COLUMN(CALL, PARTITION, SECONDARY, RARE, ALONE, check_reply_partition, add_reply_partition,
             "lost")},
     {"silent_server", "tour", "The server accepts a connection, and never answers on it",
      COLUMN(CALL, NO_REPLY, ROUTINE, RARE, ALONE, check_silent_server, add_silent_server, "never",
             .others = FAULT(RESET))},
-    REPLY("no_reply", "never", NO_REPLY, ROUTINE, RARE, check_no_reply,
-          "The reply never comes, while other connections work"),
-    REPLY("half_reply_stalled", "half_stalled", NO_REPLY, SECONDARY, RARE, check_cut_reply,
-          "Half of the reply arrives, and then nothing more"),
     {"link_cut", "sweep", "Only this link is cut",
      COLUMN(LINK, PARTITION, SECONDARY, SECONDARY, ALONE, check_partition, add_link_fault)},
     {"long_partition", "sweep", "The link is cut for as long as a long outage",
@@ -243,8 +245,8 @@ struct muster_skipped muster_patterns_left_out(const struct muster_plan_frame *f
                                                struct muster_skipped skipped)
 {
     const struct muster_doc *fuzz = f->scenario ? muster_doc_get(f->scenario->root, "fuzz") : NULL;
-    const struct muster_doc *only = muster_doc_child(muster_doc_get(fuzz, "faults"), 0);
-    bool lists_patterns = only && !f->finding;
+    const struct muster_doc *only = muster_doc_child(muster_doc_get(fuzz, "often"), 0);
+    bool lists_patterns = only && muster_faults_exclude_others(fuzz) && !f->finding;
     for (; only; only = only->next)
         lists_patterns &= muster_fault_word_is_pattern(only->text);
     for (uint32_t i = MUSTER_PATTERN_FIRST; fuzz && i < muster_pattern_count; i++)
@@ -257,9 +259,7 @@ struct muster_skipped muster_patterns_left_out(const struct muster_plan_frame *f
 bool muster_pattern_is_wanted(const struct muster_plan_frame *f, uint32_t pattern)
 {
     const struct muster_doc *fuzz = f->scenario ? muster_doc_get(f->scenario->root, "fuzz") : NULL;
-    const char *name = muster_patterns[pattern].name;
-    return fuzz && (muster_fault_list_has_pattern(fuzz, "often", name) ||
-                    muster_fault_list_has_pattern(fuzz, "faults", name));
+    return muster_fault_list_has_pattern(fuzz, "often", muster_patterns[pattern].name);
 }
 
 bool muster_strategy_is_skipped(const struct muster_skipped *skipped, const char *strategy)

@@ -53,7 +53,7 @@ bool muster_patterns_skip(struct muster_skipped *skipped, const char *name);
 /* Those, and the patterns that the lists in the frame's `fuzz` section exclude. */
 struct muster_skipped muster_patterns_left_out(const struct muster_plan_frame *f,
                                                struct muster_skipped skipped);
-/* Whether its `often` or `faults` names this one. */
+/* Whether its `often` names this one. */
 bool muster_pattern_is_wanted(const struct muster_plan_frame *f, uint32_t pattern);
 /* Whether any pattern of this strategy is among them. */
 bool muster_strategy_is_skipped(const struct muster_skipped *skipped, const char *strategy);

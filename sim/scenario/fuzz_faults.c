@@ -58,22 +58,40 @@ struct muster_fault_list muster_fault_list_find(const char *word, bool excludes)
     return list;
 }
 
-bool muster_fault_list_has_pattern(const struct muster_doc *fuzz, const char *key, const char *name)
+uint32_t muster_fault_list_count(const struct muster_doc *fuzz, const char *key, const char *name)
 {
-    const struct muster_doc *word = muster_doc_child(muster_doc_get(fuzz, key), 0);
-    while (word && strcmp(word->text, name) != 0)
-        word = word->next;
-    return word && muster_fault_word_is_pattern(name);
+    uint32_t count = 0;
+    for (const struct muster_doc *word = muster_doc_child(muster_doc_get(fuzz, key), 0); word;
+         word = word->next)
+        count += word->text && strcmp(word->text, name) == 0;
+    return count;
 }
 
-struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, const char *key)
+bool muster_fault_list_has_pattern(const struct muster_doc *fuzz, const char *key, const char *name)
+{
+    return muster_fault_list_count(fuzz, key, name) > 0 && muster_fault_word_is_pattern(name);
+}
+
+bool muster_faults_exclude_others(const struct muster_doc *fuzz)
+{
+    return muster_fault_list_count(fuzz, "without", MUSTER_OTHER_FAULTS) > 0;
+}
+
+bool muster_fault_is_favored(const struct muster_doc *fuzz, const char *name)
+{
+    return muster_fault_list_count(fuzz, "often", name) > muster_faults_exclude_others(fuzz);
+}
+
+static struct muster_fault_list list_of(const struct muster_doc *fuzz, const char *key,
+                                        bool only_favored)
 {
     const bool excludes = strcmp(key, "without") == 0;
     struct muster_fault_list all = {0};
     for (const struct muster_doc *word = muster_doc_child(muster_doc_get(fuzz, key), 0); word;
          word = word->next) {
-        const struct muster_fault_list one =
-            muster_fault_list_find(word->text ? word->text : "", excludes);
+        if (!word->text || (only_favored && !muster_fault_is_favored(fuzz, word->text)))
+            continue;
+        const struct muster_fault_list one = muster_fault_list_find(word->text, excludes);
         all.kinds |= one.kinds;
         all.variants |= one.variants;
     }
@@ -87,10 +105,20 @@ struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, con
     return all;
 }
 
+struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, const char *key)
+{
+    return list_of(fuzz, key, false);
+}
+
+muster_fault_set muster_faults_favored(const struct muster_doc *fuzz)
+{
+    return list_of(fuzz, "often", true).kinds;
+}
+
 muster_fault_set muster_faults_unasked(const struct muster_scenario *s, muster_fault_set kinds)
 {
     const struct muster_doc *fuzz = muster_doc_get(s->root, "fuzz");
-    muster_fault_set asked = s->fuzz.often_kinds | muster_fault_list_of(fuzz, "faults").kinds;
+    muster_fault_set asked = s->fuzz.often_kinds | muster_fault_list_of(fuzz, "often").kinds;
     if (asked & MUSTER_FAULT_SET(STORE_RESTORE))
         asked |= MUSTER_FAULT_SET(STORE_DUMP);
     return kinds & ~asked;
@@ -98,12 +126,9 @@ muster_fault_set muster_faults_unasked(const struct muster_scenario *s, muster_f
 
 uint32_t muster_crash_variants_allowed(const struct muster_doc *fuzz)
 {
-    const struct muster_fault_list listed = muster_fault_list_of(fuzz, "faults"),
-                                   often = muster_fault_list_of(fuzz, "often");
-    uint32_t variants = listed.variants | often.variants;
-    if (!muster_field_value(fuzz, "faults"))
-        variants = MUSTER_CRASH_VARIANTS;
-    if ((listed.kinds | often.kinds) & MUSTER_FAULT_SET(DNS))
+    const struct muster_fault_list often = muster_fault_list_of(fuzz, "often");
+    uint32_t variants = muster_faults_exclude_others(fuzz) ? often.variants : MUSTER_CRASH_VARIANTS;
+    if (often.kinds & MUSTER_FAULT_SET(DNS))
         variants |= MUSTER_CRASH_NEW_ADDRESS;
     return variants & MUSTER_CRASH_VARIANTS & ~muster_fault_list_of(fuzz, "without").variants;
 }
@@ -143,8 +168,7 @@ struct muster_member_set muster_proxied_nodes(const struct muster_scenario *s)
 {
     const struct muster_doc *fuzz = muster_doc_get(s->root, "fuzz");
     const struct muster_doc *list = muster_field_value(fuzz, "proxied");
-    const muster_fault_set asked =
-        muster_fault_list_of(fuzz, "faults").kinds | muster_fault_list_of(fuzz, "often").kinds;
+    const muster_fault_set asked = muster_fault_list_of(fuzz, "often").kinds;
     struct muster_member_set nodes =
         muster_member_set_first(!list && (asked & MUSTER_FAULT_SET(ANSWER)) ? s->members : 0);
     for (const struct muster_doc *one = muster_doc_child(list, 0); one; one = one->next) {

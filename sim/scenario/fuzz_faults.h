@@ -20,7 +20,7 @@ enum {
     (MUSTER_FAULT_SET(STORE_FLUSHALL) | MUSTER_FAULT_SET(STORE_EVICT) |                            \
      MUSTER_FAULT_SET(STORE_RESTORE))
 
-/* Those of these kinds that a scenario lists under neither `faults` nor `often`. */
+/* Those of these kinds that a scenario does not list under `often`. */
 muster_fault_set muster_faults_unasked(const struct muster_scenario *s, muster_fault_set kinds);
 
 /* Further variants, which are named after their patterns. */
@@ -44,11 +44,20 @@ struct muster_fault_words muster_fault_list_words(struct muster_fault_list list)
 struct muster_fault_list muster_fault_list_find(const char *word, bool excludes);
 /* Whether a word is the name of a pattern, and not that of a kind too. */
 bool muster_fault_word_is_pattern(const char *word);
-/* Whether `faults`, `often` or `without` has such a word. fuzz: the section, or null. */
+/* How often a list has this word. key: "often" or "without". fuzz: the section, or null. */
+uint32_t muster_fault_list_count(const struct muster_doc *fuzz, const char *key, const char *name);
+/* Whether it has the word, and that is the name of a pattern. */
 bool muster_fault_list_has_pattern(const struct muster_doc *fuzz, const char *key,
                                    const char *name);
-/* What `faults`, `often` or `without` names. fuzz: the section, or null. */
+/* What the list names. */
 struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, const char *key);
+
+/* Under `without`, this word stands for all that `often` does not list. */
+#define MUSTER_OTHER_FAULTS "others"
+bool muster_faults_exclude_others(const struct muster_doc *fuzz);
+/* A word under `often` is favored. Without the others, it must be listed twice for that. */
+bool muster_fault_is_favored(const struct muster_doc *fuzz, const char *name);
+muster_fault_set muster_faults_favored(const struct muster_doc *fuzz);
 
 /* The variants that a `fuzz` section allows, and those that a timeline has. */
 uint32_t muster_crash_variants_allowed(const struct muster_doc *fuzz);

@@ -182,13 +182,15 @@ static bool names_cause(const struct muster_failure_key *key)
            (key->reason != MUSTER_REASON_COMMAND_FAILED && (key->has_exited || key->was_signaled));
 }
 
-/* These kinds of a scenario, with `crash` only for a kill, and `crash_torn` for any power failure.
+/* These kinds of a scenario, with `crash` only for a kill, and `crash_torn` for any power failure
+ * of programs. Explored findings of models never have kills.
  * includes_milder: what such a fault does besides. */
 static muster_fault_set tell_crashes_apart(const struct muster_scenario *s, muster_fault_set kinds,
                                            bool includes_milder)
 {
     const muster_fault_set kill = MUSTER_FAULT_SET(CRASH), power = MUSTER_FAULT_SET(CRASH_TORN);
-    const uint32_t ways = kinds & kill ? muster_crash_variants_used(s) : 0;
+    const uint32_t ways =
+        (kinds & kill) && muster_doc_runs_programs(s->root) ? muster_crash_variants_used(s) : 0;
     if (ways & MUSTER_CRASH_POWER_LOSS)
         kinds = (ways & MUSTER_CRASH_KILL ? kinds : kinds & ~kill) | power;
     if (includes_milder && (kinds & MUSTER_FAULT_SET(CRASH_LOST)))

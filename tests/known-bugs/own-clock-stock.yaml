@@ -4,5 +4,7 @@ include: ../../scenarios/locks/locks.inc.yaml
 name: own-clock-stock
 description: what muster fuzz starts from holds without faults
 cluster: {process: ../../scenarios/locks/own-clock.lua}
-fuzz: {faults: [crash, pause, partition, partition_one_way, reset, reset_silent, store_lose_reply]}
+fuzz:
+  often: [crash, pause, partition, partition_one_way, reset, reset_silent, store_lose_reply]
+  without: [others]
 always: [one_leader]

@@ -11,7 +11,7 @@ from build_directory import ROOT
 pytestmark = pytest.mark.ci
 
 CALL = 'app → store:6379 '
-WHOLE = 30  # inputs, which finish the matrix of the Redis client with one kind of fault
+WHOLE = 45  # inputs, which finish the matrix of the Redis client with one kind of fault
 
 
 def write(project, *traits, faults=('reset',), **fuzz):
@@ -38,6 +38,11 @@ def having(matrix, state):
 
 # ---- cells ----
 
+# The client ignores the result of its write, and takes all ends within a reply for the same.
+ALIKE = {'reply_lost': 'half_request', 'reply_closed': 'request_lost', 'idle_reset': 'idle_closed',
+         'half_reply': 'half_reply_closed', 'no_reply': 'half_reply_stalled'}
+
+
 @pytest.mark.parametrize('trait, faults, cell', [
     ('GET=lost', ['reset'], ('GET', 'reply_lost')),
     ('SET=closed', ['reset'], ('SET', 'reply_closed')),
@@ -51,7 +56,8 @@ def test_a_cell_finds_its_bug_and_names_the_finding(project, trait, faults, cell
     write(project, trait, faults=faults)
     _, _, matrix = fuzz(project, 1, WHOLE + 10)
     assert cell in having(matrix, 'failed')
-    assert faults == ['crash'] or {column for _, column in having(matrix, 'failed')} == {cell[1]}
+    alike = {cell[1], ALIKE.get(cell[1])}
+    assert faults == ['crash'] or {column for _, column in having(matrix, 'failed')} <= alike
     finding = matrix['cells'][cell]['finding']
     project.fails('run', finding)
     write(project, faults=faults)
@@ -60,7 +66,7 @@ def test_a_cell_finds_its_bug_and_names_the_finding(project, trait, faults, cell
 
 def test_a_correct_program_passes_every_cell(project):
     write(project, faults=None)
-    output, report, matrix = fuzz(project, 0, 60, '--strict')
+    output, report, matrix = fuzz(project, 0, 80, '--strict')
     assert matrix['done'] == matrix['total'] > 20 and matrix['cpu_left_ns'] == 0
     assert f'fault matrix: {matrix["done"]} of {matrix["done"]} cells done (off: ' in output
     assert {row['kind'] for row in matrix['rows']} == {'nodes', 'link', 'call'}
@@ -79,7 +85,7 @@ def test_cells_that_fail_together_run_alone(project):
 
 
 @pytest.mark.parametrize('repeats_post, code', [(True, 1), (False, 0)])
-@pytest.mark.parametrize('budgets', [[20], [6, 20]])
+@pytest.mark.parametrize('budgets', [[30], [6, 30]])
 def test_a_fault_does_not_hide_another_of_its_run(project, repeats_post, code, budgets):
     """The run that breaks the reply to the POST also breaks the GET that would show the damage."""
     released = ROOT / 'tests/released/0.9.0'
@@ -109,6 +115,7 @@ def test_a_fault_without_effect_does_not_pass(project):
 def test_a_short_pass_ends_in_a_few_lines(project):
     write(project, faults=None)
     assert re.fullmatch(r's: checked: .*\n(determinism was not .*\n)?'
+                        r's: first pass: incomplete, .*\n'
                         r's: fault matrix: .*; the rest needs about .*\n2 runs, .*: 0 failed\n',
                         re.sub(r'(?m)^(muster: |[\d.]+ s: ).*\n', '', fuzz(project, 0, 2)[0]))
 
@@ -126,8 +133,8 @@ def test_an_unfinished_matrix_says_what_is_left(project):
 @pytest.mark.parametrize('keys, column, line, enabled', [
     ({}, 'no_reply', 'fuzz: {often: [no_reply]}', {'often': ['no_reply']}),
     ({'without': ['reset']}, 'reply_lost', 'remove reset from `fuzz.without`', {}),
-    ({'faults': ['pause']}, 'caller_killed', 'add crash to `fuzz.faults`',
-     {'faults': ['pause', 'crash']}),
+    ({'often': ['pause'], 'without': ['others']}, 'caller_killed', 'add crash to `fuzz.often`',
+     {'often': ['pause', 'crash'], 'without': ['others']}),
     ({'count': '2..9'}, 'reply_lost', 'fuzz: {count: 1..9}', {'count': '1..9'})])
 def test_a_cell_that_is_off_says_what_turns_it_on(project, keys, column, line, enabled):
     write(project, **{'faults': None, **keys})
@@ -188,9 +195,9 @@ def test_a_finished_matrix_runs_again_and_finds_a_new_bug(project):
 
 def test_calls_that_change_something_come_first(project):
     write(project, faults=None)
-    output, report, matrix = fuzz(project, 0, 3)
-    assert report['first_inputs'] == ['reply_lost', 'caller_killed', 'reply_closed']
-    assert {label for label, _ in having(matrix, 'passed')} == {'SET'}
+    output, report, matrix = fuzz(project, 0, 4)
+    assert report['first_inputs'] == ['downtime', 'reply_lost', 'request_lost', 'caller_killed']
+    assert {label for label, _ in having(matrix, 'passed')} == {'store', 'SET'}
 
 
 @pytest.mark.slow
@@ -384,7 +391,8 @@ def test_a_handshake_is_one_row_whose_cell_hits_each_step(project):
     project.write('redis_caller.pl', project.read('redis_caller.pl').replace(
         "call('ECHO', 'hello')", "call('CLIENT', 'SETNAME', 'x') && call('AUTH', 'x')"))
     _, _, matrix = fuzz(project, 1, WHOLE)
-    assert having(matrix, 'failed') == {('app → store:6379, the handshake', 'reply_lost')}
+    assert having(matrix, 'failed') == {('app → store:6379, the handshake', column)
+                                        for column in ('reply_lost', 'half_request')}
     assert not any('CLIENT' in row['label'] for row in matrix['rows'])
 
 
@@ -435,7 +443,7 @@ def test_the_summary_names_only_faults_that_are_off_in_every_row(project):
     on = {column for _, column in matrix['cells'].keys() - having(matrix, 'off')}
     assert 'caller_killed' in off & on
     named = re.search(r'\(off: (.*?)\)', output)[1].split(', ')
-    assert {words.split()[0] for words in named} == off - on
+    assert {words.split()[0] for words in named} == off - on - {'half_reply_stalled'}  # a no_reply
 
 
 def test_a_written_run_that_leaves_the_snapshot_gives_its_rows(project):

@@ -40,7 +40,7 @@ def test_it_has_one_input_for_each_risk(project):
     relay(project, 9999)
     said, report, matrix = fuzz(project, [0], 5)
     assert report['first_inputs'] == [
-        'reply_lost', 'caller_killed', 'downtime', 'request_lost', 'restart']
+        'downtime', 'reply_lost', 'request_lost', 'caller_killed', 'restart']
     assert 's: first pass: complete\n' in said and matrix['first_pass_left'] == 0
     assert not any(label.startswith('broker: ') and cell['state'] == 'passed'
                    for (label, _), cell in matrix['cells'].items())
@@ -82,13 +82,13 @@ def test_cells_that_would_repeat_a_finding_wait(project):
 def test_a_pattern_can_be_excluded(project):
     relay(project, 9999, without=['reply_lost'])
     _, report, matrix = fuzz(project, [0], 2)
-    assert report['first_inputs'] == ['caller_killed', 'downtime']
+    assert report['first_inputs'] == ['downtime', 'request_lost']
     assert matrix['cells']['relay → broker:7000 PUT', 'reply_lost']['enable'] == (
         'remove reply_lost from `fuzz.without`')
 
 
 def test_a_pattern_can_be_the_only_one(project):
-    relay(project, 9999, faults=['long_outage'])
+    relay(project, 9999, often=['long_outage'], without=['others'])
     assert set(fuzz(project, [0], 3)[1]['first_inputs']) - {'baseline'} == {'long_outage'}
 
 

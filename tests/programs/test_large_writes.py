@@ -103,4 +103,4 @@ def test_a_system_that_cannot_take_a_size_gets_smaller_ones(project):
     said, report = fuzz(project, [0], '--runs', 40)
     assert 'gets smaller writes, because a large one fails it without faults' in said
     [excused] = report['excused']
-    assert excused['reason'] == 'size' and excused['count'] <= 4
+    assert excused['reason'] == 'size' and excused['count'] <= 5

@@ -253,7 +253,7 @@ def test_only_a_reply_is_an_effect(project, seconds, has_effect):
     ({'at': '1s', 'calls': 'GET', 'crash': 'n1'}, "'calls' needs 'when: EVENT'"),
     ({'when': 'net.received', 'calls': 'GET', 'crash': 'n1'}, "'calls' applies only to net.sent"),
     (fault('lost', 'x' * 80), 'no call has so long a name'),
-    (fault('late', 'GET'), 'lost, closed, never, half'),
+    (fault('late', 'GET'), 'lost, unsent, closed, complete'),
     (fault('lost', 'GET', silent=True), "remove 'silent'"),
     (fault('lost', 'GET', then='1s'), "remove 'then'"),
     (fault('lost', 'GET', **{'for': '1s'}), "'for' has no effect")])

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What each name under `fuzz: {faults, often, without}` means. `muster list --faults`,
+/* What each name under `fuzz: {often, without}` means. `muster list --faults`,
  * `muster explain` and the manual's table all print this. */
 #ifndef MUSTER_TOOLS_FAULT_GUIDE_H
 #define MUSTER_TOOLS_FAULT_GUIDE_H

@@ -10,5 +10,6 @@ cluster:
     leads: {output: entered, until: leaving}
 always: [one_leader]
 fuzz:
-  faults: [crash, stop, pause, slow, stall]
+  often: [crash, stop, pause, slow, stall]
+  without: [others]
   length: 1ms..2s  # a holder that stalls for longer than `stale` loses the lock by design

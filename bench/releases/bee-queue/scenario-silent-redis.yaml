@@ -7,5 +7,6 @@ timeline:
   - {at: 25s, for: 1s, crash: all}
 eventually: [jobs_complete]
 fuzz:
-  faults: [reset_silent, dns, reset, crash, store_crash, store_answer]
+  often: [reset_silent, dns, reset, crash, store_crash, store_answer]
+  without: [others]
   until: 20s

@@ -5,6 +5,7 @@ duration: 50s
 cluster: {nodes: 2}
 eventually: [jobs_complete]
 fuzz:
-  faults: [crash, stop, pause, slow, stall, partition, partition_one_way, link, reset, clock_drift,
-           store_answer, store_slow, store_reset, store_lose_reply]
+  often: [crash, stop, pause, slow, stall, partition, partition_one_way, link, reset, clock_drift,
+          store_answer, store_slow, store_reset, store_lose_reply]
+  without: [others]
   until: 20s

@@ -7,4 +7,5 @@ timeline:
   - {at: 30s, for: 1s, crash: all}
 eventually: [jobs_complete]
 fuzz:
-  faults: [reset_silent, dns, reset, crash, store_crash, store_answer]
+  often: [reset_silent, dns, reset, crash, store_crash, store_answer]
+  without: [others]

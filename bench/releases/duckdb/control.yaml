@@ -2,4 +2,4 @@
 version: 2
 include: system.inc.yaml
 cluster: {config: {run: [sh, -c, 'rm -f ~/items.db.wal; exec node duckdb_driver.js']}}
-fuzz: {faults: [crash], from: 1s}  # avoids the kept findings
+fuzz: {often: [crash], without: [others], from: 1s}  # avoids the kept findings

@@ -1,4 +1,4 @@
 # Concentrates on the requests that the client repeats.
 version: 2
 include: scenario.yaml
-fuzz: {faults: [reset, link, pause], often: [reset]}
+fuzz: {often: [reset, reset, link, pause], without: [others]}

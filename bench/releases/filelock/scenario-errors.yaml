@@ -2,4 +2,4 @@
 version: 2
 include: system.inc.yaml
 cluster: {nodes: 1}
-fuzz: {faults: [crash, crash_torn, stop, disk_full, disk_error, disk_read_only]}
+fuzz: {often: [crash, crash_torn, stop, disk_full, disk_error, disk_read_only], without: [others]}

@@ -23,4 +23,9 @@ cluster:
       if e.event == "entered" then last = e.at end
       if e.event == "end" then return e.at - last < 3000, "nobody gets the lock" end
     end)
-fuzz: {faults: [crash, pause, slow, stall, clock_wall], length: 1ms..700ms, count: 1..4, until: 9s}
+fuzz:
+  often: [crash, pause, slow, stall, clock_wall]
+  without: [others]
+  length: 1ms..700ms
+  count: 1..4
+  until: 9s

@@ -4,4 +4,4 @@ include: system.inc.yaml
 duration: 13s
 cluster: {config: {env: {LOCK: strict}}}
 always: [one_leader]
-fuzz: {faults: [pause, slow, stall, clock_drift, clock_wall]}
+fuzz: {often: [pause, slow, stall, clock_drift, clock_wall], without: [others]}

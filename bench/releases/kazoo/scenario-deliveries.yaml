@@ -8,4 +8,6 @@ cluster:
 disk: {model: durable}  # continues past empty-snapshot.yaml
 eventually: [jobs_complete]
 fuzz:
-  faults: [crash, stop, pause, slow, stall, partition, partition_one_way, link, reset, reset_silent, dns]
+  often: [crash, stop, pause, slow, stall, partition, partition_one_way, link, reset, reset_silent,
+          dns]
+  without: [others]

@@ -3,4 +3,4 @@ version: 2
 include: system.inc.yaml
 timeline:
   - {at: 22s, for: 1s, crash: all}
-fuzz: {faults: [reset_silent, dns, reset, crash, stop, pause]}
+fuzz: {often: [reset_silent, dns, reset, crash, stop, pause], without: [others]}

@@ -2,4 +2,6 @@
 version: 2
 include: system.inc.yaml
 cluster: {config: {run: [node, updates.js], env: {COMPACT: 1}}}
-fuzz: {faults: [crash, crash_torn, stop, stall, disk_full, disk_error, disk_read_only]}
+fuzz:
+  often: [crash, crash_torn, stop, stall, disk_full, disk_error, disk_read_only]
+  without: [others]

@@ -3,4 +3,4 @@ version: 2
 include: system.inc.yaml
 cluster:
   config: {leads: null}
-fuzz: {faults: [crash, stop, stall, reset, link]}
+fuzz: {often: [crash, stop, stall, reset, link], without: [others]}

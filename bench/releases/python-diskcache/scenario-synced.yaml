@@ -5,4 +5,6 @@ cluster:
   config:
     env: {PADDING: 5000}
     setup: [python3, -c, 'import diskcache; diskcache.Cache("/shared/index", sqlite_synchronous=2)']
-fuzz: {faults: [crash, crash_torn, stop, stall, disk_slow, disk_full, disk_error, disk_read_only]}
+fuzz:
+  often: [crash, crash_torn, stop, stall, disk_slow, disk_full, disk_error, disk_read_only]
+  without: [others]

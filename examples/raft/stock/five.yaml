@@ -8,7 +8,8 @@ cluster: {process: raft, nodes: 5, config: {election: 100ms, heartbeat: 20ms, lo
 eventually: [raft_progress]
 fuzz:
   surroundings: true
-  faults: [crash, crash_torn, pause, slow, partition, partition_one_way, link, clock_drift, clock_step, disk_full, disk_error, disk_slow]
-  often: [partition, link, slow]
+  often: [partition, partition, link, link, slow, slow, crash, crash_torn, pause, partition_one_way,
+          clock_drift, clock_step, disk_full, disk_error, disk_slow]
+  without: [others]
   count: 8..32
   length: 100ms..3s

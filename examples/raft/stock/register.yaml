@@ -7,4 +7,5 @@ cluster: {process: raft, nodes: 3, config: {election: 100ms, heartbeat: 20ms, lo
 workload: {model: register, clients: all}
 eventually: [raft_progress]
 fuzz:
-  faults: [crash, crash_torn, pause, slow, partition, partition_one_way, link]
+  often: [crash, crash_torn, pause, slow, partition, partition_one_way, link]
+  without: [others]

@@ -8,4 +8,6 @@ cluster: {process: raft, nodes: 3, config: {load: 30ms}}
 eventually: [raft_progress]
 fuzz:
   surroundings: true
-  faults: [crash, crash_torn, pause, slow, partition, partition_one_way, link, clock_drift, clock_step, disk_full, disk_error, disk_slow]
+  often: [crash, crash_torn, pause, slow, partition, partition_one_way, link, clock_drift,
+          clock_step, disk_full, disk_error, disk_slow]
+  without: [others]

@@ -51,7 +51,7 @@ const char *check_silent_server(const struct aim *a, const struct muster_matrix_
         return COLUMN_UNSUITED;
     if (muster_fault_list_of(fuzz, "without").kinds & FAULT(NO_REPLY))
         return "remove no_reply from `fuzz.without`";
-    return muster_doc_get(fuzz, "faults") ? "add no_reply to `fuzz.faults`" : NULL;
+    return muster_faults_exclude_others(fuzz) ? "add no_reply to `fuzz.often`" : NULL;
 }
 
 const char *check_idle_reset(const struct aim *, const struct muster_matrix_row *row)

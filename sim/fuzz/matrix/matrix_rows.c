@@ -35,8 +35,8 @@ static struct plan_scalar check_fault(const struct builder *b, const struct must
             continue;
         if (strcmp(x->key, "without") == 0)
             return plan_format("remove %s from `fuzz.without`", name);
-        if (strcmp(x->key, "faults") == 0)
-            return plan_format("add %s to `fuzz.faults`", name);
+        if (strcmp(x->key, MUSTER_OTHER_FAULTS) == 0)
+            return plan_format("add %s to `fuzz.often`", name);
         const bool names_server = strcmp(x->key, "proxied") == 0;
         return plan_format("fuzz: {%s: [%s]}", x->key,
                            names_server ? plan_name_kind(b->a.f, row->peer).text : name);
@@ -50,7 +50,7 @@ static struct plan_scalar why_skipped(const struct muster_plan_frame *f, uint32_
     if (muster_fault_list_has_pattern(muster_doc_get(f->scenario->root, "fuzz"), "without", name))
         return plan_format("remove %s from `fuzz.without`", name);
     return muster_patterns_left_out(f, (struct muster_skipped){0}).pattern[pattern]
-               ? plan_format("add %s to `fuzz.faults`", name)
+               ? plan_format("add %s to `fuzz.often`", name)
                : plan_format("remove --skip-strategy");
 }
 

@@ -34,7 +34,7 @@ void muster_plan_left_out(const struct muster_scenario *s,
     const struct muster_fuzz_profile profile = plan_profile(s);
     const struct muster_doc *fuzz = muster_doc_get(s->root, "fuzz");
     const struct muster_fault_list without = muster_fault_list_of(fuzz, "without");
-    const bool programs = muster_host_of(s)->stall, has_list = muster_doc_get(fuzz, "faults");
+    const bool programs = muster_host_of(s)->stall;
     const muster_fault_set breaking = s->fuzz.surroundings ? 0 : plan_breaking(s->assumptions);
     const muster_fault_set of_disks = programs ? DISK_FAULTS & ~profile.kinds : 0;
     const muster_fault_set wipes = programs ? MUSTER_STORE_WIPES | FAULT(STORE_DUMP) : 0;
@@ -43,9 +43,10 @@ void muster_plan_left_out(const struct muster_scenario *s,
         {without.kinds, "listed under 'without' in 'fuzz'", without.variants, "without"},
         {programs ? NOT_FOR_PROGRAMS : PROGRAM_FAULTS,
          programs ? "not for unmodified programs" : "only for unmodified programs"},
-        {has_list ? ~s->fuzz.kinds : 0, "not among the 'faults' of 'fuzz'",
+        {muster_faults_exclude_others(fuzz) ? ~s->fuzz.kinds : 0,
+         "not listed under 'often' in 'fuzz', which excludes the others",
          MUSTER_CRASH_VARIANTS & ~muster_crash_variants_allowed(fuzz) & ~without.variants,
-         "faults"},
+         MUSTER_OTHER_FAULTS},
         {plan_senseless(s->store.replicas, true), "the simulated Redis has no replicas"},
         {s->config_count > 1 ? 0 : FAULT(RESTART), "the cluster has no other 'configs'"},
         {s->target_count > 0 ? 0 : FAULT(TARGET) | FAULT(TARGET_UNFENCED), "there are no targets"},

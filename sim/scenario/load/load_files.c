@@ -121,7 +121,7 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
     root = muster_search_keys_apply(root, sources, &l->memory);
     root = muster_time_option_apply(root, sources, &l->memory);
     if (!l->is_as_written)
-        root = muster_migrate_waivers(muster_migrate_scenario(root, &l->memory, l->d), &l->memory);
+        root = muster_migrate_last(muster_migrate_scenario(root, &l->memory, l->d), &l->memory);
     root = embed_files(l, muster_date_pin(root, sources, &l->memory));
     return secrets_require(root, l->lost_origin, l->d) ? secrets_list_variables(root, &l->memory)
                                                        : NULL;

@@ -11,18 +11,14 @@
 #define COUNT_MAX 40
 
 const struct muster_field muster_fuzz_fields[] = {
-    FIELD("faults", TEXT,
-          "the only faults that may be added: kinds such as `crash`, `store` for every `store_…`, "
-          "or patterns such as `long_outage`",
-          .form = MUSTER_FIELD_LIST, .otherwise =
-              "all but those that `muster fuzz --left-out` lists"),
-    FIELD("without", TEXT,
-          "kinds or patterns that are never added, such as `power_loss`, `burst` or `reply_lost`",
-          .form = MUSTER_FIELD_LIST),
     FIELD("often", TEXT,
-          "kinds or patterns to allow and to favor; with `surroundings`, also musterd's fault "
-          "patterns",
+          "faults to add and to favor: kinds such as `disk_full`, `store` for every `store_…`, or "
+          "patterns such as `long_outage`",
           .form = MUSTER_FIELD_LIST),
+    FIELD("without", TEXT,
+          "faults that are never added, such as `power_loss` or `burst`; `others` stands for all "
+          "that `often` does not list",
+          .form = MUSTER_FIELD_LIST, .otherwise = "those that `muster fuzz --left-out` lists"),
     FIELD("nodes", TEXT,
           "which nodes or groups may be hit; any other keeps its state, but its connections to "
           "these still break",
@@ -75,26 +71,27 @@ static void refuse_fault(struct loader *l, const struct muster_doc *word)
     complain_unknown(l, word, "fault", names);
 }
 
-static void load_faults(struct loader *l, const struct muster_doc *fuzz, const char *key,
-                        muster_fault_set *ret_faults)
+static muster_fault_set load_faults(struct loader *l, const struct muster_doc *fuzz,
+                                    const char *key)
 {
     const struct muster_doc *list = muster_field_part(muster_fuzz_fields, fuzz, key, l->d);
-    if (!list)
-        return;
-    for (const struct muster_doc *one = list->first; one; one = one->next) {
-        if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "the name of a fault", l->d) != 0)
+    for (const struct muster_doc *one = muster_doc_child(list, 0); one; one = one->next) {
+        if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "the name of a fault", l->d) != 0 ||
+            (strcmp(key, "without") == 0 && strcmp(one->text, MUSTER_OTHER_FAULTS) == 0))
             continue;
         const struct muster_fault_list found = muster_fault_list_find(one->text, false);
         if (found.kinds == 0 && found.variants == 0 && !muster_fault_word_is_pattern(one->text))
             refuse_fault(l, one);
     }
-    *ret_faults = muster_fault_list_of(fuzz, key).kinds;
+    return muster_fault_list_of(fuzz, key).kinds;
 }
 
 static void check_often(struct loader *l, const struct muster_doc *fuzz, muster_fault_set without)
 {
     for (const struct muster_doc *one = muster_doc_child(muster_doc_get(fuzz, "often"), 0);
          one && l->d->errors == 0; one = one->next) {
+        if (!muster_fault_is_favored(fuzz, one->text))
+            continue;
         const struct muster_fault_list found = muster_fault_list_find(one->text, false);
         if (muster_fault_word_is_pattern(one->text)
                 ? muster_fault_list_has_pattern(fuzz, "without", one->text)
@@ -107,13 +104,11 @@ static void check_often(struct loader *l, const struct muster_doc *fuzz, muster_
 static void load_kinds(struct loader *l, const struct muster_doc *fuzz)
 {
     struct muster_fuzz_bounds *b = &l->s->fuzz;
-    muster_fault_set without = 0;
-    load_faults(l, fuzz, "faults", &b->kinds);
-    load_faults(l, fuzz, "often", &b->often_kinds);
-    load_faults(l, fuzz, "without", &without);
-    b->kinds |= b->often_kinds;
-    const uint32_t wanted = muster_fault_list_of(fuzz, "faults").variants |
-                            muster_fault_list_of(fuzz, "often").variants;
+    const muster_fault_set listed = load_faults(l, fuzz, "often");
+    muster_fault_set without = load_faults(l, fuzz, "without");
+    b->kinds = muster_faults_exclude_others(fuzz) ? listed : b->kinds | listed;
+    b->often_kinds = muster_faults_favored(fuzz);
+    const uint32_t wanted = muster_fault_list_of(fuzz, "often").variants;
     if ((wanted & MUSTER_CRASH_VARIANTS) && !(b->kinds & MUSTER_FAULT_SET(CRASH)))
         COMPLAIN(l, fuzz->mark,
                  "a node gets a 'new_address' after a crash; list 'crash' or 'kill', too");

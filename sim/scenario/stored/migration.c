@@ -229,7 +229,56 @@ static const struct muster_doc *state_old_finding(struct muster_memory *m,
     return with(&x, root, "cluster", cluster);
 }
 
+/* ---- the lists of faults up to 0.10.0 ---- */
+
+/* A copy of a list under `fuzz`, to which words can be appended. Null if it is malformed. */
+static struct muster_doc *fault_list(const struct migration *x, const struct muster_doc *fuzz,
+                                     const char *key)
+{
+    const struct muster_doc *list = part(x, fuzz, key, MUSTER_NODE_SEQUENCE);
+    for (const struct muster_doc *one = list->first; one; one = one->next)
+        if (!one->text)
+            return NULL;
+    return list->kind == MUSTER_NODE_SEQUENCE
+               ? (struct muster_doc *)(uintptr_t)muster_doc_copy(list, NULL, 0, x->memory)
+               : NULL;
+}
+
+/* `faults` listed the only ones to add, and `often` favored some. The migrated lists are there
+ * already if a finding has them, while its scenario still has `faults`. */
+static const struct muster_doc *state_only_faults(const struct muster_doc *root,
+                                                  struct muster_memory *m)
+{
+    const struct muster_doc *fuzz = muster_doc_get(root, "fuzz");
+    if (!muster_doc_get(fuzz, "faults"))
+        return root;
+    const struct migration x = {m, muster_doc_get(fuzz, "faults")->key_mark};
+    if (!muster_field_value(fuzz, "faults"))
+        return with(&x, root, "fuzz", with(&x, fuzz, "faults", NULL));
+    const struct muster_doc *only = fault_list(&x, fuzz, "faults");
+    const struct muster_doc *favored = fault_list(&x, fuzz, "often");
+    struct muster_doc *often = fault_list(&x, fuzz, "often");
+    struct muster_doc *without = fault_list(&x, fuzz, "without");
+    if (!only || !often || !without)
+        return root;
+    if (!muster_faults_exclude_others(fuzz)) {
+        muster_doc_append(without, NULL, word(&x, MUSTER_OTHER_FAULTS), m);
+        for (const struct muster_doc *one = favored->first; one; one = one->next)
+            muster_doc_append(often, NULL, one, m);
+    }
+    for (const struct muster_doc *one = only->first; one; one = one->next)
+        if (muster_fault_list_count(with(&x, fuzz, "often", often), "often", one->text) == 0)
+            muster_doc_append(often, NULL, one, m);
+    fuzz = with(&x, with(&x, with(&x, fuzz, "faults", NULL), "often", often), "without", without);
+    return with(&x, root, "fuzz", fuzz);
+}
+
 /* ---- the entry points ---- */
+
+const struct muster_doc *muster_migrate_last(const struct muster_doc *root, struct muster_memory *m)
+{
+    return muster_migrate_waivers(state_only_faults(root, m), m);
+}
 
 const struct muster_doc *muster_migrate_file(const struct muster_doc *root, struct muster_memory *m,
                                              struct muster_diagnostics *d)

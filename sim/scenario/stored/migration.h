@@ -27,8 +27,11 @@ const struct muster_doc *muster_migrate_scenario(const struct muster_doc *root,
                                                  struct muster_memory *m,
                                                  struct muster_diagnostics *d);
 
-/* Turn the waivers of 0.10.0, such as `may_stay`, into entries of `allow` (old_waivers.c). Call it
- * last, when no later change can remove the group or command that an entry names. */
+/* Replace `fuzz.faults` and the waivers of 0.10.0. Call it when no later change can override the
+ * former, or remove the group or command that one of the latter names. */
+const struct muster_doc *muster_migrate_last(const struct muster_doc *root,
+                                             struct muster_memory *m);
+/* Its part in old_waivers.c, which turns keys such as `may_stay` into entries of `allow`. */
 const struct muster_doc *muster_migrate_waivers(const struct muster_doc *root,
                                                 struct muster_memory *m);
 

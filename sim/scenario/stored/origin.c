@@ -279,8 +279,7 @@ static const char *link_text(const struct muster_doc *root, const struct origin 
     muster_doc_append(link, "file", muster_doc_scalar(path, true, m), m);
     muster_doc_append(link, "hash", muster_doc_scalar(o->hash, true, m), m);
     if (can_follow(root))
-        (void)updated(&u, "", root,
-                      muster_migrate_waivers(muster_migrate_base(o->root, root, m), m));
+        (void)updated(&u, "", root, muster_migrate_last(muster_migrate_base(o->root, root, m), m));
     if (u.paths->first)
         muster_doc_append(link, "except", u.paths, m);
     muster_doc_append(pair, "origin", link, m);

@@ -10,13 +10,12 @@
 #include "sim/shared_machines.h"
 
 /* A word under `fuzz` that stands for several kinds only asks for some of them. */
-static void add_requested_kinds(struct muster_check_list *list, const struct muster_scenario *s,
-                                const char *key)
+static void add_requested_kinds(struct muster_check_list *list, const struct muster_scenario *s)
 {
     const struct muster_doc *fuzz = muster_doc_get(s->root, "fuzz");
     struct muster_left_out left[MUSTER_PLAN_REASONS];
     muster_plan_left_out(s, left);
-    for (const struct muster_doc *word = muster_doc_child(muster_doc_get(fuzz, key), 0); word;
+    for (const struct muster_doc *word = muster_doc_child(muster_doc_get(fuzz, "often"), 0); word;
          word = word->next) {
         if (muster_fault_word_is_pattern(word->text))
             continue; /* its cells say what they lack */
@@ -25,9 +24,9 @@ static void add_requested_kinds(struct muster_check_list *list, const struct mus
         for (uint32_t i = MUSTER_PLAN_EXCLUDED_MAX; kinds && i < MUSTER_PLAN_REASONS; i++) {
             if (kinds &= ~left[i].faults)
                 continue;
-            struct muster_check *c = muster_checks_add(list, s, MUSTER_CHECK_OFF, word->text,
-                                                       "`fuzz.%s` lists %s, which is left out (%s)",
-                                                       key, word->text, left[i].reason);
+            struct muster_check *c = muster_checks_add(
+                list, s, MUSTER_CHECK_OFF, word->text,
+                "`fuzz.often` lists %s, which is left out (%s)", word->text, left[i].reason);
             c->mark = word->mark;
             c->warns = true;
         }
@@ -63,8 +62,7 @@ static void add_spared_workload(struct muster_check_list *list, const struct mus
 
 void muster_checks_add_fuzz_notes(struct muster_check_list *list, const struct muster_scenario *s)
 {
-    add_requested_kinds(list, s, "faults");
-    add_requested_kinds(list, s, "often");
+    add_requested_kinds(list, s);
     add_spared_nodes(list, s);
     add_spared_workload(list, s);
 }
