@@ -121,6 +121,8 @@ const struct muster_pattern muster_patterns[] = {
      COLUMN(CALL, PAUSE, ROUTINE, RARE, ALONE, check_caller_with_peers, add_caller_fault)},
     {"leader_paused", "sweep", "The leader is paused",
      COLUMN(LEADER, PAUSE, ROUTINE, ROUTINE, ALONE, NULL, add_leader_outage)},
+    {"link_forgotten", "sweep", "The open connections fall silent, as if a firewall forgot them",
+     COLUMN(LINK, RESET_SILENT, ROUTINE, SECONDARY, ALONE, check_forgotten, add_link_fault)},
     {"reconnection", "transitions", "The connection breaks, and again while it is being restored",
      {4, 0, 3, 2}, plan_suits_reconnections, pattern_reconnection, .is_exact = true,
      COLUMN(LINK, RESET, ROUTINE, SECONDARY, ALONE, check_reconnection, add_reconnection,

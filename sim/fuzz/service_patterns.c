@@ -72,6 +72,8 @@ static uint32_t fault_of_store(uint32_t fault)
         return MUSTER_FAULT_STORE_CRASH;
     case MUSTER_FAULT_RESET:
         return MUSTER_FAULT_STORE_RESET;
+    case MUSTER_FAULT_RESET_SILENT:
+        return fault;
     default:
         return MUSTER_FAULT_PARTITION;
     }
@@ -97,6 +99,9 @@ static bool write_fault(const struct aim *a, struct muster_plan_entry *e, struct
     const char *const server[] = {d.server == STORE ? "store" : a->f->names[d.server], NULL};
     if (e->fault == MUSTER_FAULT_PARTITION)
         return can_cut(a, d) && entry_partition(e, client, server);
+    if (e->fault == MUSTER_FAULT_RESET_SILENT)
+        return ENTRY_SET(e, WORD("reset", client[0]), WORD("endpoint", server[0]),
+                         FLAG("silent", true));
     if (d.server == STORE)
         return entry_draw_what(e, a->p, a->f, a->r);
     /* A power failure would add damaged files, which other inputs test. */
@@ -415,6 +420,11 @@ const char *check_stream(const struct aim *, const struct muster_matrix_row *row
     return column_if(row->has_connection && row->peer != STORE);
 }
 
+const char *check_forgotten(const struct aim *a, const struct muster_matrix_row *row)
+{
+    return column_if(row->has_connection && !row->is_load && column_can_cut(a, row));
+}
+
 const char *check_http(const struct aim *, const struct muster_matrix_row *row)
 {
     return column_if(row->is_http && row->peer != STORE);
@@ -430,8 +440,8 @@ static bool write_short_reads(const struct aim *a, struct muster_plan_entry *e, 
 void add_link_fault(const struct cell_turn *c)
 {
     const struct aim *a = c->a;
-    if (c->column->fault == MUSTER_FAULT_PARTITION) {
-        (void)column_cut_link(a, c->row, column_part_of_load(a, 2, 18));
+    if (c->column->fault != MUSTER_FAULT_SHORT_READS) {
+        (void)disturb(a, dependency_of(c->row), c->column->fault, column_part_of_load(a, 2, 18));
         return;
     }
     struct muster_plan_entry *e =

@@ -85,8 +85,8 @@ bool column_prefers_cause(const struct aim *a, const struct muster_plan_entry *e
 column_check check_first_start, check_interrupted_start;
 column_maker add_first_start_power_failure, add_interrupted_start;
 /* service_patterns.c */
-column_check check_partition, check_stream, check_http, check_reconnection, check_burst,
-    check_long_outage, check_long_partition, check_long_pause, check_missed_writes;
+column_check check_partition, check_stream, check_forgotten, check_http, check_reconnection,
+    check_burst, check_long_outage, check_long_partition, check_long_pause, check_missed_writes;
 column_maker add_link_fault, add_proxy_errors, add_reconnection, add_burst_cell,
     add_long_outage_cell, add_long_pause, add_missed_writes_cell;
 
