@@ -63,6 +63,7 @@ def test_a_dependency_is_down_for_a_minute(project):
     relay(project, 100)
     said, _, matrix = fuzz(project, [1], 3)
     assert matrix['cells']['broker', 'downtime']['state'] == 'failed' and 'for: 60s' in said
+    assert 'pause: broker' in said
     relay(project, 100, without=['long_outage'])
     fuzz(project, [0], 12)
 
@@ -90,6 +91,11 @@ def test_a_pattern_can_be_excluded(project):
 def test_a_pattern_can_be_the_only_one(project):
     relay(project, 9999, often=['long_outage'], without=['others'])
     assert set(fuzz(project, [0], 3)[1]['first_inputs']) - {'baseline'} == {'long_outage'}
+
+
+def test_a_list_that_suits_nothing_fails_a_strict_campaign(project):
+    relay(project, 9999, often=['large_write'], without=['others'])
+    assert 'no added fault had an effect' in fuzz(project, [1, 2], 2, '--strict')[0]
 
 
 def test_a_pattern_that_is_asked_for_joins_the_first_pass(project):

@@ -36,7 +36,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if len(item) == size:
             os.write(log, check(item) + item + b"\n")
             os.fsync(log)
-            items.append(item)
+            items.append(item[:4096] if mode == "cutting" else item)
             print("stored", size, flush=True)
             self.reply(b"")
     def do_GET(self):
@@ -67,6 +67,11 @@ def test_a_request_has_that_size_and_its_item_is_checked(project, size):
     write(project, timeline=[{**LARGE, 'size': size}])
     assert len(re.findall(rf'stored {size}$', project.passes('logs', 's.yaml'), re.M)) == 1
     project.passes('run', 's.yaml', '--strict', '--check-determinism')
+
+
+def test_a_write_that_is_cut_short_is_lost(project):
+    write(project, 'cutting', timeline=[{**LARGE, 'size': 5000}])
+    assert 'omits some' in project.fails('run', 's.yaml')
 
 
 @pytest.mark.parametrize('limit, code', [(100000, 0), (4096, 2)])

@@ -121,6 +121,16 @@ def test_a_write_itself_fails_and_the_server_executes_nothing(project, reply, se
     assert re.findall(r'\| got (.*)', log) == [seen] * 40 and 'executed' not in log
 
 
+@pytest.mark.parametrize('is_local', [False, True])
+def test_the_server_gets_the_half_of_a_request(project, is_local):
+    write(project, {'when': 'net.sent', 'of': 'client', 'calls': 'POST /orders/*', 'nth': 2,
+                    'reset': 'client', 'reply': 'half_sent'}, is_local=is_local, recovery=False,
+          client=WRITER.replace('80))', '80)); s.setsockopt(6, socket.TCP_NODELAY, 1)'))
+    whole, part = 'assert len(self.rfile.read(size)) == size', 'print(self.rfile.read1(), flush=1)'
+    project.write('s.yaml', project.read('s.yaml').replace(whole, part))
+    assert "b'1234'" in project.passes('logs', 's.yaml')
+
+
 @pytest.mark.parametrize('reply, seen', [
     ('lost', ['ConnectionResetError', 'BrokenPipeError']), ('closed', ['EOF', 'EOF']),
     ('half', [':1', 'ConnectionResetError']), ('complete', [':1', 'ConnectionResetError']),

@@ -140,7 +140,7 @@ void add_reply_fault(const struct cell_turn *c)
 void add_reply_partition(const struct cell_turn *c)
 {
     const struct aim *a = c->a;
-    const struct plan_period period = column_minute(a);
+    const struct plan_period period = column_minute(a, 0);
     const struct cell_turn reset = {a, c->row, &(struct muster_column){.fault = MUSTER_FAULT_RESET,
                                                                        .how = c->column->how},
                                     .count = 1, .at = period.from};

@@ -49,9 +49,9 @@ static inline const char *column_if(bool suits)
 /* From one twentieth of the time under load to another. */
 struct plan_period column_part_of_load(const struct aim *a, uint32_t from, uint32_t until);
 
-/* A minute, which outlasts most retries, if the plan can be stretched for that. Otherwise most of the
- * time under load. */
-struct plan_period column_minute(const struct aim *a);
+/* A minute, which outlasts most retries, if the plan can be stretched for that. Otherwise most of
+ * the time under load. earliest: for the start of that stretch. */
+struct plan_period column_minute(const struct aim *a, muster_time earliest);
 /* Partition the link of a row. The second appends an entry, and returns it; null if it cannot. */
 bool column_can_cut(const struct aim *a, const struct muster_matrix_row *row);
 struct muster_plan_entry *column_cut_link(const struct aim *a, const struct muster_matrix_row *row,

@@ -5,6 +5,8 @@
 
 #include "sim/history/workload.h"
 
+#define HANG (10 * MUSTER_SECOND) /* within a stretch, beside the minute */
+
 struct plan_period column_part_of_load(const struct aim *a, uint32_t from, uint32_t until)
 {
     const muster_dur load = muster_time_since(plan_end_of_load(a->p), a->from);
@@ -12,12 +14,13 @@ struct plan_period column_part_of_load(const struct aim *a, uint32_t from, uint3
     return (struct plan_period){a->from + from * unit, (until - from) * unit};
 }
 
-struct plan_period column_minute(const struct aim *a)
+struct plan_period column_minute(const struct aim *a, muster_time earliest)
 {
     const struct plan_period usual = column_part_of_load(a, 2, 14);
     if (usual.length >= PLAN_MINUTE || a->f->baseline->stretch_max < PLAN_MINUTE_STRETCH)
         return usual;
-    const struct plan_period period = {plan_stretch_start(a), PLAN_MINUTE};
+    const struct plan_period period = {muster_time_max(plan_stretch_start(a), earliest),
+                                       PLAN_MINUTE};
     plan_stretch(a, period.from, PLAN_MINUTE_STRETCH);
     return period;
 }
@@ -168,7 +171,21 @@ void add_outage(const struct cell_turn *c)
 /* Sessions and leases expire meanwhile, and there is time left to see what follows. */
 void add_downtime(const struct cell_turn *c)
 {
-    take_away(c, c->row->is_secondary ? column_minute(c->a) : column_part_of_load(c->a, 2, 14), 1);
+    const struct aim *a = c->a;
+    const struct plan_period usual = column_part_of_load(a, 2, 14);
+    struct plan_period period = usual;
+    if (c->row->is_secondary)
+        period = column_minute(a, (usual.from + usual.length) / MUSTER_MILLISECOND *
+                                      MUSTER_MILLISECOND);
+    /* A server often hangs before it dies. Then deadlines expire in the middle of calls, and the
+     * replies come late. That begins before the stretch, which thins the load. */
+    if (c->row->is_secondary && a->p->stretch.by > 0 && !is_store(c->row)) {
+        const struct muster_column hang = {.fault = MUSTER_FAULT_PAUSE};
+        period.from += HANG;
+        take_away(&(struct cell_turn){a, c->row, &hang, .is_retry = c->is_retry},
+                  (struct plan_period){usual.from, period.from - usual.from - HANG / 4}, 1);
+    }
+    take_away(c, period, 1);
 }
 
 /* ---- the leader ---- */

@@ -275,6 +275,8 @@ void add_file_crash(const struct cell_turn *c)
         if (is_large)
             plan_add_large_write(a->p, a->f, c->at + i * turn, a->r);
     }
+    if (is_large && a->p->count > before && c->index == 0) /* one that is acknowledged */
+        plan_add_large_write(a->p, a->f, c->at + turns * turn, a->r);
     if (a->p->count > before && !restarts_last(a->p, a->f->names[node]))
         restart_last(a, plan_only(node));
 }

@@ -131,8 +131,7 @@ static void add_unused_tolerance(const struct rows *x)
     if (!x->runs->has_failed && !x->is_finding && x->s->recovery != MUSTER_RECOVERY_WAIVED &&
         !(x->tally->waivers & (WAIVER_NO_MAJORITY | WAIVER_SPENT_COMMAND)))
         add(x, MUSTER_CHECK_OFF, muster_majority_property.name,
-            "because no run had both a leader or workload, and a node that stays away "
-            "(`until_progress`)");
+            "because no node stayed away (`until_progress`) in a run with a leader or a workload");
 }
 
 /* Any other scenario may well be about a fault that never ends. */

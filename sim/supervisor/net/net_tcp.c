@@ -385,7 +385,8 @@ static void on_packet(const struct sv_packet *p, const char *data)
     } else if (!s || !is_active(s)) {
         on_unknown_connection(p);
     } else if (p->flags & RST) {
-        sv_tcp_reset(s);
+        if (s->tcp.fault.stage != REQUEST_CUT) /* else its reset follows the part of a request */
+            sv_tcp_reset(s);
     } else if (s->state == ACCEPTING && (p->flags & SYN)) {
         transmit(s, SYN, 0);
     } else if ((s->is_orphan || (s->input_ended && s->output_ended)) && p->size &&
@@ -393,7 +394,8 @@ static void on_packet(const struct sv_packet *p, const char *data)
         transmit(s, RST, 0);
         disconnect(s, ECONNRESET);
     } else if (!sv_reply_fault_drops(s, p, data)) {
-        on_segment(s, p, data);
+        const struct sv_packet part = sv_reply_fault_trim(s, p);
+        on_segment(s, &part, data);
     }
 }
 

@@ -49,6 +49,10 @@ static void on_timer(struct sv_event *e)
 {
     struct sv_socket *s = OWNER(e, sv_socket, tcp.fault.timer);
     const bool was_cut = s->tcp.fault.stage == REPLY_CUT;
+    if (s->tcp.fault.stage == REQUEST_CUT) {
+        reset_server(s);
+        return;
+    }
     s->tcp.fault.stage = REPLY_UNSPOILED;
     if (strikes(s) || (was_cut && s->state == CONNECTED))
         end_connection(s);
@@ -79,18 +83,39 @@ static void cut_reply(struct sv_socket *s, const struct sv_packet *p, const char
 }
 
 /* The thread has not run since its write, so that call can get another result. The data is on its
- * way to a socket that is gone. */
+ * way, and the server takes only as much as that result says. */
 static void cut_request(struct sv_socket *s)
 {
-    const struct sv_reply_fault *f = &s->tcp.fault;
+    const struct sv_reply_fault f = s->tcp.fault;
+    struct sv_socket *server = find_end(s->tcp.connection, false);
     struct sv_thread *t;
-    end_connection(s);
-    TAILQ_FOREACH (t, &s->file.node->threads, in_node) {
-        if (t->id != f->writer || t->in_call)
-            continue;
-        const long half = f->how.moment == MUSTER_SV_IN_REQUEST ? (long)RESULT_OF(t->regs) / 2 : 0;
-        sv_answer(t, half > 0 ? half : -sv_socket_take_error(s));
+    TAILQ_FOREACH (t, &s->file.node->threads, in_node)
+        if (t->id == f.writer && !t->in_call)
+            break;
+    const long half = t && f.how.moment == MUSTER_SV_IN_REQUEST ? (long)RESULT_OF(t->regs) / 2 : 0;
+    if (half > 0 && server) {
+        server->tcp.fault = (struct sv_reply_fault){REQUEST_CUT, f.how, f.tag,
+                                                    .offset = f.offset + (uint64_t)half};
+        end_after(server, SECOND); /* in case that part never arrives */
+        s->tcp.fault.stage = REPLY_CUT;
+        sv_tcp_reset(s);
+    } else {
+        end_connection(s);
     }
+    if (t)
+        sv_answer(t, half > 0 ? half : -sv_socket_take_error(s));
+}
+
+struct sv_packet sv_reply_fault_trim(struct sv_socket *s, const struct sv_packet *p)
+{
+    const struct sv_reply_fault *f = &s->tcp.fault;
+    struct sv_packet part = *p;
+    if (f->stage != REQUEST_CUT || p->sequence + p->size < f->offset)
+        return part;
+    part.size = p->sequence < f->offset ? (typeof(part.size))(f->offset - p->sequence) : 0;
+    if (part.size > 0)
+        end_after(s, TIME_TO_READ);
+    return part;
 }
 
 bool sv_reply_fault_drops(struct sv_socket *s, const struct sv_packet *p, const char *data)

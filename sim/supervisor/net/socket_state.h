@@ -79,7 +79,7 @@ struct sv_http {
     bool has_answered; /* so the client no longer sees the server's data */
 };
 
-/* What reply_faults.c knows of the client's end of a connection. Zeroed at first. */
+/* What reply_faults.c knows of one end of a connection, mostly the client's. Zeroed at first. */
 struct sv_reply_fault {
     enum {
         REPLY_UNSPOILED,
@@ -87,6 +87,7 @@ struct sv_reply_fault {
         REPLY_DELIVERED, /* the connection has yet to be idle */
         REPLY_CUT,       /* nothing more arrives */
         REPLY_HELD,      /* what arrives is acknowledged, but the program does not get it */
+        REQUEST_CUT,     /* at the server: nothing from `offset` on arrives */
     } stage;
     struct muster_supervisor_reply how;
     uint32_t tag;
@@ -364,6 +365,8 @@ void sv_proxy_after_input(struct sv_socket *s);
 
 /* A packet other than a RST reaches a socket. Returns whether a fault has used it up. */
 bool sv_reply_fault_drops(struct sv_socket *s, const struct sv_packet *p, const char *data);
+/* The part of such a packet that a server gets, if its request is to be cut short. */
+struct sv_packet sv_reply_fault_trim(struct sv_socket *s, const struct sv_packet *p);
 void sv_reply_fault_see_write(struct sv_socket *s);
 
 /* ---- net_events.c: `data` may be null ---- */

@@ -160,6 +160,19 @@ static bool has_only_idle_faults(const struct muster_fuzz_command *c)
            x->tally.runs + x->elsewhere[0].runs > 0 && !muster_fuzz_all_checks(x, 0).had_effect;
 }
 
+/* A list of patterns may suit nothing in the system, and then every input is the baseline. */
+static bool lacks_listed_faults(const struct muster_fuzz_command *c)
+{
+    const struct muster_fuzz *x = &c->campaign;
+    if (count_scenarios(c) != 1 || x->tally.runs == 0 || leaves_verdict_to_merge(x) ||
+        x->frames[0].scenario->fuzz.kinds == 0)
+        return false;
+    for (uint32_t kind = 0; kind < MUSTER_FAULT_COUNT; kind++)
+        if (x->tally.generated[kind] > 0)
+            return false;
+    return x->frames[0].real_programs;
+}
+
 static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool would_pass)
 {
     const char *name = muster_fuzz_label(&c->campaign, frame);
@@ -239,7 +252,7 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
         muster_fuzz_warn(c, "%s", muster_mistake_describe(&mistakes.at[i], text, sizeof text));
     for (uint32_t i = 0; i < count_scenarios(c) && x->tallies[i]; i++)
         judge_scenario(c, i, would_pass);
-    if (would_pass && has_only_idle_faults(c))
+    if (would_pass && (has_only_idle_faults(c) || lacks_listed_faults(c)))
         muster_fuzz_warn(c, "no added fault had an effect; allow other kinds under `fuzz`, or add "
                             "a workload");
     if (would_pass && x->runs > 0 && x->invalid >= x->runs)

@@ -138,7 +138,8 @@ static void print_progress(const struct muster_fuzz *x, const char *name,
                             " cells are left\n", name, p.totals.first_pass_left,
                             p.totals.first_pass);
     else if (p.totals.first_pass > 0)
-        muster_inert_printf(stdout, "%s: first pass: complete\n", name);
+        muster_inert_printf(stdout, "%s: first pass: complete%s\n", name,
+                            p.totals.cells[MUSTER_CELL_ELSEWHERE] > 0 ? " in this shard" : "");
     muster_inert_printf(stdout, "%s: fault matrix: %" PRIu32 " of %" PRIu32 " cells done", name,
                         p.done, p.total);
     print_count(p.totals.cells[MUSTER_CELL_FAILED], "failed");

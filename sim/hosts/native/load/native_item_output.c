@@ -46,10 +46,23 @@ static void see_id(struct native_run *run, struct native_item_client *c, uint32_
     c->has_printed = true;
 }
 
+/* A large item that has been cut short or changed is not there. rest: the line from its id on. */
+static bool is_whole(struct native_run *run, uint32_t number, const char *rest, bool may_continue)
+{
+    if (number > muster_history_of(run->world)->count || items_get(run, number)->size == 0)
+        return true;
+    struct muster_memory m = {0};
+    const char *id = items_id(run, number, &m);
+    const bool is_same = strncasecmp(rest, id, strnlen(may_continue ? rest : id, strlen(id))) == 0;
+    muster_memory_free(&m);
+    return is_same;
+}
+
 /* seam: if not null, only an id that has characters both before and from there counts. */
 static void find_ids(struct native_run *run, struct native_item_client *c, const char *text,
                      const char *seam)
 {
+    const bool may_continue = seam || strnlen(text, LINE_PART) == LINE_PART;
     while ((text = strcasestr(text, MUSTER_ITEM_PREFIX))) {
         const char *start = text;
         text += strlen(MUSTER_ITEM_PREFIX);
@@ -65,6 +78,8 @@ static void find_ids(struct native_run *run, struct native_item_client *c, const
             c->stray = number;
             continue;
         }
+        if (!is_whole(run, number, start, may_continue))
+            continue;
         if (c->step != READ_ALL && number != c->item && number <= c->known)
             continue; /* a client whose replies are out of step prints other items */
         if (run->scenario->workload->consumes && number <= muster_history_of(run->world)->count)

@@ -390,7 +390,7 @@ static void on_exit_status(struct native_node *n, struct native_item_client *c, 
 }
 
 /* The padding is hexadecimal, so that it needs no quoting, holds no id, and hardly compresses. */
-static const char *format_id(struct native_run *run, uint32_t number, struct muster_memory *m)
+const char *items_id(struct native_run *run, uint32_t number, struct muster_memory *m)
 {
     const char *id = muster_tool_format(m, MUSTER_ITEM_FORMAT, number);
     const size_t size = items_get(run, number)->size;
@@ -413,7 +413,7 @@ static void start_command(struct native_node *n, struct native_item_client *c)
     struct muster_memory m = {0};
     struct muster_doc *overrides = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
-    const char *id = format_id(n->run, writes ? c->operation : c->item, &m);
+    const char *id = items_id(n->run, writes ? c->operation : c->item, &m);
     if (writes || (!key && c->step != READ_ALL))
         muster_doc_append_text(env, "ID", id, &m);
     c->reply = (struct key_reply){0};

@@ -95,6 +95,8 @@ uint32_t items_count_clients(const struct native_node *n);
 struct native_item_client *items_client_of(const struct native_node *n, int program);
 /* Valid until the next call. */
 struct native_item *items_get(struct native_run *run, uint32_t number);
+/* The id of an item with its padding, in *m. */
+const char *items_id(struct native_run *run, uint32_t number, struct muster_memory *m);
 /* Run the command of a step after a delay. */
 void items_schedule(struct native_node *n, struct native_item_client *c, enum item_step step,
                     muster_dur delay);
