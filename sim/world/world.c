@@ -67,6 +67,7 @@ static void update_claim(struct muster_world *w, const struct muster_record *r)
     switch (r->kind - MUSTER_EVENT_NOTE) {
     case MUSTER_NOTE_LEADER_ELECTED:
         c->is_new = !c->leads || c->epoch != r->arg[0];
+        c->began = c->is_new ? w->now : c->began;
         c->leads = true;
         c->epoch = r->arg[0];
         c->since = r->number;

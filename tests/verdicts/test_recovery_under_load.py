@@ -177,3 +177,41 @@ def test_refusals_in_a_lua_model_with_a_leader_are_no_sign_of_a_storm(project):
     project.passes('fuzz', 's.yaml', '--runs', 4, '--json', 'r.json')
     # The written run has a fault, so one control shows which work recurs.
     assert json.loads(project.read('r.json'))['costs']['controls']['runs'] == 1
+
+
+# n1 leads, and refuses a write if a condition holds. n2 forwards one write in eight, and no `add`.
+FORWARDING = r'''$| = 1; $leads = $ENV{MUSTER_NODE} eq 'n1'; print "leader 1\n" if $leads;
+$ill = -e '/started'; open(F, '>/started');
+while (<STDIN>) {
+    $fails = $leads ? !/add/ && (%s) : /add/ || $n %% 8;
+    $n++;
+    printf qq({"id":%%d,"type":"%%s"}\n), /"id": ?(\d+)/, $fails ? 'fail' : 'ok';
+}'''
+WRITES = '''return {generate = function(id) return {f = "write", value = id} end,
+  step = function(state) return true, state end, final = {{f = "add"}}}'''
+
+
+def write_forwarding(project, fails_if):
+    project.write('node.pl', FORWARDING % fails_if)
+    project.write('s.yaml', {
+        'version': 2, 'seeds': '1..8', 'duration': '12s', 'recovery': '1m',
+        'cluster': {
+            'process': 'command', 'nodes': 2,
+            'script': 'recovers_when("up", function() return true end)',
+            'config': {'run': ['perl', 'node.pl'],
+                       'leads': {'output': r'^leader (\d+)', 'term': 1}}},
+        'workload': {'model': 'lua', 'script': WRITES, 'clients': 'all', 'concurrency': 1,
+                     'every': '50ms..350ms', 'from': '1s'},
+        'timeline': [{'at': '4s', 'stop': 'n1', 'for': '200ms'}]})
+
+
+def test_a_follower_that_forwards_some_requests_does_not_stand_for_the_leader(project, monkeypatch):
+    write_forwarding(project, '0')
+    monkeypatch.setenv('MUSTER_RUN_LOG', str(project.path / 'runs'))
+    project.passes('run', 's.yaml', '--seeds', '1..40')
+    assert max(int(line.split()[3]) for line in project.read('runs').splitlines()) < 14000
+
+
+def test_a_leader_that_keeps_refusing_some_requests_is_a_violation(project):
+    write_forwarding(project, '$ill && $n % 2')
+    assert 'against 100% without faults' in failure_of(project)

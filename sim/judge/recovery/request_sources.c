@@ -46,14 +46,48 @@ uint32_t source_count_peers(const struct muster_world *w, uint32_t source)
     return count > 1 && !has_roles && requests_worked_everywhere(w, source, senders) ? count : 1;
 }
 
+bool source_may_move_leader(const struct muster_world *w, uint32_t source)
+{
+    return !source_is_command(source) && w->scenario->workload->model.kind == MUSTER_MODEL_LUA &&
+           w->counting.has_led;
+}
+
+/* A follower that forwards a few requests may have the latest answer, and refuse all the others.
+ * Returns MUSTER_ANY if no leader can stand for the nodes of the query. */
+static uint32_t serving_leader(const struct muster_world *w, uint32_t source,
+                               struct request_query q)
+{
+    const uint32_t leader = source_may_move_leader(w, source) ? select_leader(w) : MUSTER_ANY;
+    if (leader >= w->scenario->members || !muster_member_set_has(q.nodes, leader))
+        return MUSTER_ANY;
+    q.nodes = only(leader);
+    return q.until == 0 && requests_tally(w, q).streak > 0 ? leader : MUSTER_ANY;
+}
+
 struct request_query source_query(const struct muster_world *w, uint32_t source, uint32_t node,
                                   muster_time from, muster_time until)
 {
     struct request_query q = {REQUESTS_OF(source), source_senders(w, source), from, until};
     const struct request_tally all = requests_tally(w, q);
-    if (node != MUSTER_ANY || (all.answers > 0 && source_count_peers(w, source) == 1))
-        q.nodes = only(node != MUSTER_ANY ? node : all.answering_node);
+    if (node == MUSTER_ANY && all.answers > 0 && source_count_peers(w, source) == 1) {
+        const uint32_t leader = serving_leader(w, source, q);
+        node = leader != MUSTER_ANY ? leader : all.answering_node;
+    }
+    q.nodes = node != MUSTER_ANY ? only(node) : q.nodes;
     return q;
+}
+
+struct request_query source_query_after_faults(const struct muster_world *w, uint32_t source,
+                                               uint32_t node)
+{
+    const struct request_query q = source_query(w, source, node, requests_last_fault_end(w), 0);
+    const uint32_t leader = serving_leader(w, source, q);
+    if (leader == MUSTER_ANY || muster_member_set_count(q.nodes) > 1)
+        return q;
+    /* Leaders that keep changing after that load are damage, so their refusals count. */
+    const muster_time elected =
+        muster_time_min(w->process[leader].claim.began, w->scenario->duration);
+    return (struct request_query){q.sources, q.nodes, muster_time_max(q.from, elected)};
 }
 
 struct request_tally source_tally_on(const struct muster_world *w, uint32_t source, uint32_t node,

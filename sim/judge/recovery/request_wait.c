@@ -61,7 +61,7 @@ static bool checks_storm(const struct muster_world *w)
 static enum request_damage find_damage(const struct muster_world *w, uint32_t source, uint32_t node,
                                        bool is_owed)
 {
-    const struct request_query q = source_query(w, source, node, requests_last_fault_end(w), 0);
+    const struct request_query q = source_query_after_faults(w, source, node);
     const struct request_tally t = requests_tally(w, q);
     const uint32_t share =
         STREAK_AFTER_RELAPSE / (node == MUSTER_ANY ? 1 : source_count_peers(w, source));
@@ -288,14 +288,6 @@ static muster_dur usual_duration(const struct muster_scenario *s)
     return muster_stretch_undo(s->workload->stretch, s->duration);
 }
 
-/* Followers may refuse everything, and the operations of a Lua model may move the leader, even
- * without faults. One node's success rate under such a load says nothing. */
-static bool may_move_leader(const struct muster_world *w, uint32_t source)
-{
-    return !source_is_command(source) && w->scenario->workload->model.kind == MUSTER_MODEL_LUA &&
-           w->counting.has_led;
-}
-
 /* The first pauses are short. This is when they are over. */
 static muster_time end_of_first_rounds(const struct muster_scenario *s)
 {
@@ -319,7 +311,7 @@ static bool may_be_storm(const struct muster_world *w, uint32_t source)
 {
     const struct muster_scenario *s = w->scenario;
     const muster_time calm = requests_last_fault_end(w), until = s->workload->until;
-    if (!recovery_wait_is_restored(w) || may_move_leader(w, source))
+    if (!recovery_wait_is_restored(w) || source_may_move_leader(w, source))
         return false;
     struct request_query q = source_query(w, source, MUSTER_ANY, calm, 0);
     if (until <= calm || requests_tally(w, q).last_failed > end_of_first_rounds(s))
