@@ -215,3 +215,8 @@ def test_a_follower_that_forwards_some_requests_does_not_stand_for_the_leader(pr
 def test_a_leader_that_keeps_refusing_some_requests_is_a_violation(project):
     write_forwarding(project, '$ill && $n % 2')
     assert 'against 100% without faults' in failure_of(project)
+
+
+def test_a_control_run_spares_the_followers_their_final_operations_too(project):
+    write_forwarding(project, '$n % 2')
+    assert 'could not be checked' not in project.passes('run', 's.yaml')

@@ -80,9 +80,10 @@ void final_operations_check(struct muster_world *w, struct recovery_status *stat
     if (has_restarted && key_rotation_reopen_audit(w->recorder))
         muster_workload_wake_due(w); /* those that have restarted may be unable to read */
     /* Where leadership moves, all nodes may have served although only a leader can. The condition
-     * then says what followers owe. */
+     * then says what followers owe. A control run has lost its conditions with its properties. */
     const bool all_serve = do_all_serve(w, readers);
-    const bool has_roles = has_condition && w->counting.has_led;
+    const bool is_control = w->question && w->scenario->property_count == 0;
+    const bool has_roles = (has_condition || is_control) && w->counting.has_led;
     const bool must_succeed = workload_lacks_final_reads(w) || (all_serve && !has_roles);
     if (all_serve && has_roles && readers > load->concurrency)
         w->recovery->waivers |= WAIVER_SPARED_FOLLOWERS;
