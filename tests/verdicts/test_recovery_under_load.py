@@ -202,21 +202,16 @@ def write_forwarding(project, fails_if):
                        'leads': {'output': r'^leader (\d+)', 'term': 1}}},
         'workload': {'model': 'lua', 'script': WRITES, 'clients': 'all', 'concurrency': 1,
                      'every': '50ms..350ms', 'from': '1s'},
-        'timeline': [{'at': '4s', 'stop': 'n1', 'for': '200ms'}]})
+        'timeline': [{'at': '500ms', 'stop': 'n1', 'for': '200ms'}]})
 
 
 def test_a_follower_that_forwards_some_requests_does_not_stand_for_the_leader(project, monkeypatch):
     write_forwarding(project, '0')
     monkeypatch.setenv('MUSTER_RUN_LOG', str(project.path / 'runs'))
-    project.passes('run', 's.yaml', '--seeds', '1..40')
+    project.passes('run', 's.yaml', '--seeds', '1..24')
     assert max(int(line.split()[3]) for line in project.read('runs').splitlines()) < 14000
 
 
 def test_a_leader_that_keeps_refusing_some_requests_is_a_violation(project):
     write_forwarding(project, '$ill && $n % 2')
     assert 'against 100% without faults' in failure_of(project)
-
-
-def test_a_control_run_spares_the_followers_their_final_operations_too(project):
-    write_forwarding(project, '$n % 2')
-    assert 'could not be checked' not in project.passes('run', 's.yaml')

@@ -38,6 +38,7 @@ static const struct muster_question *order(const struct judge_case *c, struct mu
         memcpy(to->function, s->function, sizeof to->function);
     }
     wanted->from = survey->from;
+    wanted->has_condition = survey->has_condition;
     q.data = wanted;
     q.size = sizeof *wanted;
     return judge_ask(c, &q);

@@ -2,6 +2,7 @@
 /* See request_sources.h. */
 #include "sim/judge/recovery/request_sources.h"
 
+#include "sim/judge/question.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/world/world_inside.h"
 
@@ -41,8 +42,10 @@ uint32_t source_count_peers(const struct muster_world *w, uint32_t source)
 {
     const struct muster_member_set senders = source_senders(w, source);
     const uint32_t count = muster_member_set_count(senders);
-    const bool has_roles =
-        !source_is_command(source) && recovery_wait_has_condition(w) && w->counting.has_led;
+    const struct muster_question *q = w->question;
+    const struct request_survey *order = q && muster_topics[q->topic].is_order ? q->data : NULL;
+    const bool has_condition = order ? order->has_condition : recovery_wait_has_condition(w);
+    const bool has_roles = !source_is_command(source) && has_condition && w->counting.has_led;
     return count > 1 && !has_roles && requests_worked_everywhere(w, source, senders) ? count : 1;
 }
 

@@ -382,6 +382,7 @@ static void conclude(struct muster_world *w)
         if (!source_is_command(i))
             memcpy(s->function, w->requests.function[i - REQUEST_COMMANDS], sizeof s->function);
     }
+    survey->has_condition = recovery_wait_has_condition(w);
     survey->waited = w->now - requests_last_fault_end(w);
     survey->is_complete = true;
 }

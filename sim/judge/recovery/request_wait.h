@@ -45,6 +45,7 @@ struct request_survey {
     muster_dur waited;   /* since the last fault */
     muster_time from;    /* when the samples begin; 0: the deadline has not come */
     struct request_sample sample[REQUEST_SOURCES];
+    bool has_condition; /* `recovers_when`, which a control run loses with its properties */
 };
 
 /* A part of struct recovery_wait. Zeroed at first. */
