@@ -188,7 +188,7 @@ static bool miss_changes(struct muster_plan *p, const struct muster_plan_frame *
            hold_at(p, f, MUSTER_FAULT_PARTITION, straggler, later, r);
 }
 
-bool plan_follows_voters(const struct muster_plan_frame *f)
+static bool follows_voters(const struct muster_plan_frame *f)
 {
     return demands_majority(f) && f->scenario->tolerance->voters_event != 0;
 }
@@ -196,7 +196,7 @@ bool plan_follows_voters(const struct muster_plan_frame *f)
 bool plan_add_outages_at_changes(struct muster_plan *p, const struct muster_plan_frame *f,
                                  uint64_t turn, struct muster_random *r)
 {
-    return plan_follows_voters(f) && can_move_outage(p, f) &&
+    return follows_voters(f) && can_move_outage(p, f) &&
            (turn % 2 == 0 ? miss_changes : interrupt_changes)(p, f, r);
 }
 
@@ -214,7 +214,7 @@ void plan_add_absence(struct muster_plan *p, const struct muster_plan_frame *f,
     for (uint32_t i = 0; i < p->count; i++)
         if (plan_is_held(&p->entry[i]))
             return;
-    if (!is_wanted && plan_follows_voters(f) && one_in(r, moves_one_in))
+    if (!is_wanted && follows_voters(f) && one_in(r, moves_one_in))
         (void)plan_add_outages_at_changes(p, f, below(r, 2), r);
     if (!is_wanted || (one_in(r, moves_one_in) && plan_add_moving_outage(p, f, r)))
         return;

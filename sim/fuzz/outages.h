@@ -53,11 +53,9 @@ void plan_add_ring(struct muster_plan *p, const struct muster_plan_frame *f,
  * `tolerates` can spare. */
 bool plan_add_moving_outage(struct muster_plan *p, const struct muster_plan_frame *f,
                             struct muster_random *r);
-/* absence.c: whether `tolerates` demands progress of whichever voters the nodes report. */
-bool plan_follows_voters(const struct muster_plan_frame *f);
 /* absence.c: in even turns, keep one node away from one change of voters to the next, and take the
  * leader away as it returns. In odd turns, crash the leader as soon as it reports a change. False
- * unless plan_follows_voters and such outages fit. */
+ * unless `tolerates` follows the voters that the nodes report, and such outages fit. */
 bool plan_add_outages_at_changes(struct muster_plan *p, const struct muster_plan_frame *f,
                                  uint64_t turn, struct muster_random *r);
 /* absence.c: let an outage of this victim, or null, last until the others make progress, if

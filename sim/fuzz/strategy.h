@@ -41,7 +41,7 @@ typedef bool muster_precondition(const struct muster_strategy_turn *t);
 typedef bool muster_generator(const struct muster_strategy_turn *t);
 
 muster_precondition plan_can_upgrade, plan_can_only_restart, plan_has_files, plan_can_depose,
-    plan_can_depose_voters, plan_has_routine, plan_can_hold, plan_has_commands;
+    plan_can_move_outage, plan_has_routine, plan_can_hold, plan_has_commands;
 
 /* One in each of these files: */
 muster_generator strategy_follow_up, strategy_sweep, strategy_maintenance, strategy_delays,
@@ -49,8 +49,7 @@ muster_generator strategy_follow_up, strategy_sweep, strategy_maintenance, strat
 /* crash_sweep.c */
 muster_generator pattern_file_crashes;
 /* succession.c */
-muster_generator pattern_deposed_leaders, pattern_moving_outage, pattern_late_packets,
-    pattern_voter_changes;
+muster_generator pattern_deposed_leaders, pattern_moving_outage, pattern_late_packets;
 /* tour.c */
 muster_generator pattern_fault_tour;
 /* transitions.c */

@@ -44,3 +44,13 @@ def test_the_first_inputs_are_as_recorded(project, shape):
     print(*(f'{shape} {number} {name}' for number, name in enumerate(inputs, 1)), sep='\n')
     recorded = [line.split() for line in (HERE / 'input-order.txt').read_text().splitlines()]
     assert inputs == [words[2] for words in recorded if words[0] == shape]
+
+
+def test_a_majority_that_must_work_gets_many_outages_early(project):
+    project.write('s.yaml', {
+        'version': 2, 'duration': '5s', 'tolerates': 1,
+        'cluster': {'process': 'command', 'nodes': 3, 'config': {
+            'run': ['sh', '-c', 'echo leading; exec sleep 9999'],
+            'leads': {'output': 'leading', 'overlap': 'any'}}}})
+    project.passes('fuzz', 's.yaml', '--runs', 30, '--json', 'out.json')
+    assert json.loads(project.read('out.json'))['first_inputs'].count('moving_outage') >= 5

@@ -16,9 +16,9 @@ bool plan_can_depose(const struct muster_strategy_turn *t)
     return plan_has_roles(t->frame) && !plan_sets(t->frame, "at_once");
 }
 
-bool plan_can_depose_voters(const struct muster_strategy_turn *t)
+bool plan_can_move_outage(const struct muster_strategy_turn *t)
 {
-    return plan_can_depose(t) && plan_follows_voters(t->frame);
+    return plan_can_depose(t) && plan_can_hold_outage(t->frame, PLAN_LEADER);
 }
 
 /* Mostly partitions: the leader goes on taking requests that it cannot commit. */
@@ -128,16 +128,13 @@ bool pattern_late_packets(const struct muster_strategy_turn *t)
     return delay_packets(&a);
 }
 
+/* The three kinds take turns, if the nodes report their voters. */
 bool pattern_moving_outage(const struct muster_strategy_turn *t)
 {
     struct muster_random r = plan_begin(t->plan, t->frame, t->seed);
-    return plan_add_moving_outage(t->plan, t->frame, &r);
-}
-
-bool pattern_voter_changes(const struct muster_strategy_turn *t)
-{
-    struct muster_random r = plan_begin(t->plan, t->frame, t->seed);
-    return plan_add_outages_at_changes(t->plan, t->frame, t->step, &r);
+    const uint64_t turn = t->step % 3;
+    return (turn > 0 && plan_add_outages_at_changes(t->plan, t->frame, turn - 1, &r)) ||
+           plan_add_moving_outage(t->plan, t->frame, &r);
 }
 
 bool pattern_deposed_leaders(const struct muster_strategy_turn *t)
