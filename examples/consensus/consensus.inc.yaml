@@ -252,7 +252,7 @@ cluster:
       end
       return elected[node] and accepted[node] and math.abs(elected[node] - accepted[node]) < 250
     end)
-recovery: true
+recovery: 2m
 tolerates:
   nodes: minority
   voters: ${membership}
