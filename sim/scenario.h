@@ -567,8 +567,7 @@ void muster_scenario_free(struct muster_scenario *s);
 #define MUSTER_SOURCE_WITH    "--with "
 
 /* Prepare to load a scenario with another process, a Lua script from any folder. Puts the script
- * and the changed scenario into *sources; load the scenario with these. False on errors, which are
- * in *d. */
+ * and the changed scenario into *sources; load the scenario with these. False: errors are in *d. */
 bool muster_scenario_replace_process(const char *path, const char *script,
                                      struct muster_sources *sources, struct muster_diagnostics *d);
 

@@ -70,7 +70,8 @@ static void drop(struct muster_enhanced_recovery *e, struct muster_turn *t,
             continue;
         struct muster_trigger answer = chain_trigger(e, x, w->action);
         answer.remedy = "fewer anomalies at a time";
-        muster_intents_refuse(&e->base.intents, t, &answer, MUSTER_RESULT_CONDITION_NOT_MET, &w->block);
+        muster_intents_refuse(&e->base.intents, t, &answer, MUSTER_RESULT_CONDITION_NOT_MET,
+                              &w->block);
     }
     if ((rests && x->blocked == 0) || step >= chain_policy(e, x)->count)
         return;

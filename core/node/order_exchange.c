@@ -387,6 +387,13 @@ void node_exchange_wake(struct muster_node *n)
     n->exchange->read_at = n->now;
 }
 
+void node_exchange_pushed(struct muster_node *n, struct muster_bytes push)
+{
+    const bool may_wake = push.size > 0 && push.at[push.size - 1] == 'P'; /* for speed */
+    if (may_wake && muster_text_equal(node_pushed_text(push), "P"))
+        node_exchange_wake(n);
+}
+
 bool node_exchange_is_active(const struct muster_node *n)
 {
     return n->exchange->is_active;

@@ -42,6 +42,8 @@ void node_exchange_reply(struct muster_node *n, const struct muster_input *in,
                          struct muster_effects *out);
 /* Another member has orders, or has new ones: read the keys now, and from then on. */
 void node_exchange_wake(struct muster_node *n);
+/* Take a PUSH, which may ask for that. */
+void node_exchange_pushed(struct muster_node *n, struct muster_bytes push);
 /* Whether it reads the keys. */
 bool node_exchange_is_active(const struct muster_node *n);
 /* Whether node_exchange_advance has nothing to do until the orders or the standing change. */

@@ -24,6 +24,7 @@ sim_sources += files(
   'plan/left_out.c',
   'large_writes.c',
   'line_faults.c',
+  'matrix/link_columns.c',
   'matrix/matrix.c',
   'matrix/matrix_rows.c',
   'matrix/matrix_text.c',

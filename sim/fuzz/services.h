@@ -56,7 +56,7 @@ bool plan_sends_load(const struct muster_plan_frame *f, uint32_t node);
 
 /* ---- service_time.c ---- */
 
-/* An outage of a minute, and the time that it adds to a run. That costs about as much as any run. */
+/* An outage of a minute, and the time that it adds to a run. That costs as much as a usual run. */
 #define PLAN_MINUTE         (60 * MUSTER_SECOND)
 #define PLAN_MINUTE_STRETCH (75 * MUSTER_SECOND)
 

@@ -39,8 +39,8 @@ struct muster_fault_words {
 };
 struct muster_fault_words muster_fault_list_words(struct muster_fault_list list);
 
-/* What a word stands for: a variant, a kind, or else all kinds WORD_*. Under `without`, it has those
- * in any case. Elsewhere, the name of a pattern stands for the kind that it needs. */
+/* What a word stands for: a variant, a kind, or else all kinds WORD_*. Under `without`, it has
+ * those in any case. Elsewhere, the name of a pattern stands for the kind that it needs. */
 struct muster_fault_list muster_fault_list_find(const char *word, bool excludes);
 /* Whether a word is the name of a pattern, and not that of a kind too. */
 bool muster_fault_word_is_pattern(const char *word);

@@ -175,8 +175,7 @@ bool muster_failure_resembles(const struct muster_failure_key *saved,
     return has_moved || muster_failure_gains_place(saved, now) || muster_failure_is(saved, now);
 }
 
-/* Such a failure is the same bug after any fault. A lost item or a failed check can have many. */
-static bool names_cause(const struct muster_failure_key *key)
+bool muster_failure_names_cause(const struct muster_failure_key *key)
 {
     return key->places > 0 || key->cause == MUSTER_CAUSE_CRASH ||
            (key->reason != MUSTER_REASON_COMMAND_FAILED && (key->has_exited || key->was_signaled));
@@ -213,8 +212,9 @@ bool muster_known_excuses(const struct muster_known_finding *known,
         return (all & MUSTER_STORE_WIPES) != 0;
     /* A bug that needs faults does not explain a failure without them. */
     const muster_fault_set tried = added ? added : all;
-    return (added && names_cause(now)) || (tell_crashes_apart(known->scenario, needed, false) &
-                                           tell_crashes_apart(s, tried, true));
+    return (added && muster_failure_names_cause(now)) ||
+           (tell_crashes_apart(known->scenario, needed, false) &
+            tell_crashes_apart(s, tried, true));
 }
 
 static void make_stored_key(const struct muster_scenario *s, struct muster_finding f,

@@ -51,6 +51,8 @@ bool muster_failure_gains_place(const struct muster_failure_key *saved,
 /* Whether it may be the saved one after an edit, which can move an assertion or reword it. */
 bool muster_failure_resembles(const struct muster_failure_key *saved,
                               const struct muster_failure_key *now);
+/* Such a failure is the same bug after any fault. A lost item or a failed check can have many. */
+bool muster_failure_names_cause(const struct muster_failure_key *key);
 /* Whether a known finding excuses a failure of s, a scenario to which a search has added these
  * kinds of faults. Unless the failure names its cause, they must share a kind. s may be null. */
 bool muster_known_excuses(const struct muster_known_finding *known,

@@ -146,7 +146,8 @@ void add_reply_partition(const struct cell_turn *c)
                                     .count = 1, .at = period.from};
     const uint32_t before = a->p->count;
     break_reply(&reset, c->row->node);
-    struct muster_plan_entry *e = a->p->count > before ? column_cut_link(a, c->row, period) : NULL;
+    struct muster_plan_entry *e =
+        a->p->count > before ? column_cut_link(a, c->row, c->column->fault, period) : NULL;
     if (!e)
         return;
     e->when = a->p->entry[before].when;

@@ -52,10 +52,11 @@ struct plan_period column_part_of_load(const struct aim *a, uint32_t from, uint3
 /* A minute, which outlasts most retries, if the plan can be stretched for that. Otherwise most of
  * the time under load. earliest: for the start of that stretch. */
 struct plan_period column_minute(const struct aim *a, muster_time earliest);
-/* Partition the link of a row. The second appends an entry, and returns it; null if it cannot. */
+/* Cut the link of a row, by a partition or a silent reset. The second appends an entry, and returns
+ * it; null if it cannot. */
 bool column_can_cut(const struct aim *a, const struct muster_matrix_row *row);
 struct muster_plan_entry *column_cut_link(const struct aim *a, const struct muster_matrix_row *row,
-                                          struct plan_period period);
+                                          uint32_t fault, struct plan_period period);
 
 /* node_columns.c */
 column_check check_power_failure, check_all_killed, check_outage, check_pause, check_isolation,
@@ -84,10 +85,13 @@ bool column_prefers_cause(const struct aim *a, const struct muster_plan_entry *e
 /* first_start_inputs.c */
 column_check check_first_start, check_interrupted_start;
 column_maker add_first_start_power_failure, add_interrupted_start;
+/* link_columns.c */
+column_check check_partition, check_stream, check_forgotten, check_http;
+column_maker add_link_fault, add_proxy_errors;
 /* service_patterns.c */
-column_check check_partition, check_stream, check_forgotten, check_http, check_reconnection,
-    check_burst, check_long_outage, check_long_partition, check_long_pause, check_missed_writes;
-column_maker add_link_fault, add_proxy_errors, add_reconnection, add_burst_cell,
+column_check check_reconnection, check_burst, check_long_outage, check_long_partition,
+    check_long_pause, check_missed_writes;
+column_maker add_reconnection, add_burst_cell,
     add_long_outage_cell, add_long_pause, add_missed_writes_cell;
 
 #endif

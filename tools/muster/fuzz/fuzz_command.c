@@ -220,6 +220,8 @@ static void print_ambiguity(const struct muster_known_finding *k)
         muster_inert_printf(stdout, "any like: %s\n", wording);
     else
         muster_inert_printf(stdout, "any failure of %s\n", k->key.property);
+    if (muster_finding_faults(k->scenario) && !muster_failure_names_cause(&k->key))
+        puts("    but only after its own kinds of fault");
 }
 
 static void print_known(const struct muster_fuzz *x)
