@@ -89,10 +89,10 @@ const struct muster_pattern muster_patterns[] = {
      COLUMN(LEADER, PARTITION, OPENING, OPENING, ALONE, NULL, add_leader_outage)},
     {"leader_crashed", "sweep", "The leader crashes, and stays down",
      COLUMN(LEADER, CRASH, OPENING, OPENING, ALONE, NULL, add_leader_outage)},
+    MUSTER_REPLY_FAULTS(CALL_FAULT)
     {"downtime", "sweep",
      "A dependency hangs and is then down for a minute; another node is down for most of the load",
      COLUMN(NODES, CRASH, SECONDARY, OPENING, ALONE, check_outage, add_downtime)},
-    MUSTER_REPLY_FAULTS(CALL_FAULT)
     {"caller_killed", "tour", "The caller is killed just after the call",
      COLUMN(CALL, CRASH, ROUTINE, SECONDARY, CALLS, check_caller, add_caller_fault, .opens = true)},
     {"power_failure", "sweep", "All nodes of the kind lose power, late in the load",

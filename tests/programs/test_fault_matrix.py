@@ -196,7 +196,7 @@ def test_a_finished_matrix_runs_again_and_finds_a_new_bug(project):
 def test_calls_that_change_something_come_first(project):
     write(project, faults=None)
     output, report, matrix = fuzz(project, 0, 4)
-    assert report['first_inputs'] == ['downtime', 'reply_lost', 'request_lost', 'caller_killed']
+    assert report['first_inputs'] == ['reply_lost', 'request_lost', 'downtime', 'caller_killed']
     assert {label for label, _ in having(matrix, 'passed')} == {'store', 'SET'}
 
 

@@ -40,7 +40,7 @@ def test_it_has_one_input_for_each_risk(project):
     relay(project, 9999)
     said, report, matrix = fuzz(project, [0], 5)
     assert report['first_inputs'] == [
-        'downtime', 'reply_lost', 'request_lost', 'caller_killed', 'restart']
+        'reply_lost', 'request_lost', 'downtime', 'caller_killed', 'restart']
     assert 's: first pass: complete\n' in said and matrix['first_pass_left'] == 0
     assert not any(label.startswith('broker: ') and cell['state'] == 'passed'
                    for (label, _), cell in matrix['cells'].items())
@@ -83,7 +83,7 @@ def test_cells_that_would_repeat_a_finding_wait(project):
 def test_a_pattern_can_be_excluded(project):
     relay(project, 9999, without=['reply_lost'])
     _, report, matrix = fuzz(project, [0], 2)
-    assert report['first_inputs'] == ['downtime', 'request_lost']
+    assert report['first_inputs'] == ['request_lost', 'downtime']
     assert matrix['cells']['relay → broker:7000 PUT', 'reply_lost']['enable'] == (
         'remove reply_lost from `fuzz.without`')
 

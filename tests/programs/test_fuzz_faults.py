@@ -170,7 +170,7 @@ class Model(FaultsCase):
           save('at', $ENV{MUSTER_ADDRESS}); serve(sub { 'ok' })"""
         client = "ask('db', 'x') while sleep 2"
         self.pair(client, server, fuzz={"faults": ["kill", "new_address"], "nodes": ["db"]})
-        self.assertIn("`without: [new_address]` inside your `fuzz` key",
+        self.assertIn("`without: [others, new_address]` inside your `fuzz` key",
                       self.fuzz(1, 16, "--fail-fast", "--shrink-time", 0))
         self.pair(client, server,
                   fuzz={"faults": ["kill", "dns"], "without": ["new_address"], "nodes": ["db"]})
