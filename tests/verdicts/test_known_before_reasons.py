@@ -26,7 +26,7 @@ def test_it_excuses_only_its_own_failure(project, name, message, scripts, code):
         scenario[name] = [{'on': 'n1', 'run': ['sh', f'{check}.sh']} for check in ('one', 'two')]
     project.write('s.yaml', scenario)
     project.write('old.yaml', scenario | {
-        'timeline': [{'at': '2s', 'for': '100ms', 'crash': 'n1'}],
+        'timeline': [{'at': '2s', 'for': '100ms', 'crash': 'n1', 'disk': 'cached'}],
         'finding': {'scenario': 's', 'property': name, 'message': message, 'format': 4}})
     output = project.exits([code], 'fuzz', 's.yaml', '-j1', '--runs', 2, '--shrink-time', 0,
                            '--known', 'old.yaml')

@@ -221,9 +221,9 @@ TEST_IN(set_up, stronger_answer_takes_the_place_of_a_weaker_one)
     nominal();
     event_as(LATER, MUSTER_VERB_TRIGGER, "activate_cooling", &leader);
     report(LATER, POWER_FAULT "100000" SURE);
-    assert_int_equal(e->anomaly[0].answer, LOG);
+    assert_int_equal(e->anomaly[0].answer[0].action, LOG);
     report(LATER, POWER_FAULT "950000" SURE);
-    assert_int_equal(e->anomaly[0].answer, ENTER_SAFE);
+    assert_int_equal(e->anomaly[0].answer[0].action, ENTER_SAFE);
 }
 
 TEST_IN(set_up, answer_that_a_rule_stops_is_told_and_done_with)

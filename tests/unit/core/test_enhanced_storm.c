@@ -157,7 +157,10 @@ TEST_IN(bounded, storm_of_the_last_leader_blocks_but_is_not_noted_as_an_own_coun
         if (has_counted)
             cycle(T(0), FINE, 2);
         inherit(T(1), "ended 0 open 0 storm 1 0 " NO_LIMITS);
-        assert_null(note(MUSTER_NOTE_STORM));
+        if (has_counted) /* enough are healthy, so it only waits for an acknowledgement */
+            assert_note(MUSTER_NOTE_STORM, MUSTER_STORM_OVER, 3, 2);
+        else
+            assert_null(note(MUSTER_NOTE_STORM));
         cycle(T(2), FINE, 2);
         assert_false(may_act(T(2), &leader));
     }
