@@ -121,6 +121,7 @@ static void add_links(const struct builder *b, bool of_routine)
         struct muster_matrix_row row = calls_row_of(b, c);
         row.kind = MUSTER_ROW_LINK;
         row.recurs = of_routine;
+        row.stays_open = c->lasting > 0;
         row.is_minor = false;
         row.is_secondary &= has_dependency || !row.is_load;
         if (is_relevant(b, c) && calls_is_routine(b, c) == of_routine)

@@ -16,7 +16,7 @@ const char *check_stream(const struct aim *, const struct muster_matrix_row *row
 
 const char *check_forgotten(const struct aim *a, const struct muster_matrix_row *row)
 {
-    return column_if(row->has_connection && !row->is_load && column_can_cut(a, row));
+    return column_if(row->stays_open && !row->is_load && column_can_cut(a, row));
 }
 
 const char *check_http(const struct aim *, const struct muster_matrix_row *row)
