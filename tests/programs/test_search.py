@@ -122,7 +122,7 @@ class Maintenance(SearchCase):
 
     def test_version_2_upgrades_by_default(self):
         self.write({}, cluster=versions("[ $V = 2 ] && exit 1"))
-        self.assertIn("config: new", self.finding(6))
+        self.assertIn("config: new", self.finding(16))
 
     def test_it_runs_the_commands_of_the_scenario(self):
         self.write(perl("sleep 1 until -e '/tmp/a'"),

@@ -57,7 +57,8 @@ def test_other_protocols_get_a_message(project, start, name):
 def test_a_search_needs_the_opt_in(project):
     write(project, [CLIENT, '1'])
     assert "under 'proxied'" in ' '.join(
-        project.passes('fuzz', 's.yaml', '--left-out', '--runs', 1).split())
+        project.exits([0, 1], 'fuzz', 's.yaml', '--left-out', '--runs', 1, '--shrink-time',
+                      0).split())
     write(project, [CLIENT, '1'], {'at': '0s', 'answer': 'api', 'error': 500})
     assert '429, 503 or 504' in project.exits([65], 'lint', 's.yaml')
 

@@ -104,7 +104,7 @@ def test_power_fails_between_a_write_and_its_sync(project, is_fixed):
     """Only ext4 leaves zeros at the end of the log, whichever file system the first input has."""
     project.passes('new', *client('app'), '--', *SERVER, *['rejects_zeros=1'] * (not is_fixed))
     for first in 1, 2:
-        code, output = project.muster('fuzz', 'scenario.yaml', '--seeds', f'{first}..{first + 2}',
+        code, output = project.muster('fuzz', 'scenario.yaml', '--seeds', f'{first}..{first + 3}',
                                       '--shrink-time', 0)
         assert (code == 0, 'the log is damaged' not in output) == (is_fixed, is_fixed)
 
@@ -112,7 +112,7 @@ def test_power_fails_between_a_write_and_its_sync(project, is_fixed):
 @pytest.mark.parametrize('creates, code', [('current,manifest', 1), ('manifest,current', 0)])
 def test_power_fails_during_the_first_start(project, creates, code):
     project.passes('new', *client('app'), '--', *SERVER, f'creates={creates}')
-    output = project.exits([code], 'fuzz', 'scenario.yaml', '--runs', RUNS, '--shrink-time', 0)
+    output = project.exits([code], 'fuzz', 'scenario.yaml', '--runs', RUNS + 1, '--shrink-time', 0)
     assert ('when: file.synced' in output) == (code == 1)
 
 
@@ -143,5 +143,5 @@ def test_short_reads_meet_a_rare_reply(project):
               'client': {'run': ['perl', 'p.pl'], 'after': ['api']}}
     project.write('s.yaml', {'version': 2, 'duration': '5s',
                              'cluster': {'process': 'command', 'groups': groups}})
-    assert 'cannot parse' in project.fails('fuzz', 's.yaml', '--runs', 16, '--fail-fast',
+    assert 'cannot parse' in project.fails('fuzz', 's.yaml', '--runs', 24, '--fail-fast',
                                            '--shrink-time', 0)

@@ -94,8 +94,8 @@ def test_a_trace_with_the_source_that_marked_a_trial_opens(project):
 
 def test_a_trial_that_raises_no_doubt_is_only_in_the_reports(project):
     output = project.passes(*FUZZ, '--json', 'r.json', service(project, final('curl -s app')))
-    assert re.fullmatch(r's: checked: [a-z_, ]*finally[a-z_, ]*\ns: fault matrix: .*\n'
-                        r'4 runs, .*: 0 failed\n', output)
+    assert re.fullmatch(r's: checked: [a-z_, ]*finally[a-z_, ]*\ns: first pass: complete\n'
+                        r's: fault matrix: .*\n4 runs, .*: 0 failed\n', output)
     assert 'missed lost disks' in json.loads(project.read('r.json'))['scenarios'][0]['notes'][0]
 
 

@@ -188,7 +188,7 @@ def test_limit_on_length_rules_out_a_stretch(pair):
     pair.write('s.yaml', {'include': 'scenario.yaml', 'fuzz': {'length': '1ms..5s'}})
     pair.passes(*fuzz(12))
     pair.write('s.yaml', {'include': 'scenario.yaml', 'fuzz': {'until': '5s'}})
-    pair.fails(*fuzz(12))
+    pair.fails(*fuzz(24))
 
 
 def test_long_outage_begins_in_the_middle_of_a_request(project):

@@ -247,7 +247,7 @@ def test_calls_that_end_with_the_load_have_not_stopped(project):
 @pytest.mark.parametrize('bug, advice', [
     ("die \"restarted\\n\" if -e 'f'; write_file('f', ''); sync_file('.');", None),
     ("die \"empty\\n\" if -z 'f'; write_file('f', ''); sync_file('.'); write_file('f', 1);",
-     'power_loss')], ids=['any', 'power loss'])
+     'others, power_loss')], ids=['any', 'power loss'])
 def test_a_torn_crash_is_not_excluded_if_an_ordinary_one_fails_too(project, bug, advice):
     write(project, {'app': bug + ' idle();'},
           fuzz={'faults': ['crash_torn', 'crash'], 'often': ['crash_torn'], 'from': '1s'})
@@ -267,7 +267,7 @@ def test_a_torn_crash_is_not_excluded_if_an_ordinary_one_fails_too(project, bug,
     ("nap(0.5) while ask('db', 'GET it') // die \"no reply\\n\";", False)], ids=['hang', 'error'])
 def test_a_silent_server_is_excluded_only_if_a_lost_reply_passes(project, app, is_advised):
     write(project, {'db': "serve(sub { 'ok' })", 'app': app}, fuzz={'faults': ['no_reply']})
-    assert ('without: [no_reply]' in campaign(project)) == is_advised
+    assert ('without: [others, no_reply]' in campaign(project)) == is_advised
 
 
 # ---- quotations ----
