@@ -32,7 +32,7 @@ def test_only_a_fault_that_is_listed_twice_is_favored_without_the_others(project
     kinds = ['pause', 'link', 'slow', 'partition']
     plain = search_with(project, often=kinds, without=['others'])
     assert plain != search_with(project, often=[*kinds, 'slow'], without=['others'])
-    assert 'crash' in project.passes('fuzz', 's.yaml', '--left-out', '--runs', 1)
+    assert 'crash' in project.passes('fuzz', 's.yaml', '--left-out', '--runs', 40)
 
 
 def test_an_including_file_overrides_the_old_list(project):
