@@ -365,8 +365,8 @@ bool muster_fuzz_open_snapshots(const struct muster_fuzz *x, uint64_t memory);
 uint64_t muster_fuzz_run_memory(const struct muster_fuzz *x);
 /* Give a new plan a start-up that others share, if it can have one. */
 void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input);
-/* Once the profile of a baseline shows the end of `setup`: the time, shortly before that, at which
- * faults begin. 0: they do not wait for it, as when `fuzz.from` is set. */
+/* Once the profile of a baseline shows the end of `setup`: the time at which faults
+ * begin. 0: they do not wait for it, as when `fuzz.from` is set. */
 muster_time muster_fuzz_skip_setup(const struct muster_fuzz *x, uint32_t frame,
                                    const struct muster_run_profile *profile);
 /* The time of the latest snapshot that an input can use; 0: none. *ret_slack: how much earlier an

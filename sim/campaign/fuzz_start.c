@@ -3,7 +3,7 @@
  *
  * Such an input begins with the seed of an earlier one, and `luck` gives it its own seed when
  * start-up is over, or at its first fault. So it is an ordinary scenario, whether or not a snapshot
- * is used. Start-ups in turn share their `setup`, after which they get their seeds likewise. */
+ * is used. */
 #include "sim/campaign/fuzz.h"
 #include "sim/os/host_capacity.h"
 #include "sim/runner/budget.h"
@@ -22,8 +22,6 @@
 #define CONFIG_GROUP_MIN 4
 #define CONFIG_GROUP_MAX 16
 #define EARLY_GROUPS 4 /* few inputs have early faults, so those of so many groups share a seed */
-#define SETUP_GROUP  1024 /* inputs that share two seeds for `setup` */
-#define SETUP_REST   32 /* the length of a setup varies, so this last part of it is not shared */
 /* Follow-ups return to older seeds. If memory allows, keep snapshots for so many more workers. */
 #define SPARE_WORKERS 6
 #define WORKER_MEMORY (UINT64_C(32) << 20) /* bytes, without programs */
@@ -120,11 +118,8 @@ muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input
     const muster_time late = end_of_start(p, f);
     const muster_time early =
         muster_run_profile_best_snapshot(&x->baselines[x->frame_of[input]].profile, p->first, late);
-    const uint32_t own = p->change_count > 0 && p->change[0].is_start_up;
-    const muster_time set_up = own ? p->change[0].at : end_of_written_start(x, input);
-    const muster_time reseeded = p->change_count > own ? p->change[own].at
-                                 : p->keeps_seed       ? late
-                                                       : set_up;
+    const muster_time set_up = end_of_written_start(x, input);
+    const muster_time reseeded = p->change_count > 0 ? p->change[0].at : late;
     const muster_time limit = muster_time_min(undisturbed_until(p, f), reseeded);
     if (limit < late)
         return muster_time_max(limit >= early ? early : 0, limit >= set_up ? set_up : 0);
@@ -133,42 +128,14 @@ muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input
     return late;
 }
 
-/* 0: none is shared. */
-static muster_time end_of_shared_setup(const struct muster_plan_frame *f,
-                                       const struct muster_run_profile *profile)
-{
-    const muster_time end = profile->setup_end;
-    if (end == 0 || f->scenario->start.max > 0) /* the first seed samples that */
-        return 0;
-    return (end - end / SETUP_REST) / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
-}
-
-/* An earlier fault would only delay the setup or start it again, as one in its last part does. */
+/* An earlier fault would only delay the setup or start it again. */
 muster_time muster_fuzz_skip_setup(const struct muster_fuzz *x, uint32_t frame,
                                    const struct muster_run_profile *profile)
 {
     const struct muster_plan_frame *f = &x->frames[frame];
-    const muster_time at = end_of_shared_setup(f, profile);
-    return at > f->base->calm / 4 * 3 || plan_sets(f, "from") || x->target ? 0 : at;
-}
-
-/* Move the start-up seed of an input to the end of `setup`. */
-static void share_setup(struct muster_fuzz *x, uint32_t input)
-{
-    const struct muster_fuzz_request *r = &x->request;
-    const struct muster_plan_frame *f = &x->frames[x->frame_of[input]];
-    const muster_time at = end_of_shared_setup(f, &x->baselines[x->frame_of[input]].profile);
-    struct muster_plan *p = &x->plans[input];
-    const uint64_t start_seed = muster_plan_first_seed(p);
-    if (at == 0 || undisturbed_until(p, f) < at || end_of_written_start(x, input) > 0)
-        return;
-    const bool shares_start = p->change_count > 0 && p->change[0].at > at;
-    p->change[1] = p->change[0];
-    p->change[0] = (struct muster_luck_change){at, shares_start ? start_seed : p->seed, true};
-    p->change_count = 1 + shares_start;
-    const uint64_t position = muster_fuzz_position(x, p->seed) / SETUP_GROUP * SETUP_GROUP;
-    p->first_seed = r->first + position * r->shards + r->shard;
-    p->first_seed += (p->first_seed ^ start_seed) & 1; /* keep the file system */
+    const muster_time at = (profile->setup_end / MUSTER_MILLISECOND + 1) * MUSTER_MILLISECOND;
+    const bool is_fixed = f->scenario->start.max > 0 || plan_sets(f, "from") || x->target;
+    return profile->setup_end == 0 || at > f->base->calm / 4 * 3 || is_fixed ? 0 : at;
 }
 
 /* After a false start, the rest of the group gets other settings. */
@@ -206,5 +173,4 @@ void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input)
     b->owes_own_start &= !has_own_start;
     if (p->change_count > 0 && has_config)
         share_config(p, f);
-    share_setup(x, input);
 }

@@ -342,6 +342,13 @@ static void close_listeners(struct listeners *x, struct muster_run_end end, bool
     muster_memory_free(&x->memory);
 }
 
+static bool is_confirming;
+
+bool muster_judge_is_confirming(void)
+{
+    return is_confirming;
+}
+
 struct muster_run_end muster_judge_run(const struct muster_run_order *order,
                                        struct muster_verdict *v)
 {
@@ -356,7 +363,9 @@ struct muster_run_end muster_judge_run(const struct muster_run_order *order,
         heard.cookie = &x;
     }
     muster_watchdog_begin(order->arena);
+    is_confirming = order->is_kept;
     const struct muster_run_end end = muster_run_execute(&heard, muster_runner_now);
+    is_confirming = false;
     if (end.world && judge_failure(end.world) &&
         muster_cause_traits(judge_failure(end.world)->cause).is_bug)
         suspect(order);

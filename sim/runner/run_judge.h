@@ -24,6 +24,9 @@ void muster_judge_open(void);
 struct muster_run_end muster_judge_run(const struct muster_run_order *order,
                                        struct muster_verdict *v);
 
+/* Whether the run in progress confirms a failure, so that it must not rely on earlier commands. */
+bool muster_judge_is_confirming(void);
+
 /* Carry out the order of a control (control_run.h): answer its question, or without one remember
  * whether it passes. False, and *v is not set, if the machine could not complete the run. */
 bool muster_judge_answer(const struct muster_run_order *order, struct muster_verdict *v);

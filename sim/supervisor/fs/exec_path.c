@@ -4,6 +4,7 @@
 #include "sim/supervisor/fs/damaged_files.h"
 #include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/host_reads.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/program_mapping.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -157,7 +158,10 @@ static void check_host_loader(const struct sv_thread *t, const struct sv_exec_ta
         return;
     const bool is_valid = sv_program_read(fd, &program);
     close(fd);
-    if (is_valid && program.loader[0] == '/' && access(program.loader, F_OK) != 0)
+    if (!is_valid || program.loader[0] != '/')
+        return;
+    sv_note_read(program.loader, SV_READS_TARGET);
+    if (access(program.loader, F_OK) != 0)
         reject_interpreter(t, x->given, program.loader);
 }
 

@@ -117,6 +117,12 @@ void sv_inode_deleted(const struct stat *real);
 /* A file's virtual metadata, which the caller frees, and which can be given to another file. */
 struct sv_inode_copy *sv_inode_save(const struct stat *real);
 void sv_inode_restore(const struct sv_inode_copy *copy, const char *path);
+/* The same for a file of another run, which gets a new number. */
+struct sv_inode_facts {
+    int64_t modified, changed, accessed, reserved;
+    uint32_t device, uid, gid, hidden;
+} sv_inode_export(const struct stat *real);
+void sv_inode_import(const char *path, const struct sv_inode_facts *facts);
 off_t *sv_inode_reserved(const struct stat *real); /* the end of FALLOC_FL_KEEP_SIZE's space */
 uint64_t sv_inode_number_by_name(const char *name);
 /* The number of a directory entry. A new one derives from the name, so that an unrelated file in a

@@ -359,6 +359,28 @@ static struct inode *inode_new(const struct stat *real, int64_t time)
     return i;
 }
 
+struct sv_inode_facts sv_inode_export(const struct stat *real)
+{
+    struct inode i = *inode_of(real);
+    if (!i.is_modified && !i.has_time)
+        i.modified = i.changed = i.accessed = sv.options.epoch;
+    return (struct sv_inode_facts){i.modified, i.changed,   i.accessed,  i.reserved,
+                                   i.device,   i.owner.uid, i.owner.gid, i.hidden};
+}
+
+void sv_inode_import(const char *path, const struct sv_inode_facts *f)
+{
+    struct stat real;
+    sv_require(lstat(path, &real), path);
+    struct inode *i = inode_new(&real, f->modified);
+    i->changed = f->changed;
+    i->accessed = f->accessed;
+    i->reserved = f->reserved;
+    i->device = f->device;
+    i->hidden = f->hidden;
+    sv_inode_set_owner(&real, (struct sv_owner){f->uid, f->gid});
+}
+
 void sv_inode_copied(const struct sv_node *n, const char *lower, const char *copy)
 {
     struct stat from, to;

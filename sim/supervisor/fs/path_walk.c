@@ -6,6 +6,7 @@
  * root, the kernel resolves every path that does not start with a mount point. */
 #include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/damaged_files.h"
+#include "sim/supervisor/fs/host_reads.h"
 #include "sim/supervisor/kernel/kernel.h"
 
 #include <assert.h>
@@ -89,6 +90,7 @@ static void inspect(struct sv_place *p, const char *real)
     p->real = real;
     if (strlen(real) >= PATH_MAX)
         sv_report_difference(DIFFERS_DEEP_PATH);
+    sv_note_read(real, SV_READS_ENTRY);
     p->mode = lstat(real, &status) == 0 ? status.st_mode : 0;
     if (!p->mode && errno != ENOENT && !(p->is_lower && errno == EACCES))
         sv_reject(errno);
@@ -165,14 +167,19 @@ struct sv_place sv_find_child(struct sv_node *n, const struct sv_place *parent, 
     return p;
 }
 
+static bool host_has(const struct sv_node *n, const char *name)
+{
+    sv_note_read(sv_source_path(n->mounts, name), SV_READS_TARGET);
+    return access(sv_source_path(n->mounts, name), F_OK) == 0;
+}
+
 static bool is_installed_service(const struct sv_node *n, const char *name)
 {
     const char *script = sv_join("/etc/init.d", name),
                *unit = sv_format("/lib/systemd/system/%s.service", name),
                *of_scenario = sv_format("/etc/tmpfiles.d/%s.conf", name);
-    return access(sv_upper_path(n, of_scenario), F_OK) == 0 ||
-           access(sv_source_path(n->mounts, script), F_OK) == 0 ||
-           access(sv_source_path(n->mounts, unit), F_OK) == 0;
+    return access(sv_upper_path(n, of_scenario), F_OK) == 0 || host_has(n, script) ||
+           host_has(n, unit);
 }
 
 /* Servers expect the directories that an init system creates for their packages, such as
@@ -183,6 +190,7 @@ static void provide_runtime_directory(const struct sv_node *n, struct sv_place *
     struct stat status;
     if (p->mode || p->mount->kind != MOUNT_MEMORY || strcmp(sv_parent_of(p->name), "/run") != 0)
         return;
+    sv_note_read(sv_source_path(n->mounts, p->name), SV_READS_ENTRY);
     if (is_installed_service(n, basename(p->name)))
         status.st_mode = 0755;
     else if (lstat(sv_source_path(n->mounts, p->name), &status) != 0 || !S_ISDIR(status.st_mode))

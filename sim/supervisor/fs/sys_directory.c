@@ -4,6 +4,7 @@
  * As in ext4, entries are sorted by a hash of their name, and the file offset is the next hash. So
  * a listing needs no state here, and skips nothing if entries are removed while it is read. */
 #include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/host_reads.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/node_files.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -32,6 +33,7 @@ static long offset_of(const char *name)
 
 void sv_list_real(struct sv_bytes *list, const char *real)
 {
+    sv_note_read(real, SV_READS_NAMES);
     DIR *directory = opendir(real);
     if (!directory)
         return;

@@ -92,6 +92,7 @@ bool sv_layout_is_reserved(const struct sv_thread *t, uint64_t start, uint64_t s
      PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXIT | 0L)
 void sv_tracing_open(void);
 void sv_tracing_close(void);
+void sv_tracing_disown(void); /* in a child, which must not release its parent's processor */
 void sv_pin_to_processor(void); /* the current one */
 void sv_unpin_from_processor(void);
 /* Returns the real pid of a stopped process that is about to execute the program. */

@@ -361,6 +361,11 @@ void sv_unpin_from_processor(void)
     sched_setaffinity(0, sizeof before.processors, &before.processors);
 }
 
+void sv_tracing_disown(void)
+{
+    claims = NULL;
+}
+
 void sv_tracing_close(void)
 {
     if (before.is_saved) {

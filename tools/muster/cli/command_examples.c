@@ -55,7 +55,7 @@ static const struct example {
     {"docs", "fsync directory", "list the pages that have both words in one section"},
     {"redis", "--port 6390", "serve a Redis that takes commands such as MUSTER.FAILOVER"},
     {"redis", "--port 6390 --scenario outage.yaml", "inject a scenario's Redis faults on schedule"},
-    {"cache", "", "list the unpacked images"},
+    {"cache", "", "list the unpacked images and recorded setups"},
     {"cache", "--clear", "free their disk space"},
     {0},
 };

@@ -253,6 +253,11 @@ void native_dns_start(struct native_node *n)
 
 /* ---- queries ---- */
 
+struct muster_supervisor_dns_fault native_no_dns_fault(void *, int)
+{
+    return (struct muster_supervisor_dns_fault){0};
+}
+
 struct muster_supervisor_dns_fault native_dns_fault(void *self, int node)
 {
     const struct native_run *run = self;

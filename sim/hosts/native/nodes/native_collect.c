@@ -45,12 +45,6 @@ static int no_disk_error(void *self, int node, enum muster_supervisor_disk_opera
     return 0;
 }
 
-static struct muster_supervisor_dns_fault no_dns_fault(void *self, int node)
-{
-    (void)self, (void)node;
-    return (struct muster_supervisor_dns_fault){0};
-}
-
 static int64_t no_stall(void *self, const struct muster_supervisor_site *site)
 {
     (void)self, (void)site;
@@ -107,13 +101,13 @@ void native_collect_stop(struct native_run *run)
     const struct muster_service_config *config = run->scenario->config;
     muster_outside_fail(run->world, MUSTER_CAUSE_INTERNAL, "collected", ""); /* ends all checks */
     run->is_collecting = true;
-    muster_supervisor_set_callbacks(
-        &(struct muster_supervisor_callbacks){.is_cut = is_never_cut,
-                                              .latency = fixed_latency,
-                                              .event = on_event,
-                                              .disk_error = no_disk_error,
-                                              .dns_fault = config->has_dns ? no_dns_fault : NULL,
-                                              .stall = no_stall});
+    muster_supervisor_set_callbacks(&(struct muster_supervisor_callbacks){
+        .is_cut = is_never_cut,
+        .latency = fixed_latency,
+        .event = on_event,
+        .disk_error = no_disk_error,
+        .dns_fault = config->has_dns ? native_no_dns_fault : NULL,
+        .stall = no_stall});
     for (uint32_t p = 0; p < run->scenario->members; p++)
         begin_stop(&run->node[p]);
     for (muster_time next; (next = check_stops(run)) != MUSTER_NEVER;) {

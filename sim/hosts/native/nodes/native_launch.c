@@ -10,6 +10,7 @@
 #include "sim/hosts/native/faults/native_place_stalls.h"
 #include "sim/hosts/native/nodes/native_lifecycle.h"
 #include "sim/hosts/native/nodes/native_test_nodes.h"
+#include "sim/hosts/native/setup/cached_setup.h"
 #include "sim/os/external_tool.h"
 #include "sim/scenario/declared_redis.h"
 #include "sim/supervisor/containers.h"
@@ -216,7 +217,9 @@ int native_launch_as(struct native_node *n, const struct muster_service_command 
             write_files(&e, n, &view);
         if (e.is_too_long)
             native_fail(n, "cannot start '%s': " SERVICE_TOO_LONG, command->word[0]);
-        if (!n->config->is_idle || command != &n->config->run) /* else only its files are needed */
+        if (command == &n->config->setup)
+            program = native_setup_start(n, &p);
+        else if (!n->config->is_idle || command != &n->config->run) /* else only its files count */
             program = muster_supervisor_start((int)n->index, &p);
     }
     muster_memory_free(&e.memory);

@@ -7,6 +7,7 @@
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/native/nodes/native_lifecycle.h"
 #include "sim/hosts/native/nodes/native_test_nodes.h"
+#include "sim/hosts/native/setup/cached_setup.h"
 #include "sim/hosts/native/watch/native_census.h"
 #include "sim/hosts/native/watch/native_daemon.h"
 #include "sim/hosts/native/watch/native_deadlocks.h"
@@ -80,7 +81,6 @@ static void launch(struct native_node *n)
     n->now.phase = sets_up ? NODE_SETS_UP : is_idle ? NODE_HAS_FINISHED : NODE_RUNS;
     n->now.quote = (struct service_exit_quote){0};
     n->now.disturbed = world_is_disturbed(n->run->world) ? native_now() : MUSTER_NEVER;
-    n->has_launched = true;
     native_dns_set_running(n, true);
     muster_outside_advance(n->run->world, native_now());
     service_incarnation_begin(&n->incarnations, n->run->world);
@@ -89,6 +89,7 @@ static void launch(struct native_node *n)
         muster_supervisor_log_disk((int)n->index,
                                    !sets_up && !has_durable_disk(n) && !native_is_initializing(n));
     n->now.program = native_launch(n, sets_up ? &n->config->setup : &n->config->run);
+    n->has_launched = true;
     if (!sets_up && !n->first_program)
         n->first_program = n->now.program;
     native_wake_at(n->run, 0);
@@ -520,6 +521,7 @@ void native_node_tick(struct native_node *n)
             (uint16_t)(blocker ? 1 + blocker->index : 0);
     if (n->now.phase == NODE_WAITS && !blocker)
         launch(n);
+    native_setup_tick(n);
     if (n->now.phase >= NODE_RUNS) {
         native_hooks_tick(n);
         native_ready_tick(n);

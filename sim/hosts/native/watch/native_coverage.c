@@ -31,6 +31,11 @@ static const char node_hook[] = {
 static struct muster_real_folder results;
 static bool is_on;
 
+bool native_coverage_is_on(void)
+{
+    return is_on;
+}
+
 void native_coverage_open(void)
 {
     if (is_on)

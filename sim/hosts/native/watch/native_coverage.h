@@ -5,6 +5,7 @@
 
 #include "sim/hosts/native/native_run.h"
 
+bool native_coverage_is_on(void);
 void native_coverage_open(void); /* a run begins */
 void native_coverage_fired(const struct muster_entry *e);
 /* Load a hook into a Python or Node that has just been executed. Other programs see no change. */
