@@ -312,13 +312,14 @@ enum muster_shrinking muster_finding_shrink(struct muster_finding_file *f,
     request.takes_shortcuts = shrink_runs_programs(muster_doc_get(request.root, "cluster"));
     if (request.root && request.ops)
         end = shrink_and_confirm(f, pool, &request);
-    /* It may have failed only from a snapshot, or be slow to recover rather than stuck. */
-    if (end != MUSTER_SHRUNK && request.takes_shortcuts && request.ops && !pool->failed &&
-        !muster_interrupted && f->rerun.cause != MUSTER_CAUSE_DIVERGED) {
+    /* It may be slow to recover rather than stuck, or have failed only from a snapshot. */
+    while (end != MUSTER_SHRUNK && request.takes_shortcuts && request.ops && !pool->failed &&
+           !muster_interrupted && f->rerun.cause != MUSTER_CAUSE_DIVERGED) {
+        request.is_patient = f->shrunk.shortcuts & MUSTER_SHORT_WAITS;
+        request.takes_shortcuts = request.is_patient;
         if (end == MUSTER_SHRUNK_DOES_NOT_REPEAT)
-            f->say("the shrunk scenario fails only from a start-up snapshot, or with a shorter "
-                   "wait; shrinking it again without those");
-        request.takes_shortcuts = false;
+            f->say("the shrunk scenario fails only %s; shrinking it again without that",
+                   request.is_patient ? "with a shorter wait" : "from a start-up snapshot");
         end = shrink_and_confirm(f, pool, &request);
     }
     muster_shrink_pool_close(pool);

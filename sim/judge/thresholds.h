@@ -22,8 +22,8 @@ constexpr muster_dur QUIET_MIN = MUSTER_SECOND; /* a new program has had no time
 constexpr int BROKEN_LOSS_PPM = MUSTER_PPM / 2;
 constexpr muster_dur BROKEN_LATENCY = 500 * MUSTER_MILLISECOND;
 /* Each attempt of a final check costs real time, so pauses grow with the time already spent. */
-constexpr muster_dur CHECK_PAUSE_MIN = 250 * MUSTER_MILLISECOND;
-constexpr int CHECK_PAUSE_DIVISOR = 2;
+constexpr muster_dur CHECK_PAUSE_MIN = 500 * MUSTER_MILLISECOND;
+constexpr int CHECK_PAUSE_FACTOR = 2; /* a minute then has seven attempts */
 constexpr muster_dur FINALS_INTERVAL = 30 * MUSTER_SECOND; /* while `recovers_when` is unmet */
 constexpr int FAILED_READS = 8;                   /* fewer may all have gone to an absent node */
 constexpr muster_dur COOLDOWN_LONG = 10 * MINUTE; /* twice musterd's default */

@@ -9,6 +9,7 @@
 #include "sim/judge/all_runs/must_reach.h"
 #include "sim/judge/recovery/flood_guard.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/thresholds.h"
 #include "sim/judge/verdict.h"
 #include "sim/scenario/group_changes.h"
 #include "sim/scenario/stored/finding_key.h"
@@ -260,7 +261,8 @@ static void copy_verdict(const struct muster_try_observer *x, struct muster_worl
     o->knows_its_limits = knows_limits(s, o->is_property ? s->properties[index].property : NULL);
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
                 v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
-    o->has_hung = v.code == MUSTER_RUN_UNMET && v.ended >= s->duration + recovery_wait_limit(s);
+    o->has_hung = v.code != MUSTER_RUN_PASSED &&
+                  v.ended >= s->duration + recovery_wait_patience(s) / SHORT_DIVISOR;
     o->has_hung |= v.code == MUSTER_RUN_UNMET && judge_has_found(w, ROW_REQUESTS);
     o->has_hung |= v.code == MUSTER_RUN_UNMET && v.evidence.reason == MUSTER_REASON_LASTING_DAMAGE;
     o->hits_first_start = world_preparation(w).is_disturbed;

@@ -468,7 +468,7 @@ static void run_rounds(struct search *s, bool is_slow, struct muster_memory *m)
 static bool shrink_impatiently(struct search *s, struct muster_memory *m)
 {
     const uint64_t accepted = s->stats.accepted;
-    if (!s->request->takes_shortcuts || !s->outcome.has_hung)
+    if (!s->request->takes_shortcuts || s->request->is_patient || !s->outcome.has_hung)
         return false;
     s->goal.shortcuts |= MUSTER_SHORT_WAITS;
     run_rounds(s, true, m);

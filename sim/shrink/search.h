@@ -118,7 +118,7 @@ struct muster_shrink_outcome {
     enum muster_failure_cause cause;
     char identity[MUSTER_IDENTITY_SIZE];
     uint32_t traits; /* of the property */
-    bool has_hung;   /* the run gave up waiting for recovery */
+    bool has_hung;   /* the run failed after a long wait */
     uint64_t hash;   /* of the run */
     bool hits_first_start; /* a fault came before the end of `prepare` */
     muster_time prepared;  /* that end; 0: there was none */
@@ -202,6 +202,7 @@ struct muster_shrink_request {
     /* Tries of real programs may give up early and skip their controls. The caller must then
      * confirm the result with a whole run, whose message may differ in its times. */
     bool takes_shortcuts;
+    bool is_patient; /* they wait in full nevertheless */
     /* Receives the result before its rate is measured, which may still change it. The result is
      * valid during the call. Returns whether to measure. May be null. */
     bool (*on_shrunk)(void *cookie, const struct muster_shrink_result *result);

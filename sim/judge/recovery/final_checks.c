@@ -3,8 +3,22 @@
 #include "sim/judge/recovery/recovery_wait.h"
 
 #include "sim/judge/hidden_failures.h"
+#include "sim/judge/recovery/retries.h"
 #include "sim/judge/thresholds.h"
+#include "sim/shortcuts.h"
 #include "sim/world/world_inside.h"
+
+muster_dur retry_pause(struct muster_world *w, muster_dur spent, muster_dur within)
+{
+    const muster_dur brief = recovery_wait_patience(w->scenario) / SHORT_DIVISOR;
+    const muster_dur limit = w->shortcuts & MUSTER_SHORT_WAITS ? muster_time_min(within, brief)
+                                                               : within;
+    if (spent < limit)
+        return muster_time_min(muster_time_max(CHECK_PAUSE_MIN, spent * CHECK_PAUSE_FACTOR),
+                               limit - spent);
+    w->shortcuts_taken |= spent < within ? MUSTER_SHORT_WAITS : 0;
+    return MUSTER_NEVER;
+}
 
 bool final_check_is(const struct muster_world *w, const struct muster_entry *e)
 {
@@ -17,18 +31,17 @@ void final_check_ended(struct muster_world *w, uint32_t node, const char *proble
 {
     struct recovery_wait *x = w->recovery;
     assert(x->stage == RECOVERY_WAIT_CHECKING && x->check.is_running);
-    const muster_time deadline = x->check.began + w->scenario->finals[x->check.index].lasts;
-    const muster_dur pause =
-        muster_time_max(CHECK_PAUSE_MIN, (w->now - x->check.began) / CHECK_PAUSE_DIVISOR);
+    const muster_dur within = w->scenario->finals[x->check.index].lasts;
+    const muster_dur pause = problem ? retry_pause(w, w->now - x->check.began, within) : 0;
     x->check.is_running = false;
     const bool goes_on =
         w->scenario->is_trial ||
         judge_looks_past(w->scenario, muster_finally_property.name, x->check.index);
-    if (!problem || (goes_on && w->now >= deadline)) {
+    if (!problem || (goes_on && pause == MUSTER_NEVER)) {
         muster_member_set_add(&x->check.passed, node);
         x->check.began = 0;
-    } else if (w->now < deadline) {
-        x->check.next_attempt = muster_time_min(w->now + pause, deadline);
+    } else if (pause != MUSTER_NEVER) {
+        x->check.next_attempt = w->now + pause;
     } else {
         struct muster_text t = muster_text_in(x->text, sizeof x->text);
         muster_text_add(&t, problem);

@@ -23,6 +23,7 @@
 #include "sim/hosts/native/watch/native_daemon.h"
 #include "sim/judge/hidden_failures.h"
 #include "sim/judge/recovery/recovery_wait.h"
+#include "sim/judge/recovery/retries.h"
 #include "sim/os/external_tool.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/timeline/faults_end.h"
@@ -212,8 +213,7 @@ static void begin_read(struct native_node *n, struct native_item_client *c, must
     items_schedule(n, c, reads_one ? READ_UNWRITTEN : READ_ALL, delay);
 }
 
-/* Each attempt costs real time, so pauses grow with the time already spent. problem: how the read
- * of a queue has failed, as many do while it is empty; otherwise null. */
+/* problem: how the read of a queue has failed, as many do while it is empty; otherwise null. */
 static void finish_read(struct native_node *n, struct native_item_client *c, const char *problem)
 {
     const muster_dur within =
@@ -228,10 +228,11 @@ static void finish_read(struct native_node *n, struct native_item_client *c, con
         c->seen[i] |= items_get(n->run, i)->is_delivered ? ITEM_FOUND : 0;
         lacks_item |= is_owed(n->run, c, i) && !c->seen[i];
     }
-    if (lacks_item && c->has_taken)
-        begin_read(n, c, 0);
-    else if (lacks_item && spent < within)
-        begin_read(n, c, muster_time_min(FIRST_RETRY + spent / 2, within - spent));
+    const muster_dur pause = !lacks_item    ? MUSTER_NEVER
+                             : c->has_taken ? 0
+                                            : retry_pause(n->run->world, spent, within);
+    if (pause != MUSTER_NEVER)
+        begin_read(n, c, pause);
     else if (lacks_item && problem && !c->is_server_up)
         items_schedule(n, c, WRITE_PROBE, 0);
     else
