@@ -211,11 +211,25 @@ static bool can_search(struct muster_fuzz *x, const struct muster_plan_frame *f)
     return !x->problem[0];
 }
 
+/* The scenarios so far have used up the limit, so that no search could follow. */
+static bool is_too_late(struct muster_fuzz *x, uint32_t frame)
+{
+    if (frame == 0 || !x->frames[frame].real_programs || x->next > x->request.last ||
+        !muster_budget_is_spent())
+        return false;
+    snprintf(x->problem, sizeof x->problem,
+             "the time was up when %" PRIu32 " of %" PRIu32 " scenarios had run once, so none was "
+             "searched; raise '%s', or name fewer scenarios",
+             frame, x->frame_count, x->request.cpu_time ? "--cpu-time" : "--time");
+    x->code = muster_more_severe(x->code, MUSTER_REPORT_UNMET);
+    return true;
+}
+
 /* Run each scenario that needs a baseline, as it is and with its own first seed. */
 static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
 {
     enum muster_jobs_end end = MUSTER_JOBS_DONE;
-    for (uint32_t i = 0; i < x->frame_count && end == MUSTER_JOBS_DONE; i++) {
+    for (uint32_t i = 0; i < x->frame_count && end == MUSTER_JOBS_DONE && !is_too_late(x, i); i++) {
         struct muster_plan_frame *f = &x->frames[i];
         f->unguided = x->request.unguided;
         const bool has_inputs = /* files need a baseline only for their snapshots */
