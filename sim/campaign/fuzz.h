@@ -104,6 +104,7 @@ struct muster_fuzz_observations {
     uint8_t shortcuts; /* that it has taken; with MUSTER_GIVES_UP_EARLY, a failure only counts */
     struct muster_hidden_failures hidden; /* if its failure is known, or may not be judged */
     struct muster_known_finding *hiding;  /* whose failure it has, besides that reported */
+    bool needs_power;                    /* as in the key of its failure */
     bool needs_full_length;             /* its early end has given no verdict */
     muster_time stopped_at; /* by its cost */
     bool is_postponed;      /* it was stopped at its `cost_max` */
@@ -200,6 +201,7 @@ struct muster_fuzz_finding {
     uint64_t runs_needed; /* of its frame, up to the first failure */
     uint32_t same;  /* 0, or 1 + index of a finding that shrank to the same */
     bool had_wipe;  /* its first input had one of MUSTER_STORE_WIPES; never for musterd */
+    bool needs_power; /* as in the key of that input's failure */
     bool tried;     /* write it to a file */
     uint8_t pattern; /* of that input */
     uint64_t count;
@@ -514,6 +516,11 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file 
 muster_dur muster_fuzz_time_for_blame(const struct muster_fuzz *x);
 /* fuzz_known.c: before a campaign, run each known finding, and set its `still_fails`. */
 enum muster_jobs_end muster_fuzz_rerun_known(struct muster_fuzz *x);
+/* In a worker: whether a known finding excuses this failure of an input only because a power
+ * failure includes a kill, although kills alone do not cause it. This may take a run. */
+bool muster_fuzz_needs_power(struct muster_fuzz *x, uint32_t input,
+                             const struct muster_known_finding *known,
+                             const struct muster_run_result *result);
 /* fuzz_stored.c: put a file into a slot: as a plan, or as it stands if it matches no frame. False
  * if it cannot be used, which is counted. */
 bool muster_fuzz_load_input(struct muster_fuzz *x, uint32_t input, const char *path);

@@ -291,6 +291,7 @@ static void describe_shrunk(const struct muster_fuzz *x, struct muster_fuzz_find
     if (s)
         f->faults = muster_added_faults(s, NULL);
     muster_failure_key_make(s, MUSTER_FAILURE_OF(&file->failure), &key);
+    key.needs_power = f->needs_power;
     f->known = muster_fuzz_find_known(x, f->scenario, f->origin, &key, s, f->faults);
     muster_scenario_free(s);
 }

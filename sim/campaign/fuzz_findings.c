@@ -45,6 +45,7 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
                 f.scenario = x->frames[i].name;
     }
     muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &f.key);
+    f.key.needs_power = x->seen[input].needs_power;
     if (s)
         f.faults = muster_added_faults(s, x->text[input] ? NULL : muster_fuzz_own_entries(frame));
     f.faults &= x->seen[input].fired;
@@ -77,7 +78,8 @@ static bool belongs_to(const struct muster_fuzz_finding *f, const struct failure
     return strcmp(f->symptom, failure->key.symptom) == 0 &&
            strcmp(f->scenario, failure->scenario) == 0 && f->origin == failure->origin &&
            f->had_wipe == failure->has_wipe &&
-           (!f->known || f->faults == 0 || (f->faults & failure->faults));
+           (!f->known ||
+            (!failure->key.needs_power && (f->faults == 0 || (f->faults & failure->faults))));
 }
 
 /* Returns x->finding_count if the failure is new. */
@@ -182,6 +184,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
                                       .cause = result->cause,
                                       .faults = failure->faults,
                                       .had_wipe = failure->has_wipe,
+                                      .needs_power = failure->key.needs_power,
                                       .frame = x->frame_of[input],
                                       .runs_needed = x->turns[x->frame_of[input]].runs,
                                       .seed = muster_plan_first_seed(&x->plans[input]),

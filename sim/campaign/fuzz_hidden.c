@@ -17,12 +17,24 @@ static void add_new(struct muster_hidden_failures *all, const struct muster_hidd
     }
 }
 
+/* A failure that turns out to be new needs the repeat and the full waits of a finding. */
+static struct muster_known_finding *simulate(struct muster_fuzz *x, uint32_t input,
+                                             struct muster_run_result *result)
+{
+    x->seen[input].needs_power = false;
+    struct muster_known_finding *known = muster_fuzz_simulate(x, input, result);
+    if (!known || !muster_fuzz_needs_power(x, input, known, result))
+        return known;
+    x->seen[input].needs_power = true;
+    return muster_fuzz_simulate(x, input, result);
+}
+
 void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result)
 {
     static struct muster_fuzz_observations first;
     struct muster_plan *p = &x->plans[input];
     struct muster_fuzz_observations *seen = &x->seen[input];
-    struct muster_known_finding *known = muster_fuzz_simulate(x, input, result);
+    struct muster_known_finding *known = simulate(x, input, result);
     if ((!known && !result->unjudged) || seen->hidden.count == 0)
         return;
     memcpy(&first, seen, sizeof first);
@@ -32,7 +44,7 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
     for (uint32_t i = 0; i < hidden.count; i++) {
         struct muster_run_result other = {.scenario = result->scenario, .seed = result->seed};
         p->hidden = hidden.at[i];
-        const bool is_known = muster_fuzz_simulate(x, input, &other);
+        const bool is_known = simulate(x, input, &other);
         assert(other.cause != MUSTER_CAUSE_INVALID);
         if (!is_known && !other.unjudged && strcmp(other.property, p->hidden.property) == 0) {
             *result = other;

@@ -2,6 +2,8 @@
 /* Runs the findings of `--known`: one excuses failures only while it still fails itself. */
 #include "sim/campaign/fuzz.h"
 
+#include "sim/runner/experiment.h"
+
 #include <string.h>
 
 #define SEEDS_MAX 200 /* of a known finding; the shrinker lists no more */
@@ -75,4 +77,47 @@ enum muster_jobs_end muster_fuzz_rerun_known(struct muster_fuzz *x)
     for (uint32_t i = 0; i < x->known_count && end == MUSTER_JOBS_DONE; i++)
         end = rerun(x, &x->known[i]);
     return end;
+}
+
+static void spare_disks(const void *, struct muster_scenario *s, struct muster_memory *m)
+{
+    struct muster_entry *timeline = muster_memory_take(m, (s->entry_count + 1) * sizeof *timeline);
+    for (uint32_t i = 0; i < s->entry_count; i++) {
+        timeline[i] = s->timeline[i];
+        if (timeline[i].verb == MUSTER_DO_CRASH)
+            timeline[i].crash.disk = MUSTER_DISK_CACHED;
+    }
+    s->timeline = timeline;
+}
+
+static bool fails_with_kills(struct muster_fuzz *x, uint32_t input, const struct muster_scenario *s,
+                             const char *text, const struct muster_known_finding *known)
+{
+    struct muster_experiment e = {s, s->seed_first, MUSTER_FOR_CONTROL,
+                                  .options.change = spare_disks, .snapshot = {text, x->registry}};
+    struct muster_run_result result;
+    struct muster_failure_key key;
+    if (x->frames[x->frame_of[input]].scenario->entry_count == 0) /* none precedes the snapshot */
+        e.snapshot.at = muster_fuzz_shared_until(x, input, &(muster_dur){0});
+    if (muster_experiment_run(&e, &result) != MUSTER_JOBS_DONE || !muster_run_result_fails(&result))
+        return false;
+    muster_failure_key_make(s, MUSTER_FAILURE_OF(&result), &key);
+    return muster_failure_is(&known->key, &key);
+}
+
+bool muster_fuzz_needs_power(struct muster_fuzz *x, uint32_t input,
+                             const struct muster_known_finding *known,
+                             const struct muster_run_result *result)
+{
+    static char room[MUSTER_PLAN_TEXT_MAX];
+    if (!x->frames[x->frame_of[input]].real_programs)
+        return false;
+    const char *text = muster_fuzz_text_of(x, input, room);
+    struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, x->registry, NULL);
+    x->seen[input].needs_power = true;
+    const bool is_in_doubt = s && !muster_fuzz_known_for(x, input, s, result);
+    x->seen[input].needs_power = false;
+    const bool needs_power = is_in_doubt && !fails_with_kills(x, input, s, text, known);
+    muster_scenario_free(s);
+    return needs_power;
 }

@@ -212,9 +212,11 @@ bool muster_known_excuses(const struct muster_known_finding *known,
         return (all & MUSTER_STORE_WIPES) != 0;
     /* A bug that needs faults does not explain a failure without them. */
     const muster_fault_set tried = added ? added : all;
+    muster_fault_set causes = tell_crashes_apart(s, tried, true);
+    if (now->needs_power && (causes & MUSTER_FAULT_SET(CRASH_TORN)))
+        causes &= ~MUSTER_FAULT_SET(CRASH);
     return (added && muster_failure_names_cause(now)) ||
-           (tell_crashes_apart(known->scenario, needed, false) &
-            tell_crashes_apart(s, tried, true));
+           (tell_crashes_apart(known->scenario, needed, false) & causes);
 }
 
 static void make_stored_key(const struct muster_scenario *s, struct muster_finding f,

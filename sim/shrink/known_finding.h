@@ -23,6 +23,7 @@ struct muster_failure_key {
     bool is_assertion; /* the identity says where in the code it fails */
     uint32_t names, places; /* a hash of the identity without its places, and their number */
     bool has_wording;       /* it has the messages of a Go test */
+    bool needs_power; /* with kills in place of its power failures, the run does not fail so */
 };
 
 struct muster_known_finding {

@@ -8,9 +8,9 @@ ITEMS = {'write': 'echo $ID >>items', 'read': 'touch items; cat items', 'clients
 FUZZ = 'fuzz', 's.yaml', '--shrink-time', 0, '--runs'
 
 
-def store(project, run, faults):
+def store(project, run, faults, items=ITEMS):
     project.write('s.yaml', {
-        'version': 2, 'duration': '6s', 'workload': ITEMS,
+        'version': 2, 'duration': '6s', 'workload': items,
         'fuzz': {'from': '2s', 'faults': faults, 'try_checks': False},
         'cluster': {'process': 'command', 'nodes': 1, 'config': {'run': ['sh', '-c', run]}}})
 
@@ -22,6 +22,18 @@ def test_a_known_loss_of_power_does_not_excuse_a_loss_in_a_kill(project, start, 
     project.passes(*FUZZ, 6, '--known', 'known')
     store(project, start + 'exec sleep infinity', ['crash'])
     project.exits([code], *FUZZ, 6, '--known', 'known')
+
+
+@pytest.mark.parametrize('sync, code', [('; sync', 0), ('', 1)])
+def test_a_known_loss_in_a_kill_does_not_hide_a_missing_sync(project, sync, code):
+    """Any crash in the first three seconds loses all items. A later one needs a power failure."""
+    run = 'test -e young && : >items; : >young; sync; sleep 3; rm young; sync; exec sleep infinity'
+    items = {**ITEMS, 'write': ITEMS['write'] + sync}
+    store(project, run, ['crash'], items)
+    project.fails(*FUZZ, 4, '--fail-fast', '--skip-strategy', 'power_failure', '-o', 'known')
+    assert all('disk: cached' in project.read(path) for path in project.glob('known/*.yaml'))
+    store(project, run, ['power_loss'], items)
+    assert 'known: ' in project.exits([code], *FUZZ, 8, '--known', 'known')
 
 
 def test_the_search_around_a_kill_loses_no_power(project):
