@@ -514,13 +514,6 @@ int muster_fuzz_save_variant(const struct muster_fuzz *x, struct muster_fuzz_var
 bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file *file);
 /* What is then left of that budget to narrow its damage, in ns. */
 muster_dur muster_fuzz_time_for_blame(const struct muster_fuzz *x);
-/* fuzz_known.c: before a campaign, run each known finding, and set its `still_fails`. */
-enum muster_jobs_end muster_fuzz_rerun_known(struct muster_fuzz *x);
-/* In a worker: whether a known finding excuses this failure of an input only because a power
- * failure includes a kill, although kills alone do not cause it. This may take a run. */
-bool muster_fuzz_needs_power(struct muster_fuzz *x, uint32_t input,
-                             const struct muster_known_finding *known,
-                             const struct muster_run_result *result);
 /* fuzz_stored.c: put a file into a slot: as a plan, or as it stands if it matches no frame. False
  * if it cannot be used, which is counted. */
 bool muster_fuzz_load_input(struct muster_fuzz *x, uint32_t input, const char *path);

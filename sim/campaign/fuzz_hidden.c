@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Gives an input its verdict. If its failure is known or not judged, the input runs again for
  * each other check that has failed or was left out, so that the first hides none of them. */
-#include "sim/campaign/fuzz.h"
+#include "sim/campaign/fuzz_known.h"
 
 #include <assert.h>
 

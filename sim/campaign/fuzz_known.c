@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the findings of `--known`: one excuses failures only while it still fails itself. */
-#include "sim/campaign/fuzz.h"
+#include "sim/campaign/fuzz_known.h"
 
 #include "sim/runner/experiment.h"
 

@@ -221,6 +221,17 @@ bool world_is_disturbed(const struct muster_world *w)
     return w->blocked_ways > 0 || w->paused > 0 || world_is_degraded(w);
 }
 
+bool world_may_disturb_setup(const struct muster_world *w, uint32_t process, muster_time until)
+{
+    for (uint32_t i = 0; i < w->scenario->entry_count; i++) {
+        const struct muster_entry *e = &w->scenario->timeline[i];
+        const bool is_over = w->entry[i].fired && e->count <= 1 && !e->whenever;
+        if (e->at <= until && !e->skips_setup && !is_over)
+            return true;
+    }
+    return w->process[process].layers;
+}
+
 bool world_is_degraded(const struct muster_world *w)
 {
     bool calm = w->active_faults == 0 && store_is_well(w);

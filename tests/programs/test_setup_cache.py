@@ -184,7 +184,13 @@ def test_a_lost_disk_gets_another_identity(project):
     write(project, 'od -N8 -An -tx8 /dev/urandom >$MUSTER_STATE/data',
           timeline=[{'at': '1s', 'crash': 'app', 'disk': 'lost', 'for': '1s'}])
     first, second = (line.split()[-1] for line in logs(project).splitlines() if '|' in line)
-    assert first != second
+    assert first != second and len(recordings(project)) == 2
+
+
+def test_a_setup_after_a_move_sees_the_new_address(project):
+    write(project, 'echo $MUSTER_ADDRESS >$MUSTER_STATE/data', timeline=[
+        {'at': '1s', 'crash': 'app', 'disk': 'lost', 'for': '1s', 'address': 'new'}])
+    assert logs(project).split()[-1] == '10.0.1.1'
 
 
 def test_a_failure_is_confirmed_with_a_setup_that_has_really_run(project):

@@ -130,17 +130,6 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
                     'mounts': {'/host': {'host': str(self.work), 'writable': True}}},
                    faults=['pause'], **keys)
 
-    def test_start_up_seeds_share_their_setup(self):
-        self.write({'setup': ['sh', '-c', 'echo >>/host/setups; echo a >~/f; sleep 2'],
-                    'run': ['sh', '-c', 'echo $MUSTER_SEED >>/host/seeds; sleep 0.1; cat ~/f; '
-                            'exec sleep 99'],
-                    'mounts': {'/host': {'host': str(self.work), 'writable': True}}},
-                   fuzz={'faults': ['pause']})
-        self.assertNotIn(FALLBACK, self.sh(f'touch setups seeds; muster {FUZZ}70'))
-        seeds = (self.work / 'seeds').read_text().split()
-        self.assertGreaterEqual(len(set(seeds)), 6)
-        self.assertLess((self.work / 'setups').read_text().count('\n'), len(seeds) - 5)
-
     def test_snapshots_of_a_snapshot_match_and_give_ordinary_findings(self):
         setup = ['sh', '-c', 'exec 3>~/made; echo a >&3; sleep 0.2; echo b >&3']
         self.write({'setup': setup, 'run': ['sh', '-c', 'echo $MUSTER_SEED >>~/made; sleep 1; '
@@ -149,7 +138,6 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
         self.write({'setup': setup, **REWRITE}, faults=['crash'])
         # The inputs of the first seeds would continue the written run instead.
         self.sh(f'muster {FUZZ}6 --seeds 17..22 -o out', 1)
-        self.sh('grep -q "startup: true" out/*.yaml')
         self.assertIn('status 7', self.sh('muster run out/*.yaml', 1))
 
     def test_an_impossible_snapshot_is_reported_once(self):

@@ -279,7 +279,8 @@ def write_prepared(project, write_item='echo $ID >> items; sync', setup=('sleep'
 def test_inputs_begin_at_the_snapshot_of_the_written_run(project):
     """The setup makes far more read calls than all else, so those show how often it has run."""
     write_prepared(project, setup=['perl', 'setup.pl'], fuzz=PAUSES, duration='12s')
-    project.write('setup.pl', f'open F, $0; sysread F, $x, 1 for 1 .. {SETUP_READS};')
+    project.write('setup.pl', f'open F, $0; sysread F, $x, 1 for 1 .. {SETUP_READS};\n'
+                              '# MUSTER_SEED keeps this from being recorded')
     # The written run, and the repeat of the last input.
     assert reads_of(project, *FUZZ, '--runs', 3) // SETUP_READS == 2
 

@@ -2,6 +2,8 @@
 /* Runs the commands under `finally`, one at a time, and retries them: see recovery_wait.h. */
 #include "sim/judge/recovery/recovery_wait.h"
 
+#include "sim/history/history_properties.h"
+#include "sim/judge/end_of_properties.h"
 #include "sim/judge/hidden_failures.h"
 #include "sim/judge/recovery/retries.h"
 #include "sim/judge/thresholds.h"
@@ -26,13 +28,27 @@ bool final_check_is(const struct muster_world *w, const struct muster_entry *e)
            e == &w->scenario->finals[w->recovery->check.index];
 }
 
+/* Lost items come first in the verdict, so a run with short waits does not retry after them. */
+static bool is_decided(struct muster_world *w)
+{
+    const char *name = muster_history_properties[MUSTER_RULE_NO_LOST].name;
+    const uint32_t index = property_index(w, name);
+    const bool has_lost = (w->shortcuts & MUSTER_SHORT_WAITS) && index < w->use_count &&
+                          !judge_looks_past(w->scenario, name, 0) &&
+                          property_fails_at_end(w, index, &(struct world_failure){0});
+    w->shortcuts_taken |= has_lost ? MUSTER_SHORT_WAITS : 0;
+    return has_lost;
+}
+
 void final_check_ended(struct muster_world *w, uint32_t node, const char *problem,
                        const struct muster_evidence *e)
 {
     struct recovery_wait *x = w->recovery;
     assert(x->stage == RECOVERY_WAIT_CHECKING && x->check.is_running);
     const muster_dur within = w->scenario->finals[x->check.index].lasts;
-    const muster_dur pause = problem ? retry_pause(w, w->now - x->check.began, within) : 0;
+    const muster_dur pause = problem && !is_decided(w)
+                                 ? retry_pause(w, w->now - x->check.began, within)
+                                 : MUSTER_NEVER;
     x->check.is_running = false;
     const bool goes_on =
         w->scenario->is_trial ||

@@ -17,7 +17,7 @@
 
 struct header {
     uint64_t hash;
-    int64_t next_id;
+    int32_t first_id, next_id;
 };
 
 /* Its path follows, and then: the path of an earlier name of its inode, or else the target of a
@@ -55,12 +55,13 @@ bool muster_supervisor_is_self_contained(int node)
     for (const struct sv_mount *m = n->mounts; m; m = m->next)
         if (m->kind == MOUNT_DIRECT || (m->space && has_entries(m->source)))
             return false;
-    return TAILQ_EMPTY(&n->processes) && LIST_EMPTY(&n->ipc_objects) && n->binds == 0;
+    return TAILQ_EMPTY(&n->processes) && LIST_EMPTY(&n->ipc_objects);
 }
 
-int64_t muster_supervisor_date(void)
+int64_t muster_supervisor_date(int node)
 {
-    return sv.options.epoch + sv_now();
+    const int64_t date = sv_read_clock(sv.nodes[node], CLOCK_REALTIME);
+    return date == sv.options.epoch + sv_now() ? date : 0;
 }
 
 /* ---- saving ---- */
@@ -116,7 +117,7 @@ static int compare_names(const struct dirent **a, const struct dirent **b)
     return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-static void put_tree(FILE *out, const char *real, const struct first_name **names)
+static void put_tree(FILE *out, const char *real, bool has_times, const struct first_name **names)
 {
     struct stat s;
     if (lstat(real, &s) != 0)
@@ -126,8 +127,10 @@ static void put_tree(FILE *out, const char *real, const struct first_name **name
     const struct first_name *first = has_names ? *names : NULL;
     while (first && first->inode != s.st_ino)
         first = first->next;
-    const struct item item = {sv_inode_export(&s), S_ISREG(s.st_mode) ? s.st_size : 0, s.st_mode,
-                              first != NULL};
+    struct item item = {sv_inode_export(&s), S_ISREG(s.st_mode) ? s.st_size : 0, s.st_mode,
+                        first != NULL};
+    if (!has_times)
+        item.inode = (struct sv_inode_facts){.uid = item.inode.uid, .gid = item.inode.gid};
     fwrite(&item, sizeof item, 1, out);
     put_text(out, path);
     put_text(out, first ? first->path : target ? target : "");
@@ -143,26 +146,26 @@ static void put_tree(FILE *out, const char *real, const struct first_name **name
     sv_disk_require(count >= 0, real);
     for (int i = 0; i < count; free(entries[i++]))
         if (strcmp(entries[i]->d_name, ".") != 0 && strcmp(entries[i]->d_name, "..") != 0)
-            put_tree(out, sv_join(real, entries[i]->d_name), names);
+            put_tree(out, sv_join(real, entries[i]->d_name), has_times, names);
     free(entries);
 }
 
-static void put_files(FILE *out, const struct sv_node *n)
+static void put_files(FILE *out, const struct sv_node *n, bool has_times)
 {
     const struct first_name *names = NULL;
-    put_tree(out, n->directory, &names);
-    put_tree(out, memory_of(n), &names);
+    put_tree(out, n->directory, has_times, &names);
+    put_tree(out, memory_of(n), has_times, &names);
 }
 
-void muster_supervisor_save_machine(int node, FILE *out)
+void muster_supervisor_save_machine(int node, int first_pid, FILE *out)
 {
     if (sv.error[0])
         return;
     if (setjmp(sv.on_error))
         return;
-    const struct header header = {sv.totals.hash, sv.nodes[node]->next_id};
+    const struct header header = {sv.totals.hash, first_pid, sv.nodes[node]->next_id};
     fwrite(&header, sizeof header, 1, out);
-    put_files(out, sv.nodes[node]);
+    put_files(out, sv.nodes[node], true);
 }
 
 static void describe(FILE *out, const struct sv_node *n)
@@ -181,7 +184,7 @@ static void describe(FILE *out, const struct sv_node *n)
         fprintf(out, "%d %d %u %u %o %ld", m->kind, m->is_read_only, m->owner.uid, m->owner.gid,
                 m->mode, m->space ? m->space->size : 0);
     }
-    put_files(out, n);
+    put_files(out, n, false);
 }
 
 static ssize_t add_to_hash(void *hash, const char *data, size_t size)
@@ -267,7 +270,7 @@ static void load_tree(const char **at, const char *end, const char **stub)
     sv_disk_require(S_ISLNK(item.mode) || chmod(real, item.mode & ALLPERMS) == 0, real);
 }
 
-static void load(struct sv_node *n, const char *at, const char *end)
+static int load(struct sv_node *n, const char *at, const char *end)
 {
     const char *stub = "";
     struct header header;
@@ -280,17 +283,19 @@ static void load(struct sv_node *n, const char *at, const char *end)
     while (at < end)
         load_tree(&at, end, &stub);
     sv_paths_changed();
-    n->next_id = (pid_t)header.next_id;
+    const int shift = n->next_id - header.first_id;
+    n->next_id = header.next_id + shift;
     sv.totals.hash = sv_hash(sv.totals.hash, &header.hash, sizeof header.hash);
+    return shift;
 }
 
-void muster_supervisor_load_machine(int node, const char *image, size_t size)
+int muster_supervisor_load_machine(int node, const char *image, size_t size)
 {
     if (sv.error[0])
-        return;
+        return 0;
     if (setjmp(sv.on_error))
-        return;
-    load(sv.nodes[node], image, image + size);
+        return 0;
+    return load(sv.nodes[node], image, image + size);
 }
 
 /* ---- another run ---- */

@@ -15,6 +15,8 @@ void timeline_end_soon(struct muster_world *w, uint32_t entry);
 bool world_is_degraded(const struct muster_world *w);
 muster_time world_faults_changed_at(const struct muster_world *w); /* one began or ended */
 bool world_is_disturbed(const struct muster_world *w); /* a fault is in effect now */
+/* Whether a fault affects a process now, or an entry that can hit a setup may fire by then. */
+bool world_may_disturb_setup(const struct muster_world *w, uint32_t process, muster_time until);
 /* As muster_world_calm_since, but an `exec` entry counts only when it first fires. */
 muster_time world_undisturbed_since(const struct muster_world *w);
 /* By how much faults delay each input or sync of a process now; MUSTER_NEVER for a hung disk. */

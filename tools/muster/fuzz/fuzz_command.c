@@ -7,6 +7,7 @@
 #include "reports/printed_text.h"
 #include "reports/story/blame.h"
 #include "reports/story/clues.h"
+#include "sim/campaign/fuzz_known.h"
 #include "sim/document/search_keys.h"
 #include "sim/os/atomic_file.h"
 #include "sim/runner/budget.h"

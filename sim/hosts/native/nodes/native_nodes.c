@@ -81,6 +81,7 @@ static void launch(struct native_node *n)
     n->now.phase = sets_up ? NODE_SETS_UP : is_idle ? NODE_HAS_FINISHED : NODE_RUNS;
     n->now.quote = (struct service_exit_quote){0};
     n->now.disturbed = world_is_disturbed(n->run->world) ? native_now() : MUSTER_NEVER;
+    n->has_launched = true;
     native_dns_set_running(n, true);
     muster_outside_advance(n->run->world, native_now());
     service_incarnation_begin(&n->incarnations, n->run->world);
@@ -89,7 +90,6 @@ static void launch(struct native_node *n)
         muster_supervisor_log_disk((int)n->index,
                                    !sets_up && !has_durable_disk(n) && !native_is_initializing(n));
     n->now.program = native_launch(n, sets_up ? &n->config->setup : &n->config->run);
-    n->has_launched = true;
     if (!sets_up && !n->first_program)
         n->first_program = n->now.program;
     native_wake_at(n->run, 0);

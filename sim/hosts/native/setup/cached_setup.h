@@ -3,7 +3,7 @@
  *
  * A run must not depend on what is cached. So it never executes such a setup itself: it loads the
  * files of a *recording*, and replays its events. If there is none, the run waits, in real time
- * only, while a child makes it in a simulation of its own, with the seed 0 and no other program.
+ * only, while a child makes it in a simulation of its own, with its own seed and no other program.
  * A recording can also say that the setup needs the real run, as one that uses the network does.
  *
  * setup_replay.c, setup_cache.c, setup_recorder.c and native_run.h are one mechanism. */
@@ -37,6 +37,9 @@ struct setup_recording {
     struct muster_bytes image; /* see machine_image.h */
 };
 
+/* The wall clock at the start of a recording, in ns, and a hash of all that the setup is given. */
+int64_t setup_date(const struct native_node *n);
+uint64_t setup_key(const struct native_node *n, const struct muster_supervisor_program *p);
 /* The recording for a program that the node is about to start. It is made unless the cache has one
  * for which nothing has changed. An error of the host fails the run, and gives none. */
 struct setup_recording setup_cache_get(struct native_node *n,
@@ -47,10 +50,13 @@ bool setup_cache_write(const char *path, const char *label, const struct muster_
 
 /* ---- setup_recorder.c ---- */
 
-/* Make the file of a recording whose wall clock starts at `date`. Returns null, or an error. */
-const char *setup_record(struct native_node *n, const char *path, int64_t date,
+/* Make the file of a recording. Returns null, or an error. */
+const char *setup_record(struct native_node *n, const char *path, uint64_t key,
                          struct muster_memory *m);
 /* Whether this process is the child that does so. */
 bool setup_is_recording(void);
+/* There, in place of muster_supervisor_start. Returns 0 if the node lacks what it has been given in
+ * the parent's run, such as a new address. */
+int setup_record_start(const struct native_node *n, const struct muster_supervisor_program *p);
 
 #endif

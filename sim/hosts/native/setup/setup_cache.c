@@ -44,12 +44,18 @@ static uint64_t hash_words(uint64_t key, const char *const *words)
     return key + 1;
 }
 
-static uint64_t key_of(const struct native_node *n, const struct muster_supervisor_program *p,
-                       int64_t date)
+/* Runs differ slightly in the time at which a node starts, so its setup sees a whole second. */
+int64_t setup_date(const struct native_node *n)
+{
+    return muster_supervisor_date((int)n->index) - (int64_t)(native_now() % MUSTER_SECOND);
+}
+
+uint64_t setup_key(const struct native_node *n, const struct muster_supervisor_program *p)
 {
     struct stat self = {0};
     (void)stat("/proc/self/exe", &self);
-    const int64_t facts[] = {date, (int64_t)self.st_ino, self.st_ctim.tv_sec, self.st_ctim.tv_nsec};
+    const int64_t facts[] = {setup_date(n), (int64_t)n->incarnations.faults, (int64_t)self.st_ino,
+                             self.st_ctim.tv_sec, self.st_ctim.tv_nsec};
     uint64_t key = XXH64(facts, sizeof facts, muster_supervisor_hash_machine((int)n->index));
     key = p->user ? XXH64(p->user, sizeof *p->user, key) : key;
     key = hash_words(key, (const char *const[]){p->directory, NULL});
@@ -122,7 +128,7 @@ static struct setup_recording open_recording(const char *path, bool is_new)
 }
 
 /* Returns null, or an error. */
-static const char *add(struct native_node *n, const char *directory, const char *path, int64_t date,
+static const char *add(struct native_node *n, const char *directory, const char *path, uint64_t key,
                        struct setup_recording *ret, struct muster_memory *m)
 {
     const struct muster_expense mark = muster_budget_mark();
@@ -131,26 +137,25 @@ static const char *add(struct native_node *n, const char *directory, const char 
     if (!lock)
         return strerror(errno);
     *ret = open_recording(path, false); /* all workers miss it at once */
-    if (ret->file.size == 0 && !(error = setup_record(n, path, date, m)))
+    if (ret->file.size == 0 && !(error = setup_record(n, path, key, m)))
         *ret = open_recording(path, true);
     closedir(lock);
     muster_budget_exempt(mark);
     return error || ret->file.size > 0 ? error : "its file cannot be read";
 }
 
-/* Runs differ slightly in the time at which a node starts, so its setup sees a whole second. */
 struct setup_recording setup_cache_get(struct native_node *n,
                                        const struct muster_supervisor_program *p)
 {
     struct muster_memory m = {0};
     struct setup_recording r = {0};
-    const int64_t date = muster_supervisor_date() - (int64_t)(native_now() % MUSTER_SECOND);
+    const uint64_t key = setup_key(n, p);
     const char *directory = muster_cache_directory("setups", &m);
     const char *error = MUSTER_NO_CACHE;
     if (directory) {
-        const char *path = muster_tool_format(&m, "%s/%016lx", directory, key_of(n, p, date));
+        const char *path = muster_tool_format(&m, "%s/%016lx", directory, key);
         r = open_recording(path, false);
-        error = r.file.size > 0 ? NULL : add(n, directory, path, date, &r, &m);
+        error = r.file.size > 0 ? NULL : add(n, directory, path, key, &r, &m);
         muster_cache_touch(path);
     }
     if (error)

@@ -27,6 +27,7 @@ enum { READS, EVENTS, IMAGE, PARTS };
 
 struct recorder {
     struct native_node *node;
+    int program;
     bool has_ended, needs_real_run;
     struct {
         FILE *out;
@@ -36,10 +37,16 @@ struct recorder {
 };
 
 static bool is_recording;
+static uint64_t wanted_key;
 
 bool setup_is_recording(void)
 {
     return is_recording;
+}
+
+int setup_record_start(const struct native_node *n, const struct muster_supervisor_program *p)
+{
+    return setup_key(n, p) == wanted_key ? muster_supervisor_start((int)n->index, p) : 0;
 }
 
 /* Any other event involves the network, a warning or a failure, which the real run must show. */
@@ -75,8 +82,9 @@ static bool is_cut(void *, int, int)
 }
 
 /* The run and its world are this process's own copies. */
-static void start(struct recorder *x, const char *directory, int64_t date)
+static void start(struct recorder *x, const char *directory)
 {
+    const int64_t date = setup_date(x->node);
     struct native_run *run = x->node->run;
     const struct muster_service_config *config = run->scenario->config;
     muster_world_sink(run->world, NULL, NULL);
@@ -86,13 +94,16 @@ static void start(struct recorder *x, const char *directory, int64_t date)
                       .is_cut = is_cut,
                       .dns_fault = config->has_dns ? native_no_dns_fault : NULL},
         .cookie = x,
+        .seed = x->node->incarnations.faults, /* a lost disk gives another identity */
         .directory = directory,
         .epoch = date});
     muster_supervisor_list_reads();
     native_add_machines(run);
+    run->node[x->node->index].incarnations = x->node->incarnations;
     x->node = &run->node[x->node->index];
     native_dns_set_running(x->node, true);
-    (void)native_launch(x->node, &x->node->config->setup);
+    x->program = native_launch(x->node, &x->node->config->setup);
+    x->needs_real_run = x->program == 0;
 }
 
 static void simulate(struct recorder *x)
@@ -101,10 +112,11 @@ static void simulate(struct recorder *x)
     while (!x->has_ended && !x->needs_real_run && !muster_supervisor_has_used_network(node) &&
            muster_supervisor_now() < TIME_LIMIT && muster_supervisor_step(TIME_LIMIT))
         continue;
-    x->needs_real_run |= !x->has_ended || !muster_supervisor_is_self_contained(node) ||
+    x->needs_real_run |= !x->has_ended || muster_supervisor_has_used_network(node) ||
+                         !muster_supervisor_is_self_contained(node) ||
                          muster_supervisor_has_read(SETUP_SEED_VARIABLE);
     if (!x->needs_real_run)
-        muster_supervisor_save_machine(node, x->part[IMAGE].out);
+        muster_supervisor_save_machine(node, x->program, x->part[IMAGE].out);
     x->needs_real_run |= muster_supervisor_error() != NULL;
     muster_supervisor_write_reads(x->part[READS].out);
 }
@@ -121,18 +133,17 @@ static const char *label_of(const struct recorder *x, struct muster_memory *m)
 }
 
 /* Returns the exit code. A lack of the host must not be remembered as a property of the setup. */
-static int record(struct native_node *n, const char *directory, const char *path, int64_t date,
+static int record(struct native_node *n, const char *directory, const char *path,
                   struct muster_memory *m)
 {
     struct recorder x = {.node = n};
     struct muster_bytes parts[PARTS];
-    is_recording = true;
     for (size_t i = 0; i < PARTS; i++)
         if (!(x.part[i].out = open_memstream(&x.part[i].at, &x.part[i].size)))
             return ENOMEM;
     if (mkdir(directory, 0700) != 0)
         return errno;
-    start(&x, directory, date);
+    start(&x, directory);
     simulate(&x);
     const bool has_lacked = muster_supervisor_host_error();
     (void)muster_supervisor_close();
@@ -147,7 +158,7 @@ static int record(struct native_node *n, const char *directory, const char *path
     return setup_cache_write(path, label_of(&x, m), parts) ? 0 : errno;
 }
 
-const char *setup_record(struct native_node *n, const char *path, int64_t date,
+const char *setup_record(struct native_node *n, const char *path, uint64_t key,
                          struct muster_memory *m)
 {
     char real[PATH_MAX];
@@ -157,7 +168,9 @@ const char *setup_record(struct native_node *n, const char *path, int64_t date,
     const pid_t child = fork();
     if (child == 0) {
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-        _exit(record(n, directory, path, date, m));
+        is_recording = true;
+        wanted_key = key;
+        _exit(record(n, directory, path, m));
     }
     if (child < 0)
         return strerror(errno);

@@ -6,11 +6,13 @@
 #include "sim/hosts/native/faults/native_failpoints.h"
 #include "sim/hosts/native/watch/native_coverage.h"
 #include "sim/supervisor/fs/machine_image.h"
+#include "sim/world/timeline/faults_end.h"
 
 #include <string.h>
 
 struct setup_replay {
     muster_time began;
+    int pid_shift;
     const uint8_t *next, *end; /* events */
 };
 
@@ -31,15 +33,6 @@ static muster_dur length_of(struct muster_bytes events)
     return length;
 }
 
-/* Whether an entry of the timeline may have fired by then, and may have hit a setup. */
-static bool may_meet_fault(const struct muster_scenario *s, muster_time until)
-{
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        if (s->timeline[i].at <= until && !s->timeline[i].skips_setup)
-            return true;
-    return false;
-}
-
 static bool is_given_seed(const struct native_node *n, struct muster_memory *m)
 {
     static const char *const keys[] = {"setup", "env", "files"};
@@ -55,8 +48,8 @@ static bool is_given_seed(const struct native_node *n, struct muster_memory *m)
 static bool may_replay(const struct native_node *n, struct muster_memory *m)
 {
     const struct native_run *run = n->run;
-    return !n->has_launched && !run->saw_fault && !may_meet_fault(run->scenario, native_now()) &&
-           run->scenario->clock[n->index].wall_offset == 0 && !is_given_seed(n, m) &&
+    return !world_may_disturb_setup(run->world, n->index, native_now()) && !n->traps &&
+           muster_supervisor_date((int)n->index) != 0 && !is_given_seed(n, m) &&
            !native_has_failpoints(run->scenario) && !native_coverage_is_on() &&
            !native_logs_files() && muster_supervisor_is_self_contained((int)n->index);
 }
@@ -83,15 +76,16 @@ static int begin_replay(struct native_node *n, const struct setup_recording *r)
         return 0;
     const muster_time end = native_now() + length_of(r->events);
     run->setups_until = muster_time_max(run->setups_until, end);
-    if (may_meet_fault(run->scenario, end))
+    if (world_may_disturb_setup(run->world, n->index, end))
         return 0;
-    muster_supervisor_load_machine((int)n->index, (const char *)r->image.at, r->image.size);
+    const int shift =
+        muster_supervisor_load_machine((int)n->index, (const char *)r->image.at, r->image.size);
     const uint8_t *events =
         (const uint8_t *)muster_memory_copy(&run->memory, (const char *)r->events.at,
                                             r->events.size);
     n->now.setup = muster_memory_take(&run->memory, sizeof *n->now.setup);
-    *n->now.setup = (struct setup_replay){native_now(), events, events + r->events.size};
-    return take_event(&events).process.id;
+    *n->now.setup = (struct setup_replay){native_now(), shift, events, events + r->events.size};
+    return take_event(&events).process.id + shift;
 }
 
 int native_setup_start(struct native_node *n, const struct muster_supervisor_program *p)
@@ -99,16 +93,29 @@ int native_setup_start(struct native_node *n, const struct muster_supervisor_pro
     struct muster_memory m = {0};
     const struct muster_supervisor_program unseeded = without_seed(*p, &m);
     int program = 0;
-    if (setup_is_recording()) {
-        p = &unseeded;
-    } else if (may_replay(n, &m)) {
+    if (!setup_is_recording() && may_replay(n, &m)) {
         struct setup_recording r = setup_cache_get(n, &unseeded);
         program = begin_replay(n, &r);
         setup_cache_release(&r);
     }
-    program = program ? program : muster_supervisor_start((int)n->index, p);
+    if (setup_is_recording())
+        program = setup_record_start(n, &unseeded);
+    else if (program == 0)
+        program = muster_supervisor_start((int)n->index, p);
     muster_memory_free(&m);
     return program;
+}
+
+static void shift_pids(struct muster_supervisor_event *e, int shift)
+{
+    e->thread += e->thread ? shift : 0;
+    if (e->kind == MUSTER_SV_PRINTED) {
+        e->output.program += shift;
+    } else if (e->kind >= MUSTER_SV_STARTED && e->kind <= MUSTER_SV_EXITED) {
+        e->process.id += shift;
+        e->process.parent += e->process.parent ? shift : 0;
+        e->process.program += shift;
+    }
 }
 
 static void replay(struct native_node *n, const struct muster_supervisor_event *e)
@@ -134,6 +141,7 @@ void native_setup_tick(struct native_node *n)
         }
         x->next = rest;
         e.time = (int64_t)native_now();
+        shift_pids(&e, x->pid_shift);
         replay(n, &e);
     }
 }
