@@ -123,6 +123,25 @@ static bool is_complete(const struct sample *x, struct sample_size size)
     return x->runs >= size.runs || x->failed >= size.failed || x->runs - x->failed >= size.passed;
 }
 
+/* With a shorter `within`, a seed whose check or item is only late would count as failing. Final
+ * checks follow the reads, so for lost items they need no retries. */
+static uint8_t prepare_sample(const struct search *s, const struct muster_doc **root,
+                              struct muster_memory *m)
+{
+    const enum muster_reason reason = s->outcome.evidence.reason;
+    const struct muster_doc *check = muster_doc_child(muster_doc_get(*root, "finally"), 0);
+    struct muster_doc *checks = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    for (; check && reason == MUSTER_REASON_LOST_ITEMS; check = check->next)
+        muster_doc_append(checks, NULL,
+                          muster_doc_without(check, (const char *const[]){"within", NULL}, m), m);
+    if (checks->first)
+        *root = with_key(*root, "finally", checks, m);
+    *root = with_key(*root, "lenient", muster_doc_scalar("true", false, m), m); /* as the result */
+    const bool retries =
+        reason == MUSTER_REASON_LOST_ITEMS || reason == MUSTER_REASON_COMMAND_FAILED;
+    return s->goal.shortcuts & (retries ? ~MUSTER_SHORT_WAITS : ~0);
+}
+
 /* Add a batch of seeds to an incomplete sample. False if time ran out. */
 static bool add_batch(struct search *s, const struct muster_doc *root, struct sample_size size,
                       bool is_final, struct sample *x)
@@ -137,7 +156,7 @@ static bool add_batch(struct search *s, const struct muster_doc *root, struct sa
     uint64_t seeds[BATCH] = {0};
     const muster_time set_up = end_of_shared_setup(s);
     x->shares_setup |= set_up > 0;
-    root = with_key(root, "lenient", muster_doc_scalar("true", false, &m), &m); /* as the result */
+    const uint8_t shortcuts = prepare_sample(s, &root, &m);
     for (uint32_t i = 0; i < count; i++) {
         const uint64_t offset = (uint64_t)(x->runs + i + 1) * (is_final ? 1 : SEED_STRIDE);
         const muster_dur delay = is_final ? 0 : (x->runs + i) % BATCH * START_DELAY;
@@ -152,7 +171,7 @@ static bool add_batch(struct search *s, const struct muster_doc *root, struct sa
             .seed = set_up > 0 ? s->best.try.seed : seeds[i],
             .events_max = s->goal.events_max,
             .limits = s->goal.limits,
-            .shortcuts = s->goal.shortcuts,
+            .shortcuts = shortcuts,
             .shares_setup = set_up > 0};
     }
     const uint32_t ran =

@@ -11,6 +11,7 @@ class Simulation(NamedTuple):
     purpose: str
     key: str  # of its scenario and seed
     hash: str
+    length: int  # in virtual milliseconds
 
 
 class RunLog:
@@ -23,7 +24,8 @@ class RunLog:
         lines = self.path.read_text().splitlines()
         self.path.unlink()
         print(*lines, sep='\n')
-        return [Simulation(*line.split()[:3]) for line in lines]
+        return [Simulation(purpose, key, hash, int(length))
+                for purpose, key, hash, length in map(str.split, lines)]
 
     def take_purposes(self) -> Counter[str]:
         return Counter(run.purpose for run in self.take())

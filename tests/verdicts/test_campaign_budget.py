@@ -295,3 +295,46 @@ def test_that_snapshot_changes_no_run(project, log, monkeypatch, write_item, cod
         project.exits([code] if write_item != 'true' else [1, 2], *FUZZ, '--runs', 4, '--fail-fast')
         seen.append([run for run in log.take() if run.purpose in ('written', 'inputs')])
     assert seen[0] == seen[1]
+
+
+def test_a_suite_stops_running_first_seeds_at_its_limit(project, log):
+    write(project, {'run': ['sh', '-c', SLOW + 'exec sleep infinity']})
+    for number in range(30):
+        project.write(f'suite/s{number}.yaml', project.read('s.yaml'))
+    output = project.fails('fuzz', 'suite', '--cpu-time', '1s')
+    ran = int(re.search(r'the time was up when (\d+) of 30 scenarios had run once', output)[1])
+    assert purposes(log) == ['written'] * ran and ran < 30
+
+
+# ---- failures ----
+
+def write_late(project, delay):
+    """The check fails until `delay` seconds have passed, and for ever after a restart."""
+    run = 'test -e started && : >broken; : >started; sync; exec sleep infinity'
+    check = f'echo attempt; ! test -e broken && test $(($(date +%s) - 1767225600)) -ge {delay}'
+    write(project, {'run': ['sh', '-c', run]}, fuzz={'from': '1s', 'try_checks': False},
+          **{'finally': [{'on': 'n1', 'run': ['sh', '-c', check], 'within': '1m'}]})
+
+
+def test_a_failing_check_starts_seven_times_in_a_minute(project):
+    write_late(project, 99)
+    assert project.passes('logs', 's.yaml').count('| attempt') == 7
+    write_late(project, 63)
+    project.passes('run', 's.yaml')
+
+
+def test_only_the_tries_of_the_shrinker_have_short_waits(project, log):
+    write_late(project, 0)
+    project.fails('fuzz', 's.yaml', '--runs', 9, '--fail-fast')
+    runs = log.take()
+    assert {run.purpose for run in runs if 10_000 < run.length < 60_000} == {'shrinking'}
+    assert {run.purpose for run in runs if run.length > 60_000} == {
+        'inputs', 'repeats', 'rates', 'reports'}
+
+
+def test_a_check_that_is_only_slow_does_not_mislead_the_shrinker(project):
+    write_late(project, 40)
+    project.fails('fuzz', 's.yaml', '--runs', 9, '--fail-fast')
+    [finding] = project.glob('findings/*.yaml')
+    project.fails('run', finding, '--seed', 1)
+    assert 'crash' in project.read(finding) or 'stop' in project.read(finding)
