@@ -86,6 +86,6 @@ void muster_fuzz_postpone(struct muster_fuzz *x, uint32_t input)
     x->postponed_cpu += x->seen[input].spent;
     if (x->postponed++ == 0)
         x->say("note: input %" PRIu64 " of %s was stopped, because it costs over %" PRIu32
-               " times a run without faults; such cells wait until the others are done",
+               " times a run without faults; its faults wait until the cheaper ones are done",
                p->seed, muster_fuzz_label(x, x->frame_of[input]), x->orders[input].cost_max);
 }

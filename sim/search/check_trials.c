@@ -17,7 +17,9 @@
 
 #include <string.h>
 
-#define OPT_OUT "if that is right, set `try_checks: false` under `fuzz`"
+#define OPT_OUT  "if that is right, set `try_checks: false` under `fuzz`"
+#define WORKLOAD "the check of the workload "
+#define ERASED   " when muster erased all disks to test it"
 
 enum trial { TRIAL_WIPE, TRIAL_DOWN, TRIALS };
 
@@ -248,16 +250,17 @@ static void report_final(struct trials *x, uint32_t i)
     for (enum trial trial = 0; trial < TRIALS; trial++) {
         const struct final_result *r = &x->seen[trial]->finals[i];
         const bool has_failed = muster_member_set_count(r->failed_on) > 0;
-        verbs[trial] = has_failed             ? "noticed"
-                       : r->has_run           ? "missed"
-                       : x->is_skipped[trial] ? "was not tried with"
-                                              : "could not run with";
+        verbs[trial] = has_failed             ? "failed"
+                       : r->has_run           ? "passed"
+                       : x->is_skipped[trial] ? "was not tried"
+                                              : "could not run";
         has_run |= r->has_run;
         has_noticed |= has_failed;
     }
     const bool is_suspect = has_run && !has_noticed;
     muster_goals_remark(x->notes, is_suspect ? MUSTER_GOAL_NOTE : MUSTER_GOAL_DETAIL, false,
-                        "final check %u (%s) %s lost disks, and %s stopped servers%s",
+                        "final check %u (%s) %s when muster erased all disks to test it, and %s "
+                        "when it stopped all servers%s",
                         i + 1, name_of(&x->s->finals[i], &x->memory), verbs[TRIAL_WIPE],
                         verbs[TRIAL_DOWN],
                         is_suspect ? ", so muster has not seen it fail; " OPT_OUT : "");
@@ -266,7 +269,7 @@ static void report_final(struct trials *x, uint32_t i)
 static void doubt_history(struct muster_goals *notes, bool is_refuted)
 {
     muster_goals_remark(notes, MUSTER_GOAL_NOTE, is_refuted,
-                        "the history missed lost disks, so muster has not seen it fail; a read of "
+                        WORKLOAD "passed" ERASED ", so muster has not seen it fail; a read of "
                         "missing data must be `ok`, not `fail`; " OPT_OUT);
 }
 
@@ -286,8 +289,9 @@ static void report_history(struct trials *x)
         doubt_history(x->notes, false);
     else
         muster_goals_remark(x->notes, MUSTER_GOAL_DETAIL, false,
-                            "the history %s lost disks",
-                            cause == MUSTER_CAUSE_VIOLATION ? "noticed" : "was not checked with");
+                            WORKLOAD "%s" ERASED "%s",
+                            cause == MUSTER_CAUSE_VIOLATION ? "failed" : "could not run",
+                            cause == MUSTER_CAUSE_VIOLATION ? ", as it should" : "");
 }
 
 static bool have_all_noticed(const struct trials *x, enum trial trial)
@@ -302,8 +306,8 @@ static void report(struct trials *x)
 {
     if (has_history(x->s) && is_formed_by_command(x->s))
         muster_goals_remark(x->notes, MUSTER_GOAL_DETAIL, false,
-                            "the history was not checked with lost disks"
-                            ", because a command forms the cluster");
+                            WORKLOAD "was not tested by erasing all disks, because a command forms "
+                                     "the cluster");
     else if (has_history(x->s))
         report_history(x);
     for (uint32_t i = 0; i < x->s->final_count; i++)

@@ -108,7 +108,7 @@ class Campaigns(Case):
 
     def test_progress_on_a_terminal(self):
         self.write("x.yaml", SCENARIO % ("false", ""))
-        line = r"\d+ runs? \([\d.]+/(s|min)\), 0 failed \(0 distinct\), \d+ coverage points"
+        line = r"s: \d+ runs? with faults and \d+ others?, 0 failed"
         ours, theirs = pty.openpty()
         subprocess.run([PROGRAMS["muster"], "fuzz", "x.yaml", "--runs", "1"], cwd=self.path("."),
                        stdout=subprocess.DEVNULL, stderr=theirs, check=True)
@@ -130,7 +130,7 @@ class Campaigns(Case):
         os.close(ours)
         os.close(theirs)
         self.assertEqual(done.returncode, 1, shown)
-        self.assertIn("coverage points", shown)
+        self.assertIn("with faults", shown)
         self.assertNotIn("shrinking", shown)
 
     @pytest.mark.slow
@@ -140,7 +140,7 @@ class Campaigns(Case):
                               stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
             line = process.stderr.readline().decode()
             process.terminate()
-        self.assertRegex(line, r"^[\d.]+ s: \d+ runs .*corpus \d+\n$")
+        self.assertRegex(line, r"^[\d.]+ s: \d+ runs with faults and .* 0 failed\n$")
 
     def test_general_properties_are_listed_first(self):
         names = [line.split()[0] for line in self.run_("list", "--properties").stdout.splitlines()]

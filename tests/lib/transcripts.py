@@ -13,8 +13,8 @@ from typing import NamedTuple
 
 PAGE_PORT = '6390'  # where the pages start a Redis
 SEARCH = re.compile(r'(muster|-sim|raft) (fuzz|test|shrink) ')
-PROGRESS = re.compile(r'(shrinking|measuring the rate of) \S+: run |.* coverage points, corpus '
-                      r'|.*\d+ of \d+ runs, ')
+PROGRESS = re.compile(r'[\d.hm ]+[mu]?s: ((shrinking|measuring the rate of|searching).*: run '
+                      r'|running |trying whether|.* with faults and )|.*\d+ of \d+ runs, ')
 FAILURE = re.compile(r'^(FAILED|FLAKY) |\b[1-9]\d* fail(ed)?\b| run findings/', re.M)
 VARIABLE = [(r'\b[0-9a-f]{8,}\b', 'HASH'), (r'\b\d+x\b', 'SPEED'),
             (r'\b(\d+[hm]\d+[ms]|\d+(\.\d+)? ?[mu]?s)\b', 'TIME'), (r'record \d+', 'RECORD'),

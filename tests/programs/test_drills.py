@@ -73,7 +73,7 @@ def test_a_short_campaign_says_what_it_has_not_run_and_the_next_goes_on(project)
     restarts(project, ON_SUBJECT)
     output, drills = fuzz(project, 0, 2, '--corpus', 'corpus')
     assert list(drills.values()) == ['passed'] * 2 + ['not_run'] * 7
-    assert re.search(r'drills: 2 of \d+ passed', output) and 'loses power' not in output
+    assert re.search(r'drills: the rules handled 2 of \d+', output) and 'loses power' not in output
     drills = fuzz(project, 0, 2, '--corpus', 'corpus')[1]
     assert list(drills.values())[:4] == ['not_run'] * 2 + ['passed'] * 2
 

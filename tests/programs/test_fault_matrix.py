@@ -68,7 +68,7 @@ def test_a_correct_program_passes_every_cell(project):
     write(project, faults=None)
     output, report, matrix = fuzz(project, 0, 80, '--strict')
     assert matrix['done'] == matrix['total'] > 20 and matrix['cpu_left_ns'] == 0
-    assert f'fault matrix: {matrix["done"]} of {matrix["done"]} cells done (off: ' in output
+    assert f'planned faults: {matrix["done"]} of {matrix["done"]} tried\n' in output
     assert {row['kind'] for row in matrix['rows']} == {'nodes', 'link', 'call'}
     inputs = {cell.get('input') for cell in matrix['cells'].values()}
     assert len(inputs - {None}) == matrix['done']  # in the end, each has run alone
@@ -115,15 +115,15 @@ def test_a_fault_without_effect_does_not_pass(project):
 def test_a_short_pass_ends_in_a_few_lines(project):
     write(project, faults=None)
     assert re.fullmatch(r's: checked: .*\n(determinism was not .*\n)?'
-                        r's: first pass: incomplete, .*\n'
-                        r's: fault matrix: .*; the rest needs about .*\n2 runs, .*: 0 failed\n',
+                        r's: faults that are turned off: .*\ns: first pass: incomplete, .*\n'
+                        r's: planned faults: .*; the rest needs about .*\n2 runs, .*: 0 failed\n',
                         re.sub(r'(?m)^(muster: |[\d.]+ s: ).*\n', '', fuzz(project, 0, 2)[0]))
 
 
 def test_an_unfinished_matrix_says_what_is_left(project):
     write(project, faults=None)
     output, _, matrix = fuzz(project, 0, 2, '--strict', '-v')
-    assert re.search(rf'{matrix["done"]} of {matrix["total"]} cells done .*; the rest needs about',
+    assert re.search(rf'{matrix["done"]} of {matrix["total"]} tried.*; the rest needs about',
                      output)
     assert matrix['done'] == len(having(matrix, 'passed')) > 0
     assert matrix['total'] - matrix['done'] == len(having(matrix, 'not_run'))
@@ -442,7 +442,7 @@ def test_the_summary_names_only_faults_that_are_off_in_every_row(project):
     off = {column for _, column in having(matrix, 'off')}
     on = {column for _, column in matrix['cells'].keys() - having(matrix, 'off')}
     assert 'caller_killed' in off & on
-    named = re.search(r'\(off: (.*?)\)', output)[1].split(', ')
+    named = re.search('turned off: (.*)', output)[1].split(', ')
     assert {words.split()[0] for words in named} == off - on - {'half_reply_stalled'}  # a no_reply
 
 

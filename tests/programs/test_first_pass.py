@@ -41,14 +41,14 @@ def test_it_has_one_input_for_each_risk(project):
     said, report, matrix = fuzz(project, [0], 5)
     assert report['first_inputs'] == [
         'reply_lost', 'request_lost', 'downtime', 'caller_killed', 'restart']
-    assert 's: first pass: complete\n' in said and matrix['first_pass_left'] == 0
+    assert 's: first pass: complete, so the likeliest' in said and matrix['first_pass_left'] == 0
     assert not any(label.startswith('broker: ') and cell['state'] == 'passed'
                    for (label, _), cell in matrix['cells'].items())
 
 
 def test_the_summary_says_what_is_left_of_it(project):
     relay(project, 9999)
-    assert 's: first pass: incomplete, 5 of 7 cells are left\n' in fuzz(project, [0], 2)[0]
+    assert 's: first pass: incomplete, with 5 of the 7 likeliest' in fuzz(project, [0], 2)[0]
 
 
 def test_a_merge_knows_it_too(project):

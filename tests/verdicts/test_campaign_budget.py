@@ -110,7 +110,7 @@ def test_a_restart_loop_waits_for_the_cheap_cells(project):
     write(project, {'run': ['sh', '-c', SLOW + loops], 'restart_after': '500ms'}, duration='60s',
           fuzz={'faults': ['crash', 'pause'], 'try_checks': False})
     said = project.exits([0, 1, 2], *FUZZ, '--cpu-time', '20s', '--runs', 2, '--json', 'out.json')
-    assert 'such cells wait until the others are done' in said
+    assert 'its faults wait until the cheaper ones are done' in said
     assert json.loads(project.read('out.json'))['postponed'] > 0
 
 
@@ -338,3 +338,10 @@ def test_a_check_that_is_only_slow_does_not_mislead_the_shrinker(project):
     [finding] = project.glob('findings/*.yaml')
     project.fails('run', finding, '--seed', 1)
     assert 'crash' in project.read(finding) or 'stop' in project.read(finding)
+
+
+def test_a_summary_counts_the_runs_that_are_no_inputs(project, log):
+    write_late(project, 0)
+    output = project.fails('fuzz', 's.yaml', '--runs', 9, '--fail-fast')
+    counted = re.search(r'(\d+) other runs .*\n(\d+) runs?, ', output).groups()
+    assert sum(map(int, counted)) == len(log.take())

@@ -104,7 +104,7 @@ def test_a_cluster_that_a_command_forms_keeps_its_disks(project, log):
 
 def test_its_final_checks_are_still_doubted(project):
     write(project, **FORMED, **BLIND)
-    assert 'missed lost disks, and missed stopped servers' in project.passes(*FUZZ)
+    assert 'test it, and passed when it stopped all servers' in project.passes(*FUZZ)
 
 
 def first_line_with(project, text, *options):

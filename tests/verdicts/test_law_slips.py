@@ -61,11 +61,10 @@ def test_each_final_check_is_tried(project):
         final('curl -s app'), final('curl -s app; echo done')))
     lines = [line.partition(') ')[2].partition(';')[0]
              for line in output.replace('$(curl -s app)', '').splitlines() if 'final check' in line]
-    assert lines == [
-        'noticed lost disks, and noticed stopped servers',
-        'missed lost disks, and could not run with stopped servers, so muster has not seen it fail',
-        'missed lost disks, and noticed stopped servers',
-        'missed lost disks, and missed stopped servers, so muster has not seen it fail']
+    said = '{} when muster erased all disks to test it, and {} when it stopped all servers'.format
+    doubt = ', so muster has not seen it fail'
+    assert lines == [said('failed', 'failed'), said('passed', 'could not run') + doubt,
+                     said('passed', 'failed'), said('passed', 'passed') + doubt]
 
 
 def test_trials_from_a_snapshot_equal_those_from_scratch(project, monkeypatch):
@@ -94,9 +93,10 @@ def test_a_trace_with_the_source_that_marked_a_trial_opens(project):
 
 def test_a_trial_that_raises_no_doubt_is_only_in_the_reports(project):
     output = project.passes(*FUZZ, '--json', 'r.json', service(project, final('curl -s app')))
-    assert re.fullmatch(r's: checked: [a-z_, ]*finally[a-z_, ]*\ns: first pass: complete\n'
-                        r's: fault matrix: .*\n4 runs, .*: 0 failed\n', output)
-    assert 'missed lost disks' in json.loads(project.read('r.json'))['scenarios'][0]['notes'][0]
+    assert re.fullmatch(r's: checked: [a-z_, ]*finally[a-z_, ]*\n(s: faults that are .*\n)?'
+                        r's: first pass: complete.*\ns: planned faults: .*'
+                        r'\n4 runs, .*: 0 failed\n', output)
+    assert 'passed when muster' in json.loads(project.read('r.json'))['scenarios'][0]['notes'][0]
 
 
 def test_trials_are_notes_and_can_be_turned_off(project):
@@ -119,7 +119,7 @@ def test_a_history_must_notice_lost_disks(project, missing):
         'workload': {'model': 'register', 'clients': 'all', 'operations': {'read': 1, 'write': 1}},
         'cluster': {'process': 'command', 'nodes': 1, 'config': {
             'run': ['perl', 'client.pl', missing], 'ready': {'output': 'ready'}}}})
-    assert noted(project, 'history missed' if missing == 'fail' else 'history noticed',
+    assert noted(project, 'workload passed' if missing == 'fail' else 'workload failed',
                  *FUZZ, 's.yaml', *['-v'] * (missing == 'ok'))
     project.write('client.pl', project.read('client.pl').replace(
         'print "ready', 'save("value", 12345) if -e "value"; print "ready'))

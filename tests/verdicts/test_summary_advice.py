@@ -325,3 +325,12 @@ def test_a_campaigns_junit_report_has_the_fix(project):
     write_store(project, DURABLE, CREATE, [DIRECTORY], 'ext4')
     project.fails('fuzz', 's.yaml', '--runs', 2, '--fail-fast', '--junit', 'r.xml')
     assert 'fix: ' in ElementTree.fromstring(project.read('r.xml')).find('.//failure').text
+
+
+@pytest.mark.parametrize('manager, is_noted', [('pyenv', True), ('wrapper', False)])
+def test_a_shim_of_a_version_manager_is_named(project, manager, is_noted):
+    project.write('shim', f'#!/bin/sh\nexec ./{manager} sleep 99').chmod(0o755)
+    project.write(manager, '#!/bin/sh\nexec "$@"').chmod(0o755)
+    project.write('s.yaml', {'version': 2, 'duration': '1s', 'cluster': {
+        'process': 'command', 'nodes': 1, 'config': {'run': ['./shim']}}})
+    assert ('a shim of pyenv' in project.passes('run', 's.yaml', '--strict')) == is_noted

@@ -3,6 +3,7 @@
 #include "tools/muster/cli/search_progress.h"
 
 #include "reports/report.h"
+#include "sim/runner/run_costs.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -14,6 +15,12 @@
 #define LINE_SIZE      256
 
 static bool is_terminal;
+static muster_time began;
+
+__attribute__((constructor)) static void note_start(void)
+{
+    began = muster_runner_now();
+}
 
 static bool is_due(void)
 {
@@ -33,15 +40,19 @@ void muster_search_progress_clear(void)
         fputs("\r\033[K", stderr);
 }
 
+/* A log gets a line only if more than the time has changed. */
 static void show(const char *line)
 {
     static char previous[LINE_SIZE];
+    char elapsed[32];
     if (!is_terminal && strcmp(line, previous) == 0)
         return;
     snprintf(previous, sizeof previous, "%s", line);
-    const uint32_t width = muster_report_width(stderr); /* a wrapped line cannot be erased */
+    muster_report_duration(muster_runner_now() - began, elapsed, sizeof elapsed);
+    const int width = (int)muster_report_width(stderr); /* a wrapped line cannot be erased */
+    const int room = width - (int)strlen(elapsed) - (int)sizeof ": ";
     muster_search_progress_clear();
-    fprintf(stderr, "%.*s%s", width > 0 ? (int)width - 1 : LINE_SIZE, line,
+    fprintf(stderr, "%s: %.*s%s", elapsed, room > 0 ? room : LINE_SIZE, line,
             is_terminal ? "" : "\n");
 }
 
@@ -49,20 +60,25 @@ static void show_shrinking(const struct muster_shrink_pool *pool, const char *wh
 {
     const struct muster_shrink_stats *s = &pool->stats;
     char line[LINE_SIZE], sizes[96] = "";
-    if (s->accepted > 0)
-        snprintf(sizes, sizeof sizes, ", nodes %u -> %u, entries %u -> %u",
-                 (unsigned)s->nodes_before, (unsigned)s->nodes, (unsigned)s->entries_before,
-                 (unsigned)s->entries);
+    if (s->entries < s->entries_before)
+        snprintf(sizes, sizeof sizes, ", %u of %u timeline entries left", (unsigned)s->entries,
+                 (unsigned)s->entries_before);
     snprintf(line, sizeof line, "%s %s: run %" PRIu64 "%s",
              pool->is_sampling ? "measuring the rate of" : "shrinking", what, s->runs, sizes);
     show(line);
 }
 
+uint64_t muster_search_other_runs(const struct muster_fuzz *x)
+{
+    uint64_t all = 0;
+    for (enum muster_purpose i = 0; i < MUSTER_PURPOSES; i++)
+        all += muster_cost_of(i).runs;
+    return muster_time_since(all, x->runs + x->file_runs);
+}
+
 static void show_campaign(const struct muster_fuzz *x)
 {
-    const muster_dur wall = muster_runner_now() - x->started + 1;
-    const double rate = (double)x->runs * (double)MUSTER_SECOND / (double)wall;
-    char line[LINE_SIZE], elapsed[32], pass[48] = "";
+    char line[LINE_SIZE], pass[48] = "";
     uint32_t cells = 0, left = 0;
     for (uint32_t i = 0; x->draws && i < x->frame_count; i++) {
         const struct muster_matrix *m = x->frames[i].matrix;
@@ -73,30 +89,23 @@ static void show_campaign(const struct muster_fuzz *x)
     }
     if (left > 0)
         snprintf(pass, sizeof pass, "first pass %" PRIu32 " of %" PRIu32 ", ", cells - left, cells);
-    muster_report_duration(wall, elapsed, sizeof elapsed);
-    snprintf(line, sizeof line,
-             "%s%s: %s%" PRIu64 " %s (%.*f/%s), %" PRIu64 " failed (%u distinct), "
-             "%u coverage points, corpus %" PRIu64,
-             x->draws ? "" : "rerunning stored inputs, ", elapsed, pass, x->runs,
-             x->runs == 1 ? "run" : "runs", rate < 10 ? 1 : 0, rate < 1 ? rate * 60 : rate,
-             rate < 1 ? "min" : "s", x->failed, (unsigned)x->ways, (unsigned)x->cells,
-             x->kept_count);
+    snprintf(line, sizeof line, "%s%s%" PRIu64 " %s with faults and %" PRIu64 " %s, %" PRIu64
+             " failed", x->draws ? "" : "rerunning stored inputs, ", pass, x->runs,
+             x->runs == 1 ? "run" : "runs", muster_search_other_runs(x),
+             muster_search_other_runs(x) == 1 ? "other" : "others", x->failed);
     show(line);
 }
 
 void muster_search_progress_step(const char *format, ...)
 {
-    static muster_time began;
+    static muster_time first;
     char line[LINE_SIZE];
     va_list arguments;
-    began = began ? began : muster_runner_now();
-    if (muster_runner_now() - began < TERMINAL_EVERY || !is_due()) /* most steps are over by then */
+    first = first ? first : muster_runner_now();
+    if (muster_runner_now() - first < TERMINAL_EVERY || !is_due()) /* most steps are over by then */
         return;
-    muster_report_duration(muster_runner_now() - began, line, sizeof line);
-    size_t used = strlen(line);
-    used += (size_t)snprintf(line + used, sizeof line - used, ": ");
     va_start(arguments, format);
-    (void)vsnprintf(line + used, sizeof line - used, format, arguments);
+    (void)vsnprintf(line, sizeof line, format, arguments);
     va_end(arguments);
     show(line);
 }

@@ -283,8 +283,10 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         muster_fuzz_print_patterns(x);
         muster_fuzz_print_costs();
     }
-    if (!c->quiet)
+    if (!c->quiet) {
         muster_fuzz_print_rules(c);
+        muster_fuzz_print_other_runs(x);
+    }
     muster_fuzz_total_shards(c);
     muster_report_duration(x->simulated, simulated, sizeof simulated);
     if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)

@@ -109,6 +109,8 @@ void muster_fuzz_print_search(const struct muster_fuzz *x);
 json_t *muster_fuzz_search_json(const struct muster_fuzz_command *c);
 /* Print where the simulations and the CPU time went; write that as a member of a JSON object. */
 void muster_fuzz_print_costs(void);
+/* If most simulations were no inputs, say so, because the totals count only those. */
+void muster_fuzz_print_other_runs(const struct muster_fuzz *x);
 void muster_fuzz_write_costs(json_t *object);
 
 /* fuzz_summary.c: a line for each kind of excuse that inputs have had. */

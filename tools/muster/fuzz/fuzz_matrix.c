@@ -106,7 +106,7 @@ static bool is_column(uint32_t pattern, const char *name)
 
 /* Those that are off in every row. The default column `silent_server` has the same fault as
  * `no_reply`, for a new connection. */
-static void print_columns_off(const struct muster_matrix *m)
+static void print_columns_off(const char *name, const struct muster_matrix *m)
 {
     bool is_off[MUSTER_PATTERNS_MAX] = {false}, is_on[MUSTER_PATTERNS_MAX] = {false};
     bool has_silent_server = false;
@@ -122,10 +122,12 @@ static void print_columns_off(const struct muster_matrix *m)
         if (!is_off[i] || is_on[i] || (named & muster_fault_only(fault)))
             continue;
         named |= is_column(i, muster_fault_names[fault]) ? muster_fault_only(fault) : 0;
-        printf("%s %s%s", count++ == 0 ? " (off:" : ",", muster_patterns[i].name,
-               has_silent_server && is_column(i, "no_reply") ? " except on new connections" : "");
+        if (count++ == 0)
+            muster_inert_printf(stdout, "%s: faults that are turned off:", name);
+        printf("%s %s%s", count > 1 ? "," : "", muster_patterns[i].name,
+               has_silent_server && is_column(i, "no_reply") ? " (on open connections)" : "");
     }
-    fputs(count > 0 ? ")" : "", stdout);
+    fputs(count > 0 ? "\n" : "", stdout);
 }
 
 static void print_progress(const struct muster_fuzz *x, const char *name,
@@ -133,27 +135,28 @@ static void print_progress(const struct muster_fuzz *x, const char *name,
 {
     const struct progress p = progress_of(x, m);
     const uint64_t seconds = p.cpu_left / MUSTER_SECOND + 1;
+    print_columns_off(name, m);
     if (p.totals.first_pass_left > 0)
-        muster_inert_printf(stdout, "%s: first pass: incomplete, %" PRIu32 " of %" PRIu32
-                            " cells are left\n", name, p.totals.first_pass_left,
-                            p.totals.first_pass);
+        muster_inert_printf(stdout,
+                            "%s: first pass: incomplete, with %" PRIu32 " of the %" PRIu32
+                            " likeliest faults left\n",
+                            name, p.totals.first_pass_left, p.totals.first_pass);
     else if (p.totals.first_pass > 0)
-        muster_inert_printf(stdout, "%s: first pass: complete%s\n", name,
-                            p.totals.cells[MUSTER_CELL_ELSEWHERE] > 0 ? " in this shard" : "");
-    muster_inert_printf(stdout, "%s: fault matrix: %" PRIu32 " of %" PRIu32 " cells done", name,
+        muster_inert_printf(stdout, "%s: first pass: complete, so %s likeliest faults were tried\n",
+                            name, p.totals.cells[MUSTER_CELL_ELSEWHERE] ? "this shard's" : "the");
+    muster_inert_printf(stdout, "%s: planned faults: %" PRIu32 " of %" PRIu32 " tried", name,
                         p.done, p.total);
     print_count(p.totals.cells[MUSTER_CELL_FAILED], "failed");
     print_count(p.totals.cells[MUSTER_CELL_UNJUDGED], "not judged");
     print_count(p.totals.cells[MUSTER_CELL_NO_EFFECT], "without effect");
     print_count(p.totals.cells[MUSTER_CELL_ELSEWHERE], "in other shards");
-    print_count(m->left_out, "rows did not fit");
+    print_count(m->left_out, "calls or files left out for lack of room");
     print_count(p.totals.earlier, "tried only by earlier campaigns");
-    print_columns_off(m);
     if (p.cpu_left > 0)
         printf("; the rest needs about %" PRIu64 " %s of CPU time",
                seconds < 120 ? seconds : (seconds + 30) / 60, seconds < 120 ? "s" : "min");
     else if (p.due > 0)
-        printf("; the rest needs about %" PRIu32 " inputs", p.totals.inputs_left);
+        printf("; the rest needs about %" PRIu32 " runs", p.totals.inputs_left);
     putchar('\n');
 }
 
@@ -230,7 +233,7 @@ static void print_drills(const struct muster_fuzz_command *c, uint32_t frame,
         passed += is_drill && cell->state == MUSTER_CELL_PASSED;
     }
     if (count > 0)
-        muster_inert_printf(stdout, "%s: drills: %u of %u passed\n",
+        muster_inert_printf(stdout, "%s: drills: the rules handled %u of %u staged incidents\n",
                             muster_fuzz_label(&c->campaign, frame), passed, count);
     for (const struct muster_matrix_cell *cell = m->cell; cell < end; cell++)
         if (muster_row_has_drills(m->row[cell->row].kind) &&

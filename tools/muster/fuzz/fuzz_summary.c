@@ -6,6 +6,7 @@
 #include "reports/coverage_report.h"
 #include "sim/runner/budget.h"
 #include "sim/runner/run_costs.h"
+#include "tools/muster/cli/search_progress.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -37,15 +38,28 @@ static void print_faults(const struct muster_tally *t)
                plural(t->idle_runs));
 }
 
+static const char *const unjudged_because[MUSTER_UNJUDGED_KINDS] = {
+    [MUSTER_UNJUDGED_COST] = "it cost too much to finish",
+    [MUSTER_UNJUDGED_FLOOD] = "its many retries may or may not be a bug",
+    [MUSTER_UNJUDGED_UNPREPARED] = "a fault kept `prepare` from finishing",
+    [MUSTER_UNJUDGED_SIGN] = "no further run has confirmed its signs of lasting damage",
+    [MUSTER_UNJUDGED_WIPE] = "it lost items when Redis lost its data",
+    [MUSTER_UNJUDGED_SIZE] = "its large writes also fail without faults",
+    [MUSTER_UNJUDGED_LENGTH] = "so long a run also fails without faults",
+    [MUSTER_UNJUDGED_BURST] = "so many writes also fail one after another",
+    [MUSTER_UNJUDGED_DOUBT] = "a check could not decide",
+};
+
 void muster_fuzz_print_excused(const struct muster_fuzz *x)
 {
     for (uint32_t i = 0; i < MUSTER_UNJUDGED_KINDS; i++) {
         const struct muster_fuzz_unjudged *e = &x->unjudged[i];
         if (e->count == 0)
             continue;
-        muster_inert_printf(stdout, "%" PRIu64 " input%s %s (%s)%s%s", e->count, plural(e->count),
+        muster_inert_printf(stdout, "%" PRIu64 " input%s %s (%s): %s%s%s", e->count,
+                            plural(e->count),
                             muster_unjudged_kinds[i].consequence ? "excused" : "not judged",
-                            muster_unjudged_kinds[i].name,
+                            muster_unjudged_kinds[i].name, unjudged_because[i],
                             e->path[0] ? "; see " : "", e->path);
         putchar('\n');
     }
@@ -115,6 +129,14 @@ static muster_dur list_costs(struct muster_run_cost rows[static ROWS])
 static const char *name_of_row(uint32_t i)
 {
     return i < MUSTER_PURPOSES ? muster_purpose_names[i] : "other";
+}
+
+void muster_fuzz_print_other_runs(const struct muster_fuzz *x)
+{
+    const uint64_t others = muster_search_other_runs(x);
+    if (muster_fuzz_has_real_programs(x) && others > x->runs && x->failed > 0)
+        printf("%" PRIu64 " other runs learned what the system does, and confirmed, shrank and "
+               "explained what failed\n", others);
 }
 
 void muster_fuzz_print_costs(void)

@@ -6,6 +6,7 @@
 #include "sim/os/external_tool.h"
 #include "sim/shared_machines.h"
 #include "sim/supervisor/node_files.h"
+#include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
 #include "trace/clue_topics.h"
 
@@ -17,8 +18,23 @@ void native_clue(struct native_node *n, const char *topic, const char *sentence)
     (void)world_say(n->run->world, MUSTER_EVENT_OBSTACLE, (uint16_t)n->index, 0, 0, 0, 0, text);
 }
 
+/* The shim of such a manager executes it by its name, and it then starts a dozen shell scripts. */
+static void note_shim(struct native_run *run, const char *executed)
+{
+    static const char *const managers[] = {"pyenv", "rbenv", "nodenv", "plenv", "jenv", "asdf"};
+    for (size_t i = 0; i < sizeof managers / sizeof *managers; i++)
+        if (strcspn(executed, "/") == strlen(managers[i]) &&
+            strncmp(executed, managers[i], strlen(managers[i])) == 0)
+            muster_remark(run->world, false,
+                          "a program starts through a shim of %s, which can triple the cost of "
+                          "each start; put the real program's directory first on PATH",
+                          managers[i]);
+}
+
 void native_clues_see(struct native_run *run, const struct muster_supervisor_event *e)
 {
+    if (e->kind == MUSTER_SV_EXECUTED)
+        note_shim(run, e->data);
     const struct muster_scenario *s = run->scenario;
     const bool has_failed = e->kind == MUSTER_SV_REFUSED || e->kind == MUSTER_SV_RESET ||
                             e->kind == MUSTER_SV_TIMED_OUT;
