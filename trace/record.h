@@ -328,6 +328,10 @@ struct muster_record {
     /* fired: the entry as one line of YAML if `data` differs from that, because it is cut short or
      * lacks escapes; else null. Likewise valid and not hashed. */
     const char *whole_entry;
+    /* net.sent: a second name by which `calls` selects the write, such as its size; else null. It
+     * has a position of its own. Likewise valid, and neither hashed nor traced. */
+    const char *alias;
+    uint8_t alias_position;
 };
 
 /* How the data of a kind is written and read. */

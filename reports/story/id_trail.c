@@ -8,6 +8,8 @@
 #include "reports/story/impossible_read.h"
 #include "reports/story/named_id.h"
 #include "reports/story/teller.h"
+#include "reports/traffic/broker_traffic.h"
+#include "reports/traffic/deliveries.h"
 #include "sim/document/document_parts.h"
 #include "sim/history/workload.h"
 
@@ -29,6 +31,7 @@
 enum rank {
     ASIDE,    /* a reply, or a fault at another call */
     ORDINARY, /* a request or a log line */
+    BROKERED, /* a publication, a delivery or an acknowledgment */
     CRUCIAL,  /* the first step, a fault, and each call like one at which a fault came */
 };
 
@@ -53,6 +56,7 @@ struct trail {
     uint32_t checker; /* the node whose final checks have begun, or MUSTER_ANY */
     uint64_t wording[WORDINGS_MAX];
     size_t wordings;
+    struct broker_traffic brokers;
 };
 
 static void add_line(struct trail *x, const struct muster_record *r, enum rank rank,
@@ -154,6 +158,26 @@ static const char *shorten(const struct trail *x, const char *who, const char *t
                               end - from, text + from, text[end] ? "…" : "");
 }
 
+static const char *name_link(const struct trail *x, const struct muster_record *r)
+{
+    return muster_tool_format(x->memory, "%s → %s: ", x->trace->names[r->process],
+                              muster_peer_name(x->trace, r->net_sent.peer));
+}
+
+/* A broker's framing says less than the name of the call. */
+static const char *describe_at_broker(const struct trail *x, const struct muster_record *r,
+                                      const char *what)
+{
+    const char *id = muster_id_find(&x->id, x->text), *from = id;
+    while (from > x->text && id - from < BEFORE && from[-1] != ' ')
+        from--;
+    from = x->text + whole_characters(x->text, (size_t)(from - x->text));
+    const char *end = id + strlen(x->id.text);
+    end += muster_time_min(strcspn(end, " "), AFTER);
+    return muster_tool_format(x->memory, "%s%s …%.*s…", name_link(x, r), what,
+                              whole_characters(from, (size_t)(end - from)), from);
+}
+
 /* The label of a message may have lost the id. x->text has the record's data. */
 static const char *describe(struct trail *x, size_t index, const struct muster_record *r)
 {
@@ -232,8 +256,50 @@ static const char *find_call(struct trail *x, size_t i)
     return NULL;
 }
 
+static void add_own_step(struct trail *x, const struct muster_record *r, enum rank rank,
+                         const char *text, const char *data)
+{
+    add_line(x, r, x->steps == 0 ? CRUCIAL : rank, text);
+    x->last = *r;
+    x->connection[x->steps % RECENT] = r->kind == MUSTER_EVENT_NET_SENT ? r->connection : 0;
+    x->last_text = muster_memory_copy(x->memory, data, strlen(data));
+    x->steps++;
+}
+
+static void see_acknowledgment(struct trail *x, size_t index)
+{
+    struct muster_record r = *muster_trace_at(x->trace, index);
+    char name[MUSTER_CALL_SIZE];
+    if (r.kind != MUSTER_EVENT_NET_SENT || r.process >= x->trace->members ||
+        !broker_traffic_see(&x->brokers, &r, name))
+        return;
+    r.call = name;
+    add_faults(x, index, r.time, SIZE_MAX);
+    const char *text =
+        muster_tool_format(x->memory, "%s%s, after that delivery", name_link(x, &r), name);
+    add_own_step(x, &r, BROKERED, text, "");
+}
+
+/* Whether a broker hands the item to a client, maybe among others. */
+static bool is_delivery(struct trail *x, size_t index)
+{
+    const struct muster_record *r = muster_trace_at(x->trace, index);
+    if (r->kind != MUSTER_EVENT_NET_SENT)
+        return false;
+    /* The text has as many occurrences before the id as the data. */
+    const char *id = muster_id_find(&x->id, x->text);
+    const uint8_t *found = r->data.at;
+    for (const char *at = x->text; found && (at = strstr(at, x->id.text)) && at <= id; at++) {
+        const size_t left = r->data.size - (size_t)(found - r->data.at);
+        found = memmem(found, left, x->id.text, strlen(x->id.text));
+        found += found != NULL;
+    }
+    return found && broker_traffic_note_item(&x->brokers, r, (size_t)(found - r->data.at));
+}
+
 static void see(struct trail *x, size_t index)
 {
+    see_acknowledgment(x, index);
     struct muster_record r = *muster_trace_at(x->trace, index);
     if (r.kind == MUSTER_EVENT_FINAL_STARTED ||
         (r.kind == MUSTER_EVENT_OP_INVOKE && is_final_operation(&r)))
@@ -243,18 +309,21 @@ static void see(struct trail *x, size_t index)
         return;
     read_data(x, &r);
     r.call = r.kind == MUSTER_EVENT_NET_SENT ? find_call(x, index) : NULL;
-    if (!muster_id_find(&x->id, x->text) || is_of_check(x, &r) || is_echo(x, &r))
+    if (!muster_id_find(&x->id, x->text) || is_echo(x, &r))
+        return;
+    const bool is_for_check = r.kind == MUSTER_EVENT_NET_SENT && r.net_sent.peer == x->checker;
+    const bool delivers = !is_for_check && is_delivery(x, index);
+    if (!delivers && is_of_check(x, &r))
         return;
     x->story = x->story ? x->story : muster_story_tell(x->trace);
     add_faults(x, index, r.time, SIZE_MAX);
-    if (is_repeat(x, &r))
+    if (is_repeat(x, &r) && !delivers)
         return;
-    add_line(x, &r, x->steps == 0 ? CRUCIAL : is_reply(&r) ? ASIDE : ORDINARY,
-             describe(x, index, &r));
-    x->last = r;
-    x->connection[x->steps % RECENT] = r.kind == MUSTER_EVENT_NET_SENT ? r.connection : 0;
-    x->last_text = muster_memory_copy(x->memory, x->text, strlen(x->text));
-    x->steps++;
+    if (delivers || (r.call && broker_traffic_has(&x->brokers, r.connection)))
+        add_own_step(x, &r, BROKERED, describe_at_broker(x, &r, delivers ? "delivers" : r.call),
+                     x->text);
+    else
+        add_own_step(x, &r, is_reply(&r) ? ASIDE : ORDINARY, describe(x, index, &r), x->text);
 }
 
 /* Returns whether the programs have handled the id. */
@@ -266,6 +335,7 @@ static bool follow(struct trail *x, struct muster_named_id id)
     x->checker = MUSTER_ANY;
     for (size_t i = 0; i < end; i++)
         see(x, i);
+    broker_traffic_clear(&x->brokers);
     if (x->steps > 0)
         add_faults(x, end, 0, LATER_FAULTS);
     return x->steps > 0;

@@ -73,9 +73,11 @@ static void add_outline(struct muster_text *t, const char *name)
 {
     const char *path = strstr(name, " /"), *last = strrchr(name, ' ');
     if (!path) { /* a table such as events_v2 */
-        const char *table = last && strpbrk(last, "0123456789N") && islower((uint8_t)last[1])
-                                ? last
-                                : name + strlen(name);
+        const bool is_subject = strncmp(name, "PUB ", 4) == 0 || strncmp(name, "SUB ", 4) == 0;
+        const char *table =
+            last && !is_subject && strpbrk(last, "0123456789N") && islower((uint8_t)last[1])
+                ? last
+                : name + strlen(name);
         muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)name, table - name});
         return;
     }

@@ -27,13 +27,7 @@ static bool is_word_byte(uint8_t c)
     return is_letter(c) || (c >= '0' && c <= '9') || c == '_';
 }
 
-static bool begins_with(struct muster_bytes data, const char *start)
-{
-    return data.size >= strlen(start) && memcmp(data.at, start, strlen(start)) == 0;
-}
-
-/* A word that does not fit is left out whole. */
-static void add_word(struct muster_text *name, struct muster_bytes word)
+void call_add_word(struct muster_text *name, struct muster_bytes word)
 {
     if (word.size == 0 || name->length + 1 + word.size > CALL_NAME_MAX)
         return;
@@ -52,7 +46,7 @@ static bool add_keyword(struct muster_text *name, struct muster_bytes word)
             return false;
         upper[i] = is_letter(word.at[i]) ? word.at[i] & ~0x20 : word.at[i];
     }
-    add_word(name, (struct muster_bytes){upper, word.size});
+    call_add_word(name, (struct muster_bytes){upper, word.size});
     return true;
 }
 
@@ -74,7 +68,7 @@ static bool is_fixed_word(struct muster_bytes word, bool in_path)
 /* Such as "v2" or "v1beta1". */
 static bool is_version(struct muster_bytes word)
 {
-    if (!begins_with(call_take(&word, 1), "v"))
+    if (!call_begins_with(call_take(&word, 1), "v"))
         return false;
     const size_t digits = call_take(&word, count_while(word, isdigit)).size;
     const struct muster_bytes stage = call_take(&word, count_while(word, islower));
@@ -149,7 +143,37 @@ static void add_identifier(struct muster_text *name, struct muster_bytes text)
         muster_text_add_bytes(&t, call_take(&text, 1));
     }
     if (has_word)
-        add_word(name, muster_text_bytes(shown));
+        call_add_word(name, muster_text_bytes(shown));
+}
+
+/* Wildcards and the like are shown, but not '*', which is a wildcard of `calls`. */
+static bool is_fixed_token(struct muster_bytes token)
+{
+    if (token.size == 1 && memchr("+#>", token.at[0], 3))
+        return true;
+    call_take(&token, call_begins_with(token, "$"));
+    return is_fixed_segment(token);
+}
+
+void call_add_subject(struct muster_text *name, struct muster_bytes subject)
+{
+    char shown[MUSTER_CALL_SIZE];
+    struct muster_text t = muster_text_in(shown, sizeof shown);
+    while (call_begins_with(subject, "/")) /* which would look like HTTP */
+        call_take(&subject, 1);
+    for (bool is_data = false; subject.size > 0;) {
+        size_t size = 0;
+        while (size < subject.size && !memchr("./:", subject.at[size], 3))
+            size++;
+        const struct muster_bytes token = call_take(&subject, size);
+        const bool is_shown = !is_data && is_fixed_token(token);
+        if (name->length + t.length + 2 + (is_shown ? size : 1) > CALL_NAME_MAX)
+            break;
+        muster_text_add_bytes(&t, is_shown ? token : muster_text_bytes("N"));
+        muster_text_add_bytes(&t, call_take(&subject, 1));
+        is_data |= call_segment_precedes_data(token);
+    }
+    call_add_word(name, muster_text_bytes(shown));
 }
 
 /* ---- Redis ---- */
@@ -221,8 +245,7 @@ static bool is_operation(struct muster_bytes segment)
                               "DELETE LIST INFO REVOKE REFRESH LOOKUP ROTATE ");
 }
 
-/* The name of a method or an operation, which only code chooses. */
-static bool is_symbol(struct muster_bytes text)
+bool call_is_symbol(struct muster_bytes text)
 {
     for (size_t i = 0; i < text.size; i++)
         if (!is_word_byte(text.at[i]) && text.at[i] != '.')
@@ -237,12 +260,13 @@ static void add_path(struct muster_text *name, struct muster_bytes path, bool is
         struct muster_bytes segment, verb;
         goes_on = muster_text_split(&path, '/', &verb) && path.size > 0;
         (void)muster_text_split(&verb, ':', &segment); /* as in "/jobs/17:cancel" */
-        const bool is_shown = is_grpc   ? is_symbol(segment)
+        const bool is_shown = is_grpc   ? call_is_symbol(segment)
                               : is_data ? is_operation(segment)
                                         : is_fixed_segment(segment);
         muster_text_add(name, "/");
         muster_text_add_bytes(name, is_shown && verb.size == 0 ? segment : muster_text_bytes("*"));
-        if (!goes_on && !is_data && verb.size > 0 && is_fixed_segment(verb) && is_symbol(verb)) {
+        if (!goes_on && !is_data && verb.size > 0 && is_fixed_segment(verb) &&
+            call_is_symbol(verb)) {
             muster_text_add(name, " ");
             muster_text_add_bytes(name, verb);
         }
@@ -301,12 +325,13 @@ bool call_name_http(struct muster_text *name, const struct call_http_request *r)
     (void)muster_text_split(&query, '?', &path);
     while (query.size > 0) {
         (void)muster_text_split(&query, '&', &before);
-        operation = begins_with(before, "Action=") ? last_symbol(before) : operation;
+        operation = call_begins_with(before, "Action=") ? last_symbol(before) : operation;
     }
-    const bool is_absolute = begins_with(path, "http://") || begins_with(path, "https://");
+    const bool is_absolute =
+        call_begins_with(path, "http://") || call_begins_with(path, "https://");
     for (int i = 0; is_absolute && i < 3; i++) /* the host may have a login */
         (void)muster_text_split(&path, '/', &before);
-    if (is_absolute || begins_with(call_take(&path, 1), "/")) {
+    if (is_absolute || call_begins_with(call_take(&path, 1), "/")) {
         muster_text_add(&whole, " ");
         add_path(&whole, path, r->is_grpc);
         muster_text_add(&whole, operation.size > 0 ? " " : "");
@@ -323,7 +348,7 @@ bool call_name_http_request(struct muster_text *name, struct muster_bytes data)
     const bool is_whole = muster_text_split(&data, '\n', &line);
     (void)muster_text_split(&line, ' ', &r.method);
     (void)muster_text_split(&line, ' ', &r.target);
-    if (is_whole ? !begins_with(line, "HTTP/1.") : !begins_with(r.target, "/"))
+    if (is_whole ? !call_begins_with(line, "HTTP/1.") : !call_begins_with(r.target, "/"))
         return false;
     while (muster_text_split(&data, '\n', &line) && muster_text_split(&line, ':', &field))
         call_http_take_field(&r, field, line);
@@ -350,16 +375,19 @@ static struct muster_bytes take_word(struct muster_bytes *rest)
 }
 
 /* The next word outside of comments and quotes; empty if there is none. Dialects differ in where
- * some of those end, and it gives up at these. */
-static struct muster_bytes next_word(struct muster_bytes *sql)
+ * some of those end, and it gives up at these. *levels gets a low bit of 0 at each opening
+ * parenthesis, and loses one at each closing one. */
+static struct muster_bytes next_word(struct muster_bytes *sql, uint64_t *levels)
 {
     while (sql->size > 0 && !is_word_byte(sql->at[0])) {
         const char first[2] = {(char)sql->at[0]};
         const struct muster_bytes all = *sql;
         struct muster_bytes skipped = call_take(sql, 1);
-        if (begins_with(all, "--"))
+        if (*first == '(' || (*first == ')' && *levels > 1))
+            *levels = *first == '(' ? *levels << 1 : *levels >> 1;
+        if (call_begins_with(all, "--"))
             (void)take_through(sql, "\n");
-        else if (begins_with(all, "/*"))
+        else if (call_begins_with(all, "/*"))
             skipped = take_through(sql, "*/");
         else if (*first && strchr("'\"`", *first))
             skipped = take_through(sql, first);
@@ -383,17 +411,26 @@ static struct muster_bytes take_object(struct muster_bytes *sql)
         skip_any(sql, " \t\r\n\"`");
         const struct muster_bytes word = take_word(sql);
         skip_any(sql, "\"`");
-        if (!begins_with(*sql, ".") && !word_listed(word, "ONLY RECURSIVE IGNORE LOW_PRIORITY "))
+        if (!call_begins_with(*sql, ".") &&
+            !word_listed(word, "ONLY RECURSIVE IGNORE LOW_PRIORITY "))
             return word;
         skip_any(sql, ".");
     }
 }
 
-/* Add a keyword such as FROM, and the table after it. False if the statement lacks the keyword. */
-static bool add_clause(struct muster_text *name, struct muster_bytes sql, const char *keywords)
+/* Add a keyword such as FROM, and the table after it. False if the statement lacks the keyword.
+ * is_exact: it counts neither in the arguments of a function, nor in IS DISTINCT FROM. */
+static bool add_clause(struct muster_text *name, struct muster_bytes sql, const char *keywords,
+                       bool is_exact)
 {
-    for (struct muster_bytes word; (word = next_word(&sql)).size > 0;) {
-        if (!word_listed(word, keywords))
+    uint64_t queries = 1; /* a bit for each level of parentheses that has one */
+    bool follows_is = false, follows_distinct = false;
+    for (struct muster_bytes word; (word = next_word(&sql, &queries)).size > 0;) {
+        queries |= word_listed(word, "SELECT ");
+        const bool is_clause = !is_exact || ((queries & 1) && !follows_distinct);
+        follows_distinct = follows_is && word_listed(word, "DISTINCT ");
+        follows_is = word_listed(word, "IS NOT ");
+        if (!is_clause || !word_listed(word, keywords))
             continue;
         const struct muster_bytes table = take_object(&sql);
         if (table.size == 0) /* a subquery */
@@ -408,36 +445,43 @@ static bool add_clause(struct muster_text *name, struct muster_bytes sql, const 
 static void add_function(struct muster_text *name, struct muster_bytes sql)
 {
     const struct muster_bytes function = take_object(&sql);
-    if (begins_with(sql, "("))
+    if (call_begins_with(sql, "("))
         add_identifier(name, function);
 }
 
-void call_name_statement(struct muster_text *name, struct muster_bytes sql)
+static void name_statement(struct muster_text *name, struct muster_bytes sql, bool is_exact)
 {
-    const struct muster_bytes verb = next_word(&sql);
+    const struct muster_bytes verb = next_word(&sql, &(uint64_t){0});
     if (!word_listed(verb, "SELECT INSERT UPDATE DELETE WITH BEGIN COMMIT ROLLBACK START END ABORT "
                          "SAVEPOINT RELEASE SET RESET SHOW LISTEN UNLISTEN NOTIFY LOCK UNLOCK CALL "
                          "DO MERGE REPLACE UPSERT COPY TRUNCATE CREATE ALTER DROP GRANT REVOKE "
                          "PREPARE EXECUTE DEALLOCATE DECLARE FETCH CLOSE DISCARD VACUUM ANALYZE "
                          "EXPLAIN REFRESH REINDEX USE XA VALUES CHECKPOINT ")) {
-        add_word(name, muster_text_bytes("SQL"));
+        call_add_word(name, muster_text_bytes("SQL"));
         return;
     }
     (void)add_keyword(name, verb);
-    if (word_listed(verb, "SELECT DELETE ") && add_clause(name, sql, "FROM "))
+    if (word_listed(verb, "SELECT DELETE ") && add_clause(name, sql, "FROM ", is_exact))
         return;
     if (word_listed(verb, "SELECT CALL ")) {
         add_function(name, sql);
     } else if (word_listed(verb, "INSERT REPLACE MERGE UPSERT ")) {
-        (void)add_clause(name, sql, "INTO ");
+        (void)add_clause(name, sql, "INTO ", is_exact);
     } else if (word_listed(verb, "UPDATE WITH COPY ")) {
         add_identifier(name, take_object(&sql));
     } else if (word_listed(verb, "CREATE ALTER DROP COMMIT ROLLBACK PREPARE ")) {
-        const struct muster_bytes what = next_word(&sql);
+        const struct muster_bytes what = next_word(&sql, &(uint64_t){0});
         if (word_listed(what,
                         "TABLE INDEX USER ROLE SCHEMA DATABASE TYPE PREPARED TRANSACTION TO "))
             (void)add_keyword(name, what);
     }
+}
+
+void call_name_statement(struct muster_text *name, struct muster_text *alias,
+                         struct muster_bytes sql)
+{
+    name_statement(name, sql, true);
+    name_statement(alias, sql, false);
 }
 
 /* ---- other protocols ---- */

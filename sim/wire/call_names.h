@@ -27,10 +27,24 @@ void call_http_take_field(struct call_http_request *r, struct muster_bytes name,
 bool call_name_redis_command(struct muster_text *name, struct muster_bytes data);
 bool call_name_http_request(struct muster_text *name, struct muster_bytes data);
 bool call_name_http(struct muster_text *name, const struct call_http_request *r);
-/* The first words of a statement, or "SQL". */
-void call_name_statement(struct muster_text *name, struct muster_bytes sql);
+/* The first words of a statement, or "SQL". The alias takes any FROM for that of the table, even
+ * the one in `EXTRACT(epoch FROM x)`. */
+void call_name_statement(struct muster_text *name, struct muster_text *alias,
+                         struct muster_bytes sql);
 /* The verb of a line, or else the magnitude of the size. The data is not empty. */
 void call_name_other(struct muster_text *name, struct muster_bytes data);
+
+/* These two add to a name that has begun, after a blank. What does not fit is left out. */
+void call_add_word(struct muster_text *name, struct muster_bytes word);
+/* A topic, queue or collection, with "N" for each part that is an id or may be a secret. */
+void call_add_subject(struct muster_text *name, struct muster_bytes subject);
+/* Whether it could be the name of a method or an operation, which only code chooses. */
+bool call_is_symbol(struct muster_bytes text);
+
+static inline bool call_begins_with(struct muster_bytes data, const char *start)
+{
+    return data.size >= strlen(start) && memcmp(data.at, start, strlen(start)) == 0;
+}
 
 /* Remove so many bytes from the start of *rest, or all that it has, and return them. */
 static inline struct muster_bytes call_take(struct muster_bytes *rest, uint64_t size)
@@ -39,6 +53,29 @@ static inline struct muster_bytes call_take(struct muster_bytes *rest, uint64_t 
     rest->at += head.size;
     rest->size -= head.size;
     return head;
+}
+
+/* Take a number of up to 8 bytes, in either byte order. 0 if it is cut off. */
+static inline uint64_t call_take_big(struct muster_bytes *rest, size_t size)
+{
+    const struct muster_bytes bytes = call_take(rest, size);
+    uint64_t value = 0;
+    for (size_t i = 0; i < size && bytes.size == size; i++)
+        value = value << 8 | bytes.at[i];
+    return value;
+}
+
+static inline uint64_t call_take_little(struct muster_bytes *rest, size_t size)
+{
+    return __builtin_bswap64(call_take_big(rest, size)) >> (64 - 8 * size);
+}
+
+/* Take a big-endian length of so many bytes, and the text that it counts. Empty if that is cut. */
+static inline struct muster_bytes call_take_counted(struct muster_bytes *rest, size_t size)
+{
+    const uint64_t length = call_take_big(rest, size);
+    const struct muster_bytes text = call_take(rest, length);
+    return text.size == length ? text : call_take(rest, 0);
 }
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the writes with which the client of a TCP connection begins a request, and names them.
  *
- * It follows the framing of Redis, HTTP/1 and 2, PostgreSQL and MySQL. In any other protocol, a
+ * It follows the framing of the protocols in call_protocol.h. In any other protocol, a
  * request begins with the first write after a reply or a pause. It only observes. */
 #ifndef MUSTER_SIM_WIRE_CALL_STREAM_H
 #define MUSTER_SIM_WIRE_CALL_STREAM_H

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See http2_calls.h. nghttp2 decodes the headers; its sessions cannot follow another endpoint. */
-#include "sim/wire/http2_calls.h"
-
+/* Follows a client of HTTP/2, as gRPC uses it: see call_protocol.h. A call is a request, or a later
+ * message on its stream. Control frames are neither calls nor replies.
+ *
+ * nghttp2 decodes the headers; its sessions cannot follow another endpoint. */
 #include "config/yaml/memory.h"
 #include "sim/redis/server/resp.h"
-#include "sim/wire/call_names.h"
+#include "sim/wire/call_protocol.h"
 
 #include <nghttp2/nghttp2.h>
 #include <stdlib.h>
@@ -14,7 +15,6 @@
 #define PRIORITY_SIZE 5
 #define BLOCK_MAX     (1 << 20) /* bytes of the headers of one request */
 #define TABLE_MAX     (1 << 20) /* that the server's settings may allow for the decoder's table */
-#define STREAMS       64
 
 struct frame {
     uint32_t size, stream;
@@ -40,11 +40,12 @@ struct http2_calls {
     nghttp2_hd_inflater *decoder; /* null: it has met an error */
     struct muster_buffer block;   /* the headers so far */
     size_t frame_start;           /* in that */
-    bool block_ends_stream;
+    bool has_preface, block_ends_stream;
     uint32_t latest;
     bool is_partial;
-    struct stream stream[STREAMS]; /* the most recently used */
+    struct muster_buffer streams; /* struct stream, for those that the client has not ended */
 };
+static_assert(sizeof(struct http2_calls) <= CALL_STATE_SIZE);
 
 /* ---- frames ---- */
 
@@ -78,13 +79,31 @@ static bool is_answer(const struct frame *f)
 
 /* ---- streams ---- */
 
-/* If there is none: the one that has been idle longest. */
-static struct stream *find_stream(struct http2_calls *x, uint32_t id)
+/* Null if the client can send no more on it. */
+static struct stream *find_stream(const struct http2_calls *x, uint32_t id)
 {
-    struct stream *s = x->stream;
-    for (struct stream *o = s; o < x->stream + STREAMS && s->id != id; o++)
-        s = o->id == id || o->written_at < s->written_at ? o : s;
-    return s;
+    struct stream *all = (void *)x->streams.at;
+    for (size_t i = x->streams.used / sizeof *all; i-- > 0;)
+        if (all[i].id == id)
+            return &all[i];
+    return NULL;
+}
+
+static void drop_stream(struct http2_calls *x, uint32_t id)
+{
+    struct stream *s = find_stream(x, id);
+    if (!s)
+        return;
+    x->streams.used -= sizeof *s;
+    memmove(s, (const char *)x->streams.at + x->streams.used, sizeof *s);
+}
+
+/* Of a client's frame that has been taken. */
+static bool ends_stream(const struct http2_calls *x, const struct frame *f)
+{
+    if (f->type == NGHTTP2_HEADERS || f->type == NGHTTP2_CONTINUATION)
+        return (f->flags & NGHTTP2_FLAG_END_HEADERS) && x->block_ends_stream;
+    return f->type == NGHTTP2_DATA && (f->flags & NGHTTP2_FLAG_END_STREAM);
 }
 
 static void begin_call(struct http2_calls *x, struct stream *s, struct muster_text *name)
@@ -165,9 +184,9 @@ static void take_headers(struct http2_calls *x, struct muster_text *name, struct
         name_block(x, &text);
     x->block.used = x->frame_start = 0;
     if (text.length > 0) {
-        struct stream *s = find_stream(x, f->stream);
-        *s = new;
-        begin_call(x, s, name);
+        drop_stream(x, f->stream);
+        begin_call(x, &new, name);
+        muster_buffer_append(&x->streams, &new, sizeof new);
     }
     x->is_partial &= !(x->block_ends_stream && f->stream == x->latest);
 }
@@ -179,7 +198,7 @@ static void take_data(struct http2_calls *x, struct muster_text *name, struct mu
 {
     const struct frame *f = &x->requests.frame;
     struct stream *s = find_stream(x, f->stream);
-    if (s->id != f->stream || f->stream == 0)
+    if (!s || f->stream == 0)
         return;
     const bool is_start = part.size > 0 && part.size + x->requests.left == f->size;
     if (is_start && s->has_message && (s->is_answered || now - s->written_at >= CALL_PAUSE))
@@ -191,62 +210,73 @@ static void take_data(struct http2_calls *x, struct muster_text *name, struct mu
 
 /* ---- the connection ---- */
 
-struct http2_calls *http2_calls_open(struct muster_bytes *data)
+static enum call_verdict see_write(const struct call_protocol *, void *state, struct call_write *w)
 {
-    if (data->size < NGHTTP2_CLIENT_MAGIC_LEN ||
-        memcmp(data->at, NGHTTP2_CLIENT_MAGIC, NGHTTP2_CLIENT_MAGIC_LEN) != 0)
-        return NULL;
-    call_take(data, NGHTTP2_CLIENT_MAGIC_LEN);
-    struct http2_calls *x = memset(muster_memory_need(sizeof *x), 0, sizeof *x);
-    if (nghttp2_hd_inflate_new(&x->decoder) != 0 ||
-        nghttp2_hd_inflate_change_table_size(x->decoder, TABLE_MAX) != 0)
-        muster_memory_short();
-    return x;
-}
-
-void http2_calls_free(struct http2_calls *x)
-{
-    if (!x)
-        return;
-    if (x->decoder)
-        nghttp2_hd_inflate_del(x->decoder);
-    free(x->block.at);
-    free(x);
-}
-
-bool http2_calls_write(struct http2_calls *x, struct muster_text *name, struct muster_bytes data,
-                       int64_t now)
-{
-    for (struct muster_bytes part; take_part(&x->requests, &data, &part);) {
+    struct http2_calls *x = state;
+    struct muster_bytes data = w->data, part;
+    if (!x->has_preface) {
+        if (!call_begins_with(data, NGHTTP2_CLIENT_MAGIC))
+            return CALL_DECLINED;
+        call_take(&data, NGHTTP2_CLIENT_MAGIC_LEN);
+        x->has_preface = true;
+        if (nghttp2_hd_inflate_new(&x->decoder) != 0 ||
+            nghttp2_hd_inflate_change_table_size(x->decoder, TABLE_MAX) != 0)
+            muster_memory_short();
+    }
+    const bool has_preface = data.size < w->data.size;
+    while (take_part(&x->requests, &data, &part)) {
         const struct frame *f = &x->requests.frame;
         if (f->type == NGHTTP2_HEADERS || f->type == NGHTTP2_CONTINUATION)
-            take_headers(x, name, part, now);
+            take_headers(x, &w->name, part, w->now);
         else if (f->type == NGHTTP2_DATA)
-            take_data(x, name, part, now);
+            take_data(x, &w->name, part, w->now);
         else if (f->type == NGHTTP2_RST_STREAM && f->stream == x->latest)
             x->is_partial = false;
+        if (x->requests.left == 0 && (f->type == NGHTTP2_RST_STREAM || ends_stream(x, f)))
+            drop_stream(x, f->stream);
     }
-    return x->is_partial;
+    muster_text_add(&w->name, w->name.length == 0 && has_preface ? "HTTP/2 preface" : "");
+    w->is_partial = x->is_partial;
+    return CALL_FOLLOWED;
 }
 
-void http2_calls_receive(struct http2_calls *x, struct muster_bytes data)
+static const struct call_protocol *see_reply(void *state, struct muster_bytes *data)
 {
-    for (struct muster_bytes part; take_part(&x->replies, &data, &part);) {
-        struct stream *s = find_stream(x, x->replies.frame.stream);
-        s->is_answered |= s->id == x->replies.frame.stream && is_answer(&x->replies.frame);
+    struct http2_calls *x = state;
+    for (struct muster_bytes part; take_part(&x->replies, data, &part);) {
+        const struct frame *f = &x->replies.frame;
+        struct stream *s = find_stream(x, f->stream);
+        if (s && f->type == NGHTTP2_RST_STREAM)
+            drop_stream(x, f->stream);
+        else if (s)
+            s->is_answered |= is_answer(f);
     }
+    return NULL;
 }
 
-uint32_t http2_calls_latest(const struct http2_calls *x)
+static uint32_t latest(const void *state)
 {
-    return x->latest;
+    return ((const struct http2_calls *)state)->latest;
 }
 
-bool http2_calls_is_reply(const struct http2_calls *x, uint32_t stream, struct muster_bytes data)
+static bool is_reply(const void *state, uint32_t stream, struct muster_bytes data)
 {
-    struct frame_reader r = x->replies;
+    struct frame_reader r = ((const struct http2_calls *)state)->replies;
     for (struct muster_bytes part; take_part(&r, &data, &part);)
         if (r.frame.stream == stream && is_answer(&r.frame))
             return true;
     return false;
 }
+
+static void forget(void *state)
+{
+    struct http2_calls *x = state;
+    if (x->decoder)
+        nghttp2_hd_inflate_del(x->decoder);
+    free(x->block.at);
+    free(x->streams.at);
+}
+
+const struct call_protocol http2_calls = {see_write, see_reply, latest, is_reply, forget};
+const struct call_protocol upgraded_http2_calls = {see_write, see_reply, latest,
+                                                   is_reply,  forget,    .has_plain_alias = true};

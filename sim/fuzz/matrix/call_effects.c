@@ -42,6 +42,51 @@ static enum call_effect effect_of_statement(const char *name)
     return begins_with_one_of(name, "COMMIT END CALL XA ") ? CALL_CHANGES : CALL_READS;
 }
 
+/* JetStream's API is subjects such as $JS.API.CONSUMER.INFO.ORDERS.billing. */
+static enum call_effect effect_of_jetstream(const char *subject)
+{
+    static const char *const changes[] = {".CREATE", ".UPDATE", ".DELETE", ".PURGE"};
+    for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
+        if (strstr(subject, changes[i]))
+            return CALL_CHANGES;
+    return CALL_READS;
+}
+
+/* Of Redis, memcached, beanstalkd, AMQP, MQTT, NATS, MongoDB and Kafka. */
+static enum call_effect effect_of_command(const char *name)
+{
+    if (strncmp(name, "PUB $JS.API.", strlen("PUB $JS.API.")) == 0)
+        return effect_of_jetstream(name);
+    if (begins_with_one_of(
+            name, "CONNECT AMQP CONNECTION.START-OK CONNECTION.SECURE-OK CONNECTION.TUNE-OK "
+                  "CONNECTION.OPEN ISMASTER SASLSTART SASLCONTINUE APIVERSIONS SASLHANDSHAKE "
+                  "SASLAUTHENTICATE "))
+        return CALL_OPENS;
+    if (begins_with_one_of(
+            name, "PING INFO COMMAND PINGREQ DISCONNECT UNSUB CONNECTION.CLOSE CONNECTION.CLOSE-OK "
+                  "CHANNEL.OPEN CHANNEL.CLOSE CHANNEL.CLOSE-OK BASIC.QOS BASIC.CANCEL TX.SELECT "
+                  "CONFIRM.SELECT TX.ROLLBACK BUILDINFO ENDSESSIONS KILLCURSORS ABORTTRANSACTION "
+                  "METADATA FINDCOORDINATOR INITPRODUCERID ADDPARTITIONSTOTXN ADDOFFSETSTOTXN "
+                  "GETTELEMETRYSUBSCRIPTIONS PUSHTELEMETRY ") ||
+        strcmp(name, "SUB _INBOX") == 0)
+        return CALL_MANAGES;
+    if (begins_with_one_of(name, "OP_MSG OP_COMPRESSED ")) /* for all we know */
+        return CALL_CHANGES_LATER;
+    const bool changes = begins_with_one_of(
+        name, "MULTI EXEC EVAL EVALSHA FCALL SET SETEX SETNX PSETEX MSET GETSET GETDEL APPEND DEL "
+              "UNLINK INCR INCRBY DECR DECRBY EXPIRE PEXPIRE RENAME LPUSH RPUSH LPOP RPOP BLPOP "
+              "BRPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH LREM LTRIM LSET HSET HSETNX HMSET HDEL "
+              "HINCRBY SADD SREM SPOP SMOVE ZADD ZREM ZINCRBY ZPOPMIN BZPOPMIN XADD XACK XDEL "
+              "XREADGROUP XCLAIM XAUTOCLAIM PUBLISH PUB HPUB PUT ADD REPLACE CAS DELETE WRITE "
+              "RESERVE RELEASE LOCK UNLOCK "
+              "BASIC.PUBLISH BASIC.GET BASIC.ACK BASIC.NACK BASIC.REJECT TX.COMMIT QUEUE.PURGE "
+              "QUEUE.DELETE EXCHANGE.DELETE PUBACK PUBREC PUBREL ACK NAK TERM "
+              "INSERT UPDATE FINDANDMODIFY BULKWRITE COMMITTRANSACTION DROP "
+              "PRODUCE OFFSETCOMMIT TXNOFFSETCOMMIT ENDTXN SHAREACKNOWLEDGE CREATETOPICS "
+              "DELETETOPICS DELETERECORDS ");
+    return changes ? CALL_CHANGES : CALL_READS;
+}
+
 enum call_effect call_effect_of(const char *name, bool is_sql)
 {
     if (strstr(name, " /"))
@@ -51,18 +96,7 @@ enum call_effect call_effect_of(const char *name, bool is_sql)
         return CALL_OPENS;
     if (call_is_anonymous(name))
         return CALL_CHANGES_LATER; /* for all we know */
-    if (is_sql)
-        return effect_of_statement(name);
-    if (begins_with_one_of(name, "PING INFO COMMAND "))
-        return CALL_MANAGES;
-    const bool changes = begins_with_one_of(
-        name, "MULTI EXEC EVAL EVALSHA FCALL SET SETEX SETNX PSETEX MSET GETSET GETDEL APPEND DEL "
-              "UNLINK INCR INCRBY DECR DECRBY EXPIRE PEXPIRE RENAME LPUSH RPUSH LPOP RPOP BLPOP "
-              "BRPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH LREM LTRIM LSET HSET HSETNX HMSET HDEL "
-              "HINCRBY SADD SREM SPOP SMOVE ZADD ZREM ZINCRBY ZPOPMIN BZPOPMIN XADD XACK XDEL "
-              "XREADGROUP XCLAIM XAUTOCLAIM PUBLISH PUB HPUB PUT ADD REPLACE CAS DELETE WRITE "
-              "RESERVE RELEASE LOCK UNLOCK ");
-    return changes ? CALL_CHANGES : CALL_READS;
+    return is_sql ? effect_of_statement(name) : effect_of_command(name);
 }
 
 bool call_starts_sql(const char *name)

@@ -93,6 +93,11 @@ bool event_filter_may_be_mistyped(const struct muster_world *w, const struct mus
     return f && (f->action ? !w->system->action_name : !f->has_subject);
 }
 
+bool event_filter_names_call(const struct muster_event_filter *f, const struct muster_record *r)
+{
+    return f && f->calls && r->call && call_pattern_matches(f->calls, r->call, r->position);
+}
+
 bool event_filter_matches(struct muster_world *w, const struct muster_event_filter *f,
                           const struct muster_record *r)
 {
@@ -108,7 +113,8 @@ bool event_filter_matches(struct muster_world *w, const struct muster_event_filt
         return false;
     if (f->stack && !muster_stack_matches(f->stack, r->stack))
         return false;
-    if (f->calls && !(r->call && call_pattern_matches(f->calls, r->call, r->position)))
+    if (f->calls && !event_filter_names_call(f, r) &&
+        !(r->alias && call_pattern_matches(f->calls, r->alias, r->alias_position)))
         return false;
     if ((f->port || f->has_peer) && !muster_event_is_net(r->kind))
         return false;

@@ -32,6 +32,8 @@ bool event_path_matches(const char *pattern, const uint8_t *path, size_t size);
 /* Whether a filter, which may be null, has a value that the loader cannot check. */
 bool event_filter_may_be_mistyped(const struct muster_world *w,
                                   const struct muster_event_filter *f);
+/* Whether its `calls` selects the record by its name, rather than by its alias. f may be null. */
+bool event_filter_names_call(const struct muster_event_filter *f, const struct muster_record *r);
 /* A null filter matches every record. */
 bool event_filter_matches(struct muster_world *w, const struct muster_event_filter *f,
                           const struct muster_record *r);

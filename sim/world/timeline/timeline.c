@@ -108,7 +108,7 @@ void timeline_on_record(struct muster_world *w, const struct muster_record *r)
         if (!goes_on && !is_awaited(w, e, state, r))
             continue;
         const bool awaits_all = e->verb != MUSTER_DO_RESET || e->reset.reply != MUSTER_REPLY_UNSENT;
-        if (e->filter && e->filter->calls && r->is_partial && awaits_all) {
+        if (r->is_partial && awaits_all && (goes_on || event_filter_names_call(e->filter, r))) {
             state->unfinished = r->connection;
             state->caller_port = (uint16_t)r->net_sent.local_port;
             continue;

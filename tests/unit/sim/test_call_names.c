@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which writes of a client begin a call, and its name. */
 #include "core/base/text.h"
+#include "sim/fuzz/matrix/call_effects.h"
 #include "sim/hosts/native/watch/call_bursts.h"
 #include "sim/wire/call_names.h"
 #include "sim/wire/call_stream.h"
@@ -13,6 +14,7 @@
 
 static void *stream;
 static int64_t now;
+static struct muster_supervisor_request latest;
 static char message[2048];
 static size_t message_size;
 
@@ -25,9 +27,9 @@ static void reconnect(void)
 
 static void expect(const void *data, size_t size, const char *name, bool is_partial)
 {
-    const struct muster_supervisor_request r = call_stream_reader.write(&stream, data, size, now);
-    assert_string_equal(r.name, name);
-    assert_int_equal(r.is_partial, is_partial);
+    latest = call_stream_reader.write(&stream, data, size, now);
+    assert_string_equal(latest.name, name);
+    assert_int_equal(latest.is_partial, is_partial);
 }
 
 static void reply(const void *data, size_t size)
@@ -204,6 +206,51 @@ TEST(http2)
     reconnect();
 }
 
+TEST(open_stream_outlasts_any_number_of_others)
+{
+    expect(BYTES("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), "HTTP/2 preface", false);
+    put_frame(HEADERS, END_HEADERS, 1, BYTES("\x83\x04\x06/watch"));
+    put_frame(DATA, 0, 1, BYTES("x"));
+    expect_message("POST /watch", false);
+    for (uint8_t id = 3; id < 255; id += 2) { /* every other one stays open, too */
+        put_frame(HEADERS, END_HEADERS, id, BYTES("\x83\x04\x05/work"));
+        put_frame(DATA, id % 4 == 1 ? END_STREAM : 0, id, BYTES("x"));
+        expect_message("POST /work", false);
+    }
+    now += 50 * MUSTER_MILLISECOND;
+    put_frame(DATA, 0, 1, BYTES("x"));
+    expect_message("POST /watch", false);
+    reconnect();
+}
+
+TEST(upgrade_to_http2_is_followed)
+{
+    static const char answer[] = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: h2c\r\n\r\n"
+                                 "\0\0\x06\x04\0\0\0\0\0\0\x03"; /* and a part of SETTINGS */
+    expect(BYTES("GET /health HTTP/1.1\r\nupgrade: h2c\r\n\r\n"), "GET /health", false);
+    for (size_t i = 0; i < sizeof answer - 1; i++)
+        reply(answer + i, 1);
+    expect(BYTES("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), "HTTP/2 preface", false);
+    assert_string_equal(latest.alias, "PRI");
+    reply(BYTES("\0\0\0\x64"));
+    put_frame(HEADERS, END_HEADERS | END_STREAM, 3, BYTES("\x83\x04\x07/refund"));
+    expect_message("POST /refund", false);
+    assert_string_equal(latest.alias, "16-31 bytes");
+    put_frame(DATA, 0, 1, BYTES("of the first request"));
+    assert_false(reply_with_frames());
+    put_frame(HEADERS, END_HEADERS | END_STREAM, 3, BYTES("\x88"));
+    assert_true(reply_with_frames());
+    reconnect();
+}
+
+TEST(refused_upgrade_stays_http1)
+{
+    expect(BYTES("GET /health HTTP/1.1\r\nUpgrade: h2c\r\n\r\n"), "GET /health", false);
+    reply(BYTES("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"));
+    expect(BYTES("POST /pay HTTP/1.1\r\nContent-Length: 1\r\n\r\n"), "POST /pay", true);
+    reconnect();
+}
+
 TEST(patterns)
 {
     static const struct {
@@ -219,6 +266,7 @@ TEST(patterns)
                 {"GET /a/*", "GET /a/*/b", false},
                 {"INSERT INTO", "INSERT INTO events_v2", true},
                 {"INSERT INTO", "INSERT INTO events", false},
+                {"PUB", "PUB orders.N", false},
                 {"COMMIT [2]", "COMMIT", true},
                 {"COMMIT [1]", "COMMIT", false}};
     for (size_t i = 0; i < ROWS(rows); i++)
@@ -254,6 +302,10 @@ TEST(statements)
         {"SELECT 'it\\'s FROM hunter'", "SELECT"},
         {"SELECT $x$ FROM hunter $x$", "SELECT"},
         {"SELECT /* /* */ FROM hunter */ 1", "SELECT"},
+        {"SELECT EXTRACT(epoch FROM x) FROM t", "SELECT FROM t"},
+        {"SELECT trim(BOTH FROM lower(x)), a IS NOT DISTINCT FROM b FROM t", "SELECT FROM t"},
+        {"SELECT EXTRACT(epoch FROM now())", "SELECT EXTRACT"},
+        {"SELECT EXISTS (SELECT substring(a FROM b) FROM t)", "SELECT FROM t"},
         {"SELECT \"hunter\"", "SELECT"},
         {"SELECT pg_advisory_lock($1)", "SELECT pg_advisory_lock"},
         {"DELETE FROM jobs_20270104", "DELETE FROM jobs_N"},
@@ -316,6 +368,21 @@ TEST(prepared_statements_of_postgres)
     reconnect();
 }
 
+TEST(pipelined_statement_names_its_write)
+{
+    start_postgres();
+    put_postgres('Q', BYTES("DISCARD ALL\0"));
+    put_postgres('P', BYTES("\0INSERT INTO charges\0\0\0"));
+    put_postgres('B', BYTES("\0\0"));
+    put_postgres('S', BYTES(""));
+    expect_message("INSERT INTO charges", false);
+    assert_string_equal(latest.alias, "DISCARD");
+    put_postgres('Q', BYTES("SELECT EXTRACT(epoch FROM x) FROM t\0"));
+    expect_message("SELECT FROM t", false);
+    assert_string_equal(latest.alias, "SELECT FROM x");
+    reconnect();
+}
+
 TEST(mysql)
 {
     static const char login[40] = "\x0d\xa2\x0a";
@@ -330,7 +397,72 @@ TEST(mysql)
     reply(BYTES("\x0c\0\0\x01\0\x07\0\0\0\0\0\x01\0\0\0\0"));
     put_mysql(0, BYTES("\x17\x07\0\0\0hunter"));
     expect_message("UPDATE jobs", false);
+    put_mysql(0, BYTES("\x16INSERT INTO charges"));
+    put_mysql(0, BYTES("\x17\xff\xff\xff\xff"));
+    expect_message("INSERT INTO charges", false);
+    assert_string_equal(latest.alias, "PREPARE INSERT INTO charges");
     reconnect();
+}
+
+static bool is_reply(const void *data, size_t size)
+{
+    const uint32_t call = call_stream_reader.latest(stream);
+    const bool is = call_stream_reader.is_reply(stream, call, data, size);
+    reply(data, size);
+    return is;
+}
+
+TEST(amqp_publication_ends_with_its_body_and_is_answered_by_its_confirmation)
+{
+    expect(BYTES("AMQP\0\0\x09\x01"), "AMQP header", false);
+    expect(BYTES("\1\0\1\0\0\0\5\0\x55\0\x0a\0\xce"), "confirm.select", false);
+    expect(BYTES("\1\0\1\0\0\0\x0d\0\x3c\0\x28\0\0\0\4jobs\0\xce"), "basic.publish jobs", true);
+    expect(BYTES("\2\0\1\0\0\0\x0e\0\x3c\0\0\0\0\0\0\0\0\0\2\0\0\xce"), "", true);
+    expect(BYTES("\3\0\1\0\0\0\2hi\xce"), "", false);
+    assert_false(is_reply(BYTES("\x08\0\0\0\0\0\0\xce")));
+    assert_false(is_reply(BYTES("\1\0\1\0\0\0\4\0\x3c\0\x3c\xce"))); /* a delivery */
+    assert_true(is_reply(BYTES("\1\0\1\0\0\0\4\0\x3c\0\x50\xce")));
+    expect(BYTES("\x08\0\0\0\0\0\0\xce"), "", false);
+    reconnect();
+}
+
+TEST(mqtt_reply_has_the_id_of_its_call)
+{
+    expect(BYTES("\x10\x0c\0\4MQTT\4\2\0\0\0\0"), "CONNECT", false);
+    expect(BYTES("\x32\x10\0\x0ctoken/hunter\0\7"), "PUBLISH token/N", false);
+    assert_false(is_reply(BYTES("\x32\5\0\1a\0\7\x40\2\0\6")));
+    assert_true(is_reply(BYTES("\x40\2\0\7")));
+    reconnect();
+}
+
+TEST(nats_reply_comes_to_the_subject_of_its_call)
+{
+    append(BYTES("CONNECT {\"jwt\": \""));
+    memset(message + message_size, 'x', 900);
+    message_size += 900;
+    append(BYTES("\"}\r\nPING\r\n"));
+    expect_message("CONNECT", false);
+    expect(BYTES("SUB _INBOX.a.* 1\r\nPUB $KV.locks.hunter _INBOX.a.1 2\r\nhi\r\n"),
+           "PUB $KV.locks", false);
+    assert_false(is_reply(BYTES("PING\r\nMSG _INBOX.a.0 1 0\r\n\r\n")));
+    assert_true(is_reply(BYTES("MSG _INBOX.a.1 1 0\r\n\r\n")));
+    expect(BYTES("PONG\r\n"), "", false);
+    expect(BYTES("PUB $JS.ACK._.ABC.ORDERS.billing.1.2.3.4.5.x 0\r\n\r\n"), "ACK ORDERS.billing",
+           false);
+    reconnect();
+}
+
+TEST(calls_of_brokers_have_effects)
+{
+    static const char *const changes[] = {
+        "basic.publish shop", "basic.ack",     "PUBLISH a/b",  "PUBACK",      "PUB orders.N",
+        "ACK ORDERS.billing", "insert orders", "Produce jobs", "OffsetCommit"};
+    static const char *const others[] = {"basic.qos", "PINGREQ", "find orders", "Fetch", "CONNECT",
+                                         "PUB $JS.API.CONSUMER.INFO.ORDERS.billing"};
+    for (size_t i = 0; i < ROWS(changes); i++)
+        assert_int_equal(call_effect_of(changes[i], false), CALL_CHANGES);
+    for (size_t i = 0; i < ROWS(others); i++)
+        assert_true(call_effect_of(others[i], false) <= CALL_READS);
 }
 
 TEST(other_protocols)

@@ -51,6 +51,27 @@ static void describe_net(struct native_run *run, const struct muster_supervisor_
         r->data.size = 0; /* the sender's record has the payload */
 }
 
+/* *r then points into *names. */
+static void describe_call(struct native_run *run, const struct muster_supervisor_event *e,
+                          struct muster_supervisor_request *names, struct muster_record *r)
+{
+    struct native_node *n = &run->node[e->node];
+    const muster_time now = (muster_time)e->time, fault = world_faults_changed_at(run->world);
+    *names = e->net.request;
+    if (names->name[0]) {
+        muster_redact_call(run->scenario->redaction, names->name);
+        r->call = names->name;
+        r->position = call_bursts_count(&n->bursts, r->call, e->net.peer_port, now, fault);
+    }
+    if (names->alias[0]) {
+        muster_redact_call(run->scenario->redaction, names->alias);
+        r->alias = names->alias;
+    }
+    if (r->call || r->alias) /* it counts among the calls that have it as their only name, too */
+        r->alias_position = call_bursts_count(&n->alias_bursts, r->alias ? r->alias : r->call,
+                                              e->net.peer_port, now, fault);
+}
+
 static void describe_process(const struct muster_supervisor_event *e, struct muster_record *r)
 {
     const int status = e->process.status;
@@ -87,13 +108,8 @@ void native_record_activity(struct native_run *run, const struct muster_supervis
                               .stack = e->stack,
                               .data = {(const uint8_t *)e->data, e->size}};
     struct muster_supervisor_request request;
-    if (e->kind == MUSTER_SV_SENT && e->net.request.name[0]) {
-        request = e->net.request;
-        muster_redact_call(run->scenario->redaction, request.name);
-        r.call = request.name;
-        r.position = call_bursts_count(&run->node[e->node].bursts, r.call, e->net.peer_port,
-                                       (muster_time)e->time, world_faults_changed_at(run->world));
-    }
+    if (e->kind == MUSTER_SV_SENT)
+        describe_call(run, e, &request, &r);
     if (muster_event_is_net(r.kind))
         describe_net(run, e, &r);
     else if (muster_event_is_file(r.kind))
